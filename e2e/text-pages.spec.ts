@@ -113,7 +113,7 @@ test('every link and anchor of the pages of text leads somewhere', async ({ requ
   }
   // The pages were found in the order of the contents.
   expect([...successors.values()]).toEqual([...[...successors.keys()].slice(1), undefined])
-  expect(titles.size).toBe(library.length + 1)
+  expect(titles.size).toBe(library.length + 2)
 })
 
 for (const id of ['two-phase-commit', 'raft-log', 'whole-system', 'ethernet-under-load'])

@@ -8,9 +8,16 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { previewTags, siteAddress } from '../scripts/vite/previews.ts'
 import { drawnLessons } from '../scripts/vite/text-page-cache.ts'
 import { servedTextPages, textFiles } from '../scripts/vite/text-pages.ts'
-import { documents, gallery, glossary, lectures, libraryDocument } from './registry/catalogue.ts'
+import {
+  documents,
+  gallery,
+  glossary,
+  lectures,
+  libraryDocument,
+  sources,
+} from './registry/catalogue.ts'
 
-const library = { documents, gallery, glossary, lectures }
+const library = { documents, gallery, glossary, lectures, sources }
 
 test('a lesson is drawn again only if it has changed, and a plot’s error fails the build', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'one-machine-'))

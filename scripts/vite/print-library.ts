@@ -1,13 +1,14 @@
 /** Prints what the page needs of the catalogue as JSON. */
 import * as catalogue from '../../src/registry/catalogue.ts'
 
-const { documents, entries, gallery, glossary, lectures, searchable } = catalogue
+const { documents, entries, gallery, glossary, lectures, searchable, sources } = catalogue
 const data = {
   documents,
   gallery,
   glossary,
   lectures,
   searchable,
+  sources,
   measured: catalogue.measured.map(({ id }) => id),
   caseStudies: catalogue.caseStudies.map(({ id, revision, title, asks }) => ({
     id,

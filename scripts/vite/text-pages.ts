@@ -1,10 +1,11 @@
-/** Publishes every lesson as a page of text under lessons/, with their contents and a sitemap. */
+/** Publishes every lesson as a page of text under lessons/, with their contents, the index to the sources and a sitemap. */
 import { readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
 import type { TextPageSource } from '../../src/ui/text-page/text-page.tsx'
 import { withContentPolicy } from './content-policy.ts'
 import { escapeHtml, iconTag, type Preview, previewTags, siteAddress, sitemap } from './previews.ts'
 import type { Library } from './print-library.ts'
+import { SOURCE_INDEX, sourceIndex } from './source-index.ts'
 import { drawnLessons } from './text-page-cache.ts'
 
 const CONTENTS = 'lessons/index.html'
@@ -33,7 +34,7 @@ const framed = (root: string, preview: Preview, content: string): string =>
 <title>${escapeHtml(preview.title)} · One Machine</title>
 ${previewTags(preview)}
 ${iconTag(root)}<link rel="stylesheet" href="${root}${STYLE}"></head><body>
-<nav><a href="${root}">One Machine</a> <a href="${root}lessons/">All lessons as text</a></nav>
+<nav><a href="${root}">One Machine</a> <a href="${root}lessons/">All lessons as text</a> <a href="${root}${SOURCE_INDEX.path}">${SOURCE_INDEX.title}</a></nav>
 <main>${content}</main></body></html>`)
 
 function contents({ lectures, gallery }: Library): string {
@@ -85,6 +86,7 @@ export async function textFiles(
   const articles = sources.length > 0 ? await drawnLessons(sources) : []
   const files = new Map([
     [CONTENTS, contents(library)],
+    [`${SOURCE_INDEX.path}index.html`, framed('../../', SOURCE_INDEX, sourceIndex(library))],
     [STYLE, styleSheet()],
   ])
   for (const [i, { document }] of sources.entries()) {
@@ -96,7 +98,12 @@ export async function textFiles(
     files.set(fileOf(document.id), framed('../../', preview, withFallbacks(articles[i] as string)))
   }
   const site = siteAddress()
-  const paths = ['', 'lessons/', ...library.gallery.map(({ id }) => `lessons/${id}/`)]
+  const paths = [
+    '',
+    'lessons/',
+    SOURCE_INDEX.path,
+    ...library.gallery.map(({ id }) => `lessons/${id}/`),
+  ]
   return site ? files.set('sitemap.xml', sitemap(site, paths)) : files
 }
 

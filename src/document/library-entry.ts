@@ -18,7 +18,25 @@ export interface LibraryEntry {
   readonly exercises?: readonly ScenarioDocument[]
   /** It is no part of the document, so that nothing of it is loaded with the lesson. */
   readonly practice?: Practice
+  readonly claims?: readonly Claim[]
   readonly mutants: readonly Mutation[]
+}
+
+/** Something that one of the two source documents says, and that the lesson shows. The index to the sources lists these. */
+export interface Claim {
+  /** The ids are in src/registry/sources.ts. */
+  readonly section: string
+  /** The sort key in the section. */
+  readonly position: number
+  /** A sentence of our own. */
+  readonly text: string
+  readonly step: string
+  /** The link then opens this parameter's card at that step, with this value. */
+  readonly slider?: { readonly key: string; readonly value: number }
+  /** Where the simulation says otherwise. src/registry/sources.test.ts compares it with the run. */
+  readonly disagreement?: string
+  /** The invented, fitted or borrowed inputs on which the result rests. */
+  readonly basis?: string
 }
 
 /** A term that Help lists, search finds and stories link to. */

@@ -19,6 +19,7 @@ import { caseStudies as studies } from './generated/caseStudies.ts'
 import { glossary as glossaries } from './generated/glossary.ts'
 import { MEASURED, scenarios } from './generated/scenarios.ts'
 import { LECTURE_TITLES } from './lectures.ts'
+import { type Source, sourcesOf } from './sources.ts'
 
 rejectDuplicates('scenario id', scenarios, (own) => own.map(({ document }) => document.id))
 
@@ -151,6 +152,8 @@ export const lectures: readonly Lecture[] = Object.entries(LECTURE_TITLES)
     return { id, title, inClass: ids(false), afterClass: ids(true) }
   })
   .filter(({ inClass }) => inClass.length > 0)
+
+export const sources: readonly Source[] = sourcesOf(entries)
 
 /** What the gallery's search knows of a scenario. */
 export interface SearchRecord {

@@ -26,6 +26,15 @@ export const entry: LibraryEntry = {
   ],
   code: ['andrew/model/nfs-client.ts', 'andrew/model/afs2-client.ts', 'andrew/model/callbacks.ts'],
   moment: { step: 'hit', says: 'With a callback, an open costs the server nothing.' },
+  claims: [
+    {
+      section: 'structure',
+      position: 7,
+      text: 'Andrew’s file system is designed to serve many users.',
+      step: 'scaling',
+      basis: 'The processor costs are fitted to published measurements.',
+    },
+  ],
   mutants: [
     mutant('breaking callbacks', 'close-to-open', { ...without('break') }),
     mutant('callback expiry', 'close-to-open', {

@@ -27,6 +27,20 @@ export const entry: LibraryEntry = {
     says: 'The new version is stored beside the old one, which a reader is still using.',
   },
   code: ['bullet/model/immutable-store/server.ts', 'bullet/model/version-users.ts'],
+  claims: [
+    {
+      section: 'fault-tolerance',
+      position: 13,
+      text: 'An immutable object is easy to replicate, because its copies never change.',
+      step: 'copied',
+    },
+    {
+      section: 'structure',
+      position: 10,
+      text: 'Immutable versions are one way to keep caches consistent.',
+      step: 'own-copy',
+    },
+  ],
   mutants: [
     mutant('giving up on a silent server', 'version-operations-finish', {
       kernel: { retriesMax: 10_000 },

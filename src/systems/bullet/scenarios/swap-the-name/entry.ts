@@ -27,6 +27,14 @@ export const entry: LibraryEntry = {
     says: 'Two editors expect the same version, and only the first swap succeeds.',
   },
   code: ['bullet/model/editors.ts', 'bullet/model/directory/server.ts'],
+  claims: [
+    {
+      section: 'fault-tolerance',
+      position: 14,
+      text: 'An update then points a name at a new object, so only the name service must make changes atomically.',
+      step: 'problem',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('giving up on a silent partner', 'version-operations-finish', {
       parameters: { partner: 'dies' },

@@ -18,6 +18,14 @@ export const entry: LibraryEntry = {
   ],
   code: ['chorus/model/nucleus.ts', 'chorus/model/client.ts'],
   moment: { step: 'migrate', says: 'A port moves to another server with its queued messages.' },
+  claims: [
+    {
+      section: 'future',
+      position: 7,
+      text: 'Programs will name services and objects, and never use network addresses.',
+      step: 'locate',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('migration with the queue', 'queue-migrates', {
       parameters: { migration: 'left' },

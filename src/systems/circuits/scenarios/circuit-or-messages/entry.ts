@@ -23,6 +23,26 @@ export const entry: LibraryEntry = {
   ],
   code: ['circuits/model/link.ts', 'circuits/model/circuit.ts', 'circuits/model/message-link.ts'],
   moment: { step: 'full', says: 'A slow reader’s buffers are full, so the writer must wait.' },
+  claims: [
+    {
+      section: 'communication',
+      position: 2,
+      text: 'A virtual circuit is opened, used and closed like a file, although the network carries only packets.',
+      step: 'open',
+    },
+    {
+      section: 'communication',
+      position: 3,
+      text: 'A message is one block of data, which may need several packets.',
+      step: 'whole',
+    },
+    {
+      section: 'communication',
+      position: 4,
+      text: 'Buffers are harder to manage for a circuit than for messages, because its reads and writes cut across packets.',
+      step: 'packets',
+    },
+  ],
   mutants: [
     mutant('reordering', 'stream-prefix', {
       args: { 'link-reader': { omit: 'reordering' } },

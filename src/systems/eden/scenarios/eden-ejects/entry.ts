@@ -21,6 +21,14 @@ export const entry: LibraryEntry = {
     step: 'checkpoint',
     says: 'A checkpoint saves the mailbox’s state on the disk of its checksite.',
   },
+  claims: [
+    {
+      section: 'future',
+      position: 5,
+      text: 'Systems will be built from objects, as Eden is.',
+      step: 'activate',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('epoch test on a claim', 'one-incarnation', {
       args: { 'eden-checksite': { omit: 'epoch-test' } },

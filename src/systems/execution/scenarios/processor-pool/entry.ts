@@ -31,6 +31,16 @@ export const entry: LibraryEntry = {
     says: 'One user’s burst of jobs spreads over the processors of a pool.',
   },
   code: ['execution/model/pool.ts', 'execution/model/run-server.ts'],
+  claims: [
+    {
+      section: 'parallelism',
+      position: 6,
+      text: 'A pool lends its processors to whichever jobs need them, and leaves the workstations to their users.',
+      step: 'shared',
+      basis:
+        'We invented the jobs. The pool’s advantage depends on users submitting them independently.',
+    },
+  ],
   mutants: [
     mutant('dispatch only on a fresh request', 'jobs-finish', {
       parameters: { processors: 'one-queue' },

@@ -28,6 +28,14 @@ export const entry: LibraryEntry = {
     'execution/model/execution-manager.ts',
     'execution/model/guest-program.ts',
   ],
+  claims: [
+    {
+      section: 'parallelism',
+      position: 7,
+      text: 'An application can run on another machine than the workstation that shows its output.',
+      step: 'shown',
+    },
+  ],
   mutants: [
     mutant('retransmission timer', 'commands-finish', {
       kernel: { retransmitMs: 600_000 },

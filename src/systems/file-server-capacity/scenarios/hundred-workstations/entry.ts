@@ -19,6 +19,14 @@ export const entry: LibraryEntry = {
   ],
   code: ['file-server-capacity/model/index.ts', 'files/model/file-server/server.ts'],
   moment: { step: 'utilization', says: 'The server’s processor is far busier than the network.' },
+  claims: [
+    {
+      section: 'introduction',
+      position: 2,
+      text: 'In a typical system, workstations share file servers on a fast local network.',
+      step: 'problem',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('think time', 'response-time-law', {
       parameters: { seconds: 5 },

@@ -31,6 +31,15 @@ export const entry: LibraryEntry = {
     step: 'hit',
     says: 'A cache hit needs no disk access.',
   },
+  claims: [
+    {
+      section: 'structure',
+      position: 5,
+      text: 'The disk is becoming the bottleneck, while cheap memory allows large caches.',
+      step: 'hit-and-miss',
+      basis: 'The hit ratios come from an invented workload.',
+    },
+  ],
   mutants: [
     mutant('writing through', 'answered-survives', { parameters: { writes: 'delayed' } }),
     mutant('replying with an error', 'file-requests-finish', {

@@ -25,6 +25,16 @@ export const entry: LibraryEntry = {
     step: 'both-begin',
     says: 'The diskless workstation has three pages when the one with a disk has two.',
   },
+  claims: [
+    {
+      section: 'introduction',
+      position: 1,
+      text: 'A fast disk at the other end of a local network can beat a slow disk in the workstation.',
+      step: 'remote-done-cold',
+      basis:
+        'We chose a server’s disk that is twice as fast. When ten clients share it, the local disk wins.',
+    },
+  ],
   mutants: [
     mutant('replying with an error', 'file-requests-finish', {
       args: { 'file-server': { omit: 'error-reply' } },

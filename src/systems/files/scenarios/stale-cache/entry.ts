@@ -34,6 +34,14 @@ export const entry: LibraryEntry = {
     step: 'told',
     says: 'The server invalidates every other copy before it acknowledges a store.',
   },
+  claims: [
+    {
+      section: 'structure',
+      position: 9,
+      text: 'File systems are moving towards large caches, which they must keep consistent.',
+      step: 'told',
+    },
+  ],
   mutants: [
     mutant('validation or callback', 'current-at-open', { parameters: { policy: 'none' } }),
     mutant.withoutFaults('the restart notice', 'table-covers-belief', {

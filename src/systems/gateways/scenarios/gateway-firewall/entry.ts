@@ -17,6 +17,20 @@ export const entry: LibraryEntry = {
   ],
   code: ['gateways/model/proxy.ts', 'gateways/model/bridge.ts'],
   moment: { step: 'denied', says: 'A call to an unpublished service ends at the gateway.' },
+  claims: [
+    {
+      section: 'future',
+      position: 2,
+      text: 'Gateways will keep intruders out of a local network.',
+      step: 'denied',
+    },
+    {
+      section: 'future',
+      position: 3,
+      text: 'Gateways will also keep a local accident from spreading.',
+      step: 'storm',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('outbound filter', 'no-broadcast-outside', {
       parameters: { outward: 'off' },

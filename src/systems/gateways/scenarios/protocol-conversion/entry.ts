@@ -19,6 +19,14 @@ export const entry: LibraryEntry = {
     step: 'window',
     says: 'A window of packets is on its way before the first is acknowledged.',
   },
+  claims: [
+    {
+      section: 'future',
+      position: 4,
+      text: 'Gateways will convert between a fast local protocol and one that suits long distances.',
+      step: 'convert',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('reporting a broken circuit', 'at-most-once-end-to-end', {
       parameters: { onReset: 'retry', failure: 'reboot' },

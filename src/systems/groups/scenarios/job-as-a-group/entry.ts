@@ -23,6 +23,20 @@ export const entry: LibraryEntry = {
     says: 'One multicast suspends a job on three machines.',
   },
   code: ['groups/model/job-operator.ts', 'groups/model/search-master.ts'],
+  claims: [
+    {
+      section: 'v-abstract',
+      position: 5,
+      text: 'The processes of one job are another.',
+      step: 'destroy',
+    },
+    {
+      section: 'v-abstract',
+      position: 6,
+      text: 'So are the processes of a parallel computation.',
+      step: 'sharing',
+    },
+  ],
   mutants: [
     mutant('reassignment of a failed worker’s task', 'job-finishes', {
       parameters: { suspendAtMs: 0 },

@@ -29,6 +29,14 @@ export const entry: LibraryEntry = {
     '../kernel/groups/group-send.ts',
     '../kernel/groups/group-deliver.ts',
   ],
+  claims: [
+    {
+      section: 'v-abstract',
+      position: 8,
+      text: 'Sending to a group gives an application the use of the network’s multicast.',
+      step: 'one-frame',
+    },
+  ],
   mutants: [
     mutant('the retransmission limit', 'queries-finish', {
       kernel: { retriesMax: 100 },

@@ -24,6 +24,14 @@ export const entry: LibraryEntry = {
     says: 'Each kernel lists only the members on its own host.',
   },
   code: ['../kernel/groups/membership.ts', 'groups/model/founder.ts'],
+  claims: [
+    {
+      section: 'v-abstract',
+      position: 7,
+      text: 'The kernel itself can support process groups.',
+      step: 'founded',
+    },
+  ],
   mutants: [
     mutant('the retransmission limit', 'joins-finish', {
       kernel: { retriesMax: 100 },

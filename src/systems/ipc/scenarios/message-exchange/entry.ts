@@ -37,6 +37,26 @@ export const entry: LibraryEntry = {
     '../kernel/v/receive.ts',
     '../kernel/v/reply.ts',
   ],
+  claims: [
+    {
+      section: 'communication',
+      position: 9,
+      text: 'In a message transaction, a client sends a request, and a server does the work and replies.',
+      step: 'blocked',
+    },
+    {
+      section: 'v-abstract',
+      position: 1,
+      text: 'The V kernel gives programs processes, and operations with which they communicate.',
+      step: 'send',
+    },
+    {
+      section: 'v-abstract',
+      position: 3,
+      text: 'A program seldom needs to know whether another process is on the same machine.',
+      step: 'returned',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('duplicate filtering', 'received-once', {
       kernel: { duplicateTable: 'off' },

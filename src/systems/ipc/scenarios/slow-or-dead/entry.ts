@@ -40,6 +40,14 @@ export const entry: LibraryEntry = {
     '../kernel/v/orphans.ts',
     'ipc/model/job.ts',
   ],
+  claims: [
+    {
+      section: 'communication',
+      position: 10,
+      text: 'Most communication fits requests and replies, even the question whether a machine is still alive.',
+      step: 'pending',
+    },
+  ],
   mutants: [
     mutant('extermination of orphans', 'no-orphans', {
       parameters: { orphanExtermination: 'off' },

@@ -27,5 +27,22 @@ export const entry: LibraryEntry = {
     says: 'Transmission is a small part of the latency; the rest is interfaces and software.',
   },
   code: ['ipc/model/client.ts', 'ipc/model/server.ts'],
+  claims: [
+    {
+      section: 'communication',
+      position: 5,
+      text: 'Software takes most of a small message’s time, so a local network needs very simple protocols.',
+      step: 'leg',
+      basis:
+        'The times for hardware, scheduling and protocol are the survey’s own. The run adds them up, and does not confirm them.',
+    },
+    {
+      section: 'communication',
+      position: 7,
+      text: 'The best protocols carry over a thousand small messages a second on an Ethernet.',
+      step: 'scheduling',
+      basis: 'This follows from the survey’s times, which the run takes as inputs.',
+    },
+  ],
   mutants: [withoutTimeout('800us:crash:S')],
 }

@@ -19,6 +19,23 @@ export const entry: LibraryEntry = {
   ],
   moment: { step: 'problem', says: 'One read passes through six daemons.' },
   code: ['kernel-structure/model/layers.ts'],
+  claims: [
+    {
+      section: 'structure',
+      position: 1,
+      text: 'A distributed system that runs on top of Unix is slow.',
+      step: 'problem',
+      basis: 'We invented the costs of Unix and the number of daemons.',
+    },
+    {
+      section: 'structure',
+      position: 2,
+      text: 'A small kernel on bare hardware, with its services in processes, is about ten times as fast.',
+      step: 'saved',
+      basis:
+        'The run’s ratio comes from those invented costs, so it illustrates the claim and is no evidence for it.',
+    },
+  ],
   mutants: [
     mutant('a reply after a failed hop', 'requests-finish', {
       args: { 'relay-daemon': { errors: 'dropped' } },

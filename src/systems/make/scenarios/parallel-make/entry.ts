@@ -33,6 +33,23 @@ export const entry: LibraryEntry = {
     says: 'Three processors are idle while the link waits for one long job.',
   },
   code: ['make/model/make-master.ts', 'make/model/builder.ts', 'make/model/order.ts'],
+  claims: [
+    {
+      section: 'parallelism',
+      position: 2,
+      text: 'If all files are compiled at once, the biggest one decides how long it takes.',
+      step: 'ask-more',
+      disagreement:
+        'The biggest file gives only a lower bound. With a processor for every job, the build takes over a third longer than its critical path, because the jobs also wait for the file server.',
+      basis: 'We invented the jobs’ times.',
+    },
+    {
+      section: 'parallelism',
+      position: 3,
+      text: 'A parallel make finds independent jobs in the graph of the makefile’s dependencies.',
+      step: 'graph',
+    },
+  ],
   mutants: [
     mutant('failure detector', 'make-finishes', {
       parameters: { files: 4 },

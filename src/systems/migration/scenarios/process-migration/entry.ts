@@ -36,6 +36,14 @@ export const entry: LibraryEntry = {
     '../kernel/migration/migration.ts',
     '../kernel/migration/deferral.ts',
   ],
+  claims: [
+    {
+      section: 'v-abstract',
+      position: 2,
+      text: 'The kernel also manages these processes and their memory.',
+      step: 'team',
+    },
+  ],
   mutants: [
     mutant('retransmission timer', 'migration-finishes', {
       parameters: { addressSpaceKB: 64 },

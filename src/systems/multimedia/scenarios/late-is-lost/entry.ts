@@ -28,6 +28,14 @@ export const entry: LibraryEntry = {
   ],
   moment: { step: 'missed', says: 'A frame misses its playout time and is skipped.' },
   code: ['multimedia/model/camera.ts', 'multimedia/model/player.ts'],
+  claims: [
+    {
+      section: 'future',
+      position: 10,
+      text: 'Compression, fast networks and better kernels will let a distributed system carry video and voice in real time.',
+      step: 'problem',
+    },
+  ],
   mutants: [
     { ...WAITING, check: 'on-time-or-never', parameters: { delivery: 'reliable' } },
     { ...WAITING, check: 'playout-advances' },

@@ -18,6 +18,14 @@ export const entry: LibraryEntry = {
   ],
   moment: { step: 'edf', says: 'EDF meets the deadlines that FIFO misses.' },
   code: ['multimedia/model/film-server.ts', 'multimedia/model/film-viewer.ts'],
+  claims: [
+    {
+      section: 'future',
+      position: 11,
+      text: 'Multimedia will need file systems that meet deadlines.',
+      step: 'buffers',
+    },
+  ],
   mutants: [
     ...['admitted-never-starves', 'reservation-fits'].map((check) =>
       mutant.withoutFaults('admission control', check, {

@@ -69,4 +69,9 @@ export const effects: readonly Effect[] = [
     [follows('busTransactions'), is('coherence', 'on')],
     'Each processor has a cache of its own, which must fetch its lines over the one bus, and again whenever another’s write invalidates them.',
   ),
+  whenChanged(
+    'distanceMetres',
+    [follows('rpcMs')],
+    'The request and the reply each travel this distance. Within a building, that takes far less time than the software at the two ends.',
+  ),
 ]

@@ -22,6 +22,25 @@ export const entry: LibraryEntry = {
     says: 'A line bounces between caches that never use the same address.',
   },
   code: ['multiprocessor/model/caches.ts', 'multiprocessor/model/workload.ts'],
+  claims: [
+    {
+      section: 'future',
+      position: 8,
+      text: 'The machines of a processor farm will be multiprocessors whose caches are kept coherent.',
+      step: 'snoop',
+    },
+    {
+      section: 'future',
+      position: 9,
+      text: 'Machines must stand close together to keep communication fast.',
+      step: 'snoop',
+      slider: { key: 'distanceMetres', value: 1000 },
+      disagreement:
+        'Within a building, distance hardly matters. The signal’s travel time doubles the time of a call only at over 100 km.',
+      basis:
+        'The call has the software costs of 1988. With faster software, distance matters sooner.',
+    },
+  ],
   mutants: ['single-writer-or-readers', 'last-store-loaded', 'processors-finish'].map((check) =>
     mutant.withoutFaults('snooping', check, {
       parameters: { coherence: 'off', data: 'flag' },

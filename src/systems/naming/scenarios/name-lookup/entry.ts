@@ -36,6 +36,14 @@ export const entry: LibraryEntry = {
     'naming/model/name-manager.ts',
     'naming/model/name-mover.ts',
   ],
+  claims: [
+    {
+      section: 'v-abstract',
+      position: 4,
+      text: 'The file servers are a natural group of processes.',
+      step: 'problem',
+    },
+  ],
   mutants: [
     mutant('the retransmission limit', 'lookups-finish', {
       kernel: { retriesMax: 100 },

@@ -19,6 +19,14 @@ export const entry: LibraryEntry = {
   ],
   moment: { step: 'par', says: 'With PAR, all four Transputers exchange their values at once.' },
   code: ['occam/model/transputer.ts', 'occam/model/node.ts'],
+  claims: [
+    {
+      section: 'parallelism',
+      position: 5,
+      text: 'Occam was made for parallel programs, which run on networks of Transputers.',
+      step: 'problem',
+    },
+  ],
   mutants: [
     mutant('PAR', 'channels-progress', { parameters: { order: 'output-first' }, faults: [] }),
     mutant.withoutFaults('withholding the ACK', 'meet-together', {

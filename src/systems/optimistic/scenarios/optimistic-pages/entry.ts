@@ -24,6 +24,14 @@ export const entry: LibraryEntry = {
     says: 'Two versions changed different pages, so the second is merged with the first.',
   },
   code: ['optimistic/model/tree-server.ts', 'optimistic/model/version.ts'],
+  claims: [
+    {
+      section: 'structure',
+      position: 8,
+      text: 'Amoeba structures its files so that optimistic concurrency control is cheap.',
+      step: 'validate',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('comparing the read set', 'serializable-versions', {
       parameters: { validation: 'writes', workload: 'write-skew' },

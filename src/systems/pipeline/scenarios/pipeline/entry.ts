@@ -26,6 +26,15 @@ export const entry: LibraryEntry = {
     says: 'The slowest stage hardly ever waits, and all the others wait for it.',
   },
   code: ['pipeline/model/pipeline.ts', 'pipeline/model/pipe.ts'],
+  claims: [
+    {
+      section: 'parallelism',
+      position: 1,
+      text: 'The stages of a pipeline can work at the same time on different processors.',
+      step: 'staircase',
+      basis: 'We invented the stages’ times, and the slowest stage limits the gain.',
+    },
+  ],
   mutants: [
     mutant('FIFO order', 'stream-whole', { args: { pipe: { next: 'newest' } }, faults: [] }),
     mutant.withoutFaults('backpressure', 'buffer-bounds', {

@@ -40,6 +40,20 @@ export const entry: LibraryEntry = {
     step: 'they-meet',
     says: 'The read quorum overlaps the write quorum at S3, which has the newest version.',
   },
+  claims: [
+    {
+      section: 'fault-tolerance',
+      position: 1,
+      text: 'Files need copies on several servers if they are to remain usable while one is down.',
+      step: 'committed',
+    },
+    {
+      section: 'fault-tolerance',
+      position: 11,
+      text: 'It is hard to keep copies consistent and also cheap to use.',
+      step: 'overlap',
+    },
+  ],
   mutants: [
     mutant('read write-back', 'linearizable', {
       parameters: { writeBack: 'off' },

@@ -25,6 +25,20 @@ export const entry: LibraryEntry = {
     'routing/model/circuit-table.ts',
   ],
   moment: { step: 'forward', says: 'Every line adds a full transmission time.' },
+  claims: [
+    {
+      section: 'communication',
+      position: 1,
+      text: 'A packet crosses a wide-area network in hops, and tells each station where it must go.',
+      step: 'forward',
+    },
+    {
+      section: 'future',
+      position: 1,
+      text: 'Connecting two sites across the world will resemble placing a telephone call.',
+      step: 'setup',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('hop limit', 'hop-limit', {
       parameters: { routes: 'loop' },

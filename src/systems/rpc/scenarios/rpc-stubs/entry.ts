@@ -25,6 +25,14 @@ export const entry: LibraryEntry = {
   ],
   moment: { step: 'restore', says: 'Two stubs turn a procedure call into a pair of messages.' },
   code: ['rpc/model/stubs/stubs.ts', 'rpc/model/stubs/marshal.ts', 'rpc/model/stubs/swap-add.ts'],
+  claims: [
+    {
+      section: 'communication',
+      position: 12,
+      text: 'A remote procedure call hides a request and its reply behind an ordinary call, whose arguments travel in a message.',
+      step: 'unmarshal',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('byte-order conversion', 'round-trip', {
       parameters: { conversion: 'off' },

@@ -14,6 +14,14 @@ export const entry: LibraryEntry = {
   ],
   code: ['shell/model/files/quorum-store.ts'],
   moment: { step: 'hint', says: 'The file has moved, and the same name still finds it.' },
+  claims: [
+    {
+      section: 'introduction',
+      position: 3,
+      text: 'A network operating system leaves it to the user to know which machine has a file.',
+      step: 'start',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('location-free names', 'no-address-in-program', {
       parameters: { regime: 'network' },

@@ -17,6 +17,14 @@ export const entry: LibraryEntry = {
   ],
   code: ['shell/model/terminal.ts', 'shell/model/typing.ts'],
   moment: { step: 'line', says: 'Forty keystrokes, one reply.' },
+  claims: [
+    {
+      section: 'communication',
+      position: 11,
+      text: 'A terminal can be a server, from which programs on different machines ask for their input.',
+      step: 'ask',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('the input focus', 'one-reader', {
       parameters: { handover: 'mid-line' },

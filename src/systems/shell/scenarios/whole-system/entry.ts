@@ -15,6 +15,26 @@ export const entry: LibraryEntry = {
   ],
   code: ['shell/model/files/file-coordinator.ts', 'shell/model/jobs/job.ts'],
   moment: { step: 'make', says: 'One command, four compilers on four machines.' },
+  claims: [
+    {
+      section: 'introduction',
+      position: 4,
+      text: 'A distributed operating system makes many machines look like one.',
+      step: 'start',
+    },
+    {
+      section: 'introduction',
+      position: 5,
+      text: 'A file stays available after a crash, because other servers have copies.',
+      step: 'crash',
+    },
+    {
+      section: 'introduction',
+      position: 6,
+      text: 'A job can be divided among processes that run at the same time and exchange messages.',
+      step: 'make',
+    },
+  ],
   mutants: [
     mutant('majority quorums', 'reads-see-commits', {
       parameters: { tour: 'off' },

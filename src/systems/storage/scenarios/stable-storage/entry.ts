@@ -32,6 +32,14 @@ export const entry: LibraryEntry = {
     says: 'One copy is torn, the other is whole: what was there is not lost.',
   },
   code: ['storage/model/stable-storage/stable.ts', 'storage/model/stable-storage/careful.ts'],
+  claims: [
+    {
+      section: 'fault-tolerance',
+      position: 12,
+      text: 'Stable storage uses copies of a disk block to make its writes atomic.',
+      step: 'always-one',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('a limit on rereading a bad block', 'stable-operations-finish', {
       args: { 'stable-store': { reads: 0 } },

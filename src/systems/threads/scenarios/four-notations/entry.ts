@@ -28,6 +28,14 @@ export const entry: LibraryEntry = {
     'threads/model/producer-consumer.ts',
     'threads/model/tree-sum.ts',
   ],
+  claims: [
+    {
+      section: 'parallelism',
+      position: 4,
+      text: 'Conventional languages such as Ada, Modula-2+ and Algol 68 can express parallel processes.',
+      step: 'problem',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('WHILE around Wait', 'buffer-bounds', {
       parameters: { waitingTest: 'if' },

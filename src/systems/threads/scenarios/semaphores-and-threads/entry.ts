@@ -20,6 +20,20 @@ export const entry: LibraryEntry = {
   ],
   moment: { step: 'p', says: 'A semaphore keeps a second thread out of the critical section.' },
   code: ['threads/model/server.ts', '../kernel/process/semaphores.ts'],
+  claims: [
+    {
+      section: 'structure',
+      position: 3,
+      text: 'Communication blocks, and a program gets its parallelism from threads in one address space.',
+      step: 'overlap',
+    },
+    {
+      section: 'structure',
+      position: 4,
+      text: 'These threads synchronize with semaphores.',
+      step: 'p',
+    },
+  ],
   mutants: [
     mutant('semaphore', 'mutual-exclusion', { parameters: { semaphores: 'off' }, faults: [] }),
     mutant('V after every P', 'workers-respond', { parameters: { forgetAt: 1 }, faults: [] }),

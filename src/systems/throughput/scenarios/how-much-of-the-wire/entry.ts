@@ -17,6 +17,22 @@ export const entry: LibraryEntry = {
   ],
   code: ['throughput/model/transfer.ts'],
   moment: { step: 'idle', says: 'The wire is idle while the host prepares each packet.' },
+  claims: [
+    {
+      section: 'communication',
+      position: 6,
+      text: 'With a slow protocol, a file transfer gets only a small part of a fast network’s bandwidth.',
+      step: 'ask-upgrade',
+    },
+    {
+      section: 'communication',
+      position: 8,
+      text: 'On an Ethernet, the best protocols move about 5 Mb/s, and TCP/IP at most 3 Mb/s.',
+      step: 'ask-layered',
+      basis:
+        'We fitted the costs to these two figures, and the layered protocol is not TCP/IP itself.',
+    },
+  ],
   mutants: [
     mutant('sequence numbers', 'bulk-in-order', {
       args: { 'bulk-receiver': { sequenceCheck: 'off' } },

@@ -32,6 +32,14 @@ export const entry: LibraryEntry = {
     step: 'presumed-abort',
     says: 'Each participant forces COMMIT and acknowledges it, only so that the coordinator may forget.',
   },
+  claims: [
+    {
+      section: 'fault-tolerance',
+      position: 10,
+      text: 'Such a service can be efficient, and Camelot is an example.',
+      step: 'presumed-abort',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('the write-ahead rule', 'log-before-page', {
       parameters: { logBeforePage: 'off' },

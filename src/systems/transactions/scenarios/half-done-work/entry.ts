@@ -26,6 +26,20 @@ export const entry: LibraryEntry = {
     says: 'The debit is on the disk, the credit is not, and recovery cannot tell.',
   },
   code: ['transactions/model/number-server/number-files.ts', 'transactions/model/transfer.ts'],
+  claims: [
+    {
+      section: 'fault-tolerance',
+      position: 2,
+      text: 'A crash interrupts work, and recovery must find out how far it had got.',
+      step: 'problem',
+    },
+    {
+      section: 'fault-tolerance',
+      position: 3,
+      text: 'An atomic transaction leaves either all of its actions done or none.',
+      step: 'buffered',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('replying to an abort', 'transaction-requests-finish', {
       parameters: { ending: 'abort', failAtMs: 0 },

@@ -30,6 +30,20 @@ export const entry: LibraryEntry = {
     says: 'No account has changed, yet the transaction is committed.',
   },
   code: ['transactions/model/intentions/server.ts', 'transactions/model/intentions/recovery.ts'],
+  claims: [
+    {
+      section: 'fault-tolerance',
+      position: 6,
+      text: 'An intentions list records the changes first, and one flag commits them.',
+      step: 'flag',
+    },
+    {
+      section: 'fault-tolerance',
+      position: 7,
+      text: 'If a crash interrupts a committed list, it is safe to apply the whole list again.',
+      step: 'crash-again',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('replying to an abort', 'transaction-requests-finish', {
       parameters: { end: 'abort', cutAfter: 0 },

@@ -23,6 +23,14 @@ export const entry: LibraryEntry = {
   ],
   code: ['transactions/model/nested/nested-site.ts', 'transactions/model/nested/trip-client.ts'],
   moment: { step: 'alternative', says: 'One child has aborted, and its siblings keep their work.' },
+  claims: [
+    {
+      section: 'fault-tolerance',
+      position: 8,
+      text: 'With nested transactions, a part can fail while the whole goes on.',
+      step: 'child-aborts',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('provisional child commits', 'no-child-survives-top-abort', {
       parameters: { childCommit: 'at-once', end: 'abort' },

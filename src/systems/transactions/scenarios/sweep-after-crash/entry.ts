@@ -26,6 +26,20 @@ export const entry: LibraryEntry = {
     step: 'sweep',
     says: 'One abort releases a window, a lock, a file and an update on three machines.',
   },
+  claims: [
+    {
+      section: 'fault-tolerance',
+      position: 4,
+      text: 'Each action carries the identifier of its transaction.',
+      step: 'tag',
+    },
+    {
+      section: 'fault-tolerance',
+      position: 9,
+      text: 'The operating system can offer transactions as a basic service, as QuickSilver does.',
+      step: 'sweep',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('clean-up by transaction', 'nothing-bears-the-tid', {
       parameters: { cleanup: 'off' },

@@ -44,6 +44,14 @@ export const entry: LibraryEntry = {
     step: 'instant',
     says: 'One record on one disk, and all machines have committed; only one of them knows.',
   },
+  claims: [
+    {
+      section: 'fault-tolerance',
+      position: 5,
+      text: 'A commit makes all the actions permanent, and an abort undoes them all.',
+      step: 'instant',
+    },
+  ],
   mutants: [
     mutant('asking for the decision', 'transactions-terminate', {
       args: { 'commit-watcher': { inquires: 'off' } },

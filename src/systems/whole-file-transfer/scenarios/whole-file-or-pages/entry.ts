@@ -25,6 +25,16 @@ export const entry: LibraryEntry = {
     step: 'whole-file',
     says: 'One request brings the whole file into the client’s cache.',
   },
+  claims: [
+    {
+      section: 'structure',
+      position: 6,
+      text: 'Andrew spares its servers by moving whole files, which works because most files are small.',
+      step: 'times',
+      basis:
+        'We invented the cost of a request. Pages win if a program reads only a small part of its file.',
+    },
+  ],
   mutants: [
     mutant.withoutFaults('transferring the data', 'services-agree', {
       args: { 'volume-server': { omit: 'transfer' } },
