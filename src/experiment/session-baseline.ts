@@ -20,7 +20,11 @@ function latestOutage(interventions: readonly Intervention[]): Intervention[] {
 export function sessionBaseline(inputs: RunInputs): RunInputs {
   const { interventions } = inputs
   const outage = latestOutage(interventions)
-  const omitted = outage.length > 0 ? outage : interventions.slice(-1)
+  return withoutEntries(inputs, outage.length > 0 ? outage : interventions.slice(-1))
+}
+
+export function withoutEntries(inputs: RunInputs, omitted: readonly Intervention[]): RunInputs {
+  const { interventions } = inputs
   const first = interventions.find(isFromTerminal)
   return {
     ...inputs,

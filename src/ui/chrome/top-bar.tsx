@@ -5,10 +5,10 @@ import { Button } from '../controls/button.tsx'
 import { useHeadingFocus } from '../controls/focus.ts'
 import { useIsNarrow } from '../controls/use-narrow.ts'
 import { More } from '../more/more.tsx'
+import { comparisonsHere } from '../store/changes/before.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { linkOf } from '../store/links/link.ts'
 import { placeOf } from '../store/modes/mode.ts'
-import { runToCompare } from '../store/runs/on-screen.ts'
 import { draftOf, isOnlyCode, showsCode } from '../store/scenario.ts'
 import { finishDraft } from '../store/story/annotating.ts'
 import { PlaceMenu, PlaceSwitch } from '../story/place-switch.tsx'
@@ -138,11 +138,11 @@ export function Comparison({
 }): ReactElement | null {
   const compare = useApp((s) => s.compare)
   const isShown = useApp((s) => s.other !== null)
-  if (!useApp((s) => isShown || (isOffered && runToCompare(s) !== null))) return null
+  if (!useApp((s) => isShown || (isOffered && comparisonsHere(s).length > 0))) return null
   const label = isShown ? 'Stop comparing' : 'Compare runs'
   const toggle = ({ currentTarget }: MouseEvent): void => {
     currentTarget.parentElement?.querySelector<HTMLElement>('.more > .btn')?.focus()
-    compare(!isShown)
+    compare(isShown ? null : undefined)
   }
   return (
     <Button

@@ -23,6 +23,7 @@ import { LecturePlace } from '../story/progress.tsx'
 import { Results } from '../story/results.tsx'
 import { ExperimentText, experimentProgress } from './experiment-text.tsx'
 import { KeptValues } from './kept-values.tsx'
+import { ShowBoth } from './show-both.tsx'
 
 /** The values that the experiment tries, unless they stay through the steps already. */
 function triedValues(state: AppState): string {
@@ -184,6 +185,7 @@ export function NextMoves(): ReactElement {
   const { intervene } = store.getState()
   const moves = useApp((s) => (isAtResult(s) ? explanationHere(s)?.next : undefined))
   const tried = useApp((s) => (isAtResult(s) ? triedValues(s) : ''))
+  const isDecided = useApp(isAtResult)
   const byHand = useApp((s) => isByHand(s.inputs?.parameters ?? {}))
   const offer = (label: string, act: () => void): ReactElement => (
     <Button key={label} look="quiet" onClick={movingFocus(act)}>
@@ -204,6 +206,7 @@ export function NextMoves(): ReactElement {
             keepTriedValues(store),
           )
         : null}
+      {isDecided ? <ShowBoth look="quiet" /> : null}
     </div>
   )
 }

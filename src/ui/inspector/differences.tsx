@@ -5,6 +5,7 @@ import { type MetricRow, metricRows } from '../../analysis/metrics-view.ts'
 import { firstDifference } from '../../analysis/timeline/first-difference.ts'
 import { moment } from '../../analysis/wording/numbers.ts'
 import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
+import { cursorIn } from '../store/pictures/other-cursor.ts'
 import { Glyph } from '../theme/glyphs.tsx'
 
 export function Differences(): ReactElement | null {
@@ -20,7 +21,7 @@ export function Differences(): ReactElement | null {
   if (!run?.summary || !other?.summary)
     return <p className="inspect-note">Simulating the other run…</p>
   const one = { ...run, prefix: run.trace.prefix(cursor) }
-  const two = { ...other, prefix: other.trace.prefix(cursor) }
+  const two = { ...other, prefix: other.trace.prefix(cursorIn(store.getState(), other, cursor)) }
   const blocks = blockRows(one, two).filter(({ differs }) => differs)
   const rows = metricRows(run.summary.metrics, named ?? [], other.summary.metrics)
   const isOwn = ({ name }: MetricRow) => named?.some((each) => each.name === name)

@@ -67,11 +67,11 @@ function selectIn(state: Store, comparedRun: 1 | 2): boolean {
 function closeOne(state: Store): void {
   if (state.enlargement) return state.enlarge(null)
   const { presenting, other, notice, pane, mode, listsSuggestions, selection } = state
-  if (presenting) return other ? state.compare(false) : state.present(false)
+  if (presenting) return other ? state.compare(null) : state.present(false)
   if (notice) state.notify(null)
   else if (pane !== 'story' || mode.kind === 'map' || listsSuggestions) state.setPane('story')
   else if (selection) state.select(null)
-  else state.compare(false)
+  else state.compare(null)
 }
 
 export const KEYS: readonly Key[] = [
@@ -225,8 +225,8 @@ export const KEYS: readonly Key[] = [
   {
     keys: ['c'],
     shown: ['C'],
-    does: 'Compare two runs.',
-    act: (s) => s.compare(s.other === null),
+    does: 'Show both runs, with and without your change.',
+    act: (s) => (s.comparison ? s.compare(null) : s.compare()),
   },
   {
     keys: ['d'],

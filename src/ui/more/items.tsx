@@ -7,10 +7,11 @@ import { addLinks } from '../lecture/stored-lecture.ts'
 import { editText } from '../loading/edit-text.ts'
 import { FILES, fileStem } from '../share/files.ts'
 import type { Store } from '../store/app-state.ts'
+import { comparisonsHere } from '../store/changes/before.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { onlyTab } from '../store/inside/level-here.ts'
 import { linkOf } from '../store/links/link.ts'
-import { hasWire, hasWireTab, runToCompare } from '../store/runs/on-screen.ts'
+import { hasWire, hasWireTab } from '../store/runs/on-screen.ts'
 import { draftOf, isRound, showsCode } from '../store/scenario.ts'
 import { startAnnotating } from '../store/story/annotating.ts'
 import { hasUnseenSuggestions } from '../story/suggestions.tsx'
@@ -47,7 +48,7 @@ function runItems(state: Store): Item[] {
   return [
     hasUnseenSuggestions(state) && ['Things to try', () => state.listSuggestions(true)],
     (isNarrow || presenting) && ['Parameters', () => state.setPane('parameters')],
-    !other && runToCompare(state) !== null && ['Compare runs', () => state.compare(true)],
+    !other && comparisonsHere(state).length > 0 && ['Compare runs', () => state.compare()],
     isSwept && ['Parameter sweep', () => state.openLab(`view=sweep&scenario=${document?.id}`)],
     ['Results and state', () => state.setPane('run')],
     showsTabs && hasWire(state) && !hasWireTab(state) && ['Wire', () => state.setTab('wire')],

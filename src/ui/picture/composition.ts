@@ -53,7 +53,7 @@ export function stepOfPicture(
  * The second run follows the clock of the first, because at another pace the slower run could seem to win.
  * It is complete when the first is.
  */
-function pacedCursor(cursor: Cursor, lead: PictureStep, step: PictureStep): Cursor {
+export function pacedCursor(cursor: Cursor, lead: PictureStep, step: PictureStep): Cursor {
   if (!lead.first !== !step.first || compareCursors(cursor, lead.to) >= 0) return step.to
   const elapsed = Math.max(0, cursor.time - (lead.first ?? BEGIN).time)
   const time = (step.first ?? BEGIN).time + elapsed

@@ -4,8 +4,7 @@ import { memo, type ReactElement, useEffect, useState } from 'react'
 import { LessonSvg } from '../picture/lesson-svg.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { withCauses } from '../store/pictures/experiment-focus.ts'
-import { figuresHere, pictureRuns } from '../store/pictures/step-focus.ts'
-import { loadPlots } from '../store/pictures/sweep-plots.ts'
+import { loadPlotsHere, pictureRuns } from '../store/pictures/step-focus.ts'
 import { withCharts } from '../timeline/page-charts.ts'
 
 /** It is laid out as on a projector of 1280 × 720 pixels, and then scaled. */
@@ -17,7 +16,7 @@ function Frame({ page }: { readonly page: AppState | null }): ReactElement {
   useEffect(() => {
     if (!page?.document) return
     let isWanted = true
-    void loadPlots(page.document, figuresHere(page)).then(() => isWanted && setPlotted(page))
+    void loadPlotsHere(page).then(() => isWanted && setPlotted(page))
     return () => {
       isWanted = false
     }

@@ -10,8 +10,7 @@ import { legibleSize } from '../picture/legible-height.ts'
 import { LessonSvg } from '../picture/lesson-svg.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { linkOf } from '../store/links/link.ts'
-import { figuresHere, pictureRuns } from '../store/pictures/step-focus.ts'
-import { loadPlots } from '../store/pictures/sweep-plots.ts'
+import { loadPlotsHere, pictureRuns } from '../store/pictures/step-focus.ts'
 import { isRound } from '../store/scenario.ts'
 import { allFeedback, joinTexts, pageText } from '../store/story/page-text.ts'
 import { questionHere } from '../store/story/questions.ts'
@@ -53,7 +52,7 @@ export async function printHandout(
     lesson.end,
     ...lesson.steps.flatMap(({ state, answer }) => [state, answer ?? state]),
   ]
-  await loadPlots(state.document, shown.flatMap(figuresHere))
+  await Promise.all(shown.map(loadPlotsHere))
   const hasMap = parts.map && !keepsAnswers(lesson, parts)
   const maps = hasMap ? await lessonMaps(state.document, state.whatIf.kind, signal) : []
   signal.throwIfAborted()

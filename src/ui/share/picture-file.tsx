@@ -8,8 +8,7 @@ import { loadLessonModel } from '../picture/load-model.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 import { isMapping, mapLines, showsMap } from '../store/changes/what-if.ts'
 import { withCauses } from '../store/pictures/experiment-focus.ts'
-import { figuresHere, pictureRuns, secondRunOf } from '../store/pictures/step-focus.ts'
-import { loadPlots } from '../store/pictures/sweep-plots.ts'
+import { loadPlotsHere, pictureRuns, secondRunOf } from '../store/pictures/step-focus.ts'
 import { tabHere } from '../store/pictures/tab.ts'
 import { KIND_QUESTIONS } from '../what-if/kinds.ts'
 import { copyOfScreen } from './screen-copy.ts'
@@ -30,7 +29,7 @@ export function renderOffPage(picture: ReactElement): Element {
 /** The Diagram is drawn again, so that its file has the same size on every screen. */
 async function diagramOf(state: AppState, run: RunView): Promise<Element> {
   for (const each of [run, secondRunOf(state)]) if (each) await loadLessonModel(each)
-  if (state.document) await loadPlots(state.document, figuresHere(state))
+  await loadPlotsHere(state)
   const runs = withCauses(state, pictureRuns(state))
   const size = { ...SIZE, height: SIZE.height * (state.other ? runs.length : 1) }
   return renderOffPage(<LessonSvg runs={runs} size={size} event={state.chosenEvent ?? undefined} />)

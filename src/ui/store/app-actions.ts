@@ -5,7 +5,7 @@ import type { Layer } from '../../trace/record.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../trace/run-inputs.ts'
 import type { TypedFault } from '../../trace/typed-faults.ts'
 import type { Enlargement } from '../picture/enlargement.ts'
-import type { AppState, Mark, Notice, Opening, Pane, Tab } from './app-state.ts'
+import type { AppState, Comparison, Mark, Notice, Opening, Pane, Tab } from './app-state.ts'
 import type { Theme } from './first-theme.ts'
 import type { Place } from './modes/mode.ts'
 
@@ -55,7 +55,8 @@ export interface AppActions {
   choose(choice: number): void
   guess(value: number): void
   reveal(): void
-  compare(on: boolean): void
+  /** Null ends the comparison. Without an argument, it is about the user's faults, or else their latest value. */
+  compare(comparison?: Comparison | null): void
   toDifference(): void
   setSingleKeys(on: boolean): void
   setBlank(on: boolean): void

@@ -44,6 +44,12 @@ export interface Mark {
   readonly comparedRun?: 1 | 2
 }
 
+/** The change that the second run lacks. A link of 1.7.0 or earlier may name any run instead. */
+export type Comparison =
+  | { readonly kind: 'value'; readonly key: string }
+  | { readonly kind: 'faults' }
+  | { readonly kind: 'linked'; readonly inputs: RunInputs }
+
 /** Playback that stops at a given instant. */
 export interface Approach {
   readonly from: Cursor
@@ -165,8 +171,8 @@ export interface AppState {
   readonly whyAnswer: Explanation | null | undefined
   /** The second run, while it is being simulated. */
   readonly pendingOther: RunInputs | null
-  /** The run that Compare would show. */
-  readonly comparisonCandidate: RunView | null
+  /** What Show both compares. `other` follows it. */
+  readonly comparison: Comparison | null
   /** Incremented as the trace grows, so that views redraw. */
   readonly traceVersion: number
   /** Where each story step begins; null if it does not occur in this run. */

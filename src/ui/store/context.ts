@@ -4,6 +4,7 @@ import { useStore } from 'zustand'
 import type { StoreApi } from 'zustand/vanilla'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { Mark, RunView, Store } from './app-state.ts'
+import { cursorIn } from './pictures/other-cursor.ts'
 import { runOf } from './runs/on-screen.ts'
 
 export const StoreContext = createContext<StoreApi<Store> | null>(null)
@@ -56,7 +57,7 @@ export interface SelectedRun {
 export function useSelectedRun(intervalMs = SETTLE_MS): SelectedRun | null {
   const run = useApp((s) => runOf(s, s.selection))
   useApp((s) => s.traceVersion)
-  const cursor = useSettledCursor(intervalMs)
+  const cursor = cursorIn(useAppStore().getState(), run, useSettledCursor(intervalMs))
   return run && { run, cursor, prefix: run.trace.prefix(cursor) }
 }
 

@@ -155,22 +155,21 @@ describe('predicting', () => {
 describe('another run', () => {
   test('a parameter that cannot be turned so is refused with a sentence', () => {
     state().setParameter('retriesMax', 99)
-    expect(state().refused ?? '').toMatch(/retriesMax/)
+    expect(state().notice?.sentence).toMatch(/retriesMax/)
     state().setParameter('retriesMax', 5)
-    expect(state().refused).toBe(null)
+    expect(state().notice).toBe(null)
   })
 
   test('what is done is kept in the order of time, and can be taken out', async () => {
     await act((s) => s.intervene({ time: 5e6, action: 'crash', target: 'S' }))
     state().intervene({ time: 1e6, action: 'crash', target: 'A' })
     expect(state().inputs?.interventions.map(({ target }) => target)).toEqual(['A', 'S'])
-    expect(state().comparisonCandidate).not.toBe(null)
     state().removeIntervention(0)
     expect(state().inputs?.interventions.map(({ target }) => target)).toEqual(['S'])
   })
 
   test('comparing wants another run', () => {
-    state().compare(true)
+    state().compare()
     expect(state().notice?.sentence).toMatch(/only one run/)
     state().toDifference()
     expect(state().other).toBe(null)

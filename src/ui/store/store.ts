@@ -25,10 +25,10 @@ import { finishApproach } from './playback/lesson-playback.ts'
 import { navigationActions } from './playback/navigation.ts'
 import { keepClockRunning } from './playback/sandbox-clock.ts'
 import { openPresenterWindow } from './presenter-window.ts'
-import { compare } from './runs/comparison.ts'
+import { compare, followComparison } from './runs/comparison.ts'
 import { expectLesson } from './runs/expect-lesson.ts'
 import { extendHorizon } from './runs/horizon.ts'
-import { loadModels } from './runs/models.ts'
+import { awaitsSecondRun, loadModels } from './runs/models.ts'
 import { Runs } from './runs/runs.ts'
 import { trailCursor } from './runs/trailing.ts'
 import { isReady, runWaitingMoves } from './runs/when-ready.ts'
@@ -132,16 +132,17 @@ export function addActions(
     ...screenActions(store, find),
     cancelRun: () => runs.cancel(),
     goUp: () => goUp(store),
-    compare: (on) => {
-      if (on) leaveTo(store, null)
-      compare(store, on)
+    compare: (comparison) => {
+      if (comparison !== null) leaveTo(store, null)
+      compare(store, comparison)
     },
     expectLesson: (id) => void expectLesson(store, runs, find, id),
     ...navigationActions(store),
     ...viewActions(store),
     ...modeActions(store),
   }
-  runWaitingMoves(store)
+  followComparison(store)
+  runWaitingMoves(store, awaitsSecondRun)
   loadModels(store)
   store.setState({ ...actions, runs })
   // A question's background run starts when the question opens, so that the answer is ready in time.

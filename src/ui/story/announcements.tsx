@@ -15,10 +15,11 @@ import { latestResult } from '../sandbox/latest-events.tsx'
 import { rowsHere } from '../sandbox/press-rows.ts'
 import type { Answer, AppState } from '../store/app-state.ts'
 import { experimentStep, explanationHere, isAtResult } from '../store/changes/experiment.ts'
-import { useApp, useSettledCursor } from '../store/context.ts'
+import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
 import { findLevel } from '../store/inside/level-here.ts'
 import { answerHere } from '../store/modes/mode.ts'
 import { isListFolded, shownLines } from '../store/pictures/experiment-focus.ts'
+import { cursorIn } from '../store/pictures/other-cursor.ts'
 import { hasClock } from '../store/playback/sandbox-clock.ts'
 import { shownState } from '../store/runs/held.ts'
 import { runsOnScreen } from '../store/runs/on-screen.ts'
@@ -139,6 +140,7 @@ function experimentSentence(state: AppState): string {
 }
 
 function useViolations(): readonly string[] {
+  const store = useAppStore()
   const run = useApp((s) => s.run)
   const other = useApp((s) => s.other)
   // The settled cursor trails a change of run by one render, which would announce a later violation.
@@ -155,7 +157,10 @@ function useViolations(): readonly string[] {
   const [first, second] = useComposedRuns() ?? []
   return [
     ...runsOnScreen({ run, other }).flatMap((each, i) =>
-      told(invariantsAt(each, each.trace.prefix(cursor)), i > 0 ? 'In run 2: ' : ''),
+      told(
+        invariantsAt(each, each.trace.prefix(cursorIn(store.getState(), each, cursor))),
+        i > 0 ? 'In run 2: ' : '',
+      ),
     ),
     ...(second && second.trace !== first?.trace
       ? told(invariantsAt(second, second.prefix), `In “${second.title}”: `)

@@ -24,6 +24,7 @@ import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
 import { answerHere, experimentHere } from '../store/modes/mode.ts'
 import { showWhy } from '../store/pictures/experiment-focus.ts'
+import { cursorIn } from '../store/pictures/other-cursor.ts'
 import { runsOnScreen } from '../store/runs/on-screen.ts'
 import { challengeHere } from '../store/scenario.ts'
 import { questionHere } from '../store/story/questions.ts'
@@ -231,7 +232,9 @@ export function InvariantList({
     runsOnScreen({ run, other }).map((each) => ({
       ...each,
       // A challenge's verdict is about the whole run.
-      prefix: challenge ? each.trace.length : each.trace.prefix(cursor),
+      prefix: challenge
+        ? each.trace.length
+        : each.trace.prefix(cursorIn(store.getState(), each, cursor)),
     }))
   if (!document) return null
   const picture = pictureOf(store.getState())

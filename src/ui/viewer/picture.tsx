@@ -42,6 +42,7 @@ import { tabHere } from '../store/pictures/tab.ts'
 import { useMagnifying } from '../store/pictures/use-magnifying.ts'
 import { usePlots } from '../store/pictures/use-plots.ts'
 import { replacesCards, showsCode } from '../store/scenario.ts'
+import { type DrawnRuns, RunSwitch } from './run-switch.tsx'
 import { type StageShare, useStageShare } from './stage-share.ts'
 
 const PRINTED_SIZE = { width: 840, height: 700 }
@@ -101,9 +102,7 @@ export function Picture(): ReactElement {
   const { selection } = state
   const model = lessonModelOf(state.run)
   usePlots()
-  const magnifying = useMagnifying()
   const share = useStageShare()
-  const isPrinting = usePrinting()
   const onPick = useCallback(
     (picked: Picked) => void (model && pick(store, model, picked)),
     [store, model],
@@ -112,6 +111,22 @@ export function Picture(): ReactElement {
   if (!model || (awaitsExplanation(state) && state.refused === null))
     return <p className="picture-wait">{state.refused ?? 'Simulating…'}</p>
   const runs = withCauses(state, pictureRuns(state, model)).map((run) => withStageShare(run, share))
+  return (
+    <RunSwitch {...{ state, runs, selection, onPick }}>
+      {(drawn) => <PictureOfTab state={state} {...drawn} />}
+    </RunSwitch>
+  )
+}
+
+function PictureOfTab({
+  state,
+  runs,
+  selection,
+  onPick,
+}: DrawnRuns & { readonly state: AppState }): ReactElement {
+  const store = useAppStore()
+  const magnifying = useMagnifying()
+  const isPrinting = usePrinting()
   const tab = tabHere(state)
   if (tab === 'diagram' && state.pane === 'run' && state.figure === null)
     return (
@@ -136,7 +151,7 @@ export function Picture(): ReactElement {
         {...magnifying}
         scrolls
         overlay={(svg, panels) =>
-          runs[0] && !runs[0].isReadOnly ? (
+          runs[0] && !runs[0].isReadOnly && runs[0].model.trace === state.run?.trace ? (
             <LaneGestures
               svg={svg}
               run={runs[0]}
@@ -158,7 +173,7 @@ export function Picture(): ReactElement {
   const timed = withoutExtraFigure(runs)
   return (
     <MachinesAbove
-      {...{ state, timed, onPick }}
+      {...{ state: { ...state, selection }, timed, onPick }}
       isEnlarged={state.presenting && tab === 'timeline'}
     >
       <div className="timeline-place">

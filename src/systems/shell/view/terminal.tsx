@@ -24,6 +24,8 @@ import { countWhile } from '../../../base/search.ts'
 
 export { CommandCaption } from './caption-bar.tsx'
 
+import { cursorIn } from '../../../ui/store/pictures/other-cursor.ts'
+
 const SCROLLBACK = 1000
 
 /** Keeps the previous run while the next one arrives, so that the prompt never loses the focus. */
@@ -50,7 +52,7 @@ export function Terminal(): ReactElement | null {
   const [chosenLarge, setLarge] = useState<boolean>()
   const run = useFinishedRun(isOther)
   const count = useApp((s) => {
-    const prefix = run?.trace.prefix(s.cursor) ?? 0
+    const prefix = run?.trace.prefix(cursorIn(s, run)) ?? 0
     return run ? countWhile(terminalRecords(run.trace), ({ index }) => index < prefix) : 0
   })
   const records = useMemo(

@@ -21,7 +21,7 @@ async function* valueLinks(): AsyncGenerator<NamedLink> {
     yield [`the parameters of ${id}`, linkOf(state())]
     for (const value of values) await act(({ setParameter }) => setParameter(key, value))
     yield [`another ${key} in ${id}`, linkOf(state())]
-    await act(({ compare }) => compare(true))
+    await act(({ compare }) => compare())
     yield [`two values of ${key} in ${id}`, linkOf(state())]
     await act(({ setPane }) => setPane('run'))
     yield [`the results for two values of ${key} in ${id}`, linkOf(state())]
@@ -32,7 +32,7 @@ async function* faultLinks(): AsyncGenerator<NamedLink> {
   const { state, act, open } = testPage()
   await open(libraryDocument('two-phase-commit'))
   await act(({ intervene }) => intervene({ time: 90e6, action: 'crash', target: 'C' }))
-  await act(({ compare }) => compare(true))
+  await act(({ compare }) => compare())
   yield ['a run with and without a crash', linkOf(state())]
   await act(({ setTab }) => setTab('timeline'))
   yield ['the Timeline with and without a crash', linkOf(state())]

@@ -7,8 +7,7 @@ import type { PictureRun } from '../../picture/moment.ts'
 import { sceneOf } from '../../picture/scene.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { withCauses } from '../../store/pictures/experiment-focus.ts'
-import { figuresHere, pictureRuns } from '../../store/pictures/step-focus.ts'
-import { loadPlots } from '../../store/pictures/sweep-plots.ts'
+import { loadPlotsHere, pictureRuns } from '../../store/pictures/step-focus.ts'
 import { withCharts } from '../../timeline/page-charts.ts'
 import { renderOffPage, svgFile, toPng } from '../picture-file.tsx'
 import type { SlidePicture } from './slide.ts'
@@ -92,7 +91,7 @@ export async function drawDiagram(
   state: AppState,
   casePart?: History['still'],
 ): Promise<SlidePicture | null> {
-  if (state.document) await loadPlots(state.document, figuresHere(state))
+  await loadPlotsHere(state)
   const runs = casePart
     ? pictureRuns(state).map((run) => withStillHistory(run, casePart))
     : withCauses(state, pictureRuns(state))

@@ -4,7 +4,6 @@ import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../../analysis/cursors.ts'
 import { bindDocument } from '../../../document/binding/bind.ts'
 import type { Values } from '../../../document/parameters.ts'
-import { TAKEAWAY } from '../../../document/story/pictures.ts'
 import type { ParameterValue } from '../../../trace/run-inputs.ts'
 import type { AppState, Notice, Store } from '../app-state.ts'
 import { changeRun } from '../modes/change-run.ts'
@@ -15,6 +14,7 @@ import { modeWith } from '../modes/recognise.ts'
 import { playExperiment, showResult } from '../playback/experiment-playback.ts'
 import { endOf, jump, playTo } from '../playback/lesson-playback.ts'
 import { removedMachineNotice } from '../runs/removed-machine.ts'
+import { asSentence } from '../runs/runs.ts'
 import { afterRun } from '../runs/when-ready.ts'
 import { hasStory, showsCode } from '../scenario.ts'
 import { mainInputs, returnToPage, showStep } from '../story/step-runs.ts'
@@ -26,6 +26,7 @@ import {
   differingValues,
   parameterIn,
   withoutChanges,
+  withoutKeys,
   withoutValues,
   withValues,
 } from './values.ts'
@@ -55,37 +56,60 @@ export function explainChanges(
   afterRun(store, () => (state.pane === 'story' ? playExperiment(store, null) : showResult(store)))
 }
 
-/** The simulator accepts a line that names a missing machine, so a session is checked before it runs again. */
-function actionInTheWay(store: StoreApi<Store>, values: Values): Notice | null {
+const NOTHING_CHANGED = 'Nothing was changed.'
+
+/** Why the values cannot be set. The simulator accepts a line that names a missing machine, so a session is checked here too. */
+function obstacleTo(store: StoreApi<Store>, values: Values): Notice | null {
   const state = store.getState()
   const { document, inputs, run } = state
-  if (!document || !inputs || !run || !hasTyped(state)) return null
+  if (!document || !inputs) return null
   const next = bindDocument(document, inputs.parameters, values)
+  if (!next.ok) return { sentence: `${asSentence(next.sentence)} ${NOTHING_CHANGED}` }
+  if (!run || !hasTyped(state)) return null
   const { parameters } = withValues(inputs, values)
-  return next.ok ? removedMachineNotice(store, { ...run, inputs }, next.bound, parameters) : null
+  return removedMachineNotice(store, { ...run, inputs }, next.bound, parameters)
 }
 
-/** Stays on the step if the new run has its events, and otherwise explains the new run. */
+/** A value stays through the steps unless it is the step's own. */
+function keptAfter(state: AppState, values: Values): Pick<AppState, 'changes' | 'main'> {
+  const { document, inputs } = state
+  if (!document || !inputs) return withoutValues(state, [])
+  const own = withoutChanges({ ...state, document, changes: values }, inputs)
+  const usual = Object.keys(values).filter((key) => parameterIn(document, own, key) === values[key])
+  const [rest, added] = [withoutValues(state, usual), withoutKeys(values, usual)]
+  const isKept = hasStory(state) && !showsCode(state) && !hasTyped(state)
+  return isKept && Object.keys(added).length > 0 ? withKept({ ...state, ...rest }, added) : rest
+}
+
+/** Show both stays open, and turns to the parameter that is being set. */
+function comparisonAfter({ comparison }: AppState, values: Values): AppState['comparison'] {
+  if (!comparison || comparison.kind === 'faults') return comparison
+  const [key, ...others] = Object.keys(values)
+  return key && others.length === 0 ? { kind: 'value', key } : null
+}
+
 export function setParameter(store: StoreApi<Store>, key: string, value: ParameterValue): void {
   const state = store.getState()
-  const { document, inputs, waiting } = state
-  const experiment = experimentHere(state)
-  if (!document || !inputs) return
   if (key === 'byHand' && hasStory(state) && !state.base)
-    return state.visit(value === 'on' ? 'sandbox' : 'lesson')
-  const obstacle = actionInTheWay(store, { [key]: value })
+    state.visit(value === 'on' ? 'sandbox' : 'lesson')
+  else setParameters(store, { [key]: value })
+}
+
+/** Sets the values together, because one of them alone may be refused. */
+export function setParameters(store: StoreApi<Store>, values: Values): void {
+  const state = store.getState()
+  const { inputs, waiting, notice } = state
+  const experiment = experimentHere(state)
+  if (!inputs) return
+  const obstacle = obstacleTo(store, values)
   if (obstacle) return store.setState({ menu: null, notice: obstacle })
   const page = pageHere(state)
-  const own = withoutChanges({ ...state, document, changes: { [key]: value } }, inputs)
-  const isKept = hasStory(state) && !showsCode(state) && !hasTyped(state)
-  const isUsual = parameterIn(document, own, key) === value
-  const kept = isUsual
-    ? withoutValues(state, [key])
-    : isKept
-      ? withKept(state, { [key]: value })
-      : {}
   const keepOrder = isByHandHere(state) ? watchOrder(store) : undefined
-  changeRun(store, withValues(inputs, { [key]: value }), kept)
+  changeRun(store, withValues(inputs, values), {
+    ...keptAfter(state, values),
+    comparison: comparisonAfter(state, values),
+    ...(notice?.sentence.endsWith(NOTHING_CHANGED) && { notice: null }),
+  })
   if (keepOrder && !hasTyped(state)) {
     keepOrder()
     return afterRun(store, () => showResult(store))
@@ -94,19 +118,28 @@ export function setParameter(store: StoreApi<Store>, key: string, value: Paramet
   // The moves that wait are those of an earlier change, which this one continues.
   if (waiting.length > 0) return store.setState({ waiting })
   if (state.named === null && !experiment && page === undefined) return
-  afterRun(store, () => {
-    const now = store.getState()
-    if (now.refused !== null || (experimentHere(now) && showResult(store))) return
-    const index = storyOf(now).findIndex(({ id }) => id === page)
-    const begin = now.storySteps[index]
-    const isChanged = Object.keys(now.changes).length > 0
-    if (begin) return jump(store, begin, index)
-    // The main run's story may have other steps for these values.
-    const hasOtherSteps = now.named === null && index < 0 && page !== TAKEAWAY
-    if (isChanged && !hasOtherSteps) explainChanges(store, page, experiment)
-    else if (hasOtherSteps) showStep(store, 0)
-    else returnToPage(store, page)
-  })
+  afterRun(store, () => stayOnPage(store, page, experiment))
+}
+
+/** Stays on the step if the new run has its events, and otherwise explains the new run. */
+function stayOnPage(
+  store: StoreApi<Store>,
+  page: string | undefined,
+  earlier: Experiment | null,
+): void {
+  const state = store.getState()
+  const { document, changes, refused, notify } = state
+  if (!document || refused !== null || (experimentHere(state) && showResult(store))) return
+  const index = storyOf(state).findIndex(({ id }) => id === page)
+  const begin = state.storySteps[index]
+  if (begin) return jump(store, begin, index)
+  const leftOut = index < 0 && document.story.find(({ id }) => id === page)
+  if (!leftOut && Object.keys(changes).length > 0) return explainChanges(store, page, earlier)
+  returnToPage(store, page)
+  if (leftOut)
+    notify({
+      sentence: `The step “${leftOut.title}” does not apply to these values, so this is the nearest one.`,
+    })
 }
 
 /** Takes back every value that stays through the steps. */

@@ -1,11 +1,12 @@
 /** What the user has changed: the parameters that stay through the steps, and the baseline of an experiment. */
 
 import { valueWords } from '../../../analysis/wording/numbers.ts'
+import { defaultInputs } from '../../../document/default-inputs.ts'
 import type { ScenarioDocument, StoryStep } from '../../../document/document.ts'
 import { withHorizonOf } from '../../../document/horizon.ts'
 import type { Values } from '../../../document/parameters.ts'
 import { breaksAssumption } from '../../../document/story/active-steps.ts'
-import { namedInputs, placesIn, runKey } from '../../../document/story/pictures.ts'
+import { namedInputs, type Picture, placesIn, runKey } from '../../../document/story/pictures.ts'
 import type { ParameterValue, RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState } from '../app-state.ts'
 
@@ -67,13 +68,16 @@ export function doubtsCaption(state: Changed, step: StoryStep | undefined): bool
   return isVaried(state) || breaksAssumption(document, step, inputs.parameters)
 }
 
-/** The wording of a question, the point of a comparison and the name of a level depend on the lesson's own values. */
-export const takesChanges = ({
-  ask,
-  compare,
-  inside,
-}: Pick<StoryStep, 'ask' | 'compare' | 'inside'>): boolean =>
-  (ask ?? compare ?? inside) === undefined
+/** The wording of a question and the name of a level depend on the lesson's own values. */
+export const takesChanges = ({ ask, inside }: Pick<StoryStep, 'ask' | 'inside'>): boolean =>
+  (ask ?? inside) === undefined
+
+/** The parameters in which a step's two runs differ. */
+export function comparedKeys(document: ScenarioDocument, { run, compare }: Picture): string[] {
+  if (compare?.run === undefined) return []
+  const first = run === undefined ? defaultInputs(document) : namedInputs(document, run)
+  return Object.keys(differingValues(document, first, namedInputs(document, compare.run)))
+}
 
 /** Where to look for each step in the run of `state`. */
 export function stepPlaces(

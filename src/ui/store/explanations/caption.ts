@@ -8,6 +8,7 @@ import { decisionSentence } from '../../../analysis/lesson/work.ts'
 import { stepCursors } from '../../../analysis/story/story-steps.ts'
 import type { ScenarioDocument, StoryStep } from '../../../document/document.ts'
 import { breaksAssumption } from '../../../document/story/active-steps.ts'
+import { comparedPicture, figuresOf } from '../../../document/story/pictures.ts'
 import { decisionsIn } from '../../../experiment/decisions.ts'
 import { nameOf } from '../../../experiment/events.ts'
 import type { ExplainedRun } from '../../../experiment/explanation.ts'
@@ -15,6 +16,8 @@ import { placeholderParts } from '../../../trace/placeholder.ts'
 import { stepOfPicture } from '../../picture/composition.ts'
 import { momentOf } from '../../picture/moment.ts'
 import type { Caption } from '../app-state.ts'
+import { differingValues } from '../changes/values.ts'
+import { isPlot, takenByPlot } from '../pictures/sweep-plots.ts'
 import { tryToExplain } from './try-to-explain.ts'
 
 /** A caption has room only for the last decisions of its step. */
@@ -111,6 +114,24 @@ function decisionSentences({ model }: ExplainedRun, first: number, prefix: numbe
     .map((each) => decisionSentence(model, each))
 }
 
+/** The events of one run cannot show whether a plot or a comparison still has its point. */
+function captionOfSeveralRuns(
+  document: ScenarioDocument,
+  step: StoryStep,
+  run: ExplainedRun,
+  own: ExplainedRun,
+): Pick<Caption, 'title' | 'text'> | undefined {
+  const values = differingValues(document, run.inputs, own.inputs)
+  const figures = [step, comparedPicture(step) ?? step].flatMap((each) => figuresOf(document, each))
+  const isChanged = (name: string): boolean =>
+    Object.keys(takenByPlot(document, name, values)).length > 0
+  if (figures.some(isChanged)) return { title: 'The plot with your values', text: LEFT_OUT }
+  const quotesRun = placeholderParts(step.text).some((part) => typeof part !== 'string')
+  const mayHold = !quotesRun && !breaksAssumption(document, step, run.inputs.parameters)
+  if (mayHold && figures.length > 0 && figures.every(isPlot)) return {}
+  return step.compare ? { title: 'The comparison with your values', text: LEFT_OUT } : undefined
+}
+
 /**
  * Nothing can tell whether prose is true, so this errs towards the generated words. The text stays if the picture has
  * the same events and the text has no number of its own. The title stays if it has the same kinds of events. While the
@@ -123,6 +144,8 @@ export function captionOf(
   run: ExplainedRun,
   own: ExplainedRun,
 ): Pick<Caption, 'title' | 'text'> {
+  const ofSeveral = captionOfSeveralRuns(document, step, run, own)
+  if (ofSeveral) return ofSeveral
   const [now, before] = [viewOf(document, step, run), viewOf(document, step, own)]
   const isUnaffected = now.prefix === before.prefix && beginAlike(run, own, now.prefix)
   const replaced = replacedValues(document, run, own)

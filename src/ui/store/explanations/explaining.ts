@@ -28,6 +28,7 @@ import { updateExperiment } from '../modes/go.ts'
 import type { Experiment } from '../modes/mode.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { unfoldedAtFirst } from '../pictures/history-fold.ts'
+import { cursorIn } from '../pictures/other-cursor.ts'
 import { stepFocus } from '../pictures/step-focus.ts'
 import { showExperimentStep } from '../playback/experiment-playback.ts'
 import { isRunComplete, runOf } from '../runs/on-screen.ts'
@@ -165,7 +166,7 @@ class Explainer {
   }
 
   private answerWhy(state: Store, document: ScenarioDocument): void {
-    const { pane, selection, cursor, whyAnswer } = state
+    const { pane, selection, whyAnswer } = state
     const experiment = experimentHere(state)
     if (pane !== 'why') {
       if (whyAnswer !== undefined) this.store.setState({ whyAnswer: undefined })
@@ -181,7 +182,7 @@ class Explainer {
     const baseline = isExperiment ? this.prepared(document, experiment.baseline) : usual
     if (baseline === undefined) return
     const { model } = run
-    const picture = stepFocus(state)
+    const [picture, cursor] = [stepFocus(state), cursorIn(state, view)]
     const { prefix, highlighted } = momentOf({ model, cursor }, selection ? undefined : picture)
     const subject =
       (!selection && isAtResult(state) ? experiment?.explanation?.witness : undefined) ??

@@ -167,7 +167,7 @@ test('each action adds one history entry, and Back undoes them in turn', async (
     (s) => s.storyStep(1),
     (s) => s.storyStep(1),
     (s) => s.intervene({ time: s.cursor.time, action: 'crash', target: 'P2' }),
-    (s) => s.compare(true),
+    (s) => s.compare(),
     (s) => s.setTab('timeline'),
   ]) {
     places.push(place())

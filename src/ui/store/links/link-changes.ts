@@ -30,7 +30,7 @@ const SUBJECTS = ['challenge', 'tab', 'figure', 'pane', 'code'] as const
 /** Whether the page shows something else, rather than another instant or selection of the same thing. */
 export function hasMoved(state: AppState, before: AppState): boolean {
   const modes = (its: AppState): string =>
-    [its.mode.kind, Boolean(its.annotation), Boolean(its.other ?? its.pendingOther)].join()
+    [its.mode.kind, Boolean(its.annotation), Boolean(its.comparison)].join()
   if (state.inputs !== before.inputs && !isExtended(state, before)) return true
   if (SUBJECTS.some((key) => state[key] !== before[key]) || modes(state) !== modes(before))
     return true

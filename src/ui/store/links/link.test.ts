@@ -13,6 +13,7 @@ import { faultMapOf } from '../../../what-if/fault-map.ts'
 import { ask } from '../../act/asking.ts'
 import { sceneOf } from '../../picture/scene.ts'
 import { hasShell } from '../../story/system-panels.tsx'
+import { comparisonsHere } from '../changes/before.ts'
 import { isByHandHere } from '../changes/by-hand.ts'
 import { demonstrate } from '../changes/demonstration.ts'
 import { experimentStep, explanationHere } from '../changes/experiment.ts'
@@ -25,7 +26,6 @@ import { demonstrationHere, experimentHere } from '../modes/mode.ts'
 import { isEmptySandbox } from '../modes/operations.ts'
 import { whyStep, withCauses } from '../pictures/experiment-focus.ts'
 import { pictureRuns } from '../pictures/step-focus.ts'
-import { runToCompare } from '../runs/on-screen.ts'
 import { isAnswerShown } from '../story/questions.ts'
 import { outside, stepHere } from '../story/steps.ts'
 import { linkOf, readLink } from './link.ts'
@@ -122,7 +122,7 @@ function actionsOf(store, pick) {
       state.intervene({ time: Math.round(cursor.time), action: 'crash', target: machine() }),
     suggestion: suggestions.length > 0 && (() => state.applySuggestion(pick(suggestions))),
     parameter: parameter && (() => state.setParameter(parameter.key, pick(parameter.values).value)),
-    compare: runToCompare(state) && (() => state.compare(!state.other)),
+    compare: comparisonsHere(state)[0] && (() => state.compare(state.other ? null : undefined)),
     undo: experimentHere(state) && (() => state.undo()),
     figure: hasShell(state) && (() => store.setState({ figure: pick(['activity', 'replicas']) })),
     topic: topics.length > 0 && (() => store.setState({ topic: pick(topics) })),

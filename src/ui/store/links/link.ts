@@ -22,6 +22,7 @@ import type { LinkState } from '../../../share/state.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import { download } from '../../controls/download.ts'
 import type { AppState, FindScenario, Mark, Notice, Opening, Source } from '../app-state.ts'
+import { comparedInputs } from '../changes/before.ts'
 import { experimentIndex } from '../changes/experiment.ts'
 import { isSameRun } from '../changes/values.ts'
 import { loadFailure, notLoaded } from '../load-failure.ts'
@@ -195,8 +196,8 @@ function stepOf(state: AppState): Pick<LinkState, 'step'> {
   return !step || index === currentStep({ ...state, approach: null, pinned: 0 }) ? {} : { step }
 }
 
-function compareOf({ other, pendingOther, document }: AppState): LinkState['view']['compare'] {
-  const inputs = other?.inputs ?? pendingOther
+function compareOf(state: AppState): LinkState['view']['compare'] {
+  const [{ document }, inputs] = [state, comparedInputs(state)]
   if (!inputs || !document || !fitsLink(inputs.interventions)) return null
   const { parameters, interventions } = inputs
   return { parameters: changedParameters(document, parameters), interventions }

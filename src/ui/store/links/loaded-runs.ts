@@ -5,7 +5,7 @@ import type { AppState, Opening } from '../app-state.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { experimentOf, mainOf } from './link.ts'
 
-/** Whether a link needs only runs that are already loaded. */
+/** Whether a link is to the run on screen. */
 export function sameRun(state: AppState, opening: Opening): boolean {
   const { inputs, document } = state
   if (state.screen !== 'scenario' || !inputs || !document) return false
@@ -24,11 +24,8 @@ export function sameRun(state: AppState, opening: Opening): boolean {
         amount,
       ]),
     ])
-  const second = state.other ?? state.comparisonCandidate
-  const wanted = opening.compare && key({ ...opening.inputs, ...opening.compare }, opening.document)
   return (
     key(inputs, document) === key(opening.inputs, opening.document) &&
-    (!wanted || (second !== null && key(second.inputs, document) === wanted)) &&
     JSON.stringify(mainOf(document, state.named === null ? null : state.main)) ===
       JSON.stringify(mainOf(opening.document, opening.main)) &&
     JSON.stringify(state.changes) === JSON.stringify(opening.changes ?? {}) &&

@@ -19,6 +19,7 @@ import {
 } from '../../../document/story/pictures.ts'
 import { isByHand } from '../../../trace/calls.ts'
 import type { AppState, Opening, Store } from '../app-state.ts'
+import { comparisonWith } from '../changes/before.ts'
 import { demonstrate } from '../changes/demonstration.ts'
 import { isSameRun } from '../changes/values.ts'
 import { NEW_SCENARIO } from '../initial-state.ts'
@@ -125,11 +126,16 @@ function openAsLinked(store: StoreApi<Store>, linked: Opening): void {
   })
 }
 
+export function showComparison(store: StoreApi<Store>, { inputs, compare }: Opening): void {
+  const comparison = compare ? comparisonWith(store.getState(), { ...inputs, ...compare }) : null
+  store.setState({ comparison })
+}
+
 /** Shows what the sender of the link was looking at. */
 function showView(store: StoreApi<Store>, opening: Opening, along: Partial<AppState> = {}): void {
-  const { viewpoint, selection = null, compare, inputs, isMap } = opening
+  const { viewpoint, selection = null, isMap } = opening
   store.setState({ ...viewpoint, selection, ...along })
-  if (compare) store.getState().runs.startOther({ ...inputs, ...compare })
+  showComparison(store, opening)
   if (isMap) mapThisRun(store, { selection })
 }
 
@@ -162,7 +168,7 @@ function isPageOfThisLesson(state: Store, opening: Opening): boolean {
 
 function turnPage(store: StoreApi<Store>, page: LessonPage, opening: Opening): void {
   const { tab = 'diagram', code = false } = opening
-  store.setState({ tab, code, other: null, waiting: [], awaitedPage: page })
+  store.setState({ tab, code, comparison: null, waiting: [], awaitedPage: page })
   openPage(store, page, opening)
 }
 

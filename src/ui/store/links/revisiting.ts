@@ -20,7 +20,7 @@ import {
 import { linkedMode } from '../modes/recognise.ts'
 import { openedPage } from '../story/pages.ts'
 import { sameRun } from './loaded-runs.ts'
-import { openedRun, pinnedBy } from './opening.ts'
+import { openedRun, pinnedBy, showComparison } from './opening.ts'
 
 /** The Sandbox from which the user has opened an explanation or the map, if the link leads to where it was left. */
 function sandboxLeft(state: AppState, opening: Opening): Bookmark | null {
@@ -67,10 +67,7 @@ export function revisit(store: StoreApi<Store>, opening: Opening): void {
     isRevealed: opening.isRevealed ?? false,
   })
   if (opening.tab) state.setTab(opening.tab)
-  // `sameRun` has found that the link's second run is at hand.
-  store.setState({
-    other: opening.compare ? (state.other ?? state.comparisonCandidate) : null,
-  })
+  showComparison(store, opening)
   state.select(opening.selection ?? null)
   if (opening.cursor) state.seek(opening.cursor)
   store.setState({ ...opening.viewpoint })

@@ -55,7 +55,7 @@ export function showAnswer(store: StoreApi<Store>): void {
     {
       mode: { kind: 'answer', storyStep },
       rulePart: null,
-      back: { ...bookmarkOf(state), pinned: currentStep(state), compared: null },
+      back: { ...bookmarkOf(state), pinned: currentStep(state), comparison: null },
       inputs: isSameRun ? inputs : answeringInputs(document, inputs, question, threshold),
       answers: {
         ...answers,
@@ -63,7 +63,7 @@ export function showAnswer(store: StoreApi<Store>): void {
       },
       selection: null,
       hiddenFrom: null,
-      other: null,
+      comparison: null,
       pane: 'story',
     },
     () => playAnswer(store, question, isSameRun ? cursor : null),

@@ -8,8 +8,6 @@ export interface Bookmark extends FieldsWith<'bookmark', 'position'> {
   readonly scenario: FieldsWith<'bookmark', 'scenario'>
   /** It is restored only on the way into or out of the Sandbox, and out of a rule's demonstration. Both open a tab of their own. */
   readonly sandbox: FieldsWith<'bookmark', 'sandbox'>
-  /** The run that this one was compared with. */
-  readonly compared: AppState['inputs']
   /** The page to which Next led from here, if it left the lesson or an experiment. Back on that page returns. */
   readonly ledTo?: string
   /** The other places of the lesson that Next has left. */
@@ -26,7 +24,6 @@ export function bookmarkOf(state: AppState): Bookmark {
     inputs: ((state.refused !== null && state.run) || state).inputs,
     // A step's text holds only at the step, so one that is still being played is marked at its end.
     cursor: typeof approach?.storyStep === 'number' ? approach.to : state.cursor,
-    compared: state.other?.inputs ?? null,
   }
 }
 

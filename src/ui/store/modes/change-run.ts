@@ -10,13 +10,17 @@ import { isRunComplete } from '../runs/on-screen.ts'
 import { syncQuestion } from '../story/questions.ts'
 import { type Bookmark, bookmarkOf, isLeftPage } from './bookmark.ts'
 import { go } from './go.ts'
-import { experimentHere, isOnPage, type Mode } from './mode.ts'
+import { experimentHere, isClocked, isOnPage, type Mode } from './mode.ts'
 import { modeAfter } from './recognise.ts'
 
-/** The bookmark to which Undo returns. A comparison ends with a change, and is not brought back. */
+/** In a Sandbox, both runs take the next action. Elsewhere an action ends the comparison, because its result needs the picture. */
+const lastingComparison = ({ mode, comparison }: AppState): AppState['comparison'] =>
+  isClocked(mode) && comparison?.kind !== 'linked' ? comparison : null
+
+/** The bookmark to which Undo returns. */
 export const undoBookmark = (state: AppState): Bookmark => ({
   ...bookmarkOf(state),
-  compared: null,
+  comparison: lastingComparison(state),
 })
 
 /**
@@ -63,7 +67,7 @@ export function changeRun(
     // A sentence is heard only if it differs from the one before.
     announcement: '',
     backgroundResults: {},
-    comparisonCandidate: before.run,
+    comparison: isClocked(mode) ? lastingComparison(before) : null,
     prepared: keptRuns(before, document, mode),
     ...along,
   }

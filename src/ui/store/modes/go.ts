@@ -94,7 +94,7 @@ export function returnTo(
   along: Partial<AppState> = {},
 ): void {
   const state = store.getState()
-  const { scenario, compared, sandbox, ledTo: _ledTo, companions = [], ...position } = bookmark
+  const { scenario, sandbox, ledTo: _ledTo, companions = [], ...position } = bookmark
   const isElsewhere =
     isLeftPage(bookmark) &&
     (scenario.document !== state.document || scenario.lecture !== state.lecture)
@@ -110,15 +110,10 @@ export function returnTo(
     ...(crossesSandbox && !isProtocolTab(state.tab) && sandbox),
     ...(demonstrationHere(state) && sandbox),
     selection: null,
-    other: null,
-    comparisonCandidate: null,
     hiddenFrom: null,
     ...along,
   })
-  afterRun(store, () => {
-    syncQuestion(store)
-    if (compared) state.runs.startOther(compared)
-  })
+  afterRun(store, () => syncQuestion(store))
 }
 
 /** Changes the details of the mode on screen, such as the range of its answer. It is no transition. */

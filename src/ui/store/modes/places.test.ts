@@ -215,7 +215,7 @@ test('Compare in the Lesson does not show a run of the Sandbox', async () => {
   await page.visit('sandbox')
   await page.call('begin T')
   await page.visit('lesson')
-  await page.act((s) => s.compare(true))
+  await page.act((s) => s.compare())
   expect(page.state().other.inputs).toEqual(inputs)
 })
 

@@ -7,14 +7,15 @@ import { duration } from '../../../analysis/wording/durations.ts'
 import { capital, entityTitle } from '../../../analysis/wording/names.ts'
 import { count, length } from '../../../analysis/wording/numbers.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
-import { actsOn } from '../../../trace/actions.ts'
+import { actsOn, isRepair } from '../../../trace/actions.ts'
 import { isCall } from '../../../trace/calls.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import type { ActionName } from '../../../trace/kinds.ts'
 import { NONE } from '../../../trace/record.ts'
 import { formatIntervention, type Intervention, isTyped } from '../../../trace/run-inputs.ts'
-import type { RunView } from '../app-state.ts'
-import { describeValues, differingValues } from '../changes/values.ts'
+import type { AppState, RunView } from '../app-state.ts'
+import { describeValues, differingValues, isVaried } from '../changes/values.ts'
+import { rivalRun, variedRival } from '../story/rival.ts'
 
 const DONE: Readonly<Record<ActionName, (amount: number) => string>> = {
   lose: () => 'is lost',
@@ -48,7 +49,7 @@ const DONE: Readonly<Record<ActionName, (amount: number) => string>> = {
 }
 
 function doneWords({ action, amount, text }: Intervention): string {
-  if (text !== undefined) return `runs “${text}”`
+  if (text) return `runs “${text}”`
   return DONE[action](amount ?? 0)
 }
 
@@ -78,24 +79,48 @@ function nameOf({ trace }: RunView, target: string): string {
   return trace.typeOf(entity) === EntityType.host ? target : capital(entityTitle(trace, entity))
 }
 
+/** It only stops the lesson's script, and is no action of the user's. */
+const isEmptyLine = (entry: Intervention): boolean => isTyped(entry) && !entry.text
+
+function nounFor(entry: Intervention): string {
+  if (isTyped(entry)) return 'command'
+  if (isCall(entry)) return 'operation'
+  if (entry.action === 'reboot') return 'restart'
+  return isRepair(entry.action) ? 'repair' : 'fault'
+}
+
 /** Names a run by what it has and the other lacks. */
 export function comparedRunTitle(run: RunView, other: RunView, document: ScenarioDocument): string {
   const key = (fault: Intervention): string =>
     `${formatIntervention(fault)} ${fault.amount} ${fault.text}`
   const onlyIn = (a: RunView, b: RunView): Intervention[] =>
-    a.inputs.interventions.filter((own) => !b.inputs.interventions.map(key).includes(key(own)))
+    a.inputs.interventions.filter(
+      (own) => !isEmptyLine(own) && !b.inputs.interventions.map(key).includes(key(own)),
+    )
   const values = describeValues(document, differingValues(document, run.inputs, other.inputs))
   const [first, ...more] = onlyIn(run, other)
   if (first) {
     if (run.summary?.didNotApply.includes(formatIntervention(first)) && more.length === 0)
       return 'The fault had no effect'
     const what = `${actsOn(first.action, 'link') ? capital(linkWords(first.target)) : nameOf(run, first.target)} ${doneWords(first)}${whenWords(first)}`
-    return more.length > 0 ? `${what}, and ${more.length} more` : what
+    const all = more.length > 0 ? `${what}, and ${count(more.length, 'more action')}` : what
+    return values ? `${values}; ${all}` : all
   }
   const lacked = onlyIn(other, run)
   if (values || lacked.length === 0) return values || 'The same run'
-  const kinds = new Set(
-    lacked.map((each) => (isTyped(each) ? 'command' : isCall(each) ? 'operation' : 'fault')),
+  const nouns = lacked.map(nounFor)
+  const kinds = [...new Set(nouns)].map((noun) =>
+    nouns.indexOf(noun) === nouns.lastIndexOf(noun) ? noun : `${noun}s`,
   )
-  return `Without the ${kinds.size === 1 ? [...kinds][0] : 'change'}${lacked.length > 1 ? 's' : ''}`
+  // A run that keeps other faults must not seem to have none.
+  const keepsFault = run.interventions?.some((each) => nounFor(each) === 'fault')
+  return `Without the ${keepsFault && nouns.includes('fault') ? 'added ' : ''}${kinds.length > 2 ? 'changes' : kinds.join(' and ')}`
+}
+
+/** The author's titles may name other values, so a step's two runs with the user's are named by their difference. */
+export function rivalTitles(state: AppState): string[] | undefined {
+  const { document, run } = state
+  const rival = isVaried(state) && variedRival(state) && rivalRun(state)
+  if (!document || !run || !rival) return undefined
+  return [comparedRunTitle(run, rival, document), comparedRunTitle(rival, run, document)]
 }

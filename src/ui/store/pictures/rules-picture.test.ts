@@ -137,7 +137,7 @@ test('of two compared runs, the rules say whose they are', async () => {
   await open(libraryDocument('two-phase-commit'), { tab: 'rules' })
   await act((s) => s.intervene({ time: s.cursor.time, action: 'crash', target: 'C' }))
   expect(rulesPanel().name).toBe('Rules')
-  await act((s) => s.compare(true))
+  await act((s) => s.compare())
   expect(rulesPanel().name).toMatch(/^Only one of two runs · Run 1: C crashes.*: Rules$/)
 })
 

@@ -17,7 +17,7 @@ vi.mock('../../../worker/client-pool.ts', () => ({
 
 test('two plots over the same runs simulate them once', async () => {
   const { signal } = new AbortController()
-  const plot = (id) => simulateSweep(entry.document, id, signal)
+  const plot = (id) => simulateSweep(entry.document, id, {}, signal)
   const [one, other] = await Promise.all([plot('knee-throughput'), plot('knee-response')])
   expect(runAll).toHaveBeenCalledTimes(1)
   expect(one).not.toEqual(other)

@@ -1,6 +1,7 @@
 /** Runs a scenario's sweep in the worker pool. Only lessons that show one load this. */
 import type { Figure } from '../../../analysis/lesson/figure.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
+import type { Values } from '../../../document/parameters.ts'
 import { planPlot, plotRequests } from '../../../lab/plot-plan.ts'
 import { keyOf, type RunResult, type RunResults } from '../../../lab/run-request.ts'
 import { type PoolJob, runAll } from '../../../worker/client-pool.ts'
@@ -23,10 +24,15 @@ function simulate(jobs: readonly PoolJob[], signal: AbortSignal): Promise<RunRes
 export async function simulateSweep(
   document: ScenarioDocument,
   id: string,
+  values: Values,
   signal: AbortSignal,
 ): Promise<Figure> {
   signal.throwIfAborted()
-  const plan = planPlot(document, id)
+  const sweeps = (document.sweeps ?? []).map((each) => ({
+    ...each,
+    set: { ...each.set, ...values },
+  }))
+  const plan = planPlot({ ...document, sweeps }, id)
   const jobs = plotRequests(plan).map((request) => ({ request, document }))
   const key = jobs.map(({ request }) => keyOf(request)).join()
   const known = started.get(signal) ?? new Map<string, Promise<RunResults>>()

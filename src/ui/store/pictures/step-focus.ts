@@ -1,37 +1,44 @@
 /** What the picture shows for the text in the story panel. */
 
-import { compareCursors } from '../../../analysis/cursors.ts'
+import { BEGIN, compareCursors } from '../../../analysis/cursors.ts'
 import type { Level } from '../../../analysis/inside/level.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { pictureOfStep } from '../../../document/annotation/annotated-runs.ts'
+import type { Values } from '../../../document/parameters.ts'
 import {
   comparedPicture,
   figuresOf,
   isComposed,
   type Picture,
 } from '../../../document/story/pictures.ts'
+import type { Cursor } from '../../../trace/cursor.ts'
 import { stepOfPicture, withSecondRun } from '../../picture/composition.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { PictureRun, PictureStep, Playback } from '../../picture/moment.ts'
 import type { AppState, RunView } from '../app-state.ts'
+import { beforeValue, startingValue } from '../changes/before.ts'
 import { experimentStep, isAtResult } from '../changes/experiment.ts'
 import { hasTyped, isChangedHere } from '../changes/faults.ts'
+import { differingValues } from '../changes/values.ts'
 import { grows, levelHere, shownLevel } from '../inside/level-here.ts'
 import type { RunMode } from '../modes/mode.ts'
 import { answerHere, isAtTakeaway, runModeOf } from '../modes/mode.ts'
 import { sceneHere } from '../modes/shell.ts'
 import { hasSessionPace } from '../playback/lesson-playback.ts'
+import { hasClock } from '../playback/sandbox-clock.ts'
 import { draftOf, replacesCards } from '../scenario.ts'
 import { questionHere } from '../story/questions.ts'
-import { preparedRun } from '../story/step-runs.ts'
+import { rivalRun, stepValues } from '../story/rival.ts'
 import { currentStep, outside, pictureHere, sideOfStep, storyOf } from '../story/steps.ts'
-import { comparedRunTitle } from './compared-run-title.ts'
+import { endHere } from '../story/voice.ts'
+import { comparedRunTitle, rivalTitles } from './compared-run-title.ts'
 import { experimentFocus } from './experiment-focus.ts'
+import { cursorIn, otherRest } from './other-cursor.ts'
 import { inPlaceOfHistory } from './protocol-picture.ts'
 import { isProtocolTab } from './protocol-tabs.ts'
 import { withRulePart } from './rule-part.ts'
 import { sandboxFocus } from './sandbox-focus.ts'
-import { plotsOf } from './sweep-plots.ts'
+import { loadPlots, plotsOf } from './sweep-plots.ts'
 import { figuresOfTab, tabHere } from './tab.ts'
 
 /** The step being written looks as it will when it is shown. */
@@ -133,12 +140,7 @@ function storyFocus(state: AppState): PictureStep {
 
 /** The run that is drawn beside the one on screen: the user's comparison, or else the step's. */
 export function secondRunOf(state: AppState): RunView | null {
-  const picture = state.other || state.inside ? null : pictureHere(state)
-  const second = picture && comparedPicture(picture)
-  if (!second) return state.other
-  return second.run === undefined || second.run === picture.run
-    ? state.run
-    : preparedRun(state, second.run)
+  return state.other || state.inside ? state.other : (rivalRun(state) ?? null)
 }
 
 /** The names of the figures of both runs. */
@@ -147,6 +149,29 @@ export function figuresHere(state: AppState): string[] {
   const second = picture && comparedPicture(picture)
   const others = second && state.document ? figuresOf(state.document, second) : []
   return [...(stepFocus(state).figures ?? []), ...others]
+}
+
+/** The user's values for the plots of the first run, and for those of the second if it has others. */
+export function plotValues(state: AppState): Values[] {
+  const { document, run, other } = state
+  const values = stepValues(state)
+  if (!document || !run || !other) return [values]
+  const before = Object.entries({
+    ...values,
+    ...differingValues(document, other.inputs, run.inputs),
+  })
+  return [
+    values,
+    Object.fromEntries(before.filter(([key, value]) => value !== startingValue(state, key))),
+  ]
+}
+
+export async function loadPlotsHere(state: AppState): Promise<void> {
+  const { document } = state
+  if (document)
+    await Promise.all(
+      plotValues(state).map((values) => loadPlots(document, figuresHere(state), values)),
+    )
 }
 
 /** Two runs would leave the rules or the states no room. Only a run that is compared with another has a title. */
@@ -169,7 +194,10 @@ export function pictureRuns(state: AppState, model = lessonModelOf(state.run)): 
       isQuestionOpen && run.step ? { ...run, step: { ...run.step, isQuestionOpen } } : run,
     )
   return document?.sweeps
-    ? runs.map((run) => ({ ...run, plots: plotsOf(document, run.step?.figures) }))
+    ? runs.map((run, i) => ({
+        ...run,
+        plots: plotsOf(document, run.step?.figures, plotValues(state).at(-i)),
+      }))
     : runs
 }
 
@@ -192,13 +220,49 @@ function runsOf(state: AppState, model: ReturnType<typeof lessonModelOf>): Pictu
   const first = { model, cursor, step: stepFocus(state), playback: playbackOf(state) }
   const second = lessonModelOf(secondRunOf(state))
   if (!second) return [first]
-  if (!run || !other) return withSecondRun(document, pictureHere(state) as Picture, first, second)
+  if (!run || !other) {
+    const titles = rivalTitles(state)
+    const runs = withSecondRun(document, pictureHere(state) as Picture, first, second)
+    return titles ? runs.map((each, i) => ({ ...each, title: titles[i] })) : runs
+  }
   const title = (a: RunView, b: RunView): string => comparedRunTitle(a, b, document)
-  // The step's range, history and marks were located in the first run only.
-  const { history: _history, additions: _additions, ...show } = first.step.show ?? {}
-  const step = { ...first.step, first: undefined, show }
+  const isBefore = state.comparison?.kind === 'value' && beforeValue(state, state.comparison.key)
+  const own = cursorIn(state, other)
   return [
-    { model, cursor, step, title: `Run 1: ${title(run, other)}` },
-    { model: second, cursor, step, title: `Run 2: ${title(other, run)}` },
+    { ...first, title: `Run 1: ${title(run, other)}` },
+    {
+      ...first,
+      model: second,
+      cursor: own,
+      step: otherFocus(state, other, own, first.step),
+      title: `Run 2: ${title(other, run)}${isBefore ? ' (before)' : ''}`,
+    },
   ]
+}
+
+/** The first run's picture, with its range, history and marks located in the second. */
+function otherFocus(
+  state: AppState,
+  other: RunView,
+  cursor: Cursor,
+  lead: PictureStep,
+): PictureStep {
+  const { figures } = lead
+  if (hasClock(state)) return { ...stepFocus({ ...state, run: other, cursor }), figures }
+  const [picture, rest] = [pictureHere(state), otherRest(state)]
+  const isInRange = lead.highlight && compareCursors(lead.to, endHere(state) ?? lead.to) === 0
+  if (state.document && picture && rest && (isInRange || isAtTakeaway(state)))
+    return {
+      ...stepOfPicture(state.document, picture, other, rest, cursor),
+      figures,
+      show: lead.show,
+    }
+  const { history, additions: _additions, ...show } = lead.show ?? {}
+  const end = lead.until ?? lead.to
+  const to = compareCursors(end, cursor) > 0 ? end : cursor
+  if (!history) return { to, figures, placed: lead.placed, show }
+  // With other values, the first run's instants mean nothing in the second.
+  const first = state.comparison?.kind === 'faults' ? lead.first : lead.first && BEGIN
+  const whole = { entries: [], end: other.trace.prefix(to), opened: state.unfolded }
+  return { first, to, figures, placed: lead.placed, show: { ...show, history: whole } }
 }

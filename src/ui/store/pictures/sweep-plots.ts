@@ -1,66 +1,125 @@
-/** Simulates the sweeps that steps show as figures, and keeps those of the latest document. */
+/** Simulates the sweeps that steps show as figures, with the user's values, and keeps those of the latest document. */
 
 import type { Figure } from '../../../analysis/lesson/figure.ts'
 import { cached } from '../../../base/cached.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
+import type { ScenarioDocument, SweepSpec } from '../../../document/document.ts'
+import type { Values } from '../../../document/parameters.ts'
+import { withoutKeys } from '../changes/values.ts'
 
 const PREFIX = 'plot:'
 
+export const isPlot = (name: string): boolean => name.startsWith(PREFIX)
+
+/** The plots for one set of values. */
 interface Plots {
-  readonly key: string
   readonly figures: Map<string, Figure>
   readonly started: Map<string, Promise<void>>
   readonly abort: AbortController
 }
 
-let latest: Plots | undefined
+let latest = { key: '', byValues: new Map<string, Plots>() }
 
 /** Writing a step makes a new document, but not new results. */
 const keyOf = cached((document: ScenarioDocument): string =>
   JSON.stringify({ ...document, title: 0, story: 0, predictions: 0, takeaway: 0, runs: 0 }),
 )
 
-const known = (document: ScenarioDocument, name: string): Figure | undefined =>
-  latest?.key === keyOf(document) ? latest.figures.get(name) : undefined
+const sweepOf = ({ sweeps }: ScenarioDocument, name: string): SweepSpec | undefined =>
+  sweeps?.find(({ id }) => PREFIX + id === name)
 
-function notice({ sweeps }: ScenarioDocument, name: string, text: string): Figure {
-  const title = sweeps?.find(({ id }) => PREFIX + id === name)?.title ?? 'Plot'
+/** A plot takes every value but those of the parameters that it varies itself. */
+export function takenByPlot(document: ScenarioDocument, name: string, values: Values): Values {
+  const sweep = sweepOf(document, name)
+  if (!sweep) return {}
+  return withoutKeys(
+    values,
+    [sweep.x, ...(sweep.lines ?? [])].map((axis) => axis.switch),
+  )
+}
+
+const valuesKey = (document: ScenarioDocument, name: string, values: Values): string =>
+  String(Object.entries(takenByPlot(document, name, values)).sort())
+
+const known = (document: ScenarioDocument, name: string, values: Values): Figure | undefined =>
+  latest.key === keyOf(document)
+    ? latest.byValues.get(valuesKey(document, name, values))?.figures.get(name)
+    : undefined
+
+function notice(document: ScenarioDocument, name: string, text: string): Figure {
+  const title = sweepOf(document, name)?.title ?? 'Plot'
   return { type: 'message', title, fields: [{ text, tone: 'pending' }] }
 }
 
 /** The plots among the figures that are not simulated yet. */
-export const missingPlots = (document: ScenarioDocument, names: readonly string[]): string[] =>
-  names.filter((name) => name.startsWith(PREFIX) && !known(document, name))
+export const missingPlots = (
+  document: ScenarioDocument,
+  names: readonly string[],
+  values: Values,
+): string[] => names.filter((name) => isPlot(name) && !known(document, name, values))
 
 /** A placeholder stands for each missing plot. */
 export function plotsOf(
   document: ScenarioDocument,
   names: readonly string[] = [],
+  values: Values = {},
 ): Map<string, Figure> {
-  const plots = names.filter((name) => name.startsWith(PREFIX))
   return new Map(
-    plots.map((name) => [name, known(document, name) ?? notice(document, name, 'Simulating…')]),
+    names
+      .filter(isPlot)
+      .map((name) => [
+        name,
+        known(document, name, values) ?? notice(document, name, 'Simulating…'),
+      ]),
   )
+}
+
+/** Stops simulating the plots for the values that a slider has passed. */
+export function dropOtherPlots(
+  document: ScenarioDocument,
+  names: readonly string[],
+  wanted: readonly Values[],
+): void {
+  const keys = wanted.flatMap((values) => names.map((name) => valuesKey(document, name, values)))
+  for (const [key, { figures, started, abort }] of latest.byValues) {
+    if (key === '' || keys.includes(key) || figures.size === started.size) continue
+    abort.abort()
+    latest.byValues.delete(key)
+  }
+}
+
+function plotsFor(document: ScenarioDocument, key: string): Plots {
+  if (latest.key !== keyOf(document)) {
+    for (const { abort } of latest.byValues.values()) abort.abort()
+    latest = { key: keyOf(document), byValues: new Map() }
+  }
+  const plots = latest.byValues.get(key) ?? {
+    figures: new Map(),
+    started: new Map(),
+    abort: new AbortController(),
+  }
+  latest.byValues.set(key, plots)
+  return plots
+}
+
+function loadPlot(document: ScenarioDocument, name: string, values: Values): Promise<void> {
+  const { figures, started, abort } = plotsFor(document, valuesKey(document, name, values))
+  const [id, taken] = [name.slice(PREFIX.length), takenByPlot(document, name, values)]
+  const loading =
+    started.get(name) ??
+    import('./simulate-sweep.ts')
+      .then(({ simulateSweep }) => simulateSweep(document, id, taken, abort.signal))
+      .catch((error: Error) => notice(document, name, error.message))
+      .then((figure) => void figures.set(name, figure))
+  started.set(name, loading)
+  return loading
 }
 
 export async function loadPlots(
   document: ScenarioDocument,
   names: readonly string[],
+  values: Values = {},
 ): Promise<void> {
-  const missing = missingPlots(document, names)
-  if (missing.length === 0) return
-  const key = keyOf(document)
-  if (latest?.key !== key) {
-    latest?.abort.abort()
-    latest = { key, figures: new Map(), started: new Map(), abort: new AbortController() }
-  }
-  const { figures, started, abort } = latest
-  const load = async (name: string): Promise<void> => {
-    const figure = await import('./simulate-sweep.ts')
-      .then(({ simulateSweep }) => simulateSweep(document, name.slice(PREFIX.length), abort.signal))
-      .catch((error: Error) => notice(document, name, error.message))
-    figures.set(name, figure)
-  }
-  for (const name of missing) if (!started.has(name)) started.set(name, load(name))
-  await Promise.all(missing.map((name) => started.get(name)))
+  await Promise.all(
+    missingPlots(document, names, values).map((name) => loadPlot(document, name, values)),
+  )
 }

@@ -15,7 +15,7 @@ import { seekInLevel } from '../inside/level-playback.ts'
 import { leaveAnswer } from '../modes/answer.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { scaleOf } from '../runs/on-screen.ts'
-import { whenReady } from '../runs/when-ready.ts'
+import { afterRun, whenReady } from '../runs/when-ready.ts'
 import { hasStory } from '../scenario.ts'
 import { showStep } from '../story/step-runs.ts'
 import { endOf, jump, stepEvent } from './lesson-playback.ts'
@@ -85,13 +85,14 @@ function stepOn(store: StoreApi<Store>, direction: 1 | -1, host?: EntityId): voi
 }
 
 function toDifference(store: StoreApi<Store>): void {
-  const { run, other, comparisonCandidate, notify } = store.getState()
-  const second = other ?? comparisonCandidate
-  if (!run || !second) return notify({ sentence: 'There is only one run. Add a fault first.' })
-  const complete = run.summary !== null && second.summary !== null
-  const found = firstDifference(run.trace, second.trace, complete)
+  const { run, other, comparison, compare, notify } = store.getState()
+  if (!comparison) {
+    compare()
+    return afterRun(store, () => store.getState().other && toDifference(store))
+  }
+  if (!run || !other) return
+  const found = firstDifference(run.trace, other.trace, run.summary !== null)
   if (!found) return notify({ sentence: 'The two runs are identical.' })
-  if (!other) store.setState({ other: second })
   jump(store, { time: found.time, ordinal: -1 })
   store.setState({ announcement: `The runs diverge at ${moment(found.time)}.` })
 }

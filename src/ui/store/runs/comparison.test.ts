@@ -5,13 +5,14 @@ import { stepCursors } from '../../../analysis/story/story-steps.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import { activeSteps } from '../../../document/story/active-steps.ts'
+import { runKey } from '../../../document/story/pictures.ts'
 import { fixtureDocument } from '../../../testing/fixtures/scenarios.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import type { Intervention } from '../../../trace/run-inputs.ts'
 import { press } from '../../keyboard/keyboard.ts'
 import type { RunView, Store } from '../app-state.ts'
 import { type LinkResult, linkOf, readLink } from '../links/link.ts'
-import { sameRun } from '../links/loaded-runs.ts'
+import { revisit } from '../links/revisiting.ts'
 import { comparedRunTitle } from '../pictures/compared-run-title.ts'
 import { endOf } from '../playback/lesson-playback.ts'
 import { createAppStore } from '../store.ts'
@@ -23,7 +24,7 @@ const document = fixtureDocument('lost-reply') as ScenarioDocument
 
 function runView(interventions: readonly Intervention[]): RunView {
   const inputs = { ...defaultInputs(document), interventions }
-  return { inputs, ...trial(document, inputs) }
+  return { inputs, interventions, ...trial(document, inputs) }
 }
 
 /** The client's machine crashes before the answer is sent again, so that this run ends early. */
@@ -41,7 +42,8 @@ beforeEach(() => {
   store.setState({
     run: early,
     other: whole,
-    comparisonCandidate: whole,
+    comparison: { kind: 'faults' },
+    prepared: new Map([[runKey(document, whole.inputs), whole]]),
     storySteps: stepCursors(early.trace, activeSteps(document)),
     stepsLocated: true,
   })
@@ -82,7 +84,7 @@ test('a selection in the second goes over to the first when that is alone again'
   key('c')
   expect(state().other).toBe(null)
   expect(state().selection).toEqual({ entity: 'S.server' })
-  state().compare(true)
+  state().compare()
   state().select({ entity: 'S', comparedRun: 2 })
   state().intervene({ time: 5e6, action: 'crash', target: 'S' })
   expect(state().selection).toBeNull()
@@ -95,7 +97,7 @@ test('what differs is told at once, in place of what was selected', () => {
   expect(state()).toMatchObject({ other: whole, selection: null })
   // Asked for again, as by the address, it takes nothing away.
   state().select({ entity: 'S' })
-  state().compare(true)
+  state().compare()
   expect(state().selection).toEqual({ entity: 'S' })
 })
 
@@ -115,7 +117,7 @@ test('a second thing that is done stands against the first, not against nothing'
     { time: 4_700_000, action: 'crash', target: 'S' },
   ])
   expect(comparedRunTitle(more, early, document)).toBe('S crashes at 4.7 ms')
-  expect(comparedRunTitle(early, more, document)).toBe('Without the fault')
+  expect(comparedRunTitle(early, more, document)).toBe('Without the added fault')
   expect(comparedRunTitle(whole, early, document)).toBe('Without the fault')
   const call = { time: 0, action: 'call', target: 'A', text: 'add 1' }
   const asked = { ...whole, inputs: { ...whole.inputs, interventions: [call] } }
@@ -131,9 +133,10 @@ test('a second thing that is done stands against the first, not against nothing'
 
 test('a link has the other run in it while that is still being run', () => {
   const both = linkOf(state())
-  store.setState({ other: null })
+  store.setState({ comparison: null, prepared: new Map() })
   expect(linkOf(state())).not.toBe(both)
-  store.setState({ pendingOther: whole.inputs })
+  state().compare()
+  expect(state().other).toBe(null)
   expect(linkOf(state())).toBe(both)
 })
 
@@ -154,12 +157,8 @@ test('a link says in which of two runs something is selected, and nothing of it 
 
 test('a link’s other run is shown, and not another one that is at hand', () => {
   const read = readLink(linkOf(state()), fixtureDocument) as Extract<LinkResult, { ok: true }>
-  const isHere = (): boolean => sameRun(state(), read.opening)
-  expect(isHere()).toBe(true)
-  store.setState({ other: null })
-  expect(isHere()).toBe(true)
-  store.setState({ comparisonCandidate: early })
-  expect(isHere()).toBe(false)
-  store.setState({ comparisonCandidate: null })
-  expect(isHere()).toBe(false)
+  state().compare({ kind: 'linked', inputs: { ...whole.inputs, parameters: { retriesMax: 1 } } })
+  revisit(store, read.opening)
+  expect(state().comparison).toEqual({ kind: 'faults' })
+  expect(state().other).toBe(whole)
 })

@@ -1,19 +1,31 @@
-/** Shows a second run beside the one on screen. */
+/** Show both: keeps the run from before a change beside the one on screen. */
 import type { StoreApi } from 'zustand/vanilla'
-import type { Store } from '../app-state.ts'
-import { runToCompare, withoutComparison } from './on-screen.ts'
+import { isSame } from '../../picture/is-same.ts'
+import type { Comparison, Store } from '../app-state.ts'
+import { comparedInputs, comparisonsHere } from '../changes/before.ts'
+import { isSameRun } from '../changes/values.ts'
+import { withoutComparison } from './on-screen.ts'
 
-export function compare(store: StoreApi<Store>, on: boolean): void {
+export function compare(
+  store: StoreApi<Store>,
+  comparison: Comparison | null | undefined = comparisonsHere(store.getState())[0],
+): void {
   const state = store.getState()
-  const { comparisonCandidate, other, document, notify, runs } = state
-  if (!on) return store.setState(withoutComparison(state))
-  if (other || !document) return
-  const wanted = runToCompare(state)
-  if (!wanted)
-    return notify({
-      sentence: 'There is only one run. Add a fault or change a parameter first.',
-    })
-  const known = comparisonCandidate?.inputs === wanted ? comparisonCandidate : null
-  store.setState({ selection: null, other: known })
-  if (!known) runs.startOther(wanted)
+  if (comparison === undefined)
+    state.notify({ sentence: 'There is only one run. Add a fault or change a parameter first.' })
+  else if (!comparison) store.setState(withoutComparison(state))
+  else if (!isSame(comparison, state.comparison)) store.setState({ comparison, selection: null })
+}
+
+/** Requests the second run whenever the comparison asks for another. */
+export function followComparison(store: StoreApi<Store>): void {
+  store.subscribe(({ comparison, inputs }, before) => {
+    if (comparison === before.comparison && (!comparison || inputs === before.inputs)) return
+    const state = store.getState()
+    const { document, other, pendingOther, runs } = state
+    const [wanted, known] = [comparedInputs(state), pendingOther ?? other?.inputs]
+    if (document && wanted && known && isSameRun(document, wanted, known)) return
+    if (wanted) runs.startOther(wanted)
+    else store.setState({ comparison: null, other: null, pendingOther: null })
+  })
 }

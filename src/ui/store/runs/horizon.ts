@@ -44,7 +44,9 @@ export function extendHorizon(store: StoreApi<Store>): void {
     const { inputs, runs } = state
     if (extending !== inputs || !hasClock(state)) extending = null
     if (!inputs || extending || !hasClock(state) || !isReady(state) || state.held) return
-    const longer = state.refused === null && state.other === null ? extended(state) : null
+    // A link's own second run would not grow with this one.
+    const canGrow = state.refused === null && state.comparison?.kind !== 'linked'
+    const longer = canGrow ? extended(state) : null
     if (!longer) return
     extending = inputs
     runs.simulateAhead(longer, (run) => void show(inputs, run))

@@ -9,6 +9,7 @@ import type { AppState, RunView, Store } from '../app-state.ts'
 import { loadFailure } from '../load-failure.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { secondRunOf } from '../pictures/step-focus.ts'
+import { rivalRun, variedRival } from '../story/rival.ts'
 import { eventScale } from './event-scale.ts'
 
 const LONG_SESSION = 20
@@ -22,6 +23,14 @@ export function recentFrom(state: AppState): RecordIndex {
   const needsAll = topic !== null || other !== null || mode.kind === 'map' || experimentHere(state)
   const isEnough = lines.length > LONG_SESSION && cursor.time >= time && !needsAll
   return run && isEnough ? run.trace.firstAt(time) : 0
+}
+
+/** Whether the user's change has called for a second run that cannot be drawn yet. */
+export function awaitsSecondRun(state: AppState): boolean {
+  if (state.refused !== null || !(state.comparison || variedRival(state))) return false
+  const second = secondRunOf(state)
+  if (state.pendingOther || (second && !lessonModelOf(second))) return true
+  return !state.comparison && rivalRun(state) === undefined
 }
 
 export function loadModels(store: StoreApi<Store>): void {

@@ -1,12 +1,8 @@
 /** The one or two runs that the cursor moves through. */
 
 import { hasMainCable } from '../../../trace/networks.ts'
-import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { Trace } from '../../../trace/trace.ts'
 import type { AppState, EventScale, Mark, RunView } from '../app-state.ts'
-import { isSameRun, withoutChanges } from '../changes/values.ts'
-import { questionBookmark } from '../modes/bookmark.ts'
-import { experimentHere } from '../modes/mode.ts'
 
 export function runsOnScreen({ run, other }: Pick<AppState, 'run' | 'other'>): readonly RunView[] {
   if (!run) return []
@@ -31,21 +27,6 @@ export const hasWire = ({ run }: Pick<AppState, 'run'>): boolean =>
 export const hasWireTab = (state: AppState): boolean =>
   hasWire(state) && (state.document?.view?.wireTab ?? (state.base ?? state).authored)
 
-/** The run without the user's latest change, or the story's while an answer is shown. Null if nothing was changed. */
-export function runToCompare(state: AppState): RunInputs | null {
-  const { document, inputs, comparisonCandidate: previous } = state
-  if (!document || !inputs) return null
-  const differs = (other: RunInputs): boolean => !isSameRun(document, inputs, other)
-  const asked = questionBookmark(state)?.inputs
-  if (asked) return differs(asked) ? asked : null
-  const unchanged =
-    experimentHere(state)?.baseline ?? withoutChanges({ ...state, document }, inputs)
-  // The parameters of a link are changes too.
-  const own = differs(unchanged) || state.named !== null ? unchanged : { ...inputs, parameters: {} }
-  if (!differs(own)) return null
-  return previous && differs(previous.inputs) ? previous.inputs : own
-}
-
 /** The run that a mark belongs to. */
 export function runOf(state: Pick<AppState, 'run' | 'other'>, mark: Mark | null): RunView | null {
   return mark?.comparedRun === 2 ? state.other : state.run
@@ -62,9 +43,11 @@ export const scaleOf = ({ scale, run }: AppState): EventScale | null =>
   scale?.trace === run?.trace ? scale : null
 
 /** Ends a comparison, moving the selection to the first run. */
-export function withoutComparison({ selection }: AppState): Pick<AppState, 'other' | 'selection'> {
+export function withoutComparison({
+  selection,
+}: AppState): Pick<AppState, 'comparison' | 'selection'> {
   return {
-    other: null,
+    comparison: null,
     selection: selection?.comparedRun === 2 ? { entity: selection.entity } : selection,
   }
 }

@@ -254,8 +254,9 @@ export class Runs {
     const { document, prepared } = this.store.getState()
     if (!document) return
     const known = prepared.get(runKey(document, inputs))
-    if (known) return this.store.setState({ comparisonCandidate: known, other: known })
+    if (known) return this.store.setState({ other: known, pendingOther: null })
     this.store.setState({ pendingOther: inputs })
+    const isWanted = (): boolean => this.store.getState().pendingOther === inputs
     this.otherClient ??= new SimulationClient()
     this.otherClient.run(
       { inputs, document, level: 'everything' },
@@ -263,13 +264,13 @@ export class Runs {
         inputs,
         document,
         (other) => {
-          if (this.store.getState().document !== document) return
-          const shown = { comparisonCandidate: other, other, pendingOther: null }
+          if (!isWanted()) return
+          const shown = { other, pendingOther: null }
           this.store.setState((state) => ({ ...shown, traceVersion: state.traceVersion + 1 }))
         },
         (sentence) => {
-          this.store.setState({ pendingOther: null })
-          this.store.getState().notify({ sentence: asSentence(sentence) })
+          const notice = { sentence: `The second run cannot be shown. ${asSentence(sentence)}` }
+          if (isWanted()) this.store.setState({ comparison: null, notice })
         },
       ),
     )
@@ -380,7 +381,7 @@ function isSameSteps(one: Store['storySteps'], other: Store['storySteps']): bool
   return one.every((at, i) => at?.time === other[i]?.time && at?.ordinal === other[i]?.ordinal)
 }
 
-function asSentence(sentence: string): string {
+export function asSentence(sentence: string): string {
   const capital = sentence.charAt(0).toUpperCase() + sentence.slice(1)
   return /[.!?]$/.test(capital) ? capital : `${capital}.`
 }

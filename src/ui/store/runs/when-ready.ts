@@ -20,6 +20,7 @@ export const isReady = (state: Store): boolean =>
   state.refused !== null ||
   (isRunComplete(state) &&
     state.needed === null &&
+    state.pendingOther === null &&
     !isSearching(state) &&
     scaleOf(state) !== null &&
     !awaitsExplanation(state))
@@ -40,7 +41,11 @@ export function whenReady(store: StoreApi<Store>, move: () => void): void {
   store.setState(({ waiting }) => ({ waiting: [...waiting, move] }))
 }
 
-export function runWaitingMoves(store: StoreApi<Store>): void {
+/** The held picture also stays while `awaitsSecondRun`, or one of two runs would fill it for a moment. */
+export function runWaitingMoves(
+  store: StoreApi<Store>,
+  awaitsSecondRun: (state: Store) => boolean,
+): void {
   let running = false
   store.subscribe(() => {
     if (running) return
@@ -52,7 +57,8 @@ export function runWaitingMoves(store: StoreApi<Store>): void {
         move?.()
       }
       // The moves come first, so that the picture goes from the old state straight to the final one.
-      if (store.getState().held && mayRelease(store.getState())) store.setState({ held: null })
+      const state = store.getState()
+      if (state.held && mayRelease(state) && !awaitsSecondRun(state)) store.setState({ held: null })
     } finally {
       running = false
     }

@@ -1,13 +1,15 @@
 /** What a page says about the user's parameters. */
 
+import { stepCursors } from '../../../analysis/story/story-steps.ts'
 import { literal } from '../../../analysis/wording/marks.ts'
 import { count } from '../../../analysis/wording/numbers.ts'
 import { applicableParameters } from '../../../document/by-hand.ts'
 import { changedParameters, type Values } from '../../../document/parameters.ts'
 import { activeSteps } from '../../../document/story/active-steps.ts'
 import type { AppState } from '../app-state.ts'
-import { appliedChanges, describeValues, withoutKeys } from '../changes/values.ts'
+import { appliedChanges, comparedKeys, describeValues, withoutKeys } from '../changes/values.ts'
 import { experimentHere, isAtTakeaway } from '../modes/mode.ts'
+import { rivalRun, variedRival } from './rival.ts'
 import { stepHere, storyOf } from './steps.ts'
 
 /** Leaves out the values that mean nothing in the run on screen. */
@@ -26,8 +28,9 @@ function reasonWithout(state: AppState): string {
   if (experimentHere(state)) return 'This experiment began without it.'
   if (isAtTakeaway(state)) return 'The takeaway is about the lesson’s own values.'
   if (step?.ask) return 'The question is about the lesson’s own values.'
-  return step?.compare
-    ? 'This step compares two of the lesson’s own runs.'
+  const compared = step && state.document ? comparedKeys(state.document, step) : []
+  return compared.some((key) => key in state.changes)
+    ? 'This step compares two values of its own.'
     : 'The events of this step do not happen with it.'
 }
 
@@ -41,11 +44,17 @@ function shortening(state: AppState): string {
     : ''
 }
 
+function missingRival(state: AppState): string {
+  const [second, run] = [variedRival(state) && stepHere(state)?.compare, rivalRun(state)]
+  if (!second || run === undefined || (run && stepCursors(run.trace, [second])[0])) return ''
+  return ', the events of this step’s second run do not happen.'
+}
+
 /** Says which of the user's values the run on screen has, or why it cannot have them. */
 export function valuesNotice(state: AppState): string {
   const [values, lacking] = [applicableValues(state, state.changes), lackingValues(state)]
   if (lacking) return `Shown without **${literal(lacking)}**. ${reasonWithout(state)}`
-  return values && `With **${literal(values)}**${shortening(state)}`
+  return values && `With **${literal(values)}**${missingRival(state) || shortening(state)}`
 }
 
 /** A teacher's steps are tied to instants of one run. */

@@ -6,6 +6,7 @@ import { rangeStart, stepCursors } from '../../../analysis/story/story-steps.ts'
 import { bindDocument } from '../../../document/binding/bind.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import type { ScenarioDocument, StoryStep } from '../../../document/document.ts'
+import { stepIndex } from '../../../document/story/active-steps.ts'
 import {
   isComposed,
   namedInputs,
@@ -18,7 +19,13 @@ import type { Cursor } from '../../../trace/cursor.ts'
 import { placeholderParts } from '../../../trace/placeholder.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { Approach, AppState, RunView, Store } from '../app-state.ts'
-import { isSameRun, takesChanges, withValues } from '../changes/values.ts'
+import {
+  comparedKeys,
+  isSameRun,
+  takesChanges,
+  withoutKeys,
+  withValues,
+} from '../changes/values.ts'
 import { resetFor } from '../fields.ts'
 import { storyInputs } from '../modes/bookmark.ts'
 import { go } from '../modes/go.ts'
@@ -27,6 +34,7 @@ import { endOf, jump, playTo } from '../playback/lesson-playback.ts'
 import { isRunComplete } from '../runs/on-screen.ts'
 import { afterRun } from '../runs/when-ready.ts'
 import { hasStory, isOnlyCode, isRound } from '../scenario.ts'
+import { rivalRun, variedRival } from './rival.ts'
 import {
   adjacentStep,
   currentStep,
@@ -60,6 +68,7 @@ export function runToPrepare(state: AppState): RunInputs | undefined {
   const named = hasStory(state) ? (document.runs ?? []) : []
   return [
     needed ?? [],
+    variedRival(state) ?? [],
     experiment?.baseline ?? [],
     experiment?.omissions.flatMap(({ inputs, summary }) => (summary === undefined ? inputs : [])) ??
       [],
@@ -77,7 +86,7 @@ export function awaitsOtherRun(state: AppState): boolean {
   const quoted = placeholderParts(`${step.text} ${step.try ?? ''}`).map((part) =>
     typeof part === 'string' ? undefined : part.name.split('@')[1],
   )
-  return [step.compare?.run, ...quoted].some((id) => id && !preparedRun(state, id))
+  return rivalRun(state) === undefined || quoted.some((id) => id && !preparedRun(state, id))
 }
 
 /** The named run with the user's values, unless the step cannot take them or is known not to occur with them. */
@@ -88,8 +97,9 @@ function inputsOfStep(
   step?: StoryStep,
 ): RunInputs {
   const own = namedInputs(document, named)
-  const varied = withValues(own, state.changes)
-  if (!step || !takesChanges(step) || isSameRun(document, own, varied)) return own
+  if (!step || !takesChanges(step)) return own
+  const varied = withValues(own, withoutKeys(state.changes, comparedKeys(document, step)))
+  if (isSameRun(document, own, varied)) return own
   if (!bindDocument(document, varied.parameters).ok) return own
   const isOnScreen = state.run?.summary && isSameRun(document, state.run.inputs, varied)
   const run = isOnScreen ? state.run : state.prepared.get(runKey(document, varied))
@@ -141,8 +151,7 @@ function inRun(
     inputs: found.inputs,
     cursor: BEGIN,
     selection: null,
-    other: null,
-    comparisonCandidate: null,
+    comparison: null,
     hiddenFrom: null,
   })
   move()
@@ -224,11 +233,12 @@ export function showTakeaway(store: StoreApi<Store>): void {
   })
 }
 
-/** Shows a step, or the takeaway, once the requested run has arrived. */
+/** Shows a step, or the takeaway, once the requested run has arrived. If the values leave the step out, it shows the nearest. */
 export function returnToPage(store: StoreApi<Store>, id: string | undefined): void {
   afterRun(store, () => {
     const state = store.getState()
-    const index = storyOf(state).findIndex((step) => step.id === id)
+    const { parameters } = (state.named === null ? state.inputs : state.main) ?? {}
+    const index = state.document ? stepIndex(state.document, id, parameters) : -1
     if (!hasStory(state) || experimentHere(state)?.explanation === null) return
     if (id === TAKEAWAY) showTakeaway(store)
     else if (index >= 0 || isComposed(state.document)) showStep(store, Math.max(0, index))

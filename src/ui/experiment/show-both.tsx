@@ -1,0 +1,28 @@
+/** The button that draws the run from before a change beside the present one. */
+import type { ReactElement } from 'react'
+import { Button } from '../controls/button.tsx'
+import type { AppState } from '../store/app-state.ts'
+import { beforeValue, comparisonsHere } from '../store/changes/before.ts'
+import { useApp } from '../store/context.ts'
+
+interface Props {
+  /** Without it, the change is the user's faults, or else their latest value. */
+  readonly parameter?: string
+  readonly look?: 'line' | 'quiet'
+}
+
+const isComparing = ({ comparison }: AppState, key: string | undefined): boolean =>
+  key ? comparison?.kind === 'value' && comparison.key === key : comparison !== null
+
+export function ShowBoth({ parameter: key, look = 'line' }: Props): ReactElement | null {
+  const compare = useApp((s) => s.compare)
+  const isShown = useApp((s) => isComparing(s, key))
+  const hasChange = useApp((s) => Boolean(key ? beforeValue(s, key) : comparisonsHere(s)[0]))
+  if (!isShown && !hasChange) return null
+  const show = (): void => compare(key ? { kind: 'value', key } : undefined)
+  return (
+    <Button look={look} className="show-both" onClick={isShown ? () => compare(null) : show}>
+      {isShown ? 'Show one' : 'Show both'}
+    </Button>
+  )
+}

@@ -1,0 +1,73 @@
+/** The one meaning of “before”. It follows from the present run alone, so a link gives the same pair. */
+
+import { changedParameters, type Values } from '../../../document/parameters.ts'
+import { namedInputs } from '../../../document/story/pictures.ts'
+import { withoutEntries } from '../../../experiment/session-baseline.ts'
+import { isByHand, isCall } from '../../../trace/calls.ts'
+import { isTyped, type ParameterValue, type RunInputs } from '../../../trace/run-inputs.ts'
+import type { AppState, Comparison } from '../app-state.ts'
+import { answerHere } from '../modes/mode.ts'
+import { hasTyped, isGivenFault } from './faults.ts'
+import { isSameRun, parameterIn } from './values.ts'
+
+function startingValues(state: AppState): Values {
+  const { document, named, inputs } = state
+  if (!document || !inputs) return {}
+  if (hasTyped(state)) return { ...document.sessionParameters, ...document.byHand?.values }
+  if (named !== null) return namedInputs(document, named).parameters
+  return isByHand(inputs.parameters) ? { ...document.byHand?.values, byHand: 'on' } : {}
+}
+
+/** The value that the step or the session gives a parameter. */
+export function startingValue(state: AppState, key: string): ParameterValue | undefined {
+  const { document } = state
+  return document ? parameterIn(document, { parameters: startingValues(state) }, key) : undefined
+}
+
+/** The present run with one parameter at its starting value. Null if it has that value already. */
+export function beforeValue(state: AppState, key: string): RunInputs | null {
+  const { document, inputs } = state
+  const value = startingValue(state, key)
+  if (!document || !inputs || value === undefined) return null
+  if (parameterIn(document, inputs, key) === value) return null
+  return {
+    ...inputs,
+    parameters: changedParameters(document, { ...inputs.parameters, [key]: value }),
+  }
+}
+
+/** The same values and operations without the user's faults and repairs. Null if there are none. */
+function beforeFaults(state: AppState): RunInputs | null {
+  const { inputs } = state
+  const faults = inputs?.interventions.filter(
+    (each) => !isTyped(each) && !isCall(each) && !isGivenFault(state, each),
+  )
+  return inputs && faults?.length ? withoutEntries(inputs, faults) : null
+}
+
+/** The second run of a comparison. A slider that passes its starting value keeps both pictures. */
+export function comparedInputs(state: AppState, comparison = state.comparison): RunInputs | null {
+  if (!comparison) return null
+  if (comparison.kind === 'linked') return comparison.inputs
+  if (comparison.kind === 'faults') return beforeFaults(state)
+  return beforeValue(state, comparison.key) ?? state.inputs
+}
+
+/** One comparison for each of the user's changes: the faults, and then the values from the latest. An answer's run is the author's. */
+export function comparisonsHere(state: AppState): Comparison[] {
+  if (answerHere(state)) return []
+  const keys = Object.keys({ ...startingValues(state), ...state.inputs?.parameters }).reverse()
+  const ofValues = keys
+    .filter((key) => beforeValue(state, key))
+    .map((key): Comparison => ({ kind: 'value', key }))
+  return beforeFaults(state) ? [{ kind: 'faults' }, ...ofValues] : ofValues
+}
+
+/** The comparison that a link's second run stands for. */
+export function comparisonWith(state: AppState, inputs: RunInputs): Comparison {
+  const isIt = (comparison: Comparison): boolean => {
+    const second = comparedInputs(state, comparison)
+    return !!state.document && !!second && isSameRun(state.document, second, inputs)
+  }
+  return comparisonsHere(state).find(isIt) ?? { kind: 'linked', inputs }
+}

@@ -1,0 +1,89 @@
+/** How far Show both draws its second run. It keeps pace with the first, and rests at its own event when the first does. */
+
+import { compareCursors } from '../../../analysis/cursors.ts'
+import { rangeStart, stepCursors } from '../../../analysis/story/story-steps.ts'
+import { pairsOf } from '../../../experiment/operations.ts'
+import type { Cursor } from '../../../trace/cursor.ts'
+import { NONE } from '../../../trace/record.ts'
+import { pacedCursor } from '../../picture/composition.ts'
+import { lessonModelOf } from '../../picture/load-model.ts'
+import type { AppState, RunView } from '../app-state.ts'
+import { explanationHere, isAtResult } from '../changes/experiment.ts'
+import { experimentHere, isAtTakeaway } from '../modes/mode.ts'
+import { clockOf, hasClock } from '../playback/sandbox-clock.ts'
+import { pictureHere } from '../story/steps.ts'
+import { endHere } from '../story/voice.ts'
+
+/** Where the page on screen rests in the second run. Null if its event does not happen there. */
+export function otherRest(state: AppState): Cursor | null {
+  const picture = pictureHere(state)
+  return (picture && state.other && stepCursors(state.other.trace, [picture])[0]) ?? null
+}
+
+/** Null outside the range of the page on screen. */
+function withinPage(state: AppState, run: RunView, other: RunView): Cursor | null {
+  const { cursor } = state
+  const picture = pictureHere(state)
+  const [end, to] = [isAtTakeaway(state) ? cursor : endHere(state), otherRest(state)]
+  if (!picture || !end || !to || compareCursors(cursor, end) > 0) return null
+  const [lead, first] = [run, other].map(
+    ({ trace }) => rangeStart(trace, picture.historyFrom ?? picture.from) ?? undefined,
+  )
+  if (lead && compareCursors(cursor, lead) < 0) return cursor
+  return pacedCursor(cursor, { first: lead, to: end }, { first, to })
+}
+
+function lastEventOf(run: RunView): Cursor | undefined {
+  const record = lessonModelOf(run)?.events.at(-1)
+  return record === undefined ? undefined : run.trace.cursorAfter(record)
+}
+
+/** Where the operation that the headline is about ends in the second run. */
+function endOfSubject(state: AppState, run: RunView, other: RunView): Cursor | undefined {
+  const [now, before] = [run, other].map((each) => {
+    const [model, { summary }] = [lessonModelOf(each), each]
+    return model && summary && { ...each, model, summary }
+  })
+  const subject = explanationHere(state)?.subject
+  const pair = now && pairsOf(now, before).find(({ after }) => after?.index === subject)
+  const end = pair?.before?.end ?? NONE
+  return end === NONE ? undefined : other.trace.cursorAfter(end)
+}
+
+/** The second run's own instants for what the first has reached. */
+function reachedIn(state: AppState, run: RunView, other: RunView): (Cursor | null | undefined)[] {
+  const { cursor, document } = state
+  if (hasClock(state)) {
+    const [own, second] = [clockOf(state), clockOf({ ...state, run: other })]
+    const hasSettled = own && cursor.time >= Math.min(own.settledNs, own.stopNs)
+    return hasSettled && second ? [{ time: second.settledNs, ordinal: -1 }] : []
+  }
+  const ifReached = (
+    find: (each: RunView) => Cursor | null | undefined,
+  ): ReturnType<typeof find> => {
+    const own = find(run)
+    return own && compareCursors(own, cursor) <= 0 ? find(other) : null
+  }
+  if (!experimentHere(state)) return [otherRest(state), ifReached(lastEventOf)]
+  if (!isAtResult(state)) return []
+  const step = document?.story.find(({ id }) => id === experimentHere(state)?.page)
+  return [
+    endOfSubject(state, run, other),
+    step && ifReached(({ trace }) => stepCursors(trace, [step])[0]),
+    ifReached(lastEventOf),
+  ]
+}
+
+/** The instant at which one of the runs on screen is drawn while the first is at `cursor`. */
+export function cursorIn(state: AppState, shown: RunView | null, cursor = state.cursor): Cursor {
+  const { run, other } = state
+  if (!run || !other || shown !== other) return cursor
+  const here = { ...state, cursor }
+  return (
+    withinPage(here, run, other) ??
+    reachedIn(here, run, other).reduce<Cursor>(
+      (latest, each) => (each && compareCursors(each, latest) > 0 ? each : latest),
+      cursor,
+    )
+  )
+}

@@ -1,0 +1,51 @@
+/** A phone has room for one of the runs of Show both, and switches between them. */
+import { type ReactElement, useState } from 'react'
+import { Button } from '../controls/button.tsx'
+import { isWindow, useIsNarrow } from '../controls/use-narrow.ts'
+import type { PictureRun } from '../picture/moment.ts'
+import type { Picked } from '../picture/targets.tsx'
+import type { AppState, Mark } from '../store/app-state.ts'
+import { PHONE_WINDOW } from '../store/modes/shell.ts'
+
+export interface DrawnRuns {
+  readonly runs: readonly PictureRun[]
+  readonly selection: Mark | null
+  onPick(picked: Picked): void
+}
+
+interface Props extends DrawnRuns {
+  readonly state: AppState
+  children(drawn: DrawnRuns): ReactElement
+}
+
+export function RunSwitch({ state, children: draw, ...both }: Props): ReactElement {
+  const { runs, selection, onPick } = both
+  const [shown, show] = useState<1 | 2>(1)
+  const isPhone = useIsNarrow() && isWindow(PHONE_WINDOW)
+  if (!state.other && shown !== 1) show(1)
+  const run = runs[shown - 1]
+  if (!isPhone || !state.other || !run || runs.length < 2) return draw(both)
+  const isSelected = selection && (selection.comparedRun ?? 1) === shown
+  return (
+    <>
+      <div className="run-switch" role="group" aria-label="Run">
+        {([1, 2] as const).map((number) => (
+          <Button
+            key={number}
+            look={number === shown ? 'solid' : 'line'}
+            aria-pressed={number === shown}
+            onClick={() => show(number)}
+          >
+            {runs[number - 1]?.title}
+          </Button>
+        ))}
+      </div>
+      {draw({
+        runs: [{ ...run, title: undefined }],
+        // The picture takes its only run for the first.
+        selection: isSelected ? { ...selection, comparedRun: 1 } : null,
+        onPick: (picked) => onPick({ ...picked, comparedRun: shown }),
+      })}
+    </>
+  )
+}
