@@ -27,7 +27,14 @@ interface Props {
   readonly lanes: readonly Lane[]
 }
 
-export function LaneGestures({ svg, run, panels = [], lanes }: Props): ReactElement {
+/** A phone may draw the second of two runs alone, and no fault goes into that. */
+export function LaneGestures(props: Props): ReactElement | null {
+  const { trace } = props.run.model
+  const isSecond = useApp((s) => trace === s.other?.trace && trace !== s.run?.trace)
+  return isSecond ? null : <Gestures {...props} />
+}
+
+function Gestures({ svg, run, panels = [], lanes }: Props): ReactElement {
   const { model } = run
   const store = useAppStore()
   const menu = useApp((s) => s.menu)

@@ -1,5 +1,7 @@
 /** A plot defined by the scenario; each point links to its run. */
-import { type ReactElement, useEffect, useMemo } from 'react'
+
+import { type MouseEvent, type ReactElement, useEffect, useMemo } from 'react'
+import type { StoreApi } from 'zustand/vanilla'
 import { valueWords } from '../../analysis/wording/numbers.ts'
 import { cached } from '../../base/cached.ts'
 import type { MetricSpec, ScenarioDocument } from '../../document/document.ts'
@@ -14,10 +16,13 @@ import {
   plotSeries,
   unitOfMetric,
 } from '../../lab/plot-plan.ts'
-import type { RunResults } from '../../lab/run-request.ts'
+import type { RunRequest, RunResults } from '../../lab/run-request.ts'
 import type { SweepPoint } from '../../lab/sweep.ts'
 import { Button } from '../controls/button.tsx'
 import { Dialog } from '../dialogs/dialog.tsx'
+import type { Store } from '../store/app-state.ts'
+import { setParameters } from '../store/changes/parameter-actions.ts'
+import { differingValues } from '../store/changes/values.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { formatCell, formatMean, formatSpread } from './format.ts'
 import { LabRuns, labRuns } from './lab-runs.ts'
@@ -127,8 +132,24 @@ function boundsOf(plan: PlotPlan, results: RunResults): readonly PlotReference[]
   })
 }
 
+/** A point whose run differs from the step's only in its values keeps the reader's step. Any other opens its link. */
+function showOnThisStep(store: StoreApi<Store>, event: MouseEvent, point: RunRequest): void {
+  const { document, inputs, mode, show } = store.getState()
+  const opensTab = event.ctrlKey || event.metaKey || event.shiftKey
+  if (!document || !inputs || mode.kind !== 'story' || opensTab) return
+  if (inputs.seed !== point.seed || inputs.interventions.length > 0) return
+  event.preventDefault()
+  show(null)
+  store.setState({ pane: 'story' })
+  setParameters(
+    store,
+    differingValues(document, { ...inputs, parameters: point.parameters }, inputs),
+  )
+}
+
 function MetricPlot({ plan, metric, series, link, bounds }: MetricPlotProps): ReactElement {
   const { parameter, seeds, lines } = plan
+  const store = useAppStore()
   const unit = unitOfMetric(metric)
   const xUnit = parameter.kind === 'number' ? parameter.unit : ''
   const pointOf = (line: PlotLinePlan, point: SweepPoint): PlotPoint | null => {
@@ -141,6 +162,7 @@ function MetricPlot({ plan, metric, series, link, bounds }: MetricPlotProps): Re
       x: typeof x === 'number' ? x : String(x),
       spread,
       href: link(point, seed),
+      onClick: (event) => showOnThisStep(store, event, { ...point.run, seed }),
       label: `${at}: ${formatMean(spread, unit)}, ${formatSpread(spread)}${ofAll(spread.count, seeds)}. Open this run`,
       partial: spread.count < seeds.length,
     }

@@ -1,5 +1,5 @@
 /** The shared plot figure, with a link to its run on every point. */
-import type { ReactElement } from 'react'
+import type { MouseEvent, ReactElement } from 'react'
 import type { Plot as PlotFigure } from '../../analysis/lesson/figure.ts'
 import type { Spread } from '../../lab/spread.ts'
 import { useWidth } from '../controls/use-width.ts'
@@ -18,6 +18,7 @@ export interface PlotPoint {
   readonly spread: Spread
   /** The run behind it. */
   readonly href: string
+  readonly onClick?: (event: MouseEvent) => void
   readonly label: string
   /** Only some of the seeds gave a number: the mark is hollow. */
   readonly partial?: boolean
@@ -97,10 +98,10 @@ export function Plot(props: Props): ReactElement {
       >
         <Shapes sketch={sketch} />
         {props.lines.map(({ points }, line) =>
-          points.map(({ x, href, label }, i) => {
+          points.map(({ x, href, label, onClick }, i) => {
             const [cx, cy] = place?.(figure.series[line]?.points[i] ?? [0, 0]) ?? []
             return (
-              <a key={x} href={href} aria-label={label}>
+              <a key={x} href={href} onClick={onClick} aria-label={label}>
                 <title>{label}</title>
                 <circle cx={cx} cy={cy} r="12" fill="transparent" />
               </a>

@@ -84,10 +84,12 @@ export function ListHeader(props: {
   readonly all: string | undefined
   readonly showsAll: boolean
   readonly onToggle: () => void
+  readonly children?: ReactElement
 }): ReactElement {
   return (
     <header>
       <h2>{props.title}</h2>
+      {props.children}
       {props.all ? (
         <button type="button" aria-expanded={props.showsAll} onClick={props.onToggle}>
           {props.all}

@@ -10,6 +10,7 @@ import { formatIntervention, type Intervention } from '../../trace/run-inputs.ts
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
+import { ShowBoth } from '../experiment/show-both.tsx'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState } from '../store/app-state.ts'
 import { presentOf } from '../store/changes/by-hand.ts'
@@ -105,7 +106,9 @@ export function YourOperations({ most = 6 }: { readonly most?: number }): ReactE
         all={hasMore ? allOf(total, 'action') : undefined}
         showsAll={showsAll}
         onToggle={() => setShowsAll(!showsAll)}
-      />
+      >
+        <ShowBoth look="quiet" />
+      </ListHeader>
       {showsAll || rows.length > 0 ? (
         <table aria-label="Your operations">
           <tbody>

@@ -218,7 +218,7 @@ export function InvariantList({
   const run = useApp((s) => s.run)
   const other = useApp((s) => s.other)
   const cursor = useSettledCursor()
-  const store = useAppStore()
+  const state = useAppStore().getState()
   const challenge = useApp(challengeHere)
   const isAsking = useApp((s) => Boolean(questionHere(s)) && !answerHere(s) && !experimentHere(s))
   const reported = useApp((s) => experimentHere(s)?.explanation?.failed)
@@ -232,13 +232,11 @@ export function InvariantList({
     runsOnScreen({ run, other }).map((each) => ({
       ...each,
       // A challenge's verdict is about the whole run.
-      prefix: challenge
-        ? each.trace.length
-        : each.trace.prefix(cursorIn(store.getState(), each, cursor)),
+      prefix: challenge ? each.trace.length : each.trace.prefix(cursorIn(state, each, cursor)),
     }))
   if (!document) return null
-  const picture = pictureOf(store.getState())
-  const [answer, experiment] = [answerHere(store.getState()), experimentHere(store.getState())]
+  const picture = pictureOf(state)
+  const [answer, experiment] = [answerHere(state), experimentHere(state)]
   // An experiment stops at its witness, but only the end of the run decides a liveness goal.
   const atEnd = compareInvariants(runs.map((each) => ({ ...each, prefix: each.trace.length })))
   const all = compareInvariants(runs).map((each, i) =>
@@ -246,7 +244,7 @@ export function InvariantList({
       ? (atEnd[i] ?? each)
       : each,
   )
-  const usual = failedAnyway(store.getState(), picture)
+  const usual = failedAnyway(state, picture)
   const listed = listsAll
     ? all
     : listedInvariants(all, {

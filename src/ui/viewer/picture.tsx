@@ -151,7 +151,7 @@ function PictureOfTab({
         {...magnifying}
         scrolls
         overlay={(svg, panels) =>
-          runs[0] && !runs[0].isReadOnly && runs[0].model.trace === state.run?.trace ? (
+          runs[0] && !runs[0].isReadOnly ? (
             <LaneGestures
               svg={svg}
               run={runs[0]}

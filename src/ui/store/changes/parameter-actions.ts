@@ -14,7 +14,6 @@ import { modeWith } from '../modes/recognise.ts'
 import { playExperiment, showResult } from '../playback/experiment-playback.ts'
 import { endOf, jump, playTo } from '../playback/lesson-playback.ts'
 import { removedMachineNotice } from '../runs/removed-machine.ts'
-import { asSentence } from '../runs/runs.ts'
 import { afterRun } from '../runs/when-ready.ts'
 import { hasStory, showsCode } from '../scenario.ts'
 import { mainInputs, returnToPage, showStep } from '../story/step-runs.ts'
@@ -64,7 +63,7 @@ function obstacleTo(store: StoreApi<Store>, values: Values): Notice | null {
   const { document, inputs, run } = state
   if (!document || !inputs) return null
   const next = bindDocument(document, inputs.parameters, values)
-  if (!next.ok) return { sentence: `${asSentence(next.sentence)} ${NOTHING_CHANGED}` }
+  if (!next.ok) return { sentence: `${next.sentence} ${NOTHING_CHANGED}` }
   if (!run || !hasTyped(state)) return null
   const { parameters } = withValues(inputs, values)
   return removedMachineNotice(store, { ...run, inputs }, next.bound, parameters)

@@ -2,6 +2,7 @@
 
 import { BEGIN, compareCursors } from '../../../analysis/cursors.ts'
 import type { Level } from '../../../analysis/inside/level.ts'
+import { isStep } from '../../../analysis/lesson/picture-mode.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { pictureOfStep } from '../../../document/annotation/annotated-runs.ts'
 import type { Values } from '../../../document/parameters.ts'
@@ -249,20 +250,34 @@ function otherFocus(
 ): PictureStep {
   const { figures } = lead
   if (hasClock(state)) return { ...stepFocus({ ...state, run: other, cursor }), figures }
-  const [picture, rest] = [pictureHere(state), otherRest(state)]
+  const [picture, event] = [pictureHere(state), otherRest(state)]
   const isInRange = lead.highlight && compareCursors(lead.to, endHere(state) ?? lead.to) === 0
-  if (state.document && picture && rest && (isInRange || isAtTakeaway(state)))
+  if (state.document && picture && event && (isInRange || isAtTakeaway(state)))
     return {
-      ...stepOfPicture(state.document, picture, other, rest, cursor),
+      ...stepOfPicture(state.document, picture, other, event, cursor),
       figures,
       show: lead.show,
     }
-  const { history, additions: _additions, ...show } = lead.show ?? {}
+  const {
+    mode: _mode,
+    additions: _additions,
+    rounds: _rounds,
+    sandbox: _sandbox,
+    history,
+    ...rest
+  } = lead.show ?? {}
+  const show = isStep(lead.show) ? lead.show : ({ ...rest, mode: 'experiment' } as const)
   const end = lead.until ?? lead.to
   const to = compareCursors(end, cursor) > 0 ? end : cursor
   if (!history) return { to, figures, placed: lead.placed, show }
   // With other values, the first run's instants mean nothing in the second.
   const first = state.comparison?.kind === 'faults' ? lead.first : lead.first && BEGIN
   const whole = { entries: [], end: other.trace.prefix(to), opened: state.unfolded }
-  return { first, to, figures, placed: lead.placed, show: { ...show, history: whole } }
+  return {
+    first,
+    to,
+    figures,
+    placed: lead.placed,
+    show: { ...rest, mode: 'experiment', history: whole },
+  }
 }
