@@ -204,12 +204,8 @@ export function fromSteps(
   return { title, verdict, subject: null, steps, witness, ...lists }
 }
 
-/** Whether an answer to “Why?” does more than repeat its event. */
+/** Whether an answer to “Why?” has a decision, a fault or a violation, and does not only replay the picture. */
 export function givesReason(answer: Explanation | null | undefined): boolean {
   const causes = answer?.steps.at(-1)?.causes ?? []
-  return (
-    causes.length > 1 ||
-    !!answer?.failed.length ||
-    causes.some(({ kind, reason, at }) => kind === 'decision' || reason || at !== answer?.witness)
-  )
+  return !!answer?.failed.length || causes.some(({ kind }) => kind !== 'effect')
 }

@@ -3,6 +3,7 @@ import { hasFailed, invariantsAt } from '../analysis/invariants.ts'
 import {
   batchOf,
   isConcludedBefore,
+  isOfEarlierFrame,
   isOfHiddenService,
   operationOf,
   reasonsOf,
@@ -66,7 +67,12 @@ function ownDecisions(context: Context, latestFirst: Decision[], scope: Scope): 
   const named = new Set([...carriedOut, ...(operation?.restsOn ?? [])])
   let first = since
   const batch = !operation && latestFirst[0] ? batchOf(model, latestFirst[0]) : []
+  // A program's timer follows from whichever message it handled last, so other machines' decisions only precede it.
+  const trigger = triggerOfEvent(context, { type: 'state', at: until, label: '' })
+  const isOnTimer = !operation && !model.setup.protocol && trigger?.type === 'timeout'
   const isForeign = (each: Decision): boolean => {
+    if (isOnTimer && each.host !== trigger.node?.host) return true
+    if (!operation && isOfEarlierFrame(model, each, until)) return true
     const origin = each.about ?? originOf(model, each.at)
     const isConcurrent =
       isRequest(model, origin) && origin !== since && origin !== originOf(model, until)
@@ -165,12 +171,15 @@ export function explainEvent(context: Context, subject: RecordIndex): Explanatio
     (each) => hasFailed(each) && each.record === subject,
   )
   const { operations } = model.work()
+  const decision = decisionShownBy(context, subject)
+  // The last delivery of a multicast ends its sender's operation, but owes nothing to the other deliveries.
+  const isAskedAbout = ({ host, state, isWrong }: Operation): boolean =>
+    !decision || decision.host === host || state !== 'done' || !!isWrong
   const operation =
     failure?.kind === 'liveness'
       ? (operations.find(({ state }) => state === 'waiting') ??
         operations.find(({ state }) => state === 'failed'))
-      : operations.find(({ end }) => end === subject)
-  const decision = decisionShownBy(context, subject)
+      : operations.find((each) => each.end === subject && isAskedAbout(each))
   const until = Math.max(subject, decision?.at ?? 0)
   const stated = decision
     ? `${machineName(model, decision.host)} ${decision.act}`

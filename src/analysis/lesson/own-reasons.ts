@@ -1,10 +1,12 @@
 /** Finds the reasons that belong to an event's own operation. */
 import { cached } from '../../base/cached.ts'
 import { EntityType } from '../../trace/entities.ts'
+import { Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Decision, Operation } from '../../trace/work.ts'
 import { servedBy } from '../served.ts'
 import type { LessonModel } from './model.ts'
+import { firstOf } from './packets.ts'
 import { decisionsBehind, originOf, triggerOf } from './slice.ts'
 import { decisionsAt } from './work.ts'
 
@@ -75,6 +77,19 @@ export function batchOf(model: LessonModel, last: Decision): Decision[] {
   return isDrawnBetween ? [] : [other, last]
 }
 
+/** Whether an interface has decided about a frame with which it was done before it took up the record's frame. */
+export function isOfEarlierFrame(
+  { trace }: LessonModel,
+  { at }: Decision,
+  record: RecordIndex,
+): boolean {
+  if (trace.kind(at) !== Kind.backoffOpen && trace.kind(at) !== Kind.frameDone) return false
+  const [earlier, own] = [trace.entity(at), trace.within(trace.entity(record), EntityType.frame)]
+  // An abandoned packet of a Send does explain its retransmission.
+  if (own === NONE || trace.within(earlier, EntityType.exchange) !== NONE) return false
+  return firstOf(trace, earlier, Kind.frameDone) < (trace.recordsOf(own)[0] ?? 0)
+}
+
 /** The decisions that an event carries out. The bar of a whole operation also says where its time went. */
 export function reasonsOf(model: LessonModel, record: RecordIndex, prefix: number): Decision[] {
   if (record >= prefix) return []
@@ -86,6 +101,7 @@ export function reasonsOf(model: LessonModel, record: RecordIndex, prefix: numbe
     !!isShared && ![NONE, exchangeOf(at)].includes(exchangeOf(record))
   const isOwn = (each: Decision): boolean =>
     !isOfOtherSend(each) &&
+    !isOfEarlierFrame(model, each, record) &&
     !isConcludedBefore(model, each, record) &&
     (each.at === record || batchOf(model, each).length === 0)
   return [...decisionsBehind(model, record).filter(isOwn), ...verdictsOfBar(model, record, prefix)]

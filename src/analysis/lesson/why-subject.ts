@@ -51,6 +51,12 @@ function ofMachine(model: LessonModel, host: EntityId, prefix: number): RecordIn
   return past.length === 0 ? NONE : Math.max(...past)
 }
 
+/** The record at which a disk's request fails, or NONE. Like a message's loss, it is more telling than the start. */
+function diskFailureOf({ trace }: LessonModel, open: RecordIndex): RecordIndex {
+  const close = trace.kind(open) === Kind.diskOpen ? trace.closeOf(open) : NONE
+  return close !== NONE && trace.field(close, 'diskClose', 'outcome') !== 'done' ? close : NONE
+}
+
 function ofSelection(
   model: LessonModel,
   { entity: name, record }: NonNullable<Focus['selection']>,
@@ -60,6 +66,8 @@ function ofSelection(
   const entity = trace.find(name)
   if (entity === NONE) return NONE
   if (record !== undefined && record < prefix) {
+    const failure = diskFailureOf(model, record)
+    if (failure < prefix) return failure
     const item = model.unfolded.all.find((each) => each.at === record && each.entity === entity)
     const isEvent = model.unfolded.all.some(({ at, type }) => at === record && type !== 'message')
     if (item && !isEvent) return recordOf(item, prefix)

@@ -85,7 +85,7 @@ export function describeServiceWork(lesson: Lesson, work: WorkDraft): void {
     const isLocating = packets.some(({ type }) => type === 'LOCATE' || type === 'GETPID')
     const cost =
       packets.length > 0
-        ? `this call needs ${count(packets.length, 'packet')}${isLocating ? ', including those that locate the server' : ''}`
+        ? `a caller blocks, and this call needs ${count(packets.length, 'packet')}${isLocating ? ', including those that locate the server' : ''}`
         : 'even a local call blocks its caller'
     work.timing(end, begun.host, 'has waited for the result', cost)
     const executions = events.filter(({ type }) => type === 'executed').length
@@ -114,7 +114,7 @@ export function describeStubWork(lesson: Lesson, work: WorkDraft): void {
     const result = remote?.values.replaceAll(' = ', '=').replaceAll(';', ',') ?? ''
     const isWrong = local?.values !== remote?.values
     const isGarbled = read && meant !== seen
-    const cost = `the call needs ${count(packets.length, 'packet')}, besides the time in its stubs and procedure`
+    const cost = `a caller blocks, and the call needs ${count(packets.length, 'packet')}, besides the time in its stubs and procedure`
     work.timing(end, end.host, 'has waited for the result', cost)
     if (isGarbled)
       work.because(
