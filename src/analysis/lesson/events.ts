@@ -1,4 +1,6 @@
 /** The stops for stepping and playback, each with a sentence for screen readers. */
+
+import { groupBy } from '../../base/group-by.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { chipText } from './figure.ts'
@@ -14,13 +16,17 @@ function names(arrivals: readonly { readonly to: LessonNode }[]): string {
   return all.length > 4 ? `${all.length} machines` : all.join(', ')
 }
 
-function outcome({ arrivals, label }: Item, prefix: number): string {
+export function outcome({ arrivals, label, node }: Item, prefix: number): string {
   const past = arrivals.filter(({ at }) => at < prefix)
   const reached = names(past.filter(({ lost }) => !lost))
-  const missed = names(past.filter(({ lost }) => lost && !TURNED_AWAY.includes(lost)))
+  const missed = names(
+    past.filter(({ lost }) => lost && lost !== 'overrun' && !TURNED_AWAY.includes(lost)),
+  )
+  const full = names(past.filter(({ lost }) => lost === 'overrun'))
   return [
     reached && `${label} reaches ${reached}.`,
     missed && `${label} does not reach ${missed}.`,
+    full && `${label} from ${node.name} finds no free buffer at ${full}.`,
     ...TURNED_AWAY.map((fate) => {
       const receivers = names(past.filter(({ lost }) => lost === fate))
       return receivers && `${label} is ${fate} by ${receivers}.`
@@ -70,12 +76,26 @@ export function eventSentences(
       add(at, sentence)
   }
   for (const { type, end, node, label } of items)
-    if (type === 'span') addChange(end, `${node.name}: end of ${label}.`)
+    if (type === 'span') addChange(end, `${node.name}: end of “${label}”.`)
+  // An instant has one stop, whose sentence must not end on a state that lasts no time.
+  const byInstant = <T extends { readonly at: RecordIndex }>(
+    changes: readonly T[],
+  ): Iterable<T[]> =>
+    groupBy(
+      changes.filter(({ at }) => at !== 0 && at !== NONE),
+      ({ at }) => trace.time(at),
+    ).values()
   for (const { name, statuses, rows } of cards) {
-    for (const { at, text } of statuses) if (text) addChange(at, `${name}: ${text}.`)
+    for (const changes of byInstant(statuses.filter(({ text }) => text)))
+      addChange(
+        changes[0]?.at ?? NONE,
+        `${name}: ${changes.map(({ text }) => text).join(', then ')}.`,
+      )
     for (const { label, history } of rows)
-      for (const { at, chips } of history)
-        addChange(at, `${name}, ${label}: ${chips.map(chipText).join(', ') || 'empty'}.`)
+      for (const changes of byInstant(history)) {
+        const contents = changes.at(-1)?.chips.map(chipText).join(', ') || 'empty'
+        addChange(changes[0]?.at ?? NONE, `${name}, ${label}: ${contents}.`)
+      }
   }
   add(trace.length - 1, 'The run ends.')
   return sentences

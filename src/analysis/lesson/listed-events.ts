@@ -1,39 +1,35 @@
 /** The picture's events as a list of sentences. */
 import { cached } from '../../base/cached.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
-import { count } from '../wording/numbers.ts'
-import { describeItem } from './events.ts'
-import type { Item, LessonModel } from './model.ts'
+import { describeItem, outcome } from './events.ts'
+import type { LessonModel } from './model.ts'
 
 export interface ListedEvent {
   readonly at: RecordIndex
   readonly text: string
 }
 
-/** The line at the end of a fold speaks of its last item. The first has a line of its own. */
-function lastOfRepeats(item: Item): string {
-  const { repeats = [] } = item
-  const omitted = count(repeats.length - 2, 'similar event')
-  return `${describeItem(repeats.at(-1) ?? item, NONE)} The list leaves out ${omitted} before this one.`
-}
-
-/** One line for each stop of playback, in order. It also tells whatever else the diagram begins to draw at that record. */
+/** One line for each stop of playback, in order, and for whatever else the diagram draws. Folded repeats are told one by one. */
 export const listedEventsOf = cached(
   ({ events, sentences, items }: LessonModel): readonly ListedEvent[] => {
-    const begun = groupBy(items.all, ({ at }) => at)
-    const folded = items.all.filter(({ repeats }) => repeats)
-    const ended = groupBy(folded, ({ repeats }) => repeats?.at(-1)?.end)
-    return events.flatMap((at) => {
-      const own = begun.get(at) ?? []
-      const texts = new Set([sentences.get(at) ?? ''])
-      for (const item of ended.get(at) ?? [])
-        if (texts.delete(describeItem(item, NONE))) texts.add(lastOfRepeats(item))
-      for (const item of own)
-        if (item.label) texts.add(describeItem(item, at + 1))
-        else texts.delete(describeItem(item, at + 1))
-      const text = [...texts].join(' ').trim()
-      return text ? { at, text } : []
-    })
+    const lines = new Map(events.map((at) => [at, new Set([sentences.get(at) ?? ''])]))
+    const add = (at: RecordIndex, text: string): void => {
+      if (at !== NONE && at >= (events[0] ?? NONE))
+        lines.set(at, (lines.get(at) ?? new Set<string>()).add(text))
+    }
+    for (const item of items.all) {
+      const { at, label, repeats = [] } = item
+      if (label) add(at, describeItem(item, at + 1))
+      else lines.get(at)?.delete(describeItem(item, at + 1))
+      lines.get(repeats.at(-1)?.end ?? NONE)?.delete(describeItem(item, NONE))
+      for (const each of label ? repeats.slice(1) : []) {
+        add(each.at, describeItem(each, each.at + 1))
+        if (each.end > each.at) add(each.end, outcome(each, NONE))
+      }
+    }
+    return [...lines]
+      .map(([at, texts]) => ({ at, text: [...texts].join(' ').trim() }))
+      .filter(({ text }) => text)
+      .sort((a, b) => a.at - b.at)
   },
 )

@@ -69,15 +69,14 @@ export function describeLesson(lesson: Lesson): void {
 
 function describeMessages(lesson: Lesson): void {
   const { trace } = lesson
+  const styles = new Map(lesson.records('messageDrawn').map((record) => [record.entity, record]))
   const arrivals = new Map<EntityId, Arrival<EntityId>[]>()
   for (const { index: at, entity: to, message, host, handler } of lesson.records('handlerRan')) {
     if (message < 0) continue
     pushTo(arrivals, message, { to, at })
+    const label = styles.get(message)?.label || handler.slice(3).toUpperCase()
     // Only the last arrival of a multicast would otherwise be a stop.
-    lesson.event(
-      at,
-      `${host} receives ${handler.slice(3).toUpperCase()} from ${trace.nameOf(trace.parentOf(message))}.`,
-    )
+    lesson.event(at, `${host} receives ${label} from ${trace.nameOf(trace.parentOf(message))}.`)
   }
   for (const { index: at, entity, receiver: to, reason } of lesson.records('lost')) {
     const lost = { cut: 'cut off', powerOff: 'host down' }[reason as string] ?? 'lost'
@@ -94,7 +93,6 @@ function describeMessages(lesson: Lesson): void {
       each.receivers.split(',').filter(Boolean),
     ]),
   )
-  const styles = new Map(lesson.records('messageDrawn').map((record) => [record.entity, record]))
   for (const { index, entity, host, message } of lesson.records('messageSent')) {
     const { label = message, tone = 'request' } = styles.get(entity) ?? {}
     const its = arrivals.get(entity) ?? []
