@@ -52,14 +52,18 @@ const arrowAt = (items: Intervals<Item>, at: RecordIndex): Item | undefined =>
     .find(({ type }) => type === 'message')
 
 /** The lesson's own name for a message, or else the code in its contents. */
-function nameOf(model: LessonModel, { at, frames, original, exchange, call }: Message): string {
+function nameOf(
+  model: LessonModel,
+  { at, frames, original, exchange, call, moves }: Message,
+): string {
   const { trace, unfolded, traffic } = model
   for (const record of [...frames.map((frame) => firstOf(trace, frame, Kind.packetOut)), at]) {
     const label = (arrowAt(unfolded, record) ?? arrowAt(traffic, record))?.label
     if (label) return label
   }
   if (original) return nameOf(model, original)
-  if (trace.kind(at) === Kind.moveOpen) return 'REPLY'
+  // The data is copied first, so the reply's code would tell in advance how the copy ends.
+  if (call === 'Reply' && moves.length > 0) return 'REPLY'
   const control = firstOf(trace, exchange, Kind.controlAsked)
   if (control !== NONE)
     return call === 'Reply'
