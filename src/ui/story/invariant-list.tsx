@@ -146,10 +146,7 @@ function Invariant({
         )}
       </summary>
       <p>
-        {says}{' '}
-        {happened
-          ? `An assumption of “${capital(label)}” has failed.`
-          : (sentence ?? `${capital(states)}.`)}
+        {says} {happened ? `An assumption of “${capital(label)}” has failed.` : sentence}
       </p>
       {typeof failure === 'number' ? (
         <p>

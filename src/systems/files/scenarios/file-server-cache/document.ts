@@ -157,7 +157,7 @@ export const fileServerCache = scenarioDocument({
       pair: { metric: 'readMs', against: { cacheKB: 512 } },
     },
     metric('writeMs', 'Mean write time', 'ms'),
-    metric('cacheHitPercent', 'Cache hit ratio', '%'),
+    metric('cacheHitPercent', 'Hit ratio after the warm-up', '%'),
     metric('diskBusyPercent', 'Disk utilization', '%'),
     metric('serverCpuPercent', 'Server processor utilization', '%'),
     metric('requestCpuMs', 'Server processor time per request', 'ms'),
