@@ -14,7 +14,7 @@ export function mayNamePage(link: LinkState): boolean {
 
 /** The link to a page, with the lecture, round, selection and view of `link`. */
 export function linkToPage(link: LinkState, page: LessonPage): LinkState {
-  const { inputs, lecture, practice, selection, view } = link
+  const { inputs, lecture, practice, selection, selectedIn, view } = link
   return {
     inputs: { ...inputs, parameters: {}, seed: 1, interventions: [] },
     cursor: { time: 0, ordinal: 0 },
@@ -22,6 +22,7 @@ export function linkToPage(link: LinkState, page: LessonPage): LinkState {
     ...(lecture && { lecture }),
     ...(practice && { practice }),
     selection,
+    ...(selectedIn && { selectedIn }),
     // Each step sets the layer of the list of events, so only an open list keeps the user's.
     view: view.pane === 'events' ? view : { ...view, layer: USUAL_VIEW.layer },
   }

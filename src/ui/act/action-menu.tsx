@@ -156,9 +156,7 @@ function OpenMenu({ frame, ...props }: Props & { readonly frame: HTMLElement }):
         </p>
         {machine && menu.isOnLane ? <TimeSteps {...{ menu, model, machine }} /> : null}
       </header>
-      {state.other && (!subject || subject.comparedRun === 2) ? (
-        <p>A fault goes into run 1.</p>
-      ) : null}
+      {(subject ? subject.comparedRun === 2 : state.other) ? <p>A fault goes into run 1.</p> : null}
       {subject || isMore ? null : <MenuList {...{ place, model }} onChoose={show} />}
       <Choices key={subject?.entity} {...props} {...{ place, machine, isMore }} />
       {challenge ? <p>Budget: {budgetWords(challenge)}</p> : null}

@@ -14,7 +14,7 @@ export function LookInsideAct({ subject }: { readonly subject: Mark }): ReactEle
   const inside = shownLevel(state)?.name
   const model = lessonModelOf(state.run)
   const level = model && levelOfPacket(model, subject, inside)
-  if (!level || state.other || level.name === inside) return null
+  if (!level || state.other || subject.comparedRun === 2 || level.name === inside) return null
   return (
     <button type="button" className="act" onClick={() => lookInside(store, level.name)}>
       Look inside

@@ -10,6 +10,7 @@ import { isByHandHere } from '../store/changes/by-hand.ts'
 import { demonstrate } from '../store/changes/demonstration.ts'
 import { lookInside } from '../store/inside/entering.ts'
 import { viewDiagram } from '../store/pictures/diagram-view.ts'
+import { isInSecondRunOfStep } from '../store/pictures/selected-run.ts'
 import { showEvent } from '../store/playback/experiment-playback.ts'
 import { hasStory, showsCode } from '../store/scenario.ts'
 import { isAsking } from '../store/story/questions.ts'
@@ -25,10 +26,12 @@ function pan(store: StoreApi<Store>, distance: number): void {
 export function pick(store: StoreApi<Store>, model: LessonModel, picked: Picked): void {
   const state = store.getState()
   const { type, entity, record, comparedRun, wantsMenu, bar, anchor, isOnLane } = picked
-  if (picked.readOnlyDescription !== undefined)
-    return state.notify({
-      sentence: `${picked.readOnlyDescription.replace(/\.?$/, '.')} Only the first run has Details and menus.`,
-    })
+  const subject: Mark = {
+    entity,
+    ...(record === undefined ? {} : { record }),
+    ...(comparedRun === 2 ? { comparedRun } : {}),
+  }
+  if (isInSecondRunOfStep(state, subject)) return showDetails(store, subject)
   if (type === 'fold') {
     const others = state.unfolded.filter((name) => name !== entity)
     const unfolded = state.unfolded.includes(entity) ? others : [...others, entity]
@@ -53,11 +56,6 @@ export function pick(store: StoreApi<Store>, model: LessonModel, picked: Picked)
   // Inside a level, a click on a machine's bar places a fault there.
   const isFault = isOnLane && (state.inside !== null || isByHandHere(state))
   if (level && level !== state.inside && !isFault && !state.other) return lookInside(store, level)
-  const subject: Mark = {
-    entity,
-    ...(record === undefined ? {} : { record }),
-    ...(comparedRun === 2 ? { comparedRun } : {}),
-  }
   // The lane has opened its machine's menu, whose Details then show the event that was clicked.
   if (isOnLane && state.menu) return store.setState({ menu: { ...state.menu, details: subject } })
   const isMessage = type === 'message' && sentAt(model.trace, model.trace.find(entity)) !== null

@@ -1,5 +1,6 @@
 /** Of two runs, which one a panel speaks of: in words, with the number that the stage has over each. */
 import type { ReactElement } from 'react'
+import type { Mark } from '../store/app-state.ts'
 import { useComparedRun } from '../store/context.ts'
 import { useRunNames } from '../story/numbers.tsx'
 
@@ -8,11 +9,15 @@ interface Props {
   readonly comparedRun?: 1 | 2
 }
 
-/** Of a step's two runs, the panels speak only of the first. */
-export function FirstRunNote(): ReactElement | null {
-  const [name] = useRunNames()
+/** A step's two runs have names instead of numbers. */
+export function RunNote({ comparedRun = 1 }: Pick<Mark, 'comparedRun'>): ReactElement | null {
+  const name = useRunNames()[comparedRun - 1]
   if (useComparedRun() !== null || !name) return null
-  return <p className="inspect-note">This is about the first run, “{name}”.</p>
+  return (
+    <p className="inspect-note">
+      This is about the {comparedRun === 1 ? 'first' : 'second'} run, “{name}”.
+    </p>
+  )
 }
 
 export function ComparedRunLabel({ comparedRun }: Props): ReactElement | null {

@@ -14,7 +14,7 @@ import { useLessonModel } from '../picture/use-lesson-model.ts'
 import { lessonFaults } from '../store/changes/faults.ts'
 import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
 import { isAsking } from '../store/story/questions.ts'
-import { FirstRunNote } from './compared-run-label.tsx'
+import { RunNote } from './compared-run-label.tsx'
 import './inspector.css'
 
 /** The choice above all layers. */
@@ -114,7 +114,7 @@ export function EventList(): ReactElement | null {
   )
   return (
     <>
-      <FirstRunNote />
+      <RunNote />
       <label className="switch">
         Show
         <select

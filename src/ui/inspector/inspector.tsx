@@ -12,18 +12,13 @@ import { MenuButton } from '../act/menu-button.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
-import {
-  type SelectedRun,
-  useApp,
-  useAppStore,
-  useSelectedRun,
-  useSelectHere,
-} from '../store/context.ts'
-import { stepFocus } from '../store/pictures/step-focus.ts'
+import { useApp, useAppStore, useSelectHere } from '../store/context.ts'
+import { isInSecondRunOfStep } from '../store/pictures/selected-run.ts'
+import { type SelectedRun, useSelectedRun } from '../store/pictures/use-selected-run.ts'
 import { isAsking } from '../store/story/questions.ts'
 import { Glyph } from '../theme/glyphs.tsx'
 import { ByteStrip } from './byte-strip.tsx'
-import { ComparedRunLabel, FirstRunNote } from './compared-run-label.tsx'
+import { ComparedRunLabel, RunNote } from './compared-run-label.tsx'
 import { CostCard } from './cost-card.tsx'
 import { Reasons } from './reasons.tsx'
 import { WhyButton } from './why-button.tsx'
@@ -40,13 +35,17 @@ export function Inspector({
   const selection = useApp((s) => s.selection)
   const bar = useApp((s) => s.selectedBar)
   const here = useSelectedRun()
+  const selectHere = useSelectHere()
   if (!selection || !here) return null
-  const { run, prefix, cursor } = here
+  const { run, prefix, cursor, step } = here
   const model = lessonModelOf(run)
   const now = { ...run, prefix, time: cursor.time }
-  const isOnCard = !model || !stageOf(model, stepFocus(state).show)
+  const isOnCard = !model || !stageOf(model, step.show)
   const details = selectionDetails(model, now, { ...selection, bar, isOnCard })
-  const hasFaults = faultMenu(now, selection.entity) !== null
+  // A step may draw no machines, so a bar leads to its own.
+  const owner = run.setup.hosts.find(({ name }) => details?.title.startsWith(`${name}: `))?.name
+  const hasFaults =
+    !isInSecondRunOfStep(state, selection) && faultMenu(now, selection.entity) !== null
   return (
     <section className="inspector" aria-label="Inspector" data-floating={isFloating}>
       <header>
@@ -63,13 +62,22 @@ export function Inspector({
       </header>
       {details ? (
         <>
-          <FirstRunNote />
+          <RunNote comparedRun={selection.comparedRun ?? 1} />
           <Facts facts={details.facts} prefix={prefix} />
           {details.note ? <p className="inspect-note">{details.note}</p> : null}
           {isWithheld ? null : <Reasons model={model} record={selection.record} prefix={prefix} />}
           <WhyButton key={`${selection.entity} ${selection.record}`} selection={selection} />
           <LookInsideAct subject={selection} />
           {hasFaults ? <MenuButton look="line" subject={selection} /> : null}
+          {owner ? (
+            <button
+              type="button"
+              className="act"
+              onClick={movingFocus(() => selectHere({ entity: owner }))}
+            >
+              Details of {owner}
+            </button>
+          ) : null}
           <Parts here={here} name={selection.entity} />
           {isWithheld && bar ? null : <MoreFacts details={details} prefix={prefix} />}
           <CostCard costs={details.costs} />

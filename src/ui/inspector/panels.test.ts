@@ -1,6 +1,7 @@
 // What Details, “Why?”, the list of events and Look inside say at particular pages of the library.
 import { expect, test } from 'vitest'
 import { frameLevel } from '../../analysis/inside/frame.ts'
+import { levelOfPacket } from '../../analysis/inside/packet-level.ts'
 import { inspect } from '../../analysis/inspector/inspect.ts'
 import { selectionDetails } from '../../analysis/inspector/selection-details.ts'
 import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
@@ -8,7 +9,13 @@ import { recordsOf } from '../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { signLink } from '../../share/signed.ts'
 import { pageUser } from '../../testing/page/page-user.ts'
+import { pick } from '../act/pick.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
+import { linkOf } from '../store/links/link.ts'
+import { withCauses } from '../store/pictures/experiment-focus.ts'
+import { selectedPicture } from '../store/pictures/selected-run.ts'
+import { pictureRuns } from '../store/pictures/step-focus.ts'
+import { showTakeaway } from '../store/story/step-runs.ts'
 import { WhyPane } from '../story/why-pane.tsx'
 import { EventList } from './event-list.tsx'
 import { Inspector } from './inspector.tsx'
@@ -87,9 +94,9 @@ test('“Why?” on a stretch has the stretch’s title', async () => {
   store.setState({ selectedBar: null })
 })
 
-test('a burst’s last line names its last packet, and no packet follows from the loss of another', async () => {
+test('each packet of a burst has its own times, and no packet follows from the loss of another', async () => {
   await visit('program-load@2!page=selective')
-  expect(text(EventList)).toContain('#4 reaches W. The list leaves out 2 similar events')
+  expect(text(EventList)).toMatch(/F sends #2 to W.*F sends #3 to W.*11\.4746 ms #4 reaches W/s)
   details(itemOf('F', '#6'))
   expect(await why()).not.toContain('lost')
   details(itemOf('F', '#5'))
@@ -131,6 +138,94 @@ test('the panels name the first of a step’s two runs', async () => {
     expect(words).toContain('first run, “No presumption')
 })
 
+function pickInSecondRun(entity: string): void {
+  pick(store, model(), { type: 'machine', entity, comparedRun: 2 })
+}
+
+test('a step’s second run has its own Details and “Why?”, which a link keeps', async () => {
+  await visit('commit-bill@2!page=cheap-abort')
+  const ofFirst = details('C')
+  pickInSecondRun('C')
+  const words = text(Inspector)
+  expect(state().menu).toBeNull()
+  expect(ofFirst).toContain('ABORT')
+  expect(words).toContain('second run, “Presumed abort')
+  expect(words).not.toContain('Choose a fault')
+  await follow(linkOf(state()))
+  expect(text(Inspector)).toBe(words)
+  expect(await why()).toContain('second run, “Presumed abort')
+  const runs = withCauses(state(), pictureRuns(state()))
+  expect(runs.map(({ causes }) => causes !== undefined)).toEqual([false, true])
+})
+
+test('a second run is described at its own instant, and only while it is drawn', async () => {
+  await visit('commit-bill@2!page=cheap-abort')
+  pickInSecondRun('C')
+  expect(selectedPicture(state()).cursor).toEqual(pictureRuns(state())[1].cursor)
+  expect(selectedPicture(state()).cursor).not.toEqual(state().cursor)
+  await act(() => showTakeaway(store))
+  expect(state().selection).toBeNull()
+})
+
+test('a failed disk write is explained by the crash', async () => {
+  await visit('half-done-work@2!page=power')
+  const { trace } = model()
+  const { index, entity } = recordsOf(trace, ['diskClose']).find(
+    ({ outcome }) => outcome !== 'done',
+  )
+  details({ entity, at: trace.span(index) })
+  expect(await why()).toContain('F crashes')
+})
+
+test('“Why?” is not offered if it would only replay receptions', async () => {
+  await visit('commit-bill@2!page=cheap-abort')
+  expect(details(itemOf('C', 'PREPARE'))).not.toContain('Why?')
+  expect(details(itemOf('C', 'ABORT'))).toContain('Why?')
+})
+
+test.each([
+  ['ordered-multicast', '73.023083ms', 'deliver B2', 'R5 delivers B2', /R[34] delivers|crashes/],
+  ['token-site', '41.322433ms', 'retry E2', 'R5 resends E2', /R[14] (resends|delivers|numbers)/],
+])(
+  'after a crash in %s, “Why?” leaves out the other members',
+  async (id, time, label, own, foreign) => {
+    await visit(`${id}@${libraryDocument(id).revision}!do=${time}:crash:R2!t=360000000`)
+    details(itemOf('R5', label))
+    expect(await why()).toContain(own)
+    expect(await why()).not.toMatch(foreign)
+  },
+)
+
+test('a message is received under the name with which it was sent', async () => {
+  await visit('causal-multicast@1!page=release')
+  expect(text(EventList)).toMatch(/P3 receives reply .*P3 receives question /s)
+})
+
+test('Look inside does not name a copy by its later outcome', async () => {
+  await visit(`process-migration@${libraryDocument('process-migration').revision}!page=ask-crash`)
+  const { trace, unfolded } = model()
+  const titles = unfolded.all
+    .filter(({ type, at }) => type === 'message' && at < trace.prefix(state().cursor))
+    .map(({ entity }) => levelOfPacket(model(), { entity: trace.nameOf(entity) })?.title)
+  expect(titles).toContain('REPLY, from Old to New')
+  expect(titles.join()).not.toContain('REFUSED')
+})
+
+test('a station’s frame owes nothing to its earlier frames, and it does not rest between them', async () => {
+  await visit('ethernet-under-load@3!page=captured')
+  const { host, statuses } = model().cards.find(({ name }) => name === 'S2')
+  const prefix = model().trace.prefix(state().cursor)
+  const { at } = statuses.findLast((each) => each.text === 'deferring' && each.at < prefix)
+  expect(text(EventList)).toContain('S2: idle, then deferring.')
+  for (const words of [details({ entity: host, at }), await why()])
+    expect(words).not.toMatch(/abandons|backs off/)
+})
+
+test('a reply that finds no buffer is not said to miss its machine', async () => {
+  await visit('reply-implosion@5!page=taken')
+  expect(text(EventList)).toMatch(/REPLY from M\d+ finds no free buffer at A/)
+})
+
 test('a resend is listed before its loss', async () => {
   await visit('lost-reply@2!do=50ms:crash:S!t=900000000')
   details('A')
@@ -153,7 +248,6 @@ test('the bar of a write says that it has waited for the disk, once it has', asy
 test('an invocation borrows no reason, and an idle machine offers no “Why?”', async () => {
   await follow('#s=1p.eden-ejects@2!page=checkpoint.jgso0w')
   expect(details(itemOf('A', 'DELIVER m2'))).not.toContain('activation')
-  expect(details('K')).toContain('Why?')
   expect(details('H2')).not.toContain('Why?')
 })
 
@@ -191,6 +285,7 @@ test('a past bar has the facts of its own time', async () => {
   expect(details(itemOf('P1', 'in doubt'))).toMatch(
     /^P1: in doubt.*aboutT1 on P1.*state(prepared|in doubt)/s,
   )
+  expect(text(Inspector)).toContain('Details of P1')
 })
 
 test('the list of events tells of the votes and the abort, and not of the scheduler', async () => {

@@ -5,8 +5,9 @@ import { givesReason } from '../../experiment/explanation.ts'
 import { NONE } from '../../trace/record.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { Mark } from '../store/app-state.ts'
-import { useApp, useAppStore, useSelectedRun } from '../store/context.ts'
+import { useApp, useAppStore } from '../store/context.ts'
 import { tryToExplain } from '../store/explanations/try-to-explain.ts'
+import { useSelectedRun } from '../store/pictures/use-selected-run.ts'
 
 export function WhyButton({ selection }: { readonly selection: Mark }): ReactElement | null {
   const { setPane } = useAppStore().getState()

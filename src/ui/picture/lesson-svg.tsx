@@ -10,7 +10,7 @@ import type { PictureRun, PictureStep } from './moment.ts'
 import { Passages } from './passages.tsx'
 import { AT_REST, type Panel, type PictureSize, scaleFor, sceneOf, type View } from './scene.ts'
 import { Shapes } from './shapes.tsx'
-import { type Picked, type PictureSelection, ReadOnlyTargets, Targets } from './targets.tsx'
+import { type Picked, type PictureSelection, Targets } from './targets.tsx'
 import { useSliding } from './use-sliding.ts'
 
 export interface PictureProps {
@@ -29,7 +29,7 @@ export interface PictureProps {
 
 const KeptShapes = memo(Shapes)
 
-/** The events of a read-only run have no buttons to name them, so the description of their panel does. */
+/** In a still picture, the description of a read-only run’s panel names its events. */
 function descriptionOf({ sketch, comparedRun }: Panel, runs: readonly PictureRun[]): string {
   if (sketch.description || !runs[comparedRun - 1]?.isReadOnly) return sketch.description
   return sketch.targets.flatMap(({ list, description }) => (list ? [] : description)).join(' ')
@@ -73,7 +73,7 @@ export function LessonSvg({
       }
       transform={`translate(${panel.x} ${panel.y}) scale(${panel.scale})`}
     >
-      <desc>{descriptionOf(panel, runs)}</desc>
+      <desc>{onPick ? panel.sketch.description : descriptionOf(panel, runs)}</desc>
       <KeptShapes
         sketch={
           onPick
@@ -84,9 +84,6 @@ export function LessonSvg({
               }
         }
       />
-      {onPick && runs[panel.comparedRun - 1]?.isReadOnly ? (
-        <ReadOnlyTargets panel={panel} onPick={onPick} />
-      ) : null}
       <Targets
         isReadOnly={runs[panel.comparedRun - 1]?.isReadOnly}
         panel={panel}

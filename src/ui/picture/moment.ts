@@ -55,7 +55,7 @@ export interface PictureRun {
   /** Replaces the picture's step for this run. */
   readonly step?: PictureStep | undefined
   readonly causes?: readonly CauseMark[] | undefined
-  /** Nothing in it can be selected. */
+  /** It has Details, but no menus. */
   readonly isReadOnly?: boolean
   /** Draws in the sequence diagram's place. The Timeline loads later than the picture, so it is passed in. */
   readonly chart?:

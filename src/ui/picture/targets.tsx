@@ -45,13 +45,11 @@ export interface Picked
   readonly arrival?: number | undefined
   /** The lane under it has opened its menu. A figure's events are chosen all the same. */
   readonly isOnLane?: boolean
-  /** The description of what was clicked, if that is in a run in which nothing can be selected. */
-  readonly readOnlyDescription?: string
 }
 
 interface Props {
   readonly panel: Panel
-  /** Nothing in the panel can be selected, but its marks still open. */
+  /** The panel offers Details and its marks’ lists, but nothing that changes the run or the view. */
   readonly isReadOnly?: boolean | undefined
   readonly selection: PictureSelection | null | undefined
   readonly onPick: ((picked: Picked) => void) | undefined
@@ -165,39 +163,15 @@ const asButton = (
   onKeyDown: (event) => onKey(event, pick),
 })
 
-/** The panel's marks, with lists that select nothing. */
-const marksOf = ({ sketch }: Panel): Target[] =>
-  sketch.targets.flatMap(({ list, ...mark }) =>
-    list ? { ...mark, list: list.map(({ text }) => ({ text })) } : [],
-  )
-
-/** Answers a click on what cannot be selected. It adds no tab stop. */
-export function ReadOnlyTargets({ panel, onPick }: Pick<Props, 'panel' | 'onPick'>): ReactElement {
-  const targets = panel.sketch.targets.filter(({ list }) => !list)
-  const onClick = (event: MouseEvent<SVGPathElement>): void => {
-    const point = boxAround(pointIn(event.currentTarget, event), 2, 2)
-    const target = targets.findLast(({ box }) => overlap(box, point))
-    if (!target) return
-    event.preventDefault()
-    onPick?.({
-      ...pickedOf(panel, target, event.currentTarget),
-      readOnlyDescription: target.description,
-    })
-  }
-  const outlines = targets.map(
-    ({ box: { x, y, width, height } }) => `M${x} ${y}h${width}v${height}H${x}Z`,
-  )
-  // biome-ignore lint/a11y/noStaticElementInteractions: it only explains why a click selects nothing
-  return <path d={outlines.join('')} fill="none" pointerEvents="fill" onClick={onClick} />
-}
+const WITH_DETAILS: readonly Target['type'][] = ['machine', 'chip', 'message', 'event']
 
 export function Targets(props: Props): ReactElement {
   const { panel, onPick, isReadOnly } = props
-  const targets = isReadOnly
-    ? marksOf(panel)
-    : panel.sketch.targets.filter(
-        ({ type, list, printed }) => onPick || (list ? printed : type !== 'part'),
-      )
+  const targets = panel.sketch.targets.filter(({ type, list, printed }) =>
+    isReadOnly
+      ? list || (onPick && WITH_DETAILS.includes(type))
+      : onPick || (list ? printed : type !== 'part'),
+  )
   const [opened, setOpened] = useState<{ entity: string; anchor: Anchor }>()
   const [known] = useState(
     () => new WeakMap<Target, { inputs: unknown[]; element: ReactElement }>(),

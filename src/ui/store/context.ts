@@ -3,9 +3,7 @@ import { createContext, useContext, useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import type { StoreApi } from 'zustand/vanilla'
 import type { Cursor } from '../../trace/cursor.ts'
-import type { Mark, RunView, Store } from './app-state.ts'
-import { cursorIn } from './pictures/other-cursor.ts'
-import { runOf } from './runs/on-screen.ts'
+import type { Mark, Store } from './app-state.ts'
 
 export const StoreContext = createContext<StoreApi<Store> | null>(null)
 
@@ -44,21 +42,6 @@ export function useSettledCursor(intervalMs = SETTLE_MS): Cursor {
     return store.subscribe(follow)
   }, [store, intervalMs])
   return cursor
-}
-
-export interface SelectedRun {
-  readonly run: RunView
-  readonly cursor: Cursor
-  /** How many of its records lie before the cursor. */
-  readonly prefix: number
-}
-
-/** The selection's run and the cursor in it, throttled during playback. */
-export function useSelectedRun(intervalMs = SETTLE_MS): SelectedRun | null {
-  const run = useApp((s) => runOf(s, s.selection))
-  useApp((s) => s.traceVersion)
-  const cursor = cursorIn(useAppStore().getState(), run, useSettledCursor(intervalMs))
-  return run && { run, cursor, prefix: run.trace.prefix(cursor) }
 }
 
 /** Which compared run holds the selection; null without a comparison. */

@@ -19,6 +19,7 @@ import { answerHere } from './modes/mode.ts'
 import { modeActions } from './modes/mode-actions.ts'
 import { returnToCursor } from './pictures/diagram-view.ts'
 import { restoreOtherPictures } from './pictures/enlarging.ts'
+import { checkSelection } from './pictures/selected-run.ts'
 import { fitTimeline, zoomTimeline } from './pictures/timeline-zoom.ts'
 import { invalidate } from './playback/frame.ts'
 import { finishApproach } from './playback/lesson-playback.ts'
@@ -167,6 +168,7 @@ export function addActions(
   })
   restoreOtherPictures(store)
   checkLevels(store)
+  checkSelection(store)
   keepClockRunning(store)
   extendHorizon(store)
   trailCursor(store)

@@ -2,6 +2,7 @@
 import type { ReactElement } from 'react'
 import { type Cause, givesReason } from '../../experiment/explanation.ts'
 import { EventList } from '../experiment/event-list.tsx'
+import { RunNote } from '../inspector/compared-run-label.tsx'
 import { useApp } from '../store/context.ts'
 import { whyStep } from '../store/pictures/experiment-focus.ts'
 import { isAsking } from '../store/story/questions.ts'
@@ -19,6 +20,7 @@ export function WhyPane(): ReactElement {
   const hasReason = useApp((s) => givesReason(s.whyAnswer))
   const isWithheld = useApp(isAsking)
   const bar = useApp((s) => s.selectedBar)
+  const comparedRun = useApp((s) => s.selection?.comparedRun ?? 1)
   if (!step)
     return (
       <p className="told">{isKnown ? 'There is nothing to explain here yet.' : 'Simulating…'}</p>
@@ -37,9 +39,10 @@ export function WhyPane(): ReactElement {
   return (
     <div aria-live="polite">
       {isListed ? null : <h3>{title}</h3>}
+      <RunNote comparedRun={comparedRun} />
       <EventList label="Causes" lines={step.causes} countedUntil={Number.POSITIVE_INFINITY} />
       <Prose text={step.text} />
-      {hasReason ? null : <p className="told">The run records no earlier cause of this event.</p>}
+      {hasReason ? null : <p className="told">The run states no reason for this event.</p>}
     </div>
   )
 }

@@ -4,7 +4,6 @@ import { libraryDocument } from '../../registry/catalogue.ts'
 import { signLink } from '../../share/signed.ts'
 import { wireLabels } from '../../testing/library/wire-labels.ts'
 import { pageUser, userOf } from '../../testing/page/page-user.ts'
-import { pick } from '../act/pick.ts'
 import { linkOf } from '../store/links/link.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { timelineScenes } from './scene.ts'
@@ -77,15 +76,6 @@ test('two Wires of one run are both in view, on one axis', async () => {
   const { height, panels } = timelineOf(state())
   expect(height).toBe(SIZE.height)
   expect(panels[1].plot.range).toEqual(panels[0].plot.range)
-})
-
-test('a click in a step’s second run says what is there, and selects nothing in the first', async () => {
-  const { store, state } = await userAt('commit-bill', 'page=cheap-abort')
-  const bar = timelineOf(state()).panels[1].sketch.targets.find(({ label }) => label === 'in doubt')
-  const [{ model }] = pictureRuns(state())
-  pick(store, model, { ...bar, comparedRun: 2, readOnlyDescription: bar.description })
-  expect(state().notice.sentence).toMatch(/^P1: in doubt, at .*s\. Only the first run has Details/)
-  expect(state().selection).toBeNull()
 })
 
 test('all sixteen members are in view, with the replies that are under way', async () => {

@@ -13,7 +13,7 @@ import { LaneGestures } from '../act/lane-gestures.tsx'
 import { CauseMarks } from '../picture/cause-marks.tsx'
 import type { PictureProps } from '../picture/lesson-svg.tsx'
 import { Shapes } from '../picture/shapes.tsx'
-import { ReadOnlyTargets, Targets } from '../picture/targets.tsx'
+import { Targets } from '../picture/targets.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { endOnScreen } from '../store/runs/on-screen.ts'
 import { FoldButtons } from './fold-buttons.tsx'
@@ -126,16 +126,13 @@ export function TimelineSvg({
             <g>
               <g className="timeline-events">{shapesOf(panel.layers.slice(panel.background))}</g>
             </g>
-            {runs[i]?.isReadOnly ? (
-              <ReadOnlyTargets panel={panel} onPick={onPick} />
-            ) : (
-              <KeptTargets
-                panel={panel}
-                selection={selection}
-                onPick={pick}
-                isPlaying={isPlaying}
-              />
-            )}
+            <KeptTargets
+              isReadOnly={runs[i]?.isReadOnly}
+              panel={panel}
+              selection={selection}
+              onPick={pick}
+              isPlaying={isPlaying}
+            />
           </g>
         ))}
         <CauseMarks panels={panels} runs={runs} />

@@ -28,10 +28,9 @@ import { updateExperiment } from '../modes/go.ts'
 import type { Experiment } from '../modes/mode.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { unfoldedAtFirst } from '../pictures/history-fold.ts'
-import { cursorIn } from '../pictures/other-cursor.ts'
-import { stepFocus } from '../pictures/step-focus.ts'
+import { runOf, selectedPicture } from '../pictures/selected-run.ts'
 import { showExperimentStep } from '../playback/experiment-playback.ts'
-import { isRunComplete, runOf } from '../runs/on-screen.ts'
+import { isRunComplete } from '../runs/on-screen.ts'
 import { challengeHere, showsCode } from '../scenario.ts'
 import { preparedRun } from '../story/step-runs.ts'
 import { captionHere, stepHere } from '../story/steps.ts'
@@ -182,7 +181,7 @@ class Explainer {
     const baseline = isExperiment ? this.prepared(document, experiment.baseline) : usual
     if (baseline === undefined) return
     const { model } = run
-    const [picture, cursor] = [stepFocus(state), cursorIn(state, view)]
+    const { cursor, step: picture } = selectedPicture(state)
     const { prefix, highlighted } = momentOf({ model, cursor }, selection ? undefined : picture)
     const subject =
       (!selection && isAtResult(state) ? experiment?.explanation?.witness : undefined) ??

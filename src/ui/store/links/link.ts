@@ -379,12 +379,12 @@ function openingOf(state: LinkState, found: ScenarioDocument): LinkResult {
   return { ok: true, opening, note: state.page ? null : revision.note, ignored }
 }
 
-function selectionOf({ selection, selectedIn, view, why, ...link }: LinkState): Mark | null {
+function selectionOf({ selection, selectedIn, why, ...link }: LinkState): Mark | null {
   const record = link.record ?? why
   if (selection === null) return null
   return {
     entity: selection,
     ...(typeof record === 'number' ? { record } : {}),
-    ...(selectedIn && view.compare ? { comparedRun: selectedIn } : {}),
+    ...(selectedIn ? { comparedRun: selectedIn } : {}),
   }
 }

@@ -2,7 +2,7 @@
 
 import { hasMainCable } from '../../../trace/networks.ts'
 import type { Trace } from '../../../trace/trace.ts'
-import type { AppState, EventScale, Mark, RunView } from '../app-state.ts'
+import type { AppState, EventScale, RunView } from '../app-state.ts'
 
 export function runsOnScreen({ run, other }: Pick<AppState, 'run' | 'other'>): readonly RunView[] {
   if (!run) return []
@@ -26,11 +26,6 @@ export const hasWire = ({ run }: Pick<AppState, 'run'>): boolean =>
 /** Where the cable does not matter to a lesson, the Wire is under More. A teacher's steps keep their lesson's tabs. */
 export const hasWireTab = (state: AppState): boolean =>
   hasWire(state) && (state.document?.view?.wireTab ?? (state.base ?? state).authored)
-
-/** The run that a mark belongs to. */
-export function runOf(state: Pick<AppState, 'run' | 'other'>, mark: Mark | null): RunView | null {
-  return mark?.comparedRun === 2 ? state.other : state.run
-}
 
 export const NOTHING_SELECTED: Pick<AppState, 'selection'> = { selection: null }
 
