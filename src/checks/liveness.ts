@@ -66,7 +66,6 @@ class Tracker implements Operations {
   private readonly context: FoldContext
   private readonly verdict: Verdict
   private readonly deadlineNs: number
-  private hasBegun = false
   private hasFinishedAny = false
 
   constructor(context: FoldContext, verdict: Verdict, deadlineNs: number) {
@@ -82,7 +81,6 @@ class Tracker implements Operations {
     const earlier = this.pending.get(id)
     const sinceNs = earlier && this.survives(earlier) ? earlier.sinceNs : time
     this.pending.set(id, { client: entity, ...operation, record: index, sinceNs })
-    this.hasBegun = true
     this.verdict.met(false)
   }
 
@@ -100,7 +98,8 @@ class Tracker implements Operations {
 
   private tellProgress(): void {
     for (const operation of this.pending.values()) if (this.survives(operation)) return
-    this.verdict.met(this.hasBegun)
+    // A goal is not met merely because all who waited for it have died.
+    this.verdict.met(this.hasFinishedAny)
   }
 
   end(endNs: number, reason: number): void {

@@ -59,7 +59,7 @@ const COMMON: readonly MetricSpec[] = [
   { name: 'bytesOnWire', kind: 'run', label: 'Bytes on the wire' },
   { name: 'collisions', kind: 'run', label: 'Collisions' },
   { name: 'cpuBusyMs', kind: 'run', label: 'Processors busy', unit: 'ms' },
-  { name: 'invariantViolations', kind: 'run', label: 'Invariant violations' },
+  { name: 'invariantViolations', kind: 'run', label: 'Violations and unmet goals' },
 ]
 
 /** The document's own first, then those of every run. */

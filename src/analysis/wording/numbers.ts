@@ -73,7 +73,7 @@ const LABELS: Readonly<Record<string, string>> = {
   bytesOnWire: 'Bytes on the wire',
   collisions: 'Collisions',
   cpuBusyMs: 'Processors busy',
-  invariantViolations: 'Invariant violations',
+  invariantViolations: 'Violations and unmet goals',
 }
 
 /** A label for a metric that a scenario does not name itself: `framesPerExchange` → `Frames per exchange`. */

@@ -5,6 +5,10 @@ import { SelectField } from '../controls/fields.tsx'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { useLessonModel } from '../picture/use-lesson-model.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { tabHere } from '../store/pictures/tab.ts'
+
+/** Stands in the list while another tab than the Diagram is open. */
+const NO_FIGURE = 'choose a figure…'
 
 const LABELS: Readonly<Record<string, string>> = {
   '': 'Machines in detail',
@@ -22,15 +26,16 @@ export function RunFigures(): ReactElement {
   const { setState } = useAppStore()
   const run = useApp((s) => s.run)
   const figure = useApp((s) => s.figure)
+  const isDrawn = useApp((s) => tabHere(s) === 'diagram')
   const model = useLessonModel(run, lessonModelOf(run)?.since)
   // The rules have their own tab, which keeps them from an open question.
   const figures = [...(model?.figures.keys() ?? [])].filter((name) => name !== RULES_FIGURE)
-  const names = ['', 'sequence', ...figures]
+  const names = [...(isDrawn ? [] : [NO_FIGURE]), '', 'sequence', ...figures]
   return (
     <div className="run-figures">
       <SelectField
         label="Figure"
-        value={figure ?? ''}
+        value={isDrawn ? (figure ?? '') : NO_FIGURE}
         options={names.map((name) => [name, labelOf(name)] as const)}
         onChange={(name) => setState({ tab: 'diagram', figure: name || null })}
       />

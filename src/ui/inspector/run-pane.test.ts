@@ -17,6 +17,6 @@ test('an untested property says so, and the measurements wait for the answer', a
 test('each of two runs has its measurements under its own title', async () => {
   const { text } = await atStep('byzantine-generals', 'twin')
   expect(text(RunPane)).toMatch(
-    /Run 1: G3 is the traitor\s*Run 2: G1.*Invariant violations\s*0\s*1/s,
+    /Run 1: G3 is the traitor\s*Run 2: G1.*Violations and unmet goals\s*0\s*1/s,
   )
 })

@@ -106,6 +106,14 @@ export function ConfidenceSign({ badge }: { readonly badge: string }): ReactElem
 
 /** “None” would deny the events that a metric leaves out, such as the reads of an unfinished transfer. */
 const UNMEASURED = 'not measured'
+/** A protocol's abstract nodes have no cable and no processors. */
+const OF_HARDWARE: readonly string[] = [
+  'framesSent',
+  'framesLost',
+  'bytesOnWire',
+  'collisions',
+  'cpuBusyMs',
+]
 
 function MetricTable({ listsAll = false }: { readonly listsAll?: boolean }): ReactElement | null {
   const named = useApp((s) => s.document?.metrics) ?? []
@@ -113,9 +121,12 @@ function MetricTable({ listsAll = false }: { readonly listsAll?: boolean }): Rea
   const second = useApp((s) => secondRunOf(s)?.summary?.metrics)
   const names = useRunNames()
   const warmUpMs = useApp((s) => s.document?.warmUpMs)
+  const isProtocol = useApp((s) => s.document?.protocol !== undefined)
   const isPair = names.length > 0
   const rows = metricRows(metrics ?? {}, named, second).filter(
-    (row) => listsAll || named.some(({ name }) => name === row.name),
+    (row) =>
+      (listsAll && !(isProtocol && OF_HARDWARE.includes(row.name))) ||
+      named.some(({ name }) => name === row.name),
   )
   if (rows.length === 0) return null
   return (
