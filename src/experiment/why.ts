@@ -165,6 +165,20 @@ function startOfWork(context: Context, record: RecordIndex): RecordIndex {
   return start
 }
 
+/** Whether a question about a record, which shows this decision, is about the fate of an operation. */
+function isFateAt(
+  record: RecordIndex,
+  operation: Operation,
+  decision: Decision | undefined,
+): boolean {
+  const { start, end, host, state, isShared, isWrong } = operation
+  if (end !== record) return false
+  // What dooms a service's aim from its start, such as a viewer's crash, is not why it starts.
+  if (!decision) return !isShared || start < end
+  // The last delivery of a multicast ends its sender's operation, but owes nothing to the other deliveries.
+  return decision.host === host || state !== 'done' || !!isWrong
+}
+
 export function explainEvent(context: Context, subject: RecordIndex): Explanation | null {
   const { model } = context.run
   const failure = invariantsAt(model, subject + 1).find(
@@ -172,14 +186,11 @@ export function explainEvent(context: Context, subject: RecordIndex): Explanatio
   )
   const { operations } = model.work()
   const decision = decisionShownBy(context, subject)
-  // The last delivery of a multicast ends its sender's operation, but owes nothing to the other deliveries.
-  const isAskedAbout = ({ host, state, isWrong }: Operation): boolean =>
-    !decision || decision.host === host || state !== 'done' || !!isWrong
   const operation =
     failure?.kind === 'liveness'
       ? (operations.find(({ state }) => state === 'waiting') ??
         operations.find(({ state }) => state === 'failed'))
-      : operations.find((each) => each.end === subject && isAskedAbout(each))
+      : operations.find((each) => isFateAt(subject, each, decision))
   const until = Math.max(subject, decision?.at ?? 0)
   const stated = decision
     ? `${machineName(model, decision.host)} ${decision.act}`
