@@ -6,6 +6,7 @@ import { NONE, type RecordIndex } from '../../trace/record.ts'
 import { messageName, withDiagramNames } from '../lesson/diagram-names.ts'
 import { withMessageLabels } from '../lesson/message-labels.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
+import { ofKind } from '../lesson/packets.ts'
 import { latest } from '../lesson/sorted.ts'
 import type { Span } from '../timeline/track.ts'
 import { capital } from '../wording/names.ts'
@@ -50,9 +51,16 @@ function itemOf(model: LessonModel, { entity: name, record }: Selected): Item | 
 const namesOf = (arrivals: Item['arrivals']): string =>
   [...new Set(arrivals.map(({ to }) => to.name))].join(', ')
 
-function arrivalFacts({ trace, prefix }: Looked, { arrivals }: Item): Fact[] {
-  const fateOf = ({ at, lost }: Item['arrivals'][number]): string =>
-    at >= prefix ? 'not yet arrived' : (lost ?? 'arrived')
+function arrivalFacts({ trace, prefix }: Looked, { arrivals, entity }: Item): Fact[] {
+  const frame = trace.within(entity, EntityType.frame)
+  // An arrow ends where the kernel reads the frame, which may first wait in the interface.
+  const holders = (frame === NONE ? [] : ofKind(trace, frame, Kind.accepted))
+    .filter((at) => at < prefix)
+    .map((at) => trace.field(at, 'accepted', 'receiver'))
+  const fateOf = ({ at, lost, to }: Item['arrivals'][number]): string => {
+    if (at < prefix) return lost ?? 'arrived'
+    return holders.includes(to.host) ? 'received by the interface' : 'not yet arrived'
+  }
   if (arrivals.length > MOST_ARRIVALS)
     return [...groupBy(arrivals, fateOf)].map(([term, own]) => ({ term, value: namesOf(own) }))
   return arrivals.map((arrival) => ({
@@ -116,7 +124,10 @@ function ofBar(now: Looked, bar: NonNullable<Selected['bar']>, then: Inspection)
     term: 'as of',
     value: bar.end === bar.at ? 'this instant' : 'the bar’s last moment',
   }
-  const heading = [{ term: 'about', value: then.title }, ...(bar.end < now.prefix ? [asOf] : [])]
+  // The kernel names a frame after its exchange, whose client need not be its sender.
+  const about =
+    now.trace.kind(bar.at) === Kind.transmitOpen ? [] : [{ term: 'about', value: then.title }]
+  const heading = [...about, ...(bar.end < now.prefix ? [asOf] : [])]
   const more = then.facts.length > 0 ? [...heading, ...then.facts] : []
   const facts = timesOf(now, bar)
   return { ...then, title: bar.title, badge: null, note: null, costs: [], facts, more }

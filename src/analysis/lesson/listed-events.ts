@@ -9,23 +9,32 @@ export interface ListedEvent {
   readonly text: string
 }
 
-/** One line for each stop of playback, in order, and for whatever else the diagram draws. Folded repeats are told one by one. */
+/** One line for each stop of playback, in order, and for whatever else the diagram draws. Each repeat and each arrival has its own time. */
 export const listedEventsOf = cached(
-  ({ events, sentences, items }: LessonModel): readonly ListedEvent[] => {
+  ({
+    events,
+    sentences,
+    items,
+    unfolded,
+    decidedMessages,
+    setup,
+  }: LessonModel): readonly ListedEvent[] => {
     const lines = new Map(events.map((at) => [at, new Set([sentences.get(at) ?? ''])]))
     const add = (at: RecordIndex, text: string): void => {
       if (at !== NONE && at >= (events[0] ?? NONE))
         lines.set(at, (lines.get(at) ?? new Set<string>()).add(text))
     }
     for (const item of items.all) {
-      const { at, label, repeats = [] } = item
-      if (label) add(at, describeItem(item, at + 1))
-      else lines.get(at)?.delete(describeItem(item, at + 1))
-      lines.get(repeats.at(-1)?.end ?? NONE)?.delete(describeItem(item, NONE))
-      for (const each of label ? repeats.slice(1) : []) {
-        add(each.at, describeItem(each, each.at + 1))
-        if (each.end > each.at) add(each.end, outcome(each, NONE))
-      }
+      lines.get(item.end)?.delete(outcome(item, NONE))
+      lines.get(item.repeats?.at(-1)?.end ?? NONE)?.delete(describeItem(item, NONE))
+      if (!item.label) lines.get(item.at)?.delete(describeItem(item, item.at + 1))
+    }
+    for (const item of [...unfolded.all, ...decidedMessages()].filter(({ label }) => label)) {
+      add(item.at, describeItem(item, item.at + 1))
+      // A protocol's receptions are stops already.
+      for (const each of item.arrivals)
+        if (each.at > item.at && (each.lost || !setup.protocol))
+          add(each.at, outcome({ ...item, arrivals: [each] }, NONE))
     }
     return [...lines]
       .map(([at, texts]) => ({ at, text: [...texts].join(' ').trim() }))

@@ -221,9 +221,30 @@ test('a station’s frame owes nothing to its earlier frames, and it does not re
     expect(words).not.toMatch(/abandons|backs off/)
 })
 
-test('a reply that finds no buffer is not said to miss its machine', async () => {
+test('a reply that has reached the interface is not said to be absent', async () => {
   await visit('reply-implosion@5!page=taken')
   expect(text(EventList)).toMatch(/REPLY from M\d+ finds no free buffer at A/)
+  expect(details(itemOf('M6', 'REPLY'))).toContain('at Areceived by the interface')
+})
+
+test('a viewer’s crash neither makes the camera send nor meets the goal', async () => {
+  await visit('late-is-lost@2!do=300ms:crash:B!t=500000000')
+  const { host, statuses } = model().cards.find(({ name }) => name === 'A')
+  const { at } = statuses.find((each) => each.text === 'sends #11')
+  expect(details({ entity: host, at })).not.toContain('Why?')
+  expect(text(RunPane)).toContain('Pending: Playout reaches the end')
+})
+
+test('each copy of a multicast is listed once, and a protocol has no frames', async () => {
+  await visit('snapshots@3!do=7ms:crash:B2!t=16000000')
+  expect(text(EventList).match(/ms MARKER does not reach B2/g)).toHaveLength(2)
+  expect(text(EventList)).not.toContain('reaches B3')
+  expect(text(RunPane)).not.toContain('Frames sent')
+})
+
+test('the list has every resend that an experiment draws', async () => {
+  await visit('commit-bill@2!do=800ms:crash:C!do=3000ms:reboot:C!t=3400000000')
+  expect(text(EventList).match(/P1 (re)?sends DECISION/g)).toHaveLength(3)
 })
 
 test('a resend is listed before its loss', async () => {

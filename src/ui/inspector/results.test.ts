@@ -5,11 +5,12 @@ import { pageUser } from '../../testing/page/page-user.ts'
 import { EventList } from './event-list.tsx'
 import { RunPane } from './run-pane.tsx'
 
-const { follow, text, column } = pageUser()
+const { act, follow, text, column } = pageUser()
 const visit = (page: string): Promise<void> => follow(signLink(`p.${page}`))
 
 test('a metric without a value does not deny the events', async () => {
   await visit('circuit-or-messages@2!page=keepalive')
+  await act((s) => s.seek({ time: 4e6, ordinal: -1 }))
   expect(text(EventList)).toContain('reads 1 byte.')
   expect(text(RunPane)).toMatch(/Frames per write\s*not measured/)
 })
