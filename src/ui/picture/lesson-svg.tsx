@@ -29,7 +29,7 @@ export interface PictureProps {
 
 const KeptShapes = memo(Shapes)
 
-/** In a still picture, the description of a read-only run’s panel names its events. */
+/** A still picture has no buttons to name a read-only run’s events, so the description of their panel does. */
 function descriptionOf({ sketch, comparedRun }: Panel, runs: readonly PictureRun[]): string {
   if (sketch.description || !runs[comparedRun - 1]?.isReadOnly) return sketch.description
   return sketch.targets.flatMap(({ list, description }) => (list ? [] : description)).join(' ')
@@ -73,7 +73,7 @@ export function LessonSvg({
       }
       transform={`translate(${panel.x} ${panel.y}) scale(${panel.scale})`}
     >
-      <desc>{onPick ? panel.sketch.description : descriptionOf(panel, runs)}</desc>
+      <desc>{descriptionOf(panel, runs)}</desc>
       <KeptShapes
         sketch={
           onPick
