@@ -28,6 +28,7 @@ export const SLOW = [
   'marking/layout.',
   'marking/long-outage.',
   'protocol/faults.',
+  'ui/parameters/',
   'ui/store/story/shared-work.',
   'protocol/invariants.',
   'protocol/linearizability/',

@@ -25,7 +25,7 @@ const rounded = (metrics: RunSummary['metrics']): RunSummary['metrics'] =>
   )
 
 /** Turns a metric's value such as `maybe-executed` into words. */
-const inWords = (value: string): string =>
+export const inWords = (value: string): string =>
   /^[a-z-]+$/.test(value) ? value.replaceAll('-', ' ') : value
 
 /** A shift of a few percent is mostly chance, and would pass for the value's effect. */

@@ -34,9 +34,10 @@ test('a refused run has a reason and no metrics', () => {
   const members = parameterOf(document, 'members', '')
   const inputs = {
     ...defaultInputs(document),
-    interventions: [{ time: 0, action: 'crash', target: 'M4' }],
+    interventions: [{ time: 0, action: 'crash', target: 'R4' }],
   }
-  const [point] = simulateCurve(document, inputs, members, [3])
+  const [point, accepted] = simulateCurve(document, inputs, members, [3, 4])
   expect(point.failures.map(({ kind }) => kind)).toEqual(['refused'])
+  expect(accepted.metrics.framesSent).toBeGreaterThan(0)
   expect(point.metrics).toEqual({})
 })

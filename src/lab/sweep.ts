@@ -3,7 +3,7 @@ import type { MetricSpec, Parameter, ScenarioDocument } from '../document/docume
 import { type Values, valuesOf } from '../document/parameters.ts'
 import { either, Refusal } from '../document/refusal.ts'
 import { SWEEP_RUNS_MAX } from '../document/validate/validate-sweeps.ts'
-import type { ParameterValue } from '../trace/run-inputs.ts'
+import type { Intervention, ParameterValue } from '../trace/run-inputs.ts'
 import { csv } from './csv.ts'
 import {
   keyOf,
@@ -26,6 +26,9 @@ export interface SweepOptions {
   readonly values: string
   readonly metric: string
   readonly seeds: number
+  /** The seeds count up from this one, or from 1. */
+  readonly firstSeed?: number
+  readonly interventions?: readonly Intervention[]
   /** The fixed parameters. */
   readonly set: Values
 }
@@ -77,7 +80,9 @@ export function planSweep(document: ScenarioDocument, asked: SweepOptions): Swee
     throw new Refusal('', `${document.id} has no parameter “${asked.key}”: ${either(keys)}.`)
   }
   const values = sweepValues(parameter, asked.values)
-  const { seeds } = asked
+  const { seeds, firstSeed = 1, interventions = [] } = asked
+  if (!Number.isSafeInteger(firstSeed) || firstSeed < 0)
+    throw new Refusal('', 'The first seed must be a whole number, and at least 0.')
   if (!Number.isInteger(seeds) || seeds < 1 || seeds > SWEEP_LIMITS.seeds)
     throw new Refusal('', `Seeds must be a whole number from 1 to ${SWEEP_LIMITS.seeds}.`)
   if (values.length * seeds > SWEEP_LIMITS.runs)
@@ -92,9 +97,12 @@ export function planSweep(document: ScenarioDocument, asked: SweepOptions): Swee
     parameter,
     values,
     metric: metricNamed(document, asked.metric),
-    seeds: seedsUpTo(seeds),
+    seeds: seedsUpTo(seeds).map((seed) => seed - 1 + firstSeed),
     set: plainRun(document, set).parameters,
-    runs: values.map((value) => plainRun(document, { ...set, [asked.key]: value })),
+    runs: values.map((value) => ({
+      ...plainRun(document, { ...set, [asked.key]: value }),
+      ...(interventions.length > 0 && { interventions }),
+    })),
   }
 }
 

@@ -108,6 +108,8 @@ export interface LinkView {
   readonly chosenEvent?: string
   /** The part of the rules that the user has opened. */
   readonly rulePart?: RulePart
+  /** The key of the parameter whose card is open or explained. */
+  readonly card?: string
   readonly diagramZoom?: { readonly zoom: number; readonly pan: number }
   /** The range of the timeline, unless it is the step's. */
   readonly timeRange?: ChosenRange

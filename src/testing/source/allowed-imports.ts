@@ -52,6 +52,7 @@ const FEATURES = inPage(
   ...[
     'marking',
     'more',
+    'parameters',
     'presenter',
     'protocol',
     'sandbox',

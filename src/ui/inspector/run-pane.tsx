@@ -5,6 +5,7 @@ import { loadDisks } from '../loading/parts.ts'
 import { useApp } from '../store/context.ts'
 import { InvariantList } from '../story/invariant-list.tsx'
 import { Measurements, Numbers } from '../story/numbers.tsx'
+import { Plots } from '../story/plots.tsx'
 import { Differences } from './differences.tsx'
 import { RunFigures } from './run-figures.tsx'
 import './inspector.css'
@@ -18,6 +19,7 @@ export function RunPane(): ReactElement | null {
   return (
     <>
       {other ? <Differences /> : <Measurements />}
+      <Plots />
       <RunFigures />
       <InvariantList failedOnly={false} listsAll />
       {run.setup.hosts.some(({ disks }) => disks !== undefined) ? <Disks /> : null}

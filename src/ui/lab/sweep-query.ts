@@ -6,6 +6,8 @@ import type { ParameterValue } from '../../trace/run-inputs.ts'
 
 export interface SweepForm extends SweepOptions {
   readonly scenario: string
+  /** The faults and operations of every run, as links write them. */
+  readonly actions: readonly string[]
 }
 
 const DEFAULT_SEEDS = 3
@@ -27,15 +29,20 @@ export function formIn(query: string, documents: readonly ScenarioDocument[]): S
     values: params.get('values') ?? '',
     metric: params.get('metric') ?? metricsOf(first)[0]?.name ?? '',
     seeds: Number(params.get('seeds') ?? DEFAULT_SEEDS),
+    firstSeed: Number(params.get('firstSeed') ?? 1),
+    actions: params.getAll('do'),
     set,
   }
 }
 
-export function queryOf({ scenario, key, values, metric, seeds, set }: SweepForm): string {
+export function queryOf(form: SweepForm): string {
+  const { scenario, key, values, metric, seeds, firstSeed = 1, actions, set } = form
   const params = new URLSearchParams({ view: 'sweep', scenario, switch: key })
   if (values !== '') params.set('values', values)
   params.set('metric', metric)
   params.set('seeds', String(seeds))
   for (const [name, value] of Object.entries(set)) params.append('set', `${name}:${value}`)
+  if (firstSeed !== 1) params.set('firstSeed', String(firstSeed))
+  for (const action of actions) params.append('do', action)
   return params.toString()
 }

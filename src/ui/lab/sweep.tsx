@@ -1,11 +1,15 @@
 /** The parameter sweep view. Its state lives in the URL. */
-import { type ReactElement, useMemo } from 'react'
+import { type ReactElement, useEffect, useMemo } from 'react'
 import { figure, unitOf, valueWords } from '../../analysis/wording/numbers.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { orRefused, type Refused } from '../../document/refusal.ts'
+import { orRefused, Refusal, type Refused } from '../../document/refusal.ts'
 import { planSweep, type SweepPlan, seriesOf, sweepCsv, sweepRequests } from '../../lab/sweep.ts'
+import { parseIntervention } from '../../share/interventions.ts'
+import type { Intervention } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
+import { useApp } from '../store/context.ts'
 import { formatMean, formatSpread } from './format.ts'
+import { labRuns } from './lab-runs.ts'
 import { Plot, type PlotLine } from './plot.tsx'
 import { RunBar } from './run-bar.tsx'
 import { SweepFields } from './sweep-fields.tsx'
@@ -17,6 +21,12 @@ interface Props {
   readonly query: string
 }
 
+function interventionIn(text: string): Intervention {
+  const parsed = parseIntervention(text)
+  if (!parsed.ok) throw new Refusal('', parsed.sentence)
+  return parsed.intervention
+}
+
 function planOf(
   form: SweepForm,
   documents: readonly ScenarioDocument[],
@@ -24,12 +34,20 @@ function planOf(
   const document = documents.find(({ id }) => id === form.scenario)
   if (!document)
     return { ok: false, sentence: `There is no scenario “${form.scenario}” here.`, place: '' }
-  return orRefused(() => ({ ok: true as const, plan: planSweep(document, form) }))
+  return orRefused(() => ({
+    ok: true as const,
+    plan: planSweep(document, { ...form, interventions: form.actions.map(interventionIn) }),
+  }))
 }
 
 export function Sweep({ documents, query }: Props): ReactElement {
   const form = useMemo(() => formIn(query, documents), [query, documents])
   const planned = useMemo(() => planOf(form, documents), [form, documents])
+  const isEnlarged = useApp((s) => s.origin !== null) && new URLSearchParams(query).has('metric')
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a card's curve is drawn at once, but an edit of the form waits for its button
+  useEffect(() => {
+    if (isEnlarged && planned.ok) labRuns.start(sweepRequests(planned.plan), documents)
+  }, [])
   return (
     <>
       <p className="lab-lead">
@@ -37,6 +55,11 @@ export function Sweep({ documents, query }: Props): ReactElement {
         their range.
       </p>
       <SweepFields form={form} documents={documents} />
+      {form.actions.length > 0 ? (
+        <p className="lab-lead">
+          Every run has these faults and operations: {form.actions.join(', ')}.
+        </p>
+      ) : null}
       {planned.ok ? (
         <Series plan={planned.plan} documents={documents} />
       ) : (

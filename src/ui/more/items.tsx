@@ -3,6 +3,7 @@ import type { ReactElement } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
 import { Button } from '../controls/button.tsx'
 import { isNarrowWindow } from '../controls/use-narrow.ts'
+import { offersSweep, sweepQuery } from '../lab/sweep-entry.ts'
 import { addLinks } from '../lecture/stored-lecture.ts'
 import { editText } from '../loading/edit-text.ts'
 import { FILES, fileStem } from '../share/files.ts'
@@ -39,9 +40,7 @@ function headerItems({ getState, setState }: StoreApi<Store>): Item[] {
 }
 
 function runItems(state: Store): Item[] {
-  const { document, authored, other, embed, presenting } = state
-  // The lab knows only the library's scenarios.
-  const isSwept = !authored && !embed && !presenting && (document?.switches.length ?? 0) > 0
+  const { other, presenting } = state
   // On a phone these lie out of sight, below the story's buttons.
   const isNarrow = isNarrowWindow()
   const showsTabs = state.mode.kind !== 'map' && !onlyTab(state)
@@ -49,7 +48,7 @@ function runItems(state: Store): Item[] {
     hasUnseenSuggestions(state) && ['Things to try', () => state.listSuggestions(true)],
     (isNarrow || presenting) && ['Parameters', () => state.setPane('parameters')],
     !other && comparisonsHere(state).length > 0 && ['Compare runs', () => state.compare()],
-    isSwept && ['Parameter sweep', () => state.openLab(`view=sweep&scenario=${document?.id}`)],
+    offersSweep(state) && ['Parameter sweep', () => state.openLab(sweepQuery(state))],
     ['Results and state', () => state.setPane('run')],
     showsTabs && hasWire(state) && !hasWireTab(state) && ['Wire', () => state.setTab('wire')],
     ['List of events', () => state.setPane('events')],

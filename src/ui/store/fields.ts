@@ -107,7 +107,7 @@ const FIELDS = {
   diagramZoom: { initial: null, ...OF_SCENARIO, link: 'view' },
   whatIf: { initial: { kind: 'crash', window: null }, ...OF_SCENARIO, link: 'view' },
   pane: { initial: 'story', resets: ['opening', 'place'], link: 'view' },
-  card: { initial: null, resets: ['opening', 'place'] },
+  card: { initial: null, resets: ['opening', 'place'], link: 'view' },
   listsSuggestions: { initial: false, resets: ['opening', 'place'], link: 'view' },
   selection: { initial: null, resets: ['opening', 'place', 'scene'], link: 'source' },
   selectedBar: { initial: null },

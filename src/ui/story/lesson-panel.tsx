@@ -31,7 +31,9 @@ import { useFittedText } from './use-fitted-text.ts'
 const PANES = {
   parameters: {
     title: 'Parameters',
-    Content: part(() => import('./parameters-pane.tsx').then((module) => module.ParametersPane)),
+    Content: part(() =>
+      import('../parameters/parameters-pane.tsx').then((module) => module.ParametersPane),
+    ),
   },
   why: {
     title: 'Why this event?',

@@ -18,6 +18,7 @@ import { afterRun } from '../runs/when-ready.ts'
 import { hasStory, showsCode } from '../scenario.ts'
 import { mainInputs, returnToPage, showStep } from '../story/step-runs.ts'
 import { pageHere, storyOf } from '../story/steps.ts'
+import { beforeValue } from './before.ts'
 import { isByHandHere } from './by-hand.ts'
 import { watchOrder } from './entry-order.ts'
 import { hasTyped } from './faults.ts'
@@ -39,7 +40,7 @@ function withKept(state: AppState, values: Values): Pick<AppState, 'changes' | '
   return { changes, main: isValid ? main : state.main }
 }
 
-/** Starts an experiment on the values that stay through the steps. */
+/** Starts an experiment on the card's value, or else on all values that stay through the steps. */
 export function explainChanges(
   store: StoreApi<Store>,
   page = pageHere(store.getState()),
@@ -48,17 +49,18 @@ export function explainChanges(
   const state = store.getState()
   const { document, inputs } = state
   if (!document || !inputs) return
-  const baseline = withoutChanges({ ...state, document }, inputs)
+  const baseline =
+    (state.card && beforeValue(state, state.card)) || withoutChanges({ ...state, document }, inputs)
   const experiment = experimentAfter(earlier, baseline, page)
   go(store, { mode: modeWith(state, inputs, experiment), back: null })
   // Beside the parameters there is no text to read on the way.
   afterRun(store, () => (state.pane === 'story' ? playExperiment(store, null) : showResult(store)))
 }
 
-const NOTHING_CHANGED = 'Nothing was changed.'
+export const NOTHING_CHANGED = 'Nothing was changed.'
 
 /** Why the values cannot be set. The simulator accepts a line that names a missing machine, so a session is checked here too. */
-function obstacleTo(store: StoreApi<Store>, values: Values): Notice | null {
+export function obstacleTo(store: StoreApi<Store>, values: Values): Notice | null {
   const state = store.getState()
   const { document, inputs, run } = state
   if (!document || !inputs) return null

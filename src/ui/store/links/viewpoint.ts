@@ -13,12 +13,15 @@ export function linkedViewpoint(state: AppState): Omit<LinkView, 'compare'> {
     state
   const unfolded = unfoldedInLink(state)
   const left = exits.find((exit) => exit.inside === null)?.playback?.cursor
+  // The account of a value is about the card's parameter.
+  const card = pane === 'parameters' || state.mode.kind === 'experiment' ? state.card : null
   return {
     layer,
     ...(inside !== null && { inside, ...(left && { left }) }),
     ...(state.mode.kind === 'map' && { whatIf: state.whatIf }),
     ...(state.listsSuggestions && { pane: 'try' }),
     ...(pane !== 'story' && pane !== 'why' && { pane }),
+    ...(card !== null && { card }),
     ...(figure !== null && { figure }),
     ...(topic !== null && { topic }),
     ...(chosenEvent !== null && { chosenEvent }),

@@ -4,7 +4,7 @@ import { NS_PER_MS, NS_PER_US } from '../../../base/time-units.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { pageUser, userOf } from '../../../testing/page/page-user.ts'
 import { columnOf } from '../../../testing/sandbox/sandbox-column.ts'
-import { ParametersPane } from '../../story/parameters-pane.tsx'
+import { ParametersPane } from '../../parameters/parameters-pane.tsx'
 
 const sandbox = (lesson) => userOf(lesson, { entersSandbox: true })
 

@@ -6,6 +6,7 @@ import { formatIntervention } from '../../../share/interventions.ts'
 import { isByHand } from '../../../trace/calls.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState, Opening } from '../app-state.ts'
+import { beforeValue } from '../changes/before.ts'
 import { demonstrationInputs } from '../changes/demonstration-inputs.ts'
 import { hasTyped } from '../changes/faults.ts'
 import { baselineOf, differingValues, isSameRun, withoutKeys } from '../changes/values.ts'
@@ -103,10 +104,12 @@ function linkedExperiment(state: AppState, opening: Opening): Experiment | null 
   if (number === undefined) return found && { ...found, ...linked }
   if (hasTyped(state)) return { ...sessionExperiment(inputs), ...linked }
   const parameters = withoutKeys(inputs.parameters, ['byHand'])
+  const card = opening.viewpoint?.card
+  const beforeCard = card ? beforeValue(state, card) : null
   const baseline =
     state.named === null
       ? withHorizonOf({ ...inputs, parameters, ...main, interventions: [] }, document)
-      : (found?.baseline ?? namedInputs(document, state.named))
+      : (found?.baseline ?? beforeCard ?? namedInputs(document, state.named))
   return { ...newExperiment(baseline, page), ...linked }
 }
 

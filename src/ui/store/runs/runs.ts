@@ -381,7 +381,7 @@ function isSameSteps(one: Store['storySteps'], other: Store['storySteps']): bool
   return one.every((at, i) => at?.time === other[i]?.time && at?.ordinal === other[i]?.ordinal)
 }
 
-function asSentence(sentence: string): string {
+export function asSentence(sentence: string): string {
   const capital = sentence.charAt(0).toUpperCase() + sentence.slice(1)
   return /[.!?]$/.test(capital) ? capital : `${capital}.`
 }

@@ -1,21 +1,24 @@
-import type { ReactElement } from 'react'
+import { type ReactElement, useRef } from 'react'
 import { ExperimentText } from '../experiment/experiment-text.tsx'
 import { YourOperations } from '../sandbox/your-operations.tsx'
 import { isByHandHere } from '../store/changes/by-hand.ts'
 import { useApp } from '../store/context.ts'
-import { Numbers } from './numbers.tsx'
+import { Numbers } from '../story/numbers.tsx'
+import { Plots } from '../story/plots.tsx'
 import { ParameterValues } from './parameters.tsx'
-import { Plots } from './plots.tsx'
+import { useSteadyLine } from './use-steady-line.ts'
 
 export function ParametersPane(): ReactElement {
   const byHand = useApp(isByHandHere)
   const isSandbox = useApp((s) => s.mode.kind === 'operations')
+  const pane = useRef<HTMLDivElement>(null)
+  useSteadyLine(pane)
   return (
-    <>
+    <div className="parameters" ref={pane}>
       <ParameterValues />
       {isSandbox ? <YourOperations /> : byHand ? <ExperimentText /> : null}
       <Numbers />
       <Plots />
-    </>
+    </div>
   )
 }

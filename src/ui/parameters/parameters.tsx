@@ -1,49 +1,72 @@
 /** The scenario's parameters, one line each. Those that its story uses come first, and the rest are folded. */
 
 import { type ReactElement, useEffect, useState } from 'react'
+import { useShallow } from 'zustand/react/shallow'
 import { unitFor } from '../../analysis/wording/numbers.ts'
 import { applicableParameters } from '../../document/by-hand.ts'
-import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ChoiceParameter, NumberParameter, Parameter } from '../../document/document.ts'
-import { valuesOf } from '../../document/parameters.ts'
+import { type Values, valuesOf } from '../../document/parameters.ts'
 import { Refusal } from '../../document/refusal.ts'
-import { namedInputs } from '../../document/story/pictures.ts'
 import { storyParameters } from '../../document/story/story-parameters.ts'
 import { isByHand } from '../../trace/calls.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
-import { differingValues, withValues } from '../store/changes/values.ts'
+import type { AppState } from '../store/app-state.ts'
+import { beforeValue, startingValue } from '../store/changes/before.ts'
+import { setParameters } from '../store/changes/parameter-actions.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { placeOf } from '../store/modes/mode.ts'
+import { ParameterCard } from './parameter-card.tsx'
+
+/** The starting values of the parameters that the user has changed. */
+function replacedValues(state: AppState): Values {
+  if (!state.document) return {}
+  return Object.fromEntries(
+    applicableParameters(state.document, state.inputs?.parameters)
+      .filter(({ key }) => key !== 'byHand' && beforeValue(state, key))
+      .map(({ key, default: usual }) => [key, startingValue(state, key) ?? usual]),
+  )
+}
+
+/** A link or a suggestion changes a parameter without touching it. In a challenge, a curve could show the solution. */
+function cardHere(state: AppState): string | undefined {
+  const { card, comparison, challenge } = state
+  if (challenge !== null || card === 'byHand') return undefined
+  return (
+    card ??
+    (comparison?.kind === 'value'
+      ? comparison.key
+      : Object.keys({ ...replacedValues(state), ...state.changes })[0])
+  )
+}
 
 export function ParameterValues(): ReactElement | null {
   const store = useAppStore()
   const document = useApp((s) => s.document)
-  const named = useApp((s) => s.named)
   const refused = useApp((s) => s.refused)
   const turned = useApp((s) => s.inputs?.parameters)
+  const starting = useApp(useShallow(replacedValues))
+  const isSandbox = useApp((s) => placeOf(s) === 'sandbox')
+  const card = useApp(cardHere)
   if (!document || document.switches.length === 0) return null
-  // The values that a step's own run sets, or that a run by hand begins with, are no changes of the user's.
-  const ofLesson = named === null ? defaultInputs(document) : namedInputs(document, named)
-  const own = withValues(ofLesson, (isByHand(turned ?? {}) && document.byHand?.values) || {})
   const offered = applicableParameters(document, turned)
-  const differing = differingValues(document, own, { ...own, parameters: turned ?? {} })
-  const changed = Object.entries(differing).filter(
-    ([key]) => key !== 'byHand' && offered.some((each) => each.key === key),
-  )
+  const changed = Object.keys(starting)
   const used = storyParameters(document).filter((each) => offered.includes(each))
   // An exercise may need any of the values, so by hand none is folded.
-  const first = used.length > 0 && !isByHand(turned ?? {}) ? used : offered
+  const first = used.length > 0 && !isSandbox && !isByHand(turned ?? {}) ? used : offered
   const line = (each: Parameter): ReactElement => (
-    <ParameterLine
-      key={each.key}
-      its={each}
-      value={turned?.[each.key] ?? each.default}
-      pair={each.key === document.pair}
-    />
+    <div key={each.key} className="parameter">
+      <div onChange={() => store.setState({ card: each.key })}>
+        <ParameterLine
+          its={each}
+          value={turned?.[each.key] ?? each.default}
+          pair={each.key === document.pair}
+        />
+      </div>
+      {each.key === card ? <ParameterCard document={document} parameter={each} /> : null}
+    </div>
   )
-  const reset = (): void => {
-    for (const [key, value] of changed) store.getState().setParameter(key, value)
-  }
+  const reset = (): void => setParameters(store, starting)
   return (
     <details className="drawer switches" open>
       <summary>
@@ -54,7 +77,7 @@ export function ParameterValues(): ReactElement | null {
       <FoldedParameters
         key={document.id}
         parameters={offered.filter((each) => !first.includes(each))}
-        changedKeys={Object.keys(differing)}
+        keptKeys={card ? [...changed, card] : changed}
         line={line}
       />
       {changed.length > 0 ? (
@@ -69,32 +92,26 @@ export function ParameterValues(): ReactElement | null {
 
 interface FoldProps {
   readonly parameters: readonly Parameter[]
-  readonly changedKeys: readonly string[]
+  readonly keptKeys: readonly string[]
   readonly line: (parameter: Parameter) => ReactElement
 }
 
-/** A closed fold still shows the changed parameters, and the last one used, which would otherwise vanish at its default. */
-function FoldedParameters({ parameters, changedKeys, line }: FoldProps): ReactElement | null {
+/** A closed fold still shows the changed parameters, and the one with the card, which would otherwise vanish at its default. */
+function FoldedParameters({ parameters, keptKeys, line }: FoldProps): ReactElement | null {
   const [isOpen, setOpen] = useState(false)
-  const [lastUsed, setLastUsed] = useState<string | null>(null)
   if (parameters.length === 0) return null
-  const shown = parameters.filter(
-    ({ key }) => isOpen || key === lastUsed || changedKeys.includes(key),
-  )
-  const toggle = (): void => {
-    setOpen(!isOpen)
-    setLastUsed(null)
-  }
+  const shown = parameters.filter(({ key }) => isOpen || keptKeys.includes(key))
   return (
     <div>
-      <button type="button" className="more-parameters" aria-expanded={isOpen} onClick={toggle}>
+      <button
+        type="button"
+        className="more-parameters"
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
         More parameters
       </button>
-      {shown.map((each) => (
-        <div key={each.key} onChange={() => setLastUsed(each.key)}>
-          {line(each)}
-        </div>
-      ))}
+      {shown.map(line)}
     </div>
   )
 }
@@ -249,6 +266,7 @@ function NumberLine({ its, value }: LineProps<NumberParameter>): ReactElement {
         step={step}
         value={shown}
         aria-valuetext={`${shown} ${unitFor(shown, unit)}`}
+        onClick={() => store.setState({ card: key })}
         onChange={(event) => setDragged(Number(event.target.value))}
       />
       <output className="num">

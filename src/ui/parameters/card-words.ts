@@ -1,0 +1,157 @@
+/** What a parameter's card says about its runs. */
+import { fillKnownSentences } from '../../analysis/story/placeholders.ts'
+import { brief, valueWords } from '../../analysis/wording/numbers.ts'
+import { joinWithAnd } from '../../base/words.ts'
+import type { Effect, MetricSpec, Parameter } from '../../document/document.ts'
+import { effectOf } from '../../experiment/effects.ts'
+import { inWords } from '../../experiment/table.ts'
+import {
+  type CurvePoint,
+  type Failure,
+  metricsNamedBy,
+  quantityOf,
+} from '../../lab/parameter-curve.ts'
+import { unitOfMetric } from '../../lab/plot-plan.ts'
+import { metricsOf } from '../../lab/sweep.ts'
+import type { ParameterValue } from '../../trace/run-inputs.ts'
+import { figuresOfRun } from '../store/story/page-text.ts'
+import type { Curve } from './curve-runs.ts'
+
+export const settingWords = (parameter: Parameter, value: ParameterValue): string =>
+  parameter.kind === 'number'
+    ? valueWords(Number(value), parameter.unit)
+    : (parameter.values.find((each) => each.value === value)?.label ?? String(value))
+
+export const isMeasured = ({ metrics }: CurvePoint, { name }: MetricSpec): boolean =>
+  (metrics[name] ?? null) !== null
+
+export function resultWords(
+  { metrics, failures: [failure] }: CurvePoint,
+  metric: MetricSpec,
+): string {
+  const value = metrics[metric.name] ?? null
+  if (value === null) return failure && !failure.check ? failure.kind : 'not measured'
+  return typeof value === 'string' ? inWords(value) : valueWords(brief(value), unitOfMetric(metric))
+}
+
+export const pointsInOrder = ({ points }: Curve): CurvePoint[] =>
+  [...points.values()].sort((a, b) => Number(a.value) - Number(b.value))
+
+/** Undefined while the parameter has its starting value, or that run is being simulated. */
+export const pointBefore = ({ now, startingValue, points }: Curve): CurvePoint | undefined =>
+  now.value === startingValue ? undefined : points.get(startingValue)
+
+/** The scenario's own metrics, or else those of every run. */
+export function listedMetrics({ document }: Curve): MetricSpec[] {
+  const all = metricsOf(document).filter(({ kind }) => kind === 'run')
+  const own = all.filter((each) => document.metrics.includes(each))
+  return own.length > 0 ? own : all
+}
+
+/** A Sandbox may lack the workload that the lesson's quantity measures. */
+export function usualQuantity(curve: Curve): MetricSpec {
+  const quantity = quantityOf(curve.document, curve.parameter.key)
+  if (curve.progress === 'simulating') return quantity
+  const hasValues = (metric: MetricSpec): boolean =>
+    pointsInOrder(curve).some((point) => isMeasured(point, metric))
+  return [quantity, ...listedMetrics(curve)].find(hasValues) ?? quantity
+}
+
+export function hasChanged(curve: Curve, metric: MetricSpec): boolean {
+  const before = pointBefore(curve)
+  return !!before && resultWords(before, metric) !== resultWords(curve.now, metric)
+}
+
+/** `31.6 s → 23.6 s`, or `stays at 31.6 s`. */
+export function changeWords(curve: Curve, metric: MetricSpec): string {
+  const before = pointBefore(curve)
+  const now = resultWords(curve.now, metric)
+  if (before && hasChanged(curve, metric)) return `${resultWords(before, metric)} → ${now}`
+  if (!before || !isMeasured(before, metric)) return now
+  return typeof before.metrics[metric.name] === 'number' ? `stays at ${now}` : `${now}, as before`
+}
+
+/** The author's effect that is true of the two runs, with this run's values in its text. */
+export function effectHere({ document, run, before }: Curve): Effect | undefined {
+  if (!run.summary || !before?.summary) return undefined
+  const effect = effectOf(
+    document,
+    { ...before, summary: before.summary },
+    { ...run, summary: run.summary },
+  )
+  const figures = figuresOfRun({ document, run, prepared: new Map() })
+  return effect && { ...effect, text: fillKnownSentences(effect.text, figures) }
+}
+
+const MOST_FURTHER_METRICS = 2
+
+/** The metrics that the sentence is about. Without one, a quantity that stays must not suggest that nothing has changed. */
+export function furtherMetrics(
+  curve: Curve,
+  plotted: MetricSpec,
+  effect: Effect | undefined,
+): MetricSpec[] {
+  const others = listedMetrics(curve).filter((each) => each !== plotted)
+  if (effect) return others.filter(({ name }) => metricsNamedBy(effect).includes(name))
+  if (hasChanged(curve, plotted)) return []
+  return others.filter((each) => hasChanged(curve, each)).slice(0, MOST_FURTHER_METRICS)
+}
+
+const FAILURE_NAMES: Readonly<Record<Failure['kind'], string>> = {
+  refused: 'Refused',
+  unfinished: 'Unfinished',
+  violation: 'Violated',
+  'assumption failed': 'Assumption failed',
+}
+
+/** The kind of a failure, and the check's name or the reason. */
+export function failureWords(
+  { run, before }: Curve,
+  { kind, check, sentence }: Failure,
+): [name: string, subject: string] {
+  const found = [...run.setup.checks, ...(before?.setup.checks ?? [])].find(
+    ({ id }) => id === check,
+  )
+  const isGoal = kind === 'violation' && found?.kind === 'liveness'
+  return [isGoal ? 'Goal not met' : FAILURE_NAMES[kind], found ? `“${found.label}”` : sentence]
+}
+
+export interface Verdict {
+  readonly isFailure: boolean
+  readonly text: string
+}
+
+/** The present run's failures, and then those that only the run before has. */
+export function verdictsOf(curve: Curve): Verdict[] {
+  const [earlier, present] = [pointBefore(curve)?.failures ?? [], curve.now.failures]
+  const isIn = (failures: readonly Failure[], { kind, check }: Failure): boolean =>
+    failures.some((each) => each.kind === kind && each.check === check)
+  const verdict = (failure: Failure): Verdict => {
+    const [name, subject] = failureWords(curve, failure)
+    const isFailure = isIn(present, failure)
+    const when = !isFailure ? ' before, but not now' : isIn(earlier, failure) ? ', as before' : ''
+    return { isFailure, text: `${name}${when}: ${subject}` }
+  }
+  // A run that was stopped has repaired nothing.
+  const isFinished = present.every(({ check }) => check)
+  const all = [...present, ...(isFinished ? earlier : [])].map(verdict)
+  return [...new Map(all.map((each) => [each.text, each])).values()]
+}
+
+/** The key to a curve's crosses and gaps: one line for each reason, with the values that have it. */
+export function curveNotes(curve: Curve, metric: MetricSpec): string[] {
+  const notes = new Map<string, { start: string; end: string; values: string[] }>()
+  for (const point of pointsInOrder(curve)) {
+    const [failure] = point.failures
+    if (!failure && isMeasured(point, metric)) continue
+    const [name, subject] = failure ? failureWords(curve, failure) : []
+    const [start, end] = failure ? [`✕ ${name}`, `: ${subject}`] : ['Not measured', '']
+    const note = notes.get(start + end) ?? { start, end, values: [] }
+    note.values.push(settingWords(curve.parameter, point.value))
+    notes.set(start + end, note)
+  }
+  return [...notes.values()].map(({ start, end, values }) => {
+    const isEverywhere = values.length > 1 && values.length === curve.points.size
+    return `${start} at ${isEverywhere ? 'every point' : joinWithAnd(values)}${end}`
+  })
+}

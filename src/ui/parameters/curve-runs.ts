@@ -1,0 +1,190 @@
+/** Simulates the runs of a parameter's curve one after another, and only while the picture waits for nothing. */
+import { createStore, type StoreApi } from 'zustand/vanilla'
+import { cached } from '../../base/cached.ts'
+import { LruCache } from '../../base/lru-cache.ts'
+import type { Parameter, ScenarioDocument } from '../../document/document.ts'
+import { runKey } from '../../document/story/pictures.ts'
+import {
+  CURVE_LEVEL,
+  type CurvePoint,
+  curveValues,
+  failedPoint,
+  pointInputs,
+  pointOf,
+} from '../../lab/parameter-curve.ts'
+import type { ParameterValue } from '../../trace/run-inputs.ts'
+import { SimulationClient } from '../../worker/client.ts'
+import type { RunView, Store } from '../store/app-state.ts'
+import { startingValue } from '../store/changes/before.ts'
+import { NOTHING_CHANGED, obstacleTo } from '../store/changes/parameter-actions.ts'
+import { collect } from '../store/runs/run-view.ts'
+import { asSentence } from '../store/runs/runs.ts'
+import { isReady } from '../store/runs/when-ready.ts'
+
+/** After this many records, which take a few seconds, a curve goes on only at the user's request. */
+const MOST_RECORDS = 1_500_000
+/** The curve waits this long after a new picture, because a slider that is being dragged soon asks for the next. */
+const QUIET_MS = 150
+const KEPT_CURVES = 24
+
+/** What is known about one parameter of a finished run. */
+export interface Curve {
+  readonly document: ScenarioDocument
+  readonly parameter: Parameter
+  readonly run: RunView
+  readonly now: CurvePoint
+  readonly startingValue: ParameterValue
+  /** The run at the starting value. An author's sentence may depend on its trace. */
+  readonly before: RunView | undefined
+  /** These include every value that the user has tried. */
+  readonly points: ReadonlyMap<ParameterValue, CurvePoint>
+  readonly progress: 'simulating' | 'stopped' | 'whole'
+}
+
+interface Results {
+  readonly points: Map<ParameterValue, CurvePoint>
+  recordsLeft: number
+}
+
+const curvesOf = cached((_: ScenarioDocument) => new LruCache<string, Results>(KEPT_CURVES))
+
+/** The picture's worker stays free, and keeps the run that a Sandbox's next action continues. */
+const client = new SimulationClient()
+
+function finishedRun(state: Store): RunView | null {
+  const isShown = isReady(state) && state.refused === null && !state.held
+  return isShown ? state.run : null
+}
+
+export class CurveRuns {
+  /** While another run is on its way, this stays with the run that the picture holds. */
+  readonly curve: StoreApi<Curve | null> = createStore<Curve | null>(() => null)
+  private readonly store: StoreApi<Store>
+  private readonly document: ScenarioDocument
+  private readonly parameter: Parameter
+  private run: RunView | null = null
+  private before: RunView | undefined
+  private cancel: (() => void) | null = null
+
+  constructor(store: StoreApi<Store>, document: ScenarioDocument, parameter: Parameter) {
+    this.store = store
+    this.document = document
+    this.parameter = parameter
+  }
+
+  /** Follows the run on screen. Returns the function that stops it. */
+  start(): () => void {
+    const follow = (): void => {
+      const state = this.store.getState()
+      const run = state.document === this.document ? finishedRun(state) : null
+      if (run === this.run) return
+      this.run = run
+      this.advance(QUIET_MS)
+    }
+    const unsubscribe = this.store.subscribe(follow)
+    follow()
+    return () => {
+      unsubscribe()
+      this.run = null
+      this.cancel?.()
+    }
+  }
+
+  simulateRest(): void {
+    if (this.run) this.resultsFor(this.run).recordsLeft = Number.POSITIVE_INFINITY
+    this.advance()
+  }
+
+  private keyAt({ inputs }: RunView, value: ParameterValue): string {
+    return runKey(this.document, pointInputs(inputs, this.parameter.key, value))
+  }
+
+  /** The parameter's own value is no part of the key, so dragging its slider keeps the results. */
+  private resultsFor(run: RunView): Results {
+    const curves = curvesOf(this.document)
+    const key = this.parameter.key + this.keyAt(run, this.parameter.default)
+    const results = curves.get(key) ?? { points: new Map(), recordsLeft: MOST_RECORDS }
+    curves.set(key, results)
+    return results
+  }
+
+  private runAtHand(run: RunView, value: ParameterValue): RunView | undefined {
+    const { other, prepared } = this.store.getState()
+    const key = this.keyAt(run, value)
+    return [run, this.before, other ?? undefined, prepared.get(key) ?? undefined].find(
+      (each) => each?.summary && runKey(this.document, each.inputs) === key,
+    )
+  }
+
+  /** Publishes what is known, and begins the next run. */
+  private advance(delayMs = 0): void {
+    this.cancel?.()
+    const { document, parameter, run } = this
+    if (!run?.summary) return
+    const { points, recordsLeft } = this.resultsFor(run)
+    const now = pointOf(run.inputs.parameters[parameter.key] ?? parameter.default, run.summary)
+    const start = startingValue(this.store.getState(), parameter.key) ?? parameter.default
+    const before = this.runAtHand(run, start)
+    this.before = before
+    if (before?.summary) points.set(start, pointOf(start, before.summary))
+    points.set(now.value, now)
+    const needsBefore = !before && points.get(start)?.failures[0]?.kind !== 'refused'
+    const next = needsBefore ? start : curveValues(parameter).find((value) => !points.has(value))
+    const goesOn = next !== undefined && (needsBefore || recordsLeft > 0)
+    this.curve.setState({
+      document,
+      parameter,
+      run,
+      now,
+      startingValue: start,
+      before,
+      points: new Map(points),
+      progress: goesOn ? 'simulating' : next === undefined ? 'whole' : 'stopped',
+    })
+    if (!goesOn) return
+    const timer = setTimeout(() => this.simulate(run, next, needsBefore), delayMs)
+    this.cancel = () => clearTimeout(timer)
+  }
+
+  private simulate(run: RunView, value: ParameterValue, isBefore: boolean): void {
+    const { document, parameter } = this
+    const results = this.resultsFor(run)
+    const inputs = pointInputs(run.inputs, parameter.key, value)
+    let stop: (() => void) | undefined
+    const cancel = (): void => {
+      stop?.()
+      this.cancel = null
+    }
+    this.cancel = cancel
+    const add = (point: CurvePoint): void => {
+      results.points.set(value, point)
+      if (this.cancel === cancel) this.advance()
+    }
+    const failed = (sentence: string): void =>
+      add(failedPoint(value, 'refused', asSentence(sentence)))
+    const obstacle = obstacleTo(this.store, { [parameter.key]: value })
+    if (obstacle) return failed(obstacle.sentence.replace(` ${NOTHING_CHANGED}`, ''))
+    const keep = (before: RunView): void => {
+      this.before = before
+      if (before.summary) add(pointOf(value, before.summary))
+    }
+    stop = isBefore
+      ? client.run(
+          { inputs, document, level: 'everything' },
+          { ...collect(inputs, document, keep, failed), isEarly: true },
+        )
+      : client.run(
+          { inputs, document, level: CURVE_LEVEL },
+          {
+            isEarly: true,
+            done: (summary) => {
+              results.recordsLeft -= summary.records
+              add(pointOf(value, summary))
+            },
+            failed,
+            died: (_, __, last) =>
+              last && add(failedPoint(value, 'unfinished', 'The simulator stopped in this run.')),
+          },
+        )
+  }
+}

@@ -1,0 +1,127 @@
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { parameterOf } from '../../document/parameters.ts'
+import { runKey } from '../../document/story/pictures.ts'
+import { curveValues } from '../../lab/parameter-curve.ts'
+import { runInputsOf } from '../../lab/run-request.ts'
+import { planSweep, sweepRequests } from '../../lab/sweep.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { parseIntervention } from '../../share/interventions.ts'
+import { pageUser, userOf } from '../../testing/page/page-user.ts'
+import { simulateCurve } from '../../testing/runs/curve-points.ts'
+import { sweepQuery } from '../lab/sweep-entry.ts'
+import { formIn, queryOf } from '../lab/sweep-query.ts'
+import { linkOf } from '../store/links/link.ts'
+import { experimentHere } from '../store/modes/mode.ts'
+import { CurveRuns } from './curve-runs.ts'
+import { explainValue } from './explain-value.ts'
+import { CardContent } from './parameter-card.tsx'
+import { ParametersPane } from './parameters-pane.tsx'
+
+type User = ReturnType<typeof pageUser>
+
+function cardOf(user: User, key: string) {
+  const { document } = user.state()
+  const runs = new CurveRuns(user.store, document, parameterOf(document, key, ''))
+  onTestFinished(runs.start())
+  const curve = runs.curve.getState
+  async function finishedText(): Promise<string> {
+    const hasEnded = async (): Promise<boolean> => {
+      await user.act(() => undefined)
+      return curve().progress !== 'simulating'
+    }
+    await vi.waitUntil(hasEnded, { interval: 5, timeout: 60_000 })
+    return user.text(CardContent, { curve: curve() })
+  }
+  async function textAt(value: string | number): Promise<string> {
+    await user.act((s) => s.setParameter(key, value))
+    return finishedText()
+  }
+  return { curve, finishedText, textAt }
+}
+
+const atPacketSize = (): Promise<User> =>
+  userOf('how-much-of-the-wire', { page: { step: 'packet-size' } })
+
+test('“before” stays the step’s value, and a further value keeps the curve', async () => {
+  const user = await atPacketSize()
+  const card = cardOf(user, 'protocolMicros')
+  expect(await card.textAt(3000)).toMatch(/: 33(\.\d)? Mb\/s → 17.4 Mb\/s\n.*protocol code/)
+  await user.act((s) => s.setParameter('protocolMicros', 100))
+  expect(card.curve().progress).toBe('whole')
+  expect(await card.finishedText()).toMatch(/: 33(\.\d)? Mb\/s → 46.9 Mb\/s/)
+})
+
+test('after another parameter changes, every point is a run with that value', async () => {
+  const user = await atPacketSize()
+  const card = cardOf(user, 'protocolMicros')
+  const earlier = await card.textAt(3000)
+  await user.act((s) => s.setParameter('pairs', 2))
+  expect(await card.finishedText()).not.toBe(earlier)
+  const { document, parameter, points } = card.curve()
+  expect([...points.keys()]).toEqual(expect.arrayContaining([...curveValues(parameter)]))
+  expect([...points.values()]).toEqual(
+    simulateCurve(document, user.state().inputs, parameter, [...points.keys()]),
+  )
+})
+
+test('a violation comes before the quantity, and marks its row', async () => {
+  const text = await cardOf(await userOf('parallel-make'), 'graph').textAt('missing')
+  expect(text).toMatch(/now ✕ .*Violated: “prerequisites are built first”.*Build time: /s)
+})
+
+test('a refused value has its reason, and no number', async () => {
+  const card = cardOf(await userOf('token-site'), 'resilience')
+  expect(await card.finishedText()).toMatch(
+    /✕ Refused at .*: Resilience L needs at least L \+ 1 sites\.\n/,
+  )
+  expect(card.curve().points.get(curveValues(card.curve().parameter).at(-1)).metrics).toEqual({})
+})
+
+test('a scenario without effects has its metrics unfolded, before and after', async () => {
+  const user = pageUser()
+  await user.open({ ...libraryDocument('how-much-of-the-wire'), effects: [] }, { authored: true })
+  const card = cardOf(user, 'protocolMicros')
+  const text = await card.textAt(3000)
+  expect(text).toMatch(/Select one to plot it.*→.*stays at/s)
+  expect(text).not.toContain('Enlarge')
+  expect(user.markup(CardContent, { curve: card.curve() })).toMatch(/<details[^>]* open/)
+})
+
+test('an open question hides the card, and its answer shows it', async () => {
+  const user = await userOf('how-much-of-the-wire', { page: { step: 'overlap', question: 'rate' } })
+  await user.act((s) => s.openCard('overlap'))
+  expect(user.text(ParametersPane)).toContain('The result is hidden')
+  await user.act((s) => s.reveal())
+  await user.act((s) => s.openCard('overlap'))
+  expect(user.markup(ParametersPane)).toContain('Result of this parameter')
+})
+
+test('Explain and its link compare with the card’s run before', async () => {
+  const user = await atPacketSize()
+  await user.act((s) => s.setParameter('pairs', 2))
+  const { document, inputs } = user.state()
+  await user.act((s) => s.setParameter('protocolMicros', 3000))
+  await user.act(() => explainValue(user.store, 'protocolMicros'))
+  const reader = pageUser()
+  await reader.follow(linkOf(user.state()))
+  for (const { state } of [user, reader])
+    expect(runKey(document, experimentHere(state()).baseline)).toBe(runKey(document, inputs))
+})
+
+test('the lab’s sweep has the values, the faults and the seed of the run on screen', async () => {
+  const user = await userOf('two-phase-commit')
+  await user.act((s) =>
+    s.change({
+      seed: 7,
+      parameters: { participants: 4 },
+      interventions: [{ time: 9e7, action: 'crash', target: 'C' }],
+    }),
+  )
+  const { document, inputs } = user.state()
+  const form = formIn(queryOf(formIn(sweepQuery(user.state()), [document])), [document])
+  const interventions = form.actions.map((text) => parseIntervention(text).intervention)
+  const requests = sweepRequests(planSweep(document, { ...form, key: 'fanOut', interventions }))
+  expect(requests.map((each) => runKey(document, runInputsOf(each, document)))).toContain(
+    runKey(document, inputs),
+  )
+})
