@@ -1,9 +1,11 @@
 /** The button that draws the run from before a change beside the present one. */
-import type { ReactElement } from 'react'
+import type { MouseEvent, ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
+import { isNarrowWindow } from '../controls/use-narrow.ts'
 import type { AppState } from '../store/app-state.ts'
 import { beforeValue, comparisonsHere } from '../store/changes/before.ts'
 import { useApp } from '../store/context.ts'
+import { scrollToPicture } from '../story/page-scrolling.ts'
 
 interface Props {
   /** Without it, the change is the user's faults, or else their latest value. */
@@ -19,7 +21,10 @@ export function ShowBoth({ parameter: key, look = 'line' }: Props): ReactElement
   const isShown = useApp((s) => isComparing(s, key))
   const hasChange = useApp((s) => Boolean(key ? beforeValue(s, key) : comparisonsHere(s)[0]))
   if (!isShown && !hasChange) return null
-  const show = (): void => compare(key ? { kind: 'value', key } : undefined)
+  const show = ({ currentTarget }: MouseEvent): void => {
+    compare(key ? { kind: 'value', key } : undefined)
+    if (isNarrowWindow()) scrollToPicture(currentTarget)
+  }
   return (
     <Button look={look} className="show-both" onClick={isShown ? () => compare(null) : show}>
       {isShown ? 'Show one' : 'Show both'}

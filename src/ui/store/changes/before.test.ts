@@ -96,3 +96,10 @@ test('a shared session is compared with its own commands, without any fault or r
   await act((s) => s.typeLine('W1', 'pwd'))
   expect(texts()).toEqual(['', 'ls', 'pwd'])
 })
+
+test('a value that leaves out the step opens the nearest, and says why', async () => {
+  const { state, set, step } = await atStep('rpc-stubs', 3)
+  await set('passing', 'copy')
+  expect(stepHere(state()).id).toBe('unmarshal')
+  expect(state().notice.sentence).toContain(step.title)
+})

@@ -2,7 +2,6 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { endHeldPlayback } from '../action-menu.ts'
 import type { AppState, Store } from '../app-state.ts'
-import { clockOf, goOnFrom } from '../playback/sandbox-clock.ts'
 import { afterRun } from '../runs/when-ready.ts'
 import { commandsHere } from './offered-commands.ts'
 import { describeValues, parameterIn } from './values.ts'
@@ -51,17 +50,14 @@ export function countChoices(state: AppState, key: string): CountChoice[] {
   return choices
 }
 
-/** Work that had finished is shown finished again, so that its new time can be read at once. */
 export function setCount(store: StoreApi<Store>, { key, value }: CountChoice): void {
   const before = store.getState()
-  const hadFinished = before.cursor.time >= (clockOf(before)?.settledNs ?? Number.POSITIVE_INFINITY)
   if (before.mode.kind !== 'shell') endHeldPlayback(store)
   before.setParameter(key, value)
   if (before.mode.kind !== 'shell') return
   afterRun(store, () => {
     const state = store.getState()
     if (!state.document || countOf(state, key)?.now !== value) return
-    if (hadFinished) goOnFrom(store, clockOf(state)?.settledNs ?? state.cursor.time)
     // New machines may come with work that only they can do.
     const added = commandsHere(state).find((each) => !commandsHere(before).includes(each))
     store.setState({

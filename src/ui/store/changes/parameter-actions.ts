@@ -13,6 +13,8 @@ import { type Experiment, experimentAfter, experimentHere } from '../modes/mode.
 import { modeWith } from '../modes/recognise.ts'
 import { playExperiment, showResult } from '../playback/experiment-playback.ts'
 import { endOf, jump, playTo } from '../playback/lesson-playback.ts'
+import { clockOf, goOnFrom, hasClock } from '../playback/sandbox-clock.ts'
+import { shownState } from '../runs/held.ts'
 import { removedMachineNotice } from '../runs/removed-machine.ts'
 import { afterRun } from '../runs/when-ready.ts'
 import { hasStory, showsCode } from '../scenario.ts'
@@ -115,11 +117,18 @@ export function setParameters(store: StoreApi<Store>, values: Values): void {
     keepOrder()
     return afterRun(store, () => showResult(store))
   }
-  if (hasTyped(state)) return
+  if (hasTyped(state)) return keepFinished(store, shownState(state))
   // The moves that wait are those of an earlier change, which this one continues.
   if (waiting.length > 0) return store.setState({ waiting })
   if (state.named === null && !experiment && page === undefined) return
   afterRun(store, () => stayOnPage(store, page, experiment))
+}
+
+/** A session's work that had finished is shown finished again, so that its new time can be read at once. */
+function keepFinished(store: StoreApi<Store>, before: AppState): void {
+  const settledNs = hasClock(before) ? clockOf(before)?.settledNs : undefined
+  if (settledNs === undefined || before.cursor.time < settledNs) return
+  afterRun(store, () => goOnFrom(store, clockOf(store.getState())?.settledNs ?? settledNs))
 }
 
 /** Stays on the step if the new run has its events, and otherwise explains the new run. */

@@ -13,9 +13,18 @@ import { EntityType } from '../../../trace/entities.ts'
 import type { ActionName } from '../../../trace/kinds.ts'
 import { NONE } from '../../../trace/record.ts'
 import { formatIntervention, type Intervention, isTyped } from '../../../trace/run-inputs.ts'
+import type { PictureRun } from '../../picture/moment.ts'
 import type { AppState, RunView } from '../app-state.ts'
-import { describeValues, differingValues, isVaried } from '../changes/values.ts'
+import {
+  comparedKeys,
+  describeValues,
+  differingValues,
+  isSameRun,
+  isVaried,
+  parameterIn,
+} from '../changes/values.ts'
 import { rivalRun, variedRival } from '../story/rival.ts'
+import { stepHere } from '../story/steps.ts'
 
 const DONE: Readonly<Record<ActionName, (amount: number) => string>> = {
   lose: () => 'is lost',
@@ -118,9 +127,26 @@ export function comparedRunTitle(run: RunView, other: RunView, document: Scenari
 }
 
 /** The author's titles may name other values, so a step's two runs with the user's are named by their difference. */
-export function rivalTitles(state: AppState): string[] | undefined {
-  const { document, run } = state
-  const rival = isVaried(state) && variedRival(state) && rivalRun(state)
-  if (!document || !run || !rival) return undefined
-  return [comparedRunTitle(run, rival, document), comparedRunTitle(rival, run, document)]
+export function withRivalTitles(state: AppState, drawn: PictureRun[]): PictureRun[] {
+  const { document, run, named } = state
+  const rival = (named === null || isVaried(state)) && variedRival(state) && rivalRun(state)
+  const step = rival && stepHere(state)
+  if (!document || !run || !rival || !step) return drawn
+  const keys = comparedKeys(document, step)
+  return drawn.map((each, i) => {
+    const [own, other] = i === 0 ? [run, rival] : [rival, run]
+    const title = isSameRun(document, own.inputs, other.inputs)
+      ? valuesIn(document, own, keys) || `Up to ${duration((each.step?.to ?? each.cursor).time)}`
+      : comparedRunTitle(own, other, document)
+    return { ...each, title }
+  })
+}
+
+function valuesIn(
+  document: ScenarioDocument,
+  { inputs }: RunView,
+  keys: readonly string[],
+): string {
+  const values = keys.map((key) => [key, parameterIn(document, inputs, key)])
+  return describeValues(document, Object.fromEntries(values))
 }

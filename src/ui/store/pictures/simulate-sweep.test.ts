@@ -24,3 +24,12 @@ test('two plots over the same runs simulate them once', async () => {
   await plot('throughput')
   expect(runAll).toHaveBeenCalledTimes(2)
 })
+
+test('every run of a plot takes the user’s values, and its title names them', async () => {
+  const { signal } = new AbortController()
+  const { key, label } = entry.document.switches.find((each) => each.label === 'File servers')
+  const { title } = await simulateSweep(entry.document, 'knee-response', { [key]: 4 }, signal)
+  const [jobs] = runAll.mock.lastCall
+  expect(new Set(jobs.map(({ request }) => request.parameters[key]))).toEqual(new Set([4]))
+  expect(title).toContain(`${label}: 4`)
+})

@@ -6,6 +6,7 @@ import { planPlot, plotRequests } from '../../../lab/plot-plan.ts'
 import { keyOf, type RunResult, type RunResults } from '../../../lab/run-request.ts'
 import { type PoolJob, runAll } from '../../../worker/client-pool.ts'
 import { sweepFigure } from '../../picture/figures/sweep-figure.ts'
+import { describeValues } from '../changes/values.ts'
 
 /** Plots of different metrics over the same runs simulate them once. A signal belongs to one document. */
 const started = new WeakMap<AbortSignal, Map<string, Promise<RunResults>>>()
@@ -38,5 +39,8 @@ export async function simulateSweep(
   const known = started.get(signal) ?? new Map<string, Promise<RunResults>>()
   const results = known.get(key) ?? simulate(jobs, signal)
   started.set(signal, known.set(key, results))
-  return sweepFigure(plan, await results)
+  // The author's title may name a value that the user has replaced.
+  const taken = describeValues(document, values)
+  const title = taken ? `${plan.metrics[0]?.label}, with ${taken}` : plan.title
+  return sweepFigure({ ...plan, title }, await results)
 }

@@ -32,7 +32,7 @@ import { questionHere } from '../story/questions.ts'
 import { rivalRun, stepValues } from '../story/rival.ts'
 import { currentStep, outside, pictureHere, sideOfStep, storyOf } from '../story/steps.ts'
 import { endHere } from '../story/voice.ts'
-import { comparedRunTitle, rivalTitles } from './compared-run-title.ts'
+import { comparedRunTitle, withRivalTitles } from './compared-run-title.ts'
 import { experimentFocus } from './experiment-focus.ts'
 import { cursorIn, otherRest } from './other-cursor.ts'
 import { inPlaceOfHistory } from './protocol-picture.ts'
@@ -222,9 +222,8 @@ function runsOf(state: AppState, model: ReturnType<typeof lessonModelOf>): Pictu
   const second = lessonModelOf(secondRunOf(state))
   if (!second) return [first]
   if (!run || !other) {
-    const titles = rivalTitles(state)
     const runs = withSecondRun(document, pictureHere(state) as Picture, first, second)
-    return titles ? runs.map((each, i) => ({ ...each, title: titles[i] })) : runs
+    return withRivalTitles(state, runs)
   }
   const title = (a: RunView, b: RunView): string => comparedRunTitle(a, b, document)
   const isBefore = state.comparison?.kind === 'value' && beforeValue(state, state.comparison.key)

@@ -45,10 +45,11 @@ const known = (document: ScenarioDocument, name: string, values: Values): Figure
     ? latest.byValues.get(valuesKey(document, name, values))?.figures.get(name)
     : undefined
 
-function notice(document: ScenarioDocument, name: string, text: string): Figure {
-  const title = sweepOf(document, name)?.title ?? 'Plot'
-  return { type: 'message', title, fields: [{ text, tone: 'pending' }] }
-}
+const notice = (text: string): Figure => ({
+  type: 'message',
+  title: 'Plot',
+  fields: [{ text, tone: 'pending' }],
+})
 
 /** The plots among the figures that are not simulated yet. */
 export const missingPlots = (
@@ -66,10 +67,7 @@ export function plotsOf(
   return new Map(
     names
       .filter(isPlot)
-      .map((name) => [
-        name,
-        known(document, name, values) ?? notice(document, name, 'Simulating…'),
-      ]),
+      .map((name) => [name, known(document, name, values) ?? notice('Simulating…')]),
   )
 }
 
@@ -108,7 +106,7 @@ function loadPlot(document: ScenarioDocument, name: string, values: Values): Pro
     started.get(name) ??
     import('./simulate-sweep.ts')
       .then(({ simulateSweep }) => simulateSweep(document, id, taken, abort.signal))
-      .catch((error: Error) => notice(document, name, error.message))
+      .catch((error: Error) => notice(error.message))
       .then((figure) => void figures.set(name, figure))
   started.set(name, loading)
   return loading
