@@ -38,11 +38,13 @@ export function beforeValue(state: AppState, key: string): RunInputs | null {
 
 /** The same values and operations without the user's faults and repairs. Null if there are none. */
 function beforeFaults(state: AppState): RunInputs | null {
-  const { inputs } = state
+  const { document, inputs } = state
   const faults = inputs?.interventions.filter(
     (each) => !isTyped(each) && !isCall(each) && !isGivenFault(state, each),
   )
-  return inputs && faults?.length ? withoutEntries(inputs, faults) : null
+  if (!document || !inputs || !faults?.length) return null
+  const parameters = changedParameters(document, inputs.parameters)
+  return withoutEntries({ ...inputs, parameters }, faults)
 }
 
 /** The second run of a comparison. A slider that passes its starting value keeps both pictures. */

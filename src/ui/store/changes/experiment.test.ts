@@ -270,7 +270,7 @@ test('a parameter stays through the steps, except those whose question needs the
   while (!isAtTakeaway(state())) {
     const asks = questionHere(state()) !== null
     if (asks) expect(state().inputs.parameters.participants).toBeUndefined()
-    else if (!stepHere(state()).compare) expect(isVaried(state()), shown()).toBe(true)
+    else expect(isVaried(state()), shown()).toBe(true)
     if (isVaried(state())) runs.add(state().named)
     await press()
   }
