@@ -105,7 +105,7 @@ describe.each(LESSONS)('the bars of %s', (id, attemptsOf, reached) => {
     })
 })
 
-test('an attempt whose link the block server recovers has committed, without a tick', async () => {
+test('an attempt whose link the block server recovers has committed', async () => {
   const document = libraryDocument('optimistic-pages')
   const inputs = {
     ...namedInputs(document, 'apart'),
@@ -117,7 +117,7 @@ test('an attempt whose link the block server recovers has committed, without a t
       .bars()[0]
       .stretches.slice(-2)
       .map(({ words }) => words[0]),
-  ).toEqual(['outcome unknown: B crashed', 'committed as v1'])
+  ).toEqual(['outcome unknown: B crashed', 'committed as v1: B has recovered its link'])
   expect(model.bars()[1].stretches.at(-1).words[0]).toBe('committed as v2')
   expect(problemsOf(model, optimisticAttempts(model))).toEqual([])
 })
@@ -139,6 +139,30 @@ test.each([
   )
   const stretch = model.bars()[0].stretches.findLast(({ at }) => model.trace.time(at) <= crash.time)
   expect(stretch.words[0]).toBe(words)
+  expect(problemsOf(model, distributedAttempts(model))).toEqual([])
+})
+
+test.each([
+  ['nested-transactions', {}, ['780ms:crash:W'], 'undone at A'],
+  ['nested-transactions', {}, ['300ms:crash:A', '400ms:reboot:A'], 'lost in A’s crash'],
+  ['nested-transactions', { childCommit: 'at-once', end: 'abort' }, [], 'committed at once'],
+  ['two-phase-commit', {}, ['90ms:crash:C'], 'blocked: C is down; P1, P2 in doubt; aborted at P3'],
+  [
+    'two-phase-commit',
+    { byHand: 'on' },
+    ['60ms:call:C:run 1', '61ms:call:D:run 2 backwards'],
+    'waiting for a lock at P2',
+  ],
+])('in %s with %j and %j, a bar says “%s”', async (id, values, entries, words) => {
+  const document = libraryDocument(id)
+  const parameters = { ...('byHand' in values && document.byHand.values), ...values }
+  const inputs = { parameters, interventions: entries.map(parseFault) }
+  const model = await loadLessonModel(
+    trial(document, inputs, 'everything', { untilNs: AFTERMATH_NS }),
+  )
+  expect(model.bars().flatMap(({ stretches }) => stretches.map((each) => each.words[0]))).toContain(
+    words,
+  )
   expect(problemsOf(model, distributedAttempts(model))).toEqual([])
 })
 

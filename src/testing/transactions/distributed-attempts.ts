@@ -6,6 +6,7 @@ import { recordsOf } from '../../analysis/lesson/records.ts'
 import { hostName } from '../../analysis/wording/names.ts'
 import { replaceTransactionIds } from '../../analysis/wording/transaction-names.ts'
 import { groupBy } from '../../base/group-by.ts'
+import { lockWaitsAt } from '../../systems/transactions/analysis/lock-waits.ts'
 import type { Trace } from '../../trace/trace.ts'
 import {
   type Attempt,
@@ -142,7 +143,7 @@ function stateOf(
       after === 'aborted' && (host === coordinator || before === 'prepared'),
   )
   const decided = (word: string): RegExp =>
-    new RegExp(`^${word} at |^${names} ${isBlocked ? 'blocked' : 'in doubt'}$`)
+    new RegExp(`^${word} at |^${names} ${isBlocked ? 'blocked' : 'still in doubt'}$`)
   if (
     commits.some(({ isOnDisk }) => isOnDisk) ||
     changes.some(({ after }) => after === 'committed')
@@ -157,9 +158,11 @@ function stateOf(
     return { says: isEverywhere ? /^committed$/ : decided('committed'), details, isCommitted: true }
   }
   if (aborts.length > 0) return { says: names ? decided('aborted') : ABORTED, details }
-  if (isBlocked) return { says: /^blocked/, details: [`${coordinator} is down`] }
+  const aborted =
+    hostsIn('aborted').length > 0 ? [`aborted at ${hostsIn('aborted').join(', ')}`] : []
+  if (isBlocked) return { says: /^blocked/, details: [`${coordinator} is down`, ...aborted] }
   const isPrecommitted = log.some(({ word, isOnDisk }) => word === 'precommit' && isOnDisk)
-  const abortedAtSome = new RegExp(`^aborted at ${hostsIn('aborted').join(', ')}`)
+  const abortedAtSome = new RegExp(`^${aborted[0]}|^${names} still in doubt$`)
   const isDeciding = log.some(({ host, word }) => host === coordinator && word.endsWith('commit'))
   if (hasCrashed(trace, coordinator, since, at)) {
     const isOpen = sites.some(
@@ -173,13 +176,20 @@ function stateOf(
   }
   if (isPrecommitted) return { says: /^precommitted$/ }
   if (isDeciding) return { says: /^deciding$/ }
-  if (!vote && hostsIn('aborted').length > 0)
-    return { says: /^active/, details: [`aborted at ${hostsIn('aborted').join(', ')}`] }
-  return { says: vote ? /^voting$/ : /^active$/ }
+  if (vote) return { says: aborted.length > 0 ? /^voting/ : /^voting$/, details: aborted }
+  const awaited = lockWaitsAt(trace, setup, at + 1)
+    .filter(({ host, waiters }) => waiters.includes(records[0].name) && !isDown(trace, host, at))
+    .map(({ host }) => host)
+  if (awaited.length > 0) return { says: /^waiting/, details: [...awaited, ...aborted] }
+  return {
+    says: aborted.length > 0 ? new RegExp(`^(active; )?${aborted[0]}$`) : /^active$/,
+    details: aborted,
+  }
 }
 
-function childrenOf({ trace }: LessonRun, top: Attempt, records: Branch[]): Attempt[] {
+function childrenOf({ trace, setup }: LessonRun, top: Attempt, records: Branch[]): Attempt[] {
   const named = (text: string): string => replaceTransactionIds(trace, text)
+  const isFinal = Object.values(setup.programs).some(({ args }) => args.childCommit === 'at-once')
   const below = `${records[0].name}.`
   const begins = recordsOf(trace, ['treeNodeBegun']).filter(({ label }) => label.startsWith(below))
   return begins.map((begin): Attempt => {
@@ -194,17 +204,34 @@ function childrenOf({ trace }: LessonRun, top: Attempt, records: Branch[]): Atte
       top.changes.map((index) => ({ index })),
     )
     const doom = changes.find((at) => top.stateAt(at).says.test('aborted at W'))
+    const inherited = recordsOf(trace, ['lockInherited']).filter(
+      ({ transaction }) => transaction === path,
+    )
+    const loss = records.find(
+      (each) =>
+        'after' in each &&
+        inherited.some(
+          ({ host, index }) =>
+            host === each.host &&
+            index < each.index &&
+            (each.after === 'aborted' ||
+              (each.before === 'active' && hasCrashed(trace, host, index, each.index))),
+        ),
+    )
     const stateAt = (at: number): Expected => {
       const past = upTo(ends, Math.min(at, doom ?? at))
       const abort = past.find(({ outcome }) => outcome === 'aborted')
       const isProvisional = past.some(({ transaction }) => transaction === path)
       if (abort?.transaction === path) return { says: /^aborted$/ }
+      if (isProvisional && isFinal) return { says: /^committed/, details: ['at once'] }
       if (abort || doom <= at)
         return {
           says: isProvisional ? /^undone/ : ABORTED,
           details: [abort ? named(abort.transaction) : top.name],
         }
       if (top.stateAt(at).isCommitted) return { says: /^committed/, details: [`with ${top.name}`] }
+      if (isProvisional && loss?.index <= at)
+        return { says: loss.after === 'aborted' ? /^undone/ : /^lost/, details: [loss.host] }
       if (isProvisional) return { says: /^provisional/, isDashed: true }
       return { says: hasCrashed(trace, begin.host, begin.index, at) ? /^interrupted/ : /^active$/ }
     }
@@ -217,12 +244,20 @@ export function distributedAttempts(run: LessonRun): Attempt[] {
   const logs = groupBy(logEntries(trace), ({ id }) => id)
   const all = groupBy(recordsOf(trace, ['change:branchState', 'commitBegun']), ({ name }) => name)
   const messages = groupBy(powerOf(trace).length > 0 ? decisionsOf(run) : [], ({ id }) => id)
+  const waits = recordsOf(trace, ['change:lockWaiters'])
   return [...all].flatMap(([id, records]) => {
     const log = logs.get(id) ?? []
     const decisions = messages.get(id) ?? []
     const top: Attempt = {
       name: replaceTransactionIds(trace, id),
-      changes: changesFrom(records[0], records, log, decisions, powerOf(trace)),
+      changes: changesFrom(
+        records[0],
+        records,
+        log,
+        decisions,
+        waits.filter(({ index }) => index < records.at(-1).index),
+        powerOf(trace),
+      ),
       stateAt: (at) => stateOf(run, records, log, decisions, at),
     }
     return [top, ...childrenOf(run, top, records)]

@@ -159,7 +159,7 @@ export function optimisticAttempts(run: LessonRun): Attempt[] {
         return {
           says: /^committed/,
           details: [`as v${versionOf(link.successor)}`],
-          isCommitted: written.some((each) => each === link),
+          isCommitted: true,
         }
       if (conflict?.index <= at)
         return { says: /^aborted/, details: [`conflict on p${conflict.pages.split(' ')[0]}`] }

@@ -246,6 +246,7 @@ test('a forced write has one label, and the transaction’s bar waits for its co
   )
   expect(textsOf('aborted', at(70)).filter((text) => /voting|aborted →/.test(text))).toEqual([
     'voting',
+    'voting; aborted at P1',
   ])
   expect(textsOf('aborted')).not.toContain('Phase')
 })

@@ -87,11 +87,12 @@ class Reader {
     this.versions = versions
   }
 
-  link({ type, index, successor }: Link): void {
+  link({ type, index, host, successor }: Link): void {
     const attempt = this.byRoot.get(successor)
-    if (attempt && type === 'successorSet') attempt.commitPoint ??= index
-    const version = this.versions.get(successor)
-    enter(attempt, index, revealing('reply', `committed as ${version}`, 'committed'))
+    if (attempt) attempt.commitPoint ??= index
+    const outcome = `committed as ${this.versions.get(successor)}`
+    const recovered = type === 'linkRecovered' ? [`${outcome}: ${host} has recovered its link`] : []
+    enter(attempt, index, revealing('reply', ...recovered, outcome, 'committed'))
   }
 
   send({ code, from, exchange, text, sent }: Packet): void {

@@ -4,7 +4,7 @@ import type { DeclaredBar, Lesson, Stage, Stretch } from '../../../analysis/api.
 import { listOf, NONE, recordsOf, revealing, underWay } from '../../../analysis/api.ts'
 import { heardAt, inDoubt, startOf, type Transaction } from './transactions.ts'
 
-/** If the coordinator crashes before every server knows its decision, the bar goes on until they do. */
+/** If the coordinator crashes or the network divides before every server knows the decision, the bar goes on until they do. */
 function afterDecision(
   { trace }: Lesson,
   transaction: Transaction,
@@ -12,16 +12,21 @@ function afterDecision(
 ): Stretch[] {
   const { to, coordinator, decisions } = transaction
   const isOwn = decisions.some(({ index, host }) => index === to && host === coordinator)
-  const crash = isOwn && recordsOf(trace, ['crash'], to).find(({ host }) => host === coordinator)
-  if (!crash || !phase) return []
+  const fault =
+    isOwn &&
+    recordsOf(trace, ['crash', 'isolated', 'cableCut'], startOf(transaction)).find(
+      ({ type, host, index }) => type !== 'crash' || (host === coordinator && index >= to),
+    )
+  if (!fault || !phase) return []
+  const since = Math.max(to, fault.index)
   const stretches: Stretch[] = []
   const heard = decisions
     .map((each) => ({ ...each, index: heardAt(trace, to, each) }))
     .sort((a, b) => a.index - b.index)
-  for (const { index: at } of [crash, ...heard.filter(({ index }) => index > crash.index)]) {
+  for (const at of [since, ...heard.map(({ index }) => index).filter((index) => index > since)]) {
     const servers = listOf([...new Set(inDoubt({ ...transaction, decisions: heard }, at + 1))])
     if (!servers)
-      return at === crash.index ? [] : [...stretches, { ...revealing(tone, phase.word), at, phase }]
+      return at === since ? [] : [...stretches, { ...revealing(tone, phase.word), at, phase }]
     const word = `${phase.word} at ${coordinator}; ${servers} in doubt`
     if (word !== stretches.at(-1)?.words[0])
       stretches.push({

@@ -6,6 +6,7 @@ import {
   formerLabels,
   groupBy,
   NONE,
+  pushTo,
   replaceTransactionIds,
   revealing,
   underWay,
@@ -25,9 +26,32 @@ const PROVISIONAL: BarState = {
   isProvisional: true,
 }
 
+/** In the variant whose servers make a child's commit durable. */
+const FINAL = revealing('reply', 'committed at once', 'committed')
+
 /** `T5`, `T5.1` and `T5.1.2` for the last of these. */
 const lineageOf = (path: string): string[] =>
   path.split('.').map((_, i, parts) => parts.slice(0, i + 1).join('.'))
+
+/** By child: when a server that holds its work first gives up the whole transaction, or loses it in a crash. */
+function lossesOf(lesson: Lesson): Map<string, Stretch> {
+  const losses = new Map<string, Stretch>()
+  const childrenAt = new Map<string, string[]>()
+  for (const record of lesson.records('lockInherited', 'change:branchState')) {
+    const { type, host, index: at } = record
+    if (type === 'lockInherited') {
+      pushTo(childrenAt, `${host} ${lineageOf(record.transaction)[0]}`, record.transaction)
+      continue
+    }
+    const isLost = record.before === 'active' && record.after === 'none'
+    if (!isLost && record.after !== 'aborted') continue
+    const words = isLost ? [`lost in ${host}’s crash`, 'lost'] : [`undone at ${host}`, 'undone']
+    for (const path of childrenAt.get(`${host} ${record.name}`) ?? [])
+      if (!losses.has(path))
+        losses.set(path, { ...revealing('loss', ...words), duringQuestion: PROVISIONAL, at })
+  }
+  return losses
+}
 
 export function childBars(lesson: Lesson, tops: ReadonlyMap<string, TopLevel>): DeclaredBar[] {
   const named = (text: string): string => replaceTransactionIds(lesson.trace, text)
@@ -35,6 +59,10 @@ export function childBars(lesson: Lesson, tops: ReadonlyMap<string, TopLevel>): 
   const byPath = new Map(begins.map((begin) => [begin.label.replace(/ .*/, ''), begin]))
   const ends = new Map(lesson.records('clientEnded').map((end) => [end.transaction, end]))
   const crashes = groupBy(lesson.records('crash'), ({ host }) => host)
+  const losses = begins.length > 0 ? lossesOf(lesson) : undefined
+  const isFinal = Object.values(lesson.setup.programs ?? {}).some(
+    ({ args }) => args.childCommit === 'at-once',
+  )
   const endOf = (path: string, outcome: string): RecordIndex => {
     const end = ends.get(path)
     return end?.outcome === outcome ? end.index : NONE
@@ -67,9 +95,11 @@ export function childBars(lesson: Lesson, tops: ReadonlyMap<string, TopLevel>): 
         revealing('reply', `committed with ${named(root)}`, 'committed'),
         'provisional',
       ),
+      stretch(isFinal ? provisional : NONE, FINAL, 'provisional'),
       abortOf(root, abortPoint),
       ...below.map((each) => abortOf(each, endOf(each, 'aborted'))),
     ].reduce((first, each) => (each.at < first.at ? each : first))
+    const loss = provisional < crash ? losses?.get(path) : undefined
     const before = [
       stretch(index, underWay('muted', 'active'), 'active'),
       provisional < crash
@@ -79,6 +109,7 @@ export function childBars(lesson: Lesson, tops: ReadonlyMap<string, TopLevel>): 
             underWay('timer', `interrupted by ${host}’s crash`, 'interrupted'),
             'interrupted',
           ),
+      ...(loss ? [stretch(Math.max(provisional, loss.at), loss, 'provisional')] : []),
     ].filter(({ at }) => at < outcome.at)
     const parent = named(byPath.get(below.at(-2) ?? '')?.label ?? root)
     return {

@@ -2,6 +2,7 @@
 
 import type {
   DeclaredBar,
+  EntityId,
   Lesson,
   LessonRecord,
   RecordIndex,
@@ -26,8 +27,11 @@ import {
   sitesIn,
 } from './commit-state.ts'
 import { type DecisionMessage, decisionMessages } from './decision-messages.ts'
+import { dequeuedProcess } from './lock-waits.ts'
 
+const LOCK_KINDS = ['lockAwaited', 'lockWaitsFor', 'lockGranted', 'lockDenied'] as const
 const KINDS = [
+  ...LOCK_KINDS,
   'change:branchState',
   'commitBegun',
   'logForced',
@@ -75,6 +79,8 @@ class Reader {
   private readonly lesson: Lesson
   /** By machine: the forced records that are not on its disk yet. */
   private readonly writing = new Map<string, LogEntry[]>()
+  /** By lock: the process that last began to wait. A later record names its transaction. */
+  private readonly lastWaiters = new Map<EntityId, EntityId>()
 
   constructor(lesson: Lesson) {
     this.lesson = lesson
@@ -93,10 +99,25 @@ class Reader {
       )
       for (const entry of entries)
         if (entry.sequence <= record.sequence) this.log(entry, index, true)
-    } else {
+    } else if (type === 'logForced' || type === 'logFound') {
       if (type === 'logForced') pushTo(this.writing, host, record)
       this.log(record, index, type === 'logFound')
-    }
+    } else this.changeLockWait(record)
+  }
+
+  private changeLockWait(record: LessonRecord<(typeof LOCK_KINDS)[number]>): void {
+    const { type, entity, host, index } = record
+    if (type === 'lockAwaited') this.lastWaiters.set(entity, record.waiter)
+    else if (type === 'lockWaitsFor') {
+      const transaction = this.byId.get(`T${record.waiter}`)
+      transaction?.lockWaits.set(host, this.lastWaiters.get(entity) ?? NONE)
+      if (transaction) this.update(transaction, index)
+    } else
+      for (const transaction of this.open) {
+        if (transaction.lockWaits.get(host) !== dequeuedProcess(record)) continue
+        transaction.lockWaits.delete(host)
+        this.update(transaction, index)
+      }
   }
 
   tell({ type, name, host, index }: DecisionMessage): void {
@@ -117,6 +138,7 @@ class Reader {
       sites: new Map(),
       informed: new Set(),
       told: new Map(),
+      lockWaits: new Map(),
       logged: new Set(),
       abortedAt: new Set(),
       stretches: [],
@@ -168,6 +190,7 @@ class Reader {
     for (const transaction of this.open) {
       if (host === transaction.coordinator) transaction.isInterrupted = true
       if (type === 'crash') transaction.told.delete(host)
+      transaction.lockWaits.delete(host)
       if (!transaction.logged.has(host)) transaction.informed.delete(host)
       this.update(transaction, index)
     }

@@ -1,6 +1,6 @@
 /** What is true of a distributed transaction at one instant, and the words of its bar for that. */
 
-import type { BarState, Tone } from '../../../analysis/api.ts'
+import type { BarState, EntityId, Tone } from '../../../analysis/api.ts'
 import { listOf, revealing, underWay, whileDown } from '../../../analysis/api.ts'
 import type { BranchState } from '../../../trace/fields.ts'
 
@@ -14,6 +14,8 @@ export interface CommitState {
   readonly informed: Set<string>
   /** By site: how many messages with the outcome are on their way to it, or have reached it. */
   readonly told: Map<string, number>
+  /** The sites at which it waits for a lock, each with the process that asked. */
+  readonly lockWaits: Map<string, EntityId>
   /** The first site to commit. */
   committedAt?: string
   /** Only the coordinator and prepared sites count. Any other may clean up alone, whatever the outcome. */
@@ -70,6 +72,22 @@ function isBlocked(
 
 const clauses = (...all: (string | false)[]): string => all.filter(Boolean).join('; ')
 
+/** Before the decision, while the coordinator has not crashed. */
+function undecidedState({ phase, lockWaits }: CommitState, aborts: string | false): BarState {
+  const plain = underWay(phase === 'active' ? 'muted' : 'timer', phase)
+  if (phase === 'active' && lockWaits.size > 0) {
+    const full = clauses(`waiting for a lock at ${listOf([...lockWaits.keys()])}`, aborts)
+    return { ...underWay('timer', full, 'waiting for a lock', 'waiting'), duringQuestion: plain }
+  }
+  return aborts && (phase === 'active' || phase === 'voting')
+    ? {
+        ...plain,
+        words: [clauses(phase, aborts), phase === 'active' ? aborts : phase],
+        duringQuestion: plain,
+      }
+    : plain
+}
+
 function wordsFor(state: CommitState, circumstances: Circumstances): BarState {
   const { coordinator, phase, committedAt, abortedAt, informed } = state
   const prepared = sitesIn(state, 'prepared')
@@ -86,6 +104,7 @@ function wordsFor(state: CommitState, circumstances: Circumstances): BarState {
       isDown && waiting ? 'timer' : tone,
       clauses(full, waiting),
       clauses(decision, waiting),
+      ...(waiting && !blocks ? [`${listOf(doubting)} still in doubt`] : []),
       (blocks && waiting) || decision,
     )
   }
@@ -105,20 +124,16 @@ function wordsFor(state: CommitState, circumstances: Circumstances): BarState {
       abortedAt.has(coordinator) ? coordinator : listOf([...abortedAt]),
       'loss',
     )
+  const aborted = sitesIn(state, 'aborted')
+  const aborts = aborted.length > 0 && `aborted at ${listOf(aborted)}`
   if (blocks)
     return revealing(
       'timer',
-      `blocked: ${outage}; ${listOf(doubting)} in doubt`,
-      `blocked: ${outage}`,
+      clauses(`blocked: ${outage}; ${listOf(doubting)} in doubt`, aborts),
+      aborts ? `blocked; ${aborts}` : `blocked: ${outage}`,
       'blocked',
     )
-  const aborted = sitesIn(state, 'aborted')
-  if (!state.isInterrupted && phase === 'active' && aborted.length > 0)
-    return {
-      ...underWay('muted', `active; aborted at ${listOf(aborted)}`, 'active'),
-      duringQuestion: underWay('muted', 'active'),
-    }
-  if (!state.isInterrupted) return underWay(phase === 'active' ? 'muted' : 'timer', phase)
+  if (!state.isInterrupted) return undecidedState(state, aborts)
   if (aborted.length > 0 && isBeforeDecision(state))
     return decided('aborted', listOf(aborted), 'loss')
   const word = phase === 'precommitted' ? phase : 'undecided'
