@@ -40,6 +40,8 @@ export interface ProcessGroup {
   readonly aliases?: (at: RecordIndex, end: RecordIndex) => readonly string[]
   /** The lesson is not about it, so it has a row only in a step that highlights it. */
   readonly isInternal?: boolean
+  /** It has a row even if it is internal. */
+  readonly keepsRow?: boolean
 }
 
 export interface KernelMember extends GroupMember {

@@ -4,7 +4,7 @@ import { cached } from '../../base/cached.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Highlights } from '../lesson/highlights.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
-import { kernelMembers, membersAt } from '../lesson/process-groups.ts'
+import { kernelMembers, membersAt, type ProcessGroup } from '../lesson/process-groups.ts'
 import { groupOf } from '../sent-to.ts'
 import { clauseAbout, listOf, memberList, withRanges } from '../wording/member-lists.ts'
 import { hostName } from '../wording/names.ts'
@@ -15,10 +15,23 @@ import { type Look, type Track, trackOf } from './track.ts'
 /** Further groups share one row. */
 const MOST_ROWS = 3
 
+const hasRow = ({ isInternal, keepsRow }: ProcessGroup): boolean => keepsRow || !isInternal
+
+/** A description cannot know which groups a teacher's own scenario is about, so each has a row. */
+export const withAllGroupRows = cached(
+  (model: LessonModel): LessonModel =>
+    model.processGroups.every(hasRow)
+      ? model
+      : {
+          ...model,
+          processGroups: model.processGroups.map((each) => ({ ...each, keepsRow: true })),
+        },
+)
+
 /** The groups that the lesson is about. */
 export const groupTracks = cached(({ processGroups, trace, since = 0 }: LessonModel): Track[] => {
   const bars = processGroups
-    .filter(({ isInternal, members }) => !isInternal && members.some(({ end }) => end >= since))
+    .filter((group) => hasRow(group) && group.members.some(({ end }) => end >= since))
     .flatMap(groupBars(trace))
   const own = [...new Set(bars.map(({ name }) => name))].slice(0, MOST_ROWS)
   return declaredTracks(
@@ -32,7 +45,7 @@ export function highlightedGroupTracks(
   highlights: Highlights,
 ): Track[] {
   if (highlights.patterns.length === 0) return []
-  const bars = processGroups.filter(({ isInternal }) => isInternal).flatMap(groupBars(trace))
+  const bars = processGroups.filter((group) => !hasRow(group)).flatMap(groupBars(trace))
   return declaredTracks(
     bars.filter(({ name, stretches }) =>
       [name, ...stretches.flatMap(({ aliases = [] }) => aliases)].some(
@@ -72,9 +85,9 @@ interface Outcomes {
   readonly others: Arrivals
 }
 
-/** A member that is down is missed too, although its interface records no loss. */
+/** A member that is down, or that only its view still lists, is missed too, although its interface records no loss. */
 function outcomesOf(model: LessonModel, item: Item): Outcomes {
-  const { trace, cards, outages, unfolded } = model.whole ?? model
+  const { trace, cards, unfolded } = model.whole ?? model
   // A step may leave out the lanes of some receivers.
   const { arrivals } =
     unfolded
@@ -83,19 +96,21 @@ function outcomesOf(model: LessonModel, item: Item): Outcomes {
   const members = addresseesOf(model, item)
   const isMember = (host: number): boolean => members?.includes(hostName(trace, host)) ?? true
   const at = Math.min(...arrivals.map((arrival) => arrival.at))
-  const down = (members ? cards : []).filter(
+  const heard = arrivals.filter(({ lost }) => lost !== 'ignored')
+  const listening = new Set(membersAt(kernelMembers(trace), at).map(({ host }) => host))
+  const absent = (members ? cards : []).filter(
     ({ host }) =>
+      host !== NONE &&
       host !== item.node.host &&
-      outages.some((outage) => outage.host === host && outage.at < at && at < outage.end) &&
-      arrivals.every(({ to }) => to.host !== host),
+      heard.every(({ to }) => to.host !== host) &&
+      !listening.has(hostName(trace, host)),
   )
   // A process may join while the frame is on its way.
   const counts = ({ to, at, lost }: Arrivals[number]): boolean =>
     isMember(to.host) ||
     (!lost && !!addresseesOf(model, { ...item, at })?.includes(hostName(trace, to.host)))
-  const heard = arrivals.filter(({ lost }) => lost !== 'ignored')
   return {
-    members: [...heard, ...down.map((to) => ({ to, at, lost: 'host down' }))]
+    members: [...heard, ...absent.map((to) => ({ to, at, lost: 'host down' }))]
       .filter(counts)
       .sort((a, b) => a.to.host - b.to.host),
     others: heard.filter((arrival) => !counts(arrival)).sort((a, b) => a.to.host - b.to.host),
@@ -151,17 +166,21 @@ function isMulticast(
 }
 
 export const multicastTrack = cached((model: LessonModel): Track => {
-  const outcomes = cached((item: Item) => outcomesOf(model, item))
+  const outcomes = cached(
+    (item: Item): Outcomes =>
+      item.isSummary ? { members: item.arrivals, others: [] } : outcomesOf(model, item),
+  )
+  const finalLook = cached((item: Item): Look => multicastLook(item, outcomes(item), NONE))
   return trackOf(
     'Multicast',
     model.unfolded.all
       .filter((item) => isMulticast(model, item))
       .map((item) => ({ ...item, end: Math.max(...item.arrivals.map(({ at }) => at)) })),
-    (item, prefix) =>
-      multicastLook(
-        item,
-        item.isSummary ? { members: item.arrivals, others: [] } : outcomes(item),
-        prefix,
-      ),
+    (item, prefix) => {
+      const own = outcomes(item)
+      const isOver =
+        item.end < prefix && [...own.members, ...own.others].every(({ at }) => at < prefix)
+      return isOver ? finalLook(item) : multicastLook(item, own, prefix)
+    },
   )
 })

@@ -242,6 +242,15 @@ test('a label between two multicasts points at its own', async () => {
 const multicastsOf = (model: LessonModel): string =>
   timelineOf(model).wordsOf('Multicast').join('|')
 
+test.each([[['10ms:crash:R4']], [['10ms:crash:R4', '15ms:reboot:R4']]])(
+  'after %j, a multicast misses the member that its view still lists',
+  async (faults) => {
+    expect(multicastsOf(await modelOf('ordered-multicast', faults))).toContain(
+      'DATA #1 A1 reaches R2, R3, R5; misses R4',
+    )
+  },
+)
+
 test('a unicast that a bystander also loses is not a multicast', async () => {
   const { unfolded } = await modelOf('ordered-multicast', ['15ms:crash:R1', '900ms:reboot:R1'])
   const requests = unfolded.all.filter(({ label }) => label.startsWith('REQUEST'))

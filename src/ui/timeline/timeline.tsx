@@ -14,6 +14,7 @@ import type { PictureProps } from '../picture/lesson-svg.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { drawnTimeline, moveTimeline } from '../store/pictures/timeline-zoom.ts'
 import { lastTime } from '../store/runs/on-screen.ts'
+import { withAuthorsRows } from './authored-runs.ts'
 import { levelOf } from './level-view.ts'
 import { Overview } from './overview.tsx'
 import { sandboxScene } from './sandbox/scene.ts'
@@ -46,7 +47,7 @@ function useFollowing(time: number, isSandbox: boolean, view: string): void {
     const { time: previous, view: previousView } = before.current
     before.current = { time, view }
     if (previous === time || previousView !== view || !timeRange) return
-    if (timeRange.fitsRun && !isSandbox) return
+    if (timeRange.fitsRun) return
     const duration = timeRange.to - timeRange.from
     const shareOf = (each: number): number => (each - timeRange.from) / duration
     const scrolls = isSandbox && time > previous
@@ -73,7 +74,7 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
   const { width, height } = useSize(ref)
   const [layOut] = useState(() => keepLast(timelineScenes()))
   const [follow] = useState(() => keepLast(sandboxScene))
-  const runs = useVisibleChange(picture.runs, settings.isLive)
+  const runs = useVisibleChange(withAuthorsRows(store.getState(), picture.runs), settings.isLive)
   const scale = timelineScale(runs, { width, height })
   const isInside = !!levelOf(runs[0])
   const isSandbox =
