@@ -23,6 +23,8 @@ const WINDOWS = {
 const HEADROOM = 64
 /** In units of the strip. */
 const TICK_DISTANCE = 2.2
+/** In px. Only a strip that has shrunk has closer ticks. */
+const LEAST_TICK_GAP = 52
 const TICK_SIZE = 14
 
 export interface Window {
@@ -32,18 +34,22 @@ export interface Window {
   readonly stretches: Strip
 }
 
-/** The playhead moves to the right until it is near the edge, and then the strip scrolls. */
+/** The playhead moves to the right until it is near the edge, and then the strip scrolls, or shrinks after Fit run. */
 export function windowAt(
   strip: Strip,
   { readyNs = 0, paceNs }: Partial<SandboxView>,
   time: number,
   edges: TimeRange,
+  fitsRun = false,
 ): Window {
   const width = edges.to - edges.from
   const { units, least, lead } = WINDOWS[paceNs ? 'paced' : 'varying']
-  const unit = Math.max(least, (width - HEADROOM) / units)
+  const usual = Math.max(least, (width - HEADROOM) / units)
+  const unit = fitsRun ? Math.min(usual, (width - HEADROOM) / placeOnStrip(strip, time)) : usual
   const opening = Math.max(0, placeOnStrip(strip, Math.min(readyNs, time)) - lead)
-  const first = Math.max(opening, placeOnStrip(strip, time) - (width - HEADROOM) / unit)
+  const first = fitsRun
+    ? 0
+    : Math.max(opening, placeOnStrip(strip, time) - (width - HEADROOM) / unit)
   const stretches = strip.slice(
     countWhile(strip, ({ place }) => place <= first) - 1,
     countWhile(strip, (each) => each.time <= time),
@@ -86,7 +92,10 @@ export function drawUnevenAxis(
   const [first, end] = [past.from, past.to + 1].map((at) =>
     countWhile(ticks, ({ time }) => time < at),
   )
+  let previous = -Infinity
   for (const { time, paceNs } of ticks.slice(first, end)) {
+    if (x(time) < previous + LEAST_TICK_GAP) continue
+    previous = x(time)
     const precision = 10 ** Math.floor(Math.log10(paceNs))
     const text = timeText(Math.round(time / precision) * precision)
     sketch.line([x(time), y - 4], [x(time), bottom], { stroke: 'line', weight: 1 })

@@ -3,6 +3,7 @@
 import type { Item, LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
 import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import { isUsed, lanesAt } from '../../../analysis/sandbox/drawn-model.ts'
+import { groupTracks, multicastTrack } from '../../../analysis/timeline/group-tracks.ts'
 import { laneTracks } from '../../../analysis/timeline/lane-tracks.ts'
 import { isTrack, runTracks } from '../../../analysis/timeline/run-tracks.ts'
 import {
@@ -124,6 +125,9 @@ export function sandboxRows(
   const begun = overview
     .filter((track) => !OMITTED_TRACKS.includes(track.name) && hasBegun(track, moment))
     .map((track) => rowOf(track, MOST_DECLARED_LEVELS))
+  const hasGroup = groupTracks(moment.model).some((track) => hasBegun(track, moment))
+  if (hasGroup && hasBegun(multicastTrack(moment.model), moment))
+    begun.push(rowOf(multicastTrack(moment.model), 1))
   const rows = [
     ...begun,
     ...(hasRoom && !moment.model.setup.protocol ? networks : []).map((track) => rowOf(track, 1)),

@@ -37,8 +37,8 @@ async function sandbox(id: string, entries: string[], horizonNs?: number) {
   return {
     document,
     run,
-    timelineAt: (ms: number, { width = 1000 } = {}) =>
-      sandboxScene(runsAt(ms), { width, height: 300 }, { timeRange: null, unfolded: [] }),
+    timelineAt: (ms: number, { width = 1000, timeRange = null } = {}) =>
+      sandboxScene(runsAt(ms), { width, height: 300 }, { timeRange, unfolded: [] }),
     prefixAt: (ms: number) => run.model.trace.prefix(runsAt(ms)[0].cursor),
     stageAt: (ms: number) => sceneOf(runsAt(ms), undefined, { width: 1000, height: 620 })[0].sketch,
     diagramAt: (ms: number, opened?: string[]) =>
@@ -66,6 +66,21 @@ test('a message that is cut off ends beyond the rows that it passes', async () =
   const [w2, w3] = ['W2', 'W3'].map((name) => shapes.findLast(({ text }) => text === name).at[1])
   const lowest = Math.max(...[...tips.values()].map(([, y]) => y))
   expect(lowest).toBeGreaterThanOrEqual((w2 + w3) / 2)
+})
+
+test('Fit run shortens a wait, and a multicast says whom it has missed', async () => {
+  const { timelineAt } = await sandbox('job-as-a-group', [
+    '1ms:call:O:create 3',
+    '5s:isolate:W3',
+    '6s:call:O:destroy',
+  ])
+  const { x, range, right, playhead, panels } = timelineAt(6010, {
+    timeRange: { from: 0, to: 1, fitsRun: true },
+  })
+  expect(range.from).toBe(0)
+  expect(playhead).toBeLessThan(right)
+  expect(x(10e6) - x(1e6)).toBeGreaterThan(200)
+  expect(textsOf(panels[0].sketch).join()).toContain('misses W3')
 })
 
 test('a phone has room for the name of the transactions’ row', async () => {

@@ -61,7 +61,12 @@ function drawEvents(plot: Plot, rows: readonly Row[]): void {
     ),
   )
   drawNews()
-  for (const each of bars) labelInside(plot, each)
+  for (const own of bars) {
+    const misses = labelInside(plot, own).filter(
+      ({ isPointedAt, tone }) => isPointedAt && tone === 'loss',
+    )
+    labelBeside(plot, misses, own)
+  }
   for (const [i, { height }] of rows.entries()) {
     const [own = []] = marks[i] ?? []
     // Between close rows, a label would seem to belong to the neighbour.
@@ -96,16 +101,17 @@ export function sandboxScene(
     to: width - MARGIN,
   }
   const strip = stripOf(model, sandbox?.paceNs)
-  const window = windowAt(strip, sandbox ?? {}, moment.time, edges)
-  const range = timeRange ?? window.range
-  const x = timeRange ? scaleOf(range, [], edges.from, edges.to) : window.x
+  const window = windowAt(strip, sandbox ?? {}, moment.time, edges, timeRange?.fitsRun)
+  const zoomed = timeRange?.fitsRun ? null : timeRange
+  const range = zoomed ?? window.range
+  const x = zoomed ? scaleOf(range, [], edges.from, edges.to) : window.x
   const past = { from: range.from, to: Math.min(range.to, moment.time) }
   const rows = sandboxRows({ moment, range: past }, nodes, unfolded, AXIS_HEIGHT, room)
   const last = rows.at(-1)
   const sketch = new Sketch(width, Math.max(height, last ? last.y + last.height / 2 : 0))
   const plot = plotOf(sketch, moment, range, x)
   const bottom = sketch.height - 2
-  if (timeRange) drawAxis(plot, [], 0, bottom)
+  if (zoomed) drawAxis(plot, [], 0, bottom)
   else drawUnevenAxis(plot, strip, window, bottom)
   for (const row of rows) shadePartitions(plot, row)
   for (const row of rows) drawName(plot, row)
