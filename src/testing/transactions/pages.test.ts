@@ -103,7 +103,7 @@ test('Fit run leaves out the inquiries that are still to come', async () => {
   expect(range.to).toBeLessThan(5e9)
 })
 
-test('two compared runs both show their disk accesses, or neither does', async () => {
+test('two compared runs both show their disk accesses, however little room they have', async () => {
   const { runs } = (await slidesOf(libraryDocument('commit-bill'))).find(
     ({ name }) => name === 'cheap-abort',
   )
@@ -119,7 +119,7 @@ test('two compared runs both show their disk accesses, or neither does', async (
     )
     seen.add(hasDisks.join())
   }
-  expect([...seen]).toEqual(['false,false', 'true,true'])
+  expect([...seen]).toEqual(['true,true'])
 })
 
 function sessionWith(...faults: string[]): Promise<LessonModel> {
@@ -188,4 +188,11 @@ test('the whole system’s bar follows the logs, if a machine crashes during or 
   expect([...seen]).toEqual(
     expect.arrayContaining(['voting', 'blocked', 'commit', 'committed at W1; F1, F2, F3 in doubt']),
   )
+})
+
+test('the whole system’s bar goes on while a server that is cut off is in doubt', async () => {
+  const { trace } = await sessionWith()
+  const { index } = logEntries(trace).find(({ word }) => word === 'commit')
+  const [{ stretches }] = (await sessionWith(`${trace.time(index) + 1000}ns:isolate:F1`)).bars()
+  expect(stretches.at(-1).words).toEqual(['committed at W1; F1 in doubt'])
 })

@@ -41,16 +41,16 @@ export interface Stack {
 
 type InView = Pick<Plot, 'moment' | 'range'>
 
-/** Each span takes the first level that is free when it begins, and a child one below its parent's. */
+/** Each span takes the first level that is free when it begins, and a child one below its parent's, which it keeps until that ends. */
 export function levelsInOrder(spans: readonly Span[], most = Number.POSITIVE_INFINITY): number[] {
   const ends: number[] = []
-  const byName = new Map<string | undefined, number>()
+  const byName = new Map<string | undefined, { level: number; end: number }>()
   return spans.map(({ at, end, declared }) => {
-    const above = byName.get(declared?.parent) ?? -1
+    const { level: above = -1, end: parentEnd = 0 } = byName.get(declared?.parent) ?? {}
     const free = ends.findIndex((each, level) => level > above && each <= at)
     const level = free < 0 ? Math.min(ends.length, most - 1) : free
-    ends[level] = Math.max(ends[level] ?? 0, end)
-    if (declared) byName.set(declared.name, level)
+    ends[level] = Math.max(ends[level] ?? 0, end, parentEnd)
+    if (declared) byName.set(declared.name, { level, end: Math.max(end, parentEnd) })
     return level
   })
 }

@@ -81,12 +81,13 @@ export function paged(run: FramedRun, { tab, timeRange }: Framing, time: number)
   return frame ? { ...run, frame, waits: [], isPaged: true } : run
 }
 
-/** A step's choice of events would make the earlier steps look idle, and its choice of axis would keep their waits. */
+/** A step's choice of events and machines would make the earlier steps look idle, and its choice of axis would keep their waits. */
 function withEarlierEvents({ model, step, title }: PictureRun): PictureRun['step'] {
   if (!step?.show) return step
-  const { messages: _messages, topic: _topic, axis: _axis, lanes, ...rest } = step.show
+  const { messages: _messages, topic: _topic, axis: _axis, ...withEvents } = step.show
+  const { lanes: _lanes, machines: _machines, ...withMachines } = withEvents
   // Compared runs, which have titles, have no room for more lanes.
-  if (!step.isQuestionOpen) return { ...step, show: { ...rest, ...(title && lanes && { lanes }) } }
+  if (!step.isQuestionOpen) return { ...step, show: title ? withEvents : withMachines }
   // What a question hides in its own range may be its answer.
   const messagesFrom = step.first ? model.trace.prefix(step.first) : 0
   return { ...step, show: { ...step.show, messagesFrom } }

@@ -28,7 +28,7 @@ const PART_BAR = 17
 const REST_HEIGHT = PART_BAR + 5
 export const LEAST_PITCH = 21
 /** Lanes move this close together if that brings them all into view. */
-const TIGHT_PITCH = 17
+const TIGHT_PITCH = 15
 /** Up to this many busy machines all have rows, even if those must scroll. Two runs must be seen together. */
 const MOST_BUSY = 16
 /** It leaves room between two lanes for the label of an arrow. */
@@ -51,8 +51,6 @@ export interface Row {
   /** The transmissions that the row sums up. */
   readonly network?: Track
   readonly stack?: Stack
-  /** The lane has one level, and no disk accesses or timers. */
-  readonly isFlat?: boolean
   /** Present if the row can be unfolded. `id` is what the store holds. */
   readonly fold?: { readonly id: string; readonly isOpen: boolean } | undefined
   /** The height of one level of bars. */
@@ -74,8 +72,6 @@ export interface View {
   readonly outer: TimeRange
   readonly unfolded: readonly string[]
   readonly isCompared: boolean
-  /** The lanes are flat even if there is room. */
-  readonly isFlat?: boolean
   readonly lanesFirst?: readonly string[] | undefined
 }
 
@@ -196,8 +192,12 @@ function chooseNodes(view: View, height: number): LessonNode[] {
     : all.filter((node) => kept.has(node))
 }
 
-/** The disk accesses of a folded lane's machine, and the timers that lead to its marks. */
-function extrasOf({ moment: { model }, range }: View, node: LessonNode): [Span, Track][] {
+/** The disk accesses of a folded lane's machine, and unless the lane is flat, the timers that lead to its marks. */
+function extrasOf(
+  { moment: { model }, range, isCompared }: View,
+  node: LessonNode,
+  isFlat: boolean,
+): [Span, Track][] {
   const { trace } = model
   const machine = machineOf(model, node)
   if (!machine) return []
@@ -207,7 +207,7 @@ function extrasOf({ moment: { model }, range }: View, node: LessonNode): [Span, 
   }
   const { marks } = laneTracks(model)(node)
   const timers = fewOf(marks)
-    .filter(([{ at }]) => trace.kind(at) === Kind.timerEnd)
+    .filter(([{ at }]) => !isFlat && trace.kind(at) === Kind.timerEnd)
     .flatMap(([{ at }]): [Span, Track][] =>
       machine
         .timers()
@@ -233,15 +233,20 @@ function extrasOf({ moment: { model }, range }: View, node: LessonNode): [Span, 
       .filter(([{ at }]) => isWrite && at < span.at && isNear(at, span.at))
       .map(([mark]) => marks.lookOf(mark, 0))
       .findLast(({ tone }) => tone === 'strong')?.label
+    if (!label) return [span, track]
     const lookOf: Track['lookOf'] = (each, prefix) => {
       const look = track.lookOf(each, prefix)
-      return label && look.tone === 'strong'
+      return look.tone === 'strong'
         ? { ...look, label, ...(look.forms && { forms: [label, ...look.forms] }) }
         : look
     }
     return [span, { ...track, lookOf }]
   }
-  return [...machine.disks().flatMap(fewOf).filter(isNew).map(named), ...timers]
+  const disks = machine.disks()
+  const accesses = disks.flatMap(fewOf).filter(isNew).map(named)
+  // A reader who compares two runs counts the bars, so the lesson's own writes stand alone.
+  const marked = accesses.filter(([, track]) => !disks.includes(track))
+  return [...(isCompared && marked.length > 0 ? marked : accesses), ...timers]
 }
 
 function laneRows(view: View, nodes: readonly LessonNode[], isFlat: boolean): Unplaced[] {
@@ -253,10 +258,19 @@ function laneRows(view: View, nodes: readonly LessonNode[], isFlat: boolean): Un
 
     const isFirst = host !== NONE && nodes.find((each) => each.host === host) === node
     const isOpen = view.unfolded.includes(name) || nodes.length === 1
+    // Disk accesses in only one of two runs would suggest that the other has none, so they lie on a flat lane's bars.
     const isWhole =
-      isFirst && !isOpen && !isFlat && nodes.every((each) => each === node || each.host !== host)
-    const stack = stackOf(view, bars, isFlat ? 1 : undefined, isWhole ? extrasOf(view, node) : [])
-    const lane = { type: 'lane', name, node, stack, isFlat } as const
+      isFirst &&
+      !isOpen &&
+      (!isFlat || view.isCompared) &&
+      nodes.every((each) => each === node || each.host !== host)
+    const stack = stackOf(
+      view,
+      bars,
+      isFlat ? 1 : undefined,
+      isWhole ? extrasOf(view, node, isFlat) : [],
+    )
+    const lane = { type: 'lane', name, node, stack } as const
     const states = (): Unplaced[] => rowsOfTracks(view, 'part', variables)
     // Without other machines, the parts are all that there is to see.
     if (nodes.length === 1) return [lane, ...states(), ...partsOf(view, node)]
@@ -295,18 +309,23 @@ const besidesPitch = (rows: readonly Unplaced[]): number =>
 export function rowsOf(view: View, top: number, height: number): Row[] {
   const { model } = view.moment
   const { overview, networks, transactions } = runTracks(view.whole)
-  const needed = rowsOfTracks(
+  const declared = rowsOfTracks(
     view,
     'track',
     [...overview, ...highlightedGroupTracks(view.whole, view.moment.highlights)].flatMap((track) =>
       track === transactions
-        ? transactionRows(model.trace, track, view.outer, MOST_TRANSACTIONS)
+        ? transactionRows(view.moment, track, view.outer, MOST_TRANSACTIONS)
         : track,
     ),
   )
+  const multicasts = rowsOfTracks(view, 'track', [multicastTrack(model)], 2)
+  // Among crowded lanes, the arrows do not show whom a multicast has missed. Two runs would lose lanes to the row.
+  const hasMiss = ({ stack }: Unplaced): boolean =>
+    !!stack?.spans?.some(([span]) => stack.track.lookOf(span, view.moment.prefix).tone === 'loss')
+  const needed = [...declared, ...(view.isCompared ? [] : multicasts.filter(hasMiss))]
   const tracks = [
-    ...needed,
-    ...rowsOfTracks(view, 'track', [multicastTrack(model)], 2),
+    ...declared,
+    ...multicasts,
     ...rowsOfTracks(view, 'track', networks, 1).slice(0, MOST_NETWORKS),
   ]
   const nodes = chooseNodes(
@@ -314,7 +333,7 @@ export function rowsOf(view: View, top: number, height: number): Row[] {
     height - sum((view.isCompared ? needed : tracks).map(fixedHeight)),
   )
   const rest = restRow(view, nodes.length)
-  const lanes = laneRows(view, nodes, view.isFlat || nodes.length > FEW)
+  const lanes = laneRows(view, nodes, nodes.length > FEW)
   const fits = (rows: readonly Unplaced[], pitch = LEAST_PITCH): boolean =>
     besidesPitch([...rows, ...rest].filter(({ type }) => type !== 'part')) + nodes.length * pitch <=
     height

@@ -131,11 +131,15 @@ export function foldsOf(runs: readonly Drawn[], range: TimeRange, width: number)
 }
 
 /** A range with room at both ends for labels. */
-export function padRange(range: TimeRange, folds: readonly TimeRange[]): TimeRange {
+export function padRange(
+  range: TimeRange,
+  folds: readonly TimeRange[],
+  shareAfter = 0.08,
+): TimeRange {
   const shown = lengthOf(range) - total(folds)
   return {
     from: Math.max(0, Math.floor(range.from - shown * 0.03)),
-    to: Math.ceil(range.to + shown * 0.08),
+    to: Math.ceil(range.to + shown * shareAfter),
   }
 }
 

@@ -30,6 +30,8 @@ import { sessionRows } from './session-rows.ts'
 import { levelsOfMembers } from './shared-rows.ts'
 
 const TITLE = 24
+/** A step often ends just as a transaction's state begins, whose words then need about this many px. */
+const ROOM_FOR_OUTCOME = 150
 const MANY_MACHINES = 9
 const LEAST_WIRE_HEIGHT = 200
 /** A Wire with few machines needs only this, and a label's height for each. */
@@ -147,39 +149,33 @@ function arrange(runs: readonly FramedRun[], { width, height }: Size, layout: La
     SHORTEST,
     Math.max(0, ...views.map(({ own }) => own.to - own.from)) || 1e6,
   )
-  const separate = views.map(
-    ({ model: whole, title, own, isWire, moment, isReadOnly, isPaged }) => {
-      // A run with an instant of its own is aligned at the start of its step.
-      const offset = !covering && (isReadOnly || isPaged) ? own.from - start : 0
-      const work = { from: start + offset, to: start + offset + duration }
-      const chosen = timeRange && { from: timeRange.from + offset, to: timeRange.to + offset }
-      // What follows the step gets no rows.
-      const known = { from: (chosen ?? work).from, to: Math.min((chosen ?? work).to, moment.time) }
-      const outer = { from: Math.min(known.from, own.from), to: Math.max(known.to, own.to) }
-      const top = (title ? TITLE : 0) + AXIS_HEIGHT
-      const view = {
-        whole,
-        moment,
-        unfolded,
-        lanesFirst,
-        range: known,
-        outer,
-        isCompared: runs.length > 1,
-      }
-      const rows = isWire ? [] : rowsIn(view, top)
-      return { view, moment, rows, offset, work, chosen, title, isWire, top, fitsRun }
-    },
-  )
-  // Disk accesses in only one of two runs would suggest that the other has none.
-  const isFlat = runs.length > 1 && separate.some(({ rows }) => rows.some((row) => row.isFlat))
-  const placed = separate.map((run) => {
-    if (!isFlat || run.isWire) return run
-    const view = { ...run.view, isFlat }
-    return { ...run, view, rows: rowsIn(view, run.top) }
+  const placed = views.map(({ model: whole, title, own, isWire, moment, isReadOnly, isPaged }) => {
+    // A run with an instant of its own is aligned at the start of its step.
+    const offset = !covering && (isReadOnly || isPaged) ? own.from - start : 0
+    const work = { from: start + offset, to: start + offset + duration }
+    const chosen = timeRange && { from: timeRange.from + offset, to: timeRange.to + offset }
+    // What follows the step gets no rows.
+    const known = { from: (chosen ?? work).from, to: Math.min((chosen ?? work).to, moment.time) }
+    const outer = { from: Math.min(known.from, own.from), to: Math.max(known.to, own.to) }
+    const top = (title ? TITLE : 0) + AXIS_HEIGHT
+    const view = {
+      whole,
+      moment,
+      unfolded,
+      lanesFirst,
+      range: known,
+      outer,
+      isCompared: runs.length > 1,
+    }
+    const rows = isWire ? [] : rowsIn(view, top)
+    return { view, moment, rows, offset, work, chosen, title, isWire, top, fitsRun }
   })
   const isLinear =
     runs[0]?.isGrowing || placed.some((run) => run.chosen || (run.isWire && !fitsRun))
   const shared = isLinear ? [] : foldsOf(placed, { from: start, to: start + duration }, width)
+  const hasTransactions = placed.some(({ rows }) =>
+    rows.some(({ stack }) => stack?.spans?.[0]?.[0].declared?.kind === 'transaction'),
+  )
   return placed.map(({ view, rows: detailed, offset, work, chosen, title, isWire, top }) => {
     const { whole, moment } = view
     const folds = shared.map((fold) => ({
@@ -187,7 +183,8 @@ function arrange(runs: readonly FramedRun[], { width, height }: Size, layout: La
       from: fold.from + offset,
       to: fold.to + offset,
     }))
-    const range = chosen ?? padRange(work, folds)
+    const range =
+      chosen ?? padRange(work, folds, hasTransactions ? ROOM_FOR_OUTCOME / width : undefined)
     const scaled =
       moment.model === whole && !isWire
         ? atScale(whole, range, scaleOf(range, folds, 0, width))

@@ -53,11 +53,11 @@ function between(
 const briefLabel = ({ box, words }: PlacedStretch): Label | undefined =>
   between(words.slice(-1), sizeIn(box), box.x, endOf(box))
 
-/** Where the last of these stretches that has room for its words has said them. */
-function endOfWords(stretches: readonly PlacedStretch[]): number {
-  const last = stretches.findLast((each) => briefLabel(each))
+/** Where a label that ends at `x` can begin without covering a border or the words of a stretch. */
+function freeFrom(stretches: readonly PlacedStretch[], x: number): number {
+  const last = stretches.findLast(({ box }) => box.x < x - PADDING)
   const label = last && briefLabel(last)
-  return label ? label.x + label.width + PADDING : (stretches[0]?.box.x ?? 0)
+  return label ? label.x + label.width + PADDING : (last?.box.x ?? 0)
 }
 
 /** It stands inside its stretch, or after it, or else before it with an arrow. */
@@ -83,7 +83,10 @@ function latestLabel(
     const outside =
       (hasRoomAfter
         ? undefined
-        : before(pointers.slice(0, -1), Math.max((room.left + box.x) / 2, endOfWords(earlier)))) ??
+        : before(
+            pointers.slice(0, -1),
+            Math.max((room.left + box.x) / 2, freeFrom(earlier, box.x)),
+          )) ??
       after(following) ??
       after(following, box.x) ??
       before(pointers.slice(-1), room.left)

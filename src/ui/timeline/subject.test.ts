@@ -1,11 +1,13 @@
 // The Timeline and the Wire of a step show what the step is about.
 import { expect, test } from 'vitest'
+import { groupTracks } from '../../analysis/timeline/group-tracks.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { signLink } from '../../share/signed.ts'
 import { wireLabels } from '../../testing/library/wire-labels.ts'
 import { pageUser, userOf } from '../../testing/page/page-user.ts'
 import { linkOf } from '../store/links/link.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
+import { withAuthorsRows } from './authored-runs.ts'
 import { timelineScenes } from './scene.ts'
 
 const SIZE = { width: 1100, height: 380 }
@@ -69,6 +71,42 @@ test.each([
 ])('in %s, Fit run has the earlier messages that the step hides', async (lesson, fields, label) => {
   const [{ sketch }] = timelineOf((await userAt(lesson, fields + FIT_RUN)).state()).panels
   expect(sketch.targets.flatMap((each) => (each.path ? each.label : [])).join()).toContain(label)
+})
+
+const rowNamesOf = (state): string[] => timelineOf(state).panels[0].rows.map(({ name }) => name)
+
+test.each([
+  ['one-machine-image', `page=hint${FIT_RUN}`, 'N1'],
+  ['reply-implosion', 'do=1ms:isolate:M3,M4!t=100000000', 'Multicast'],
+  ['nested-transactions', `page=deeper${FIT_RUN}`, '↳ ↳ T1.1.1 outbound'],
+])('%s with %s has the row %s', async (lesson, fields, row) => {
+  expect(rowNamesOf((await userAt(lesson, fields)).state())).toContain(row)
+})
+
+test('the internal groups have rows in a teacher’s own scenario, but not under a teacher’s steps', async () => {
+  const state = (await userAt('stale-cache', 't=100000000')).state()
+  const groupsWith = (source): number =>
+    groupTracks(withAuthorsRows({ ...state, ...source }, pictureRuns(state))[0].model).length
+  expect(groupsWith({ authored: true })).toBeGreaterThan(0)
+  expect(groupsWith({ authored: true, base: state })).toBe(0)
+  expect(groupsWith({})).toBe(0)
+})
+
+test('the two aborts have four disk bars and one', async () => {
+  const { panels } = timelineOf(await stateAt('commit-bill', 'cheap-abort'))
+  const accesses = panels.map(({ rows }) =>
+    rows.flatMap(({ stack }) => stack?.spans.filter(([, , track]) => track !== stack.track) ?? []),
+  )
+  expect(accesses.map(({ length }) => length)).toEqual([4, 1])
+})
+
+test('a child does not continue the line of its aborted sibling', async () => {
+  const fields = `do=300ms:crash:A!do=400ms:reboot:A!t=3000000000${FIT_RUN}`
+  const [{ sketch }] = timelineOf((await userAt('nested-transactions', fields)).state()).panels
+  const [aborted, next] = ['T1.2', 'T1.3'].map((name) =>
+    sketch.targets.find(({ label, bar }) => bar?.owner === 'Transaction' && label.startsWith(name)),
+  )
+  expect(next.box.y).toBeGreaterThan(aborted.box.y)
 })
 
 test('two Wires of one run are both in view, on one axis', async () => {
