@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { fault } from '../../document/authoring/shorthand.ts'
+import { rulesStep } from '../../document/rules/rule-runs.ts'
 import { activeSteps } from '../../document/story/active-steps.ts'
 import { sceneInputs, scenesOf } from '../../document/story/scenes.ts'
 import { libraryDocument, practices } from '../../registry/catalogue.ts'
@@ -7,8 +8,11 @@ import { SHORT_COURSE } from '../../registry/lectures.ts'
 import { terminalRecords, terminalState } from '../../systems/shell/analysis/screen.ts'
 import { pageUser, textOf, userOf } from '../../testing/page/page-user.ts'
 import { trial } from '../../testing/runs/trial.ts'
+import { RULES_FIGURE } from '../../trace/run-rules.ts'
 import { placeToContinue } from '../gallery/course-places.ts'
+import { sceneOf } from '../picture/scene.ts'
 import { linkTo, linkToPractice, linkToStep } from '../store/links/plain-links.ts'
+import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { loadEnding } from './ending.tsx'
 import { CONCLUSION, OPENINGS, THINGS_TO_TRY } from './thread.ts'
 
@@ -78,6 +82,26 @@ test('the first thing to try ends on the replies that answer its question', asyn
   const user = await userOf(system.id, { inputs: sceneInputs(system, scene) })
   await user.act((s) => s.applySuggestion(scene))
   for (const label of ['>READ note<', '>v1<', '>v2<']) expect(user.picture()).toContain(label)
+})
+
+test.each([430, 950])('at %i px, the third keeps its bars while W2 retries', async (width) => {
+  const scene = scenesOf(system).find(({ label }) => label === THINGS_TO_TRY[2].scene)
+  const user = await userOf(system.id, { inputs: sceneInputs(system, scene) })
+  await user.act((s) => s.applySuggestion(scene))
+  for (let ms = 600; ms < 7000; ms += 350) {
+    const runs = pictureRuns({ ...user.state(), cursor: { time: ms * 1e6, ordinal: -1 } })
+    const { shapes } = sceneOf(runs, undefined, { width, height: 520 }).at(-1).sketch
+    for (const bar of ['crashed', 'in doubt', 'blocked'])
+      expect(shapes.flatMap(({ text }) => text ?? []).join(), `${ms} ms`).toContain(bar)
+  }
+})
+
+test('skipping the rules passes over no other step', () => {
+  const withRules = lessons.filter(rulesStep)
+  expect(withRules).toHaveLength(11)
+  for (const lesson of withRules)
+    for (const { figures } of lesson.story.slice(lesson.story.indexOf(rulesStep(lesson))))
+      expect(figures, lesson.id).toContain(RULES_FIGURE)
 })
 
 const finished = (lesson) => ({ lesson, isFinished: true })

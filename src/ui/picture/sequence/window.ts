@@ -149,6 +149,8 @@ export function chooseItems(moment: Moment, grid: Grid, end: number, limit: numb
   } else if (firsts.length === 0 || choice.addLatest(foreground, TIGHT) === 0)
     choice.addLatest(ofStep, firsts.length === 0 ? roomy : TIGHT)
   if (firsts.length > 0) choice.add(spansUnder(choice.items, recent), TIGHT)
+  // An exchange that fills the view leaves no room for earlier items, but the states that last through it must stay.
+  else choice.add(openSpans(model.items, recent.at(-1)?.at ?? 0), FLOOR, false)
   choice.add(concurrentSpans(model.items, choice.items, until), FLOOR)
   return choice.selection()
 }
