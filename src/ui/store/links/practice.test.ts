@@ -14,6 +14,7 @@ import { placesHere } from '../modes/places.ts'
 import { pictureRuns } from '../pictures/step-focus.ts'
 import { tabHere } from '../pictures/tab.ts'
 import { keepRounds, seenQuestions } from '../story/kept-rounds.ts'
+import { resultsOf } from '../story/review.ts'
 import { showStep, showTakeaway } from '../story/step-runs.ts'
 import { linkOf, readLink } from './link.ts'
 
@@ -225,6 +226,17 @@ test('a link says so if it names a question, or a practice, that does not exist'
   expect((await readLink(linkTo('gone'), libraryDocument)).ignored).toContain('a new round')
   const none = await readLink(signLink('p.pipeline@1!practice=new'), libraryDocument)
   expect(none.sentence).toContain('“pipeline” has no practice')
+})
+
+test('the review tells two questions with one title apart', async () => {
+  const link = signLink('p.lamport-clocks@1!practice=qlikr,q12g5,qdi6w')
+  const { document } = (await readLink(link, libraryDocument)).opening
+  const [{ title }, other] = document.story
+  expect(resultsOf({ document, answers: {} }).map((each) => each.title)).toEqual([
+    `${title} (run 1 of 2)`,
+    other.title,
+    `${title} (run 2 of 2)`,
+  ])
 })
 
 test('a round draws each answer equally often, however many situations have it, and no run twice', async () => {

@@ -1,4 +1,5 @@
 /** The results of a round of practice, and the questions that its review asks again. */
+import type { StoryStep } from '../../../document/document.ts'
 import type { AppState } from '../app-state.ts'
 import { isAtTakeaway } from '../modes/mode.ts'
 import { isRound } from '../scenario.ts'
@@ -16,6 +17,13 @@ export interface QuestionResult {
 
 export const isAtReview = (state: AppState): boolean => isRound(state) && isAtTakeaway(state)
 
+/** The review has no pictures, so two questions with one title and different answers would seem to contradict each other. */
+function distinctTitle(story: readonly StoryStep[], index: number): string {
+  const title = story[index]?.title ?? ''
+  const alike = story.flatMap((step, i) => (step.title === title ? i : []))
+  return alike.length > 1 ? `${title} (run ${alike.indexOf(index) + 1} of ${alike.length})` : title
+}
+
 export function resultsOf({
   document,
   answers,
@@ -24,7 +32,14 @@ export function resultsOf({
     const { first, choice, revealed = false } = answers[id] ?? {}
     const { text: chosen, correct: isRight = false } = choices[first ?? -1] ?? {}
     const isCorrected = !isRight && revealed && choices[choice ?? -1]?.correct === true
-    return { id, index, title: document?.story[index]?.title ?? '', chosen, isRight, isCorrected }
+    return {
+      id,
+      index,
+      title: distinctTitle(document?.story ?? [], index),
+      chosen,
+      isRight,
+      isCorrected,
+    }
   })
 }
 
