@@ -63,14 +63,14 @@ const onRequestVote: ActionQuestion = {
       ...gets('S2', 'RequestVote(2)'),
       ...ofThree(...S3_LAGS, stands(100, 'S3')),
       because:
-        'Both logs end in term 1, so the longer one wins, whether or not its last entry is committed. S2 still adopts the higher term.',
+        'Both logs end in term 1, so the longer one wins, whether or not its last entry is committed. S2 still adopts the higher term, by rule {rule:step-down}.',
     },
     {
       id: 'candidate-with-longer-older-log',
       ...gets('S3', 'RequestVote(3)'),
       ...ofThree(...S1_IS_LONGER, ...S1_STANDS),
       because:
-        'S1’s log is longer, but it ends in term 1, and S3’s ends in term 2. The last terms are compared first. S3 still adopts the higher term.',
+        'S1’s log is longer, but it ends in term 1, and S3’s ends in term 2. The last terms are compared first. S3 still adopts the higher term, by rule {rule:step-down}.',
     },
     {
       id: 'candidate-with-shorter-newer-log',
@@ -83,7 +83,7 @@ const onRequestVote: ActionQuestion = {
       ...gets('S3', 'RequestVote(3)'),
       ...ofThree(...EQUALLY_LONG, ...S1_STANDS),
       because:
-        'What counts is the term of the last entry, and not that of the candidate. S1’s log ends in term 1, and S3’s in term 2.',
+        'What counts is the term of the last entry, and not that of the candidate. S1’s log ends in term 1, and S3’s in term 2. S3 still adopts the higher term, by rule {rule:step-down}.',
     },
   ],
 }
