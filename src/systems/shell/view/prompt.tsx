@@ -13,7 +13,12 @@ import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { leaveTo } from '../../../ui/store/inside/entering.ts'
 import { experimentHere } from '../../../ui/store/modes/mode.ts'
 import { resumeSession } from '../../../ui/store/modes/shell.ts'
-import { hasBackgroundJob, skipToResult } from '../../../ui/store/playback/sandbox-clock.ts'
+import {
+  hasBackgroundJob,
+  hasClock,
+  isPaused,
+  skipToResult,
+} from '../../../ui/store/playback/sandbox-clock.ts'
 import { complete, type TerminalState, terminalRecords } from '../analysis/screen.ts'
 
 interface PromptProps {
@@ -34,6 +39,7 @@ interface LineEditor {
 const INPUT_METHOD_KEY = 229
 
 const BACKGROUND = 'Enter skips to the end of the job'
+const PAUSED = 'The clock is paused. Press Play.'
 
 const isInterrupt = (event: KeyboardEvent): boolean =>
   event.ctrlKey && !event.altKey && !event.shiftKey && characterOf(event) === 'c'
@@ -134,6 +140,8 @@ export function Prompt(props: PromptProps): ReactElement {
       s.inputs?.interventions.some((each) => isTyped(each) && each.time > s.cursor.time),
   )
   const hasJob = useApp(hasBackgroundJob)
+  const hasWork = state.status === 'busy' || state.typedAhead.length > 0
+  const awaitsClock = useApp((s) => hasClock(s) && isPaused(s)) && hasWork
   const invitation = state.lines.length === 0 ? 'type a command' : ''
   const hints = {
     ready: isPast ? 'type to insert a line here' : hasJob ? BACKGROUND : invitation,
@@ -150,7 +158,7 @@ export function Prompt(props: PromptProps): ReactElement {
         <input
           aria-label={`Command on ${host}`}
           value={line}
-          placeholder={hints[state.status]}
+          placeholder={awaitsClock ? PAUSED : hints[state.status]}
           autoCapitalize="off"
           autoComplete="off"
           autoCorrect="off"
