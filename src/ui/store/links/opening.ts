@@ -29,6 +29,7 @@ import { mapThisRun } from '../modes/map.ts'
 import { experimentHere, isOnPage } from '../modes/mode.ts'
 import { visit } from '../modes/places.ts'
 import { linkedMode, modeWith } from '../modes/recognise.ts'
+import { resumeSession } from '../modes/shell.ts'
 import { jump } from '../playback/lesson-playback.ts'
 import { afterRun, isReady, whenReady } from '../runs/when-ready.ts'
 import { draftOf, hasStory } from '../scenario.ts'
@@ -123,6 +124,11 @@ function openAsLinked(store: StoreApi<Store>, linked: Opening): void {
   whenReady(store, () => {
     visit(store, 'sandbox')
     store.setState({ awaitsSandbox: false })
+    // The link promises the Sandbox itself, and not the explanation at which it was left.
+    whenReady(store, () => {
+      const state = store.getState()
+      if (state.mode.kind === 'shell' && experimentHere(state)) resumeSession(store)
+    })
   })
 }
 
