@@ -4,6 +4,7 @@ import { startOf } from '../../search/results/challenge.ts'
 import { parseIntervention } from '../../share/interventions.ts'
 import { userOf } from '../../testing/page/page-user.ts'
 import { explanationHere } from '../store/changes/experiment.ts'
+import { ChallengePane } from './challenge-pane.tsx'
 
 async function attempt(lesson, ...faults) {
   const document = libraryDocument(lesson)
@@ -46,4 +47,18 @@ test('reads of different values have their own lines', async () => {
   const faults = ['102.0482ms:reboot:S', '178.5ms:decay:S/disk1=1', '178.6ms:reboot:S']
   const { lines } = await attempt('stable-storage', ...faults)
   expect(lines.join()).toMatch(/returns 100.*returns 0/)
+})
+
+test('only a solved challenge of the library has the next lesson as its main button', async () => {
+  const user = await attempt('raft-log', '63.015123ms:crash:S3')
+  const mainButton = (changes = {}) => {
+    user.store.setState({ successor: 'paxos', authored: false, embed: false, ...changes })
+    return /btn solid[^>]*>([^<]*)/.exec(user.markup(ChallengePane))[1]
+  }
+  expect(mainButton({ authored: true })).toBe('Choose a fault…')
+  expect(mainButton({ embed: true })).toBe('Choose a fault…')
+  expect(mainButton()).toBe('Next lesson')
+  expect(user.markup(ChallengePane)).toMatch(/To hand in.*value="63.015ms"/s)
+  await user.act((s) => s.undo())
+  expect(mainButton()).toBe('Choose a fault…')
 })

@@ -6,7 +6,13 @@ import { directionOf } from '../../base/text-direction.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { Challenge } from '../../document/schema/challenge-schema.ts'
-import { type Attempt, budgetWords, judge, startOf } from '../../search/results/challenge.ts'
+import {
+  type Attempt,
+  budgetWords,
+  judge,
+  startOf,
+  type Verdict,
+} from '../../search/results/challenge.ts'
 import { MenuButton } from '../act/menu-button.tsx'
 import { OperationBar } from '../act/operations.tsx'
 import { Bold } from '../controls/bold.tsx'
@@ -18,7 +24,7 @@ import { ExperimentText } from '../experiment/experiment-text.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { awaitsExplanation, explanationHere, isAtResult } from '../store/changes/experiment.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { openSuccessor, successorLabel } from '../store/modes/left-pages.ts'
+import { hasSuccessor, openSuccessor, successorLabel } from '../store/modes/left-pages.ts'
 import { challengeHere, draftOf } from '../store/scenario.ts'
 import { isGiven } from '../store/story/annotating.ts'
 import { Done } from '../story/done.tsx'
@@ -40,6 +46,10 @@ const withholdsVerdict = (state: AppState): boolean =>
     !isAtResult(state) &&
     (state.approach !== null || state.presenting))
 
+/** A teacher or an embed's host decides what follows their challenge. */
+const isLibraryChallenge = (state: AppState): boolean =>
+  !(state.authored || state.annotation || state.embed || draftOf(state))
+
 export function ChallengeGoal(): ReactElement | null {
   const challenge = useApp(challengeHere)
   if (!challenge) return null
@@ -55,9 +65,12 @@ export function ChallengeGoal(): ReactElement | null {
 }
 
 export function ChallengePane(): ReactElement | null {
+  const [document, challenge] = [useApp((s) => s.document), useApp(challengeHere)]
+  return document && challenge ? <OpenChallenge document={document} challenge={challenge} /> : null
+}
+
+function OpenChallenge({ document, challenge }: ChallengeProps): ReactElement {
   const { getState } = useAppStore()
-  const document = useApp((s) => s.document)
-  const challenge = useApp((s) => s.document?.challenges?.find(({ id }) => id === s.challenge))
   const seed = useApp((s) => s.inputs?.seed ?? 1)
   const hasNext = useApp(({ lecture, nextCoursePage }) =>
     Boolean(nextCoursePage ?? lecture?.lessons[lecture.index + 1]),
@@ -65,7 +78,8 @@ export function ChallengePane(): ReactElement | null {
   const nextLabel = useApp(successorLabel)
   const isExplained = useApp((s) => explanationHere(s) !== null)
   const isWithheld = useApp(withholdsVerdict)
-  if (!document || !challenge) return null
+  const isSolved = useVerdict({ document, challenge })?.met && !isWithheld
+  const leadsOn = useApp((s) => isLibraryChallenge(s) && hasSuccessor(s)) && isSolved
   const { change, toStart } = getState()
   const restart = (): void => {
     change(startOf(document, challenge))
@@ -75,15 +89,21 @@ export function ChallengePane(): ReactElement | null {
     const { authored, lecture, openRun } = getState()
     openRun({ document, authored, lecture, inputs: defaultInputs(document) })
   }
+  const next = (
+    <Button look={leadsOn ? 'solid' : 'line'} onClick={() => openSuccessor(getState())}>
+      {nextLabel}
+    </Button>
+  )
   return (
     <div className="pane-content form">
       <ChallengeGoal />
       <VerdictBox document={document} challenge={challenge} />
       <div className="foot form-row">
-        <MenuButton look="solid" />
+        <MenuButton look={leadsOn ? 'line' : 'solid'} />
         <Button look="line" onClick={restart}>
           Start again
         </Button>
+        {leadsOn ? next : null}
       </div>
       <OperationBar />
       <Done />
@@ -119,11 +139,7 @@ export function ChallengePane(): ReactElement | null {
             Back to the lesson
           </Button>
         ) : null}
-        {hasNext ? (
-          <Button look="line" onClick={() => openSuccessor(getState())}>
-            {nextLabel}
-          </Button>
-        ) : null}
+        {hasNext && !leadsOn ? next : null}
       </div>
     </div>
   )
@@ -131,15 +147,18 @@ export function ChallengePane(): ReactElement | null {
 
 interface VerdictProps extends ChallengeProps {
   /** Tells the author why the goal is not reached. Students see only the author's sentences, since this could be a hint. */
-  readonly explain?: (document: ScenarioDocument, challenge: Challenge, run: Attempt) => string[]
+  readonly explain?:
+    | ((document: ScenarioDocument, challenge: Challenge, run: Attempt) => string[])
+    | undefined
 }
 
-export function VerdictBox({ document, challenge, explain }: VerdictProps): ReactElement {
-  const run = useApp((s) => (s.run?.inputs === s.inputs ? s.run : null))
-  const refused = useApp((s) => s.refused)
-  const isWithheld = useApp(withholdsVerdict)
+const judgedRun = ({ run, inputs }: AppState): AppState['run'] =>
+  run?.inputs === inputs ? run : null
+
+function useVerdict({ document, challenge, explain }: VerdictProps): Verdict | null {
+  const run = useApp(judgedRun)
   const isDraft = useApp((s) => draftOf(s) !== null)
-  const verdict = useMemo(() => {
+  return useMemo(() => {
     if (!run?.summary) return null
     const interventions = run.inputs.interventions.filter(
       (what) => !isDraft || !isGiven(challenge.budget, what),
@@ -150,6 +169,15 @@ export function VerdictBox({ document, challenge, explain }: VerdictProps): Reac
     const reasons = explain?.(document, challenge, attempt) ?? []
     return { ...its, problems: [...its.problems, ...reasons] }
   }, [document, challenge, run, isDraft, explain])
+}
+
+export function VerdictBox({ document, challenge, explain }: VerdictProps): ReactElement {
+  const run = useApp(judgedRun)
+  const refused = useApp((s) => s.refused)
+  const isWithheld = useApp(withholdsVerdict)
+  const isDraft = useApp((s) => draftOf(s) !== null)
+  const verdict = useVerdict({ document, challenge, explain })
+  const isOfLibrary = useApp(isLibraryChallenge)
   const box = useRef<HTMLDivElement>(null)
   const announced = useRef<unknown>(null)
   const playing = useApp((s) => s.playing)
@@ -171,6 +199,13 @@ export function VerdictBox({ document, challenge, explain }: VerdictProps): Reac
       </div>
     )
   const { met, goalReached, faultsUsed, problems, conditions } = verdict
+  const summary = (
+    <p>
+      {faultsUsed} of {count(challenge.budget.faults, 'fault')} used.{' '}
+      {met && !isDraft ? 'To hand in your solution, copy this page’s link.' : problems.join(' ')}
+    </p>
+  )
+  // Where the main button leaves the solution, a long explanation must not hide how to hand it in.
   return (
     <div className="challenge-verdict" role="status" data-met={met} ref={box}>
       <b>
@@ -188,11 +223,9 @@ export function VerdictBox({ document, challenge, explain }: VerdictProps): Reac
           ))}
         </ul>
       ) : null}
+      {isOfLibrary ? summary : null}
       {met && challenge.explanation ? <Prose text={challenge.explanation} /> : null}
-      <p>
-        {faultsUsed} of {count(challenge.budget.faults, 'fault')} used.{' '}
-        {met && !isDraft ? 'To hand in your solution, copy this page’s link.' : problems.join(' ')}
-      </p>
+      {isOfLibrary ? null : summary}
     </div>
   )
 }

@@ -13,16 +13,20 @@ interface Props {
   readonly name: string
 }
 
+/** The slider gives a time to the nanosecond, which nobody wants to edit. */
+const SHOWN_DIGITS = 5
+
 /** A number without a unit is in ms. A string says what is wrong. */
 export const readTime = (typed: string): number | string =>
   parseTime(typed.replace(',', '.').replace(/(?<=\d)\s*$/, 'ms'))
 
 export function MoveForm({ what, index, name }: Props): ReactElement {
   const store = useAppStore()
-  const [typed, setTyped] = useState(formatTime(what.time))
+  const rounded = formatTime(Number(what.time.toPrecision(SHOWN_DIGITS)))
+  const [typed, setTyped] = useState(rounded)
   const move = (event: FormEvent): void => {
     event.preventDefault()
-    const time = readTime(typed)
+    const time = typed === rounded ? what.time : readTime(typed)
     const { cut: _cut, ...rest } = what
     if (typeof time === 'string') store.getState().notify({ sentence: `${time}.` })
     else editIntervention(store, index, { ...rest, time })
