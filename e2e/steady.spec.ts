@@ -138,9 +138,23 @@ test('on a phone, commands leave the machines in place, and a letter on an old l
   }
   await expectOneLayout(layouts)
   expect((await prompt.boundingBox()).y).toBeCloseTo(promptTop, -1)
-  // An on-screen keyboard takes about half of the window.
-  await page.setViewportSize({ ...PHONE, height: 340 })
   const bottomOf = async (part) => part.evaluate((each) => each.getBoundingClientRect().bottom)
+  // Safari would zoom in on smaller type.
+  await expect(prompt).toHaveCSS('font-size', '16px')
+  // On iOS and Android, the keyboard shrinks only the visual viewport. Headless Chromium has no keyboard to do that.
+  expect(await bottomOf(prompt)).toBeGreaterThan(340)
+  await page.evaluate(() => {
+    Object.defineProperty(visualViewport, 'height', { value: 340, configurable: true })
+    visualViewport.dispatchEvent(new Event('resize'))
+  })
+  await prompt.fill('ls')
+  await prompt.press('Enter')
+  await runHasArrived(app)
+  expect(await bottomOf(prompt)).toBeLessThanOrEqual(340)
+  await expect(prompt).toBeFocused()
+  await page.evaluate(() => delete visualViewport.height)
+  // Some browsers within apps shrink the window instead.
+  await page.setViewportSize({ ...PHONE, height: 340 })
   const bar = await page.locator('.playback').boundingBox()
   await expect.poll(() => bottomOf(prompt)).toBeLessThanOrEqual(bar.y)
   await expect(prompt).toBeInViewport({ ratio: 1 })

@@ -1,5 +1,5 @@
 // On a phone only the page scrolls. Shared by the browser tests and `npm run test:phone`.
-import type { Browser } from '@playwright/test'
+import type { Browser, Page } from '@playwright/test'
 import { openLesson, walkLesson } from './walk.ts'
 
 /** The sizes that phones' browsers leave to a page. */
@@ -22,15 +22,41 @@ export function hiddenParts(): string[] {
       if (isClipping && box.scrollHeight > box.clientHeight + 1)
         problems.push(`${box.className} hides some of its content`)
     }
-  for (const drawing of document.querySelectorAll('.lesson-drawing svg'))
-    if (!isTurned && drawing.getBoundingClientRect().bottom > boxOf('.story-panel').top + 1)
-      problems.push('the text covers the picture')
+  const text = boxOf('.story-panel')
+  const drawings = [...document.querySelectorAll('.lesson-drawing svg')].map((each) =>
+    each.getBoundingClientRect(),
+  )
+  const inColumn = isTurned ? [] : drawings
+  if (inColumn.some(({ top, bottom }) => bottom > text.top + 1 && top < text.bottom - 1))
+    problems.push('the text covers the picture')
   const page = document.querySelector('.story-panel').closest(scrolling)
   const unscrolled = page.scrollHeight - page.clientHeight - page.scrollTop
-  if (boxOf('.step-text').bottom - unscrolled > boxOf('.foot').top + 1)
-    problems.push('the foot covers the end of the text')
+  if (
+    [boxOf('.step-text'), ...inColumn].some(
+      ({ bottom }) => bottom - unscrolled > boxOf('.foot').top + 1,
+    )
+  )
+    problems.push('the foot covers the end of the page')
   return [...new Set(problems)]
 }
+
+/** Presses “Read on” for as long as the main button says so, and tells whether the page's first offer is then out of view. */
+export const readToEnd = (page: Page): Promise<{ presses: number; hidesOffer: boolean }> =>
+  page.evaluate(async () => {
+    const foot = document.querySelector('.step-buttons')
+    const main = foot.lastElementChild as HTMLElement
+    for (let presses = 0; presses < 10; presses++) {
+      // The page is measured, scrolled and measured again before the button has its label.
+      for (let frames = 0; frames < 4; frames++) await new Promise(requestAnimationFrame)
+      if (main.textContent !== 'Read on') {
+        const offer = document.querySelector('[data-suggestion], .takeaway-offers > *')
+        const { top = 0, bottom = 0 } = offer?.getBoundingClientRect() ?? {}
+        return { presses, hidesOffer: top < 0 || bottom > foot.getBoundingClientRect().top + 4 }
+      }
+      main.click()
+    }
+    throw new Error(`“Read on” does not reach the end of ${location.hash}.`)
+  })
 
 /** Prints each page's problems, and the counts. Returns the number of pages that have a problem. */
 export async function walkOnPhone(browser: Browser, baseURL: string, ids: string[]) {
@@ -41,23 +67,26 @@ export async function walkOnPhone(browser: Browser, baseURL: string, ids: string
   const cards = await page.locator('.scn').evaluateAll((all) => all.map(({ hash }) => hash))
   const links = new Map(cards.map((link) => [/\.([\w-]+)@/.exec(link)[1], link]))
   const lessons = ids.length > 0 ? ids : [...links.keys()]
-  const counts = { pages: 0, hiding: 0, crowded: 0, failed: 0 }
+  const counts = { pages: 0, hiding: 0, crowded: 0, long: 0, failed: 0 }
   for (const id of lessons) {
     if (!links.has(id)) throw new Error(`There is no lesson "${id}".`)
     await page.goto('about:blank')
     await openLesson(page, links.get(id))
     for await (const { stop, title, problems } of walkLesson(page)) {
       const hidden = await page.evaluate(hiddenParts)
+      const { presses, hidesOffer } = await readToEnd(page)
+      if (hidesOffer) hidden.push('Next leads past the first suggestion or challenge')
       const all = [...hidden, ...problems]
       if (all.length > 0) console.log(`${id} ${stop} (${title}): ${all.join('; ')}`)
       counts.pages++
       counts.hiding += Number(hidden.length > 0)
       counts.crowded += Number(problems.length > 0)
+      counts.long += Number(presses > 0)
       counts.failed += Number(all.length > 0)
     }
   }
   console.log(
-    `Lessons: ${lessons.length}. Pages: ${counts.pages}. Pages that hide something or are too wide: ${counts.hiding}. Pictures with a missing, shortened or overlapping label: ${counts.crowded}.`,
+    `Lessons: ${lessons.length}. Pages: ${counts.pages}. Pages that hide something or are too wide: ${counts.hiding}. Pictures with a missing, shortened or overlapping label: ${counts.crowded}. Pages that need “Read on”: ${counts.long}.`,
   )
   return counts.failed
 }

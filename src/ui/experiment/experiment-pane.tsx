@@ -1,6 +1,6 @@
 /** The side panel during an experiment. */
 
-import type { PropsWithChildren, ReactElement } from 'react'
+import { type PropsWithChildren, type ReactElement, useRef } from 'react'
 import { TAKEAWAY, takeawayPicture } from '../../document/story/pictures.ts'
 import { isByHand } from '../../trace/calls.ts'
 import { Button } from '../controls/button.tsx'
@@ -21,6 +21,7 @@ import { InvariantList } from '../story/invariant-list.tsx'
 import { PlayButton } from '../story/play-button.tsx'
 import { LecturePlace } from '../story/progress.tsx'
 import { Results } from '../story/results.tsx'
+import { useReadOn } from '../story/use-read-on.ts'
 import { ExperimentText, experimentProgress } from './experiment-text.tsx'
 import { KeptValues } from './kept-values.tsx'
 import { ShowBoth } from './show-both.tsx'
@@ -118,18 +119,21 @@ export function PageButtons({ exit, onExit, children }: PageButtonsProps): React
   const isDecided = useApp(isAtResult)
   const playing = useApp((s) => s.playing)
   const isNarrow = useIsNarrow()
+  const foot = useRef<HTMLDivElement>(null)
+  const readOn = useReadOn(foot, isDecided)
+  const isOver = isDecided && !readOn
   const next = (
     <Button
-      look={isDecided ? 'line' : 'solid'}
-      aria-disabled={isDecided}
-      onClick={() => isDecided || storyStep(1)}
+      look={isOver ? 'line' : 'solid'}
+      aria-disabled={isOver}
+      onClick={() => (isDecided ? readOn?.() : storyStep(1))}
     >
-      Next
+      {readOn ? 'Read on' : 'Next'}
     </Button>
   )
   // On a phone, Next stays in the corner where the lesson has it.
   return (
-    <div className="foot step-buttons experiment-buttons">
+    <div className="foot step-buttons experiment-buttons" ref={foot}>
       {isNarrow && playing ? (
         <PlayButton />
       ) : (
@@ -139,7 +143,7 @@ export function PageButtons({ exit, onExit, children }: PageButtonsProps): React
       )}
       {isNarrow ? null : next}
       {children}
-      <Button look={isDecided ? 'solid' : 'line'} onClick={movingFocus(onExit)}>
+      <Button look={isOver ? 'solid' : 'line'} onClick={movingFocus(onExit)}>
         {exit}
       </Button>
       {isNarrow ? next : null}

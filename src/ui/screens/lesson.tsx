@@ -15,6 +15,7 @@ import { isAtReview } from '../store/story/review.ts'
 import { ChallengeGoal } from '../story/activity.tsx'
 import { LessonPanel } from '../story/lesson-panel.tsx'
 import { scrollToPicture } from '../story/page-scrolling.ts'
+import { introducesRules } from '../story/skip-rules.tsx'
 import {
   hasShell,
   SystemPanels,
@@ -45,6 +46,7 @@ export function Lesson(): ReactElement {
   const isMap = useApp(showsMap)
   const kind = useApp((s) => s.mode.kind)
   const isReview = useApp((s) => isAtReview(s) && s.pane === 'story' && !s.menu && !s.selection)
+  const isAtRules = useApp(introducesRules)
   const isInside = useApp((s) => s.inside !== null)
   const isCode = useApp(showsCode)
   const hasVariables = useApp(showsVariables) && !isMap
@@ -84,6 +86,7 @@ export function Lesson(): ReactElement {
       data-controls={hasControls}
       data-code={isCode}
       data-review={isReview}
+      data-introduces-rules={isAtRules}
       data-map={isMap}
       data-side-terminals={hasSideTerminals}
       data-shell-phone={isShellPhone}

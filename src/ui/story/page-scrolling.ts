@@ -1,7 +1,7 @@
 /** In a narrow window the page scrolls, so the text may lie below the foot. None of this scrolls a page that embeds ours. */
-import { type RefObject, useEffect, useLayoutEffect, useState } from 'react'
+import { type RefObject, useEffect, useLayoutEffect } from 'react'
 import { bringIntoView } from '../controls/keep-in-view.ts'
-import { useIsNarrow, watchWindow } from '../controls/use-narrow.ts'
+import { isNarrowWindow, useIsNarrow } from '../controls/use-narrow.ts'
 import type { AppState } from '../store/app-state.ts'
 import { isAtResult } from '../store/changes/experiment.ts'
 import { useApp } from '../store/context.ts'
@@ -13,14 +13,18 @@ import { progressLabel } from './step.tsx'
 type ElementRef = RefObject<HTMLElement | null>
 
 /** A box's padding and a line's leading may lie under the foot (px). */
-const SLACK = 4
+export const SLACK = 4
 /** “Read on” scrolls by at most this share of the window, so that no line is passed over. */
 const MOST_SCROLLED = 0.6
+/** So short a way is not worth a press. It is about the height of the header, and of a row of suggestions (px). */
+export const SHORT_WAY = 48
+/** With less of a chart in view, its tab would seem to do nothing (px). */
+const LEAST_OF_CHART = 100
 
 /** The height of a picture's last row, which has only its footnotes (px). */
 const PICTURE_FOOTER = 30
 
-const screenOf = (element: Element): Element => element.closest('.lesson-screen') ?? element
+export const screenOf = (element: Element): Element => element.closest('.lesson-screen') ?? element
 
 /** How far an element's end lies below the foot's upper edge, in px. */
 export function heightBelowFoot(element: Element): number {
@@ -51,10 +55,22 @@ export function watchPlace(text: Element, onChange: (hasScrolled: boolean) => vo
   }
 }
 
-export function scrollToPicture(element: Element): void {
+function scrollToTop(element: Element): void {
   const screen = screenOf(element)
   for (const box of [screen, ...screen.querySelectorAll('.picture-place, .story-panel')])
     box.scrollTo({ top: 0 })
+}
+
+export function scrollToPicture(element: Element): void {
+  scrollToTop(element)
+  bringIntoView(screenOf(element).querySelector('[data-introduces-rules="true"] > .picture-place'))
+}
+
+/** Where the visible part of the page begins. A Sandbox's tabs stay above it. */
+function upperEdge(screen: Element): number {
+  const tabs = screen.querySelector('.picture-place > .tabs')
+  const covered = tabs && getComputedStyle(tabs).position === 'sticky' ? tabs.clientHeight : 0
+  return screen.getBoundingClientRect().top + covered
 }
 
 /** It scrolls down only past a challenge's goal, which may have pushed the drawing under the foot. */
@@ -62,17 +78,17 @@ function scrollToDrawing(screen: Element, mayGoDown: boolean): void {
   const drawing = screen.querySelector('.lesson-drawing')
   const top = drawing?.getBoundingClientRect().top ?? 0
   const hidden = mayGoDown && drawing ? heightBelowFoot(drawing.parentElement ?? drawing) : 0
-  screen.scrollTop += Math.min(Math.max(0, hidden), top - screen.getBoundingClientRect().top)
+  screen.scrollTop += Math.min(Math.max(0, hidden), top - upperEdge(screen))
 }
 
 const scrollDown = (box: Element | null, px: number): void =>
   box?.scrollBy({
-    top: Math.min(px, MOST_SCROLLED * innerHeight),
+    top: px > MOST_SCROLLED * innerHeight + SHORT_WAY ? MOST_SCROLLED * innerHeight : px,
     behavior: prefersNoAnimation() ? 'instant' : 'smooth',
   })
 
 /** On a turned phone, the picture's half if more than its footer lies below its edge. */
-function unseenPicture(element: Element): Element | null {
+export function unseenPicture(element: Element): Element | null {
   const box = screenOf(element).querySelector('.picture-place')
   const scrolls = box && getComputedStyle(box).overflowY === 'auto'
   return scrolls && box.scrollHeight - box.clientHeight - box.scrollTop > PICTURE_FOOTER
@@ -91,15 +107,27 @@ export function readOn(text: Element): void {
   scrollDown(unseenPicture(text), innerHeight)
 }
 
-/** A tab changes what is drawn under the machines, which can fill a turned phone's half. */
+/** The figure below all others, such as the history or the rules. */
+export const lastFigure = (screen: Element): Element | undefined =>
+  [...screen.querySelectorAll('.lesson-drawing svg > [role="graphics-object"]')].at(-1)
+
+/** A tab changes what is drawn under the machines, which can fill the screen, or a turned phone's half. */
 export function scrollToChart(tab: Element): void {
-  requestAnimationFrame(() => {
-    const box = unseenPicture(tab)
-    if (box?.scrollTop === 0) scrollDown(box, box.clientHeight / 2)
-  })
+  const screen = screenOf(tab)
+  const scroll = (): void => {
+    const half = unseenPicture(screen)
+    if (half?.scrollTop === 0) scrollDown(half, half.clientHeight / 2)
+    const chart = screen.querySelector('.machines-place + *') ?? lastFigure(screen)
+    if (half || !chart || !isNarrowWindow() || !isBelowFoot(chart)) return
+    const [{ top, height }, hidden] = [chart.getBoundingClientRect(), heightBelowFoot(chart)]
+    if (height - hidden < LEAST_OF_CHART)
+      scrollDown(screen, Math.min(hidden + SHORT_WAY, top - upperEdge(screen)))
+  }
+  // The new picture is measured in one frame, and has its height in the next.
+  requestAnimationFrame(() => requestAnimationFrame(scroll))
 }
 
-const pageName = (state: AppState): string =>
+export const pageName = (state: AppState): string =>
   [
     state.document?.id,
     state.mode.kind,
@@ -107,32 +135,6 @@ const pageName = (state: AppState): string =>
     demonstrationHere(state)?.kind,
     state.inside,
   ].join()
-
-/** A step ends with its text. The takeaway goes on to its practice and its challenges. */
-export const endOfPage = (text: Element): Element =>
-  text.closest('[data-last="true"]')?.querySelector('.pane-buttons') ?? text
-
-/** Whether the user has yet to scroll to the end of this page's text, such as its last choice. */
-export function useHasUnreadText(text: ElementRef): boolean {
-  const [isNarrow, page] = [useIsNarrow(), useApp(pageName)]
-  const playing = useApp((s) => s.playing)
-  const [hasUnread, setHasUnread] = useState(false)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each page has another text
-  useEffect(() => {
-    const element = text.current
-    if (!element || !isNarrow || playing) return undefined
-    // A text that grows after it was read is unread again.
-    let readHeight = 0
-    let wasBelow = false
-    return watchPlace(element, (hasScrolled) => {
-      const isBelow = isBelowFoot(endOfPage(element)) || unseenPicture(element) !== null
-      if (hasScrolled && wasBelow && !isBelow) readHeight = element.clientHeight
-      wasBelow = isBelow
-      setHasUnread(isBelow && element.clientHeight > readHeight)
-    })
-  }, [text, isNarrow, page, playing])
-  return hasUnread && isNarrow && !playing
-}
 
 /** The selector of what the user has asked for, if that may lie below the picture's first screen. */
 function wantedPart(state: AppState): string | null {
@@ -145,7 +147,23 @@ function wantedPart(state: AppState): string | null {
 
 const focusedPrompt = (): Element | null => document.querySelector('.terminal input:focus')
 
-/** A new page starts at its picture. Another pane, a verdict that has been played or an example's rule then comes into view. */
+/**
+ * On iOS and Android, the keyboard shrinks only the visual viewport, and covers the foot. Some browsers within apps shrink
+ * the window too, which lifts the foot over the field.
+ */
+function keepFieldAboveKeyboard(): void {
+  const field = document.querySelector('.lesson-screen input:read-write:focus')
+  // A pinch shrinks the visual viewport too.
+  if (!field || !visualViewport || visualViewport.scale > 1.01) return
+  bringIntoView(field)
+  // Browsers differ on which viewport a box is measured from, so both edges are measured from the document.
+  const edge = visualViewport.pageTop + visualViewport.height
+  const { top } = document.documentElement.getBoundingClientRect()
+  const covered = field.getBoundingClientRect().bottom - top - edge
+  if (covered > 0) for (const box of scrollersOf(field)) box?.scrollBy(0, covered + SLACK)
+}
+
+/** A new page starts at its top. Another pane, a verdict that has been played or an example's rule then comes into view. */
 export function usePageScrolling(panel: ElementRef): void {
   const [isNarrow, page] = [useIsNarrow(), useApp(pageName)]
   const pane = useApp((s) => s.pane)
@@ -153,7 +171,7 @@ export function usePageScrolling(panel: ElementRef): void {
   // biome-ignore lint/correctness/useExhaustiveDependencies: a pane stays in place while the user changes the run in it
   useLayoutEffect(() => {
     if (isNarrow && panel.current && pane === 'story' && !focusedPrompt())
-      scrollToPicture(panel.current)
+      scrollToTop(panel.current)
   }, [panel, isNarrow, page, pane])
   const isChallenge = useApp((s) => s.challenge !== null)
   const actions = useApp((s) => s.inputs?.interventions.length)
@@ -173,8 +191,11 @@ export function usePageScrolling(panel: ElementRef): void {
     screen.addEventListener('pointerdown', onPress)
     return () => screen.removeEventListener('pointerdown', onPress)
   }, [panel, isNarrow, isChallenge])
-  // Some browsers make room for their keyboard by shrinking the window, which lifts the foot over the prompt.
-  useEffect(() => watchWindow(() => bringIntoView(focusedPrompt())), [])
+  useEffect(() => {
+    if (!isNarrow) return undefined
+    visualViewport?.addEventListener('resize', keepFieldAboveKeyboard)
+    return () => visualViewport?.removeEventListener('resize', keepFieldAboveKeyboard)
+  }, [isNarrow])
   // biome-ignore lint/correctness/useExhaustiveDependencies: all panes have the same selector
   useEffect(() => {
     const screen = panel.current && screenOf(panel.current)

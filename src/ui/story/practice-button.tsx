@@ -13,11 +13,9 @@ export function PracticeButton(): ReactElement | null {
   const id = useApp((s) => (s.authored || s.embed ? '' : (s.document?.id ?? '')))
   if (!cardsOf([id])[0]?.hasPractice) return null
   return (
-    <div className="suggestions">
-      <Button look="line" onClick={movingFocus(practise)}>
-        Practise
-      </Button>
-    </div>
+    <Button look="line" onClick={movingFocus(practise)}>
+      Practise
+    </Button>
   )
 }
 

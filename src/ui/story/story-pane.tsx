@@ -3,6 +3,7 @@
 import { type ReactElement, useRef } from 'react'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
+import { useIsNarrow } from '../controls/use-narrow.ts'
 import { KeptValues } from '../experiment/kept-values.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -10,18 +11,19 @@ import { hasSuccessor, successorLabel } from '../store/modes/left-pages.ts'
 import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
 import { isAnswerShown, questionHere } from '../store/story/questions.ts'
 import { hasBegun, sideOfStep } from '../store/story/steps.ts'
-import { ChallengeButtons, ExerciseLinks } from './activity.tsx'
 import { Done } from './done.tsx'
 import { InvariantList } from './invariant-list.tsx'
-import { endOfPage, readOn, useHasUnreadText } from './page-scrolling.ts'
 import { PlayButton } from './play-button.tsx'
-import { PracticeButton, RulesButton } from './practice-button.tsx'
+import { RulesButton } from './practice-button.tsx'
 import { Progress } from './progress.tsx'
 import { Results } from './results.tsx'
 import { reviewLabel } from './review.tsx'
+import { introducesRules, SkipRules } from './skip-rules.tsx'
 import { awaitsLaterPage, progressLabel, Step } from './step.tsx'
 import { StepSuggestions, useOpening } from './suggestions.tsx'
+import { TakeawayOffers } from './takeaway-offers.tsx'
 import { useHold } from './use-hold.ts'
+import { useReadOn } from './use-read-on.ts'
 
 const isAtEnd = (state: AppState): boolean =>
   isAtTakeaway(state) && !reviewLabel(state) && !hasSuccessor(state)
@@ -59,25 +61,28 @@ export function StoryPane(): ReactElement {
   const isOnWay = useApp(awaitsLaterPage)
   const opening = useOpening()
   const asking = next === 'Reveal'
-  const text = useRef<HTMLDivElement>(null)
-  const hasUnreadText = useHasUnreadText(text)
-  const isOver = isLast && !hasUnreadText
-  const isAtStake = useApp(isQuestionAtStake) && !hasUnreadText
+  const isNarrow = useIsNarrow()
+  const isAboveRules = useApp(introducesRules) && isNarrow
+  const foot = useRef<HTMLDivElement>(null)
+  const readOn = useReadOn(foot)
+  const isOver = isLast && !readOn
+  const isAtStake = useApp(isQuestionAtStake) && !readOn
   const [isHeld, extendHold] = useHold(isAtStake ? `${progress} ${next}` : null)
   // A press that waited for a run would act on a page that nobody has seen.
   const isWaiting = useApp((s) => s.waiting.length > 0 && !s.presenting)
   const goOn = (): void => {
     if (isHeld && asking) extendHold()
     if (isHeld || isWaiting) return
-    if (hasUnreadText && text.current) readOn(endOfPage(text.current))
+    if (readOn) readOn()
     else if (asking) reveal()
     else if (isExit) gallery()
     else storyStep(1)
   }
+  const suggestions = opening || finished || isOnWay ? null : <StepSuggestions />
   return (
     <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls on a small screen */}
-      <div className="step-text" ref={text} key={`${progress} ${replaying}`} tabIndex={0}>
+      <div className="step-text" key={`${progress} ${replaying}`} tabIndex={0}>
         <Progress />
         <KeptValues />
         <Step />
@@ -93,7 +98,7 @@ export function StoryPane(): ReactElement {
         ) : null}
         {comparing && !asking && !finished ? <Results /> : null}
       </div>
-      <div className="foot step-buttons">
+      <div className="foot step-buttons" ref={foot}>
         <Button look="line" onClick={() => storyStep(-1)}>
           Back
         </Button>
@@ -104,15 +109,15 @@ export function StoryPane(): ReactElement {
           aria-disabled={isOver || isHeld || isWaiting}
           onClick={goOn}
         >
-          {hasUnreadText ? 'Read on' : isLast ? 'Finished' : next}
+          {readOn ? 'Read on' : isLast ? 'Finished' : next}
         </Button>
       </div>
-      <InvariantList failedOnly={asking || finished} />
+      {isNarrow ? suggestions : null}
+      <InvariantList failedOnly={asking || finished || isAboveRules} />
       {replaying ? null : <Done />}
-      {opening || finished || isOnWay ? null : <StepSuggestions />}
-      {finished ? <PracticeButton /> : <RulesButton />}
-      {finished ? <ChallengeButtons /> : null}
-      {finished ? <ExerciseLinks /> : null}
+      {isNarrow ? null : suggestions}
+      <SkipRules />
+      {finished ? <TakeawayOffers /> : <RulesButton />}
     </>
   )
 }

@@ -74,7 +74,7 @@ export function SuggestionButtons({ select }: ListProps): ReactElement[] {
 
 export function StepSuggestions(): ReactElement | null {
   return useApp((s) => s.listsSuggestions) ? null : (
-    <div className="suggestions">
+    <div className="suggestions step-suggestions">
       <SuggestionButtons select={stepSuggestions} />
     </div>
   )

@@ -1,0 +1,82 @@
+// On a phone, the main button leads a student to the things that they can do.
+import { signLink } from '../src/share/signed.ts'
+import { linkToCalls, linkToPage } from './lesson-links.ts'
+import { hiddenParts, PHONE, readToEnd } from './lessons/phone.ts'
+import { expect, test } from './page.ts'
+
+test.use({ reducedMotion: 'reduce' })
+test.beforeEach(({ page }) => page.setViewportSize(PHONE))
+
+const button = (page, name) => page.getByRole('button', { name, exact: true })
+const topOf = async (part) => (await part.boundingBox()).y
+
+test('a suggestion that lies just under the foot comes into view without a press', async ({
+  app,
+  page,
+}) => {
+  await app.openLink(linkToPage('two-phase-commit', 'problem'))
+  await expect(button(page, 'Crash P2 now')).toBeVisible()
+  expect(await readToEnd(page)).toEqual({ presses: 0, hidesOffer: false })
+  await expect(page.locator('.lesson-drawing svg')).toBeInViewport({ ratio: 0.97 })
+})
+
+test('the rules follow their introduction, and one press skips them for a challenge and the Sandbox', async ({
+  app,
+  page,
+}) => {
+  await page.goto(`./?path=short-course${linkToPage('two-phase-commit', 'rules')}`)
+  await app.settled()
+  expect(await topOf(button(page, 'Skip the rules'))).toBeLessThan(await topOf(app.picture))
+  expect(await page.evaluate(hiddenParts)).toEqual([])
+  await readToEnd(page)
+  await expect(page.locator('.passages > text').last()).toBeInViewport()
+  await button(page, 'Skip the rules').click()
+  await expect(app.story).toHaveAttribute('data-last', 'true')
+  await app.settled()
+  expect(await readToEnd(page)).toMatchObject({ hidesOffer: false })
+  await expect(page.getByRole('button', { name: /challenge/i })).toHaveCount(1)
+  expect(await app.findings()).toEqual([])
+  await button(page, 'Open the Sandbox').click()
+  await expect(page.getByRole('main')).toHaveAttribute('data-activity', 'operations')
+})
+
+test('“Read on” stops before a practice answer repeats its question', async ({ app, page }) => {
+  await app.openLink(signLink('p.raft-log@3!practice=qjesr!page=qjesr!question=qjesr'))
+  await app.press('3', 'r')
+  await readToEnd(page)
+  await expect(app.story).toContainText('adopts the higher term, by rule 11')
+  const foot = await topOf(page.locator('.foot'))
+  const reason = await page.locator('.because').boundingBox()
+  expect(reason.y + reason.height).toBeLessThanOrEqual(foot)
+  expect(await topOf(page.locator('.premise'))).toBeGreaterThan(foot)
+})
+
+test('under a high stage, a tab brings its chart into view, and stays in view itself', async ({
+  app,
+  page,
+}) => {
+  await app.openLink(linkToCalls('raft-log', []))
+  await app.tab('Timeline')
+  await expect(page.locator('.timeline-place')).toBeInViewport({ ratio: 0.8 })
+  await expect(page.locator('.timeline-buttons')).toBeInViewport()
+})
+
+test('the ending’s result can be read to its end, and its Sandbox says when it is paused', async ({
+  app,
+  page,
+}) => {
+  await app.open('course/end')
+  await button(page, 'Run this').first().click()
+  await expect(button(page, 'Read on')).toBeVisible()
+  await readToEnd(page)
+  await expect(button(page, 'Back to the Sandbox')).toHaveClass(/solid/)
+  await page.goBack()
+  await page.getByRole('link', { name: 'Open the Sandbox' }).click()
+  await button(page, 'Pause').click()
+  await expect(button(page, 'Back to the Sandbox')).toBeHidden()
+  await button(page, 'Terminal').click()
+  const prompt = page.getByRole('textbox', { name: /^Command on/ })
+  await prompt.fill('ls')
+  await prompt.press('Enter')
+  await expect(prompt).toHaveAttribute('placeholder', /^The clock is paused/)
+})
