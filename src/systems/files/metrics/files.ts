@@ -77,6 +77,16 @@ export const FILE_METRICS = defineMetrics({
     return () => meanPage(all, false)
   },
 
+  /** Like `pageMs`, but only until the local reader's last page, so it leaves out the quiet time after a burst of load. */
+  concurrentPageMs(context) {
+    const all = passes(context)
+    let mean: number | null = null
+    context.on('readDone', ({ entity }) => {
+      if (all.get(entity)?.local) mean = meanPage(all, false)
+    })
+    return () => (meanPage(all, false) === null ? null : mean)
+  },
+
   /** Mean time per page of a reader with a local disk. */
   localPageMs(context) {
     const all = passes(context)

@@ -123,9 +123,9 @@ export const remoteDiskBeatsLocal = scenarioDocument({
     { name: 'disk idle', begins: { kind: 'diskClose' } },
   ],
   metrics: [
-    metric('pageMs', 'Time per remote page', 'ms'),
+    metric('pageMs', 'Time per remote page, whole file', 'ms'),
     metric('localPageMs', 'Time per local page', 'ms'),
-    metric('remoteToLocalRatio', 'Remote time ÷ local time'),
+    metric('remoteToLocalRatio', 'Remote ÷ local time, whole file'),
     {
       name: 'crossoverClients',
       kind: 'sweep',
@@ -136,6 +136,7 @@ export const remoteDiskBeatsLocal = scenarioDocument({
     metric('readAheadHits', 'Read-ahead hits'),
     metric('cacheHitPercent', 'Server cache hit ratio', '%'),
     metric('exchangeMs', 'Mean time of a request, all clients', 'ms'),
+    metric('concurrentPageMs', 'Time per remote page while W reads', 'ms'),
   ],
   figures: ([20, 15, 10] as const).map((remoteDiskMs) =>
     referenceValue('pageMs', { 10: 12.02, 15: 17.13, 20: 22.22 }[remoteDiskMs], 'ms', {

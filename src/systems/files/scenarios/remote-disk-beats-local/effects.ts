@@ -30,7 +30,7 @@ export const effects: readonly Effect[] = [
   ),
   whenChanged(
     'clients',
-    [follows('pageMs')],
+    [follows('concurrentPageMs')],
     'All diskless clients share F’s disk, so D’s reads queue behind the others’. W’s own disk serves nobody else.',
   ),
   whenChanged(
@@ -52,7 +52,7 @@ export const effects: readonly Effect[] = [
   ),
   whenChanged(
     'neighbourPagesPerSecond',
-    [follows('pageMs')],
+    [follows('concurrentPageMs')],
     'The more the other clients read, the more of their requests stand before D’s in the queue for F’s disk.',
   ),
 ]

@@ -195,12 +195,12 @@ export const lesson: Lesson = {
     outcome('The local disk is faster', {
       when: [metricIs('remoteToLocalRatio', '>', 1), NO_FAULT],
       ...BOTH_READ,
-      text: 'The server does not save as much time as it adds. D needs {metric:pageMs} per page, and W needs {metric:localPageMs}.',
+      text: 'The server does not save as much time as it adds. Over the whole file, D needs {metric:pageMs} per page, and W needs {metric:localPageMs}.',
     }),
     outcome('The server is faster', {
       when: [metricIs('remoteToLocalRatio', '<', 1), NO_FAULT],
       ...BOTH_READ,
-      text: 'Its disk saves more time than the network and any queue add. D needs {metric:pageMs} per page, and W needs {metric:localPageMs}.',
+      text: 'Its disk saves more time than the network and any queue add. Over the whole file, D needs {metric:pageMs} per page, and W needs {metric:localPageMs}.',
     }),
   ],
   notes,

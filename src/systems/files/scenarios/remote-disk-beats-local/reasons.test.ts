@@ -8,7 +8,7 @@ testReasons('remote-disk-beats-local', [
   [
     { clients: 10 },
     {},
-    /Time per remote page:/,
+    /Time per remote page, whole file:/,
     statedReason(/has waited for the disk, because the server must read/),
   ],
   [{ localDiskMs: 25 }, {}, /Time per local page:/, /must read the block from its disk/],

@@ -54,6 +54,12 @@ describe('the faster disk', () => {
   test('is local if access times are equal', () => {
     expect(crossover({ localDiskMs: 20 })).toBe(1)
   })
+  test('under overload, the time while W reads is that on the stage, and far above the whole file’s', () => {
+    expect(metrics().concurrentPageMs).toBe(page())
+    const overloaded = metrics({ clients: 20 })
+    expect(overloaded.concurrentPageMs).toBeCloseTo(297, 0)
+    expect(overloaded.pageMs).toBeCloseTo(75.4, 1)
+  })
   test('neighbours who come later are felt later', () => {
     const all = { clients: 12 }
     expect(page({ ...all, neighboursAtMs: 1500 })).toBeLessThan(page(all))

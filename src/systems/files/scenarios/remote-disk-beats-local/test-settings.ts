@@ -35,6 +35,7 @@ export const settings: TestSettings = {
   outage: [
     outage(['0ms:crash:F'], {
       pageMs: null,
+      concurrentPageMs: null,
       localPageMs: { notHealth: 'W has its own disk' },
       remoteToLocalRatio: null,
       diskBusyPercent: null,
@@ -44,6 +45,7 @@ export const settings: TestSettings = {
     }),
     outage(['1s:wreck:F/disk'], {
       pageMs: null,
+      concurrentPageMs: null,
       localPageMs: { notHealth: 'W has its own disk' },
       remoteToLocalRatio: null,
       diskBusyPercent: { notHealth: 'until the last page that was read' },
