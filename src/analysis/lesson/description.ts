@@ -82,7 +82,7 @@ export interface MessageStyle {
   readonly dashed?: boolean
   /** Lets differently labelled messages collapse: `DATA #1` … `DATA #64` become `DATA × 64`. */
   readonly train?: string
-  /** A former label, by which stored steps still find it. */
+  /** Another name by which steps find it, such as a former label. */
   readonly alias?: string
   /** Keeps it with its request even if its tone is not `reply`. Reply packets have this by default. */
   readonly isReply?: boolean

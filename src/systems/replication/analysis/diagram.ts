@@ -25,6 +25,8 @@ function nameMessages(lesson: Lesson): void {
     const name = REQUESTS[request]
     if (!isReply) return name ?? `${program === 'copy-client' ? 'WRITE-BACK' : 'WRITE'} v${value}`
     if (code !== 'ok') return code === 'not current' ? 'RECOVERING' : 'FAILED'
+    // A step highlights the replies to a read by one name, because their versions depend on the parameters.
+    if (name === 'READ') return { label: `v${value}`, alias: 'reply to READ' }
     return name === undefined || name === 'UPDATE' ? 'ACK' : `v${value}`
   })
 }

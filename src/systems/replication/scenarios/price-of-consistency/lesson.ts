@@ -25,7 +25,9 @@ const WRITE_BEGINS = { kind: 'copyWriteBegun' }
 const B_BEGINS = { kind: 'copyReadBegun', entity: 'B/file', nth: 2 }
 const B_FAILS = { kind: 'copyReadRefused', entity: 'B/file' }
 const B_READS_AFTER_A = { kind: 'copyReadEnded', entity: 'B/file', after: A_READS }
-const OLD_REPLIES = ['S4: v0', 'S5: v0']
+/** Other quorums bring other replies, and the stage keeps only the arrows that are highlighted. */
+const REPLIES = 'reply to READ'
+const OLD_REPLIES = ['S4: v0', 'S5: v0', REPLIES]
 const NO_WRITE_BACK = { label: 'Turn write-back off', set: { writeBack: 'off' } }
 const STALE_READ = { kind: 'violation', entity: 'reads-latest' }
 const LAST_READ = { kind: 'copyReadEnded', entity: 'B/file', nth: -1 }
@@ -60,7 +62,7 @@ export const lesson: Lesson = {
       ...WRITE_AND_READ,
       assumes: [is('scheme', 'quorum'), is('r', 1), is('w', 1)],
       text: 'N = 5 **replicas** store a file with a version number. Client A writes v1 to S1 alone. Client B then reads S5 alone, and gets the **stale** v0.\n\nHow many replicas must a write (W) and a read (R) use?',
-      highlight: ['WRITE v1', 'READ', 'S5: v0'],
+      highlight: ['WRITE v1', 'READ', 'S5: v0', REPLIES],
       ties: [
         { sentence: 'Client A', at: COMMITTED },
         { sentence: 'Client B', at: B_READS },
@@ -72,6 +74,7 @@ export const lesson: Lesson = {
     step('committed', 'A write goes to a write quorum', {
       aliases: ['numbers', 'on-disk', 'all-up', 'carried'],
       run: 'majority',
+      historyFrom: WRITE_BEGINS,
       from: { ms: 206 },
       at: COMMITTED,
       ...onStage(...WRITES.show.messages, 'ACK'),
@@ -100,6 +103,7 @@ export const lesson: Lesson = {
       invariants: ['reads-latest'],
     }),
     step('smaller', 'Can the write quorum be smaller?', {
+      historyFrom: WRITE_BEGINS,
       from: { ms: 206 },
       at: COMMITTED,
       ...WRITES,
@@ -111,13 +115,14 @@ export const lesson: Lesson = {
     step('overlap', 'Cheaper reads need a larger write quorum', {
       aliases: ['end', 'returns'],
       run: 'all',
+      historyFrom: WRITE_BEGINS,
       from: { ms: 205 },
       at: B_READS,
       ...WRITE_AND_READ,
       assumes: [is('scheme', 'quorum')],
       text: 'The rule R + W > N also allows W = 5 and R = 1. A writes to all five replicas. B then reads just one, instead of three.\n\nBut now a single crash stops all writes. With R = W = 3, any two replicas may crash.',
       note: 'A read can do without N − R replicas, and a write quorum without N − W. Because R + W > N, making one quorum smaller forces the other to grow. Majorities are the choice that keeps both reads and writes going through the most crashes: 2f + 1 replicas tolerate f. Reading one and writing all suits data that is read often and seldom changed.',
-      highlight: ['WRITE v1', 'S5: v1'],
+      highlight: ['WRITE v1', 'S5: v1', REPLIES],
       ties: [
         { sentence: 'A writes', at: COMMITTED },
         { sentence: 'B then', at: B_READS },
@@ -149,7 +154,7 @@ export const lesson: Lesson = {
       ...onStage('A: READ', 'write fails*', 'A reads*'),
       text: 'R and W are still 3. This time a partition let the write of v1 reach only S1. The write failed, but S1 keeps v1. After the partition has healed, A reads v1. Client A still picks its replicas from the left, and B from the right.',
       note: 'Linearizability means that the replicas behave like a single copy: once any read has returned v1, no read that begins later may return v0. The two read quorums do overlap, but only at S3, which never received v1.\n\nThe writer cannot be relied on to undo a failed write, because it may have crashed or be cut off. The same anomaly can occur while a slow write is still on its way.',
-      highlight: ['S1: v1', 'S2: v0', 'S3: v0'],
+      highlight: ['S1: v1', 'S2: v0', 'S3: v0', REPLIES],
       suggestions: [],
       ask: 'inversion',
     }),
@@ -313,6 +318,7 @@ export const lesson: Lesson = {
     title: 'Quorums must overlap',
     picture: {
       run: 'majority',
+      historyFrom: WRITE_BEGINS,
       from: { ms: 206 },
       at: B_READS,
       ...WRITE_AND_READ,
