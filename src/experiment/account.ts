@@ -11,7 +11,7 @@ import { byEntryAndWords, byMachineAndRule, decisionsIn, isStatedIn } from './de
 import type { ComparisonRow, Verdict } from './explanation.ts'
 import { failureOf, newFailures } from './failures.ts'
 import { inheritedIn, repeatsViolation } from './harms.ts'
-import { aboutValues, metricHeadline, violationWords } from './headline.ts'
+import { aboutValues, metricHeadline, steadyHeadline, violationWords } from './headline.ts'
 import { type LineKey, listOf, stoppedBy } from './list.ts'
 import { missingWork } from './missing-work.ts'
 import {
@@ -29,7 +29,7 @@ import {
 import type { Account } from './result.ts'
 import { asTitle, paragraphs, type Words } from './sentences.ts'
 import { failedByHand, subjectByHand, subjectOfFaults, subjectOfValues } from './subject.ts'
-import { delayRow, metricChanges, resultRows } from './table.ts'
+import { delayRow, metricChanges, quantityRows, resultRows } from './table.ts'
 
 function verdictOf({ pairs, decisions }: Context): Verdict {
   if (pairs.some(differs)) return 'changed'
@@ -264,11 +264,16 @@ export function valueAccount(context: Context): Account {
       points,
       comparison: others,
       isMeasured: true,
+      headlineRow: metric,
     }
   }
   const isTimed = subject?.change === 'none' && takesOtherTime(subject)
+  // With nothing new to list, an operation's fate would not say that the value makes no difference.
+  const steady = points.length === 0 && !pairs.some(differs) && quantityRows(context)[0]
+  const words = steady ? { title: steadyHeadline(steady), text: '' } : account.words
   return {
-    ...withReason(context, account),
+    ...withReason(context, { ...account, words }),
+    ...(steady && { isMeasured: true }),
     points,
     comparison: isTimed ? [delayRow(subject)] : [],
   }

@@ -136,3 +136,33 @@ test.each([
   expect(sentence).toMatch(/^effects\[0\]/)
   expect(sentence.replace(/"([^"]*)"/g, '“$1”')).toContain(problem)
 })
+
+test('the headline gives the parameter’s quantity, and not the lesson’s first metric', async () => {
+  const { title, rows } = await readExperiment(libraryDocument('remote-disk-beats-local'), {
+    clients: 20,
+  })
+  expect(title).toMatch(/^Time per remote page while W reads: 21.8\sms → 297\sms$/)
+  expect(rows[0]).toMatch(/whole file: 21.8\sms → 75.4\sms$/)
+})
+
+test('the headline says that the quantity stays the same', async () => {
+  const { title } = await readExperiment(
+    libraryDocument('semaphores-and-threads'),
+    { threads: 16 },
+    { parameters: { clients: 2, requests: 1 } },
+  )
+  expect(title).toMatch(/^Throughput: still \d/)
+})
+
+test.each([
+  ['parallel-make', { processors: 8 }, {}, /^Build time: 31.6\ss → 26.2\ss$/],
+  ['store-and-forward', { hops: 8 }, { messagesPerCall: 1 }, /: 333\sms → /],
+])(
+  'in %s, the quantity is the first row under a written outcome',
+  async (id, change, parameters, row) => {
+    const document = libraryDocument(id)
+    const { title, rows } = await readExperiment(document, change, { parameters })
+    expect(document.outcomes.map((each) => each.title)).toContain(title)
+    expect(rows[0]).toMatch(row)
+  },
+)

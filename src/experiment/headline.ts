@@ -5,19 +5,12 @@ import { inPictureWords } from '../analysis/lesson/picture-words.ts'
 import { fillKnownSentences } from '../analysis/story/placeholders.ts'
 import { capital } from '../analysis/wording/names.ts'
 import type { Outcome } from '../document/authoring/shorthand.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { valuesOf } from '../document/parameters.ts'
 import type { Context } from './context.ts'
 import type { ComparisonRow } from './explanation.ts'
 import { newFailures } from './failures.ts'
 import { figuresOf, textOf } from './outcomes.ts'
 import { asTitle, paragraphs, type Words } from './sentences.ts'
-
-function changedParameters({ document, run, baseline }: Context): ScenarioDocument['switches'] {
-  if (!baseline) return []
-  const [before, after] = [baseline, run].map(({ inputs }) => valuesOf(document, inputs.parameters))
-  return document.switches.filter(({ key }) => before?.[key] !== after?.[key])
-}
+import { changedParameters } from './table.ts'
 
 /** A parameter's description says what it acts on, and so how a run depends on it or why it does not. */
 export const aboutValues = (context: Context): string =>
@@ -28,6 +21,9 @@ export const aboutValues = (context: Context): string =>
 
 export const metricHeadline = ({ label, before, after }: ComparisonRow): string =>
   `${label}: ${before} → ${after}`
+
+export const steadyHeadline = ({ label, before, after }: ComparisonRow): string =>
+  before === after ? `${label}: still ${after}` : `${label}: ${before} → ${after}, almost the same`
 
 /** Such as `Participants: **5**`. */
 export function parameterChanges(context: Context): string[] {

@@ -47,6 +47,8 @@ export interface Account {
   readonly timing?: string | undefined
   /** The headline compares a metric in the two runs. */
   readonly isMeasured?: boolean
+  /** The metric whose change the headline gives. Under an author's headline, it becomes the first row. */
+  readonly headlineRow?: ComparisonRow
 }
 
 /** Gives an account an outcome's words. If the outcome names no event, playback goes on until the last operation that differs has ended. */
@@ -55,9 +57,10 @@ function asAuthored(context: Context, account: Account, authored: Authored): Acc
   const ends = newFailures(context).length > 0 ? [] : changed.map(({ after }) => after?.end ?? NONE)
   const settled = latestOf([authored.earliest, ...ends])
   const words = outcomeWords(context, authored.outcome)
+  const comparison = [account.headlineRow ?? [], account.comparison].flat()
   return authored.witness === NONE
-    ? { ...account, words, witness: Math.max(account.witness, settled), settled }
-    : { ...account, words, witness: authored.witness }
+    ? { ...account, words, comparison, witness: Math.max(account.witness, settled), settled }
+    : { ...account, words, comparison, witness: authored.witness }
 }
 
 /**

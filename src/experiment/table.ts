@@ -1,6 +1,9 @@
 /** The figures under a headline: the metrics that a value moves, a delay, or the results of the user's calls. */
 import { metricRows } from '../analysis/metrics-view.ts'
 import { brief, length, moment } from '../analysis/wording/numbers.ts'
+import type { Parameter } from '../document/document.ts'
+import { valuesOf } from '../document/parameters.ts'
+import { namedMetrics } from '../document/story/story-parameters.ts'
 import type { RunSummary } from '../trace/setup.ts'
 import type { ComparisonRow, Experiment } from './explanation.ts'
 import {
@@ -32,16 +35,12 @@ export const inWords = (value: string): string =>
 export const isNotable = (before: number, after: number): boolean =>
   Math.abs(after - before) > 0.05 * Math.abs(before)
 
-/** The scenario's own metrics that differ notably, the main one first. */
-export function metricChanges({ document, run, baseline }: Experiment): ComparisonRow[] {
+/** The scenario's own metrics in both runs. */
+function comparedMetrics({ document, run, baseline }: Experiment): ComparisonRow[] {
   if (!baseline) return []
   const named = document.metrics
   return metricRows(rounded(baseline.summary.metrics), named, rounded(run.summary.metrics))
     .filter(({ name }) => named.length === 0 || named.some((each) => each.name === name))
-    .filter(({ name }) => {
-      const [before, after] = [baseline, run].map(({ summary }) => summary.metrics[name])
-      return typeof before !== 'number' || typeof after !== 'number' || isNotable(before, after)
-    })
     .filter(({ value, other }) => Math.max(value.length, other?.length ?? 0) <= LONGEST_VALUE)
     .map(({ name, label, value, other }) => ({
       metric: name,
@@ -49,6 +48,36 @@ export function metricChanges({ document, run, baseline }: Experiment): Comparis
       before: inWords(value),
       after: inWords(other ?? ''),
     }))
+}
+
+export function changedParameters({ document, run, baseline }: Experiment): Parameter[] {
+  if (!baseline) return []
+  const [before, after] = [baseline, run].map(({ inputs }) => valuesOf(document, inputs.parameters))
+  return document.switches.filter(({ key }) => before?.[key] !== after?.[key])
+}
+
+/** The numbers that the effects of the one changed parameter name. Its card shows one of them. */
+export function quantityRows(experiment: Experiment): ComparisonRow[] {
+  const [parameter, another] = changedParameters(experiment)
+  if (!parameter || another) return []
+  const rows = comparedMetrics(experiment)
+  return namedMetrics(experiment.document, parameter.key)
+    .filter((name) => typeof experiment.run.summary.metrics[name] === 'number')
+    .flatMap((name) => rows.filter(({ metric }) => metric === name))
+}
+
+/** The metrics that differ notably: the parameter's quantities, and then the others in the scenario's order. */
+export function metricChanges(experiment: Experiment): ComparisonRow[] {
+  const { run, baseline } = experiment
+  const quantities = quantityRows(experiment)
+  const others = comparedMetrics(experiment).filter(
+    ({ metric }) => !quantities.some((each) => each.metric === metric),
+  )
+  return [...quantities, ...others]
+    .filter(({ metric = '' }) => {
+      const [before, after] = [baseline, run].map((each) => each?.summary.metrics[metric])
+      return typeof before !== 'number' || typeof after !== 'number' || isNotable(before, after)
+    })
     .filter(({ before, after }) => before !== after)
     .slice(0, MOST_ROWS)
 }

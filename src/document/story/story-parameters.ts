@@ -1,4 +1,4 @@
-/** Which of a lesson's parameters its story is about. */
+/** Which of a lesson's parameters its story is about, and the metrics that each one moves. */
 import type { Parameter, ScenarioDocument } from '../document.ts'
 import { changedParameters } from '../parameters.ts'
 
@@ -17,4 +17,10 @@ export function storyParameters(document: ScenarioDocument): Parameter[] {
     .flatMap((each) => ('set' in each ? Object.keys(each.set) : []))
   const used = new Set([...overridden, ...tested, ...suggested])
   return document.switches.filter(({ key }) => key !== 'byHand' && used.has(key))
+}
+
+/** The metrics that the parameter's effects name, in the author's order. */
+export function namedMetrics({ effects = [] }: ScenarioDocument, key: string): string[] {
+  const comparisons = effects.flatMap((effect) => (effect.switch === key ? effect.when : []))
+  return [...new Set(comparisons.flatMap((each) => ('metric' in each ? each.metric : [])))]
 }

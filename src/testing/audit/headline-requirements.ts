@@ -39,7 +39,7 @@ const subjectOf = ({ operations, screen }: Given): Timed | undefined =>
 /** Whether the headline is the subject's, and neither a written outcome nor a metric. */
 const isSubjects = ({ document, screen, hasNewValue }: Given): boolean =>
   !document.outcomes?.some(({ title }) => title === screen.headline) &&
-  !(hasNewValue && screen.headline.includes(' → '))
+  !(hasNewValue && / → |: still /.test(screen.headline))
 
 function showsDuration(cell: string, operation: Timed | undefined): boolean {
   const [amount = '', unit = ''] = cell.replaceAll(',', '').split(/\s/)
