@@ -24,6 +24,10 @@ export interface MetricRow {
   readonly differs: boolean
 }
 
+/** A shift of a few percent is mostly chance, and would pass for the value's effect. */
+export const isNotable = (before: number, after: number): boolean =>
+  Math.abs(after - before) > 0.05 * Math.abs(before)
+
 export function metricRows(
   metrics: Metrics,
   named: readonly NamedMetric[],

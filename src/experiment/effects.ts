@@ -1,4 +1,5 @@
 /** Chooses the sentence that a lesson's author wrote on why a new value moves the result, if it is true of the two runs. */
+import { isNotable } from '../analysis/metrics-view.ts'
 import { isTrue } from '../analysis/story/facts.ts'
 import { fillKnownSentences } from '../analysis/story/placeholders.ts'
 import type { Comparison, Effect, Fact, Movement, ScenarioDocument } from '../document/document.ts'
@@ -11,7 +12,6 @@ import type { ExplainedRun } from './explanation.ts'
 import { figuresOf } from './outcomes.ts'
 import type { Account } from './result.ts'
 import { paragraphs } from './sentences.ts'
-import { isNotable } from './table.ts'
 
 export interface ComparedRun {
   readonly inputs: RunInputs

@@ -1,5 +1,5 @@
 /** The figures under a headline: the metrics that a value moves, a delay, or the results of the user's calls. */
-import { metricRows } from '../analysis/metrics-view.ts'
+import { isNotable, metricRows } from '../analysis/metrics-view.ts'
 import { brief, length, moment } from '../analysis/wording/numbers.ts'
 import type { Parameter } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
@@ -30,10 +30,6 @@ const rounded = (metrics: RunSummary['metrics']): RunSummary['metrics'] =>
 /** Turns a metric's value such as `maybe-executed` into words. */
 export const inWords = (value: string): string =>
   /^[a-z-]+$/.test(value) ? value.replaceAll('-', ' ') : value
-
-/** A shift of a few percent is mostly chance, and would pass for the value's effect. */
-export const isNotable = (before: number, after: number): boolean =>
-  Math.abs(after - before) > 0.05 * Math.abs(before)
 
 /** The scenario's own metrics in both runs. */
 function comparedMetrics({ document, run, baseline }: Experiment): ComparisonRow[] {

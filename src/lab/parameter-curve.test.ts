@@ -10,10 +10,20 @@ const lesson = (id: string) => library.find((each) => each.id === id) as Scenari
 
 test('the quantity is the first metric that the effects name, or else the scenario’s first', () => {
   const document = lesson('andrew-or-nfs')
-  expect(quantityOf(document, 'serverSpeedup').name).toBe('serverCpuPercent')
+  expect(quantityOf(document, 'serverSpeedup').name).toBe('benchmarkSeconds')
   const plain = { ...document, effects: [] }
   expect(quantityOf(plain, 'serverSpeedup')).toBe(document.metrics[0])
   expect(quantityOf({ ...plain, metrics: [] }, 'serverSpeedup').name).toBe('simulatedMs')
+})
+
+test.each([
+  ['bare-timeout', 'falseSuspicions'],
+  ['reply-pending', 'replyPendingFrames'],
+])('with %s, the quantity is the named metric that moves', (liveness, name) => {
+  const document = lesson('slow-or-dead')
+  const inputs = { ...defaultInputs(document), parameters: { liveness } }
+  const points = simulateCurve(document, inputs, parameterOf(document, 'serviceMs', ''))
+  expect(quantityOf(document, 'serviceMs', points).name).toBe(name)
 })
 
 test('a slider’s values are distinct, allowed, and span its range', () => {

@@ -1,4 +1,5 @@
 /** The curve under a parameter: the quantity that it shows, the values that it tries, and what each run contributes. */
+import { isNotable } from '../analysis/metrics-view.ts'
 import type {
   Effect,
   MetricSpec,
@@ -6,6 +7,7 @@ import type {
   Parameter,
   ScenarioDocument,
 } from '../document/document.ts'
+import { namedMetrics } from '../document/story/story-parameters.ts'
 import type { ParameterValue, RunInputs } from '../trace/run-inputs.ts'
 import type { RunSummary } from '../trace/setup.ts'
 import type { Metrics } from './run-request.ts'
@@ -32,14 +34,28 @@ export interface CurvePoint {
 export const metricsNamedBy = ({ when }: Effect): string[] =>
   when.flatMap((each) => ('metric' in each ? each.metric : []))
 
-/** The first metric that the parameter's effects name, or else the scenario's first. */
-export function quantityOf(document: ScenarioDocument, key: string): MetricSpec {
+/** Whether a metric differs notably among the points that have it. */
+export function moves({ name }: MetricSpec, points: readonly CurvePoint[]): boolean {
+  const results = points.flatMap(({ metrics }) => metrics[name] ?? [])
+  if (new Set(results).size < 2) return false
+  const numbers = results.filter((each) => typeof each === 'number')
+  return numbers.length < results.length || isNotable(Math.min(...numbers), Math.max(...numbers))
+}
+
+/**
+ * The first metric that the parameter's effects name, or else the scenario's first. A parameter acts on different metrics
+ * in different steps, so a named one that moves among the points comes before one that does not.
+ */
+export function quantityOf(
+  document: ScenarioDocument,
+  key: string,
+  points: readonly CurvePoint[] = [],
+): MetricSpec {
   const measured = metricsOf(document).filter(({ kind }) => kind === 'run')
-  const named = (document.effects ?? [])
-    .filter((effect) => effect.switch === key)
-    .flatMap(metricsNamedBy)
-    .flatMap((name) => measured.filter((each) => each.name === name))
-  return (named[0] ?? measured[0]) as MetricSpec
+  const named = namedMetrics(document, key).flatMap((name) =>
+    measured.filter((each) => each.name === name),
+  )
+  return (named.find((each) => moves(each, points)) ?? named[0] ?? measured[0]) as MetricSpec
 }
 
 /** The values lie closer together at the low end, where most quantities change fastest. */
