@@ -40,6 +40,9 @@ export const stays = moving('stays')
 export const follows = moving('follows')
 export const opposes = moving('opposes')
 
+/** The new run has a value for the metric. At the head of a parameter's first effect, it chooses the card's quantity. */
+export const measured = (metric: string): Comparison => ({ metric, is: '!=', value: 'none' })
+
 /** The check fails in the new run, and not in the baseline. */
 export const breaks = (check: string): Comparison => ({ check, fails: true })
 export const repairs = (check: string): Comparison => ({ check, fails: false })

@@ -4,19 +4,21 @@ import {
   type Effect,
   falls,
   follows,
+  measured,
   opposes,
   rises,
+  stays,
   whenChanged,
   whenLowered,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
-import { is } from '../../../../document/authoring/shorthand.ts'
+import { is, isNot } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
     'design',
     'nfs',
-    [rises('serverCalls'), before(is('design', 'afs-2'))],
+    [measured('benchmarkSeconds'), rises('serverCalls'), before(is('design', 'afs-2'))],
     'An NFS client works inside the kernel, which is faster while the server has time to spare. But it must keep validating its copies, so it calls the server far more often.',
   ),
   whenSet(
@@ -39,7 +41,7 @@ export const effects: readonly Effect[] = [
   ),
   whenChanged(
     'loadUnits',
-    [follows('serverCalls'), is('design', 'nfs')],
+    [measured('benchmarkSeconds'), follows('serverCalls'), is('design', 'nfs')],
     'Every NFS client keeps validating its copies, so each adds much load. The workstations queue for the server’s processor.',
   ),
   whenChanged(
@@ -70,8 +72,13 @@ export const effects: readonly Effect[] = [
     'A client must validate its copy whenever the callback has expired. The shorter the lifetime, the more AFS-2 behaves like a system without callbacks.',
   ),
   whenChanged(
+    'callbackSeconds',
+    [stays('staleReads'), isNot('design', 'afs-2')],
+    'Only AFS-2 has callbacks, and this run uses another design.',
+  ),
+  whenChanged(
     'serverSpeedup',
-    [opposes('serverCpuPercent')],
+    [measured('benchmarkSeconds'), opposes('serverCpuPercent')],
     'The server gets the same work to do, so the faster its processor, the smaller the share of the time for which it is busy.',
   ),
 ]

@@ -3,11 +3,13 @@ import {
   falls,
   follows,
   rises,
+  stays,
   whenChanged,
   whenLowered,
   whenRaised,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
+import { atMost } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
@@ -31,6 +33,11 @@ export const effects: readonly Effect[] = [
     'residentPages',
     [rises('pageFaults')],
     'The object no longer fits into memory, so pages are evicted before the scan comes back to them.',
+  ),
+  whenChanged(
+    'residentPages',
+    [stays('pageFaults'), atMost('pages', 3)],
+    'The whole object fits into memory either way, so no page is evicted.',
   ),
   whenSet(
     'access',

@@ -73,6 +73,11 @@ export const effects: readonly Effect[] = [
     'The sequencer waits for r members to acknowledge a message before anybody delivers it. Each of these ACKs is a further frame.',
   ),
   whenChanged(
+    'resilience',
+    [stays('messagesLost'), is('ordering', 'off')],
+    'Without ordering there is no sequencer to wait for copies, so each member delivers a message as it arrives.',
+  ),
+  whenChanged(
     'lossPercent',
     [follows('retransmitRequests'), isNot('ordering', 'off')],
     'A member that misses a message sees a gap in the sequence numbers. It holds later messages back, and asks for the missing one.',

@@ -5,6 +5,7 @@ import {
   type Effect,
   falls,
   follows,
+  measured,
   repairs,
   stays,
   whenChanged,
@@ -29,7 +30,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'replyAfterDisk',
     'off',
-    [breaks('saved-survives')],
+    [measured('recoveredState'), breaks('saved-survives')],
     'The name refers to a version that is only in F1’s memory, and the crash erases it.',
   ),
   whenSet(
@@ -41,7 +42,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'replyAfterDisk',
     'off',
-    [differs('memoryAloneSeconds')],
+    [measured('transferMs'), differs('memoryAloneSeconds')],
     'F1 answers before the version is on its disk. Until it is written, it exists only in memory, where a crash could erase it.',
   ),
   whenRaised(

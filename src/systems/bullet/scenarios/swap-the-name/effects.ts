@@ -32,7 +32,7 @@ export const effects: readonly Effect[] = [
   ),
   whenChanged(
     'servers',
-    [follows('updateMs')],
+    [follows('updateMs'), { never: { kind: 'crash' } }],
     'With two directory servers, a swap is acknowledged only after the other server has been told of it too.',
   ),
 ]

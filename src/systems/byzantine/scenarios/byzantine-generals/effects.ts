@@ -3,6 +3,7 @@ import {
   differs,
   type Effect,
   follows,
+  measured,
   repairs,
   stays,
   whenChanged,
@@ -10,13 +11,13 @@ import {
   whenRaised,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
-import { atLeast, is } from '../../../../document/authoring/shorthand.ts'
+import { atLeast, is, isNot, metricIs } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
     'algorithm',
     'sm',
-    [repairs('interactive-consistency')],
+    [measured('violatedConditionState'), repairs('interactive-consistency')],
     'A traitor cannot forge a loyal general’s signature, so a lieutenant rejects an altered order instead of counting it as a vote.',
   ),
   whenSet(
@@ -30,6 +31,19 @@ export const effects: readonly Effect[] = [
     [differs('messagesSent')],
     'With oral messages, every order is relayed in every round. With signatures, a lieutenant relays a value only the first time that it sees it.',
   ),
+  whenChanged(
+    'n',
+    [
+      measured('messagesSent'),
+      is('tie', 'commander'),
+      is('commander', 'traitor'),
+      is('algorithm', 'om'),
+      is('m', 1),
+      is('traitors', 0),
+      metricIs('violatedConditionState', '=', 'agreement'),
+    ],
+    'The commander splits an even number of lieutenants in half, so every vote is a tie. Each then obeys its own order, however many generals there are.',
+  ),
   whenLowered(
     'n',
     [breaks('interactive-consistency'), is('algorithm', 'om')],
@@ -37,7 +51,7 @@ export const effects: readonly Effect[] = [
   ),
   whenRaised(
     'n',
-    [repairs('interactive-consistency'), is('algorithm', 'om')],
+    [repairs('interactive-consistency'), is('algorithm', 'om'), isNot('tie', 'commander')],
     'There are now enough loyal generals for the true votes to outweigh the lies.',
   ),
   whenChanged(
@@ -73,7 +87,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'commander',
     'traitor',
-    [breaks('interactive-consistency')],
+    [measured('violatedConditionState'), breaks('interactive-consistency')],
     'The commander gives different orders to different lieutenants. Counting the commander, there are now more traitors than these generals and rounds can tolerate.',
   ),
   whenSet(
@@ -84,7 +98,7 @@ export const effects: readonly Effect[] = [
   ),
   whenRaised(
     'traitors',
-    [breaks('interactive-consistency')],
+    [measured('violatedConditionState'), breaks('interactive-consistency')],
     'There are now more traitors than these generals and rounds can tolerate, so the traitors can steer a loyal lieutenant to the wrong decision.',
   ),
   whenLowered(
@@ -92,9 +106,14 @@ export const effects: readonly Effect[] = [
     [repairs('interactive-consistency')],
     'Fewer lieutenants are traitors, so in this run they can no longer steer a loyal lieutenant to the wrong decision.',
   ),
+  whenRaised(
+    'traitors',
+    [metricIs('violatedConditionState', '=', 'neither')],
+    'The two conditions concern only loyal lieutenants. They hold if the lies fail to mislead those, but also if too few are left to be misled.',
+  ),
   whenChanged(
     'tie',
-    [repairs('interactive-consistency'), is('n', 3)],
+    [measured('violatedConditionState'), repairs('interactive-consistency'), is('n', 3)],
     'This rule gives the right decision in this run. But with three generals and oral messages, every rule fails in some other run.',
   ),
   whenChanged(

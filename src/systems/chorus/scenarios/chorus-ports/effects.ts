@@ -6,6 +6,7 @@ import {
   falls,
   follows,
   rises,
+  stays,
   whenChanged,
   whenLowered,
   whenSet,
@@ -101,5 +102,20 @@ export const effects: readonly Effect[] = [
     'removeAtMs',
     [differs('deliveriesPerMessage'), is('addressing', 'broadcast')],
     'A broadcast reaches only the ports that are in the group at the time, so S1 gets no message after it has left.',
+  ),
+  whenChanged(
+    'removeAtMs',
+    [stays('requestsLost'), is('addressing', 'port')],
+    'C sends to one port in this run, so it does not matter which ports are in the group.',
+  ),
+  whenChanged(
+    'removeAtMs',
+    [
+      stays('requestsLost'),
+      is('addressing', 'functional'),
+      atLeast('members', 2),
+      metricIs('requestsLost', '=', 0),
+    ],
+    'Any member of the group may take a message, so another one serves C when the port on S1 has left.',
   ),
 ]

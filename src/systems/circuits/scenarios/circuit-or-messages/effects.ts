@@ -3,6 +3,7 @@ import {
   type Effect,
   falls,
   follows,
+  measured,
   opposes,
   rises,
   stays,
@@ -21,7 +22,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'transport',
     'message',
-    [falls('setupMs')],
+    [measured('framesPerRequest'), falls('setupMs')],
     'Messages need no connection, so nothing is opened or closed. Each write arrives as one message.',
   ),
   whenSet(
@@ -60,6 +61,11 @@ export const effects: readonly Effect[] = [
     'The smaller the packets, the more of them the same bytes need, each with its own header and its own handling.',
   ),
   whenChanged(
+    'packetBytes',
+    [stays('framesPerRequest'), is('workload', 'question-and-answer')],
+    'The question and the answer each fit into one packet of either size.',
+  ),
+  whenChanged(
     'readBytes',
     [
       stays('framesPerRequest'),
@@ -68,6 +74,11 @@ export const effects: readonly Effect[] = [
       metricIs('buffersHeld', '=', 0),
     ],
     'A circuit keeps no boundaries between writes. The same packets arrive, and the read size only decides where B cuts the stream.',
+  ),
+  whenChanged(
+    'readBytes',
+    [stays('framesPerRequest'), is('transport', 'message')],
+    'A message is always received whole. Only the reader of a circuit chooses how much it takes.',
   ),
   whenChanged(
     'bufferPackets',
@@ -80,9 +91,19 @@ export const effects: readonly Effect[] = [
     'A circuit reserves a whole window of buffers, and a half-open one never frees them.',
   ),
   whenChanged(
+    'bufferPackets',
+    [stays('transferMs'), is('workload', 'question-and-answer')],
+    'Only one packet of data is on its way at a time, so one buffer is enough.',
+  ),
+  whenChanged(
     'sleepMs',
     [follows('transferMs'), is('transport', 'circuit')],
     'The data waits in B’s buffers until B wakes. If they fill up, the closed window holds A back, so nothing is lost.',
+  ),
+  whenChanged(
+    'sleepMs',
+    [follows('transferMs'), is('transport', 'message')],
+    'A message waits until B wakes and receives it, so B’s sleep adds to the time.',
   ),
   whenSet(
     'keepalive',

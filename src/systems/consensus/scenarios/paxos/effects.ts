@@ -2,6 +2,7 @@ import {
   breaks,
   type Effect,
   falls,
+  measured,
   repairs,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
@@ -10,7 +11,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'quorum',
     '1',
-    [breaks('agreement')],
+    [measured('values_chosen'), breaks('agreement')],
     'Two quorums of one need not share an acceptor, so the second proposer never hears of the first value.',
   ),
   whenSet(

@@ -4,6 +4,7 @@ import {
   type Effect,
   falls,
   follows,
+  measured,
   rises,
   stays,
   whenChanged,
@@ -15,7 +16,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'algorithm',
     'central',
-    [rises('handover')],
+    [measured('cost'), rises('handover')],
     'An entry costs three messages: REQUEST, GRANT and RELEASE. A handover goes through the server, so it takes two message delays: one for RELEASE, and then one for GRANT.',
   ),
   whenSet(

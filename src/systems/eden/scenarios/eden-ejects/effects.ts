@@ -3,6 +3,7 @@ import {
   differs,
   type Effect,
   falls,
+  measured,
   rises,
   stays,
   whenChanged,
@@ -13,7 +14,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'checkpoint',
     'each',
-    [rises('checkpoints')],
+    [measured('lettersLost'), rises('checkpoints')],
     'The mailbox writes its state to disk before it confirms each delivery. An OK now means that the message is safe, but each delivery waits for the disk.',
   ),
   whenSet(

@@ -4,6 +4,7 @@ import {
   type Effect,
   falls,
   follows,
+  measured,
   repairs,
   rises,
   stays,
@@ -29,7 +30,7 @@ export const effects: readonly Effect[] = [
   ),
   whenRaised(
     'cableMetres',
-    [breaks('every-collision-seen')],
+    [measured('silentLosses'), breaks('every-collision-seen')],
     'The round trip now takes longer than sending the frame. A station finishes before the other signal reaches it, and never learns of the collision.',
   ),
   whenLowered(
@@ -64,7 +65,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'padding',
     'off',
-    [breaks('every-collision-seen'), atMost('frameBytes', 63)],
+    [measured('silentLosses'), breaks('every-collision-seen'), atMost('frameBytes', 63)],
     'Without padding, the short frame ends before the other signal arrives, so its sender never learns of the collision.',
   ),
   whenSet(

@@ -3,11 +3,12 @@ import {
   falls,
   follows,
   rises,
+  stays,
   whenChanged,
   whenLowered,
   whenRaised,
 } from '../../../../document/authoring/effect-parts.ts'
-import { atMost } from '../../../../document/authoring/shorthand.ts'
+import { atLeast, atMost } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenRaised(
@@ -49,6 +50,11 @@ export const effects: readonly Effect[] = [
     'turnaroundMicros',
     [falls('luckiestToUnluckiestRatio'), atMost('stations', 4)],
     'The longer pause after each frame lets other stations start, so one station captures the cable less easily.',
+  ),
+  whenChanged(
+    'turnaroundMicros',
+    [stays('goodputMbps'), atLeast('stations', 20)],
+    'With so many stations, another one is ready to send whenever one pauses, so the cable stays busy. Which of them sends most is a matter of chance.',
   ),
   whenChanged(
     'runMs',

@@ -3,6 +3,7 @@ import {
   type Effect,
   falls,
   follows,
+  measured,
   rises,
   whenChanged,
   whenSet,
@@ -13,7 +14,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'policy',
     'polled',
-    [falls('repliesDiscarded')],
+    [measured('loadAtStart'), falls('repliesDiscarded')],
     'The user asks only the run server, so there are no offers to discard. Its table is only as fresh as its last poll.',
   ),
   whenSet(

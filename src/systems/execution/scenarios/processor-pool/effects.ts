@@ -3,20 +3,23 @@ import {
   breaks,
   type Effect,
   falls,
+  measured,
   opposes,
   rises,
+  stays,
   whenChanged,
   whenLowered,
   whenRaised,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
-import { is, isNot, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { atLeast, atMost, is, isNot, metricIs } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
     'processors',
     'private',
     [
+      measured('responseSeconds'),
       rises('idleWhileQueuedPercent'),
       isNot('happens', 'server-dies'),
       isNot('happens', 'server-returns'),
@@ -60,14 +63,37 @@ export const effects: readonly Effect[] = [
     'Fewer users submit less work to the same processors, so a job more often finds one idle.',
   ),
   whenChanged(
+    'users',
+    [
+      measured('responseSeconds'),
+      is('processors', 'private'),
+      atMost('users', 10),
+      before(atMost('users', 10)),
+      atLeast('pool', 10),
+      is('happens', 'nothing'),
+    ],
+    'Each user has a processor of their own, so users do not delay one another. The mean varies only because each user’s jobs are drawn at random.',
+  ),
+  whenChanged(
     'pool',
     [opposes('responseSeconds')],
     'The same jobs are spread over the processors. The fewer there are, the more often a job must wait behind another.',
   ),
+  whenChanged(
+    'pool',
+    [
+      stays('responseSeconds'),
+      is('processors', 'private'),
+      atMost('users', 10),
+      atLeast('pool', 10),
+      before(atLeast('pool', 10)),
+    ],
+    'Each user already has a processor, and may use no other, so the further ones stay idle.',
+  ),
   whenSet(
     'placements',
     'ignored',
-    [rises('idleWhileQueuedPercent')],
+    [measured('responseSeconds'), rises('idleWhileQueuedPercent')],
     'A processor looks idle until the next poll, so further jobs follow the first one there while other processors stay idle: the herd effect.',
   ),
   whenSet(

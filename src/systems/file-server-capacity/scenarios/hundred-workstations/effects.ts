@@ -4,6 +4,7 @@ import {
   type Effect,
   falls,
   follows,
+  measured,
   opposes,
   rises,
   stays,
@@ -31,7 +32,7 @@ export const effects: readonly Effect[] = [
   ),
   whenChanged(
     'servers',
-    [opposes('serverCpuPercent')],
+    [measured('responseMs'), opposes('serverCpuPercent')],
     'The workstations are divided among the servers. The more servers there are, the fewer requests queue at each processor.',
   ),
   whenLowered(

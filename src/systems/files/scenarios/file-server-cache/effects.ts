@@ -5,6 +5,7 @@ import {
   type Effect,
   falls,
   follows,
+  measured,
   repairs,
   rises,
   stays,
@@ -76,6 +77,11 @@ export const effects: readonly Effect[] = [
     'Blocks stay dirty for longer, so F’s crash finds acknowledged writes that are only in its memory.',
   ),
   whenChanged(
+    'delaySeconds',
+    [stays('bytesLost'), is('writes', 'through')],
+    'With write-through, a block is on the disk before F replies, so none stays dirty.',
+  ),
+  whenChanged(
     'clients',
     [follows('readMs')],
     'All clients share one server and one disk. The more of them there are, the longer each request queues behind the others.',
@@ -88,7 +94,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'power',
     'cut',
-    [breaks('answered-survives'), is('writes', 'delayed')],
+    [measured('bytesLost'), breaks('answered-survives'), is('writes', 'delayed')],
     'The crash erases F’s cache, and with it every dirty block, although those writes have been acknowledged.',
   ),
   whenSet(

@@ -3,12 +3,13 @@ import {
   type Effect,
   falls,
   follows,
+  measured,
   rises,
   stays,
   whenChanged,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
-import { atLeast } from '../../../../document/authoring/shorthand.ts'
+import { atLeast, is } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
@@ -41,7 +42,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'access',
     'random',
-    [falls('readAheadHits')],
+    [measured('pageMs'), falls('readAheadHits')],
     'F cannot predict the next READ, so it reads nothing ahead. Every miss costs the disk’s time plus the network’s.',
   ),
   whenSet(
@@ -51,8 +52,18 @@ export const effects: readonly Effect[] = [
     'F sees that the pages are read in order, and fetches the next one before it is asked for.',
   ),
   whenChanged(
+    'access',
+    [is('readAhead', 'off'), differs('cacheHitPercent')],
+    'Without read-ahead, F gains nothing from the order. But a random reader asks for some pages twice, and finds those in F’s cache.',
+  ),
+  whenChanged(
     'neighbourPagesPerSecond',
     [follows('concurrentPageMs')],
     'The more the other clients read, the more of their requests stand before D’s in the queue for F’s disk.',
+  ),
+  whenChanged(
+    'neighbourPagesPerSecond',
+    [stays('concurrentPageMs'), is('clients', 1)],
+    'D is the only diskless client in this run, so nobody reads at this rate.',
   ),
 ]

@@ -4,6 +4,7 @@ import {
   type Effect,
   falls,
   follows,
+  measured,
   opposes,
   rises,
   stays,
@@ -11,7 +12,7 @@ import {
   whenRaised,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
-import { atLeast, atMost, is, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { atLeast, atMost, is, isNot, metricIs } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
@@ -53,7 +54,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'restart',
     'silent',
-    [breaks('table-covers-belief'), is('policy', 'callback')],
+    [measured('staleReads'), breaks('table-covers-belief'), is('policy', 'callback')],
     'The reboot erases F’s callback table, so it sends no invalidation. The workstations take that silence to mean that nothing has changed.',
   ),
   whenSet(
@@ -79,6 +80,11 @@ export const effects: readonly Effect[] = [
     'A copy is used unchecked until it expires. The longer it lives, the fewer validations it needs, and the longer it can be stale.',
   ),
   whenChanged(
+    'timeoutSeconds',
+    [stays('staleReads'), isNot('policy', 'time-out')],
+    'Only the time-to-live policy lets a copy expire after this time, and this run uses another policy.',
+  ),
+  whenChanged(
     'workstations',
     [follows('staleReads')],
     'Each workstation has a copy of its own, and every one that misses a store goes on reading the old version.',
@@ -87,6 +93,11 @@ export const effects: readonly Effect[] = [
     'workstations',
     [follows('callbacksBroken'), metricIs('staleReads', '=', 0)],
     'F must invalidate the copy of every workstation that holds a callback before it acknowledges a store.',
+  ),
+  whenChanged(
+    'workstations',
+    [follows('validationFrames'), is('policy', 'check-on-open')],
+    'Each workstation asks F at every open of a cached file, so the validations grow with the workstations.',
   ),
   whenChanged(
     'opens',
@@ -109,9 +120,19 @@ export const effects: readonly Effect[] = [
     'A user’s own files are cached nowhere else. Only a save of the shared file makes F invalidate other copies.',
   ),
   whenChanged(
+    'sharedPercent',
+    [stays('callbacksBroken'), is('opens', 0)],
+    'This run has only the opens of the lesson’s story, and no further ones to which the share could apply.',
+  ),
+  whenChanged(
     'savePercent',
     [follows('callbacksBroken'), is('policy', 'callback')],
     'Every save of the shared file invalidates the other copies, which must then be fetched again.',
+  ),
+  whenChanged(
+    'savePercent',
+    [stays('callbacksBroken'), is('opens', 0)],
+    'This run has only the opens of the lesson’s story, and no further ones to which the share could apply.',
   ),
   whenChanged(
     'fanOut',

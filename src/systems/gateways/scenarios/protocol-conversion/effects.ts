@@ -49,7 +49,7 @@ export const effects: readonly Effect[] = [
   ),
   whenLowered(
     'wanKbps',
-    [metricIs('wanBusyPercent', '>', 90), differs('transferMs'), is('gateway', 'bridge')],
+    [differs('transferMs'), metricIs('wanBusyPercent', '>', 90), is('gateway', 'bridge')],
     'A packet’s round trip now outlasts the local timeout, so needless retransmissions fill the line.',
   ),
   whenChanged(
@@ -75,7 +75,12 @@ export const effects: readonly Effect[] = [
   whenChanged(
     'windowPackets',
     [opposes('transferMs'), stays('executions')],
-    'G2 sends one window, and then waits for an ACK. The smaller the window, the longer the line is idle in each round trip.',
+    'G2 sends one window, and then waits for an ACK. The smaller the window, the longer the line is idle in each round trip. A window gains no more once it holds the whole file or fills the line.',
+  ),
+  whenChanged(
+    'windowPackets',
+    [stays('transferMs'), is('gateway', 'bridge')],
+    'A bridge only passes the local protocol’s packets on, so it has no window of its own.',
   ),
   whenSet(
     'onReset',

@@ -6,13 +6,23 @@ import {
   whenChanged,
   whenLowered,
 } from '../../../../document/authoring/effect-parts.ts'
-import { is } from '../../../../document/authoring/shorthand.ts'
+import { atLeast, is } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenLowered(
     'members',
     [falls('membersMissedPercent'), is('members', 1)],
     'No other replica’s ACK can end the Send, so A retransmits each update until the only replica acknowledges it.',
+  ),
+  whenChanged(
+    'members',
+    [follows('membersMissedPercent'), atLeast('lossPercent', 1)],
+    'The more replicas there are, the more surely one of them ends the Send before A retransmits. The share of missed updates then approaches the loss rate, and varies around it by chance.',
+  ),
+  whenChanged(
+    'members',
+    [opposes('membersMissedPercent'), is('lossPercent', 0)],
+    'This run loses only the copies that the lesson has chosen, so the more replicas there are, the smaller their share.',
   ),
   whenChanged(
     'members',

@@ -7,6 +7,7 @@ import {
   follows,
   repairs,
   rises,
+  stays,
   whenChanged,
   whenLowered,
   whenRaised,
@@ -76,12 +77,17 @@ export const effects: readonly Effect[] = [
   whenSet(
     'suspendAtMs',
     0,
-    [falls('searchMs')],
-    'O no longer suspends the job, so the workers search without a pause.',
+    [rises('nodesExpanded'), metricIs('searchMs', '=', 'none')],
+    'O no longer suspends the job, so the workers search without a pause, and get further before it is destroyed.',
   ),
   whenRaised(
     'suspendAtMs',
-    [rises('searchMs'), before(is('suspendAtMs', 0))],
-    'O now suspends the job for a while, and a suspended worker does not search.',
+    [falls('nodesExpanded'), metricIs('searchMs', '=', 'none'), before(is('suspendAtMs', 0))],
+    'O now suspends the job for a while, and a suspended worker does not search. So the job has done less when it is destroyed.',
+  ),
+  whenChanged(
+    'suspendAtMs',
+    [stays('nodesExpanded'), stays('searchMs')],
+    'A suspended worker keeps its state, and goes on where it has stopped, so a pause costs the search no work.',
   ),
 ]

@@ -6,12 +6,13 @@ import {
   follows,
   opposes,
   rises,
+  stays,
   whenChanged,
   whenLowered,
   whenRaised,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
-import { is } from '../../../../document/authoring/shorthand.ts'
+import { is, isNot } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
@@ -48,6 +49,11 @@ export const effects: readonly Effect[] = [
     [follows('kReachedMs'), is('class', 'k')],
     'A waits for the k-th fastest reply, so the larger k is, the longer it waits.',
   ),
+  whenChanged(
+    'k',
+    [stays('timeouts'), isNot('class', 'k')],
+    'In this run A waits for no reply, one or all of them, so k does not decide when it goes on.',
+  ),
   whenLowered(
     'members',
     [rises('timeouts'), is('class', 'k')],
@@ -66,7 +72,7 @@ export const effects: readonly Effect[] = [
   whenChanged(
     'lossPercent',
     [follows('timeouts')],
-    'A lost update and a lost reply look alike to A. Whenever too few replies arrive, it times out and sends the update again.',
+    'A lost update and a lost reply look alike to A. Whenever too few replies arrive, it times out and sends the update again. The losses are random, so the count rises unevenly.',
   ),
   whenChanged(
     'lossPercent',

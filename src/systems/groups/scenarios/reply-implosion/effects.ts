@@ -4,16 +4,18 @@ import {
   follows,
   opposes,
   rises,
+  stays,
   whenChanged,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
+import { is } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
     'jitter',
     'on',
     [falls('repliesLost')],
-    'Each member waits a random time, so the replies are spread out, and A can empty its buffers between them.',
+    'Each member waits a random time, so the replies are spread out, and A can empty its buffers between them. The delays are random, so a few replies may still arrive together.',
   ),
   whenSet(
     'jitter',
@@ -30,6 +32,11 @@ export const effects: readonly Effect[] = [
     'replyJitterMs',
     [follows('allRepliesMs')],
     'A member may wait for up to the maximum jitter, so the last reply comes at about that time.',
+  ),
+  whenChanged(
+    'replyJitterMs',
+    [stays('repliesLost'), is('jitter', 'off')],
+    'Jitter is off in this run, so every member replies at once. Turn it on to use this delay.',
   ),
   whenChanged(
     'members',

@@ -3,6 +3,7 @@ import {
   breaks,
   type Effect,
   falls,
+  measured,
   rises,
   stays,
   whenChanged,
@@ -10,7 +11,7 @@ import {
   whenRaised,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
-import { metricIs } from '../../../../document/authoring/shorthand.ts'
+import { is, metricIs } from '../../../../document/authoring/shorthand.ts'
 
 const returns = (balance: number) => metricIs('returnedBalance', '=', balance)
 
@@ -36,7 +37,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'operation',
     'idempotent',
-    [stays('executions'), metricIs('executions', '>', 1)],
+    [measured('returnedBalance'), stays('executions'), metricIs('executions', '>', 1)],
     'S still executes the request more than once, but the balance ends at 105 however often it is set. An idempotent request is safe to repeat.',
   ),
   whenSet(
@@ -83,5 +84,10 @@ export const effects: readonly Effect[] = [
     'alienRetentionMs',
     [falls('executions')],
     'The filter’s entry now outlives A’s timeout, so S recognises the retransmission and resends the saved reply.',
+  ),
+  whenChanged(
+    'alienRetentionMs',
+    [stays('executions'), is('duplicateTable', 'off')],
+    'Without a duplicate filter, S saves no reply, so there is nothing to keep.',
   ),
 ]

@@ -4,6 +4,7 @@ import {
   type Effect,
   falls,
   follows,
+  measured,
   repairs,
   rises,
   stays,
@@ -29,7 +30,12 @@ export const effects: readonly Effect[] = [
   whenSet(
     'direction',
     'write',
-    [differs('pageWriteMs'), stays('framesPerPage'), is('segments', 'on')],
+    [
+      measured('framesPerPage'),
+      differs('pageWriteMs'),
+      stays('framesPerPage'),
+      is('segments', 'on'),
+    ],
     'The page now travels with the request instead of the reply. The same number of packets carries the same data, so a write costs as much as a read.',
   ),
   whenSet(

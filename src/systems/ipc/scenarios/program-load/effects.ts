@@ -11,7 +11,7 @@ import {
   whenRaised,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
-import { is, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { is, isNot, metricIs } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
@@ -95,6 +95,11 @@ export const effects: readonly Effect[] = [
     'windowPackets',
     [stays('loadMs'), is('protocol', 'window'), metricIs('packetsResent', '=', 0)],
     'Two packets in flight already let both machines copy at the same time, so a larger window gains little here.',
+  ),
+  whenChanged(
+    'windowPackets',
+    [stays('loadMs'), isNot('protocol', 'window')],
+    'Only the window protocol has a window, and this run uses another protocol.',
   ),
   whenSet(
     'onError',

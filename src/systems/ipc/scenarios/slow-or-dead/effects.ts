@@ -6,12 +6,13 @@ import {
   falls,
   follows,
   rises,
+  stays,
   whenChanged,
   whenLowered,
   whenRaised,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
-import { is, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { is, isNot, metricIs } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
@@ -109,6 +110,16 @@ export const effects: readonly Effect[] = [
     'retriesMax',
     [follows('detectionMs')],
     'A gives up only when all of its retries have gone unanswered, so each further retry delays the suspicion by one timeout.',
+  ),
+  whenChanged(
+    'retriesMax',
+    [
+      stays('falseSuspicions'),
+      isNot('liveness', 'bare-timeout'),
+      is('world', 'slow'),
+      metricIs('clientOutcomeState', '=', 'executed'),
+    ],
+    'Only unanswered retries count. S’s kernel answers while the job runs, so A does not reach the limit.',
   ),
   whenSet(
     'orphanExtermination',

@@ -1,19 +1,24 @@
-import { type Effect, follows, whenChanged } from '../../../../document/authoring/effect-parts.ts'
+import {
+  type Effect,
+  follows,
+  measured,
+  whenChanged,
+} from '../../../../document/authoring/effect-parts.ts'
 
 export const effects: readonly Effect[] = [
   whenChanged(
     'protocolMicros',
-    [follows('protocolMs')],
+    [measured('nullRpcMs'), follows('protocolMs')],
     'The request and the reply each pass through the protocol code, and nothing overlaps with it. The call’s time changes by twice the difference.',
   ),
   whenChanged(
     'schedulingMicros',
-    [follows('schedulingMs')],
+    [measured('nullRpcMs'), follows('schedulingMs')],
     'A call wakes two processes, first the server and then the client. Its time changes by twice the difference.',
   ),
   whenChanged(
     'hardwareMicros',
-    [follows('hardwareMs')],
+    [measured('nullRpcMs'), follows('hardwareMs')],
     'The request and the reply each cross the network once. The time for protocol and scheduling stays, however fast the hardware is.',
   ),
   whenChanged(

@@ -6,10 +6,11 @@ import {
   follows,
   opposes,
   rises,
+  stays,
   whenChanged,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
-import { is } from '../../../../document/authoring/shorthand.ts'
+import { is, isNot } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
@@ -54,8 +55,18 @@ export const effects: readonly Effect[] = [
     'Every message between the daemons pays for each of these layers, so removing one saves its cost on every leg of the call.',
   ),
   whenChanged(
+    'layersRemoved',
+    [stays('invocationMs'), isNot('build', 'hosted')],
+    'Only the hosted system has these layers, and this run uses a kernel of its own.',
+  ),
+  whenChanged(
     'slowDaemonMs',
     [follows('invocationMs')],
     'The daemons relay a request one after another, so a delay in any of them adds to every read.',
+  ),
+  whenChanged(
+    'slowDaemonMs',
+    [stays('invocationMs'), isNot('build', 'hosted')],
+    'Only the hosted system has daemons, and this run uses a kernel of its own.',
   ),
 ]

@@ -5,6 +5,7 @@ import {
   falls,
   follows,
   rises,
+  stays,
   whenChanged,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
@@ -79,5 +80,10 @@ export const effects: readonly Effect[] = [
     'dirtyKBps',
     [follows('freezeMs'), is('method', 'pre-copy')],
     'A page that changes during a round must be sent again. The faster the program writes, the more pages are still dirty when it is frozen.',
+  ),
+  whenChanged(
+    'dirtyKBps',
+    [stays('freezeMs'), is('method', 'freeze-and-copy')],
+    'The program is frozen during the whole copy, so it changes no page that has been sent.',
   ),
 ]

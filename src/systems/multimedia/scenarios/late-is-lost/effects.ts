@@ -68,7 +68,12 @@ export const effects: readonly Effect[] = [
   whenChanged(
     'keyframeEvery',
     [follows('framesSpoiled')],
-    'A missed frame spoils the differences that follow it until the next key frame, so the interval sets how long the damage lasts.',
+    'A missed frame spoils the differences that follow it until the next key frame, so the interval limits how long the damage lasts. Within that limit, it depends on where the miss falls.',
+  ),
+  whenChanged(
+    'keyframeEvery',
+    [stays('framesSpoiled'), is('compressionRatio', 1)],
+    'The video is not compressed in this run, so every frame is a whole picture.',
   ),
   whenSet(
     'compilation',
@@ -96,6 +101,16 @@ export const effects: readonly Effect[] = [
     'processors',
     [rises('lateBlocksPercent'), is('compilation', 'on')],
     'The decoder must share a processor with the compiler, so frames wait while the compiler uses up its time slice.',
+  ),
+  whenChanged(
+    'processors',
+    [stays('lateBlocksPercent'), is('compilation', 'off')],
+    'No compilation runs, so the decoder already has a processor to itself.',
+  ),
+  whenChanged(
+    'processors',
+    [stays('lateBlocksPercent'), is('realTimeClass', 'on')],
+    'The decoder preempts the compiler, so it need not wait even on a single processor.',
   ),
   whenSet(
     'realTimeClass',

@@ -58,6 +58,11 @@ export const effects: readonly Effect[] = [
     'F admits a viewer, and gives it buffers, as long as admission control finds room for one more read in each period.',
   ),
   whenChanged(
+    'streams',
+    [stays('streamsAdmitted'), is('admission', 'on'), metricIs('streamsAdmitted', '<', 19)],
+    'The disk has no room for another read in each period, so F refuses the further viewers.',
+  ),
+  whenChanged(
     'streamKbps',
     [opposes('streamsAdmitted'), is('admission', 'on')],
     'The faster a film plays, the sooner a block runs out. The period is shorter, so fewer worst-case reads fit into it.',

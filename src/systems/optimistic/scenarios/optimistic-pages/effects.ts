@@ -4,6 +4,7 @@ import {
   type Effect,
   falls,
   follows,
+  measured,
   repairs,
   rises,
   whenChanged,
@@ -39,7 +40,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'testAndSet',
     'split',
-    [breaks('one-chain')],
+    [measured('lostUpdates'), breaks('one-chain')],
     'Both commits pass the test before either is set. Each becomes the successor of the same version, and neither is validated against the other.',
   ),
   whenSet(

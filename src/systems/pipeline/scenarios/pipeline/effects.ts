@@ -19,6 +19,11 @@ export const effects: readonly Effect[] = [
     'Stages that share a processor take turns, so their times add up. Only those on different processors work at once.',
   ),
   whenChanged(
+    'processors',
+    [stays('throughputPerSecond'), atLeast('processors', 2), before(atLeast('processors', 2))],
+    'The busiest processor sets the pace, and it has about as much work for each record as before.',
+  ),
+  whenChanged(
     'readMs',
     [opposes('throughputPerSecond'), is('processors', 4)],
     'Every record passes through the read stage. When that is the slowest stage, the others wait for it, and it sets the pace of the whole pipeline.',

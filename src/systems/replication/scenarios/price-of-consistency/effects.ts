@@ -3,6 +3,7 @@ import {
   type Effect,
   falls,
   follows,
+  measured,
   repairs,
   rises,
   whenChanged,
@@ -16,7 +17,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'scheme',
     'lazy',
-    [breaks('reads-latest')],
+    [measured('staleReads'), breaks('reads-latest')],
     'A write commits at one replica, which passes it on later. Until then, a read at another replica returns the old version.',
   ),
   whenSet(
@@ -51,7 +52,7 @@ export const effects: readonly Effect[] = [
   ),
   whenLowered(
     'r',
-    [breaks('reads-latest'), isNot('happens', 'comes-back-empty')],
+    [measured('staleReads'), breaks('reads-latest'), isNot('happens', 'comes-back-empty')],
     'R + W is no longer greater than N, so a read quorum can miss every replica that has the latest write.',
   ),
   whenRaised(
@@ -116,7 +117,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'writeBack',
     'on',
-    [repairs('linearizable')],
+    [measured('readInversions'), repairs('linearizable')],
     'Before it returns, a read makes sure that a write quorum has the version that it has found, so no later read can find an older one.',
   ),
   whenSet(

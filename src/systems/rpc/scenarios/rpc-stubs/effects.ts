@@ -3,6 +3,7 @@ import {
   breaks,
   differs,
   type Effect,
+  measured,
   repairs,
   rises,
   whenSet,
@@ -13,7 +14,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'conversion',
     'off',
-    [breaks('round-trip')],
+    [measured('remoteResultState'), breaks('round-trip')],
     'A stores the least significant byte first, and S the most significant. Without conversion, S reads the same bytes as other numbers.',
   ),
   whenSet(

@@ -11,7 +11,7 @@ import {
   whenRaised,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
-import { is, isNot } from '../../../../document/authoring/shorthand.ts'
+import { atLeast, atMost, is, isNot } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
@@ -63,6 +63,16 @@ export const effects: readonly Effect[] = [
     [follows('serverHoldMs'), isNot('dialect', 'amoeba')],
     'In V and Birrell–Nelson, it is the client’s next call that frees a saved reply, so the reply is kept through the pause.',
   ),
+  whenChanged(
+    'thinkMs',
+    [stays('packetsPerCall'), is('dialect', 'amoeba'), atLeast('requests', 2)],
+    'Amoeba acknowledges every reply at once, so it does not matter when the next call comes.',
+  ),
+  whenChanged(
+    'thinkMs',
+    [stays('packetsPerCall'), is('requests', 1)],
+    'This run has only one call, and so no pause between calls.',
+  ),
   whenRaised(
     'moveAfter',
     [rises('rpcFailures'), before(is('moveAfter', 0))],
@@ -72,5 +82,10 @@ export const effects: readonly Effect[] = [
     'moveAfter',
     [rises('locateFrames'), is('dialect', 'amoeba'), before(is('moveAfter', 0))],
     'Amoeba addresses a port. The old machine answers NOT-HERE, and the client’s kernel locates the port again, so no call fails.',
+  ),
+  whenChanged(
+    'moveAfter',
+    [stays('rpcFailures'), atMost('requests', 2), atLeast('moveAfter', 2)],
+    'A client makes no call after that many in this run, so it never meets the move.',
   ),
 ]

@@ -5,11 +5,12 @@ import {
   falls,
   rises,
   stays,
+  whenChanged,
   whenLowered,
   whenRaised,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
-import { is, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { is, isNot, metricIs } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
@@ -45,6 +46,11 @@ export const effects: readonly Effect[] = [
     'checkBits',
     [breaks('rights-shrink'), is('attack', 'guess')],
     'The check has so few possible values that Mallory finds the right one by trying them in turn.',
+  ),
+  whenChanged(
+    'checkBits',
+    [stays('forgeriesAccepted'), isNot('attack', 'guess')],
+    'A longer check protects against guessing, and Mallory does not try one value after another in this run.',
   ),
   whenSet(
     'transfer',

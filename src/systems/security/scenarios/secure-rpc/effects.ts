@@ -6,11 +6,12 @@ import {
   repairs,
   rises,
   stays,
+  whenChanged,
   whenLowered,
   whenRaised,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
-import { is, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { atLeast, is, metricIs } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
@@ -104,5 +105,16 @@ export const effects: readonly Effect[] = [
     'calls',
     [rises('packetsPerCall'), is('calls', 1)],
     'The only call is also the first of its conversation, so it pays for CHALLENGE and RESPONSE.',
+  ),
+  whenChanged(
+    'calls',
+    [
+      stays('packetsPerCall'),
+      is('challenge', 'on'),
+      atLeast('calls', 2),
+      before(atLeast('calls', 2)),
+      metricIs('packetsPerCall', '=', 2),
+    ],
+    'Only the first call of a conversation is challenged. Each later one takes two packets, however many there are.',
   ),
 ]

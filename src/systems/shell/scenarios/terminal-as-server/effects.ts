@@ -36,9 +36,19 @@ export const effects: readonly Effect[] = [
     'Each program keeps a request for a line waiting at W, which takes frames even while it has no input.',
   ),
   whenChanged(
+    'hosts',
+    [stays('framesPerLine'), is('style', 'circuit')],
+    'Each keystroke and its echo cross the network, whichever host gets the line.',
+  ),
+  whenChanged(
     'lines',
     [opposes('framesPerLine'), is('style', 'server')],
     'The programs’ first requests are sent however few lines are typed, so the more lines there are, the smaller their share.',
+  ),
+  whenChanged(
+    'lines',
+    [stays('framesPerLine'), is('style', 'circuit')],
+    'Each keystroke and its echo cross the network, so every line costs the same.',
   ),
   whenSet(
     'handover',

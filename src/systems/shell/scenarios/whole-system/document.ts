@@ -153,10 +153,10 @@ export const wholeSystem = scenarioDocument({
     { name: 'building', begins: { kind: 'taskBegun', entity: 'P*' } },
   ],
   metrics: [
+    metric('scriptMs', 'Time spent in commands', 'ms'),
     metric('commandsRun', 'Commands'),
     metric('commandsFailed', 'Commands that failed'),
     metric('recipesRetried', 'Recipes retried'),
-    metric('scriptMs', 'Time spent in commands', 'ms'),
   ],
   sessionParameters: { fanOut: 'parallel', dirtyKBps: 80 },
   formerSessionParameters: [{ fanOut: 'parallel' }],

@@ -2,6 +2,7 @@ import {
   type Effect,
   falls,
   follows,
+  measured,
   rises,
   stays,
   whenChanged,
@@ -13,7 +14,7 @@ import {
 export const effects: readonly Effect[] = [
   whenLowered(
     'workstations',
-    [falls('commandsRun')],
+    [measured('scriptMs'), falls('commandsRun')],
     'The lesson types one of its commands on W2, which no longer exists. The others need no second workstation.',
   ),
   whenRaised(

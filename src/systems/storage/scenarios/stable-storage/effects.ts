@@ -4,6 +4,7 @@ import {
   differs,
   type Effect,
   falls,
+  measured,
   repairs,
   stays,
   whenChanged,
@@ -34,7 +35,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'cleanupCompares',
     'off',
-    [breaks('pair-equal')],
+    [measured('recoveredState'), breaks('pair-equal')],
     'The crash falls between the two writes. Both checksums are right, so Cleanup leaves one copy new and the other old.',
   ),
   whenSet(

@@ -5,7 +5,9 @@ import {
   type Effect,
   falls,
   follows,
+  measured,
   opposes,
+  stays,
   whenChanged,
   whenLowered,
   whenSet,
@@ -71,7 +73,12 @@ export const effects: readonly Effect[] = [
   ),
   whenChanged(
     'grain',
-    [opposes('contextSwitches'), is('notation', 'implicit')],
-    'Each fork costs as much as 20 additions. The smaller the pieces, the more forks and context switches the same sum needs.',
+    [measured('speedupRatio'), opposes('contextSwitches'), is('notation', 'implicit')],
+    'Each fork costs as much as 20 additions. The smaller the pieces, the more forks and context switches the same sum needs. But with fewer pieces than processors, some processors stay idle.',
+  ),
+  whenChanged(
+    'grain',
+    [stays('contextSwitches'), isNot('notation', 'implicit')],
+    'Only implicit parallelism divides a sum into pieces, and this run uses another notation.',
   ),
 ]

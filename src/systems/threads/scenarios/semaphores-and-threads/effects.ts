@@ -1,17 +1,20 @@
 import {
+  before,
   breaks,
   differs,
   type Effect,
   falls,
   follows,
+  measured,
   opposes,
   repairs,
+  stays,
   whenChanged,
   whenLowered,
   whenRaised,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
-import { is, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { atLeast, atMost, is, metricIs } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
@@ -28,17 +31,27 @@ export const effects: readonly Effect[] = [
   ),
   whenLowered(
     'threads',
-    [falls('lostUpdates'), is('threads', 1)],
+    [measured('requestsPerSecond'), falls('lostUpdates'), is('threads', 1)],
     'A single thread cannot overlap with another, so the race disappears. But the processor is idle during every disk read.',
   ),
   whenChanged(
     'threads',
     [follows('requestsPerSecond')],
-    'A disk read blocks only the thread that has asked for it. The more threads there are, the more requests can use the processor and the disks meanwhile.',
+    'A disk read blocks only the thread that has asked for it. The more threads there are, the more requests can use the processor and the disks meanwhile, until every client has one.',
+  ),
+  whenChanged(
+    'threads',
+    [
+      stays('requestsPerSecond'),
+      atMost('clients', 2),
+      atLeast('threads', 2),
+      before(atLeast('threads', 2)),
+    ],
+    'Each client has only one request at a time, and there is a thread for every client. Further threads have nothing to do.',
   ),
   whenChanged(
     'cpuMs',
-    [differs('lostUpdates'), is('semaphores', 'off')],
+    [measured('requestsPerSecond'), differs('lostUpdates'), is('semaphores', 'off')],
     'An update is lost only if a thread is preempted in the middle of it. The computing time changes where the preemptions fall, but the race is still in the code.',
   ),
   whenChanged(
@@ -75,6 +88,11 @@ export const effects: readonly Effect[] = [
     'timeSliceMs',
     [breaks('mutual-exclusion'), is('semaphores', 'off')],
     'The shorter slice ends in the middle of an update, and the next thread picks the same cache slot.',
+  ),
+  whenChanged(
+    'timeSliceMs',
+    [stays('lostUpdates'), is('semaphores', 'on')],
+    'A preempted thread keeps the semaphore, so no other thread can disturb its update, wherever the slice ends.',
   ),
   whenChanged(
     'forgetAt',

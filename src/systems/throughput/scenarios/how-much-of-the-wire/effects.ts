@@ -10,7 +10,7 @@ import {
   whenRaised,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
-import { atLeast, is } from '../../../../document/authoring/shorthand.ts'
+import { atLeast, is, isNot } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenChanged(
@@ -70,11 +70,21 @@ export const effects: readonly Effect[] = [
   whenChanged(
     'packetBytes',
     [follows('throughputMbps')],
-    'The protocol code takes the same time for a packet of any size. The larger the packet, the more data shares that cost.',
+    'The protocol code takes the same time for a packet of any size. The larger the packet, the more data shares that cost, up to the largest packet that fits into a frame.',
+  ),
+  whenChanged(
+    'packetBytes',
+    [stays('throughputMbps'), isNot('network', 'fddi10k'), stays('packetDataBytes')],
+    'A packet must fit into one frame of this network, so the packets hardly change.',
   ),
   whenChanged(
     'fileKB',
     [follows('throughputMbps'), is('overlap', 'on')],
     'Some stages are idle while the pipeline fills at the start and drains at the end. The larger the file, the smaller the share of the time that this takes.',
+  ),
+  whenChanged(
+    'fileKB',
+    [stays('throughputMbps'), is('overlap', 'off'), is('pairs', 1)],
+    'Each packet takes the same time, so a file of any size travels at about the same rate.',
   ),
 ]

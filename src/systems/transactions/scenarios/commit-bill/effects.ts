@@ -7,9 +7,10 @@ import {
   rises,
   stays,
   whenChanged,
+  whenRaised,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
-import { atLeast, is, isNot } from '../../../../document/authoring/shorthand.ts'
+import { atLeast, is, isNot, metricIs } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
@@ -87,6 +88,11 @@ export const effects: readonly Effect[] = [
     [follows('messagesSent'), follows('forcedWrites')],
     'Each participant exchanges its own messages with C in every phase, and forces its own log records.',
   ),
+  whenRaised(
+    'participants',
+    [metricIs('messagesSent', '=', 0), { occurs: { kind: 'crash', entity: 'C' } }],
+    'The work at so many participants takes longer, so C’s crash now comes before the commit protocol has begun.',
+  ),
   whenChanged(
     'readOnlyPercent',
     [opposes('forcedWrites')],
@@ -94,7 +100,12 @@ export const effects: readonly Effect[] = [
   ),
   whenChanged(
     'readOnlyPercent',
-    [stays('messagesSent'), stays('forcedWrites'), is('variant', 'presumed-abort')],
+    [
+      stays('messagesSent'),
+      stays('forcedWrites'),
+      isNot('variant', 'read-only'),
+      isNot('variant', 'delayed-commit'),
+    ],
     'Without the read-only optimisation, a participant that has only read goes through both phases like any other.',
   ),
   whenChanged(

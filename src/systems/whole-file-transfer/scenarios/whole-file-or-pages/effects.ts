@@ -4,6 +4,7 @@ import {
   type Effect,
   falls,
   follows,
+  measured,
   opposes,
   rises,
   stays,
@@ -66,7 +67,7 @@ export const effects: readonly Effect[] = [
   ),
   whenChanged(
     'readPercent',
-    [follows('dataBytesMoved')],
+    [measured('readMs'), follows('dataBytesMoved')],
     'A page server sends only the pages that the program reads, whereas a whole-file server always sends everything.',
   ),
   whenChanged(
