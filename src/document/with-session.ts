@@ -36,7 +36,7 @@ export function withSession(
   return {
     ...kept,
     ...(rules && { rules: withoutRuns(rules) }),
-    ...(takeaway && !runs && !takeaway.picture ? { takeaway } : {}),
+    ...(takeaway && !runs && !takeaway.picture && !takeaway.slider ? { takeaway } : {}),
     seed,
     ...horizonOf(inputs),
     ...(needsDefaults && { protocolDefaults: { ...document.protocolDefaults, ...parameters } }),

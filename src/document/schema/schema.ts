@@ -62,8 +62,8 @@ import {
   prediction,
   storyStep,
   suggestion,
-  takeaway,
 } from './story-schema.ts'
+import { takeaway } from './takeaway-schema.ts'
 import { networks } from './topology-schema.ts'
 
 const untilMs: Schema<Term | Bound<number>> = variant(

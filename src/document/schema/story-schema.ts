@@ -281,26 +281,6 @@ export const suggestion = variant(
   ),
 )
 
-export const takeaway = objectOf({
-  title: optional(label, 'The heading.'),
-  text: required(prose, 'What the student should remember.'),
-  picture: optional(
-    variant(
-      [[isType('string'), kebab]],
-      objectOf({ run: v.exactOptional(kebab), at: instant, ...picture }),
-    ),
-    'The id of a step whose picture is repeated, or `at` with a step’s `run` and picture fields.',
-  ),
-  today: optional(prose, 'Where the idea is used today.'),
-  omits: optional(prose, 'What the model leaves out.'),
-  sources: optional(prose, 'The sources, and what is recalled or fitted.'),
-  next: optional(kebab, 'The id of the scenario to read next.'),
-  sandbox: optional(
-    kebab,
-    'The id of a library lesson whose Sandbox has the same subject. The page links to it.',
-  ),
-})
-
 export const tab = oneOf(['diagram', 'rules', 'states', 'timeline', 'wire'] as const)
 
 export const storyStep = objectOf({

@@ -45,6 +45,7 @@ export function checkLesson(document: ScenarioDocument, checks?: readonly string
   if (typeof picture === 'object') checkPicture(document, picture, 'takeaway: picture')
   else if (picture !== undefined && !story.some(({ id }) => id === picture))
     throw new Refusal('takeaway: picture', `there is no step ${quoteValue(picture)}`)
+  checkSliderQuestion(document)
   valuesOf(document, document.sessionParameters ?? {}, 'sessionParameters')
   for (const values of document.formerSessionParameters ?? [])
     valuesOf(document, values, 'formerSessionParameters')
@@ -95,4 +96,17 @@ export function checkFact(document: ScenarioDocument, fact: Fact, place: string)
   else if ('switch' in fact) checkCondition(document, fact, place)
   else if (!document.metrics.some(({ name }) => name === fact.metric))
     throw new Refusal(place, `${quoteValue(fact.metric)} is not among the metrics of this document`)
+}
+
+function checkSliderQuestion(document: ScenarioDocument): void {
+  const slider = document.takeaway?.slider
+  if (!slider) return
+  const place = 'takeaway.slider'
+  const step = document.story.find(({ id }) => id === slider.step)
+  if (!step) throw new Refusal(place, `there is no step ${quoteValue(slider.step)}`)
+  if (step.ask)
+    throw new Refusal(
+      place,
+      `the step ${quoteValue(step.id)} asks a question, which would hide the card`,
+    )
 }

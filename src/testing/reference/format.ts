@@ -23,6 +23,7 @@ import {
 } from '../../document/schema/schema.ts'
 import { machineSet, stagePlan, thing } from '../../document/schema/stage-schema.ts'
 import * as story from '../../document/schema/story-schema.ts'
+import { sliderQuestion, takeaway } from '../../document/schema/takeaway-schema.ts'
 import { furtherNetwork } from '../../document/schema/topology-schema.ts'
 import { VERBS } from '../../document/script/script.ts'
 import { ACTION_TABLE } from '../../trace/actions.ts'
@@ -96,7 +97,8 @@ const TABLES = {
   example: [rules.ruleRun, 'rules'],
   need: [rules.ruleNeed, 'rules'],
   ending: [rules.ruleEnding, 'rules'],
-  takeaway: [story.takeaway, 'the-takeaway'],
+  takeaway: [takeaway, 'the-takeaway'],
+  slider: [sliderQuestion, 'the-takeaway'],
   notes: [notes, 'notes'],
   'student question': [studentQuestion, 'notes'],
   reading: [reading, 'further-reading'],

@@ -3,7 +3,8 @@ import { applyAnnotation } from '../../../document/annotation/annotation.ts'
 import { HOST_LIMITS, loadDocument } from '../../../document/loading/load.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { testPage } from '../../../testing/page/page.ts'
-import { showAnsweringRun } from './notes.ts'
+import { showAnsweringCurve, showAnsweringRun } from './notes.ts'
+import { stepHere } from './steps.ts'
 
 const lesson = libraryDocument('two-phase-commit')
 const asked = lesson.notes.questions.find(({ suggestion }) => suggestion)
@@ -58,4 +59,29 @@ test('a teacher’s steps have their own notes and feedback, and not the library
     '<b>C</b> decides.',
   ])
   expect(document.notes).toBeUndefined()
+})
+
+test('the takeaway’s question opens its card at its step, with the lesson’s own values', async () => {
+  const { store, state, act, open } = testPage()
+  await open(libraryDocument('reply-implosion'))
+  await act((s) => s.setParameter('members', 8))
+  await act(() => showAnsweringCurve(store))
+  expect(state()).toMatchObject({ pane: 'parameters', card: 'nicBuffers' })
+  expect(stepHere(state()).id).toBe('implosion')
+  expect(state().run.inputs.parameters).toEqual({})
+})
+
+test.each([
+  [{ step: 'gone' }, /there is no step/],
+  [{ step: 'predict' }, /would hide the card/],
+  [{ switch: 'buffers' }, /buffers/],
+])('a takeaway’s question with %j is refused', (change, reason) => {
+  const { takeaway, ...rest } = libraryDocument('reply-implosion')
+  const slider = { ...takeaway.slider, ...change }
+  const { place, sentence } = loadDocument(
+    { ...rest, takeaway: { ...takeaway, slider } },
+    { hosts: HOST_LIMITS.file },
+  )
+  expect(place).toBe('takeaway.slider')
+  expect(sentence).toMatch(reason)
 })

@@ -35,10 +35,25 @@ export function showAnsweringRun(
   const asked = store.getState().document?.story.find(({ id }) => id === step)
   if (!asked) return
   const page = { step: asked.id, ...(asked.ask && !suggestion && { isAnswer: true as const }) }
+  openWithOwnValues(store, page, () => suggestion && applySuggestion(store, suggestion))
+}
+
+/** Opens the card whose curve answers the takeaway's question. */
+export function showAnsweringCurve(store: StoreApi<Store>): void {
+  const { document, openCard } = store.getState()
+  const slider = document?.takeaway?.slider
+  if (slider) openWithOwnValues(store, { step: slider.step }, () => openCard(slider.switch))
+}
+
+function openWithOwnValues(
+  store: StoreApi<Store>,
+  page: Parameters<typeof showPage>[1],
+  then: () => void,
+): void {
   inTurn(store, [
     () => resume(store),
     () => Object.keys(store.getState().changes).length > 0 && undoChanges(store),
     () => showPage(store, page, () => showText(store)),
-    () => suggestion && applySuggestion(store, suggestion),
+    then,
   ])
 }

@@ -288,6 +288,11 @@ export const lesson: Lesson = {
       highlight: ['GETATTR'],
       compare: { run: 'afs', ...TWO_OPENS, highlight: ['cache hit*'] },
     },
+    slider: {
+      question: 'Under what load does NFS take twice as long?',
+      switch: 'loadUnits',
+      step: 'benchmark',
+    },
     today: 'OpenAFS still uses callbacks, but caches large files in pieces.',
     omits:
       'The benchmark’s total time is fitted, but its phases differ from the paper’s: with 70 files, compiling takes about 90 % of the time here, and under two thirds there. NFS sends 4.6 times as many packets as AFS-2 here, and 2.7 times there. The model omits volumes, access control and renaming. All three designs share one transport, which answers a repeated request with its stored reply. The NFS server of 1988 stored none: it executed the request again, so a repeated request that was not idempotent could fail. Real NFS clients also read ahead, wrote behind and trusted directories for 30 s, so their consistency was weaker than here.',

@@ -309,6 +309,11 @@ export const lesson: Lesson = {
       at: { ms: 35 },
       show: only('DATA *', 'ACK *'),
     },
+    slider: {
+      question: 'How much does each further copy delay delivery?',
+      switch: 'resilience',
+      step: 'delivered',
+    },
     today: 'Totem, used in Corosync clusters, also orders messages with a rotating token.',
     sources:
       'The protocol follows Chang and Maxemchuk, “Reliable Broadcast Protocols” (1984), who call the sequence number a timestamp and the ring a token list. Its details are written from memory of that paper, and the timeouts are our own.',

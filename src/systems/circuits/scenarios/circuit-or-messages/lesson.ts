@@ -325,6 +325,11 @@ export const lesson: Lesson = {
     sources:
       'The comparison follows Mullender (1988) on virtual circuits, messages and buffer management. Both protocols, their packet format and the workloads are invented; the circuit resembles TCP but is not TCP.',
     text: 'A circuit suits long transfers: it fills its packets and pays for set-up once. Messages suit requests and replies: they keep their boundaries and need no connection.',
+    slider: {
+      question: 'After how many calls does a circuit need only three frames for each?',
+      switch: 'rounds',
+      step: 'open',
+    },
     today:
       'gRPC sends its messages over a byte stream, so it must mark their boundaries. It reuses a connection for many calls.',
     omits: 'The model has no congestion control or adaptive timeouts, and copying takes no time.',

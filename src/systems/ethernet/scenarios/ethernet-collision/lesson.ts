@@ -208,6 +208,11 @@ export const lesson: Lesson = {
     sources:
       'The protocol is from Metcalfe and Boggs (1976), with the slot time, jam signal and attempt limit of 10 Mb/s Ethernet. S2 starts at the last possible moment, which is the worst case.',
     text: '**CSMA/CD**: listen before sending, stop on a collision, and retry after a random backoff. Detection works only if a frame outlasts a round trip, hence Ethernet’s minimum frame size.',
+    slider: {
+      question: 'From what cable length does a collision go unnoticed?',
+      switch: 'cableMetres',
+      step: 'news',
+    },
     today:
       'Switched Ethernet has no collisions, but Wi-Fi still listens before sending, and backs off at random.',
     omits:

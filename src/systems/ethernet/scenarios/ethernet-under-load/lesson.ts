@@ -174,6 +174,11 @@ export const lesson: Lesson = {
     sources:
       'The model is compared with the analysis of Metcalfe and Boggs (1976) and the measurements of Shoch and Hupp (1980) and of Boggs, Mogul and Kent (1988). The hosts’ turnaround of 200 µs is fitted to the last of these. The often quoted limit of 37% applies to slotted ALOHA, where a collision wastes a whole frame.',
     text: 'With long frames, a saturated Ethernet stays close to its capacity. What suffers is **fairness** and delay: backoff favours the station that sent last.',
+    slider: {
+      question: 'How long must frames be to carry 8 Mb/s of data?',
+      switch: 'frameBytes',
+      step: 'all-at-once',
+    },
     today:
       'Switches replaced contention with queues. Wi-Fi still shares a channel, and aggregates frames to spread the cost of acquiring it.',
     omits: 'The model has no bursty traffic, and no higher protocols that slow down after a loss.',

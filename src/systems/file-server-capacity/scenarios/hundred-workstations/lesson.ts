@@ -201,6 +201,11 @@ export const lesson: Lesson = {
     title: 'The bottleneck sets the limit',
     picture: 'more',
     text: 'The largest service demand limits throughput. In a 1986 study of diskless workstations, that was the server’s processor, not the Ethernet.',
+    slider: {
+      question: 'With how many workstations does a request take a second?',
+      switch: 'workstations',
+      step: 'utilization',
+    },
     today:
       'A Redis server executes commands on one thread, so one processor can limit it too, while its network has capacity to spare.',
     omits: 'The model omits writes, caches and bursts of activity.',

@@ -268,6 +268,11 @@ export const lesson: Lesson = {
     title: 'Memory is fast, but only the disk is safe',
     text: 'A cache that holds the working set avoids most disk reads. With delayed writes, writers do not wait for the disk either, but a crash can lose acknowledged data.',
     picture: 'saved',
+    slider: {
+      question: 'From what size does a larger cache add no hits?',
+      switch: 'cacheKB',
+      step: 'warm',
+    },
     today:
       'Linux also caches file blocks and delays their writes. A program calls fsync to force them to disk.',
     omits: 'The model omits disk scheduling and battery-backed caches.',

@@ -208,6 +208,11 @@ export const lesson: Lesson = {
     title: 'A fast remote disk can beat a slow local one',
     picture: 'both-begin',
     text: 'A remote disk beats a local one if it saves more time than the network adds. Read-ahead widens its lead. The advantage ends when the server’s queue grows long.',
+    slider: {
+      question: 'With how many clients does a remote page take over 40 ms?',
+      switch: 'clients',
+      step: 'remote-done-cold',
+    },
     today: 'Amazon’s Elastic Block Store also puts a machine’s disk on servers across a network.',
     omits: 'Every disk access takes the same time here, and clients have no caches.',
     sources:

@@ -227,6 +227,11 @@ export const lesson: Lesson = {
     sources:
       'The scenario follows Mullender (1988) on protocol conversion. The gateways are written from memory of Amoeba’s wide-area gateways. Formats, timers and workloads are invented, and no published figure is reproduced. On the line, a short last packet carries the bytes that the header displaces.',
     text: 'Throughput is at most one window per round trip. Through bridges, every packet waits for a round trip on the line; converting gateways send a whole window at once. But the gateways hold state that a crash destroys.',
+    slider: {
+      question: 'From what size does a larger window stop helping?',
+      switch: 'windowPackets',
+      step: 'window',
+    },
     today:
       'Amazon CloudFront also ends a client’s connection at a nearby server, which uses its own connection for the long distance.',
     omits:

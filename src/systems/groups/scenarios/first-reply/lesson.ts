@@ -188,6 +188,11 @@ export const lesson: Lesson = {
     title: 'OK means “at least one”',
     text: 'A successful group Send proves that one member received the message. That is enough to find a server, but not to keep replicas consistent.',
     picture: 'half-way',
+    slider: {
+      question: 'At what loss rate do the replicas miss one update in ten?',
+      switch: 'lossPercent',
+      step: 'half-way',
+    },
     today: 'A DHCP client also asks all servers at once, and needs only one of them to answer.',
     sources:
       'The group Send follows Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory. That a slow member answers a retransmission with REPLY-PENDING is our design choice.',

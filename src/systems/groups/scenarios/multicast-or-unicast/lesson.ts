@@ -178,6 +178,11 @@ export const lesson: Lesson = {
     title: 'One frame instead of n',
     text: 'Multicast cuts a query to n members from 2n frames to 1 + n, because one frame reaches them all. It is free for other machines only if their interfaces filter by address.',
     picture: 'one-frame',
+    slider: {
+      question: 'How many frames does each further member add?',
+      switch: 'members',
+      step: 'one-frame',
+    },
     today:
       'IPv6 finds a neighbour’s Ethernet address by multicast, so that most other interfaces can filter the query out.',
     sources:

@@ -237,6 +237,11 @@ export const lesson: Lesson = {
       highlight: ['Overruns*'],
       compare: { run: 'jitter', at: END, highlight: ['Overruns*'], place: 'below' },
     },
+    slider: {
+      question: 'How many buffers does A need to lose no reply?',
+      switch: 'nicBuffers',
+      step: 'implosion',
+    },
     today:
       'In multicast DNS, machines also wait for a random time before they answer a query that many of them may answer.',
     sources:

@@ -165,6 +165,11 @@ export const lesson: Lesson = {
     sources:
       'The protocol and its timings follow Cheriton and Zwaenepoel, “The Distributed V Kernel and its Performance for Diskless Workstations” (1983). The processor costs are fitted to its Tables 5-2 and 6-1, but the elapsed time of a remote page is predicted.',
     text: '**Piggybacking** a page on the request or the reply cuts remote file access from four packets to two. Segments limit which memory a server can touch, and for how long.',
+    slider: {
+      question: 'Up to what size does a page need only two frames?',
+      switch: 'pageBytes',
+      step: 'rides',
+    },
     today: 'NFS also carries the data in the reply to a READ, and in the request of a WRITE.',
     omits: 'The model has no disks or caches: the file is in the server’s memory.',
   },

@@ -244,6 +244,11 @@ export const lesson: Lesson = {
     sources:
       'The protocols follow Zwaenepoel, “Protocols for Large Data Transfers over Local Networks” (1985), whose copy costs the 8 KB runs use; that paper is quoted from memory. The default 64 KB load, on a slower network and slower machines, predicts Table 6-3 of Cheriton and Zwaenepoel (1983). Their kernel sent a blast and recovered by go-back-N.',
     text: 'Stop-and-wait pays for a round trip after every packet. A blast waits once, so the sender and the receiver work in parallel. It is fastest when losses are rare and the receiver can keep up.',
+    slider: {
+      question: 'How many buffers does W need to keep up with a blast?',
+      switch: 'nicBuffers',
+      step: 'placed-window',
+    },
     today:
       'TCP also sends many packets before it waits, but its window limits them to what the receiver can store.',
     omits:

@@ -240,6 +240,11 @@ export const lesson: Lesson = {
     sources:
       'REPLY-PENDING follows the V kernel (Cheriton and Zwaenepoel 1983, section 3.2). That paper gives no timer values and has no boot numbers; those here are our own. ENQUIRE and ALIVE follow Amoeba’s source code.',
     text: 'Without known limits on delay, a timeout gives only a **suspicion**: the server may be slow, crashed or unreachable, and the request may or may not have taken effect.',
+    slider: {
+      question: 'How slow may the server be before A gives up on it?',
+      switch: 'serviceMs',
+      step: 'begun',
+    },
     today:
       'A gRPC call that misses its deadline also leaves the client unsure whether the server has executed it.',
     omits:

@@ -155,6 +155,11 @@ export const lesson: Lesson = {
     sources:
       'The three costs are inputs, based on Mullender’s 1988 survey of distributed operating systems. Its 250 µs for the protocol is a target, not a measurement; the model assumes that the protocol uses all of it. The cost of scheduling a heavyweight process is an assumption.',
     text: 'On a local network, **software** dominates the latency of a small RPC: protocol and scheduling take far longer than the hardware. Fast calls need a short protocol path and cheap context switches.',
+    slider: {
+      question: 'How fast is a call if the hardware takes no time?',
+      switch: 'hardwareMicros',
+      step: 'scheduling',
+    },
     today:
       'The eRPC library reduces both costs: it bypasses the kernel, and polls for packets instead of being woken.',
     omits: 'The model has no marshalling, caches or queueing.',

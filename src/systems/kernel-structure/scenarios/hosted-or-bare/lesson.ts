@@ -218,6 +218,11 @@ export const lesson: Lesson = {
       invariants: [],
       compare: { run: 'mono-crash', at: AFTER_CRASH, place: 'below' },
     },
+    slider: {
+      question: 'How many layers must go to halve the time of a read?',
+      switch: 'layersRemoved',
+      step: 'costs',
+    },
     today:
       'The seL4 microkernel also leaves file systems and drivers to processes, which can fail separately.',
     sources:

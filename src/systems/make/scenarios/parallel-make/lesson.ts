@@ -262,6 +262,11 @@ export const lesson: Lesson = {
     sources:
       'Parallel make on a processor pool follows Baalbergen’s work on Amoeba (1986). All job times are invented, so the speedups are illustrations. Times are counted from the first job, after make has read the makefile.',
     text: 'Speedup is limited by the number of processors, any shared server, and the critical path, which acts like the serial part in **Amdahl’s law**. Idempotent jobs make recovery simple: run them again.',
+    slider: {
+      question: 'From how many processors does the build stop getting faster?',
+      switch: 'processors',
+      step: 'end',
+    },
     today:
       'Bazel also runs a build’s independent jobs in parallel, and can send them to a pool of machines.',
     omits:

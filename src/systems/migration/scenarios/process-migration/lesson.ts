@@ -347,6 +347,11 @@ export const lesson: Lesson = {
     sources:
       'Teams follow descriptions of V; each program here is one team. Pre-copy follows Theimer, Lantz and Cheriton, “Preemptable Remote Execution Facilities for the V-System” (1985). The handover is our own: New resumes the program on TAKE OVER, whereas in Xen it waits until the source has acknowledged that the copy is complete. The costs of copying kernel state are written from memory of the paper and not checked against it. The costs of copying pages are fitted.',
     text: 'Pre-copy transfers more data in exchange for a short freeze. Until the handover begins, the source can abort a failed transfer and resume its own copy.',
+    slider: {
+      question: 'How fast must the program write to double its freeze?',
+      switch: 'dirtyKBps',
+      step: 'round',
+    },
     today: 'Xen moves a whole virtual machine by pre-copy, and freezes it only for the last round.',
     omits:
       'The model has no devices, paging or post-copy migration. Nothing is kept on disk, so the program is lost if Old crashes before the handover, or New during or after it. The workload is invented. The picture shows how many pages are dirty, but not which.',

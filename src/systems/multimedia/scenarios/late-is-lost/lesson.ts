@@ -284,6 +284,11 @@ export const lesson: Lesson = {
         highlight: ['resent'],
       },
     },
+    slider: {
+      question: 'How long must the playout delay be for no frame to be late?',
+      switch: 'playoutMs',
+      step: 'problem',
+    },
     today:
       'WebRTC, which carries video calls in browsers, also has a playout buffer, and skips what arrives too late.',
     sources:

@@ -261,6 +261,11 @@ export const lesson: Lesson = {
       highlight: ['frozen'],
       compare: { run: 'fast', at: { ms: 1160 }, place: 'below' },
     },
+    slider: {
+      question: 'How many viewers does the server admit at most?',
+      switch: 'streams',
+      step: 'admission',
+    },
     today:
       'Linux’s SCHED_DEADLINE does the same for processors: it serves the earliest deadline, and refuses a task that would not fit.',
     sources:

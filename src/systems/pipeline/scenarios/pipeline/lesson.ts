@@ -244,6 +244,11 @@ export const lesson: Lesson = {
     sources:
       'A pipe is a server process with a bounded buffer, which delays its reply while the buffer is full. The stage times are invented.',
     text: 'A pipeline runs at the speed of its slowest stage. Bounded buffers absorb variation and slow the producer down, but cannot remove a bottleneck.',
+    slider: {
+      question: 'How slow may the read stage be before it sets the pace?',
+      switch: 'readMs',
+      step: 'pace',
+    },
     today:
       'A Linux pipe is also a bounded buffer: the writer blocks while it is full, and the reader while it is empty.',
     omits:

@@ -325,6 +325,11 @@ export const lesson: Lesson = {
       highlight: ['WRITE v1', 'S3: v1', ...OLD_REPLIES],
     },
     text: 'With **R + W > N**, every read finds the last committed write. With **W > N/2**, any two writes share a replica. Without locks, linearizability also needs reads to write their result back.',
+    slider: {
+      question: 'With W = 1, how large must R be for no read to be stale?',
+      switch: 'r',
+      step: 'one-file',
+    },
     today:
       'Cassandra also lets you choose R and W. Its read repair updates stale replicas, but does not make it linearizable.',
     omits:

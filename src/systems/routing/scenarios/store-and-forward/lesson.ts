@@ -244,6 +244,11 @@ export const lesson: Lesson = {
     sources:
       'Datagrams and routing follow Boggs, Shoch, Taft and Metcalfe, “Pup: An Internetwork Architecture” (1980). The network and the circuit protocol are invented.',
     text: 'Datagram gateways keep no state about a conversation, so the conversation survives a failure if another route exists. A virtual circuit gives order and short headers, but fails with any line or gateway on its path.',
+    slider: {
+      question: 'How small must packets be to halve the delay?',
+      switch: 'packetBytes',
+      step: 'forward',
+    },
     today:
       'IP routers also forward each datagram on its own, so a connection can survive a change of route.',
     omits:

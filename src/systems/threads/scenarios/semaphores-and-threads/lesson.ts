@@ -225,6 +225,11 @@ export const lesson: Lesson = {
       highlight: ['overwrites*'],
       compare: { run: 'mutex', at: FILLED, place: 'right', highlight: ['P blocks'] },
     },
+    slider: {
+      question: 'From how many threads does the throughput stop rising?',
+      switch: 'threads',
+      step: 'problem',
+    },
     today:
       'MySQL also serves its clients with threads, and protects their shared cache with locks.',
     sources:

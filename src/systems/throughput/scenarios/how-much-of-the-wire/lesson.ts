@@ -203,6 +203,11 @@ export const lesson: Lesson = {
     sources:
       'The example with 10 KB packets at 100 Mb/s is from Mullender (1988). The costs of the lean and the layered protocol are fitted to the 5 and 3 Mb/s that he reports for a 10 Mb/s Ethernet.',
     text: 'On a fast network, the work per packet in the hosts limits a transfer. Larger packets, leaner protocols and overlap gain more than a faster wire would.',
+    slider: {
+      question: 'Would a protocol that takes no time fill the 100 Mb/s wire?',
+      switch: 'protocolMicros',
+      step: 'idle',
+    },
     today:
       'Linux reduces its work per packet by passing large blocks to the network interface, which cuts them into packets.',
     omits:

@@ -274,6 +274,11 @@ export const lesson: Lesson = {
       compare: { run: 'disk', at: FORGOTTEN, figures: ['plot:forces'], place: 'below' },
     },
     text: 'The presumed outcome needs no acknowledgement, and a participant need not force a decision that it can ask for again. Finishing without the coordinator costs an extra round.',
+    slider: {
+      question: 'How many messages does each further participant cost?',
+      switch: 'participants',
+      step: 'presumed-abort',
+    },
     today:
       'XA transactions use presumed abort, and let a participant that has only read skip phase 2.',
     omits: 'The model has no piggybacked ACKs and no checkpoints.',

@@ -264,6 +264,11 @@ export const lesson: Lesson = {
     title: 'Fewer requests, or less data',
     picture: { run: 'pages', at: READ, ...CROSSOVER },
     text: 'Whole-file transfer saves requests, and page transfer saves data. Which is faster depends on how much of the file is read.\n\nOur two clients also differ in when they send their writes: page by page, or all at once at the close.',
+    slider: {
+      question: 'The whole file takes 120 ms. From what share of it are pages slower?',
+      switch: 'readPercent',
+      step: 'one-page',
+    },
     today:
       'Amazon S3 also replaces a whole object atomically, but lets a client read just a part of it.',
     omits:
