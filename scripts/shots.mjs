@@ -22,6 +22,7 @@ const FLAGS = [
   'experiments',
   'results',
   'motion',
+  'curves',
 ]
 
 /** @type {(reason: string) => never} */
@@ -49,7 +50,9 @@ if (values.experiments && (values.timeline || values.wire))
   refuse('--experiments shows the Diagram only.')
 for (const name of ['experiments', 'check', 'hide-text'])
   if (values.motion && values[name]) refuse(`--motion cannot be used with --${name}.`)
-if (lessons.length === 0 && !values.manual) refuse('Name at least one scenario.')
+if (values.curves && (Object.keys(values).length > 1 || lessons.some((each) => each.includes('#'))))
+  refuse('--curves takes only the ids of scenarios.')
+if (lessons.length === 0 && !values.manual && !values.curves) refuse('Name at least one scenario.')
 const systems = join(root, 'src/systems')
 for (const id of lessons.filter((lesson) => !lesson.includes('#')))
   if (
@@ -57,6 +60,15 @@ for (const id of lessons.filter((lesson) => !lesson.includes('#')))
     !readdirSync(systems).some((system) => existsSync(join(systems, system, 'scenarios', id)))
   )
     refuse(`There is no scenario "${id}".`)
+
+if (values.curves) {
+  const sheet = await bundle('src/testing/curve-sheet/sheet.tsx', ['src'], [], {
+    sources: /\.(tsx?|json|py)$/,
+  })
+  const { writeSheet } = await import(pathToFileURL(sheet).href)
+  console.log(writeSheet(lessons, join(root, 'shots', 'curves')))
+  process.exit(0)
+}
 
 // Only the manual's pictures can show the gallery.
 if (!values.manual) process.env.ONE_MACHINE_THUMBNAILS ??= 'off'

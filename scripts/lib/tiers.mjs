@@ -47,6 +47,7 @@ export const SLOW = [
   'share/editions.',
   'systems/',
   'testing/audit/audit.',
+  'testing/curve-sheet/',
   'testing/fixtures/lessons/',
   'testing/groups/',
   'testing/library/bounds.',

@@ -70,14 +70,17 @@ function changesFor(document: ScenarioDocument, effect: Effect): Change[] {
     .sort((a, b) => a.cost - b.cost)
 }
 
-export function exampleOf(document: ScenarioDocument, effect: Effect): Change | undefined {
-  const readsTrace = document.effects
-    .filter((each) => each.switch === effect.switch)
+/** Whether an effect of the parameter depends on a run's records. */
+export const readsTrace = ({ effects = [] }: ScenarioDocument, key: string): boolean =>
+  effects
+    .filter((each) => each.switch === key)
     .flatMap(({ when }) => when.map((each) => ('before' in each ? each.before : each)))
     .some((each) => 'occurs' in each || 'never' in each)
+
+export function exampleOf(document: ScenarioDocument, effect: Effect): Change | undefined {
   const compared = (inputs: RunInputs): ComparedRun => ({
     inputs,
-    trace: readsTrace ? cachedTrial(document, inputs).trace : undefined,
+    trace: readsTrace(document, effect.switch) ? cachedTrial(document, inputs).trace : undefined,
     summary: cachedSummary(document, inputs, { derived: false }),
   })
   return changesFor(document, effect).find(({ before, after }) => {
