@@ -7,11 +7,10 @@ import {
   objectOf,
   optional,
   parameterKey,
-  prose,
   required,
   variant,
 } from './base-schemas.ts'
-import { instant, picture } from './story-schema.ts'
+import { instant, picture, prose } from './story-schema.ts'
 
 export const sliderQuestion = objectOf({
   question: required(label, 'The text on the button.'),
