@@ -26,7 +26,7 @@ function valuesToTry(document: ScenarioDocument, key: string): ParameterValue[] 
   const { min, max, step, default: usual } = parameter
   const nearest = (value: number): number =>
     Math.min(max, Math.max(min, min + Math.round((value - min) / step) * step))
-  return [...own, ...[min, usual / 2, 2 * usual, min + step, 8 * usual || max].map(nearest)]
+  return [...own, ...[min, usual / 2, 2 * usual, min + step, 8 * usual || max, max].map(nearest)]
 }
 
 const onParameters = (facts: readonly object[]): Condition[] =>

@@ -50,7 +50,7 @@ export function listedMetrics({ document }: Curve): MetricSpec[] {
 
 /** A Sandbox may lack the workload that the lesson's quantity measures. */
 export function usualQuantity(curve: Curve): MetricSpec {
-  const quantity = quantityOf(curve.document, curve.parameter.key)
+  const quantity = quantityOf(curve.document, curve.parameter.key, pointsInOrder(curve))
   if (curve.progress === 'simulating') return quantity
   const hasValues = (metric: MetricSpec): boolean =>
     pointsInOrder(curve).some((point) => isMeasured(point, metric))

@@ -11,6 +11,7 @@ import { ShowBoth } from '../experiment/show-both.tsx'
 import { offersSweep, sweepQuery } from '../lab/sweep-entry.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { sliderQuestionHere } from '../store/story/notes.ts'
 import { questionHere } from '../store/story/questions.ts'
 import {
   changeWords,
@@ -90,6 +91,7 @@ export function CardContent({ curve, onSimulateRest }: ContentProps): ReactEleme
   const isChanged = now.value !== startingValue
   const canExplain = useApp(canExplainValue) && isChanged
   const canEnlarge = useApp(offersSweep)
+  const question = useApp((s) => sliderQuestionHere(s, parameter.key))
   const effect = effectHere(curve)
   const hasWords = pointsInOrder(curve).some(
     ({ metrics }) => typeof metrics[metric.name] === 'string',
@@ -119,6 +121,7 @@ export function CardContent({ curve, onSimulateRest }: ContentProps): ReactEleme
         ) : (
           <CurveRows curve={curve} metric={metric} onSelect={onSelect} />
         )}
+        {question ? <p>{question}</p> : null}
         <div aria-live="polite" aria-atomic="true">
           {verdictsOf(curve).map(({ text, isFailure }) => (
             <p key={text} className="card-verdict" data-failed={isFailure}>

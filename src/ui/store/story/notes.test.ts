@@ -3,7 +3,7 @@ import { applyAnnotation } from '../../../document/annotation/annotation.ts'
 import { HOST_LIMITS, loadDocument } from '../../../document/loading/load.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { testPage } from '../../../testing/page/page.ts'
-import { showAnsweringCurve, showAnsweringRun } from './notes.ts'
+import { showAnsweringCurve, showAnsweringRun, sliderQuestionHere } from './notes.ts'
 import { stepHere } from './steps.ts'
 
 const lesson = libraryDocument('two-phase-commit')
@@ -69,6 +69,10 @@ test('the takeaway’s question opens its card at its step, with the lesson’s 
   expect(state()).toMatchObject({ pane: 'parameters', card: 'nicBuffers' })
   expect(stepHere(state()).id).toBe('implosion')
   expect(state().run.inputs.parameters).toEqual({})
+  await act((s) => s.setParameter('nicBuffers', 9))
+  expect(sliderQuestionHere(state(), 'nicBuffers')).toMatch(/^How many buffers/)
+  await act((s) => s.setParameter('members', 8))
+  expect(sliderQuestionHere(state(), 'nicBuffers')).toBeUndefined()
 })
 
 test.each([

@@ -45,6 +45,15 @@ export function showAnsweringCurve(store: StoreApi<Store>): void {
   if (slider) openWithOwnValues(store, { step: slider.step }, () => openCard(slider.switch))
 }
 
+/** The card repeats the takeaway's question at its step, until another parameter changes the premises. */
+export function sliderQuestionHere(state: AppState, key: string): string | undefined {
+  const slider = state.document?.takeaway?.slider
+  const isHere = slider?.switch === key && isOnPage(state) && stepHere(state)?.id === slider.step
+  return isHere && Object.keys(state.changes).every((each) => each === key)
+    ? slider.question
+    : undefined
+}
+
 function openWithOwnValues(
   store: StoreApi<Store>,
   page: Parameters<typeof showPage>[1],
