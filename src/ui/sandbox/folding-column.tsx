@@ -84,7 +84,7 @@ export function ListHeader(props: {
   readonly all: string | undefined
   readonly showsAll: boolean
   readonly onToggle: () => void
-  readonly children?: ReactElement
+  readonly children?: ReactElement | null
 }): ReactElement {
   return (
     <header>

@@ -95,6 +95,7 @@ function AllActions({
 export function YourOperations({ most = 6 }: { readonly most?: number }): ReactElement | null {
   const rows = useApp(rowsHere)
   const actions = useOwnActions()
+  const isBesideCard = useApp((s) => s.pane === 'parameters')
   const [showsAll, setShowsAll] = useState(false)
   const total = actions.length + rows.filter(({ parts }) => !parts[0]?.call).length
   if (total === 0 && rows.length === 0) return null
@@ -107,7 +108,7 @@ export function YourOperations({ most = 6 }: { readonly most?: number }): ReactE
         showsAll={showsAll}
         onToggle={() => setShowsAll(!showsAll)}
       >
-        <ShowBoth look="quiet" />
+        {isBesideCard ? null : <ShowBoth look="quiet" />}
       </ListHeader>
       {showsAll || rows.length > 0 ? (
         <table aria-label="Your operations">
