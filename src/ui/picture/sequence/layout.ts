@@ -187,48 +187,81 @@ function selectionOf({ model, highlights, show }: Moment, range: Range): Selecti
 
 const isKept = (wait: Wait): boolean => !wait.isMinor || !!wait.isKept
 
-/** A range that does not fit loses its minor waits, and is then folded. After that, it keeps only its major waits, and then its marks give way. */
-function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
-  return cacheLayout(moment, size, ['fit', range], () => {
-    const whole = selectionOf(moment, range)
-    const { rounds } = moment.show
-    if (rounds) return fitRounds(moment, rounds, whole, (items) => gridOf(moment, size, items))
-    const grid = gridOf(moment, size, whole.items)
-    if (!whole.waits?.every(isKept) && whole.items.length <= MOST_ITEMS) {
-      const density = WITH_EVERY_WAIT.find((each) => fitsIn(whole, grid, each))
-      if (density)
-        return { selection: whole, grid, omitted: 0, density: fillSpareWidth(whole, grid, density) }
+/** Fits some items of a range, first as they are and then folded, and with ever fewer of their waits. */
+function fitItems(
+  { model }: Moment,
+  range: Range,
+  whole: Selection,
+  grid: Grid,
+  items: readonly Item[],
+): Fit | undefined {
+  const omitted = whole.items.length - items.length
+  const keyOf = (item: Item): string => whole.matchesOf(item).join()
+  const folding = { barriers: model.phases, spans: true, keyOf }
+  const folded = [4, 2]
+    .map((fewest) => foldRepeats(items, { ...folding, fewest }))
+    .filter((each) => each.some((item, i) => item !== items[i]))
+  const choices = [items, ...folded].filter((each) => each.length <= MOST_ITEMS)
+  const fitted = (waits: readonly Wait[]): Fit | undefined => {
+    for (const densities of [COMPRESSED, [FLOOR]])
+      for (const chosen of choices) {
+        const selection = { ...whole, waits, items: chosen }
+        const density = densities.find((each) => fitsIn(selection, grid, each))
+        if (density) return { selection, grid, omitted, density }
+      }
+    return undefined
+  }
+  const kept = longWaits(model.trace, items, range).filter(isKept)
+  const major = kept.filter(({ isMinor, endTime }) => !isMinor && endTime === undefined)
+  // A minor wait that began before the range is the first to give way.
+  const own = kept.filter(({ isMinor, since }) => !isMinor || since >= range.first)
+  return (
+    (kept.length > own.length ? fitted(kept) : undefined) ??
+    (own.length > major.length ? fitted(own) : undefined) ??
+    fitted(major)
+  )
+}
+
+/** A range that does not fit loses its minor waits, and is then folded. After that, it keeps only its major waits. */
+function fitWhole(moment: Moment, size: Size, range: Range): Fit | undefined {
+  return cacheLayout(moment, size, ['whole', range], () => {
+    const selection = selectionOf(moment, range)
+    const { items, waits } = selection
+    const grid = gridOf(moment, size, items)
+    if (!waits?.every(isKept) && items.length <= MOST_ITEMS) {
+      const density = WITH_EVERY_WAIT.find((each) => fitsIn(selection, grid, each))
+      if (density) return { selection, grid, omitted: 0, density }
     }
-    const keyOf = (item: Item): string => whole.matchesOf(item).join()
-    const fitted = (items: readonly Item[], waits: readonly Wait[]): Fit | undefined => {
-      const omitted = whole.items.length - items.length
-      for (const densities of [COMPRESSED, [FLOOR]])
-        for (const fewest of [0, 4, 2]) {
-          const folding = { barriers: moment.model.phases, spans: true, fewest, keyOf }
-          const selection = { ...whole, waits, items: fewest ? foldRepeats(items, folding) : items }
-          if (selection.items.length > MOST_ITEMS) continue
-          const density = densities.find((each) => fitsIn(selection, grid, each))
-          if (density)
-            return { selection, grid, omitted, density: fillSpareWidth(selection, grid, density) }
-        }
-      return undefined
-    }
-    const isNeeded = (item: Item): boolean =>
-      item.type !== 'mark' || item.tone === 'loss' || keyOf(item) !== ''
-    const withWaits = (items: readonly Item[]): Fit | undefined => {
-      const kept = longWaits(moment.model.trace, items, range).filter(isKept)
-      const major = kept.filter(({ isMinor, endTime }) => !isMinor && endTime === undefined)
-      // A minor wait that began before the range is the first to give way.
-      const own = kept.filter(({ isMinor, since }) => !isMinor || since >= range.first)
-      return (
-        (kept.length > own.length ? fitted(items, kept) : undefined) ??
-        (own.length > major.length ? fitted(items, own) : undefined) ??
-        fitted(items, major)
-      )
-    }
-    return withWaits(whole.items) ?? withWaits(whole.items.filter(isNeeded))
+    return fitItems(moment, range, selection, grid, items)
   })
 }
+
+function fitWithoutMarks(moment: Moment, size: Size, range: Range): Fit | undefined {
+  const whole = selectionOf(moment, range)
+  const needed = whole.items.filter(
+    (item) => item.type !== 'mark' || item.tone === 'loss' || whole.matchesOf(item).length > 0,
+  )
+  if (needed.length === whole.items.length) return undefined
+  return fitItems(moment, range, whole, gridOf(moment, size, whole.items), needed)
+}
+
+function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
+  return cacheLayout(moment, size, ['fit', range], () => {
+    const { rounds } = moment.show
+    if (rounds)
+      return fitRounds(moment, rounds, selectionOf(moment, range), (items) =>
+        gridOf(moment, size, items),
+      )
+    const fit = fitWhole(moment, size, range) ?? fitWithoutMarks(moment, size, range)
+    return fit && { ...fit, density: fillSpareWidth(fit.selection, fit.grid, fit.density) }
+  })
+}
+
+/** Whether a step's range would be laid out without a problem. Most of the layout is not needed to tell. */
+export const rangeFits = (moment: Moment, size: Size, range: Range): boolean =>
+  moment.show.axis === 'time'
+    ? !layoutOf(moment, size, 0).problem
+    : fitWhole(moment, size, range) !== undefined
 
 /** Whether the step's range fits unfolded, with the largest labels and room between them. */
 export function isSpacious(moment: Moment, size: Size): boolean {
