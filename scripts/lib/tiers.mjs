@@ -74,6 +74,7 @@ export const SLOW = [
   'ui/picture/sequence/instants.',
   'ui/picture/stage/stage.',
   'ui/picture/steady-machines.',
+  'ui/picture/trimmed-height.',
   'ui/presenter/cues.',
   'ui/sandbox/column.',
   'ui/sandbox/resting.',

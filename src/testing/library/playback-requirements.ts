@@ -4,7 +4,8 @@ import { compareCursors } from '../../analysis/cursors.ts'
 import type { Item } from '../../analysis/lesson/model.ts'
 import { applySummaries, withSubject } from '../../analysis/lesson/subject.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { atStepEnd, legibleSize, sizeBeforeZoom } from '../../ui/picture/legible-height.ts'
+import { keptSize } from '../../ui/picture/kept-size.ts'
+import { sizeBeforeZoom } from '../../ui/picture/legible-height.ts'
 import { forLayout, momentOf, type PictureRun } from '../../ui/picture/moment.ts'
 import { type Panel, type Size, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
 import { withFixedRows } from '../../ui/picture/sequence/fixed-rows.ts'
@@ -97,7 +98,7 @@ function framesBefore(end: AppState, { from, to }: Approach): AppState[] {
 
 function pictureProblems(frames: readonly AppState[], box: Size): string[] {
   const known = new Map<string, string>()
-  const size = legibleSize(atStepEnd(pictureRuns(frames[0] as AppState)), box)
+  const size = keptSize(pictureRuns(frames[0] as AppState), { ...box, shrinks: true })
   return frames.flatMap((frame) => {
     const runs = pictureRuns(frame)
     const panels = sceneOf(runs, undefined, sizeBeforeZoom(size, scaleFor(size)))

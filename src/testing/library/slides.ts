@@ -16,7 +16,8 @@ import {
 } from '../../document/story/pictures.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { stepOfPicture, withSecondRun } from '../../ui/picture/composition.ts'
-import { atStepEnd, legibleSize, sizeBeforeZoom } from '../../ui/picture/legible-height.ts'
+import { keptSize } from '../../ui/picture/kept-size.ts'
+import { sizeBeforeZoom } from '../../ui/picture/legible-height.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import type { PictureRun } from '../../ui/picture/moment.ts'
 import { type Panel, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
@@ -135,7 +136,7 @@ export async function slidesOf(document: ScenarioDocument): Promise<Slide[]> {
 const PHONE = { width: 360, height: 302 }
 
 export function phonePanels({ runs }: Pick<Slide, 'runs'>, least = PHONE): readonly Panel[] {
-  const size = legibleSize(atStepEnd(runs), least)
+  const size = keptSize(runs, { ...least, shrinks: true })
   return sceneOf(runs, undefined, sizeBeforeZoom(size, scaleFor(size)))
 }
 

@@ -4,6 +4,9 @@ import { useSyncExternalStore } from 'react'
 const NARROW_WINDOW =
   '(max-width: 719px), (max-width: 1023px) and (orientation: portrait), (max-height: 479px)'
 
+/** Such a window has the picture beside the text if it also matches this query. */
+const TURNED_WINDOW = '(min-width: 560px) and (orientation: landscape)'
+
 /** Every frame asks several times, and a list keeps itself up to date. */
 const mediaLists = new Map<string, MediaQueryList | undefined>()
 
@@ -18,6 +21,11 @@ export function watchWindow(onChange: () => void): () => void {
 }
 
 export const isNarrowWindow = (): boolean => isWindow(NARROW_WINDOW)
+
+const isOneColumn = (): boolean => isNarrowWindow() && !isWindow(TURNED_WINDOW)
+
+export const useIsOneColumn = (): boolean =>
+  useSyncExternalStore(watchWindow, isOneColumn, isOneColumn)
 
 /** The third argument lets a test render a component to a string. */
 export const useIsNarrow = (): boolean =>

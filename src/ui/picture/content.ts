@@ -63,14 +63,14 @@ export function contentOf(
   given: PictureStep | undefined,
   view: View,
   width: number,
-  grows = false,
+  { grows = false, isTrimmed = false }: Pick<Moment, 'grows' | 'isTrimmed'> = {},
 ): Content {
   const step = run.step ?? given
   const model = withLevel(
     withSubject(applySummaries(run.model, step?.show), step?.show),
     step?.show?.inside,
   )
-  const moment = { ...momentOf({ ...run, model }, step), grows }
+  const moment = { ...momentOf({ ...run, model }, step), grows, isTrimmed }
   const names = (step?.figures?.length ? step.figures : [model.defaultFigure]).filter(
     (name) => name !== 'topology' && !(name === 'sequence' && isHistoryFolded(step?.show)),
   )

@@ -11,9 +11,9 @@ const LAYOUTS_KEPT = 32
 const layoutsOf = cached((_: LessonModel) => new LruCache<string, unknown>(LAYOUTS_KEPT))
 
 export function cacheLayout<T>(moment: Moment, size: Size, what: unknown, compute: () => T): T {
-  const { model, highlights, show } = moment
+  const { model, highlights, show, isTrimmed = false } = moment
   const known = layoutsOf(model)
-  const key = JSON.stringify([what, size.width, size.height, highlights.patterns, show])
+  const key = JSON.stringify([what, size.width, size.height, highlights.patterns, show, isTrimmed])
   const found = known.has(key) ? (known.get(key) as T) : compute()
   known.set(key, found)
   return found

@@ -4,6 +4,8 @@ import { BEGIN } from '../../analysis/cursors.ts'
 import { cursorAt } from '../../analysis/lesson/position.ts'
 import { indexesOf } from '../../analysis/lesson/records.ts'
 import { clamp, sum } from '../../base/arithmetic.ts'
+import { cached } from '../../base/cached.ts'
+import { LruCache } from '../../base/lru-cache.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
 import { contentOf } from './content.ts'
@@ -32,6 +34,17 @@ const MOST_LANES = 8
 const LEAST_DEPTH = 70
 /** The figures below a stage begin with this height (px). */
 const LEAST_BELOW = 165
+const STAGES_KEPT = 16
+
+/** It yields after each trial drawing, so that it can be carried out in short slices. */
+export type Search<Result> = Generator<void, Result, void>
+
+export function finish<Result>(search: Search<Result>): Result {
+  for (;;) {
+    const { done, value } = search.next()
+    if (done) return value
+  }
+}
 
 type Part = (panels: readonly Panel[]) => readonly Panel[]
 const WHOLE: Part = (panels) => panels.filter(({ name }) => name !== QUOTED_RULES)
@@ -42,15 +55,18 @@ const STAGE_AND_FIGURE: Part = (panels) =>
   WHOLE(panels).filter(({ sketch }, i) => sketch.isStage || i === 1)
 const FIGURES: Part = (panels) => WHOLE(panels).slice(1)
 
+const MACHINES_ONLY = { ...AT_REST, omitsFigures: true }
+
 /** The size in the picture's own units, which are magnified by `zoom` on the screen. */
 export const sizeBeforeZoom = (
-  { width, height, extra = 0, grows = false }: PictureSize,
+  { width, height, extra = 0, grows = false, trims }: PictureSize,
   zoom: number,
 ): PictureSize => ({
   width: width / zoom,
   height: height / zoom,
   extra: extra / zoom,
   grows,
+  ...(trims && { trims: trims.map((trim) => trim / zoom) }),
 })
 
 interface Drawn {
@@ -97,9 +113,11 @@ function stageTypeOf(runs: readonly PictureRun[]): number | undefined {
   return decides ? LEGIBLE.figures : LEGIBLE.stages
 }
 
-function drawnAt(runs: readonly PictureRun[], size: PictureSize, part: Part): Drawn {
+function* drawnAt(runs: readonly PictureRun[], size: PictureSize, part: Part): Search<Drawn> {
   const zoom = scaleFor(size)
-  const panels = part(sceneOf(runs, undefined, sizeBeforeZoom(size, zoom)))
+  const view = part === STAGE || part === STAGE_AND_FIGURE ? MACHINES_ONLY : AT_REST
+  const panels = part(sceneOf(runs, undefined, sizeBeforeZoom(size, zoom), view))
+  yield
   const sketches = panels.map(({ sketch }) => sketch)
   return {
     legibility: panels.map((panel) => legibilityOf(panel, zoom, stageTypeOf(runs))),
@@ -112,8 +130,8 @@ function drawnAt(runs: readonly PictureRun[], size: PictureSize, part: Part): Dr
 }
 
 /** The least height at which a part is as whole and as legible as the width allows. */
-function leastHeight(runs: readonly PictureRun[], box: PictureSize, part: Part): number {
-  const drawnWith = (added: number): Drawn =>
+function* leastHeight(runs: readonly PictureRun[], box: PictureSize, part: Part): Search<number> {
+  const drawnWith = (added: number): Search<Drawn> =>
     drawnAt(
       runs,
       {
@@ -123,23 +141,27 @@ function leastHeight(runs: readonly PictureRun[], box: PictureSize, part: Part):
       },
       part,
     )
-  const usual = drawnWith(Math.max(...ADDED_HEIGHTS))
+  const usual = yield* drawnWith(Math.max(...ADDED_HEIGHTS))
   const goesFurther =
     usual.hasProblems || (part === STAGE && usual.legibility.some((share) => share < 1))
   const heights = goesFurther ? [...ADDED_HEIGHTS, ...FURTHER_HEIGHTS] : ADDED_HEIGHTS
   const most = Math.max(...heights)
-  const best = goesFurther ? drawnWith(most) : usual
+  const best = goesFurther ? yield* drawnWith(most) : usual
   const isEnough = ({ legibility, lanes, depth, incomplete, hasProblems }: Drawn): boolean =>
     (!hasProblems || best.hasProblems) &&
     lanes >= best.lanes &&
     (depth >= LEAST_DEPTH || best.depth < LEAST_DEPTH) &&
     incomplete <= best.incomplete &&
     best.legibility.every((share, i) => (legibility[i] ?? 1) >= (share < 1 ? NEARLY * share : 1))
-  let enough = heights.find((added) => isEnough(drawnWith(added))) ?? most
-  let tooLittle = heights[heights.indexOf(enough) - 1] ?? 0
+  let [tooLittle, enough] = [0, most]
+  for (const added of heights) {
+    if (added >= enough) break
+    if (isEnough(yield* drawnWith(added))) enough = added
+    else tooLittle = added
+  }
   while (enough - tooLittle > PRECISION) {
     const middle = Math.round((tooLittle + enough) / 2)
-    if (isEnough(drawnWith(middle))) enough = middle
+    if (isEnough(yield* drawnWith(middle))) enough = middle
     else tooLittle = middle
   }
   return box.height + enough
@@ -147,10 +169,28 @@ function leastHeight(runs: readonly PictureRun[], box: PictureSize, part: Part):
 
 const showsRules = ({ step }: PictureRun): boolean => step?.figures?.join() === RULES_FIGURE
 
-/** The height that a step's machines are laid out for. A figure beside them is part of their stage. */
-function stageHeight(run: PictureRun, box: Size): number {
-  const hasFigure = run.model.stage?.figure !== undefined
-  return leastHeight([run], box, hasFigure ? STAGE_AND_FIGURE : STAGE)
+const stageHeightsOf = cached((_: PictureRun['model']) => new LruCache<string, number>(STAGES_KEPT))
+
+/** The height that a step's machines are laid out for, which its experiments ask for again. A figure beside them is part of their stage. */
+function* stageHeight(run: PictureRun, box: Size): Search<number> {
+  const { model, cursor, title, step = { to: cursor } } = run
+  const { first, highlight, look, figures, show, placed, isQuestion } = step
+  const key = JSON.stringify([
+    box,
+    cursor,
+    title,
+    first,
+    highlight,
+    look,
+    figures,
+    show,
+    placed,
+    isQuestion,
+  ])
+  const part = model.stage?.figure === undefined ? STAGE : STAGE_AND_FIGURE
+  const height = stageHeightsOf(model).get(key) ?? (yield* leastHeight([run], box, part))
+  stageHeightsOf(model).set(key, height)
+  return height
 }
 
 /** A figure shows an action at once, and the user's first one may come at the run's first instant. */
@@ -160,24 +200,24 @@ function beforeActions({ model: { trace } }: PictureRun): Cursor {
 }
 
 /** The height that the machines are laid out for. No action may change it, so it is that of the step, or of the run's beginning. */
-function steadyHeight(run: PictureRun, box: Size): number | undefined {
+function* steadyHeight(run: PictureRun, box: Size): Search<number | undefined> {
   const { step } = run
   const seating = step?.show?.seating
   // A session's figures come and go with its commands, and must stay in view beneath the stage.
   if (run.model.sections.length > 0 && step?.show?.cards !== false) return box.height
   if (step?.show?.cards === false && !seating?.isStandard) return undefined
-  if (!seating) return stageHeight(run, box)
+  if (!seating) return yield* stageHeight(run, box)
   const width = box.width / scaleFor(box)
   const origin = originOf(contentOf(run, undefined, AT_REST, width), width) && seating.origin?.run
-  if (origin) return stageHeight(origin, box)
+  if (origin) return yield* stageHeight(runAtStepEnd(origin), box)
   const at = (cursor: Cursor): PictureRun => ({
     ...run,
     cursor,
     step: { ...step, first: undefined, until: undefined, to: cursor },
   })
   return step.show?.cards === false
-    ? leastHeight([at(beforeActions(run))], box, MACHINES)
-    : stageHeight(at(BEGIN), box)
+    ? yield* leastHeight([at(beforeActions(run))], box, MACHINES)
+    : yield* stageHeight(at(BEGIN), box)
 }
 
 /** Sentences need larger type than labels. Returns the height to add for it, if the rules stand alone below the machines. */
@@ -215,11 +255,18 @@ function sizeWithStage(run: PictureRun, box: PictureSize, steady: number): Pictu
   return { ...size, height, extra: height - steady }
 }
 
-export function legibleSize(runs: readonly PictureRun[], given: Size): PictureSize {
+export const isPhoneWidth = ({ width }: Size): boolean => width > 0 && width < PHONE_WIDTH
+
+/** `kept` is the height that the machines are laid out for, if that is known. */
+export function* searchLegibleSize(
+  runs: readonly PictureRun[],
+  given: Size,
+  kept?: number,
+): Search<PictureSize> {
   const [run, second] = runs
-  if (!run || given.width === 0 || given.width >= PHONE_WIDTH) return given
+  if (!run || !isPhoneWidth(given)) return given
   const box = { ...withQuotedRules(run, given), grows: true }
-  const steady = second ? undefined : steadyHeight(run, box)
+  const steady = second ? undefined : (kept ?? (yield* steadyHeight(run, box)))
   const least = steady === undefined ? box : sizeWithStage(run, box, steady)
   const forRules = heightForRules(runs, least)
   if (forRules !== undefined)
@@ -228,16 +275,20 @@ export function legibleSize(runs: readonly PictureRun[], given: Size): PictureSi
       height: least.height + forRules,
       extra: least.height + forRules - (steady ?? box.height),
     }
-  if (steady === undefined) return { ...box, height: leastHeight(runs, box, WHOLE) }
-  const height = leastHeight(runs, least, FIGURES)
+  if (steady === undefined) return { ...box, height: yield* leastHeight(runs, box, WHOLE) }
+  const height = yield* leastHeight(runs, least, FIGURES)
   return { ...box, height, extra: height - steady }
 }
 
-/** The runs at the end of their steps, so that the height stays the same during playback. */
-export function atStepEnd(runs: readonly PictureRun[]): PictureRun[] {
-  return runs.map(({ model, step, title, plots }) => {
-    // Outside the story's steps there are no highlights, and `to` moves with the cursor.
-    const to = step?.highlight ? step.to : cursorAt(model, model.events.length)
-    return { model, title, plots, cursor: to, step: { ...step, to } }
-  })
+export const legibleSize = (runs: readonly PictureRun[], box: Size): PictureSize =>
+  finish(searchLegibleSize(runs, box))
+
+function runAtStepEnd({ model, step, title, plots }: PictureRun): PictureRun {
+  // Outside the story's steps there are no highlights, and `to` moves with the cursor.
+  const to = step?.highlight ? step.to : cursorAt(model, model.events.length)
+  const highlight = step?.reserved ?? step?.highlight
+  return { model, title, plots, cursor: to, step: { ...step, to, highlight } }
 }
+
+/** The runs at the end of their steps and with every tie lit, so that the height stays the same during playback. */
+export const atStepEnd = (runs: readonly PictureRun[]): PictureRun[] => runs.map(runAtStepEnd)

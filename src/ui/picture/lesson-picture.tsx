@@ -1,8 +1,7 @@
 /** The interactive picture. It fills its parent and knows nothing of the store. */
-import { type CSSProperties, type ReactElement, useLayoutEffect, useRef, useState } from 'react'
+import { type CSSProperties, type ReactElement, useEffect, useLayoutEffect, useRef } from 'react'
 import { useSize } from '../controls/use-size.ts'
-import { keepLast } from './last-scene.ts'
-import { atStepEnd, legibleSize } from './legible-height.ts'
+import { keptSize, type PictureBox } from './kept-size.ts'
 import { LessonSvg, type PictureProps } from './lesson-svg.tsx'
 import { AT_REST, type Size, scaleFor, type View } from './scene.ts'
 import { type Enlarging, useEnlarging } from './use-enlarging.ts'
@@ -15,6 +14,8 @@ const STRIPS = 3.5
 export function LessonPicture({
   size: fixed,
   scrolls = false,
+  shrinks = false,
+  prepare,
   grows = false,
   isStrip = false,
   view = AT_REST,
@@ -26,6 +27,10 @@ export function LessonPicture({
   readonly size?: Size | undefined
   /** In a narrow box, it may be taller than the box. */
   readonly scrolls?: boolean
+  /** It may also be lower than the box. */
+  readonly shrinks?: boolean
+  /** Starts to prepare later pictures for the same box. Returns the function that stops that. */
+  readonly prepare?: (box: PictureBox) => () => void
   /** Its box has grown as a phone's picture does, so its stage is arranged in the same way. */
   readonly grows?: boolean
   /** It is one row of cards, whose type grows with less height than a whole picture's. */
@@ -45,9 +50,9 @@ export function LessonPicture({
   useEnlarging(inner, enlarging)
   const enlargement = enlarging?.enlargement
   const box = fixed ?? measured
-  const zoomed = { width: box.width * pageZoom, height: box.height * pageZoom }
-  const [sizeOf] = useState(() => keepLast(legibleSize))
-  const size = scrolls ? sizeOf(atStepEnd(props.runs), zoomed) : { ...zoomed, grows }
+  const [width, height] = [box.width * pageZoom, box.height * pageZoom]
+  const size = scrolls ? keptSize(props.runs, { width, height, shrinks }) : { width, height, grows }
+  useEffect(() => prepare?.({ width, height, shrinks }), [prepare, width, height, shrinks])
   const scale = isStrip ? scaleFor({ ...size, height: size.height * STRIPS }) : props.scale
   const overflows = size.height > box.height
   const figures = props.runs.map(({ step }) => step?.figures).join()
@@ -59,11 +64,15 @@ export function LessonPicture({
       className="lesson-drawing"
       style={{ ...fixed, '--drawn-height': `${size.height}px` } as CSSProperties}
       data-overflows={overflows}
+      data-shrunk={size.height < box.height}
       data-zoomed={pageZoom > 1}
       data-enlarged={!!enlargement}
       tabIndex={overflows ? 0 : undefined}
     >
-      <div ref={inner} style={overflows ? { width: size.width, height: size.height } : undefined}>
+      <div
+        ref={inner}
+        style={size.height === box.height ? undefined : { width, height: size.height }}
+      >
         {size.width > 0 && size.height > 0 && (
           <LessonSvg {...props} size={size} view={view} enlargement={enlargement} scale={scale} />
         )}

@@ -93,6 +93,8 @@ export interface Moment {
   readonly show: Subject
   /** The picture is narrow, and is made as high as its contents need. */
   readonly grows?: boolean | undefined
+  /** It has then been made as low as possible, so its lanes and rows have narrow margins. */
+  readonly isTrimmed?: boolean
   readonly isQuestion?: boolean | undefined
   readonly isQuestionOpen?: boolean | undefined
   /** The figures that the step names. */

@@ -80,7 +80,7 @@ function addStage({ moment }: Content, room: StageRoom, add: AddPanel): Box {
   const source = moment.model.figures.get(layout.plan.figure ?? '')
   if (beside && source) {
     const figure = source(nowAt(moment.prefix, moment.time))
-    const fitted = fitFigure(moment, figure, beside, 1, BESIDE_STAGE)
+    const fitted = fitFigure({ ...moment, isTrimmed: false }, figure, beside, 1, BESIDE_STAGE)
     add(figure.title, beside, fitted.scale, fitted.sketch)
     if (history.y > stage.y) underline(fitted.sketch)
   }
@@ -228,7 +228,7 @@ export function panelsOf(
     divide(addMachines(content, room, rest, add), final, other && { ...other, moment: other.end })
   const scales = { leastScale: halves ? 0.8 : 1, mostScale: isCards ? 2 : BESIDE_STAGE }
   const machines = panels.findLast(({ sketch }) => sketch.isStage)
-  addFigures(content, other, { parts, ...scales }, view, add)
+  if (!view.omitsFigures) addFigures(content, other, { parts, ...scales }, view, add)
 
   if (buttonRow) {
     const sketch = add('History', { ...box, y: y + rest.height, height: buttonRow }, 1)

@@ -1,6 +1,6 @@
 /** Divides the picture among its runs. A pure function of its arguments. */
 
-import { clamp } from '../../base/arithmetic.ts'
+import { clamp, sum } from '../../base/arithmetic.ts'
 import { type Content, contentOf } from './content.ts'
 import { onSharedAxes } from './figures/shared-axes.ts'
 import { heightOf } from './machines/sections.ts'
@@ -20,6 +20,8 @@ export interface PictureSize extends Size {
   readonly extra?: number
   /** The height was chosen for the contents, so whatever is too wide may continue below. */
   readonly grows?: boolean
+  /** For each run, how much lower its figures are than in an equal share of the picture. */
+  readonly trims?: readonly number[]
 }
 
 /** How the user has zoomed, and panned into the past (px). */
@@ -28,6 +30,8 @@ export interface View {
   readonly pan: number
   /** The event of a figure that the user has chosen. */
   readonly event?: string | undefined
+  /** A trial of the machines' height draws nothing below them. */
+  readonly omitsFigures?: boolean
 }
 export const AT_REST: View = { zoom: 1, pan: 0 }
 
@@ -58,10 +62,12 @@ function fitsStacked(content: Content, width: number, height: number): boolean {
 export function sceneOf(
   runs: readonly PictureRun[],
   step: PictureStep | undefined,
-  { width, height, extra = 0, grows }: PictureSize,
+  { width, height, extra = 0, grows, trims = [] }: PictureSize,
   view = AT_REST,
 ): Panel[] {
-  const contents = runs.map((run) => contentOf(run, step, view, width, grows))
+  const contents = runs.map((run, i) =>
+    contentOf(run, step, view, width, { grows, isTrimmed: !!trims[i] }),
+  )
   const duration = Math.max(
     ...contents.map(({ moment: { range } }) => (range ? range.to - range.from : 0)),
   )
@@ -72,9 +78,11 @@ export function sceneOf(
     (place
       ? place === 'below'
       : contents.every((each) => fitsStacked(each, width, height / runs.length)))
+  const share = (height + sum(trims)) / runs.length
   return contents.flatMap((content, i) => {
+    const [trim, y] = [trims[i] ?? 0, i * share - sum(trims.slice(0, i))]
     const box = isStacked
-      ? { x: 0, y: (i * height) / runs.length, width, height: height / runs.length, extra }
+      ? { x: 0, y, width, height: share - trim, extra: extra - trim }
       : { x: (i * width) / runs.length, y: 0, width: width / runs.length, height }
     const moment =
       runs.length > 1 && duration > 0

@@ -141,6 +141,13 @@ export const along = (from: Point, to: Point, part: number): Point => [
 export const pathThrough = (...points: readonly Point[]): string =>
   `M${points.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`
 
+/** The corners of each line of a path that `pathThrough` has made. */
+export const cornersOf = (path = ''): Point[][] =>
+  path
+    .split('M')
+    .slice(1)
+    .map((line) => line.split('L').map((pair) => pair.split(' ').map(Number) as [number, number]))
+
 export function overlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 }

@@ -20,6 +20,7 @@ import {
   type Box,
   boxAround,
   centreOf,
+  cornersOf,
   growBox,
   overlap,
   type Point,
@@ -96,14 +97,11 @@ function arrivalAt(
   { path = '' }: Target,
   event?: MouseEvent,
 ): number | undefined {
-  const lines = path
-    .split('M')
-    .slice(1)
-    .map((line) => line.split('L').map((pair) => pair.split(' ').map(Number)))
+  const lines = cornersOf(path)
   const clicked = event?.target instanceof SVGPathElement ? event.target : undefined
   if (lines.length !== 1 && !clicked) return undefined
   const [x, y] = event && clicked ? pointIn(clicked, event) : [0, 0]
-  const distance = ([[x0 = 0, y0 = 0] = [], [x1 = 0, y1 = 0] = []]: number[][]): number => {
+  const distance = ([[x0, y0] = [0, 0], [x1, y1] = [0, 0]]: Point[]): number => {
     const part = ((x - x0) * (x1 - x0) + (y - y0) * (y1 - y0)) / Math.hypot(x1 - x0, y1 - y0) ** 2
     const foot = along([x0, y0], [x1, y1], clamp(part, 0, 1))
     return Math.hypot(foot[0] - x, foot[1] - y)

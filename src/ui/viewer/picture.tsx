@@ -13,20 +13,18 @@ import {
   type ReactElement,
   useCallback,
   useRef,
-  useState,
 } from 'react'
 import { detailsOf } from '../../analysis/lesson/details.ts'
 import { stageOf } from '../../analysis/lesson/subject.ts'
 import { LaneGestures } from '../act/lane-gestures.tsx'
 import { pick } from '../act/pick.ts'
-import { useIsNarrow } from '../controls/use-narrow.ts'
+import { useIsNarrow, useIsOneColumn } from '../controls/use-narrow.ts'
 import { useSize } from '../controls/use-size.ts'
 import { part } from '../loading/part.tsx'
 import { loadTimeline } from '../loading/parts.ts'
 import { withoutExtraFigure } from '../picture/composition.ts'
+import { keptSize, type PictureBox } from '../picture/kept-size.ts'
 import { lanesOfDiagram } from '../picture/lanes.ts'
-import { keepLast } from '../picture/last-scene.ts'
-import { atStepEnd, legibleSize } from '../picture/legible-height.ts'
 import { LessonPicture } from '../picture/lesson-picture.tsx'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { PHONE_WIDTH } from '../picture/machines-room.ts'
@@ -37,6 +35,7 @@ import { awaitsExplanation } from '../store/changes/experiment.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { viewDiagram } from '../store/pictures/diagram-view.ts'
 import { withCauses } from '../store/pictures/experiment-focus.ts'
+import { prepareNextPages } from '../store/pictures/next-picture.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { tabHere } from '../store/pictures/tab.ts'
 import { useMagnifying } from '../store/pictures/use-magnifying.ts'
@@ -127,6 +126,8 @@ function PictureOfTab({
   const store = useAppStore()
   const magnifying = useMagnifying()
   const isPrinting = usePrinting()
+  const isOneColumn = useIsOneColumn()
+  const prepare = useCallback((box: PictureBox) => prepareNextPages(store, box), [store])
   const tab = tabHere(state)
   if (tab === 'diagram' && state.pane === 'run' && state.figure === null)
     return (
@@ -150,6 +151,8 @@ function PictureOfTab({
       <LessonPicture
         {...magnifying}
         scrolls
+        shrinks={isOneColumn && !showsCode(state) && !isPrinting}
+        prepare={prepare}
         overlay={(svg, panels) =>
           runs[0] && !runs[0].isReadOnly ? (
             <LaneGestures
@@ -201,10 +204,9 @@ function MachinesAbove(props: MachinesProps): ReactElement {
   const isLarge = isEnlarged && !stage
   const ref = useRef<HTMLDivElement>(null)
   const box = useSize(ref)
-  const [sizeOf] = useState(() => keepLast(legibleSize))
   // The picture grows as the Diagram's does, so the stage keeps its size. A session's Timeline has fixed rows.
   const grows = useIsNarrow() && !showsCode(state) && timed[0]?.model.sections.length === 0
-  const { height, extra = 0 } = sizeOf(grows ? atStepEnd(timed) : [], box)
+  const { height, extra = 0 } = keptSize(grows ? timed : [], box)
   const growth = grows && box.width < PHONE_WIDTH ? height - box.height + TIMELINE_GROWTH : 0
   const stageShare = stage && (share?.stageShare ?? shareOf(stage))
   const grown =

@@ -91,9 +91,9 @@ function attempt(
   drawTitle(box.width)
   const titles = sketch.shapes.length
   const draw = KINDS[figure.type] as (canvas: Canvas, figure: Figure) => void
-  const { highlights, time, grows } = moment
+  const { highlights, time, grows, isTrimmed } = moment
   const live = new LiveShapes(sketch, moment, figure)
-  draw({ sketch, box, highlights, time, scale, lacks, omitted, live, grows }, figure)
+  draw({ sketch, box, highlights, time, scale, lacks, omitted, live, grows, isTrimmed }, figure)
   if (isCramped) return undefined
   sketch.shapes.splice(0, titles)
   const [note, size] = [omitted.slice(0, panel.width > 600 ? 2 : 1).join(', '), 13 / scale]

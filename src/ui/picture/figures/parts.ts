@@ -16,6 +16,8 @@ import type { LiveShapes } from './live-shapes.ts'
 export interface Canvas {
   /** On a phone, a figure can have more height but no more width. */
   readonly grows?: boolean | undefined
+  /** Its rows stand as close as their type allows. */
+  readonly isTrimmed?: boolean | undefined
   readonly sketch: Sketch
   /** The area below the title. */
   readonly box: Box

@@ -24,6 +24,9 @@ type Note = Content & { readonly id: string; readonly from: number; readonly to:
 type Placed = Note & { readonly place: Box; readonly level: number }
 
 const CELL = 38
+/** It has room for a text, but not for a note below that. */
+const LOW_CELL = 26
+const ROW_GAPS = { usual: 9, trimmed: 5 }
 const GAP = 7
 const POINTER = 16
 /** Room for a short name, and for “crashed” under it. */
@@ -36,13 +39,19 @@ interface Columns {
   readonly left: number
   readonly pitch: number
   readonly count: number
+  readonly cellHeight: number
 }
 
 const contentOf = (cell: Chip | null): Content =>
   cell === null || typeof cell === 'string' ? { text: cell ?? '' } : cell
 
 /** One line of a row: the cells from `first` on. */
-function lineOf(canvas: Canvas, row: Row, first: number, { left, pitch, count }: Columns) {
+function lineOf(
+  canvas: Canvas,
+  row: Row,
+  first: number,
+  { left, pitch, count, cellHeight }: Columns,
+) {
   const within = (notes: readonly Note[]): Note[] =>
     notes
       .filter(
@@ -86,7 +95,13 @@ function lineOf(canvas: Canvas, row: Row, first: number, { left, pitch, count }:
     top,
     ring,
     drop,
-    height: top + CELL + ring + drop + depth(below) + 9,
+    height:
+      top +
+      cellHeight +
+      ring +
+      drop +
+      depth(below) +
+      (canvas.isTrimmed ? ROW_GAPS.trimmed : ROW_GAPS.usual),
   }
 }
 
@@ -95,13 +110,13 @@ function drawLine(
   line: ReturnType<typeof lineOf>,
   id: string,
   y: number,
-  { left, pitch, count }: Columns,
+  { left, pitch, count, cellHeight }: Columns,
 ): void {
   const { sketch } = canvas
   const { row, first, ring, drop } = line
   const x = (cell: number): number => left + cell * pitch
   row.cells.slice(first, first + count).forEach((cell, i) => {
-    const place = { x: x(i) + GAP / 2, y, width: pitch - GAP, height: CELL }
+    const place = { x: x(i) + GAP / 2, y, width: pitch - GAP, height: cellHeight }
     if (cell === null) return
     const content = contentOf(cell)
     const own = typeof cell === 'string' ? undefined : cell.id
@@ -110,14 +125,14 @@ function drawLine(
   const { cursor } = row
   if (cursor && cursor.at >= first && cursor.at < first + count)
     sketch.keyed(`${id} cursor`, () =>
-      sketch.path(`M${x(cursor.at - first + 0.5)} ${y + CELL - 2}l8 10h-16z`, {
+      sketch.path(`M${x(cursor.at - first + 0.5)} ${y + cellHeight - 2}l8 10h-16z`, {
         fill: lineColour(cursor.tone ?? 'plain'),
       }),
     )
   line.above.forEach((note, i) => {
     const { from, to, tone = 'plain', place, level } = note
     const pad = 7 + 4 * i
-    const box = { x: x(from), y: y - pad, width: x(to + 1) - x(from), height: CELL + 2 * pad }
+    const box = { x: x(from), y: y - pad, width: x(to + 1) - x(from), height: cellHeight + 2 * pad }
     sketch.keyed(`${id} ${note.id} ring`, () =>
       sketch.rect(box, { stroke: lineColour(tone), weight: 2.5, dashed: i % 2 === 1 }, 8),
     )
@@ -129,7 +144,7 @@ function drawLine(
       row.label,
     )
   })
-  const bottom = y + CELL + ring
+  const bottom = y + cellHeight + ring
   const topOf = ({ level }: Placed): number => bottom + drop + level * LINE + 1
   for (const note of line.below)
     sketch.keyed(`${id} ${note.id} mark`, () => {
@@ -180,6 +195,11 @@ function widestCell(rows: readonly Row[]): number {
   return Math.max(widest(texts, TEXT) + 10, widest(notes, NOTE) + 6)
 }
 
+function cellHeightOf({ isTrimmed }: Canvas, rows: readonly Row[]): number {
+  const hasNotes = rows.some(({ cells }) => cells.some((cell) => contentOf(cell).note))
+  return isTrimmed && !hasNotes ? LOW_CELL : CELL
+}
+
 function widestWords(notes: readonly Note[], legend = ''): number {
   const legendWidth = Math.min(textWidth(legend, NOTE), WIDEST_LEGEND)
   return Math.max(legendWidth, ...notes.map(({ text }) => captionWidth(text)))
@@ -225,7 +245,9 @@ export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
   const lineCount = mayWrap ? Math.ceil(longest / Math.max(1, Math.floor(room / least))) : 1
   const count = Math.min(longest, Math.max(1, wrap ?? Math.ceil(longest / lineCount)))
   const pitch = Math.min(room / count, Math.max(least + 16, CELL + GAP))
-  const columns = { left: box.x + labelWidth + (room - count * pitch) / 2, pitch, count }
+  const cellHeight = cellHeightOf(canvas, measured)
+  const left = box.x + labelWidth + (room - count * pitch) / 2
+  const columns = { left, pitch, count, cellHeight }
   const lines = rows
     .flatMap((row) =>
       Array.from({ length: Math.max(1, Math.ceil(row.cells.length / count)) }, (_, i) =>
@@ -256,7 +278,7 @@ export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
     const { label = '' } = line.row
     const place = {
       x: columns.left - labelWidth,
-      y: labelLine ? y - 3 : y + line.top + 8,
+      y: labelLine ? y - 3 : y + line.top + (cellHeight - LINE) / 2,
       width: labelLine ? textWidth(label, TEXT) + 10 : labelWidth - 4,
       height: TEXT + 5,
     }

@@ -142,7 +142,7 @@ export function lanesAtHeights(
 
 /** Without any `items`, every lane counts as busy. */
 export function arrangeLanes(
-  { model, highlights, highlighted, show, range }: Moment,
+  { model, highlights, highlighted, show, range, isTrimmed }: Moment,
   items: readonly Item[],
   top: number,
   bottom: number,
@@ -190,7 +190,7 @@ export function arrangeLanes(
     show.mode === 'counterexample' && idle.length > 1 && every.length - idle.length > 1
   const thin = new Set(keepsIdle && (!isRoomy || isSparse) ? idle : [])
   const wide = all.length - thin.size
-  const end = pitchOf(wide, thin.size, WIDE_END) >= GOOD_PITCH ? WIDE_END : LANE_END
+  const end = !isTrimmed && pitchOf(wide, thin.size, WIDE_END) >= GOOD_PITCH ? WIDE_END : LANE_END
   const widest = WIDEST_PITCHES[clamp(wide - 2, 0, 2)] as number
   const pitch = clamp(pitchOf(wide, thin.size, end), LANE_PITCH, widest)
   const heights = all.map((lane) => (thin.has(lane) ? THIN : pitch))

@@ -6,7 +6,7 @@ import { cacheLayout } from '../layout-cache.ts'
 import { forLayout, type Moment, type Range } from '../moment.ts'
 import type { Size } from '../scene.ts'
 import { withFixedRows } from './fixed-rows.ts'
-import { FOOTER, type Layout, layoutOf, PHASE_BAR } from './layout.ts'
+import { FOOTER, type Layout, layoutOf, PHASE_BAR, rangeFits } from './layout.ts'
 import { openSpans } from './window.ts'
 
 const MOST_PARTS = 6
@@ -77,10 +77,11 @@ function divided(range: Range, cuts: readonly Cut[], count: number): Range[] {
 const layoutIn = (moment: Moment, range: Range, size: Size): Layout =>
   layoutOf(withFixedRows({ ...moment, range }, size, 0)[0], size, 0)
 
+const fits = (moment: Moment, range: Range, size: Size): boolean =>
+  rangeFits(withFixedRows({ ...moment, range }, size, 0)[0], size, range)
+
 const allFit = (moment: Moment, { ranges, height, scale }: Wrapped, width: number): boolean =>
-  ranges.every(
-    (range) => !layoutIn(moment, range, { width: width / scale, height: height / scale }).problem,
-  )
+  ranges.every((range) => fits(moment, range, { width: width / scale, height: height / scale }))
 
 function fewestParts(moment: Moment, range: Range, width: number): Wrapped | undefined {
   const { grid, axis } = layoutIn(moment, range, { width, height: width })
@@ -111,12 +112,16 @@ export function wrappedRange(whole: Moment, size: Size): Wrapped | undefined {
   const moment = forLayout({ ...whole, peer: undefined })
   const { width } = size
   return cacheLayout(moment, size, ['wrapped', range], () => {
-    if (!layoutIn(moment, range, size).problem) return undefined
-    const least = cacheLayout(moment, { width, height: 0 }, ['parts', range], () =>
-      fewestParts(moment, range, width),
+    if (fits(moment, range, size)) return undefined
+    // A trimmed picture keeps the parts that it had before.
+    const usual = { ...moment, isTrimmed: false }
+    const least = cacheLayout(usual, { width, height: 0 }, ['parts', range], () =>
+      fewestParts(usual, range, width),
     )
-    if (!least || least.height * least.ranges.length > size.height) return undefined
+    if (!least) return undefined
     const filling = { ...least, height: size.height / least.ranges.length }
-    return allFit(moment, filling, width) ? filling : least
+    const isLow = filling.height < least.height
+    if ((!isLow || moment.isTrimmed) && allFit(moment, filling, width)) return filling
+    return isLow ? undefined : least
   })
 }

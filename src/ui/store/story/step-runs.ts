@@ -90,7 +90,7 @@ export function awaitsOtherRun(state: AppState): boolean {
 }
 
 /** The named run with the user's values, unless the step cannot take them or is known not to occur with them. */
-function inputsOfStep(
+export function inputsOfStep(
   state: AppState,
   document: ScenarioDocument,
   named: string,
