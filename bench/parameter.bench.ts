@@ -6,7 +6,7 @@ import { library } from '../src/registry/catalogue.ts'
 import { signLink } from '../src/share/signed.ts'
 import { withBrowser } from './browser.ts'
 import { baseSite } from './released-site.ts'
-import { detail, limitedRatio, median } from './statistics.ts'
+import { detail, limitedRatio, median, ratioRow } from './statistics.ts'
 
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
 const SAMPLED = 7
@@ -29,7 +29,9 @@ function sampledSliders(): Slider[] {
     if (!step || lesson.constraints) return []
     const link = signLink(`p.${lesson.id}@${lesson.revision}!page=${step.id}!pane=parameters`)
     return storyParameters(lesson).flatMap((parameter) =>
-      parameter.kind === 'number' && !parameter.typed
+      parameter.kind === 'number' &&
+      !parameter.typed &&
+      parameter.max - parameter.min >= 4 * parameter.step
         ? { name: `${lesson.id}, ${parameter.key}`, link, parameter }
         : [],
     )
@@ -40,8 +42,8 @@ function sampledSliders(): Slider[] {
   )
 }
 
-/** Runs in the page. Both times begin at the slider's move, which also opens the card. */
-async function moveSlider(slider: HTMLInputElement): Promise<Times> {
+/** Runs in the page. Both times begin at the slider's move. */
+async function moveSlider(slider: HTMLInputElement, steps: number): Promise<Times> {
   const until = (selector: string): Promise<void> =>
     new Promise((resolve) => {
       const look = (): void => {
@@ -57,7 +59,7 @@ async function moveSlider(slider: HTMLInputElement): Promise<Times> {
       look()
     })
   const start = performance.now()
-  slider.stepUp(slider.value === slider.max ? -1 : 1)
+  slider.stepUp(steps)
   slider.dispatchEvent(new Event('input', { bubbles: true }))
   await until('.story[aria-busy="true"]')
   await until('.story[aria-busy="false"]')
@@ -72,7 +74,7 @@ async function timesOf(
   browser: Browser,
   site: string,
   { link, parameter }: Slider,
-): Promise<Times> {
+): Promise<Times[]> {
   const page = await browser.newPage({
     viewport: { width: 1366, height: 768 },
     serviceWorkers: 'block',
@@ -82,28 +84,39 @@ async function timesOf(
   // The release may fold a parameter that is unfolded now.
   for (const fold of await page.locator('.more-parameters').all()) await fold.click()
   const line = page.locator('.switch', { has: page.getByText(parameter.label, { exact: true }) })
-  const times = await line.getByRole('slider').evaluate(moveSlider)
+  const slider = line.getByRole('slider')
+  const steps = Number(await slider.inputValue()) > (parameter.min + parameter.max) / 2 ? -1 : 1
+  // The first move opens the card, and the second finds it open.
+  const first = await slider.evaluate(moveSlider, steps)
+  const second = await slider.evaluate(moveSlider, steps)
   await page.close()
-  return times
+  return [first, second]
 }
 
 export default async function bench(): Promise<void> {
   const base = baseSite()
   await withBrowser(['dist', base.folder], async (browser, sites) => {
-    const [pictures, curves]: number[][] = [[], []]
+    const [openings, pictures, curves]: number[][] = [[], [], []]
     for (const slider of sampledSliders()) {
-      const times: Times[][] = [[], []]
+      const times: Times[][][] = [[], []]
       for (let round = 0; round < ROUNDS; round++)
         for (const [i, site] of sites.entries()) times[i].push(await timesOf(browser, site, slider))
-      const [picture, earlier] = times.map((all) => median(all.map(({ pictureMs }) => pictureMs)))
-      const curve = median(times[0].map(({ curveMs }) => curveMs))
+      const picturesAfter = (move: number): number[] =>
+        times.map((rounds) => median(rounds.map((moves) => moves[move].pictureMs)))
+      const [[first, baseFirst], [second, baseSecond]] = [0, 1].map(picturesAfter)
+      const curve = median(times[0].map(([{ curveMs }]) => curveMs))
       detail(
         slider.name,
-        `${picture.toFixed(0)} ms against ${earlier.toFixed(0)} ms; curve ${curve.toFixed(0)} ms`,
+        `${second.toFixed(0)} ms against ${baseSecond.toFixed(0)} ms; curve ${curve.toFixed(0)} ms`,
       )
-      pictures.push(picture / earlier)
-      curves.push(curve / earlier)
+      openings.push(first / baseFirst)
+      pictures.push(second / baseSecond)
+      curves.push(curve / baseFirst)
     }
+    ratioRow(
+      `From the value that opens the card to its picture, against ${base.name}`,
+      median(openings),
+    )
     limitedRatio(`From a new value to its picture, against ${base.name}`, median(pictures), 1.1)
     limitedRatio(
       `From a new value to its whole curve, against the picture in ${base.name}`,

@@ -44,7 +44,7 @@ export function moves({ name }: MetricSpec, points: readonly CurvePoint[]): bool
 
 /**
  * The first metric that the parameter's effects name, or else the scenario's first. A parameter acts on different metrics
- * in different steps, so a named one that moves among the points comes before one that does not.
+ * in different steps, so one that moves among the points comes before one that does not.
  */
 export function quantityOf(
   document: ScenarioDocument,
@@ -55,7 +55,8 @@ export function quantityOf(
   const named = namedMetrics(document, key).flatMap((name) =>
     measured.filter((each) => each.name === name),
   )
-  return (named.find((each) => moves(each, points)) ?? named[0] ?? measured[0]) as MetricSpec
+  const candidates = named.length > 0 ? named : document.metrics
+  return (candidates.find((each) => moves(each, points)) ?? named[0] ?? measured[0]) as MetricSpec
 }
 
 /** The values lie closer together at the low end, where most quantities change fastest. */

@@ -50,14 +50,11 @@ function labelsOf(
       (each) =>
         Math.abs(each.x - x) > each.halfWidth + halfWidth + em / 2 || Math.abs(each.y - y) > em,
     ) &&
-    marks.every((each) => Math.abs(each.x - x) > halfWidth + 3 || Math.abs(each.y - y) > 0.75 * em)
+    marks.every((each) => Math.abs(each.x - x) > halfWidth + 3 || Math.abs(each.y - y) > 0.55 * em)
   for (const { point, x, y, hasNumber } of marks) {
-    // A label stands aside from a line that rises steeply from its point.
-    const above = marks.find(
-      (each) =>
-        y - each.y > Math.max(em / 2, Math.abs(each.x - x) / 2) && Math.abs(each.x - x) < 4 * em,
-    )
-    const shifts = above ? [1.1 * Math.sign(x - above.x), 0] : [0, 0.9, -0.9]
+    // A label stands aside only from a steep line, because elsewhere it would pass for a neighbour's.
+    const above = marks.find((each) => y - each.y > Math.max(em / 2, 1.5 * Math.abs(each.x - x)))
+    const shifts = above && Math.abs(above.x - x) < 2 * em ? [1.1 * Math.sign(x - above.x), 0] : [0]
     const place = (text: string, at: number, shifts: readonly number[]): void => {
       const halfWidth = (text.length * CHARACTER_EM * em) / 2
       const free = shifts

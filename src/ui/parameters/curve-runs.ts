@@ -64,6 +64,7 @@ export class CurveRuns {
   private readonly parameter: Parameter
   private run: RunView | null = null
   private before: RunView | undefined
+  private isPaused = false
   private cancel: (() => void) | null = null
 
   constructor(store: StoreApi<Store>, document: ScenarioDocument, parameter: Parameter) {
@@ -88,6 +89,12 @@ export class CurveRuns {
       this.run = null
       this.cancel?.()
     }
+  }
+
+  /** A step's plot is part of the picture, so the curve pauses while that is simulated. */
+  setPaused(isPaused: boolean): void {
+    this.isPaused = isPaused
+    this.advance(QUIET_MS)
   }
 
   simulateRest(): void {
@@ -141,7 +148,7 @@ export class CurveRuns {
       points: new Map(points),
       progress: goesOn ? 'simulating' : next === undefined ? 'whole' : 'stopped',
     })
-    if (!goesOn) return
+    if (!goesOn || (this.isPaused && !needsBefore)) return
     const timer = setTimeout(() => this.simulate(run, next, needsBefore), delayMs)
     this.cancel = () => clearTimeout(timer)
   }

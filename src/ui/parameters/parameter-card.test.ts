@@ -12,6 +12,7 @@ import { sweepQuery } from '../lab/sweep-entry.ts'
 import { formIn, queryOf } from '../lab/sweep-query.ts'
 import { linkOf } from '../store/links/link.ts'
 import { experimentHere } from '../store/modes/mode.ts'
+import { usualQuantity } from './card-words.ts'
 import { CurveRuns } from './curve-runs.ts'
 import { explainValue } from './explain-value.ts'
 import { CardContent } from './parameter-card.tsx'
@@ -66,7 +67,7 @@ test('after another parameter changes, every point is a run with that value', as
 
 test('a violation comes before the quantity, and marks its row', async () => {
   const text = await cardOf(await userOf('parallel-make'), 'graph').textAt('missing')
-  expect(text).toMatch(/now ✕ .*Violated: “prerequisites are built first”.*Build time: /s)
+  expect(text).toMatch(/now ✕ .*Violated: “prerequisites are built first”.*Checksum /s)
 })
 
 test('a refused value has its reason, and no number', async () => {
@@ -75,6 +76,18 @@ test('a refused value has its reason, and no number', async () => {
     /✕ Refused at .*: Resilience L needs at least L \+ 1 sites\.\n/,
   )
   expect(card.curve().points.get(curveValues(card.curve().parameter).at(-1)).metrics).toEqual({})
+})
+
+test('without effects, the card plots the first metric that moves', async () => {
+  const lesson = libraryDocument('andrew-or-nfs')
+  const metrics = ['staleReads', 'serverCalls'].map((name) =>
+    lesson.metrics.find((each) => each.name === name),
+  )
+  const user = pageUser()
+  await user.open({ ...lesson, metrics, effects: [] })
+  const card = cardOf(user, 'design')
+  await card.finishedText()
+  expect(usualQuantity(card.curve()).name).toBe('serverCalls')
 })
 
 test('a scenario without effects has its metrics unfolded, before and after', async () => {

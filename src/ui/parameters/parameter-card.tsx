@@ -1,6 +1,7 @@
 /** The answer under a parameter: its curve, the quantity before and after, and the author's reason. */
-import { type ReactElement, useEffect, useMemo, useState } from 'react'
+import { type ReactElement, useDeferredValue, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
+import { literal } from '../../analysis/wording/marks.ts'
 import { count } from '../../base/words.ts'
 import type { MetricSpec, Parameter, ScenarioDocument } from '../../document/document.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
@@ -11,8 +12,10 @@ import { ShowBoth } from '../experiment/show-both.tsx'
 import { offersSweep, sweepQuery } from '../lab/sweep-entry.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { usePlots } from '../store/pictures/use-plots.ts'
 import { sliderQuestionHere } from '../store/story/notes.ts'
 import { questionHere } from '../store/story/questions.ts'
+import { useComposedRuns } from '../story/use-composed-runs.ts'
 import {
   changeWords,
   curveNotes,
@@ -58,7 +61,14 @@ function OpenCard({ document, parameter }: Props): ReactElement {
     [store, document, parameter],
   )
   useEffect(() => runs.start(), [runs])
-  const curve = useStore(runs.curve)
+  const hasPlots = usePlots()
+  useEffect(() => runs.setPaused(!hasPlots), [runs, hasPlots])
+  // The picture is drawn first, and the card in a later frame.
+  const curve = useDeferredValue(useStore(runs.curve))
+  const content = useMemo(
+    () => curve && <CardContent curve={curve} onSimulateRest={() => runs.simulateRest()} />,
+    [curve, runs],
+  )
   const isStale = useApp((s) => s.inputs !== curve?.run.inputs)
   const isRefused = useApp((s) => s.refused !== null)
   return (
@@ -68,11 +78,7 @@ function OpenCard({ document, parameter }: Props): ReactElement {
       hidden={isRefused}
       data-progress={isStale ? 'stale' : curve?.progress}
     >
-      {curve ? (
-        <CardContent curve={curve} onSimulateRest={() => runs.simulateRest()} />
-      ) : (
-        <p className="card-answer card-note">Simulating…</p>
-      )}
+      {content ?? <p className="card-answer card-note">Simulating…</p>}
     </section>
   )
 }
@@ -98,7 +104,9 @@ export function CardContent({ curve, onSimulateRest }: ContentProps): ReactEleme
   )
   const onSelect = (value: ParameterValue): void => {
     store.setState({ card: parameter.key })
-    if (value !== now.value) store.getState().setParameter(parameter.key, value)
+    const { inputs, setParameter } = store.getState()
+    if (value !== (inputs?.parameters[parameter.key] ?? parameter.default))
+      setParameter(parameter.key, value)
   }
   const enlarge = (): void =>
     store
@@ -133,6 +141,7 @@ export function CardContent({ curve, onSimulateRest }: ContentProps): ReactEleme
           </p>
         </div>
       </div>
+      <MeasuredRun />
       {furtherMetrics(curve, metric, effect).map((each) => (
         <p key={each.name}>
           {each.label}: <Bold text={changeWords(curve, each)} />
@@ -163,12 +172,19 @@ export function CardContent({ curve, onSimulateRest }: ContentProps): ReactEleme
       </div>
       {curveNotes(curve, metric).map((note) => (
         <p key={note} className="card-note">
-          {note}
+          <Bold text={literal(note)} />
         </p>
       ))}
       <AllMetrics curve={curve} plotted={metric} onChoose={setChosen} />
     </>
   )
+}
+
+/** A step may draw two runs, and the card measures only one. */
+function MeasuredRun(): ReactElement | null {
+  const trace = useApp((s) => s.run?.trace)
+  const [own, same] = useComposedRuns()?.filter((each) => each.trace === trace) ?? []
+  return own && !same ? <p className="card-note">This is about the run “{own.title}”.</p> : null
 }
 
 interface MetricsProps {

@@ -2,7 +2,7 @@
 import { type RefObject, useEffect } from 'react'
 import { bringIntoView } from '../controls/keep-in-view.ts'
 
-function ancestorsOf(element: Element): Element[] {
+function ancestorsOf(element: Element): HTMLElement[] {
   return element.parentElement ? [element.parentElement, ...ancestorsOf(element.parentElement)] : []
 }
 
@@ -64,6 +64,9 @@ function keepSteady(pane: HTMLElement): () => void {
     pane.style.paddingTop = ''
     update()
   }
+  // The browser would keep another element in place, and so move this one again.
+  const scrollers = ancestorsOf(pane)
+  for (const box of scrollers) box.style.setProperty('overflow-anchor', 'none')
   const stop = new AbortController()
   const options = { capture: true, passive: true, signal: stop.signal }
   for (const type of ['pointerdown', 'keydown', 'input'])
@@ -74,6 +77,7 @@ function keepSteady(pane: HTMLElement): () => void {
   for (const part of pane.closest('.lesson-screen')?.children ?? []) sizes.observe(part)
   content.observe(pane, { childList: true, subtree: true })
   return () => {
+    for (const box of scrollers) box.style.removeProperty('overflow-anchor')
     stop.abort()
     sizes.disconnect()
     content.disconnect()
