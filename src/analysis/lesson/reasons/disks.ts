@@ -53,7 +53,7 @@ export function addDiskReasons({ lesson, state, outageBefore }: ReasonContext): 
         DISK_STATES[trace.value(entity, Field.diskState, crash) ?? 0] !== 'transferring'
       const write = isNamed ? `its write of ${block}` : 'a disk write'
       if (isUntouched && (type !== 'diskClose' || record.outcome === 'powerLost'))
-        state(crash, entity, [`loses ${write}`, 'the disk has not yet begun to write it'])
+        state(crash, entity, [`loses ${write}`, 'the disk’s head has not yet reached that block'])
     }
   }
 }
