@@ -131,20 +131,19 @@ test('a thing to try is reachable when presenting, and its run can be compared a
 })
 
 test('a message that has already arrived can be explained and dropped', async ({ app, page }) => {
-  await openAt(app, 'instant')
-  const vote = app.picture.locator('[data-type="message"]', { hasText: 'YES' }).first()
+  await openAt(app, 'aborted')
+  const vote = app.picture.locator('[data-type="message"]', { hasText: 'sends NO' }).first()
   await vote.press('Enter')
   await choose(page, 'Details')
   await app.inspector.getByRole('button', { name: 'Why?' }).click()
-  await expect(app.story.getByRole('list', { name: 'Causes' })).toContainText('PREPARE')
+  await expect(app.story.getByRole('list', { name: 'Causes' })).toContainText('P1 votes NO')
   await page.keyboard.press('Escape')
-  await expect(app.inspector).toContainText(/YES from P\d to C/)
+  await expect(app.inspector).toContainText(/NO from P1 to C/)
   await app.inspector.getByRole('button', { name: 'Choose a fault…' }).click()
   await choose(page, 'Drop it')
   await app.settled()
   await expect(app.story).toContainText('Your experiment')
-  await app.unfoldAccount()
-  await expect(app.story).toContainText(/YES from P\d to C is lost/)
+  await expect(app.story).toContainText(/NO from P1 to C is lost/)
 })
 
 test('an old link with parameters can be compared, and a remote dismisses its notice', async ({

@@ -39,7 +39,7 @@ test('a machine has the same menu in a lesson, by hand and from the list', async
   await expect(items(page)).toHaveText(usual)
   await expectBeside(page, 'P2')
   await choose(page, 'Details')
-  await expect(button(app.inspector, 'Why?')).toBeVisible()
+  await expect(app.inspector.getByRole('heading')).toHaveText('Participant P2')
   await app.place('Sandbox').click()
   await expect(bar(app)).toBeVisible()
   await app.settled()

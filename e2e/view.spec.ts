@@ -55,8 +55,7 @@ test('the inspector leads to causes, processes and faults, and Back undoes each'
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   await app.openLesson('two-phase-commit')
   for (const faster of ']]]') await page.keyboard.press(faster)
-  await next(app)
-  await next(app)
+  for (let i = 0; i < 3; i++) await next(app)
   await card(app, /^Participant P2/).click()
   await choose(page, 'Details')
   await expect(button(app.story, 'Next')).toBeInViewport({ ratio: 1 })
@@ -78,15 +77,15 @@ test('the inspector leads to causes, processes and faults, and Back undoes each'
   await page.goBack()
   await expect(button(page, 'Stop comparing')).toBeHidden()
   await page.goBack()
-  await expect(app.story).toContainText('Step 3 of')
+  await expect(app.story).toContainText('Step 4 of')
   await page.goBack()
   await expect(page.getByRole('button', { name: 'Diagram', pressed: true })).toBeVisible()
   await page.goBack()
-  await expect(app.story).toContainText('Step 2 of')
+  await expect(app.story).toContainText('Step 3 of')
 })
 
 test('a link shows what its sender saw', async ({ app, page }) => {
-  await openStep(app, 'two-phase-commit', 'instant')
+  await openStep(app, 'two-phase-commit', 'forgotten')
   await app.tab('Timeline')
   await button(page, 'Zoom in').click()
   await app.picture.getByRole('button', { expanded: false }).first().click()
@@ -105,7 +104,7 @@ test('a link shows what its sender saw', async ({ app, page }) => {
 
 test('on a phone the tabs, the inspector and More fit', async ({ app, page }) => {
   await page.setViewportSize(PHONE)
-  await openStep(app, 'two-phase-commit', 'yes')
+  await openStep(app, 'two-phase-commit', 'forgotten')
   await app.tab('Timeline')
   await card(app, /P2/).click()
   await choose(page, 'Details')
