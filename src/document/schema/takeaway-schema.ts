@@ -17,7 +17,7 @@ export const sliderQuestion = objectOf({
   switch: required(parameterKey, 'The parameter whose curve answers it.'),
   step: required(
     kebab,
-    'The id of the step whose run is varied. It must have no question of its own.',
+    'The id of the step whose run is varied. It must have neither `ask` nor `when`.',
   ),
 })
 

@@ -104,6 +104,11 @@ function checkSliderQuestion(document: ScenarioDocument): void {
   const place = 'takeaway.slider'
   const step = document.story.find(({ id }) => id === slider.step)
   if (!step) throw new Refusal(place, `there is no step ${quoteValue(slider.step)}`)
+  if (step.when)
+    throw new Refusal(
+      place,
+      `the step ${quoteValue(step.id)} has "when", so the lesson may leave it out`,
+    )
   if (step.ask)
     throw new Refusal(
       place,

@@ -61,7 +61,6 @@ const ANSWERS: Record<string, [metric: string, results: Record<number, number>]>
   'ethernet-under-load': ['goodputMbps', { 173: 7.56, 501: 8.89 }],
   'file-server-cache': ['cacheHitPercent', { 228: 58.7, 910: 85, 8192: 85 }],
   'first-reply': ['membersMissedPercent', { 10: 8, 18: 20 }],
-  'four-notations': ['speedupRatio', { 29: 1.49, 711: 3.66, 1024: 1.95 }],
   'hosted-or-bare': ['invocationMs', { 0: 30.6, 2: 19.4, 3: 5.4 }],
   'how-much-of-the-wire': ['throughputMbps', { 0: 49.8, 550: 37.1 }],
   'hundred-workstations': ['responseMs', { 45: 848, 70: 1900 }],

@@ -14,7 +14,6 @@ import { leftExperiment, returnToExperiment } from '../store/modes/experiment.ts
 import { experimentHere } from '../store/modes/mode.ts'
 import { sceneHere } from '../store/modes/shell.ts'
 import { hasStory, showsCode } from '../store/scenario.ts'
-import { showAnsweringCurve } from '../store/story/notes.ts'
 import { isAsking } from '../store/story/questions.ts'
 import { stepHere } from '../store/story/steps.ts'
 import { hasMakefile, Makefiles } from './makefiles.tsx'
@@ -79,18 +78,6 @@ export function StepSuggestions(): ReactElement | null {
       <SuggestionButtons select={stepSuggestions} />
     </div>
   )
-}
-
-export function SliderQuestion(): ReactElement | null {
-  const store = useAppStore()
-  const question = useApp((s) => s.document?.takeaway?.slider?.question)
-  return question ? (
-    <div className="suggestions">
-      <Button look="line" onClick={movingFocus(() => showAnsweringCurve(store))}>
-        {question}
-      </Button>
-    </div>
-  ) : null
 }
 
 /** Whether the whole list has more than the step shows. */

@@ -1,4 +1,4 @@
-/** What a student can do after the takeaway: a challenge, practice, the Sandbox and exercises. */
+/** What a student can do after the takeaway: a slider's question, a challenge, practice, the Sandbox and exercises. */
 import type { ReactElement } from 'react'
 import type { Challenge } from '../../document/schema/challenge-schema.ts'
 import { startOf } from '../../search/results/challenge.ts'
@@ -8,6 +8,7 @@ import { cardsOf } from '../loading/library.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { linkTo } from '../store/links/plain-links.ts'
 import { placesHere } from '../store/modes/places.ts'
+import { showAnsweringCurve } from '../store/story/notes.ts'
 import { PracticeButton } from './practice-button.tsx'
 
 export function TakeawayOffers(): ReactElement {
@@ -20,6 +21,7 @@ export function TakeawayOffers(): ReactElement {
   return (
     <>
       <div className="suggestions takeaway-offers">
+        <SliderQuestion />
         {shown.map((each) => (
           <ChallengeButton key={each.id} challenge={each} isProminent={readsAlone} />
         ))}
@@ -43,6 +45,20 @@ export function TakeawayOffers(): ReactElement {
       ) : null}
     </>
   )
+}
+
+function SliderQuestion(): ReactElement | null {
+  const store = useAppStore()
+  const question = useApp((s) => s.document?.takeaway?.slider?.question)
+  return question ? (
+    <Button
+      look="line"
+      className="slider-question"
+      onClick={movingFocus(() => showAnsweringCurve(store))}
+    >
+      Find out: {question}
+    </Button>
+  ) : null
 }
 
 function ChallengeButton({

@@ -7,7 +7,6 @@ import { courseLink, linkTo, linkToSandbox } from '../store/links/plain-links.ts
 import { pageText } from '../store/story/page-text.ts'
 import { Prose } from './prose.tsx'
 import { Results } from './results.tsx'
-import { SliderQuestion } from './suggestions.tsx'
 
 export function Takeaway(): ReactElement {
   const takeaway = useApp((s) => s.document?.takeaway)
@@ -21,7 +20,6 @@ export function Takeaway(): ReactElement {
     <>
       <h2>{title}</h2>
       {takeaway ? <Prose text={caption} /> : <Results />}
-      <SliderQuestion />
       <LessonLink lead="Sandbox" id={sandbox} link={linkToSandbox} />
       <LessonLink
         lead="Next lesson"

@@ -89,3 +89,13 @@ test.each([
   expect(place).toBe('takeaway.slider')
   expect(sentence).toMatch(reason)
 })
+
+test('a takeaway’s question cannot lead to a step that the lesson may leave out', () => {
+  const { takeaway, ...rest } = libraryDocument('four-notations')
+  const slider = { question: 'Which grain is best?', switch: 'grain', step: 'implicit' }
+  const load = loadDocument(
+    { ...rest, takeaway: { ...takeaway, slider } },
+    { hosts: HOST_LIMITS.file },
+  )
+  expect(load.sentence).toMatch(/may leave it out/)
+})

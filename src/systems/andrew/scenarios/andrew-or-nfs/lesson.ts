@@ -289,7 +289,7 @@ export const lesson: Lesson = {
       compare: { run: 'afs', ...TWO_OPENS, highlight: ['cache hit*'] },
     },
     slider: {
-      question: 'Under what load does NFS take twice as long?',
+      question: 'With how many workstations does NFS take twice as long?',
       switch: 'loadUnits',
       step: 'benchmark',
     },

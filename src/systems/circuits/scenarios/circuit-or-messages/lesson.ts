@@ -326,7 +326,7 @@ export const lesson: Lesson = {
       'The comparison follows Mullender (1988) on virtual circuits, messages and buffer management. Both protocols, their packet format and the workloads are invented; the circuit resembles TCP but is not TCP.',
     text: 'A circuit suits long transfers: it fills its packets and pays for set-up once. Messages suit requests and replies: they keep their boundaries and need no connection.',
     slider: {
-      question: 'After how many calls does a circuit need only three frames for each?',
+      question: 'How many repetitions bring a circuit down to three frames per write?',
       switch: 'rounds',
       step: 'open',
     },

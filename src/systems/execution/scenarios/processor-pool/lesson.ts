@@ -267,7 +267,7 @@ export const lesson: Lesson = {
       'The pool and the run server’s scoring follow Amoeba. Arrivals are Poisson and service times are exponential. In the response-time chart, a job that still waits at the end counts with its wait so far. In the results, an unfinished job counts with its age. A rejected job never counts.',
     text: 'A burst runs on capacity that others are not using, so jobs finish sooner. A central allocator must cope with stale load information, and it is a single point of failure.',
     slider: {
-      question: 'How small may the pool be before jobs take twice as long?',
+      question: 'How small may the pool be before the response time doubles?',
       switch: 'pool',
       step: 'shared',
     },

@@ -220,11 +220,6 @@ export const lesson: Lesson = {
     title: 'Wait belongs in a loop',
     text: 'Under Mesa semantics, a monitor’s Signal reserves nothing, so the woken thread must test again. A semaphore counts instead, and a rendezvous leaves the data to one task.',
     picture: 'recheck',
-    slider: {
-      question: 'Which grain gives the greatest speedup?',
-      switch: 'grain',
-      step: 'implicit',
-    },
     today:
       'Java’s wait and notify have Mesa semantics, so a Java thread must also test its condition in a loop.',
     sources:
