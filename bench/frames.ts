@@ -3,15 +3,15 @@ import type { Browser, Page } from '@playwright/test'
 
 const FRAMES = 240
 
-/** Runs in the page. Every frame is a 60th of a second, so that a slow computer plays the same frames. */
-function fixFrameRate() {
+/** Runs in the page. Every frame is equally long, so that a slow computer plays the same frames. */
+function fixFrameRate(perSecond: number) {
   const request = requestAnimationFrame
   let [last, frames] = [0, 0]
   window.requestAnimationFrame = (callback) =>
     request((now) => {
       if (now !== last) frames++
       last = now
-      callback((frames * 1000) / 60)
+      callback((frames * 1000) / perSecond)
     })
 }
 
@@ -39,10 +39,11 @@ export async function pageForFrames(
   browser: Browser,
   link: string,
   viewport = LAPTOP,
+  framesPerSecond = 60,
 ): Promise<Page> {
   const page = await browser.newPage({ viewport, serviceWorkers: 'block' })
   page.setDefaultTimeout(120_000)
-  await page.addInitScript(fixFrameRate)
+  await page.addInitScript(fixFrameRate, framesPerSecond)
   await page.goto(link)
   return page
 }

@@ -1,16 +1,30 @@
-/** A moving frame on a phone against the last release, and what scrolling does to the picture. Needs dist/. */
+/** Frames and presses on a phone against the last release, and what scrolling does to the picture. Needs dist/. */
 import type { Browser, Page } from '@playwright/test'
 import { PHONE } from '../e2e/lessons/phone.ts'
+import { pressNext } from '../e2e/lessons/press-next.ts'
+import { sum } from '../src/base/arithmetic.ts'
 import { withBrowser } from './browser.ts'
+import { chooseMachine } from './clicks.ts'
 import { movingFrameMs, pageForFrames } from './frames.ts'
+import { measurePress, type Press } from './presses.ts'
+import { linkAfter, untilIdle, write } from './raft-sandbox.ts'
 import { baseSite } from './released-site.ts'
 import { detail, limitedRatio, median, row } from './statistics.ts'
 
 const LESSONS = ['two-phase-commit', 'raft-log', 'whole-system']
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
+const HEAVY_LESSONS = ['two-phase-commit', 'whole-system']
+const PRESSES = 6
+/** The worst frame is among few frames too, and a step then plays sooner. */
+const FEW_FRAMES_PER_SECOND = 10
 
-async function openLesson(browser: Browser, site: string, id: string): Promise<Page> {
-  const page = await pageForFrames(browser, site, PHONE)
+async function openLesson(
+  browser: Browser,
+  site: string,
+  id: string,
+  framesPerSecond?: number,
+): Promise<Page> {
+  const page = await pageForFrames(browser, site, PHONE, framesPerSecond)
   await page.locator(`a.scn[href*=".${id}@"]`).first().press('Enter')
   await page.locator('[data-settled="true"]').waitFor()
   return page
@@ -35,18 +49,65 @@ async function changesWhileScrolling(): Promise<number> {
   return changes
 }
 
+/** Each measure's name, its time and its goal against the release. */
+type Measures = [name: string, ms: number, limit: number][]
+
+const meanMs = (presses: readonly Press[]): number =>
+  sum(presses.map(({ pictureMs }) => pictureMs)) / presses.length
+
+async function measureNext(browser: Browser, site: string, id: string): Promise<Measures> {
+  const page = await openLesson(browser, site, id, FEW_FRAMES_PER_SECOND)
+  await untilIdle(page)
+  const presses: Press[] = []
+  while (presses.length < PRESSES) presses.push(await measurePress(page, pressNext, 'rest'))
+  await page.close()
+  const worst = (field: keyof Press): number => Math.max(...presses.map((each) => each[field]))
+  return [
+    [`The worst frame of ${id}`, worst('worstFrameMs'), 0.3],
+    [`The mean Next of ${id}`, meanMs(presses), 0.4],
+    [`The worst Next of ${id}`, worst('pictureMs'), 0.3],
+    [`The longest task of ${id}`, worst('longestTaskMs'), 0.4],
+  ]
+}
+
+async function measureActions(browser: Browser, site: string): Promise<Measures> {
+  const sandbox = await pageForFrames(browser, site + linkAfter(0, 0), PHONE)
+  await untilIdle(sandbox)
+  const writes: Press[] = []
+  while (writes.length < 3) writes.push(await measurePress(sandbox, write, 'picture'))
+  await sandbox.close()
+  const lesson = await openLesson(browser, site, 'two-phase-commit')
+  const crash = (await chooseMachine(lesson, 'P2')).getByRole('button', { name: /^Crash/ }).first()
+  await untilIdle(lesson)
+  const fault = await measurePress(lesson, () => crash.click(), 'picture')
+  await lesson.close()
+  return [
+    ['A write in Raft’s Sandbox', meanMs(writes), 0.65],
+    ['A crash in two-phase-commit', fault.pictureMs, 0.75],
+  ]
+}
+
 export default async function bench(): Promise<void> {
   const base = baseSite()
   await withBrowser(['dist', base.folder], async (browser, sites) => {
+    const compare = async (measure: (site: string) => Promise<Measures>): Promise<void> => {
+      const rounds: Measures[][] = [[], []]
+      for (let round = 0; round < ROUNDS; round++)
+        for (const [i, site] of sites.entries()) rounds[i].push(await measure(site))
+      for (const [i, [name, , limit]] of rounds[0][0].entries()) {
+        const [now, before] = rounds.map((own) => median(own.map((each) => each[i][1])))
+        detail(name, `${now.toFixed(1)} ms (${base.name}: ${before.toFixed(1)} ms)`)
+        limitedRatio(`${name}, against ${base.name}`, now / before, limit)
+      }
+    }
+    for (const id of HEAVY_LESSONS) await compare((site) => measureNext(browser, site, id))
+    await compare((site) => measureActions(browser, site))
     let changes = 0
     for (const id of LESSONS) {
-      const times = [[], []]
-      for (let round = 0; round < ROUNDS; round++)
-        for (const [i, site] of sites.entries())
-          times[i].push(await movingFrameMs(await openLesson(browser, site, id), playNextStep))
-      const [now, before] = times.map(median)
-      detail(`A frame of ${id}`, `${now.toFixed(1)} ms (${base.name}: ${before.toFixed(1)} ms)`)
-      limitedRatio(`A frame of ${id}, against ${base.name}`, now / before, 1.1)
+      await compare(async (site) => {
+        const ms = await movingFrameMs(await openLesson(browser, site, id), playNextStep)
+        return [[`A frame of ${id}`, ms, 1.1]]
+      })
       const page = await openLesson(browser, sites[0], id)
       // With its tabs and slider, even a short page has to scroll.
       await page.getByRole('button', { name: 'Views' }).click()
