@@ -25,7 +25,7 @@ import {
 } from '../story/system-panels.tsx'
 import { LessonBar } from '../transport/lesson-bar.tsx'
 import { Picture } from '../viewer/picture.tsx'
-import { declaredShare, phoneGrowth } from '../viewer/stage-share.ts'
+import { declaredShare, phoneGrowth, SESSION_GROWTH } from '../viewer/stage-share.ts'
 import { TabDescription, Tabs } from '../viewer/tabs.tsx'
 import { usePointerActivity, usePresentation } from './use-presentation.ts'
 import './lesson-screen.css'
@@ -75,6 +75,7 @@ export function Lesson(): ReactElement {
   const [hasControls, setHasControls] = useState(false)
   const phoneSizes = {
     '--stage-share': useApp(declaredShare) ?? 0,
+    '--session-growth': SESSION_GROWTH,
     '--picture-growth': useApp(phoneGrowth),
   }
   return (

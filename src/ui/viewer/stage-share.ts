@@ -29,7 +29,7 @@ export interface StageShare {
 }
 
 /** On a phone, the picture of a session or a Timeline is this many times as high as the lesson's, and its chart gets all the added room. */
-const SESSION_GROWTH = 1.3
+export const SESSION_GROWTH = 1.3
 
 export const phoneGrowth = (state: AppState): number =>
   state.mode.kind === 'shell' || isTimed(tabHere(state)) ? SESSION_GROWTH : 1
