@@ -19,7 +19,7 @@ interface DrawnStretch {
 }
 
 /** The first and the last instant between two changes. */
-interface State {
+export interface State {
   readonly time: number
   readonly cursor: number
 }

@@ -16,6 +16,7 @@ import { AFTERMATH_NS, runsAndFaults } from '../library/runs-and-faults.ts'
 import { slidesOf } from '../library/slides.ts'
 import { trial } from '../runs/trial.ts'
 import { groupProblems } from './group-problems.ts'
+import { newStates } from './new-states.ts'
 import { changesOf, TRUTHS } from './true-groups.ts'
 
 const SIZE = { width: 1000, height: 600 }
@@ -51,16 +52,11 @@ for (const document of lessons)
     timeout: 0,
   }, async () => {
     const truth = TRUTHS[document.id]
+    const unseen = newStates(truth)
     let withGroups = 0
-    for await (const { name, model, repeatsUntilNs } of runsAndFaults(
-      document,
-      { tiers: 1 },
-      AFTERMATH_NS,
-    )) {
-      // The state that the fault ends is drawn again, because it might show the fault too early.
-      const isNew = ({ cursor }) => cursor + 1 >= repeatsUntilNs
+    for await (const { name, model } of runsAndFaults(document, { tiers: 1 }, AFTERMATH_NS)) {
       expect(
-        groupProblems(model, truth, (all) => spreadCases(all.filter(isNew), STATES, name)),
+        groupProblems(model, truth, (all) => spreadCases(unseen(model, all), STATES, name)),
         name,
       ).toEqual([])
       if (changesOf(model).some(({ index }) => truth(model, index + 1).length > 0)) withGroups++
@@ -117,8 +113,12 @@ describe('the comparison catches a mutant', () => {
   ])('with %s', async (_, mutate, problem) => {
     const model = await modelOf('first-reply', RESTART)
     const mutant = { ...model, processGroups: model.processGroups.flatMap(mutate) }
-    expect(groupProblems(model, TRUTHS['first-reply'])).toEqual([])
-    expect(groupProblems(mutant, TRUTHS['first-reply']).join()).toMatch(problem)
+    // The mutant's states must count as new, although the right model has shown the same run.
+    const unseen = newStates(TRUTHS['first-reply'])
+    const problemsOf = (each) =>
+      groupProblems(each, TRUTHS['first-reply'], (all) => unseen(each, all))
+    expect(problemsOf(model)).toEqual([])
+    expect(problemsOf(mutant).join()).toMatch(problem)
   })
 })
 

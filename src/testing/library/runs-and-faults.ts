@@ -20,8 +20,6 @@ import { spreadCases } from '../harness/sweep-size.ts'
 export interface TriedRun extends ExplainedRun {
   /** The lesson, its run and the added faults, as the command line takes them. */
   readonly name: string
-  /** Until this time, it is the same as a run that came earlier. */
-  readonly repeatsUntilNs: number
 }
 
 const OUTAGE_NS = 300 * NS_PER_MS
@@ -60,7 +58,7 @@ export async function* runsAndFaults(
   const sizes = { full: Number.POSITIVE_INFINITY, ...faults }
   for (const [id, inputs] of ownRuns(document)) {
     const run = await recordRun(document, inputs)
-    yield { ...run, name: `${document.id} ${id}`, repeatsUntilNs: 0 }
+    yield { ...run, name: `${document.id} ${id}` }
     for (const [kind, all] of faultsOf(document, run).entries())
       for (const episode of spreadCases(all, sizes, `${id} ${kind}`)) {
         const name = [document.id, id, ...episode.map(formatIntervention)].join(' ')
@@ -68,7 +66,7 @@ export async function* runsAndFaults(
         const untilNs = aftermathNs && lastNs + aftermathNs
         const faulty = episode.reduce(withFault, inputs)
         const tried = await recordRun(document, faulty, undefined, undefined, untilNs)
-        yield { ...tried, name, repeatsUntilNs: episode[0].time }
+        yield { ...tried, name }
       }
   }
 }

@@ -37,5 +37,7 @@ test.each([
 
 test('each further copy that delivery waits for is a pass of the token', async () => {
   const labels = await labelsOf('token-site', 'delivered', { resilience: 3 })
-  expect(new Set(labels.filter((each) => each.startsWith('TOKEN')))).toEqual(new Set(['TOKEN #2', 'TOKEN #3']))
+  expect(new Set(labels.filter((each) => each.startsWith('TOKEN')))).toEqual(
+    new Set(['TOKEN #2', 'TOKEN #3']),
+  )
 })
