@@ -21,7 +21,7 @@ const remark = (heading: string, text: string | undefined): string =>
 function itemOf(claim: ShownClaim, document: ScenarioDocument): string {
   const { step, slider } = claim
   const place = slider
-    ? `the slider “${document.switches.find(({ key }) => key === slider.key)?.label}”`
+    ? `the slider “${document.switches.find(({ key }) => key === slider)?.label}”`
     : `“${document.story.find(({ id }) => id === step)?.title}”`
   const link = slider ? linkToSlider(document, step, slider) : linkToStep(document, step)
   return `<li>${escapeHtml(claim.text)}<br>

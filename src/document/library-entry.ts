@@ -31,8 +31,8 @@ export interface Claim {
   /** A sentence of our own. */
   readonly text: string
   readonly step: string
-  /** The link then opens this parameter's card at that step, with this value. */
-  readonly slider?: { readonly key: string; readonly value: number }
+  /** The key of a parameter, whose card the link opens at that step. */
+  readonly slider?: string
   /** Where the simulation says otherwise. src/registry/sources.test.ts compares it with the run. */
   readonly disagreement?: string
   /** The invented, fitted or borrowed inputs on which the result rests. */

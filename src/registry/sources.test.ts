@@ -23,16 +23,15 @@ test('every claim has a place of its own in a section, and no section is empty',
   expect(sections.filter((section) => section.claims.length === 0)).toEqual([])
 })
 
-test('every claim names a step that its lesson shows, and a value that its slider has', () => {
+test('every claim names a step that its lesson shows, and only a slider that it has', () => {
   for (const { lesson, step, slider } of claims) {
     const document = libraryDocument(lesson)
     expect(
       activeSteps(document).map(({ id }) => id),
       lesson,
     ).toContain(step)
-    if (!slider) continue
-    const { min, max } = document.switches.find(({ key }) => key === slider.key)
-    expect(slider.value >= min && slider.value <= max, lesson).toBe(true)
+    if (slider)
+      expect(document.switches.find(({ key }) => key === slider)?.kind, lesson).toBe('number')
   }
 })
 

@@ -71,20 +71,15 @@ export const linkToStep = (
   step: string,
 ): string => signLink(`p.${formatPreset({ scenario: `${id}@${revision}`, page: step })}`)
 
-/** The link to a step with one changed value, whose card is open. */
-export function linkToSlider(
+/** The link to a step at which a parameter's card is open. */
+export const linkToSlider = (
   { id, revision }: Pick<ScenarioDocument, 'id' | 'revision'>,
   step: string,
-  { key, value }: { readonly key: string; readonly value: number },
-): string {
-  const raw = {
-    scenario: `${id}@${revision}`,
-    page: step,
-    pane: 'parameters',
-    with: { [key]: value },
-  }
-  return signLink(`p.${formatPreset(raw)}`)
-}
+  key: string,
+): string =>
+  signLink(
+    `p.${formatPreset({ scenario: `${id}@${revision}`, page: step, pane: 'parameters', card: key })}`,
+  )
 
 /** A guess at the scenario of a link, good enough to prefetch its document. */
 export function scenarioIn(hash: string): string {

@@ -34,7 +34,7 @@ export const entry: LibraryEntry = {
       position: 9,
       text: 'Machines must stand close together to keep communication fast.',
       step: 'snoop',
-      slider: { key: 'distanceMetres', value: 1000 },
+      slider: 'distanceMetres',
       disagreement:
         'Within a building, distance hardly matters. The signal’s travel time doubles the time of a call only at over 100 km.',
       basis:

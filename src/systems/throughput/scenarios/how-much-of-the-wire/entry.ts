@@ -22,7 +22,8 @@ export const entry: LibraryEntry = {
       section: 'communication',
       position: 6,
       text: 'With a slow protocol, a file transfer gets only a small part of a fast network’s bandwidth.',
-      step: 'ask-upgrade',
+      step: 'idle',
+      slider: 'protocolMicros',
     },
     {
       section: 'communication',
