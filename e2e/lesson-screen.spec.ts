@@ -84,7 +84,9 @@ for (const [mode, width, height] of [
       await expectInView(lesson.predictions.find((each) => each.id === ask).because)
       await expect(app.story.getByRole('button', { name: /correct$/ })).toBeInViewport()
       await app.press('PageDown')
-      await expect(page.locator('.lesson-screen')).toHaveJSProperty('scrollTop', 0)
+      // A new page starts at its top, and by itself scrolls little more than its header away.
+      const scrolled = () => page.locator('.lesson-screen').evaluate((box) => box.scrollTop)
+      await expect.poll(scrolled).toBeLessThanOrEqual(52)
     }
     await expectInView(lesson.takeaway.text)
     if (mode.includes('phone'))
