@@ -34,7 +34,7 @@ async function openPlotted(
   const buffer = Buffer.from(JSON.stringify({ ...document, sweeps: [sweep] }))
   await app.open()
   await app.file({ name: 'own.json', mimeType: 'application/json', buffer })
-  await app.page.getByRole('button', { name: 'Parameters' }).click()
+  await app.more('Results and state')
 }
 /** So many runs that nobody waits for all of them. */
 const LONG_SWEEP =
@@ -215,5 +215,7 @@ test('a plot can be cancelled, keeps its results, and Esc leaves it', async ({ a
   await expect(plotted(page)).toHaveCount(0)
   await expect(askForPlot(page)).toBeFocused()
   // The lab knows the library alone.
-  await expect(page.getByRole('link', { name: 'Parameter sweep' })).toHaveCount(0)
+  await page.getByRole('button', { name: /^More/ }).first().click()
+  await expect(page.getByRole('button', { name: 'List of events' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Parameter sweep' })).toHaveCount(0)
 })

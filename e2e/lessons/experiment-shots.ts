@@ -119,9 +119,9 @@ async function vary(page: Page, pick: Pick): Promise<string | null> {
   // The page's own timers fire in order, however busy the computer is.
   await page.evaluate((ms) => new Promise((resolve) => setTimeout(resolve, ms)), SLIDER_MS)
   await waitUntilSettled(page)
-  await page.keyboard.press('Escape')
-  const explain = page.getByRole('button', { name: 'What changes?' })
+  const explain = page.getByRole('button', { name: 'Explain', exact: true })
   if (await explain.isVisible()) await explain.click()
+  else await page.keyboard.press('Escape')
   await waitUntilSettled(page)
   if (!(await page.locator('[data-experiment-step]').isVisible())) return null
   return `value: ${await page.locator('.kept-values b').textContent()}`

@@ -4,10 +4,9 @@ import type { ReactElement } from 'react'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
-import { explainChanges, undoChanges } from '../store/changes/parameter-actions.ts'
+import { undoChanges } from '../store/changes/parameter-actions.ts'
 import { announcingUndo } from '../store/changes/undone.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { answerHere, experimentHere } from '../store/modes/mode.ts'
 import { applicableValues, lackingValues, valuesNotice } from '../store/story/page-notices.ts'
 import './experiment.css'
 
@@ -16,7 +15,6 @@ export function KeptValues(): ReactElement | null {
   const values = useApp((s) => applicableValues(s, s.changes))
   const notice = useApp(valuesNotice)
   const isApplied = useApp((s) => !lackingValues(s))
-  const canExplain = useApp((s) => !experimentHere(s) && !answerHere(s) && s.refused === null)
   if (!values) return null
   const undo = (): void => announcingUndo(store, () => undoChanges(store))
   return (
@@ -24,9 +22,6 @@ export function KeptValues(): ReactElement | null {
       <span>
         <Bold text={notice} />
       </span>{' '}
-      {isApplied && canExplain ? (
-        <Button onClick={movingFocus(() => explainChanges(store))}>What changes?</Button>
-      ) : null}
       <Button aria-label={`Undo ${values}`} onClick={movingFocus(undo)}>
         Undo
       </Button>

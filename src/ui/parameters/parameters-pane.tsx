@@ -3,8 +3,6 @@ import { ExperimentText } from '../experiment/experiment-text.tsx'
 import { YourOperations } from '../sandbox/your-operations.tsx'
 import { isByHandHere } from '../store/changes/by-hand.ts'
 import { useApp } from '../store/context.ts'
-import { Numbers } from '../story/numbers.tsx'
-import { Plots } from '../story/plots.tsx'
 import { ParameterValues } from './parameters.tsx'
 import { useSteadyLine } from './use-steady-line.ts'
 
@@ -17,8 +15,6 @@ export function ParametersPane(): ReactElement {
     <div className="parameters" ref={pane}>
       <ParameterValues />
       {isSandbox ? <YourOperations /> : byHand ? <ExperimentText /> : null}
-      <Numbers />
-      <Plots />
     </div>
   )
 }

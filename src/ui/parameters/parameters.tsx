@@ -40,7 +40,7 @@ function cardHere(state: AppState): string | undefined {
   )
 }
 
-export function ParameterValues(): ReactElement | null {
+export function ParameterValues(): ReactElement {
   const store = useAppStore()
   const document = useApp((s) => s.document)
   const refused = useApp((s) => s.refused)
@@ -48,7 +48,7 @@ export function ParameterValues(): ReactElement | null {
   const starting = useApp(useShallow(replacedValues))
   const isSandbox = useApp((s) => placeOf(s) === 'sandbox')
   const card = useApp(cardHere)
-  if (!document || document.switches.length === 0) return null
+  if (!document?.switches.length) return <p>This scenario has no parameters.</p>
   const offered = applicableParameters(document, turned)
   const changed = Object.keys(starting)
   const used = storyParameters(document).filter((each) => offered.includes(each))

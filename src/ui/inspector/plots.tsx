@@ -1,25 +1,21 @@
-/** The scenario's plots and a link to the parameter sweep. */
+/** The buttons that open the scenario's own plots. */
 import type { ReactElement } from 'react'
 import type { SweepSpec } from '../../document/document.ts'
 import { Button } from '../controls/button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
-import { labLink } from '../store/links/plain-links.ts'
 
 export function Plots(): ReactElement | null {
   const store = useAppStore()
   const document = useApp((s) => s.document)
-  const authored = useApp((s) => s.authored)
   const veiled = useApp((s) => s.hiddenFrom !== null)
   const answers = useApp((s) => s.answers)
   if (!document) return null
-  const { id, sweeps = [], switches: parameters, predictions } = document
+  const { sweeps = [], predictions } = document
   const open = predictions.filter((each) => !answers[each.id]?.revealed)
   // What a question still asks for is not shown, for whatever run.
   const isHidden = ({ metrics }: SweepSpec): boolean =>
     veiled && open.some(({ metric }) => metric && metrics.includes(metric))
-  // The lab knows the library alone.
-  const swept = !authored && parameters.length > 0
-  if (sweeps.length === 0 && !swept) return null
+  if (sweeps.length === 0) return null
   return (
     <div className="plots">
       <h3>Plots</h3>
@@ -33,11 +29,6 @@ export function Plots(): ReactElement | null {
           Plot: {sweep.title}
         </Button>
       ))}
-      {swept ? (
-        <a className="btn line" href={labLink(`view=sweep&scenario=${id}`)}>
-          Parameter sweep
-        </a>
-      ) : null}
       {sweeps.some(isHidden) ? (
         <p className="quiet">A plot that answers the open question is hidden until you predict.</p>
       ) : null}
