@@ -72,7 +72,7 @@ test('the inspector leads to causes, processes and faults, and Back undoes each'
   await card(app, /^Participant P2/).click()
   await choose(page, 'Crash it')
   await expect(button(app.story, 'Back to the lesson')).toBeVisible()
-  await app.more('Compare runs')
+  await app.press('c')
   await expect(app.picture).toContainText('Run 2: Without the fault')
   await page.goBack()
   await expect(button(page, 'Stop comparing')).toBeHidden()

@@ -21,6 +21,7 @@ import { NumberField } from '../controls/fields.tsx'
 import { bringIntoView } from '../controls/keep-in-view.ts'
 import { ExperimentPager } from '../experiment/experiment-pane.tsx'
 import { ExperimentText } from '../experiment/experiment-text.tsx'
+import { ShowBoth } from '../experiment/show-both.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { awaitsExplanation, explanationHere, isAtResult } from '../store/changes/experiment.ts'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -112,6 +113,7 @@ function OpenChallenge({ document, challenge }: ChallengeProps): ReactElement {
           <p className="step-count">What happens in your run</p>
           <ExperimentPager />
           <ExperimentText hasTable={false} />
+          <ShowBoth />
         </div>
       ) : null}
       {challenge.hint ? (

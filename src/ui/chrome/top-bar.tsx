@@ -5,7 +5,6 @@ import { Button } from '../controls/button.tsx'
 import { useHeadingFocus } from '../controls/focus.ts'
 import { useIsNarrow } from '../controls/use-narrow.ts'
 import { More } from '../more/more.tsx'
-import { comparisonsHere } from '../store/changes/before.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { linkOf } from '../store/links/link.ts'
 import { placeOf } from '../store/modes/mode.ts'
@@ -37,7 +36,7 @@ export function TopBar({ children }: PropsWithChildren): ReactElement {
       <span className="subtitle">{document?.subtitle}</span>
       {bare && !isMap && !hasTabsInPicture ? <Tabs /> : null}
       {children}
-      <Comparison />
+      <StopComparing />
       <CodeSwitch />
       {document ? <Actions /> : null}
     </header>
@@ -130,27 +129,17 @@ function Preview(): ReactElement | null {
   )
 }
 
-/** Ends a comparison. Where there is no More menu, it also offers one. */
-export function Comparison({
-  isOffered = false,
-}: {
-  readonly isOffered?: boolean
-}): ReactElement | null {
+/** The button that began a comparison may have gone with its pane. */
+export function StopComparing(): ReactElement | null {
   const compare = useApp((s) => s.compare)
-  const isShown = useApp((s) => s.other !== null)
-  if (!useApp((s) => isShown || (isOffered && comparisonsHere(s).length > 0))) return null
-  const label = isShown ? 'Stop comparing' : 'Compare runs'
-  const toggle = ({ currentTarget }: MouseEvent): void => {
+  if (useApp((s) => s.other === null)) return null
+  const label = 'Stop comparing'
+  const stop = ({ currentTarget }: MouseEvent): void => {
     currentTarget.parentElement?.querySelector<HTMLElement>('.more > .btn')?.focus()
-    compare(isShown ? null : undefined)
+    compare(null)
   }
   return (
-    <Button
-      look={isShown ? 'solid' : 'line'}
-      className="compact"
-      aria-label={label}
-      onClick={toggle}
-    >
+    <Button look="solid" className="compact" aria-label={label} onClick={stop}>
       <Glyph name="i-fork" />
       <span>{label}</span>
     </Button>

@@ -3,7 +3,7 @@ import { type KeyboardEvent, type ReactElement, useEffect } from 'react'
 import { ActionMenu } from '../act/action-menu.tsx'
 import { NoticeBar } from '../chrome/notice.tsx'
 import { Spoken } from '../chrome/spoken.tsx'
-import { Comparison } from '../chrome/top-bar.tsx'
+import { StopComparing } from '../chrome/top-bar.tsx'
 import { useIsNarrow } from '../controls/use-narrow.ts'
 import { pressInPreview } from '../keyboard/keyboard.ts'
 import { DialogFailure } from '../loading/boundary.tsx'
@@ -63,7 +63,7 @@ function Content(): ReactElement {
       <div className="preview-top">
         <h2>{title}</h2>
         {isStale ? <span className="badge loss">Showing the last valid version</span> : null}
-        <Comparison isOffered />
+        <StopComparing />
         {isNarrow ? <PlaceMenu /> : null}
       </div>
       <div className="picture-place">

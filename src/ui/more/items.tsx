@@ -8,7 +8,6 @@ import { addLinks } from '../lecture/stored-lecture.ts'
 import { editText } from '../loading/edit-text.ts'
 import { FILES, fileStem } from '../share/files.ts'
 import type { Store } from '../store/app-state.ts'
-import { comparisonsHere } from '../store/changes/before.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { onlyTab } from '../store/inside/level-here.ts'
 import { linkOf } from '../store/links/link.ts'
@@ -40,14 +39,13 @@ function headerItems({ getState, setState }: StoreApi<Store>): Item[] {
 }
 
 function runItems(state: Store): Item[] {
-  const { other, presenting } = state
+  const { presenting } = state
   // On a phone these lie out of sight, below the story's buttons.
   const isNarrow = isNarrowWindow()
   const showsTabs = state.mode.kind !== 'map' && !onlyTab(state)
   return [
     hasUnseenSuggestions(state) && ['Things to try', () => state.listSuggestions(true)],
     (isNarrow || presenting) && ['Parameters', () => state.setPane('parameters')],
-    !other && comparisonsHere(state).length > 0 && ['Compare runs', () => state.compare()],
     offersSweep(state) && ['Parameter sweep', () => state.openLab(sweepQuery(state))],
     ['Results and state', () => state.setPane('run')],
     showsTabs && hasWire(state) && !hasWireTab(state) && ['Wire', () => state.setTab('wire')],

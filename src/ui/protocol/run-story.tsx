@@ -14,6 +14,7 @@ import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { ExperimentPager } from '../experiment/experiment-pane.tsx'
 import { ExperimentText } from '../experiment/experiment-text.tsx'
+import { ShowBoth } from '../experiment/show-both.tsx'
 import type { RunView } from '../store/app-state.ts'
 import { explanationHere, isAtResult } from '../store/changes/experiment.ts'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -94,6 +95,7 @@ export function RunStory({ run, found, goTo }: Props & Pick<CodeHandle, 'goTo'>)
       <div className="run-notes">
         <Done isFolded />
         <Console run={run} />
+        <ShowBoth look="quiet" />
         <ValuesInForce run={run} />
         {record !== NONE && faults === 0 && run.given === 0 ? (
           <p className="check-note">It happens without any fault.</p>
