@@ -12,6 +12,7 @@ import { useSize } from '../controls/use-size.ts'
 import { keepLast } from '../picture/last-scene.ts'
 import type { PictureProps } from '../picture/lesson-svg.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
+import { isClocked } from '../store/modes/mode.ts'
 import { drawnTimeline, moveTimeline } from '../store/pictures/timeline-zoom.ts'
 import { lastTime } from '../store/runs/on-screen.ts'
 import { withAuthorsRows } from './authored-runs.ts'
@@ -68,7 +69,11 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
     timeRange: useApp((s) => s.timeRange),
     unfolded: useApp((s) => s.unfolded),
     lanesFirst: useApp((s) => s.document?.view?.lanesFirst),
-    isLive: useApp(({ mode }) => mode.kind === 'shell' && !mode.experiment && tab === 'timeline'),
+    // A Sandbox of operations has a scene of its own, but only for one run.
+    isLive: useApp(
+      ({ mode }) =>
+        isClocked(mode) && tab === 'timeline' && (mode.kind === 'shell' || picture.runs.length > 1),
+    ),
   }
   const ref = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(ref)

@@ -228,13 +228,15 @@ function runsOf(state: AppState, model: ReturnType<typeof lessonModelOf>): Pictu
   const title = (a: RunView, b: RunView): string => comparedRunTitle(a, b, document)
   const isBefore = state.comparison?.kind === 'value' && beforeValue(state, state.comparison.key)
   const own = cursorIn(state, other)
+  // Half the height would turn the stage into cards, whereas a history can scroll in half the width.
+  const place = model.stage && first.step.show?.history ? 'right' : undefined
   return [
     { ...first, title: `Run 1: ${title(run, other)}` },
     {
       ...first,
       model: second,
       cursor: own,
-      step: otherFocus(state, other, own, first.step),
+      step: { ...otherFocus(state, other, own, first.step), place },
       title: `Run 2: ${title(other, run)}${isBefore ? ' (before)' : ''}`,
     },
   ]
