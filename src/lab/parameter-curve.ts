@@ -66,7 +66,10 @@ function sliderValues({ min, max, step }: NumberParameter): number[] {
   const intervals = steps <= INTERVALS + 1 ? steps : INTERVALS
   return Array.from({ length: intervals + 1 }, (_, i) => {
     const position = i && Math.max(i, Math.round((steps * i * i) / (intervals * intervals)))
-    return Number((min + position * step).toFixed(9))
+    const value = Number((min + position * step).toFixed(9))
+    const round = Number(value.toPrecision(2))
+    const isNear = i > 0 && i < intervals && Math.abs(round - value) < (max - min) / 100
+    return isNear && Number.isInteger((round - min) / step) ? round : value
   })
 }
 

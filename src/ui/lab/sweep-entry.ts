@@ -17,7 +17,7 @@ export const offersSweep = ({
 /** The sweep has the run's values, faults and seed, so its points lie on the card's curve. */
 export function sweepQuery(
   { document, inputs, card }: AppState,
-  subject?: { switch: string; metric: string },
+  subject?: { switch: string; metric: string; values: string },
 ): string {
   if (!document || !inputs) return ''
   const query = new URLSearchParams({

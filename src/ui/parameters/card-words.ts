@@ -7,6 +7,7 @@ import { effectOf } from '../../experiment/effects.ts'
 import { inWords } from '../../experiment/table.ts'
 import {
   type CurvePoint,
+  curveValues,
   type Failure,
   metricsNamedBy,
   quantityOf,
@@ -41,10 +42,24 @@ export const pointsInOrder = ({ points }: Curve): CurvePoint[] =>
 export const pointBefore = ({ now, startingValue, points }: Curve): CurvePoint | undefined =>
   now.value === startingValue ? undefined : points.get(startingValue)
 
+/** The lab gets the card's own values, so that it draws the same curve. It takes every value of a choice by itself. */
+export function sweptValues({ parameter, points }: Curve): string {
+  if (parameter.kind === 'choice') return ''
+  return [...new Set([...curveValues(parameter), ...points.keys()])]
+    .map(Number)
+    .sort((a, b) => a - b)
+    .join()
+}
+
+export const allMetrics = ({ document, run }: Curve): MetricSpec[] =>
+  metricsOf(document).filter(
+    ({ kind, name }) => kind === 'run' && name in (run.summary?.metrics ?? {}),
+  )
+
 /** The scenario's own metrics, or else those of every run. */
-export function listedMetrics({ document }: Curve): MetricSpec[] {
-  const all = metricsOf(document).filter(({ kind }) => kind === 'run')
-  const own = all.filter((each) => document.metrics.includes(each))
+function listedMetrics(curve: Curve): MetricSpec[] {
+  const all = allMetrics(curve)
+  const own = all.filter((each) => curve.document.metrics.includes(each))
   return own.length > 0 ? own : all
 }
 
@@ -140,6 +155,7 @@ export function verdictsOf(curve: Curve): Verdict[] {
 
 /** The key to a curve's crosses and gaps: one line for each reason, with the values that have it. */
 export function curveNotes(curve: Curve, metric: MetricSpec): string[] {
+  const isChoice = curve.parameter.kind === 'choice'
   const notes = new Map<string, { start: string; end: string; values: string[] }>()
   for (const point of pointsInOrder(curve)) {
     const [failure] = point.failures
@@ -147,11 +163,12 @@ export function curveNotes(curve: Curve, metric: MetricSpec): string[] {
     const [name, subject] = failure ? failureWords(curve, failure) : []
     const [start, end] = failure ? [`✕ ${name}`, `: ${subject}`] : ['Not measured', '']
     const note = notes.get(start + end) ?? { start, end, values: [] }
-    note.values.push(settingWords(curve.parameter, point.value))
+    const setting = settingWords(curve.parameter, point.value)
+    note.values.push(isChoice ? `“${setting}”` : setting)
     notes.set(start + end, note)
   }
   return [...notes.values()].map(({ start, end, values }) => {
     const isEverywhere = values.length > 1 && values.length === curve.points.size
-    return `${start} at ${isEverywhere ? 'every point' : joinWithAnd(values)}${end}`
+    return `${start} ${isChoice ? 'with' : 'at'} ${isEverywhere ? 'every value tried' : joinWithAnd(values)}${end}`
   })
 }

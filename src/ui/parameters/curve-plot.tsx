@@ -1,83 +1,33 @@
 /** A quantity over a slider's own axis. The slider reaches every point by keyboard. */
 import { scaleLinear } from 'd3-scale'
 import { type MouseEvent, type ReactElement, useRef } from 'react'
-import { figure } from '../../analysis/wording/numbers.ts'
 import type { MetricSpec, NumberParameter } from '../../document/document.ts'
-import { type CurvePoint, curveValues } from '../../lab/parameter-curve.ts'
+import { curveValues } from '../../lab/parameter-curve.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { useSize } from '../controls/use-size.ts'
 import { pointBefore, pointsInOrder, resultWords, settingWords } from './card-words.ts'
+import { HEIGHT_EM, labelsOf, type Mark } from './curve-labels.ts'
 import type { Curve } from './curve-runs.ts'
 
 /** The slider's axis begins and ends half a thumb from its edges (px). */
 const INSET = 8
-/** The plot's height in em, as in the style sheet. */
-const HEIGHT_EM = 9
-const CHARACTER_EM = 0.56
 
 export interface CurveProps {
   readonly curve: Curve
+  readonly rival?: Curve | null | undefined
   readonly metric: MetricSpec
   readonly onSelect: (value: ParameterValue) => void
 }
 
-interface Mark {
-  readonly point: CurvePoint
-  readonly x: number
-  readonly y: number
-  readonly hasNumber: boolean
-}
-
-interface Label {
-  readonly text: string
-  /** Its centre. */
-  readonly x: number
-  readonly y: number
-  readonly halfWidth: number
-  readonly isNow: boolean
-}
-
-/** Labels the marks in the given order, and leaves out a label that has no free place. */
-function labelsOf(
-  marks: readonly Mark[],
-  { curve, metric }: CurveProps,
-  width: number,
-  em: number,
-): Label[] {
-  const labels: Label[] = []
-  const isFree = ({ x, y, halfWidth }: Label): boolean =>
-    labels.every(
-      (each) =>
-        Math.abs(each.x - x) > each.halfWidth + halfWidth + em / 2 || Math.abs(each.y - y) > em,
-    ) &&
-    marks.every((each) => Math.abs(each.x - x) > halfWidth + 3 || Math.abs(each.y - y) > 0.55 * em)
-  for (const { point, x, y, hasNumber } of marks) {
-    // A label stands aside only from a steep line, because elsewhere it would pass for a neighbour's.
-    const above = marks.find((each) => y - each.y > Math.max(em / 2, 1.5 * Math.abs(each.x - x)))
-    const shifts = above && Math.abs(above.x - x) < 2 * em ? [1.1 * Math.sign(x - above.x), 0] : [0]
-    const place = (text: string, at: number, shifts: readonly number[]): void => {
-      const halfWidth = (text.length * CHARACTER_EM * em) / 2
-      const free = shifts
-        .map((shift) => Math.max(halfWidth, Math.min(width - halfWidth, x + shift * halfWidth)))
-        .map((centre) => ({ text, x: centre, y: at, halfWidth, isNow: point === curve.now }))
-        .find(isFree)
-      if (free) labels.push(free)
-    }
-    place(figure(Number(point.value)), (HEIGHT_EM - 0.55) * em, [0])
-    if (hasNumber) place(resultWords(point, metric), y - em, shifts)
-  }
-  return labels
-}
-
 /** The vertical axis includes 0, so that a small difference looks small. A run without a number lies on it. */
 function marksOf(
-  { curve, metric }: CurveProps,
+  { curve, rival, metric }: CurveProps,
   { min, max }: NumberParameter,
   width: number,
   em: number,
 ): Mark[] {
   const points = pointsInOrder(curve)
-  const numbers = points
+  const numbers = [...points, ...(rival?.points.values() ?? [])]
     .map(({ metrics }) => metrics[metric.name])
     .filter((each) => typeof each === 'number')
   const [low, high] = [Math.min(0, ...numbers), Math.max(0, ...numbers)]
@@ -86,7 +36,15 @@ function marksOf(
   return points.map((point) => {
     const result = point.metrics[metric.name]
     const hasNumber = typeof result === 'number'
-    return { point, hasNumber, x: x(Number(point.value)), y: y(hasNumber ? result : low) }
+    const role = point === curve.now ? 'now' : point === pointBefore(curve) ? 'before' : 'other'
+    return {
+      point,
+      role,
+      text: resultWords(point, metric),
+      hasNumber,
+      x: x(Number(point.value)),
+      y: y(hasNumber ? result : low),
+    }
   })
 }
 
@@ -107,10 +65,9 @@ function Segment({ from, to, curve }: { from: Mark; to: Mark; curve: Curve }): R
   )
 }
 
-function Point({ mark, curve, em }: { mark: Mark; curve: Curve; em: number }): ReactElement | null {
-  const { point, x, y, hasNumber } = mark
+function Point({ mark, em }: { mark: Mark; em: number }): ReactElement | null {
+  const { point, role, x, y, hasNumber } = mark
   const hasFailed = point.failures.length > 0
-  const role = point === curve.now ? 'now' : point === pointBefore(curve) ? 'before' : 'other'
   if (!hasFailed && !hasNumber) return null
   const radius = role === 'other' ? (hasFailed ? 0 : 2.2) : hasFailed ? 6.5 : 4.5
   return (
@@ -121,7 +78,7 @@ function Point({ mark, curve, em }: { mark: Mark; curve: Curve; em: number }): R
       data-value={point.value}
       transform={`translate(${x} ${y}) scale(${em / 12})`}
     >
-      <circle r={radius} />
+      {role === 'rival' ? !hasFailed && <path d="M-2 -2H2V2H-2Z" /> : <circle r={radius} />}
       {hasFailed ? <path d="M-3 -3L3 3M-3 3L3 -3" /> : null}
     </g>
   )
@@ -130,11 +87,14 @@ function Point({ mark, curve, em }: { mark: Mark; curve: Curve; em: number }): R
 export function CurvePlot(
   props: CurveProps & { readonly parameter: NumberParameter },
 ): ReactElement {
-  const { curve, metric, parameter, onSelect } = props
+  const { curve, rival, metric, parameter, onSelect } = props
   const box = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(box)
   const em = height / HEIGHT_EM
   const marks = marksOf(props, parameter, width, em)
+  const rivals = (
+    rival ? marksOf({ ...props, curve: rival, rival: curve }, parameter, width, em) : []
+  ).map((mark): Mark => ({ ...mark, role: 'rival' }))
   const chief = [curve.now, pointBefore(curve), marks[0]?.point, marks.at(-1)?.point].flatMap(
     (point) => marks.filter((mark) => mark.point === point),
   )
@@ -156,16 +116,24 @@ export function CurvePlot(
       <svg role="img" aria-label={`${metric.label}: ${results.join('; ')}`} onClick={select}>
         <path className="curve-axis" d={`M${INSET} ${axisY(em)}H${width - INSET}`} />
         <path className="curve-axis" d={`M${ordered[0]?.x} ${ordered[0]?.y}V${axisY(em)}`} />
+        <g className="card-rival">
+          {rivals.map((mark, i) => (
+            <g key={String(mark.point.value)}>
+              <Segment from={rivals[i - 1] ?? mark} to={mark} curve={curve} />
+              <Point mark={mark} em={em} />
+            </g>
+          ))}
+        </g>
         {marks.slice(1).map((to, i) => (
           <Segment key={String(to.point.value)} from={marks[i] as Mark} to={to} curve={curve} />
         ))}
-        {labelsOf(ordered, props, width, em).map(({ text, x, y, isNow }) => (
-          <text key={`${x} ${y} ${text}`} x={x} y={y} data-now={isNow}>
+        {labelsOf([...ordered, ...rivals.toReversed()], width, em).map(({ text, x, y, role }) => (
+          <text key={`${x} ${y} ${text}`} x={x} y={y} data-role={role}>
             {text}
           </text>
         ))}
         {ordered.toReversed().map((mark) => (
-          <Point key={String(mark.point.value)} mark={mark} curve={curve} em={em} />
+          <Point key={String(mark.point.value)} mark={mark} em={em} />
         ))}
       </svg>
     </div>

@@ -30,11 +30,12 @@ export function CurveRows({ curve, metric, onSelect }: CurveProps): ReactElement
             title={failure && failureWords(curve, failure).join(': ')}
             onClick={() => onSelect(value)}
           >
-            <span>{settingWords(parameter, value)}</span> <small>{role}</small>{' '}
-            <span className="row-result">
+            <span>
               {failure ? '✕ ' : ''}
-              {point ? resultWords(point, metric) : missing}
-            </span>
+              {settingWords(parameter, value)}
+            </span>{' '}
+            <small>{role && `(${role})`}</small>{' '}
+            <span className="row-result">{point ? resultWords(point, metric) : missing}</span>
             <i style={{ width: `${(100 * (sizes[i] ?? 0)) / largest}%` }} />
           </button>
         )

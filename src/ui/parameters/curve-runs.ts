@@ -17,6 +17,8 @@ import { SimulationClient } from '../../worker/client.ts'
 import type { RunView, Store } from '../store/app-state.ts'
 import { startingValue } from '../store/changes/before.ts'
 import { NOTHING_CHANGED, obstacleTo } from '../store/changes/parameter-actions.ts'
+import { differingValues, isSameRun } from '../store/changes/values.ts'
+import { secondRunOf } from '../store/pictures/step-focus.ts'
 import { collect } from '../store/runs/run-view.ts'
 import { asSentence } from '../store/runs/runs.ts'
 import { isReady } from '../store/runs/when-ready.ts'
@@ -49,12 +51,20 @@ interface Results {
 const curvesOf = cached((_: ScenarioDocument) => new LruCache<string, Results>(KEPT_CURVES))
 
 /** The picture's worker stays free, and keeps the run that a Sandbox's next action continues. */
-const client = new SimulationClient()
+const clients = { own: new SimulationClient(), rival: new SimulationClient() }
 
-function finishedRun(state: Store): RunView | null {
-  const isShown = isReady(state) && state.refused === null && !state.held
-  return isShown ? state.run : null
+/** The run on screen, or the second run of a step that compares two. */
+export type Side = keyof typeof clients
+
+/** A rival has a curve if it is another run, and takes the slider's value. */
+function rivalOf(state: Store, { key, kind }: Parameter): RunView | null {
+  const { document, run, other } = state
+  const rival = other || kind !== 'number' ? null : secondRunOf(state)
+  if (!document || !run || !rival || isSameRun(document, run.inputs, rival.inputs)) return null
+  return key in differingValues(document, run.inputs, rival.inputs) ? null : rival
 }
+
+const isShown = (state: Store): boolean => isReady(state) && state.refused === null && !state.held
 
 export class CurveRuns {
   /** While another run is on its way, this stays with the run that the picture holds. */
@@ -62,12 +72,19 @@ export class CurveRuns {
   private readonly store: StoreApi<Store>
   private readonly document: ScenarioDocument
   private readonly parameter: Parameter
+  private readonly side: Side
   private run: RunView | null = null
   private before: RunView | undefined
   private isPaused = false
   private cancel: (() => void) | null = null
 
-  constructor(store: StoreApi<Store>, document: ScenarioDocument, parameter: Parameter) {
+  constructor(
+    store: StoreApi<Store>,
+    document: ScenarioDocument,
+    parameter: Parameter,
+    side: Side = 'own',
+  ) {
+    this.side = side
     this.store = store
     this.document = document
     this.parameter = parameter
@@ -77,7 +94,13 @@ export class CurveRuns {
   start(): () => void {
     const follow = (): void => {
       const state = this.store.getState()
-      const run = state.document === this.document ? finishedRun(state) : null
+      const isSettled = state.document === this.document && isShown(state)
+      const run = !isSettled
+        ? null
+        : this.side === 'own'
+          ? state.run
+          : rivalOf(state, this.parameter)
+      if (isSettled && !run) this.curve.setState(null)
       if (run === this.run) return
       this.run = run
       this.advance(QUIET_MS)
@@ -91,7 +114,7 @@ export class CurveRuns {
     }
   }
 
-  /** A step's plot is part of the picture, so the curve pauses while that is simulated. */
+  /** A curve pauses while a step's plot, which is part of the picture, or another curve is simulated. */
   setPaused(isPaused: boolean): void {
     this.isPaused = isPaused
     this.advance(QUIET_MS)
@@ -135,8 +158,11 @@ export class CurveRuns {
     this.before = before
     if (before?.summary) points.set(start, pointOf(start, before.summary))
     points.set(now.value, now)
-    const needsBefore = !before && points.get(start)?.failures[0]?.kind !== 'refused'
-    const next = needsBefore ? start : curveValues(parameter).find((value) => !points.has(value))
+    const needsBefore =
+      this.side === 'own' && !before && points.get(start)?.failures[0]?.kind !== 'refused'
+    const next = needsBefore
+      ? start
+      : [start, ...curveValues(parameter)].find((value) => !points.has(value))
     const goesOn = next !== undefined && (needsBefore || recordsLeft > 0)
     this.curve.setState({
       document,
@@ -169,7 +195,8 @@ export class CurveRuns {
     }
     const failed = (sentence: string): void =>
       add(failedPoint(value, 'refused', asSentence(sentence)))
-    const obstacle = obstacleTo(this.store, { [parameter.key]: value })
+    const client = clients[this.side]
+    const obstacle = this.side === 'own' && obstacleTo(this.store, { [parameter.key]: value })
     if (obstacle) return failed(obstacle.sentence.replace(` ${NOTHING_CHANGED}`, ''))
     const keep = (before: RunView): void => {
       this.before = before

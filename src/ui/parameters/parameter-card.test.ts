@@ -12,17 +12,18 @@ import { sweepQuery } from '../lab/sweep-entry.ts'
 import { formIn, queryOf } from '../lab/sweep-query.ts'
 import { linkOf } from '../store/links/link.ts'
 import { experimentHere } from '../store/modes/mode.ts'
-import { usualQuantity } from './card-words.ts'
-import { CurveRuns } from './curve-runs.ts'
+import { sweptValues, usualQuantity } from './card-words.ts'
+import { labelsOf } from './curve-labels.ts'
+import { CurveRuns, type Side } from './curve-runs.ts'
 import { explainValue } from './explain-value.ts'
 import { CardContent } from './parameter-card.tsx'
 import { ParametersPane } from './parameters-pane.tsx'
 
 type User = ReturnType<typeof pageUser>
 
-function cardOf(user: User, key: string) {
+function cardOf(user: User, key: string, side?: Side) {
   const { document } = user.state()
-  const runs = new CurveRuns(user.store, document, parameterOf(document, key, ''))
+  const runs = new CurveRuns(user.store, document, parameterOf(document, key, ''), side)
   onTestFinished(runs.start())
   const curve = runs.curve.getState
   async function finishedText(): Promise<string> {
@@ -47,6 +48,7 @@ test('“before” stays the step’s value, and a further value keeps the curve
   const user = await atPacketSize()
   const card = cardOf(user, 'protocolMicros')
   expect(await card.textAt(3000)).toMatch(/: 33(\.\d)? Mb\/s → 17.4 Mb\/s\n.*protocol code/)
+  expect(sweptValues(card.curve())).toMatch(/^0,.*,800,.*,3000,.*5000$/)
   await user.act((s) => s.setParameter('protocolMicros', 100))
   expect(card.curve().progress).toBe('whole')
   expect(await card.finishedText()).toMatch(/: 33(\.\d)? Mb\/s → 46.9 Mb\/s/)
@@ -67,7 +69,9 @@ test('after another parameter changes, every point is a run with that value', as
 
 test('a violation comes before the quantity, and marks its row', async () => {
   const text = await cardOf(await userOf('parallel-make'), 'graph').textAt('missing')
-  expect(text).toMatch(/now ✕ .*Violated: “prerequisites are built first”.*Checksum /s)
+  expect(text).toMatch(
+    /✕ leaves one out \(now\).*Violated: “prerequisites are built first”.*Checksum /s,
+  )
 })
 
 test('a refused value has its reason, and no number', async () => {
@@ -98,6 +102,46 @@ test('a scenario without effects has its metrics unfolded, before and after', as
   expect(text).toMatch(/Select one to plot it.*→.*stays at/s)
   expect(text).not.toContain('Enlarge')
   expect(user.markup(CardContent, { curve: card.curve() })).toMatch(/<details[^>]* open/)
+})
+
+test('a step’s rival has a curve of its own runs', async () => {
+  const user = await userOf('andrew-or-nfs', { page: { step: 'benchmark' } })
+  const card = cardOf(user, 'serverSpeedup', 'rival')
+  await card.textAt(2)
+  const { document, parameter, points, now } = card.curve()
+  const { inputs } = user.state()
+  expect(inputs.parameters.design).toBe('nfs')
+  const rival = { ...inputs, parameters: { ...inputs.parameters, design: 'afs-2' } }
+  const values = [2, curveValues(parameter).at(-1)]
+  expect([now, points.get(values[1])]).toEqual(simulateCurve(document, rival, parameter, values))
+  expect(cardOf(user, 'design', 'rival').curve()).toBeNull()
+})
+
+test('among crowded points, the number beside the present one is its own', () => {
+  const marks = [
+    ['now', 50, 60],
+    ['before', 40, 52],
+    ['other', 62, 66],
+    ['other', 200, 70],
+  ].map(([role, x, y]) => ({
+    role,
+    x,
+    y,
+    text: `${x}.0 Mb/s`,
+    hasNumber: true,
+    point: { value: x },
+  }))
+  const results = labelsOf(marks, 300, 12)
+    .map(({ text }) => text)
+    .filter((text) => text.endsWith('Mb/s'))
+  expect(results).toEqual(['50.0 Mb/s', '200.0 Mb/s'])
+})
+
+test('an empty Sandbox says that it has nothing to measure', async () => {
+  const user = await userOf('whole-system')
+  await user.act((s) => s.visit('sandbox'))
+  await user.act((s) => s.openCard('pool'))
+  expect(user.text(ParametersPane)).toContain('Do something in the Sandbox first.')
 })
 
 test('an open question hides the card, and its answer shows it', async () => {

@@ -12,25 +12,28 @@ import { ShowBoth } from '../experiment/show-both.tsx'
 import { offersSweep, sweepQuery } from '../lab/sweep-entry.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { placeOf } from '../store/modes/mode.ts'
+import { isEmptySandbox } from '../store/modes/operations.ts'
 import { usePlots } from '../store/pictures/use-plots.ts'
 import { sliderQuestionHere } from '../store/story/notes.ts'
 import { questionHere } from '../store/story/questions.ts'
 import { useComposedRuns } from '../story/use-composed-runs.ts'
 import {
+  allMetrics,
   changeWords,
   curveNotes,
   effectHere,
   furtherMetrics,
   hasChanged,
-  listedMetrics,
   pointsInOrder,
   settingWords,
+  sweptValues,
   usualQuantity,
   verdictsOf,
 } from './card-words.ts'
-import { CurvePlot } from './curve-plot.tsx'
+import { CurvePlot, type CurveProps } from './curve-plot.tsx'
 import { CurveRows } from './curve-rows.tsx'
-import { type Curve, CurveRuns } from './curve-runs.ts'
+import { type Curve, CurveRuns, type Side } from './curve-runs.ts'
 import { canExplainValue, explainValue } from './explain-value.ts'
 import './parameter-card.css'
 
@@ -44,31 +47,49 @@ function hasOpenQuestion(state: AppState): boolean {
   return state.hiddenFrom !== null || (question !== null && !state.answers[question.id]?.revealed)
 }
 
-export function ParameterCard(props: Props): ReactElement {
-  return useApp(hasOpenQuestion) ? (
-    <p className="parameter-card card-note">
-      The result is hidden until you have answered the lesson’s question.
-    </p>
-  ) : (
-    <OpenCard {...props} />
-  )
+function reasonWithoutCard(state: AppState): string | null {
+  if (hasOpenQuestion(state))
+    return 'The result is hidden until you have answered the lesson’s question.'
+  return placeOf(state) === 'sandbox' && isEmptySandbox(state)
+    ? 'Do something in the Sandbox first. Its result for each value then appears here.'
+    : null
 }
 
-function OpenCard({ document, parameter }: Props): ReactElement {
+export function ParameterCard(props: Props): ReactElement {
+  const reason = useApp(reasonWithoutCard)
+  return reason ? <p className="parameter-card card-note">{reason}</p> : <OpenCard {...props} />
+}
+
+const progressOf = ({ progress }: Curve, rival?: Curve | null): Curve['progress'] =>
+  progress === 'whole' && rival ? rival.progress : progress
+
+function useCurve(
+  { document, parameter }: Props,
+  side: Side,
+  isPaused: boolean,
+): [Curve | null, CurveRuns] {
   const store = useAppStore()
   const runs = useMemo(
-    () => new CurveRuns(store, document, parameter),
-    [store, document, parameter],
+    () => new CurveRuns(store, document, parameter, side),
+    [store, document, parameter, side],
   )
   useEffect(() => runs.start(), [runs])
-  const hasPlots = usePlots()
-  useEffect(() => runs.setPaused(!hasPlots), [runs, hasPlots])
+  useEffect(() => runs.setPaused(isPaused), [runs, isPaused])
   // The picture is drawn first, and the card in a later frame.
-  const curve = useDeferredValue(useStore(runs.curve))
-  const content = useMemo(
-    () => curve && <CardContent curve={curve} onSimulateRest={() => runs.simulateRest()} />,
-    [curve, runs],
-  )
+  return [useDeferredValue(useStore(runs.curve)), runs]
+}
+
+function OpenCard(props: Props): ReactElement {
+  const hasPlots = usePlots()
+  const [curve, runs] = useCurve(props, 'own', !hasPlots)
+  const [rival, rivalRuns] = useCurve(props, 'rival', !hasPlots || curve?.progress === 'simulating')
+  const content = useMemo(() => {
+    const simulateRest = (): void => {
+      runs.simulateRest()
+      rivalRuns.simulateRest()
+    }
+    return curve && <CardContent curve={curve} rival={rival} onSimulateRest={simulateRest} />
+  }, [curve, rival, runs, rivalRuns])
   const isStale = useApp((s) => s.inputs !== curve?.run.inputs)
   const isRefused = useApp((s) => s.refused !== null)
   return (
@@ -76,7 +97,7 @@ function OpenCard({ document, parameter }: Props): ReactElement {
       className="parameter-card"
       aria-label="Result of this parameter"
       hidden={isRefused}
-      data-progress={isStale ? 'stale' : curve?.progress}
+      data-progress={isStale ? 'stale' : curve && progressOf(curve, rival)}
     >
       {content ?? <p className="card-answer card-note">Simulating…</p>}
     </section>
@@ -85,12 +106,14 @@ function OpenCard({ document, parameter }: Props): ReactElement {
 
 interface ContentProps {
   readonly curve: Curve
+  readonly rival?: Curve | null
   readonly onSimulateRest: () => void
 }
 
-export function CardContent({ curve, onSimulateRest }: ContentProps): ReactElement {
+export function CardContent({ curve, rival, onSimulateRest }: ContentProps): ReactElement {
   const store = useAppStore()
-  const { parameter, now, startingValue, progress } = curve
+  const { parameter, now, startingValue } = curve
+  const progress = progressOf(curve, rival)
   const [chosen, setChosen] = useState<MetricSpec | null>(null)
   const usual = usualQuantity(curve)
   const metric = chosen ?? usual
@@ -111,13 +134,26 @@ export function CardContent({ curve, onSimulateRest }: ContentProps): ReactEleme
   const enlarge = (): void =>
     store
       .getState()
-      .openLab(sweepQuery(store.getState(), { switch: parameter.key, metric: metric.name }))
+      .openLab(
+        sweepQuery(store.getState(), {
+          switch: parameter.key,
+          metric: metric.name,
+          values: sweptValues(curve),
+        }),
+      )
   return (
     <>
       <div className="card-answer">
+        <p className="card-note">{metric.label}, by the end of each run</p>
         {parameter.kind === 'number' && !hasWords ? (
           <>
-            <CurvePlot curve={curve} metric={metric} parameter={parameter} onSelect={onSelect} />
+            <CurvePlot
+              curve={curve}
+              rival={rival}
+              metric={metric}
+              parameter={parameter}
+              onSelect={onSelect}
+            />
             <p className="curve-key card-note">
               {isChanged ? (
                 <span data-role="before">before: {settingWords(parameter, startingValue)} </span>
@@ -136,12 +172,9 @@ export function CardContent({ curve, onSimulateRest }: ContentProps): ReactEleme
               {text}
             </p>
           ))}
-          <p className="card-quantity">
-            {metric.label}: <span>{changeWords(curve, metric)}</span>
-          </p>
+          <Quantity curve={curve} rival={rival} metric={metric} />
         </div>
       </div>
-      <MeasuredRun />
       {furtherMetrics(curve, metric, effect).map((each) => (
         <p key={each.name}>
           {each.label}: <Bold text={changeWords(curve, each)} />
@@ -175,16 +208,35 @@ export function CardContent({ curve, onSimulateRest }: ContentProps): ReactEleme
           <Bold text={literal(note)} />
         </p>
       ))}
+      {parameter.says ? <p className="card-note">{parameter.says}</p> : null}
       <AllMetrics curve={curve} plotted={metric} onChoose={setChosen} />
     </>
   )
 }
 
-/** A step may draw two runs, and the card measures only one. */
-function MeasuredRun(): ReactElement | null {
+/** The quantity before and after. In a step that draws two runs, each line names its own. */
+function Quantity({ curve, rival, metric }: Omit<CurveProps, 'onSelect'>): ReactElement {
   const trace = useApp((s) => s.run?.trace)
-  const [own, same] = useComposedRuns()?.filter((each) => each.trace === trace) ?? []
-  return own && !same ? <p className="card-note">This is about the run “{own.title}”.</p> : null
+  const runs = useComposedRuns()
+  const [own, second] = [true, false].map(
+    (isOwn) => runs?.find((each) => (each.trace === trace) === isOwn)?.title,
+  )
+  return (
+    <>
+      {second ? <p className="card-note">For “{own}”:</p> : null}
+      <p className="card-quantity">
+        {metric.label}: <span>{changeWords(curve, metric)}</span>
+      </p>
+      {rival && second ? (
+        <p className="card-rival">
+          ■ For “{second}”: <b>{changeWords(rival, metric)}</b>
+          {curveNotes(rival, metric).map((note) => (
+            <small key={note}>{note}</small>
+          ))}
+        </p>
+      ) : null}
+    </>
+  )
 }
 
 interface MetricsProps {
@@ -195,7 +247,7 @@ interface MetricsProps {
 
 /** Without effects, nobody has said which metric matters, so they begin unfolded. */
 function AllMetrics({ curve, plotted, onChoose }: MetricsProps): ReactElement | null {
-  const metrics = listedMetrics(curve)
+  const metrics = allMetrics(curve)
   if (metrics.length < 2) return null
   const changed = metrics.filter((each) => hasChanged(curve, each)).length
   return (
@@ -204,7 +256,7 @@ function AllMetrics({ curve, plotted, onChoose }: MetricsProps): ReactElement | 
         All {count(metrics.length, 'metric')}
         {changed > 0 ? ` (${changed} changed)` : ''}
       </summary>
-      <p className="card-note">They are measured by the end of each run. Select one to plot it.</p>
+      <p className="card-note">Select one to plot it.</p>
       <div className="curve-rows">
         {metrics.map((each) => (
           <button
