@@ -1,6 +1,5 @@
 /** Reads from Chromium's trace what presses cost the main thread, in ms of processor time. */
 import type { Page } from '@playwright/test'
-import { sum } from '../src/base/arithmetic.ts'
 import { untilIdle } from './raft-sandbox.ts'
 
 export interface Press {
@@ -10,6 +9,26 @@ export interface Press {
   readonly worstFrameMs: number
   /** The longest task until the page is idle, which includes preparing the next page. */
   readonly longestTaskMs: number
+}
+
+/** Its start and duration are in µs of its thread's processor time. */
+interface TraceEvent {
+  readonly name: string
+  readonly tts: number
+  readonly tdur?: number
+}
+
+/** The trace lists a task's microtasks after it, but they hold up the page just as long. */
+function tasksOf(events: readonly TraceEvent[]): { from: number; to: number }[] {
+  const tasks: { from: number; to: number }[] = []
+  for (const { name, tts, tdur } of events
+    .filter((each) => each.tdur)
+    .sort((a, b) => a.tts - b.tts)) {
+    const last = tasks.at(-1)
+    if (!last || name === 'ThreadControllerImpl::RunTask') tasks.push({ from: tts, to: tts + tdur })
+    else last.to = Math.max(last.to, tts + tdur)
+  }
+  return tasks
 }
 
 /** Runs in the page. It marks the next press and its picture in the trace. */
@@ -48,15 +67,14 @@ export async function measurePress(
   const [start, picture, rest] = ['press', 'picture', 'rest'].map((mark) =>
     events.find(({ name }) => name === mark),
   )
-  const tasks = events.filter(
-    ({ name, pid, tid }) =>
-      name === 'ThreadControllerImpl::RunTask' && pid === start.pid && tid === start.tid,
-  )
+  const tasks = tasksOf(events.filter(({ pid, tid }) => pid === start.pid && tid === start.tid))
   const between = (from: number, to = Number.POSITIVE_INFINITY): number[] =>
-    tasks.filter(({ ts, dur }) => ts + dur >= from && ts <= to).map(({ tdur = 0 }) => tdur / 1000)
+    tasks
+      .filter((task) => task.to >= from && task.from <= to)
+      .map((task) => (task.to - task.from) / 1000)
   return {
-    pictureMs: sum(between(start.ts, picture.ts)),
-    worstFrameMs: Math.max(0, ...between(picture.ts, rest?.ts)),
-    longestTaskMs: Math.max(...between(start.ts)),
+    pictureMs: (picture.tts - start.tts) / 1000,
+    worstFrameMs: Math.max(0, ...between(picture.tts, rest?.tts)),
+    longestTaskMs: Math.max(...between(start.tts)),
   }
 }
