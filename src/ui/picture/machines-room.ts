@@ -83,7 +83,16 @@ export function machinesRoom(content: Content, box: Box, extra: number): StageRo
   if (content.moment.show.cards === false) return []
   const steady = { ...box, height: box.height - extra }
   const origin = originOf(content, box.width)
-  const room = stageRoom(origin ?? content, steady, content.moment.show.stageShare)
+  const { twin, moment } = content
+  const roomOf = (shown: Content): StageRoom | undefined =>
+    stageRoom(origin ?? shown, steady, moment.show.stageShare)
+  const twinHasStage =
+    !twin ||
+    roomOf({
+      ...twin,
+      moment: { ...twin.end, duration: moment.duration, peer: moment.peer && moment },
+    })
+  const room = twinHasStage && roomOf(content)
   if (!room && belowTabs(content, box)) {
     const height = box.height * (content.moment.show.stageShare ?? 1)
     return cardsOf({ ...sizingOf(content, origin, box), figures: [] }, { ...box, height })

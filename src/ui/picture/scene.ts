@@ -91,6 +91,13 @@ export function sceneOf(
     const figures = content.figures.map((each, n) =>
       onSharedAxes(each, contents[1 - i]?.figures[n]),
     )
-    return panelsOf({ ...content, moment, figures }, contents[1 - i], box, i === 0 ? 1 : 2, view)
+    const twin = runs[1]?.isReadOnly ? undefined : contents[1 - i]
+    return panelsOf(
+      { ...content, moment, figures, twin },
+      contents[1 - i],
+      box,
+      i === 0 ? 1 : 2,
+      view,
+    )
   })
 }

@@ -103,3 +103,31 @@ test('a value that leaves out the step opens the nearest, and says why', async (
   expect(stepHere(state()).id).toBe('unmarshal')
   expect(state().notice.sentence).toContain(step.title)
 })
+
+async function showingBoth(id: string, step: string, key: string, value: string | number) {
+  const { state, act } = await pageAt(linkToStep(libraryDocument(id), step), testPage())
+  await act((s) => s.setParameter(key, value))
+  const alone = state()
+  await act((s) => s.compare())
+  return { alone, state: state(), runs: pictureRuns(state()) }
+}
+
+test('the run before reaches the step’s event although the new run lacks it', async () => {
+  const { state, runs } = await showingBoth('two-phase-commit', 'forgotten', 'noVotes', 2)
+  const step = state.document.story.find(({ id }) => id === 'forgotten')
+  const [event] = stepCursors(state.other.trace, [step])
+  expect(runs[1].cursor.time).toBeGreaterThanOrEqual(event.time)
+})
+
+test('the runs take the place of a plot over the compared parameter', async () => {
+  const { runs } = await showingBoth('ethernet-under-load', 'plateau', 'stations', 6)
+  expect(runs.map(({ plots }) => plots.size)).toEqual([0, 0])
+})
+
+test('a heading names a lost message in words', async () => {
+  const { alone } = await showingBoth('job-as-a-group', 'loss', 'workers', 4)
+  expect(titles(alone)).toEqual([
+    expect.stringMatching(/^DESTROY [^*/]* is lost$/),
+    expect.stringMatching(/^[^*/]* is lost$/),
+  ])
+})

@@ -1,13 +1,13 @@
 import {
   driftWords,
   jumpWords,
-  linkWords,
+  targetName,
 } from '../../../analysis/wording/describe-intervention.ts'
 import { duration } from '../../../analysis/wording/durations.ts'
-import { capital, entityTitle } from '../../../analysis/wording/names.ts'
+import { capital } from '../../../analysis/wording/names.ts'
 import { count, length } from '../../../analysis/wording/numbers.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
-import { actsOn, isRepair } from '../../../trace/actions.ts'
+import { isRepair } from '../../../trace/actions.ts'
 import { isCall } from '../../../trace/calls.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import type { ActionName } from '../../../trace/kinds.ts'
@@ -81,11 +81,12 @@ function whenWords({ action, time }: Intervention): string {
 }
 
 /** As a person says it: an address in a trace is none. */
-function nameOf({ trace }: RunView, target: string): string {
+function nameOf({ trace }: RunView, fault: Intervention): string {
+  const { target } = fault
   if (/^cable/.test(target)) return 'The cable'
   const entity = trace.find(target)
-  if (entity === NONE) return target
-  return trace.typeOf(entity) === EntityType.host ? target : capital(entityTitle(trace, entity))
+  const isHost = entity !== NONE && trace.typeOf(entity) === EntityType.host
+  return isHost ? target : capital(targetName(trace, fault))
 }
 
 /** It only stops the lesson's script, and is no action of the user's. */
@@ -111,7 +112,7 @@ export function comparedRunTitle(run: RunView, other: RunView, document: Scenari
   if (first) {
     if (run.summary?.didNotApply.includes(formatIntervention(first)) && more.length === 0)
       return 'The fault had no effect'
-    const what = `${actsOn(first.action, 'link') ? capital(linkWords(first.target)) : nameOf(run, first.target)} ${doneWords(first)}${whenWords(first)}`
+    const what = `${nameOf(run, first)} ${doneWords(first)}${whenWords(first)}`
     const all = more.length > 0 ? `${what}, and ${count(more.length, 'more action')}` : what
     return values ? `${values}; ${all}` : all
   }

@@ -67,9 +67,12 @@ function reachedIn(state: AppState, run: RunView, other: RunView): (Cursor | nul
   if (!experimentHere(state)) return [otherRest(state), ifReached(lastEventOf)]
   if (!isAtResult(state)) return []
   const step = document?.story.find(({ id }) => id === experimentHere(state)?.page)
+  const eventOfStep = ({ trace }: RunView): Cursor | null | undefined =>
+    step && stepCursors(trace, [step])[0]
   return [
     endOfSubject(state, run, other),
-    step && ifReached(({ trace }) => stepCursors(trace, [step])[0]),
+    // If the change does away with the step's event, the second run shows what is missing.
+    eventOfStep(run) ? ifReached(eventOfStep) : eventOfStep(other),
     ifReached(lastEventOf),
   ]
 }

@@ -14,6 +14,7 @@ import {
 } from '../../../document/story/pictures.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import { stepOfPicture, withSecondRun } from '../../picture/composition.ts'
+import { isSame } from '../../picture/is-same.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { PictureRun, PictureStep, Playback } from '../../picture/moment.ts'
 import type { AppState, RunView } from '../app-state.ts'
@@ -39,7 +40,7 @@ import { inPlaceOfHistory } from './protocol-picture.ts'
 import { isProtocolTab } from './protocol-tabs.ts'
 import { withRulePart } from './rule-part.ts'
 import { sandboxFocus } from './sandbox-focus.ts'
-import { loadPlots, plotsOf } from './sweep-plots.ts'
+import { isPlot, loadPlots, plotsOf, takenByPlot } from './sweep-plots.ts'
 import { figuresOfTab, tabHere } from './tab.ts'
 
 /** The step being written looks as it will when it is shown. */
@@ -228,18 +229,32 @@ function runsOf(state: AppState, model: ReturnType<typeof lessonModelOf>): Pictu
   const title = (a: RunView, b: RunView): string => comparedRunTitle(a, b, document)
   const isBefore = state.comparison?.kind === 'value' && beforeValue(state, state.comparison.key)
   const own = cursorIn(state, other)
-  // Half the height would turn the stage into cards, whereas a history can scroll in half the width.
-  const place = model.stage && first.step.show?.history ? 'right' : undefined
+  const steps = hasEqualPlots(state, first.step)
+    ? [cursor, own].map((to): PictureStep => ({ to, figures: figuresOf(document, undefined) }))
+    : [first.step, otherFocus(state, other, own, first.step)]
+  const [lead, step] = steps as [PictureStep, PictureStep]
+  // Half the height would turn the stage into cards.
+  const place = model.stage && lead.show?.cards !== false ? 'right' : undefined
   return [
-    { ...first, title: `Run 1: ${title(run, other)}` },
+    { ...first, step: lead, title: `Run 1: ${title(run, other)}` },
     {
       ...first,
       model: second,
       cursor: own,
-      step: { ...otherFocus(state, other, own, first.step), place },
+      step: { ...step, place },
       title: `Run 2: ${title(other, run)}${isBefore ? ' (before)' : ''}`,
     },
   ]
+}
+
+/** A plot over the compared parameter is the same for both runs, and would show neither. */
+function hasEqualPlots(state: AppState, { figures = [] }: PictureStep): boolean {
+  const { document } = state
+  if (!document || figures.length === 0 || !figures.every(isPlot)) return false
+  const [now, before] = plotValues(state).map((values) =>
+    figures.map((name) => takenByPlot(document, name, values)),
+  )
+  return isSame(now, before)
 }
 
 /** The first run's picture, with its range, history and marks located in the second. */

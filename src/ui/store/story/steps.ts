@@ -154,9 +154,10 @@ export function pictureHere(state: AppState): Picture | null {
   const last = isAtTakeaway(state) ? takeawayPicture(document) : null
   if (last || !step) return last
   if (question) return answerPicture(document, step, question)
-  // A tie outlines what its sentence names, so it goes with the author's text.
+  // Ties and named waits mark what the sentences name, so they go with the author's text.
+  const { waits: _waits, ...unmarked } = step
   const isRewritten = captionHere(state)?.text !== undefined
-  return stepPicture(document, isRewritten ? { ...step, ties: [] } : step)
+  return stepPicture(document, isRewritten ? { ...unmarked, ties: [] } : step)
 }
 
 /** The state in which the user entered the first level. It decides which page of the lesson they are on. */
