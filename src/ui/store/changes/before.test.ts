@@ -124,10 +124,21 @@ test('the runs take the place of a plot over the compared parameter', async () =
   expect(runs.map(({ plots }) => plots.size)).toEqual([0, 0])
 })
 
-test('a heading names a lost message in words', async () => {
-  const { alone } = await showingBoth('job-as-a-group', 'loss', 'workers', 4)
-  expect(titles(alone)).toEqual([
-    expect.stringMatching(/^DESTROY [^*/]* is lost$/),
-    expect.stringMatching(/^[^*/]* is lost$/),
-  ])
+test('a comparison at a fixed time gives way to the account of the new run', async () => {
+  const { alone } = await showingBoth('job-as-a-group', 'loss', 'workers', 5)
+  expect(alone.mode.kind).toBe('experiment')
+})
+
+test('runs that part after the step offer that instant', async () => {
+  const { state } = await showingBoth('half-done-work', 'buffered', 'failAtMs', 720)
+  expect(state.notice.sentence).toMatch(/same events until 720/)
+})
+
+test('a step returns when the slider leaves the values that lack its events', async () => {
+  const link = linkToStep(libraryDocument('lost-reply'), 'duplicate')
+  const { state, act } = await pageAt(link, testPage())
+  await act((s) => s.setParameter('alienRetentionMs', 0))
+  expect(state().mode.kind).toBe('experiment')
+  await act((s) => s.setParameter('alienRetentionMs', 700))
+  expect(stepHere(state()).id).toBe('duplicate')
 })

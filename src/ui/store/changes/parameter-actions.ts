@@ -9,7 +9,13 @@ import type { AppState, Notice, Store } from '../app-state.ts'
 import { changeRun } from '../modes/change-run.ts'
 import { resumeStory } from '../modes/experiment.ts'
 import { go } from '../modes/go.ts'
-import { type Experiment, experimentAfter, experimentHere } from '../modes/mode.ts'
+import {
+  demonstrationBehind,
+  type Experiment,
+  experimentAfter,
+  experimentHere,
+  STORY,
+} from '../modes/mode.ts'
 import { modeWith } from '../modes/recognise.ts'
 import { playExperiment, showResult } from '../playback/experiment-playback.ts'
 import { endOf, jump, playTo } from '../playback/lesson-playback.ts'
@@ -91,6 +97,14 @@ function comparisonAfter({ comparison }: AppState, values: Values): AppState['co
   return key && others.length === 0 ? { kind: 'value', key } : null
 }
 
+/** Such an experiment may only stand in for a step of the main run, which the next value can bring back. */
+function explainsKeptValues({ document, inputs, mode, named, changes }: AppState): boolean {
+  if (!document || !inputs || named !== null || mode.kind !== 'experiment') return false
+  if (inputs.interventions.length > 0 || demonstrationBehind(mode.experiment)) return false
+  const keys = Object.keys(differingValues(document, inputs, mode.experiment.baseline))
+  return keys.length > 0 && keys.every((key) => key in changes)
+}
+
 export function setParameter(store: StoreApi<Store>, key: string, value: ParameterValue): void {
   const state = store.getState()
   if (key === 'byHand' && hasStory(state) && !state.base)
@@ -111,6 +125,7 @@ export function setParameters(store: StoreApi<Store>, values: Values): void {
   changeRun(store, withValues(inputs, values), {
     ...keptAfter(state, values),
     comparison: comparisonAfter(state, values),
+    ...(explainsKeptValues(state) && { mode: STORY }),
     ...(notice?.sentence.endsWith(NOTHING_CHANGED) && { notice: null }),
   })
   if (keepOrder && !hasTyped(state)) {

@@ -68,9 +68,13 @@ export function doubtsCaption(state: Changed, step: StoryStep | undefined): bool
   return isVaried(state) || breaksAssumption(document, step, inputs.parameters)
 }
 
-/** The wording of a question and the name of a level depend on the lesson's own values. */
-export const takesChanges = ({ ask, inside }: Pick<StoryStep, 'ask' | 'inside'>): boolean =>
-  (ask ?? inside) === undefined
+/** The wording of a question, the name of a level and a comparison at a fixed time depend on the lesson's own values. */
+export const takesChanges = ({
+  ask,
+  inside,
+  compare,
+}: Pick<StoryStep, 'ask' | 'inside' | 'compare'>): boolean =>
+  (ask ?? inside) === undefined && !(compare && 'ms' in compare.at)
 
 /** The parameters in which a step's two runs differ. */
 export function comparedKeys(document: ScenarioDocument, { run, compare }: Picture): string[] {

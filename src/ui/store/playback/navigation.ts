@@ -94,5 +94,5 @@ function toDifference(store: StoreApi<Store>): void {
   const found = firstDifference(run.trace, other.trace, run.summary !== null)
   if (!found) return notify({ sentence: 'The two runs are identical.' })
   jump(store, { time: found.time, ordinal: -1 })
-  store.setState({ announcement: `The runs diverge at ${moment(found.time)}.` })
+  store.setState({ notice: null, announcement: `The runs diverge at ${moment(found.time)}.` })
 }

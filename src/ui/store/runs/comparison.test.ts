@@ -126,6 +126,7 @@ test('a second thing that is done stands against the first, not against nothing'
   // It is lost when it is sent, not when that was asked for.
   const title = comparedRunTitle(lose('A.client/send1/SEND.1'), whole, document)
   expect(title).toBe('SEND 1 from A’s client is lost')
+  expect(comparedRunTitle(lose('A.client/send*/SEND.1'), whole, document)).toBe(title)
   expect(comparedRunTitle(lose('A.client/send9/SEND.1'), whole, document)).toBe(
     'The fault had no effect',
   )

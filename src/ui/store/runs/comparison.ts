@@ -7,7 +7,6 @@ import type { Comparison, Store } from '../app-state.ts'
 import { comparedInputs, comparisonsHere } from '../changes/before.ts'
 import { isSameRun } from '../changes/values.ts'
 import { withoutComparison } from './on-screen.ts'
-import { afterRun } from './when-ready.ts'
 
 export function compare(
   store: StoreApi<Store>,
@@ -18,15 +17,20 @@ export function compare(
     state.notify({ sentence: 'There is only one run. Add a fault or change a parameter first.' })
   else if (!comparison) store.setState(withoutComparison(state))
   else if (!isSame(comparison, state.comparison)) {
+    const stop = store.subscribe(() => {
+      if (store.getState().pendingOther) return
+      stop()
+      offerDifference(store)
+    })
     store.setState({ comparison, selection: null })
-    if (state.mode.kind === 'story') afterRun(store, () => offerDifference(store))
   }
 }
 
 /** Two equal pictures would suggest that the value changes nothing. */
 function offerDifference(store: StoreApi<Store>): void {
-  const { run, other, cursor, notify, toDifference } = store.getState()
-  const found = run && other && firstDifference(run.trace, other.trace, true)
+  const { mode, held, run, other, cursor, notify, toDifference } = store.getState()
+  const found =
+    mode.kind === 'story' && !held && run && other && firstDifference(run.trace, other.trace, true)
   if (!found || found.time <= cursor.time) return
   notify({
     sentence: `The two runs have the same events until ${moment(found.time)}.`,

@@ -7,7 +7,13 @@ import { applicableParameters } from '../../../document/by-hand.ts'
 import { changedParameters, type Values } from '../../../document/parameters.ts'
 import { activeSteps } from '../../../document/story/active-steps.ts'
 import type { AppState } from '../app-state.ts'
-import { appliedChanges, comparedKeys, describeValues, withoutKeys } from '../changes/values.ts'
+import {
+  appliedChanges,
+  comparedKeys,
+  describeValues,
+  takesChanges,
+  withoutKeys,
+} from '../changes/values.ts'
 import { experimentHere, isAtTakeaway } from '../modes/mode.ts'
 import { rivalRun, variedRival } from './rival.ts'
 import { stepHere, storyOf } from './steps.ts'
@@ -29,8 +35,8 @@ function reasonWithout(state: AppState): string {
   if (isAtTakeaway(state)) return 'The takeaway is about the lesson’s own values.'
   if (step?.ask) return 'The question is about the lesson’s own values.'
   const compared = step && state.document ? comparedKeys(state.document, step) : []
-  return compared.some((key) => key in state.changes)
-    ? 'This step compares two values of its own.'
+  return step?.compare && (!takesChanges(step) || compared.some((key) => key in state.changes))
+    ? 'This step compares two of the lesson’s own runs.'
     : 'The events of this step do not happen with it.'
 }
 
