@@ -14,6 +14,7 @@ export interface NamedMetric {
   readonly name: string
   readonly label: string
   readonly unit?: string
+  readonly words?: Readonly<Record<string, string>>
 }
 export interface MetricRow {
   readonly name: string
@@ -28,6 +29,12 @@ export interface MetricRow {
 export const isNotable = (before: number, after: number): boolean =>
   Math.abs(after - before) > 0.05 * Math.abs(before)
 
+/** The author's words for a value that is a name. */
+export const authoredWords = (
+  metric: NamedMetric | undefined,
+  value: unknown,
+): string | undefined => Object.entries(metric?.words ?? {}).find(([name]) => name === value)?.[1]
+
 export function metricRows(
   metrics: Metrics,
   named: readonly NamedMetric[],
@@ -38,7 +45,8 @@ export function metricRows(
   return [...own, ...rest].map((name) => {
     const known = named.find((each) => each.name === name)
     const unit = known?.unit ?? unitOf(name)
-    const words = (from: Metrics): string => valueWords(from[name], unit)
+    const words = (from: Metrics): string =>
+      authoredWords(known, from[name]) ?? valueWords(from[name], unit)
     return {
       name,
       label: known?.label ?? labelOf(name),

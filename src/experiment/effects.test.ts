@@ -166,3 +166,8 @@ test.each([
     expect(rows[0]).toMatch(row)
   },
 )
+
+test('a value that is a name is shown in its author’s words', async () => {
+  const { title, rows } = await readExperiment(libraryDocument('intentions-list'), { end: 'abort' })
+  expect([title, ...rows].join()).toContain('whole transfer → no transfer')
+})

@@ -56,6 +56,7 @@ export const metric = objectOf({
   ),
   label: required(label, 'The name that the page shows.'),
   unit: optional(text(24, 0), 'The unit shown after the number.'),
+  words: optional(table(kebab, label), 'What tables and cards show for values that are names.'),
   value: optional(expression, 'An expression over the variables of scripts.'),
   when: optional(expression, '`value` is sampled only while this expression is true.'),
   aggregate: optional(

@@ -1,4 +1,5 @@
 /** What a parameter's card says about its runs. */
+import { authoredWords } from '../../analysis/metrics-view.ts'
 import { fillKnownSentences } from '../../analysis/story/placeholders.ts'
 import { brief, valueWords } from '../../analysis/wording/numbers.ts'
 import { joinWithAnd } from '../../base/words.ts'
@@ -32,7 +33,9 @@ export function resultWords(
 ): string {
   const value = metrics[metric.name] ?? null
   if (value === null) return failure && !failure.check ? failure.kind : 'not measured'
-  return typeof value === 'string' ? inWords(value) : valueWords(brief(value), unitOfMetric(metric))
+  return typeof value === 'string'
+    ? (authoredWords(metric, value) ?? inWords(value))
+    : valueWords(brief(value), unitOfMetric(metric))
 }
 
 export const pointsInOrder = ({ points }: Curve): CurvePoint[] =>

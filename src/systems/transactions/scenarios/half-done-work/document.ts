@@ -130,7 +130,10 @@ export const halfDoneWork = scenarioDocument({
       cuts: 'broken-states',
       label: 'Of these, inconsistent states',
     },
-    metric('recoveredState', 'State after recovery'),
+    {
+      ...metric('recoveredState', 'State after recovery'),
+      words: { before: 'no transfer', after: 'whole transfer' },
+    },
     metric('recoveryMs', 'Recovery time', 'ms'),
     metric('balanceErrorUnits', 'Error in the sum of the balances', 'dollars'),
   ],

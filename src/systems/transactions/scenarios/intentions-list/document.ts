@@ -124,7 +124,10 @@ export const intentionsList = scenarioDocument({
     { name: 'ended', begins: { kind: 'transactionClose' } },
   ],
   metrics: [
-    metric('recoveredState', 'State of the accounts at the end'),
+    {
+      ...metric('recoveredState', 'State of the accounts at the end'),
+      words: { before: 'no transfer', after: 'whole transfer' },
+    },
     metric('balanceErrorUnits', 'Error in the sum of the accounts', 'dollars'),
     metric('replays', 'Lists redone'),
     metric('entriesApplied', 'Entries applied'),
