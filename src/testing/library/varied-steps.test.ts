@@ -3,14 +3,14 @@ import { expect, test } from 'vitest'
 import { namedInputs, stepPicture } from '../../document/story/pictures.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
-import { sceneOf } from '../../ui/picture/scene.ts'
+import { type Panel, sceneOf } from '../../ui/picture/scene.ts'
 import { SLIDE_SIZES, slideOf } from './slides.ts'
 
-async function labelsOf(
+async function sceneWith(
   id: string,
   stepId: string,
   values: RunInputs['parameters'],
-): Promise<string[]> {
+): Promise<readonly Panel[]> {
   const document = libraryDocument(id)
   const step = document.story.find((each) => each.id === stepId)
   const picture = stepPicture(document, step)
@@ -21,6 +21,10 @@ async function labelsOf(
     parameters,
   })
   return sceneOf(runs, undefined, SLIDE_SIZES[0])
+}
+
+async function labelsOf(...step: Parameters<typeof sceneWith>): Promise<string[]> {
+  return (await sceneWith(...step))
     .flatMap(({ sketch }) =>
       sketch.targets.flatMap(({ type, label }) => (type === 'message' ? label : [])),
     )
@@ -41,3 +45,14 @@ test('each further copy that delivery waits for is a pass of the token', async (
     new Set(['TOKEN #2', 'TOKEN #3']),
   )
 })
+
+test.each([1, 2, 3])(
+  'with L = %i, R2’s wait for another message is drawn once',
+  async (resilience) => {
+    const panels = await sceneWith('token-site', 'delivered', { resilience })
+    const texts = panels
+      .flatMap(({ sketch }) => sketch.shapes)
+      .filter(({ type }) => type === 'text')
+    expect(texts.filter(({ text }) => /20\.5/.test(text))).toHaveLength(1)
+  },
+)

@@ -289,7 +289,7 @@ export const lesson: Lesson = {
       compare: { run: 'afs', ...TWO_OPENS, highlight: ['cache hit*'] },
     },
     slider: {
-      question: 'With how many workstations does NFS take twice as long?',
+      question: 'With how many workstations does NFS take twice as long as with one?',
       switch: 'loadUnits',
       step: 'benchmark',
     },

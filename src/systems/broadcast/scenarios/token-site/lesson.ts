@@ -25,6 +25,12 @@ const GAP_SEEN = { ms: 31.9 }
 const ANNOUNCED = { ms: 576.6 }
 const RECOVERED = { ms: 603 }
 const ALL_DELIVERED = { kind: 'logged', nth: 4 }
+const aboutB1 = (packet: string) => ({ kind: 'packetOut', entity: `R2.site/letter1/${packet}` })
+/** R2 waits for another message. Depending on L, it then passes the token on or confirms it. */
+const IDLE_TOKEN = [
+  { lane: 'R2', from: takesToken('R2'), to: aboutB1('TOKEN-ACK.2') },
+  { lane: 'R2', from: { kind: 'logged', entity: 'R2.*' }, to: aboutB1('CONFIRM.1') },
+]
 
 export const lesson: Lesson = {
   runs: [
@@ -110,13 +116,7 @@ export const lesson: Lesson = {
       text: 'To outlast L crashes, a message needs L + 1 copies. A site delivers it once it knows that L + 1 token sites have it.\n\nWe replay B1 with L = 1, no loss and less traffic. R2 takes the token, and delivers. Its next ACK would tell the others, but no message comes within 20 ms, so it sends CONFIRM.',
       note: 'To deliver a message is to hand it to the application, which cannot be undone. The protocol counts only the sites that have held the token since the message was numbered. Others may have it too, but they have not said so. Even its sender does not count until it takes the token, because it may have missed the number. After L passes of the token, L + 1 different sites have the message.',
       show: only('ACK *', 'TOKEN *', 'CONFIRM', '*deliver B1'),
-      waits: [
-        {
-          lane: 'R2',
-          from: { kind: 'logged', entity: 'R2.*' },
-          to: { kind: 'packetOut', entity: 'R2*/CONFIRM.*' },
-        },
-      ],
+      waits: IDLE_TOKEN,
       ties: [
         { sentence: 'R2 takes', at: { kind: 'logged' }, highlight: ['R2: B1'] },
         { sentence: 'Its next', at: { kind: 'logged', nth: 4 }, highlight: ['B1'] },

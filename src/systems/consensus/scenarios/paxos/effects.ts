@@ -6,6 +6,7 @@ import {
   repairs,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
+import { metricIs } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
@@ -43,6 +44,12 @@ export const effects: readonly Effect[] = [
     'lowest',
     [breaks('agreement')],
     'The proposer adopts an older proposal, although the one with the highest ballot may already have been chosen.',
+  ),
+  whenSet(
+    'adopt',
+    'lowest',
+    [metricIs('values_chosen', '=', 1)],
+    'This run happens to choose only one value, but the rule is unsafe: when promises report different values, the older one can replace a value that is already chosen.',
   ),
   whenSet(
     'adopt',

@@ -16,6 +16,11 @@ import {
 import { atLeast, is, metricIs } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
+  whenChanged(
+    'workers',
+    [stays('processesAlive'), metricIs('processesAlive', '>', 0), is('destroy', '1-reliable')],
+    'The first ACK completes the call, however many machines there are. So the members on a machine that has missed DESTROY still run on as orphans.',
+  ),
   whenLowered(
     'workers',
     [repairs('job-gone'), is('workers', 1)],

@@ -18,12 +18,12 @@ export const parameters: readonly Parameter[] = [
     description: 'The first acknowledgement, or one for every process on the operator’s list.',
     values: { '1-reliable': 'the first ACK', 'all-reliable': 'all ACKs' },
   }),
-  numberParameter('destroyAtMs', 'Destroy at', [0, 0, 2000], {
+  numberParameter('destroyAtMs', 'Destroy at (0: after the search)', [0, 0, 2000], {
     description: 'When the operator destroys the job. 0: after the search.',
     unit: 'ms',
     step: 10,
   }),
-  numberParameter('suspendAtMs', 'Suspend at', [0, 100, 500], {
+  numberParameter('suspendAtMs', 'Suspend at (0: never)', [0, 100, 500], {
     description: 'When the operator suspends the job for 50 ms. 0: never.',
     unit: 'ms',
     step: 10,

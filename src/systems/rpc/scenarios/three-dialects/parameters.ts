@@ -30,7 +30,7 @@ export const parameters: readonly Parameter[] = [
   choiceParameter('portCache', 'Port cache', {
     description: 'Whether Amoeba remembers where a service is.',
   }),
-  numberParameter('moveAfter', 'Move the service after', [0, 0, 49], {
+  numberParameter('moveAfter', 'Move the service after (0: never)', [0, 0, 49], {
     description: 'The service moves to a third machine after this many calls; 0 means never.',
     unit: 'calls',
   }),

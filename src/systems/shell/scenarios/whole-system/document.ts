@@ -154,7 +154,7 @@ export const wholeSystem = scenarioDocument({
   ],
   metrics: [
     metric('scriptMs', 'Time spent in commands', 'ms'),
-    metric('commandsRun', 'Commands'),
+    metric('commandsRun', 'Command lines, including empty ones'),
     metric('commandsFailed', 'Commands that failed'),
     metric('recipesRetried', 'Recipes retried'),
   ],

@@ -20,7 +20,7 @@ export const effects: readonly Effect[] = [
   whenRaised(
     'workstations',
     [stays('commandsRun'), stays('scriptMs')],
-    'An idle workstation costs nothing: the files and the processors belong to the system, and not to any workstation.',
+    'An idle workstation costs almost nothing: the files and the processors belong to the system, and not to any workstation.',
   ),
   whenRaised(
     'pool',

@@ -25,7 +25,7 @@ export const parameters: readonly Parameter[] = [
     description: 'With a checksum the store can tell a whole block from a damaged one.',
     fix: 'on',
   }),
-  numberParameter('cutAfter', 'Crash, after the second StablePut begins', [0, 1, 6], {
+  numberParameter('cutAfter', 'Crash, after the second StablePut begins (0: never)', [0, 1, 6], {
     description: 'Counted in disk accesses; 0 means never. A StablePut normally takes four.',
     unit: 'accesses',
     step: 0.01,

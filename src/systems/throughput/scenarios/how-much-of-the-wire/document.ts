@@ -52,7 +52,7 @@ export const howMuchOfTheWire = scenarioDocument({
   checks: ['bulk-in-order', 'token-gap', 'bulk-finishes'],
   tolerates: [{ fault: 'lose', highestRatePercent: 10 }, ...tolerated('duplicate', 'delay')],
   metrics: [
-    metric('throughputMbps', 'Throughput per transfer', 'Mb/s'),
+    metric('throughputMbps', 'Throughput of a whole transfer', 'Mb/s'),
     metric('aggregateMbps', 'Total throughput', 'Mb/s'),
     metric('wireBusyPercent', 'Network utilisation', '%'),
     {

@@ -19,7 +19,7 @@ export const parameters: readonly Parameter[] = [
   numberParameter('writesPerJob', 'Writes in one transfer', [2, 3, 6], {
     description: 'A debit and a credit; then a history entry, a receipt, an index and a counter.',
   }),
-  numberParameter('failAtMs', 'Failure at', [0, 170, 1200], {
+  numberParameter('failAtMs', 'Failure at (0: never)', [0, 170, 1200], {
     description: 'When the failure happens; 0 means never. “What if?” tries a crash at every step.',
     unit: 'ms',
   }),

@@ -30,13 +30,13 @@ export const parameters: readonly Parameter[] = [
     description: 'A commit applies the transaction’s updates, and an abort discards them.',
     values: { commit: 'commit', abort: 'abort' },
   }),
-  numberParameter('cutAfter', 'Crash, after the commit begins', [0, 8, 40], {
+  numberParameter('cutAfter', 'Crash, after the commit begins (0: never)', [0, 8, 40], {
     description:
       'Counted in disk accesses of 25 ms; 0 means never. If the flag is set when the list is complete, the first one writes it and decides. Three more make it safe; then each entry takes four.',
     unit: 'accesses',
     step: 0.1,
   }),
-  numberParameter('cutAgainAfter', 'Second crash, after the reboot', [0, 0, 40], {
+  numberParameter('cutAgainAfter', 'Second crash, after the reboot (0: never)', [0, 0, 40], {
     description:
       'Counted in disk accesses; 0 means never. The first ones compare the copies on the disks, then the list is redone.',
     unit: 'accesses',

@@ -53,7 +53,7 @@ export const effects: readonly Effect[] = [
   whenChanged(
     'fileKB',
     [follows('readMs'), is('service', 'pages')],
-    'Every 4 KB page that the program reads costs a request of its own.',
+    'The page server sends only what the program reads, at most 4 KB for each request. The time grows with those bytes, and with the number of requests.',
   ),
   whenChanged(
     'fileKB',
