@@ -1,5 +1,6 @@
 /** The curve under a parameter: the quantity that it shows, the values that it tries, and what each run contributes. */
 import { isNotable } from '../analysis/metrics-view.ts'
+import { brief } from '../analysis/wording/numbers.ts'
 import type {
   Effect,
   MetricSpec,
@@ -104,4 +105,27 @@ export function pointOf(value: ParameterValue, summary: RunSummary): CurvePoint 
     ...failuresOf('assumption failed', limits),
   ]
   return { value, metrics, failures }
+}
+
+/**
+ * The position halfway across the first gap in which a flat stretch ends or begins. A straight line there would
+ * put a threshold at the wrong value.
+ */
+export function valueAtBend(
+  { min, step }: NumberParameter,
+  { name }: MetricSpec,
+  points: readonly CurvePoint[],
+): number | undefined {
+  const sorted = points.toSorted((a, b) => Number(a.value) - Number(b.value))
+  const results = sorted
+    .map(({ metrics }) => metrics[name] ?? null)
+    .map((result) => (typeof result === 'number' ? brief(result) : result))
+  const isFlatAfter = (i: number): boolean => results[i] === results[i + 1]
+  for (let i = 0; i + 1 < sorted.length; i++) {
+    if (isFlatAfter(i) || !(isFlatAfter(i - 1) || isFlatAfter(i + 1))) continue
+    const [low, high] = [Number(sorted[i]?.value), Number(sorted[i + 1]?.value)]
+    const middle = Number((min + Math.round(((low + high) / 2 - min) / step) * step).toFixed(9))
+    if (middle > low && middle < high) return middle
+  }
+  return undefined
 }

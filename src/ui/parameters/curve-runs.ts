@@ -9,8 +9,11 @@ import {
   type CurvePoint,
   curveValues,
   failedPoint,
+  moves,
   pointInputs,
   pointOf,
+  quantityOf,
+  valueAtBend,
 } from '../../lab/parameter-curve.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { SimulationClient } from '../../worker/client.ts'
@@ -27,6 +30,7 @@ import { isReady } from '../store/runs/when-ready.ts'
 const MOST_RECORDS = 1_500_000
 /** The curve waits this long after a new picture, because a slider that is being dragged soon asks for the next. */
 const QUIET_MS = 150
+const MOST_BEND_RUNS = 4
 const KEPT_CURVES = 24
 
 /** What is known about one parameter of a finished run. */
@@ -46,6 +50,8 @@ export interface Curve {
 interface Results {
   readonly points: Map<ParameterValue, CurvePoint>
   recordsLeft: number
+  /** The values that were added to find a bend. Null once that search has ended, so that dragging begins no other. */
+  bendValues: Set<number> | null
 }
 
 const curvesOf = cached((_: ScenarioDocument) => new LruCache<string, Results>(KEPT_CURVES))
@@ -133,7 +139,11 @@ export class CurveRuns {
   private resultsFor(run: RunView): Results {
     const curves = curvesOf(this.document)
     const key = this.parameter.key + this.keyAt(run, this.parameter.default)
-    const results = curves.get(key) ?? { points: new Map(), recordsLeft: MOST_RECORDS }
+    const results = curves.get(key) ?? {
+      points: new Map(),
+      recordsLeft: MOST_RECORDS,
+      bendValues: new Set<number>(),
+    }
     curves.set(key, results)
     return results
   }
@@ -146,12 +156,25 @@ export class CurveRuns {
     )
   }
 
+  private nextAtBend(results: Results): number | undefined {
+    const { document, parameter } = this
+    const { bendValues, recordsLeft } = results
+    if (!bendValues || parameter.kind !== 'number' || recordsLeft <= 0) return undefined
+    const points = [...results.points.values()]
+    const quantity = quantityOf(document, parameter.key, points)
+    const value = moves(quantity, points) ? valueAtBend(parameter, quantity, points) : undefined
+    if (value !== undefined && bendValues.add(value).size <= MOST_BEND_RUNS) return value
+    results.bendValues = null
+    return undefined
+  }
+
   /** Publishes what is known, and begins the next run. */
   private advance(delayMs = 0): void {
     this.cancel?.()
     const { document, parameter, run } = this
     if (!run?.summary) return
-    const { points, recordsLeft } = this.resultsFor(run)
+    const results = this.resultsFor(run)
+    const { points, recordsLeft } = results
     const now = pointOf(run.inputs.parameters[parameter.key] ?? parameter.default, run.summary)
     const start = startingValue(this.store.getState(), parameter.key) ?? parameter.default
     const before = this.runAtHand(run, start)
@@ -162,7 +185,8 @@ export class CurveRuns {
       this.side === 'own' && !before && points.get(start)?.failures[0]?.kind !== 'refused'
     const next = needsBefore
       ? start
-      : [start, ...curveValues(parameter)].find((value) => !points.has(value))
+      : ([start, ...curveValues(parameter)].find((value) => !points.has(value)) ??
+        this.nextAtBend(results))
     const goesOn = next !== undefined && (needsBefore || recordsLeft > 0)
     this.curve.setState({
       document,

@@ -74,6 +74,14 @@ test('a violation comes before the quantity, and marks its row', async () => {
   )
 })
 
+test('further runs find where a flat stretch ends', async () => {
+  const { step, switch: key } = libraryDocument('page-read').takeaway.slider
+  const card = cardOf(await userOf('page-read', { page: { step } }), key)
+  await card.finishedText()
+  const frames = [1024, 1088].map((bytes) => card.curve().points.get(bytes)?.metrics.framesPerPage)
+  expect(frames).toEqual([2, 4])
+})
+
 test('a refused value has its reason, and no number', async () => {
   const card = cardOf(await userOf('token-site'), 'resilience')
   expect(await card.finishedText()).toMatch(

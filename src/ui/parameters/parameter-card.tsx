@@ -132,15 +132,13 @@ export function CardContent({ curve, rival, onSimulateRest }: ContentProps): Rea
       setParameter(parameter.key, value)
   }
   const enlarge = (): void =>
-    store
-      .getState()
-      .openLab(
-        sweepQuery(store.getState(), {
-          switch: parameter.key,
-          metric: metric.name,
-          values: sweptValues(curve),
-        }),
-      )
+    store.getState().openLab(
+      sweepQuery(store.getState(), {
+        switch: parameter.key,
+        metric: metric.name,
+        values: sweptValues(curve),
+      }),
+    )
   return (
     <>
       <div className="card-answer">
