@@ -42,7 +42,8 @@ export function labelsOf(marks: readonly Mark[], width: number, em: number): Lab
   const touches = ({ x, y, halfWidth, role }: Label, mark: Mark): boolean => {
     const claims = role !== 'now' && (mark.role === 'now' || mark.role === 'before')
     return (
-      Math.abs(mark.x - x) <= halfWidth + 3 && Math.abs(mark.y - y) <= (claims ? 1.9 : 0.65) * em
+      Math.abs(mark.x - x) <= halfWidth + (claims ? em : 3) &&
+      Math.abs(mark.y - y) <= (claims ? 1.9 : 0.65) * em
     )
   }
   for (const mark of marks) {

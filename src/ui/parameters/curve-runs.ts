@@ -162,7 +162,10 @@ export class CurveRuns {
     if (!bendValues || parameter.kind !== 'number' || recordsLeft <= 0) return undefined
     const points = [...results.points.values()]
     const quantity = quantityOf(document, parameter.key, points)
-    const value = moves(quantity, points) ? valueAtBend(parameter, quantity, points) : undefined
+    // Words are listed in rows, and a further row would move the others.
+    const hasWords = points.some(({ metrics }) => typeof metrics[quantity.name] === 'string')
+    const value =
+      !hasWords && moves(quantity, points) ? valueAtBend(parameter, quantity, points) : undefined
     if (value !== undefined && bendValues.add(value).size <= MOST_BEND_RUNS) return value
     results.bendValues = null
     return undefined

@@ -142,7 +142,7 @@ export function CardContent({ curve, rival, onSimulateRest }: ContentProps): Rea
   return (
     <>
       <div className="card-answer">
-        <p className="card-note">{metric.label}, by the end of each run</p>
+        <p className="card-note">{metric.label} (whole run)</p>
         {parameter.kind === 'number' && !hasWords ? (
           <>
             <CurvePlot
@@ -173,11 +173,6 @@ export function CardContent({ curve, rival, onSimulateRest }: ContentProps): Rea
           <Quantity curve={curve} rival={rival} metric={metric} />
         </div>
       </div>
-      {furtherMetrics(curve, metric, effect).map((each) => (
-        <p key={each.name}>
-          {each.label}: <Bold text={changeWords(curve, each)} />
-        </p>
-      ))}
       {effect ? (
         <p className="told">
           <Bold text={effect.text} />
@@ -225,6 +220,11 @@ function Quantity({ curve, rival, metric }: Omit<CurveProps, 'onSelect'>): React
       <p className="card-quantity">
         {metric.label}: <span>{changeWords(curve, metric)}</span>
       </p>
+      {furtherMetrics(curve, metric, effectHere(curve)).map((each) => (
+        <p key={each.name}>
+          {each.label}: <Bold text={changeWords(curve, each)} />
+        </p>
+      ))}
       {rival && second ? (
         <p className="card-rival">
           ■ For “{second}”: <b>{changeWords(rival, metric)}</b>
