@@ -9,7 +9,7 @@ import {
   reasonsOf,
   verdictsAt,
 } from '../analysis/lesson/own-reasons.ts'
-import { isRequest, originOf, sliceOf } from '../analysis/lesson/slice.ts'
+import { isRequest, originOf, sendsEarlierDatagram, sliceOf } from '../analysis/lesson/slice.ts'
 import { machineName } from '../analysis/lesson/work.ts'
 import { groupBy } from '../base/group-by.ts'
 import { Kind } from '../trace/kinds.ts'
@@ -82,6 +82,7 @@ function ownDecisions(context: Context, latestFirst: Decision[], scope: Scope): 
     if (!operation && isConcludedBefore(model, each, until)) first = Math.max(first, each.at + 1)
     if (!named.has(each.at) && (each.at < first || isForeign(each))) return false
     for (const ground of each.restsOn) named.add(ground)
+    if (!operation && each.isOnTimer) first = Math.max(first, each.at)
     // The account of a recovery, such as a new election, begins with the crash.
     for (const at of operation ? [] : silenceBehind(context, each))
       if (model.trace.kind(at) === Kind.crash) first = Math.max(first, at)
@@ -125,9 +126,12 @@ function pointsBehind(context: Context, scope: Scope): Point[] {
   const slice = isMereStart
     ? new Set([until])
     : sliceOf(model, [until, ...attempts, ...(operation?.restsOn ?? [])])
+  const effects = groupBy([...slice], (at) => model.trace.cause(at))
+  const isTooLate = (each: Decision): boolean =>
+    !operation && !!effects.get(each.at)?.every((at) => sendsEarlierDatagram(model.trace, each, at))
   const latestFirst = ownDecisions(
     context,
-    decisions.filter(({ at }) => slice.has(at)).reverse(),
+    decisions.filter((each) => slice.has(each.at) && !isTooLate(each)).reverse(),
     scope,
   )
   for (const at of latestFirst.flatMap((each) => silenceBehind(context, each))) slice.add(at)

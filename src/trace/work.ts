@@ -24,6 +24,8 @@ export interface Decision {
   readonly isRefusal?: boolean | undefined
   /** It tells how a piece of work has ended, and so is no reason for what its machine does next. */
   readonly isConclusion?: boolean | undefined
+  /** A deadline that the program keeps itself sets it off, so whatever the program did just before is no reason for it. */
+  readonly isOnTimer?: boolean | undefined
   /** Made by a layer below the lesson's protocol, such as the kernel. The list sets these in quieter type. */
   readonly isShared?: boolean | undefined
   /** A step that every operation takes, and that a later decision sums up. The Sandbox's events leave it out. */

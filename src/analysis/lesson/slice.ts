@@ -130,6 +130,21 @@ const BEGINNINGS: ReadonlySet<number> = new Set([
 export const isRequest = (model: LessonModel, record: RecordIndex): boolean =>
   lineageOf(model).requests.has(record)
 
+const hasStage = (trace: Trace, burst: RecordIndex, stage: string): boolean =>
+  trace.kind(burst) === Kind.burstOpen && trace.field(burst, 'burstOpen', 'stage') === stage
+
+/** Whether a record sends the datagram that a program had handed to its kernel before it decided. One record sets both off. */
+export const sendsEarlierDatagram = (
+  trace: Trace,
+  { at, process }: Decision,
+  record: RecordIndex,
+): boolean =>
+  process !== undefined &&
+  hasStage(trace, record, 'to interface') &&
+  trace.cause(record) === at &&
+  trace.kind(at) === Kind.burstClose &&
+  hasStage(trace, trace.span(at), 'Transmit')
+
 /** The decisions that a record carries out, such as the one to abort for the sending of ABORT. */
 export function decisionsBehind(model: LessonModel, record: RecordIndex): readonly Decision[] {
   const { trace } = model
@@ -137,8 +152,12 @@ export function decisionsBehind(model: LessonModel, record: RecordIndex): readon
   const isMessage = trace.within(trace.entity(record), EntityType.exchange) !== NONE
   const origin = originOf(model, record)
   const first = isRequest(model, origin) ? origin : 0
-  for (let at = record; at !== NONE && at >= first; at = triggerOf(trace, at)) {
-    const found = decisionsAt(model, at)
+  for (
+    let at = record, next = record;
+    at !== NONE && at >= first;
+    next = at, at = triggerOf(trace, at)
+  ) {
+    const found = decisionsAt(model, at).filter((each) => !sendsEarlierDatagram(trace, each, next))
     // Where an operation's time went is a verdict on that operation, and no reason for what follows it.
     if (found.length > 0) return found.filter(({ isTiming }) => !isTiming)
     if (trace.kind(at) === Kind.replied && at !== record && !isMessage) break

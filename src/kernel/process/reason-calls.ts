@@ -30,7 +30,13 @@ export const whyNoReply = ({ result }: Pick<Answer, 'result'>, to: Pid): string 
 
 export class BecauseCall extends SystemCall<
   Ground,
-  { words?: Words; grounds: (Ground | undefined)[]; isRefusal?: boolean; isConclusion?: boolean }
+  {
+    words?: Words
+    grounds: (Ground | undefined)[]
+    isRefusal?: boolean
+    isConclusion?: boolean
+    isOnTimer?: boolean
+  }
 > {
   /** Names what the decision needs besides the program's latest step, such as the other votes. */
   restsOn(...grounds: readonly (Ground | undefined)[]): this {
@@ -41,6 +47,11 @@ export class BecauseCall extends SystemCall<
   /** Says that the decision ends a piece of work, and is no reason for what the program does next. */
   concludes(): BecauseCall {
     return new BecauseCall({ ...this.args, isConclusion: true })
+  }
+
+  /** Says that one of the program's own deadlines sets the decision off, and not its latest step. */
+  onTimer(): BecauseCall {
+    return new BecauseCall({ ...this.args, isOnTimer: true })
   }
 }
 
@@ -66,7 +77,7 @@ function state(
   process: Process,
   at: RecordIndex,
   [act, reason, rule]: Words,
-  { grounds, isRefusal, isConclusion }: BecauseCall['args'] = { grounds: [] },
+  { grounds, isRefusal, isConclusion, isOnTimer }: BecauseCall['args'] = { grounds: [] },
 ): void {
   if (!work || at === NONE) return
   const nameOf = (entity: EntityId = NONE): string => {
@@ -89,6 +100,7 @@ function state(
     restsOn: grounds.filter((each): each is Ground => each !== undefined && each < at),
     ...(isRefusal && { isRefusal }),
     ...(isConclusion && { isConclusion }),
+    ...(isOnTimer && { isOnTimer }),
   })
 }
 

@@ -34,7 +34,7 @@ export function* onRequestTimeout(member: Member): Step {
       `resends ${member.pending.text}`,
       'the sequencer has not confirmed the message in time',
       'resends',
-    )
+    ).onTimer()
   yield* sendPending(member)
 }
 

@@ -80,7 +80,11 @@ export function* onAckTimeout(sequencer: Member): Step {
   const silent = laggard(sequencer, sequencer.acknowledgers, oldest)
   if (silent !== undefined && ++sequencer.retries > options.retriesMax)
     return yield* suspect(sequencer, silent)
-  yield* Because(`resends #${oldest}`, 'a member has not yet acknowledged its copy', 'awaits ACK')
+  yield* Because(
+    `resends #${oldest}`,
+    'a member has not yet acknowledged its copy',
+    'awaits ACK',
+  ).onTimer()
   yield* sequencer.sendFromHistory('all', 'TENTATIVE', oldest)
   timers.start('ack', options.retryNs)
 }

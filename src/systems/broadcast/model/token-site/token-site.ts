@@ -103,7 +103,7 @@ function* submit(site: Site): Step {
       `resends ${message.text}`,
       'no token site has acknowledged the message yet',
       'resends',
-    )
+    ).onTimer()
   site.submitted = message.id
   site.timers.start('retry', site.options.retryNs)
   yield* onMessage(site, message)

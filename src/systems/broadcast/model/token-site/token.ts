@@ -68,7 +68,7 @@ export function* confirm(site: Site): Step {
   yield* Because(
     'confirms the token',
     'it has no new message whose ACK would show that the token arrived',
-  )
+  ).onTimer()
   site.timers.start('tour', site.options.tourNs)
   const isOfMessage = isForMessage && site.lastMessage > site.base
   yield* site.send(
@@ -90,7 +90,7 @@ export function* passOverdue(site: Site): Step {
   const next = site.turnOf(stamp + 1)
   if (++site.passes > site.options.triesMax) return yield* suspect(site, next)
   site.timers.start('pass', site.options.retryNs)
-  yield* Because('resends the token', 'it has not heard the next site accept the token')
+  yield* Because('resends the token', 'it has not heard the next site accept the token').onTimer()
   yield* site.sendStamped(next, 'TOKEN_ACK', stamp)
 }
 
