@@ -51,7 +51,7 @@ function addFrames(lesson: Lesson, work: WorkDraft, camera: EntityId): void {
       const fate: Fate = death
         ? failed('not shown', `${screen} never shows frame ${frame}`)
         : waiting('playout')
-      work.operation(start, death && Math.max(start, death.index), source, {
+      work.operation(start, death && Math.max(start, death.index), screen, {
         ...head,
         ...fate,
         restsOn: [death],
@@ -65,7 +65,7 @@ function addFrames(lesson: Lesson, work: WorkDraft, camera: EntityId): void {
     const { outcome } = due
     const act = `${outcome === 'played' ? 'plays' : outcome === 'missed' ? 'skips' : 'garbles'} frame ${frame}`
     const spoilt = outcome === 'missed' && damage.get(frame)
-    work.operation(start, due, source, {
+    work.operation(start, due, screen, {
       ...head,
       state: outcome === 'played' ? 'done' : 'failed',
       result: outcome,
