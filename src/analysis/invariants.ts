@@ -16,6 +16,7 @@ export type InvariantState =
   | 'pending'
   | 'met so far'
   | 'holds'
+  | 'no violation'
   | 'not judged'
   | 'assumption failed'
   | 'violated'
@@ -139,6 +140,12 @@ function cameToRest(trace: Trace): boolean {
   const end = indexesOf(trace, 'runEnd').at(-1)
   return end !== undefined && trace.field(end, 'runEnd', 'reason') === 'quiescent'
 }
+
+/** Nothing tells whether a run has put a Python invariant to the test: “if complete, then correct” is true if nothing completes. */
+export const withoutClaim = (status: InvariantStatus | null): InvariantStatus | null =>
+  status?.state === 'holds' && status.kind !== 'liveness'
+    ? { ...status, state: 'no violation' }
+    : status
 
 export const hasFailed = (status: InvariantStatus | null): boolean =>
   status?.state === 'violated' || status?.state === 'assumption failed'

@@ -9,6 +9,7 @@ import {
   type InvariantStatus,
   invariantsAt,
   isNotJudged,
+  withoutClaim,
 } from '../../analysis/invariants.ts'
 import { inPictureWords } from '../../analysis/lesson/picture-words.ts'
 import { capital } from '../../analysis/wording/names.ts'
@@ -89,7 +90,7 @@ const assumptionOf = ({ statuses }: ComparedInvariant): string | null | undefine
   statuses.find((each) => each?.state === 'assumption failed')?.sentence
 
 function Invariant({
-  invariant: { label, says, statuses },
+  invariant: { label, says, statuses: verdicts },
   composed,
   failsAnyway,
   isRepeat,
@@ -103,8 +104,12 @@ function Invariant({
 }): ReactElement {
   const store = useAppStore()
   const other = useApp((s) => s.other)
+  const isProtocol = useApp((s) => s.document?.protocol !== undefined)
+  const statuses = isProtocol ? verdicts.map(withoutClaim) : verdicts
   const status =
-    statuses.find(hasFailed) ?? statuses.find((each) => each?.state !== 'holds') ?? statuses[0]
+    statuses.find(hasFailed) ??
+    statuses.find((_, i) => verdicts[i]?.state !== 'holds') ??
+    statuses[0]
   const failure = hasFailed(statuses[0] ?? null) ? statuses[0]?.record : null
   const states = composed
     ? composedWords(composed, statuses, status ?? null)
