@@ -8,6 +8,7 @@ import { PacketFields } from '../lesson/packet-fields.ts'
 import { firstOf, hostOf, ofKind, transmissionsOf } from '../lesson/packets.ts'
 import { byRecord } from '../lesson/sorted.ts'
 import { machineName } from '../lesson/work.ts'
+import { IGNORED } from '../wording/describe-record.ts'
 import { count, shortTime } from '../wording/numbers.ts'
 import { type Clause, wordsOf } from './clauses.ts'
 import { shortName } from './message-chart.ts'
@@ -59,8 +60,14 @@ const REFUSALS: ReadonlyMap<number, string> = new Map([
   [Kind.duplicateReply, 'already has this reply, and discards the copy'],
   [Kind.aliensFull, 'has no room for the message, and drops it'],
   [Kind.putOffFrozen, 'drops the message, because its receiver is frozen'],
-  [Kind.ignored, 'discards the frame, because nobody waits for it'],
 ])
+
+function refusalWords({ trace }: LessonModel, record: RecordIndex): string | undefined {
+  if (trace.kind(record) !== Kind.ignored) return REFUSALS.get(trace.kind(record))
+  const reason = trace.field(record, 'ignored', 'reason')
+  // A gateway reads frames that are not for it, and relays them.
+  return reason === 'notMine' ? undefined : `discards the frame, because ${IGNORED[reason]}`
+}
 
 function fateClauses(model: LessonModel, hop: Hop, { isToGroup }: Journey): Clause[] {
   const { trace } = model
@@ -70,15 +77,11 @@ function fateClauses(model: LessonModel, hop: Hop, { isToGroup }: Journey): Clau
     .filter((at) => hasCollided(trace, at))
     .map((at) => trace.closeOf(at))
   const refusals = (isOwn ? trace.recordsOf(frame) : []).flatMap((record): Clause[] => {
-    const words = REFUSALS.get(trace.kind(record))
+    const words = refusalWords(model, record)
     const arrival = words && arrivals.find(({ at, lost }) => !lost && at === trace.cause(record))
-    const isGateway =
-      trace.kind(record) === Kind.ignored && trace.field(record, 'ignored', 'reason') === 'notMine'
     const say: Clause['say'] = (who, form) =>
       `${form(`${who}’s`, `On ${who}, each`)} kernel ${words}.`
-    return arrival && !isGateway
-      ? [{ at: arrival.at, host: machineName(model, arrival.to), say }]
-      : []
+    return arrival ? [{ at: arrival.at, host: machineName(model, arrival.to), say }] : []
   })
   const losses = arrivals.flatMap(({ to, at, lost }): Clause[] =>
     lost

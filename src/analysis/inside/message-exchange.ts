@@ -229,8 +229,10 @@ class Division {
       ? this.byContents.get(contents)
       : this.carriedBy(at, new PacketFields(this.run, contents))
     if (!message) return
+    // A request that waits in its only receiver's queue needs no further copy, unless it is lost there.
+    const [isReply, isToGroup] = [message.call === 'Reply', groupOf(trace, this.exchange) !== NONE]
     const isDelivered = message.deliveries.some(
-      ({ arrived, taken }) => (message?.call === 'Reply' ? arrived : taken) < at,
+      ({ arrived, taken }) => (isReply || (!isToGroup && taken !== NONE) ? arrived : taken) < at,
     )
     if (!relayed && message.frames.length > 0 && isDelivered) {
       const [name, sender] = [trace.nameOf(frame), senderOf(trace, frame)]

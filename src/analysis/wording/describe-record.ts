@@ -145,11 +145,11 @@ const GONE: Wording<typeof DestroyReason> = {
   crash: 'is lost in the crash',
   failure: 'ends: its program failed',
 }
-const IGNORED: Wording<typeof IgnoreReason> = {
+export const IGNORED: Wording<typeof IgnoreReason> = {
   oldSequence: 'its sequence number is out of date',
   nobodyWaits: 'no process is waiting for it',
   noSuchProcess: 'there is no such process',
-  staleIncarnation: 'it is from or for an earlier boot of a machine',
+  staleIncarnation: 'it belongs to a call from before a restart',
   checksum: 'it has a bad checksum',
   notMine: 'its destination is not on this host',
   outOfOrder: 'it is out of order and will be retransmitted',

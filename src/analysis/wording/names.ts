@@ -115,7 +115,10 @@ export function copyOf(trace: Trace, frame: EntityId): Copy {
 /** The machine whose kernel passed the frame to its interface. */
 function senderOf(trace: Trace, frame: EntityId): EntityId {
   const out = trace.recordsOf(frame).find((record) => trace.kind(record) === Kind.packetOut)
-  const cause = out === undefined ? NONE : trace.cause(out)
+  let cause = out === undefined ? NONE : trace.cause(out)
+  // The exchange's own records all lie under its client, wherever they happen.
+  while (cause !== NONE && trace.within(trace.entity(cause), EntityType.exchange) !== NONE)
+    cause = trace.cause(cause)
   return cause === NONE ? NONE : trace.within(trace.entity(cause), EntityType.host)
 }
 
@@ -167,7 +170,10 @@ export function frameName(trace: Trace, entity: EntityId): string {
   const [kind, copy] = frameParts(trace, frame)
   const process = trace.within(frame, EntityType.process)
   const type = packetType(trace, frame)
-  // A multicast’s packets come from several machines.
+  // Several machines may send datagrams on behalf of one process, as a server does with its result.
+  const sender = DATAGRAMS.has(type) ? senderOf(trace, frame) : NONE
+  if (sender !== NONE && sender !== trace.within(frame, EntityType.host))
+    return `${kind} from ${hostName(trace, sender)}${copy ? `, ${copy}` : ''}`
   const way = DATAGRAMS.has(type) ? 'of' : goesBack(trace, frame) ? 'to' : 'from'
   const whose = process === NONE ? '' : ` ${way} ${processName(trace, process)}`
   return `${kind}${whose}${copy ? `, ${copy}` : ''}`
