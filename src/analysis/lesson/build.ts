@@ -276,6 +276,7 @@ export function buildLessonModel(
     events: [...sentences.keys()].filter((at) => at >= since).sort((a, b) => a - b),
     figures: new Map([...builtInFigures(run, lanes, all, () => model), ...draft.figures]),
     stage: draft.stage ?? run.setup.stage,
+    phrases: draft.phrases,
     defaultFigure: draft.defaultFigure,
   })
   return model

@@ -10,6 +10,7 @@ import type { Trace } from '../../trace/trace.ts'
 import type { SystemLevels } from '../inside/level.ts'
 import type { DeclaredBar, Phase } from './declared-bar.ts'
 import type { Chip, FigureSource, Tone } from './figure.ts'
+import type { Phrases } from './model.ts'
 import type { ProcessGroup } from './process-groups.ts'
 import type { WorkDescription } from './work.ts'
 
@@ -249,6 +250,8 @@ export interface Lesson extends LessonRun {
     label: string,
     options?: Durability & Pick<SummaryStyle, 'tone' | 'stages' | 'alias'>,
   ): void
+  /** Words the marks and bars with these labels or trains for the list of events. */
+  phrases(byLabel: Readonly<Record<string, Phrases>>): void
   /** Begins a part of a session, such as a command. With sections, rows are compact and stay in place within each. */
   section(from: When, figure?: string): void
   /** Names what the items that begin at a record belong to, so that a step or the user can show that alone. */

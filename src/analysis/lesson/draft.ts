@@ -19,7 +19,7 @@ import type {
   Where,
 } from './description.ts'
 import type { FigureSource, Tone } from './figure.ts'
-import type { Group, Item, RowState, Section, Status } from './model.ts'
+import type { Group, Item, Phrases, RowState, Section, Status } from './model.ts'
 import { packetsOf } from './packets.ts'
 import type { ProcessGroup } from './process-groups.ts'
 import { programsOf, recordsOf } from './records.ts'
@@ -68,6 +68,7 @@ export class Draft {
   levels: SystemLevels | undefined
   stage: StagePlan | undefined
   defaultFigure = 'sequence'
+  readonly phrases = new Map<string, Phrases>()
 }
 
 const indexOf = (when: When): RecordIndex => (typeof when === 'number' ? when : when.index)
@@ -181,6 +182,9 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
       draft.stage = overrides ? plan : (run.setup.stage ?? plan)
     },
     figure: (name, source) => draft.figures.set(name, source),
+    phrases: (byLabel) => {
+      for (const [label, phrases] of Object.entries(byLabel)) draft.phrases.set(label, phrases)
+    },
     defaultFigure: (name) => {
       draft.defaultFigure = name
     },

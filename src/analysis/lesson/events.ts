@@ -16,7 +16,11 @@ function names(arrivals: readonly { readonly to: LessonNode }[]): string {
   return all.length > 4 ? `${all.length} machines` : all.join(', ')
 }
 
-export function outcome({ arrivals, label, node }: Item, prefix: number): string {
+export function outcome(
+  { arrivals, label, node }: Item,
+  prefix: number,
+  subject: string = label,
+): string {
   const past = arrivals.filter(({ at }) => at < prefix)
   const reached = names(past.filter(({ lost }) => !lost))
   const missed = names(
@@ -24,12 +28,12 @@ export function outcome({ arrivals, label, node }: Item, prefix: number): string
   )
   const full = names(past.filter(({ lost }) => lost === 'overrun'))
   return [
-    reached && `${label} reaches ${reached}.`,
-    missed && `${label} does not reach ${missed}.`,
+    reached && `${subject} reaches ${reached}.`,
+    missed && `${subject} does not reach ${missed}.`,
     full && `${label} from ${node.name} finds no free buffer at ${full}.`,
     ...TURNED_AWAY.map((fate) => {
       const receivers = names(past.filter(({ lost }) => lost === fate))
-      return receivers && `${label} is ${fate} by ${receivers}.`
+      return receivers && `${subject} is ${fate} by ${receivers}.`
     }),
   ]
     .filter(Boolean)
@@ -44,6 +48,8 @@ export function describeItem(item: Item, prefix: number): string {
   const to = receivers.length > 0 ? ` to ${names(receivers)}` : ''
   return `${item.node.name} ${item.dashed ? 'resends' : 'sends'} ${label}${to}. ${outcome(item, prefix)}`.trim()
 }
+
+export const describeEnd = ({ node, label }: Item): string => `On ${node.name}, “${label}” ends.`
 
 export function eventSentences(
   trace: Trace,
@@ -75,8 +81,7 @@ export function eventSentences(
     if (!instants.has(trace.time(at)) && repeating.overlapping(at, at, 1).length === 0)
       add(at, sentence)
   }
-  for (const { type, end, node, label } of items)
-    if (type === 'span') addChange(end, `${node.name}: end of “${label}”.`)
+  for (const item of items) if (item.type === 'span') addChange(item.end, describeEnd(item))
   // An instant has one stop, whose sentence must not end on a state that lasts no time.
   const byInstant = <T extends { readonly at: RecordIndex }>(
     changes: readonly T[],

@@ -1,12 +1,34 @@
 /** The picture's events as a list of sentences. */
 import { cached } from '../../base/cached.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
-import { describeItem, outcome } from './events.ts'
-import type { LessonModel } from './model.ts'
+import { describeEnd, describeItem, outcome } from './events.ts'
+import type { Item, LessonModel, Phrases } from './model.ts'
+import { labelAt } from './repeats.ts'
 
 export interface ListedEvent {
   readonly at: RecordIndex
   readonly text: string
+}
+
+const POWER: Readonly<Record<'crash' | 'reboot', Phrases>> = {
+  crash: ['crashes', 'restarts'],
+  reboot: ['restarts'],
+}
+
+/** A label without a phrase is only quoted, because its meaning is unknown here. */
+function linesOf(item: Item, phrases: LessonModel['phrases']): [start: string, end: string] {
+  const { type, node, label, train, at, power } = item
+  const [start, end] = power
+    ? POWER[power]
+    : (type !== 'message' && phrases.get(train ?? label)) || []
+  const quoted =
+    type === 'span'
+      ? `On ${node.name}, “${labelAt(item, at + 1)}” begins.`
+      : describeItem(item, at + 1)
+  return [
+    start ? `${node.name} ${start}.` : quoted,
+    end ? `${node.name} ${end}.` : describeEnd(item),
+  ]
 }
 
 /** One line for each stop of playback, in order, and for whatever else the diagram draws. Each repeat and each arrival has its own time. */
@@ -18,6 +40,7 @@ export const listedEventsOf = cached(
     unfolded,
     decidedMessages,
     setup,
+    phrases,
   }: LessonModel): readonly ListedEvent[] => {
     const lines = new Map(events.map((at) => [at, new Set([sentences.get(at) ?? ''])]))
     const add = (at: RecordIndex, text: string): void => {
@@ -30,11 +53,15 @@ export const listedEventsOf = cached(
       if (!item.label) lines.get(item.at)?.delete(describeItem(item, item.at + 1))
     }
     for (const item of [...unfolded.all, ...decidedMessages()].filter(({ label }) => label)) {
-      add(item.at, describeItem(item, item.at + 1))
+      const [start, end] = linesOf(item, phrases)
+      lines.get(item.at)?.delete(describeItem(item, item.at + 1))
+      add(item.at, start)
+      if (lines.get(item.end)?.delete(describeEnd(item))) add(item.end, end)
+      const subject = `${item.label} from ${item.node.name}`
       // A protocol's receptions are stops already.
       for (const each of item.arrivals)
         if (each.at > item.at && (each.lost || !setup.protocol))
-          add(each.at, outcome({ ...item, arrivals: [each] }, NONE))
+          add(each.at, outcome({ ...item, arrivals: [each] }, NONE, subject))
     }
     return [...lines]
       .map(([at, texts]) => ({ at, text: [...texts].join(' ').trim() }))

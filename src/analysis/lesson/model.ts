@@ -128,6 +128,9 @@ export interface Item extends Timed, OfPower {
   readonly onStage?: MessageStyle['onStage']
 }
 
+/** What a machine does at a mark, or at the start and the end of a bar, such as `starts the job`. */
+export type Phrases = readonly [start: string, end?: string]
+
 export interface Cycle {
   /** Where each round begins. */
   readonly rounds: readonly RecordIndex[]
@@ -196,6 +199,7 @@ export interface LessonModel extends LessonRun {
   readonly figures: ReadonlyMap<string, FigureSource>
   readonly stage?: StagePlan | undefined
   readonly defaultFigure: string
+  readonly phrases: ReadonlyMap<string, Phrases>
   /** The detailed model: every signal is drawn, and each frame exactly where it is. */
   readonly isDetailed?: boolean
 }

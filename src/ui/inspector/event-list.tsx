@@ -49,6 +49,7 @@ export function EventList(): ReactElement | null {
   const { getState } = useAppStore()
   const id = useId()
   const run = useApp((s) => s.run)
+  const isCompared = useApp((s) => s.other !== null)
   const layer = useApp((s) => s.layer)
   const hiddenFrom = useApp((s) => s.hiddenFrom) ?? Number.POSITIVE_INFINITY
   const cursor = useSettledCursor(1000)
@@ -114,7 +115,7 @@ export function EventList(): ReactElement | null {
   )
   return (
     <>
-      <RunNote />
+      {isCompared ? <p className="inspect-note">This is about the first run.</p> : <RunNote />}
       <label className="switch">
         Show
         <select

@@ -89,6 +89,11 @@ export function describeCalls(lesson: Lesson, client: string, server: string): v
   describeStates(lesson, processes, lesson.processes(client))
   describeVariables(lesson, processes)
   markDiscarded(lesson, lesson.processes(client))
+  lesson.phrases({
+    discarded: ['discards the answer'],
+    'call rejected': ['learns that its call is rejected'],
+    'call fails': ['reports that its call has failed'],
+  })
   for (const process of lesson.processes(client)) lesson.role(process, 'client')
   for (const record of lesson.records('sendClose')) {
     const { result } = record

@@ -25,7 +25,18 @@ function describeProgress(
   if (abandoned < end)
     lesson.row(abandoned, server, 'Work', [{ text: 'running an orphan', tone: 'group' }], ON_STAGE)
   if (end === NONE) return
-  lesson.row(end, server, 'Work', ['idle'], ON_STAGE)
+  // After its Reply, the server is busy until it blocks in Receive or takes the next job.
+  const idle =
+    end === replied
+      ? lesson
+          .records('change:state')
+          .find(
+            ({ index, entity, after }) =>
+              index > end && entity === server && (after === 'receiving' || after === 'dead'),
+          )
+      : end
+  if (end === replied) lesson.row(end, server, 'Work', ['finishing'], ON_STAGE)
+  if (idle) lesson.row(idle, server, 'Work', ['idle'], ON_STAGE)
   lesson.row(end, server, 'Progress', [], ON_STAGE)
 }
 
@@ -68,6 +79,13 @@ export function describeLesson(lesson: Lesson): void {
   describeCalls(lesson, 'job-client', 'job-server')
   describeCallState(lesson, 'job-client', 'job-server', /^send1$/)
   describeJobs(lesson)
+  lesson.phrases({
+    job: ['starts the job', 'is no longer running the job'],
+    'has an orphan': ['now runs the job as an orphan', 'is no longer running the orphan'],
+    'takes effect': ['makes the job take effect'],
+    'kills the orphan': ['kills the orphan'],
+    waiting: ['waits for the reply', 'stops waiting'],
+  })
   for (const record of lesson.records('reboot'))
     lesson.row(record, record.host, 'Boot', [String(record.incarnation)], ON_STAGE)
   lesson.nameMessages(({ program, type, code, arrivals, field }) => {

@@ -200,6 +200,13 @@ export function describeLesson(lesson: Lesson): void {
   lesson.work((work) => describeVariantWork(lesson, work))
   describeStates(lesson, [...hosts].slice(1), variant === 'three-phase' ? THREE_PHASE : TWO_PHASE)
   describeRounds(lesson)
+  lesson.phrases({
+    'in doubt': ['is in doubt', 'is no longer in doubt'],
+    'presume abort': ['presumes that the transaction has aborted'],
+    'presume commit': ['presumes that the transaction has committed'],
+    'unforced ABORT': ['logs ABORT without forcing it to disk'],
+    'unforced COMMIT': ['logs COMMIT without forcing it to disk'],
+  })
   for (const record of lesson.records(
     'pageUpdated',
     'pageFlushBegun',
