@@ -119,6 +119,11 @@ test('on a phone the tabs, the inspector and More fit', async ({ app, page }) =>
   await button(page, 'Close the inspector').click()
   await app.more('List of events')
   await expect(page.getByRole('listbox', { name: 'Events' })).toBeInViewport()
+  await expect(page.getByRole('listbox').getByRole('option', { selected: true })).toBeInViewport()
+  await app.more('Results and state')
+  await page.getByRole('combobox', { name: 'Figure' }).selectOption('Machines in detail')
+  await button(page, 'Go to the figure').click()
+  await expect(card(app, /^Coordinator C/)).toBeInViewport()
 })
 
 test('on a phone, Play repeats the step, and hurried presses stop at the next question', async ({

@@ -1,11 +1,14 @@
 /** Puts any named figure of the run in place of the step's picture. */
 import type { ReactElement } from 'react'
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
+import { Button } from '../controls/button.tsx'
 import { SelectField } from '../controls/fields.tsx'
+import { useIsNarrow } from '../controls/use-narrow.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { useLessonModel } from '../picture/use-lesson-model.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { tabHere } from '../store/pictures/tab.ts'
+import { scrollToPicture } from '../story/page-scrolling.ts'
 
 /** Stands in the list while another tab than the Diagram is open. */
 const NO_FIGURE = 'choose a figure…'
@@ -27,6 +30,7 @@ export function RunFigures(): ReactElement {
   const run = useApp((s) => s.run)
   const figure = useApp((s) => s.figure)
   const isDrawn = useApp((s) => tabHere(s) === 'diagram')
+  const isNarrow = useIsNarrow()
   const model = useLessonModel(run, lessonModelOf(run)?.since)
   // The rules have their own tab, which keeps them from an open question.
   const figures = [...(model?.figures.keys() ?? [])].filter((name) => name !== RULES_FIGURE)
@@ -39,6 +43,11 @@ export function RunFigures(): ReactElement {
         options={names.map((name) => [name, labelOf(name)] as const)}
         onChange={(name) => setState({ tab: 'diagram', figure: name || null })}
       />
+      {isNarrow && isDrawn ? (
+        <Button look="quiet" onClick={({ currentTarget }) => scrollToPicture(currentTarget)}>
+          Go to the figure
+        </Button>
+      ) : null}
     </div>
   )
 }
