@@ -40,6 +40,9 @@ test('a machine has the same menu in a lesson, by hand and from the list', async
   await expectBeside(page, 'P2')
   await choose(page, 'Details')
   await expect(app.inspector.getByRole('heading')).toHaveText('Participant P2')
+  // P2 has decided nothing yet, so there is no reason to give.
+  await expect(button(app.inspector, 'Choose a fault…')).toBeVisible()
+  await expect(button(app.inspector, 'Why?')).toBeHidden()
   await app.place('Sandbox').click()
   await expect(bar(app)).toBeVisible()
   await app.settled()

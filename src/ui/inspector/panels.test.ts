@@ -96,7 +96,9 @@ test('“Why?” on a stretch has the stretch’s title', async () => {
 
 test('each packet of a burst has its own times, and no packet follows from the loss of another', async () => {
   await visit('program-load@2!page=selective')
-  expect(text(EventList)).toMatch(/F sends #2 to W.*F sends #3 to W.*11\.4746 ms #4 reaches W/s)
+  expect(text(EventList)).toMatch(
+    /F sends #2 to W.*F sends #3 to W.*11\.4746 ms #4 from F reaches W/s,
+  )
   details(itemOf('F', '#6'))
   expect(await why()).not.toContain('lost')
   details(itemOf('F', '#5'))
@@ -237,7 +239,7 @@ test('a viewer’s crash neither makes the camera send nor meets the goal', asyn
 
 test('each copy of a multicast is listed once, and a protocol has no frames', async () => {
   await visit('snapshots@3!do=7ms:crash:B2!t=16000000')
-  expect(text(EventList).match(/ms MARKER does not reach B2/g)).toHaveLength(2)
+  expect(text(EventList).match(/ms MARKER from B[13] does not reach B2/g)).toHaveLength(2)
   expect(text(EventList)).not.toContain('reaches B3')
   expect(text(RunPane)).not.toContain('Frames sent')
 })
@@ -269,6 +271,10 @@ test('the bar of a write says that it has waited for the disk, once it has', asy
 test('an invocation borrows no reason, and an idle machine offers no “Why?”', async () => {
   await follow('#s=1p.eden-ejects@2!page=checkpoint.jgso0w')
   expect(details(itemOf('A', 'DELIVER m2'))).not.toContain('activation')
+  expect(details('H1')).toContain('Why?')
+  expect(await why()).toContain('H1 confirms a checkpoint')
+  // The checksite only stores what it is sent, and decides nothing.
+  expect(details('K')).not.toContain('Why?')
   expect(details('H2')).not.toContain('Why?')
 })
 
@@ -318,7 +324,7 @@ test('the list of events tells of the votes and the abort, and not of the schedu
 test('an open question withholds the reasons and the later events', async () => {
   await follow('#s=1p.chorus-ports@1!page=left.91ot0r')
   expect(details(itemOf('C', 'm3'))).not.toMatch(/because|processed/)
-  expect(text(EventList)).toContain('m3 reaches S1')
+  expect(text(EventList)).toContain('m3 from C reaches S1')
   expect(text(EventList)).not.toMatch(/lost|The run ends/)
 })
 
