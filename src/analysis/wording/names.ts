@@ -170,8 +170,8 @@ export function frameName(trace: Trace, entity: EntityId): string {
   const [kind, copy] = frameParts(trace, frame)
   const process = trace.within(frame, EntityType.process)
   const type = packetType(trace, frame)
-  // Several machines may send datagrams on behalf of one process, as a server does with its result.
-  const sender = DATAGRAMS.has(type) ? senderOf(trace, frame) : NONE
+  // Other machines also send frames in a process's exchange, as a server does with its result.
+  const sender = goesBack(trace, frame) ? NONE : senderOf(trace, frame)
   if (sender !== NONE && sender !== trace.within(frame, EntityType.host))
     return `${kind} from ${hostName(trace, sender)}${copy ? `, ${copy}` : ''}`
   const way = DATAGRAMS.has(type) ? 'of' : goesBack(trace, frame) ? 'to' : 'from'

@@ -34,13 +34,12 @@ const listed = (): string =>
     .map((event) => event.text)
     .join('\n')
 
-test('a server’s datagram is not called its client’s', async () => {
+test('a server’s frame is not called its client’s', async () => {
   await visit('secure-rpc', 'do=5ms:crash:S!do=50ms:reboot:S!t=200000000')
   const { trace } = model()
-  const { entity } = recordsOf(trace, ['packetOut']).find(
-    ({ packetType }) => packetType === 'RESULT',
-  )
-  expect(frameName(trace, entity)).toMatch(/^RESULT.* from S$/)
+  const names = recordsOf(trace, ['packetOut']).map(({ entity }) => frameName(trace, entity))
+  for (const name of ['CALL 2 from A’s client', 'CHALLENGE 2 from S', 'RESULT 2 from S'])
+    expect(names).toContain(name)
 })
 
 test('a Python invariant has no tick, because it may never have been put to the test', async () => {
