@@ -120,6 +120,13 @@ const transactionCalls = (draft: Draft): Pick<Lesson, 'transactionName' | 'bars'
   bars: (declare) => draft.bars.push(declare),
 })
 
+const sentenceCalls = (draft: Draft): Pick<Lesson, 'event' | 'phrases'> => ({
+  event: (at, sentence) => draft.events.set(indexOf(at), sentence),
+  phrases: (byLabel) => {
+    for (const [label, phrases] of Object.entries(byLabel)) draft.phrases.set(label, phrases)
+  },
+})
+
 export function lessonFor(run: LessonRun, draft: Draft): Lesson {
   const { items } = draft
   return {
@@ -127,6 +134,7 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
     ...chipCalls(draft.occupants),
     ...groupCalls(draft),
     ...transactionCalls(draft),
+    ...sentenceCalls(draft),
     packets: packetsOf(run),
     records: (...types) => recordsOf(run.trace, types),
     processes: (...programs): EntityId[] =>
@@ -176,15 +184,11 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
       draft.levels = levels
     },
     phase: (from, text) => draft.phases.push({ at: indexOf(from), text, tone: 'muted' }),
-    event: (at, sentence) => draft.events.set(indexOf(at), sentence),
     work: (describe) => draft.work.push(describe),
     stage: (plan, { overrides = false } = {}) => {
       draft.stage = overrides ? plan : (run.setup.stage ?? plan)
     },
     figure: (name, source) => draft.figures.set(name, source),
-    phrases: (byLabel) => {
-      for (const [label, phrases] of Object.entries(byLabel)) draft.phrases.set(label, phrases)
-    },
     defaultFigure: (name) => {
       draft.defaultFigure = name
     },
