@@ -148,7 +148,7 @@ export const andrewOrNfs = scenarioDocument({
   swept: { files: [2], otherReaders: [0, 2], fanOut: ['sequential', 'parallel'] },
   metrics: [
     metric('staleReads', 'Stale reads'),
-    metric('benchmarkSeconds', 'Benchmark time', 's'),
+    metric('benchmarkSeconds', 'Mean benchmark time', 's'),
     metric('serverCalls', 'Server calls'),
     metric('validationPercent', 'Calls that only validate', '%'),
     metric('serverCpuPercent', 'Server processor utilization', '%'),

@@ -3,6 +3,8 @@ import {
   type Effect,
   falls,
   rises,
+  stays,
+  whenChanged,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
 
@@ -30,5 +32,10 @@ export const effects: readonly Effect[] = [
     'both',
     [falls('firstTermLeaders')],
     'The restarted server finds its term and its vote on its disk, and refuses the second candidate.',
+  ),
+  whenChanged(
+    'saved',
+    [stays('firstTermLeaders'), { never: { kind: 'reboot' } }],
+    'A server reads its disk only when it restarts, and no server restarts in this run.',
   ),
 ]

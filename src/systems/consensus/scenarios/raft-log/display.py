@@ -221,7 +221,7 @@ def lastAnswer():
 
 @metric
 def conflicts():
-    """Committed entries that were replaced"""
+    """Conflicts between applied entries"""
     return len(set(history("applied"))) - len(dict(history("applied")))
 
 
