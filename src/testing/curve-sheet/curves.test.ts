@@ -49,7 +49,9 @@ test('the sheet follows a flat curve with one that moves, and gives each its sen
   const document = libraryDocument('reply-implosion')
   const curves = curvesOf(document, parameterOf(document, 'replyJitterMs', ''))
   expect(curves.map(({ isFlat }) => isFlat)).toEqual([true, false])
-  expect(lessonSection(document)).toMatch(/Jitter is off.*<polyline.*The wider the replies/)
+  expect(lessonSection(document)).toMatch(
+    /<td>9<\/td>.*Jitter is off.*<polyline.*The wider the replies/,
+  )
 })
 
 /** The quantity of each takeaway's question, and the points of its curve from which a student reads the answer. */

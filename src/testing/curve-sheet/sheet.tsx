@@ -7,6 +7,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { brief, valueWords } from '../../analysis/wording/numbers.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { storyParameters } from '../../document/story/story-parameters.ts'
+import { unitOfMetric } from '../../lab/plot-plan.ts'
 import { library } from '../../registry/catalogue.ts'
 import { curvesOf, type StepCurve } from './curves.ts'
 
@@ -50,7 +51,10 @@ function Curve(curve: StepCurve): ReactElement {
             <tr key={String(value)}>
               <td>{value}</td>
               <td>
-                {valueWords(typeof result === 'number' ? brief(result) : result, quantity.unit)}
+                {valueWords(
+                  typeof result === 'number' ? brief(result) : result,
+                  unitOfMetric(quantity),
+                )}
               </td>
               <td>{failures[0]?.kind}</td>
               <td>{sentences[i] ? `(${listed.indexOf(sentences[i]) + 1})` : null}</td>
