@@ -265,7 +265,7 @@ export const lesson: Lesson = {
     slider: {
       question: 'From how many processors does the build stop getting faster?',
       switch: 'processors',
-      step: 'end',
+      step: 'made',
     },
     today:
       'Bazel also runs a build’s independent jobs in parallel, and can send them to a pool of machines.',
