@@ -44,6 +44,8 @@ const server = createServer(async (request, response) => {
   }
   const mount = ['/one-machine/', '/shared/'].find((prefix) => pathname.startsWith(prefix))
   const found = mount && (await find(pathname.slice(mount.length)).catch(() => undefined))
+  // The browser may have left meanwhile, and piping to a closed response throws.
+  if (response.destroyed) return
   if (!found) {
     response.writeHead(404, { 'content-type': 'text/html' })
     pipeline(createReadStream(join(dist, '404.html')), response, () => {})
