@@ -141,7 +141,7 @@ export function Prompt(props: PromptProps): ReactElement {
   )
   const hasJob = useApp(hasBackgroundJob)
   const hasWork = state.status === 'busy' || state.typedAhead.length > 0
-  const awaitsClock = useApp((s) => hasClock(s) && isPaused(s)) && hasWork
+  const awaitsClock = useApp((s) => hasClock(s) && isPaused(s)) && hasWork && !isPast
   const invitation = state.lines.length === 0 ? 'type a command' : ''
   const hints = {
     ready: isPast ? 'type to insert a line here' : hasJob ? BACKGROUND : invitation,
