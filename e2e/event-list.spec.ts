@@ -11,7 +11,7 @@ test('every press of an arrow goes on by one event, however fast they come, and 
   await app.page.keyboard.press('e')
   const list = app.page.getByRole('listbox', { name: 'Events' })
   const chosen = list.getByRole('option', { selected: true })
-  await expect(list).toContainText('A: Send().')
+  await expect(list).toContainText('On A, “Send()” begins.')
   // The picture has too few events before the first question.
   await app.page.getByRole('combobox', { name: 'Show' }).selectOption('message')
   await list.getByRole('option').first().dispatchEvent('click')
