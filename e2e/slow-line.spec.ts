@@ -37,14 +37,25 @@ function requestedFiles(page) {
   return names
 }
 const isWhole = (name) => name.startsWith('simulation.worker')
+const isWholeMap = (name) => name.startsWith('what-if.worker')
+
+async function openMap(page) {
+  await page.getByRole('button', { name: 'What if?' }).click()
+  await expect(page.locator('.map-window').first()).toBeAttached()
+}
 
 for (const id of ['two-phase-commit', 'paxos', 'whole-system'])
-  test(`a link to ${id} opens without the whole simulator`, async ({ app, page }) => {
+  test(`a link to ${id} opens, and draws its map, without the whole simulator`, async ({
+    app,
+    page,
+  }) => {
     const requested = requestedFiles(page)
     await app.openLink(linkToLesson(id))
     await app.whole()
     await expect(app.picture.locator('svg text').first()).toBeVisible()
+    await openMap(page)
     expect(requested.filter(isWhole)).toEqual([])
+    expect(requested.filter(isWholeMap)).toEqual([])
   })
 
 test('a link requests its simulator, screen and description without waiting for the runtime', async ({
@@ -90,10 +101,12 @@ test('after a link, a teacher’s copy that uses another system gets the whole s
   await expect(page).toHaveTitle(/^Two systems/)
   await app.settled()
   await expect(app.picture.locator('[data-machine]').first()).toBeVisible()
+  await openMap(page)
   expect(requested.filter(isWhole)).toHaveLength(1)
+  expect(requested.filter(isWholeMap)).toHaveLength(1)
 })
 
-/** Runs in the page. Returns the setup and the summary of each request's run, in a worker that is joined from `files`. */
+/** Runs in the page. Returns each request's setup and summary, or its map, from a worker that is joined from `files`. */
 async function runsIn([files, requests]) {
   const parts = await Promise.all(files.map(async (file) => (await fetch(file)).blob()))
   const worker = new Worker(URL.createObjectURL(new Blob(parts, { type: 'text/javascript' })))
@@ -102,9 +115,9 @@ async function runsIn([files, requests]) {
     await new Promise((resolve, reject) => {
       worker.onerror = ({ message }) => reject(new Error(message))
       worker.onmessage = ({ data }) => {
-        if (data.type === 'failed') reject(new Error(data.sentence))
-        if (data.type === 'setup' || data.type === 'done') runs.push(JSON.stringify(data))
-        if (data.type === 'done') resolve()
+        if (data.type.endsWith('failed')) reject(new Error(data.sentence))
+        if (/^(setup|done|map-points|map-outcome)$/.test(data.type)) runs.push(JSON.stringify(data))
+        if (data.type.endsWith('done')) resolve()
       }
       worker.postMessage(request)
     })
@@ -112,11 +125,29 @@ async function runsIn([files, requests]) {
   return runs
 }
 
+const lessonFiles = () =>
+  JSON.parse(/id="lesson-workers">(.*?)</.exec(readFileSync('dist/index.html', 'utf8'))[1])
+const addresses = (names) => names.map((name) => `/one-machine/assets/${name}`)
+
+for (const id of ['two-phase-commit', 'first-reply', 'lamport-clocks'])
+  test(`the own simulator of ${id} gives the same map as the whole one`, async ({ page }) => {
+    const document = libraryDocument(id)
+    const inputs = defaultInputs(document)
+    const job = { document, inputs, kind: 'crash', baseline: inputs, showsCode: false }
+    const requests = [{ job, fromNs: 0, tried: [], slice: 0, slices: 8 }]
+    const assets = readdirSync('dist/assets')
+    const whole = [assets.find(isWhole), assets.find(isWholeMap)]
+    const { simulator, map } = lessonFiles()[id]
+    await page.goto('/blank')
+    const expected = await page.evaluate(runsIn, [addresses(whole), requests])
+    expect(expected.length).toBeGreaterThan(1)
+    const own = await page.evaluate(runsIn, [addresses([...simulator, ...map]), requests])
+    expect(own).toEqual(expected)
+  })
+
 test('every lesson’s own simulator gives the same run as the whole one', async ({ page }) => {
   test.slow()
-  const html = readFileSync('dist/index.html', 'utf8')
-  const listed = JSON.parse(/id="lesson-workers">(.*?)</.exec(html)[1])
-  const addresses = (names) => names.map((name) => `/one-machine/assets/${name}`)
+  const listed = lessonFiles()
   const requests = library.map((document) => {
     return { type: 'run', runId: 1, document, inputs: defaultInputs(document), level: 'summaries' }
   })
@@ -125,7 +156,7 @@ test('every lesson’s own simulator gives the same run as the whole one', async
   const expected = await page.evaluate(runsIn, [whole, requests])
   expect(expected).toHaveLength(2 * library.length)
   for (const [i, { id }] of library.entries()) {
-    const own = await page.evaluate(runsIn, [addresses(listed[id]), [requests[i]]])
+    const own = await page.evaluate(runsIn, [addresses(listed[id].simulator), [requests[i]]])
     expect(own, id).toEqual(expected.slice(2 * i, 2 * i + 2))
   }
 })

@@ -114,6 +114,15 @@ function lessonList(systems) {
   return ['export const LESSONS = [', ...rows, '] as const']
 }
 
+/** The file of each description, with the programs and records that call for it. */
+export const descriptionTriggers = () =>
+  readSystems(SOURCE).flatMap((system) =>
+    Object.entries(system.lessons).map(([file, trigger]) => ({
+      ...trigger,
+      file: `systems/${system.name}/analysis/${file}`,
+    })),
+  )
+
 /** Brings the lists up to date. An unchanged file keeps its time stamp, so that caches stay valid. */
 export function generateRegistry(source = SOURCE) {
   const systems = readSystems(source)

@@ -5,9 +5,11 @@
 import { basename, join } from 'node:path'
 import { type OutputChunk, type OutputOptions, rolldown } from 'rolldown'
 import { normalizePath, type Plugin } from 'vite'
+import type { LessonFiles } from '../../src/worker/client-lesson.ts'
 import { root } from '../lib/project.mjs'
 import { evaluate } from './evaluated.ts'
 import { closure, definition, generateChunks, LOADER, startCall } from './joined-chunks.ts'
+import { mapTexts } from './lesson-maps.ts'
 import type { LessonSystems, Systems } from './print-lesson-systems.ts'
 
 const ENTRY = 'lesson'
@@ -55,7 +57,7 @@ async function chunksOf(
 }
 
 /** The texts to join for each lesson. */
-async function lessonTexts(target: string | string[]): Promise<[string, string[]][]> {
+async function lessonTexts(target: string | string[]): Promise<[string, LessonFiles][]> {
   const lessons = Object.entries(
     await evaluate<LessonSystems>('scripts/vite/print-lesson-systems.ts'),
   )
@@ -64,11 +66,12 @@ async function lessonTexts(target: string | string[]): Promise<[string, string[]
     for (const list of LISTS)
       for (const system of systems?.[list] ?? [])
         entries[entryName(list, system)] = join('src/systems', system, FOLDERS[list], 'index.ts')
-  const [machines, protocols] = await Promise.all([
+  const [machines, protocols, mapFor] = await Promise.all([
     chunksOf(entries, [...LISTS.map(generated), 'protocol-run'], target, {
       groups: [{ name: 'shared', test: (id) => SHARED.test(normalizePath(id)) }],
     }),
     chunksOf({}, [...LISTS.map(generated), generated('extension'), 'machine-run'], target, false),
+    mapTexts(ENTRY, target),
   ])
   const emptyLists = [...LISTS, 'extension'].map((list) => listDefinition(list, []))
   const python = [LOADER, ...protocols.map(definition), ...emptyLists, START].join('')
@@ -88,13 +91,17 @@ async function lessonTexts(target: string | string[]): Promise<[string, string[]
       START,
     ].join('')
   }
-  return lessons.map(([id, systems]) => [id, systems ? [kernel, ownText(systems)] : [python]])
+  const allCode = [...machines, ...protocols].map(({ code }) => code).join('')
+  return lessons.map(([id, systems]) => {
+    const simulator = systems ? [kernel, ownText(systems)] : [python]
+    return [id, { simulator, map: mapFor(simulator.join(''), allCode) }]
+  })
 }
 
 /** Lists each lesson's files in index.html, where src/worker/client-lesson.ts reads them. */
 export function lessonWorkers(): Plugin {
-  let texts: Promise<[string, string[]][]>
-  let files: Record<string, string[]> = {}
+  let texts: Promise<[string, LessonFiles][]>
+  let files: Record<string, LessonFiles> = {}
   return {
     name: 'one-machine:lesson-workers',
     apply: 'build',
@@ -103,10 +110,16 @@ export function lessonWorkers(): Plugin {
     },
     async renderStart() {
       // They are not scripts by themselves. The offline store thus leaves them out, and has the whole simulator instead.
-      const emit = (source: string): string =>
-        this.getFileName(this.emitFile({ type: 'asset', name: 'simulator.txt', source }))
-      const nameOf = (source: string): string => emit(source).replace(/^assets\//, '')
-      files = Object.fromEntries((await texts).map(([id, its]) => [id, its.map(nameOf)]))
+      const emit = (name: string, sources: readonly string[]): string[] =>
+        sources.map((source) =>
+          this.getFileName(this.emitFile({ type: 'asset', name, source })).replace(/^assets\//, ''),
+        )
+      files = Object.fromEntries(
+        (await texts).map(([id, { simulator, map }]) => [
+          id,
+          { simulator: emit('simulator.txt', simulator), map: emit('map.txt', map) },
+        ]),
+      )
     },
     transformIndexHtml: () => [
       {

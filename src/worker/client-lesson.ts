@@ -2,7 +2,10 @@
 import type { ScenarioDocument } from '../document/document.ts'
 import { namesUsedBy } from '../document/used-names.ts'
 
-let files: readonly string[] = []
+/** The files of a lesson's simulator, and those that the map's worker adds, in the order in which they are joined. */
+export type LessonFiles = Readonly<Record<'simulator' | 'map', readonly string[]>>
+
+let files: LessonFiles = { simulator: [], map: [] }
 /** The names that the lesson uses, once its document has arrived. */
 let known: string | undefined
 
@@ -25,7 +28,7 @@ export function chooseLessonWorker(
 ): boolean {
   const listed = JSON.parse(document.getElementById('lesson-workers')?.textContent ?? '{}')
   if (!Object.hasOwn(listed, id) || isStored()) return false
-  files = listed[id].map((name: string) => `./assets/${name}`)
+  files = listed[id]
   lesson.then(
     (its) => {
       known = its && keyOf(its)
@@ -36,9 +39,13 @@ export function chooseLessonWorker(
   return true
 }
 
-/** The addresses of its files, in the order in which they are joined. */
-export const lessonWorkerFiles = (): readonly string[] => files
+export const lessonWorkerUrls = (part: keyof LessonFiles): string[] =>
+  files[part].map((name) => `./assets/${name}`)
 
 /** Whether it has all that the document's runs need, as it has for the lesson's practice or a teacher's steps. */
 export const lessonWorkerRuns = (its: ScenarioDocument): boolean =>
   known !== undefined && keyOf(its) === known
+
+/** The worker for a document's map. The site may have been stored since the link was opened, and the network be gone. */
+export const mapWorkerFor = (its: ScenarioDocument): 'lesson-what-if' | 'what-if' =>
+  lessonWorkerRuns(its) && !isStored() ? 'lesson-what-if' : 'what-if'

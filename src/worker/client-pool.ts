@@ -22,6 +22,7 @@ import {
 } from '../search/results/check.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
 import type { FaultOutcome } from '../what-if/results/windows.ts'
+import { mapWorkerFor } from './client-lesson.ts'
 import type {
   CheckRequest,
   FromSimulator,
@@ -97,7 +98,7 @@ export function runMap(
       failed: (sentence) => listener.failed(sentence),
     }
   })
-  return start(tasks, () => listener.ended(), size, 'what-if')
+  return start(tasks, () => listener.ended(), size, mapWorkerFor(request.job.document))
 }
 
 export interface SearchListener {

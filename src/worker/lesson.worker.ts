@@ -5,4 +5,7 @@
 import { WHOLE } from '../registry/simulation.ts'
 import { serve } from './serve.ts'
 
+// The map's worker makes its runs with this simulator.
+export * from '../runner/run.ts'
+
 serve({ registry: WHOLE })

@@ -1,10 +1,11 @@
 /** Starts simulation workers. They run from a blob, which also works in a sandboxed frame and from file://. */
-import { lessonWorkerFiles } from './client-lesson.ts'
+import { cached } from '../base/cached.ts'
+import { lessonWorkerUrls } from './client-lesson.ts'
 import simulationUrl from './simulation.worker.ts?worker&url'
 import whatIfUrl from './what-if.worker.ts?worker&url'
 
 const WORKER_URLS = { simulation: simulationUrl, 'what-if': whatIfUrl }
-export type WorkerName = keyof typeof WORKER_URLS | 'lesson'
+export type WorkerName = keyof typeof WORKER_URLS | 'lesson' | 'lesson-what-if'
 
 export const SERVICE_WORKER_URL = './sw.js'
 
@@ -21,17 +22,16 @@ export function trustedScriptUrl(url: string): string {
   return policy.createScriptURL(url) as string
 }
 
-async function loadCode(name: WorkerName): Promise<BlobPart[]> {
-  if (name === 'lesson') return Promise.all(lessonWorkerFiles().map(loadFile))
-  // The map's file has only what it adds to the simulator.
-  const parts = name === 'what-if' ? (['simulation', name] as const) : [name]
-  return Promise.all(
-    // The single HTML file carries the code itself.
-    parts.map(
-      (part) =>
-        document.getElementById(`${part}-worker`)?.textContent ?? loadFile(WORKER_URLS[part]),
-    ),
-  )
+/** The single HTML file carries the code itself. */
+const wholePart = (name: keyof typeof WORKER_URLS): string | Promise<Blob> =>
+  document.getElementById(`${name}-worker`)?.textContent ?? loadFile(WORKER_URLS[name])
+
+/** The map's files have only what they add to a simulator. */
+const PARTS: Readonly<Record<WorkerName, () => (string | Promise<Blob>)[]>> = {
+  simulation: () => [wholePart('simulation')],
+  'what-if': () => [codeOf('simulation'), wholePart('what-if')],
+  lesson: () => lessonWorkerUrls('simulator').map(loadFile),
+  'lesson-what-if': () => [codeOf('lesson'), ...lessonWorkerUrls('map').map(loadFile)],
 }
 
 async function loadFile(url: string): Promise<Blob> {
@@ -42,12 +42,29 @@ async function loadFile(url: string): Promise<Blob> {
   return response.blob()
 }
 
-const codeUrls: Partial<Record<WorkerName, Promise<string>>> = {}
+const codes: Partial<Record<WorkerName, Promise<Blob>>> = {}
+
+function codeOf(name: WorkerName): Promise<Blob> {
+  codes[name] ??= Promise.all(PARTS[name]()).then(
+    (parts) => new Blob(parts, { type: 'text/javascript' }),
+    (cause: unknown) => {
+      delete codes[name]
+      throw new Error(
+        'its code did not load. The connection may be down, or the site may have been updated. Reload the page',
+        { cause },
+      )
+    },
+  )
+  return codes[name]
+}
+
+const urlOf = cached((code: Blob) => URL.createObjectURL(code))
 
 const spares: Record<WorkerName, Promise<Worker | null>[]> = {
   simulation: [],
   lesson: [],
   'what-if': [],
+  'lesson-what-if': [],
 }
 
 /** Starts workers before they are needed, as while the page is still loading or the user is choosing a lesson. It never rejects. */
@@ -61,16 +78,5 @@ export async function startWorker(name: WorkerName = 'simulation'): Promise<Work
 }
 
 async function createWorker(name: WorkerName): Promise<Worker> {
-  codeUrls[name] ??= loadCode(name).then(
-    (code) => URL.createObjectURL(new Blob(code, { type: 'text/javascript' })),
-    (cause: unknown) => {
-      delete codeUrls[name]
-      throw new Error(
-        'its code did not load. The connection may be down, or the site may have been updated. Reload the page',
-        { cause },
-      )
-    },
-  )
-  const url = await codeUrls[name]
-  return new Worker(trustedScriptUrl(url))
+  return new Worker(trustedScriptUrl(urlOf(await codeOf(name))))
 }

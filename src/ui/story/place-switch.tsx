@@ -3,6 +3,7 @@ import type { ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
 import { loadWhatIf } from '../loading/parts.ts'
 import { Menu } from '../more/menu.tsx'
+import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { type Place, placeOf } from '../store/modes/mode.ts'
 import { mayVisit, placesHere } from '../store/modes/places.ts'
@@ -16,9 +17,9 @@ const LABELS: Readonly<Record<Place, string>> = {
 }
 
 /** A failure is reported when the map is shown. */
-const prepareMap = (): void =>
+const prepareMap = ({ document }: AppState): void =>
   void loadWhatIf().then(
-    (its) => its.prepareMap(),
+    (its) => document && its.prepareMap(document),
     () => undefined,
   )
 
@@ -28,7 +29,8 @@ interface Props {
 }
 
 function PlaceButton({ place, onChoose }: Props): ReactElement | null {
-  const { visit, notify } = useAppStore().getState()
+  const store = useAppStore()
+  const { visit, notify } = store.getState()
   const isOffered = useApp((s) => placesHere(s).includes(place))
   const isHere = useApp((s) => placeOf(s) === place)
   const isOpen = useApp((s) => mayVisit(s, place))
@@ -45,7 +47,7 @@ function PlaceButton({ place, onChoose }: Props): ReactElement | null {
         if (isOpen) visit(place)
         else notify({ sentence })
       }}
-      onPointerEnter={place === 'map' ? prepareMap : undefined}
+      onPointerEnter={place === 'map' ? () => prepareMap(store.getState()) : undefined}
     >
       {label}
     </Button>

@@ -7,6 +7,7 @@ import type { ScenarioDocument } from '../../document/document.ts'
 import { runKey } from '../../document/story/pictures.ts'
 import type { MapProgress } from '../../what-if/results/window-list.ts'
 import type { MapJob } from '../../what-if/results/windows.ts'
+import { mapWorkerFor } from '../../worker/client-lesson.ts'
 import { poolSize, runMap } from '../../worker/client-pool.ts'
 import { preloadWorker } from '../../worker/start.ts'
 import type { Store } from '../store/app-state.ts'
@@ -96,7 +97,8 @@ export class MapRuns {
 }
 
 /** Starts the workers while the pointer is on its way to the click. */
-export const prepareMap = (): void => void preloadWorker('what-if', poolSize())
+export const prepareMap = (document: ScenarioDocument): void =>
+  void preloadWorker(mapWorkerFor(document), poolSize())
 
 const mapsOf = cached((_: ScenarioDocument) => new LruCache<string, MapRuns>(KEPT_MAX))
 
