@@ -11,6 +11,7 @@ const LESSONS = ['two-phase-commit', 'paxos', 'whole-system']
 const PRACTISED = { id: 'two-phase-commit', revision: 3 }
 /** A link should open no later than in the last release, with an allowance for noise and for new features. */
 const LIMIT = 1.05
+const BYTES_LIMIT = 0.75
 
 type Line = 'slow' | 'fast'
 interface Sample {
@@ -28,7 +29,7 @@ export default async function bench(): Promise<void> {
       const both = links.map((own) => own[lesson])
       const [now, before] = await inTurn(browser, both, 'slow')
       row(`${id} on the slow line`, `${written(now)} (${base.name}: ${written(before)})`)
-      limitedRatio(`${id}: bytes against ${base.name}`, now.bytes / before.bytes, LIMIT)
+      limitedRatio(`${id}: bytes against ${base.name}`, now.bytes / before.bytes, BYTES_LIMIT)
       limitedRatio(`${id}: time against ${base.name}`, now.ms / before.ms, LIMIT)
       const [fast, fastBefore] = await inTurn(browser, both, 'fast')
       limitedRatio(

@@ -1,10 +1,13 @@
-/** How soon a whole “What if?” map is there, and whether the page responds while a long one fills in. Needs dist/. */
+/** What a “What if?” map downloads, how soon it is whole, and whether the page responds while a long one fills in. Needs dist/. */
 import type { Browser } from '@playwright/test'
 import { withBrowser } from './browser.ts'
 import { READING_MS } from './clicks.ts'
 import { firstFrame, openStep } from './first-frame.ts'
-import { detail, median, ratioRow, row } from './statistics.ts'
+import { linksOf, PAGE } from './from-link.ts'
+import { baseSite } from './released-site.ts'
+import { detail, limitedRatio, median, ratioRow, row } from './statistics.ts'
 
+const LESSONS = ['two-phase-commit', 'paxos', 'whole-system']
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 5)
 /** The map of a long run takes minutes, so only its beginning is watched. */
 const WATCHED_MS = 15_000
@@ -15,7 +18,16 @@ interface Filling {
 }
 
 export default async function bench(): Promise<void> {
-  await withBrowser(['dist'], async (browser, [site]) => {
+  const base = baseSite()
+  await withBrowser(['dist', base.folder], async (browser, [site, released]) => {
+    const ids = process.env.SCENARIOS?.split(',') ?? LESSONS
+    const links = [await linksOf(browser, site, ids), await linksOf(browser, released, ids)]
+    for (const [lesson, id] of ids.entries()) {
+      const now = await furtherKilobytes(browser, links[0][lesson])
+      const before = await furtherKilobytes(browser, links[1][lesson])
+      row(`${id}: further bytes after its link`, `${now} KB (${base.name}: ${before} KB)`)
+      limitedRatio(`${id}: further bytes against ${base.name}`, now / before, 0.35)
+    }
     const [faults, maps, frames]: number[][] = [[], [], []]
     for (let round = 0; round < ROUNDS; round++) {
       faults.push((await firstFrame(browser, site, ['two-phase-commit', 0, 'P2'])).ms)
@@ -27,6 +39,28 @@ export default async function bench(): Promise<void> {
     ratioRow('That map against one fault’s first frame', median(maps) / median(faults))
     row('Longest frame while hundred-workstations fills in', `${median(frames).toFixed(0)} ms`)
   })
+}
+
+/** Runs in the page. */
+function bytesSoFar(): number {
+  const files = performance.getEntriesByType('resource') as PerformanceResourceTiming[]
+  return files.reduce((sum, { transferSize }) => sum + transferSize, 0)
+}
+
+/** What arrives between the settled lesson of a link and its map's first window, with gzip and headers. */
+async function furtherKilobytes(browser: Browser, link: string): Promise<number> {
+  const page = await browser.newPage({ ...PAGE, reducedMotion: 'reduce' })
+  page.setDefaultTimeout(120_000)
+  await page.goto(link)
+  await page.waitForSelector('[data-settled="true"]')
+  // What loads after the first picture belongs to the lesson.
+  await page.waitForTimeout(READING_MS)
+  const before = await page.evaluate(bytesSoFar)
+  await page.getByRole('button', { name: 'What if?' }).click()
+  await page.waitForSelector('.map-window', { state: 'attached' })
+  const after = await page.evaluate(bytesSoFar)
+  await page.close()
+  return Math.round((after - before) / 1000)
 }
 
 async function fillMap(
