@@ -6,7 +6,7 @@ import type { CableSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { machineName } from '../lesson/work.ts'
-import { DAMAGED, LOST } from '../wording/describe-record.ts'
+import { DAMAGED, LOST } from '../wording/frame-fates.ts'
 import { count, roughLength } from '../wording/numbers.ts'
 import type { Clause } from './clauses.ts'
 

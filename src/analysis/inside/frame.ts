@@ -6,7 +6,7 @@ import type { RecordOf } from '../../trace/named-record.ts'
 import { networkOfFrame } from '../../trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { lookFrame } from '../inspector/inspect-messages.ts'
+import { stripOf } from '../inspector/frame-contents.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { machineName } from '../lesson/work.ts'
 import { type Stretch, timeMapOf } from '../sandbox/time-map.ts'
@@ -39,7 +39,7 @@ const endsSent = (trace: Trace, done: RecordIndex): boolean =>
 
 function fieldsOf(model: LessonModel, frame: EntityId, queued: RecordIndex): Level['fields'] {
   const { trace, setup } = model
-  const { strip } = lookFrame({ trace, setup, prefix: queued + 1, time: trace.time(queued) }, frame)
+  const strip = stripOf({ trace, setup, prefix: queued + 1, time: trace.time(queued) }, frame)
   const payload = count(trace.field(queued, 'frameQueued', 'bytes'), 'byte')
   const fields = (strip?.fields ?? []).map(({ name, value }) => {
     const host = setup.hosts.find(({ address }) => address === value)

@@ -4,7 +4,6 @@ import { ANALYSES } from '../../registry/analysis.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { CHANGE, Field } from '../../trace/fields.ts'
 import { Kind, type Outcome, outcomeOf } from '../../trace/kinds.ts'
-import { networkOfFrame } from '../../trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import { groupAskedBy, groupOf } from '../sent-to.ts'
 import {
@@ -18,20 +17,13 @@ import {
   processName,
 } from '../wording/names.ts'
 import { count, groupDigits, length, moment } from '../wording/numbers.ts'
-import { readStrip } from './byte-strip.ts'
+import { sentBits, stripOf } from './frame-contents.ts'
 import { type Badge, type Fact, type Look, type Looked, nothing } from './inspection.ts'
 
 export const lookFrame: Look = (at, frame) => {
   const { trace, prefix } = at
   const records = trace.recordsOf(frame, 0, prefix)
-  const out = records.find((i) => trace.kind(i) === Kind.packetOut)
-  const bytes =
-    out === undefined ? undefined : trace.bytes(trace.field(out, 'packetOut', 'contents'))
-  const format = bytes ? at.setup.formats[bytes.format] : undefined
   const bits = sentBits(at, frame)
-  // The bytes are laid out as on an Ethernet, but a line transmits fewer.
-  const isOnLine = !!bits && networkOfFrame(trace, at.setup, frame).kind === 'line'
-  const strip = bytes && format && !isOnLine ? readStrip(format, bytes.data) : null
   const facts: Fact[] = hostsReached(at, records)
   for (const record of records.map((i) => trace.read(i))) {
     if (record.type === 'messageSent' && record.fields)
@@ -51,29 +43,8 @@ export const lookFrame: Look = (at, frame) => {
     title: capital(frameName(trace, frame)),
     badge: frameBadge(at, records),
     facts,
-    strip,
+    strip: stripOf(at, frame),
   }
-}
-
-function sentBits(
-  { trace, prefix, time, setup }: Looked,
-  frame: EntityId,
-): { sent: number; planned: number } | null {
-  const attempts = trace.childrenOf(frame).filter((id) => trace.typeOf(id) === EntityType.attempt)
-  for (const attempt of [...attempts].reverse()) {
-    const records = trace.recordsOf(attempt, 0, prefix)
-    const open = records.find((i) => trace.kind(i) === Kind.transmitOpen)
-    if (open === undefined) continue
-    const planned = trace.field(open, 'transmitOpen', 'bits')
-    const close = records.find((i) => trace.kind(i) === Kind.transmitClose)
-    const now = Math.floor((time - trace.time(open)) / networkOfFrame(trace, setup, frame).bitNs)
-    return {
-      planned,
-      sent:
-        close === undefined ? Math.min(planned, now) : trace.field(close, 'transmitClose', 'bits'),
-    }
-  }
-  return null
 }
 
 const AT_HOST: ReadonlyMap<number, string> = new Map([

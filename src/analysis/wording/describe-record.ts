@@ -7,14 +7,11 @@ import { DESCRIPTIONS } from '../../registry/generated/descriptions.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { CHANGE } from '../../trace/fields.ts'
 import {
-  type DamageReason,
   type DestroyReason,
   type EndReason,
   fieldsOf,
-  type IgnoreReason,
   Kind,
   type KindName,
-  type LossReason,
   type SendResult,
 } from '../../trace/kinds.ts'
 import { recordName } from '../../trace/named-record.ts'
@@ -30,6 +27,7 @@ import { DISK_SENTENCES } from './describe-disk.ts'
 import { ACTS, describeAction, isolationWords, targetName } from './describe-intervention.ts'
 import { MOVE_SENTENCES } from './describe-transfer.ts'
 import type { Described, Wording } from './descriptions.ts'
+import { DAMAGED, IGNORED, LOST } from './frame-fates.ts'
 import {
   capital,
   entityTitle,
@@ -144,29 +142,6 @@ const GONE: Wording<typeof DestroyReason> = {
   destroyed: 'is **killed**',
   crash: 'is lost in the crash',
   failure: 'ends: its program failed',
-}
-export const IGNORED: Wording<typeof IgnoreReason> = {
-  oldSequence: 'its sequence number is out of date',
-  nobodyWaits: 'no process is waiting for it',
-  noSuchProcess: 'there is no such process',
-  staleIncarnation: 'it belongs to a call from before a restart',
-  checksum: 'it has a bad checksum',
-  notMine: 'its destination is not on this host',
-  outOfOrder: 'it is out of order and will be retransmitted',
-  noMember: 'no member of the group is here',
-}
-export const DAMAGED: Wording<typeof DamageReason> = {
-  collision: 'it collided with another signal',
-  bitError: 'a bit error occurred',
-  corrupted: 'an injected fault corrupted it',
-  cutShort: 'it was truncated',
-  ownTransmission: 'the receiver was transmitting',
-}
-export const LOST: Wording<typeof LossReason> = {
-  intervention: 'an injected fault dropped it',
-  rate: 'random packet loss',
-  powerOff: 'the machine is down',
-  cut: 'the network is partitioned',
 }
 
 function intervention({
