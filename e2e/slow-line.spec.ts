@@ -30,6 +30,18 @@ for (const file of ['runtime', 'scenario'])
     await expect(page.locator('.opening')).toHaveCount(0)
   })
 
+test('the first picture does not wait for the menu, which opens when it has arrived', async ({
+  app,
+  page,
+}) => {
+  const release = await holdBack(page, /\/open-menu-[\w-]{8}\.js$/)
+  await page.goto(`./${linkToLesson('two-phase-commit')}`, { waitUntil: 'commit' })
+  await expect(app.picture.locator('svg text').first()).toBeVisible()
+  await page.keyboard.press('x')
+  release()
+  await expect(page.locator('.action-menu')).toBeVisible()
+})
+
 /** The names of the files that the page requests from now on. */
 function requestedFiles(page) {
   const names = []

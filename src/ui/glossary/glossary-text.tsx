@@ -2,7 +2,7 @@
 import { Fragment, type ReactElement, type ReactNode, useMemo, useState } from 'react'
 import type { GlossaryEntry } from '../../document/library-entry.ts'
 import { isolateRightToLeft } from '../controls/bold.tsx'
-import { useFloatingBox } from '../controls/use-floating-box.ts'
+import { Definition } from '../loading/popups.ts'
 import { type Piece, termFinder } from './find-terms.ts'
 import { type Inks, withInks } from './keyword-pieces.ts'
 import { useGlossary } from './use-glossary.ts'
@@ -74,28 +74,7 @@ function Term({ text, bold, ink, entry }: Piece & { readonly entry: GlossaryEntr
       >
         {inked(bold ? <b>{text}</b> : text, ink)}
       </span>
-      <span aria-live="polite">{anchor ? <Popover anchor={anchor} entry={entry} /> : null}</span>
+      <span aria-live="polite">{anchor ? <Definition anchor={anchor} entry={entry} /> : null}</span>
     </>
-  )
-}
-
-function Popover({
-  anchor,
-  entry,
-}: {
-  readonly anchor: HTMLElement
-  readonly entry: GlossaryEntry
-}): ReactElement {
-  const { refs, floatingStyles } = useFloatingBox(anchor, ['bottom-start', 'top-start'])
-  return (
-    <span
-      ref={refs.setFloating}
-      style={floatingStyles}
-      className="glossary-popover"
-      popover="manual"
-      role="note"
-    >
-      <dfn>{entry.term}</dfn> {entry.definition}
-    </span>
   )
 }

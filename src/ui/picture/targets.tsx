@@ -2,8 +2,10 @@
 
 import {
   type KeyboardEvent,
+  lazy,
   type MouseEvent,
   type ReactElement,
+  Suspense,
   type SVGProps,
   useLayoutEffect,
   useRef,
@@ -12,7 +14,6 @@ import {
 import { clamp } from '../../base/arithmetic.ts'
 import { type Anchor, anchorIn } from '../controls/anchor.ts'
 import { PRINTED_SIZE } from './footnote.ts'
-import { HiddenList } from './hidden-list.tsx'
 import { pointIn } from './pointer.ts'
 import type { Panel } from './scene.ts'
 import {
@@ -161,6 +162,8 @@ const asButton = (
   onKeyDown: (event) => onKey(event, pick),
 })
 
+const HiddenList = lazy(async () => ({ default: (await import('./hidden-list.tsx')).HiddenList }))
+
 const WITH_DETAILS: readonly Target['type'][] = ['machine', 'chip', 'message', 'event']
 
 export function Targets(props: Props): ReactElement {
@@ -258,16 +261,18 @@ export function Targets(props: Props): ReactElement {
     <g>
       {targets.map(keptButton)}
       {opened && listed && (
-        <HiddenList
-          target={listed}
-          anchor={opened.anchor}
-          onClose={close}
-          onChoose={(entity, label) => {
-            close()
-            const { comparedRun } = panel
-            onPick?.({ type: 'chip', entity, label, comparedRun, anchor: opened.anchor })
-          }}
-        />
+        <Suspense>
+          <HiddenList
+            target={listed}
+            anchor={opened.anchor}
+            onClose={close}
+            onChoose={(entity, label) => {
+              close()
+              const { comparedRun } = panel
+              onPick?.({ type: 'chip', entity, label, comparedRun, anchor: opened.anchor })
+            }}
+          />
+        </Suspense>
       )}
     </g>
   )

@@ -24,6 +24,7 @@ import { useDrafts } from '../editor/drafts.ts'
 import { DraftsDialog } from '../editor/drafts-dialog.tsx'
 import { NewDialog } from '../editor/new-dialog.tsx'
 import { IS_FULL_SITE } from '../loading/offline.ts'
+import { useAwaitsPopups } from '../loading/popups.ts'
 import { OperationsPanel } from '../sandbox/operations-panel.tsx'
 import { isExplaining } from '../store/changes/experiment.ts'
 import { isMapping } from '../store/changes/what-if.ts'
@@ -158,6 +159,7 @@ function Results({
     (s) => isReady(s) && s.waiting.length === 0 && !isExplaining(s) && !isMapping(s),
   )
   const playing = useApp((s) => s.playing)
+  const awaitsPopups = useAwaitsPopups()
   const latest = useCheck()
   const check = isLoaded ? latest : null
   const found =
@@ -169,7 +171,7 @@ function Results({
       aria-label="Check"
       tabIndex={-1}
       aria-busy={busy}
-      data-settled={!busy && !playing && check?.status !== 'running'}
+      data-settled={!busy && !playing && !awaitsPopups && check?.status !== 'running'}
     >
       <CheckBar check={check} onCheck={onCheck}>
         {problem ? (

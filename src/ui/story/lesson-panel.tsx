@@ -6,6 +6,7 @@ import { useIsNarrow } from '../controls/use-narrow.ts'
 import { isInCourse, nextLesson, placeInPath } from '../gallery/path.ts'
 import { Inspector } from '../inspector/lazy.ts'
 import { part } from '../loading/part.tsx'
+import { useAwaitsPopups } from '../loading/popups.ts'
 import type { Pane, Store } from '../store/app-state.ts'
 import { isExplaining } from '../store/changes/experiment.ts'
 import { isMapping } from '../store/changes/what-if.ts'
@@ -74,6 +75,7 @@ export function LessonPanel(): ReactElement {
   const hasPlots = usePlots()
   const busy = useApp(isBusy) || !hasPlots
   const isPrepared = useApp((s) => runToPrepare(s) === undefined)
+  const awaitsPopups = useAwaitsPopups()
   const isPresented = useApp((s) => s.presenting)
   const awaitsSandbox = useApp((s) => s.awaitsSandbox)
   const playing = useApp((s) => s.playing)
@@ -97,7 +99,7 @@ export function LessonPanel(): ReactElement {
       aria-label="Side column"
       aria-busy={busy}
       data-lesson-step={index}
-      data-settled={!busy && !playing && isPrepared}
+      data-settled={!busy && !playing && isPrepared && !awaitsPopups}
       data-last={finished}
       data-inspecting={isInspecting}
     >
