@@ -1,7 +1,5 @@
 /** What opens beside something else. It brings Floating UI, and loads straight after a lesson's first picture. */
 import { useEffect, useState } from 'react'
-import { useApp } from '../store/context.ts'
-import { isReady } from '../store/runs/when-ready.ts'
 import { part } from './part.tsx'
 
 export const OpenMenu = part(() => import('../act/open-menu.tsx').then((its) => its.OpenMenu))
@@ -9,13 +7,16 @@ export const Definition = part(() =>
   import('../glossary/definition.tsx').then((its) => its.Definition),
 )
 
-/** Requests the popups when a run is on screen, and tells whether they are still awaited. Each reports its failure when it is opened. */
-export function useAwaitsPopups(): boolean {
-  const hasPicture = useApp(isReady)
+/** Requests the popups when the page waits for nothing else, and tells whether they are still awaited. Each reports its failure when it is opened. */
+export function useAwaitsPopups(isBusy: boolean): boolean {
   const [hasEnded, setHasEnded] = useState(false)
   useEffect(() => {
-    if (hasPicture)
-      void Promise.allSettled([OpenMenu.ahead(), Definition.ahead()]).then(() => setHasEnded(true))
-  }, [hasPicture])
-  return hasPicture && !hasEnded
+    if (isBusy || hasEnded) return undefined
+    // The picture is still to be drawn in this task.
+    const timer = setTimeout(() =>
+      Promise.allSettled([OpenMenu.ahead(), Definition.ahead()]).then(() => setHasEnded(true)),
+    )
+    return () => clearTimeout(timer)
+  }, [isBusy, hasEnded])
+  return !hasEnded
 }

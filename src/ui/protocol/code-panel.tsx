@@ -159,12 +159,12 @@ function Results({
     (s) => isReady(s) && s.waiting.length === 0 && !isExplaining(s) && !isMapping(s),
   )
   const playing = useApp((s) => s.playing)
-  const awaitsPopups = useAwaitsPopups()
   const latest = useCheck()
   const check = isLoaded ? latest : null
   const found =
     check?.found?.inputs.interventions === run?.inputs.interventions ? check?.found : undefined
   const busy = isLoaded ? !isIdle : problem?.text !== text
+  const awaitsPopups = useAwaitsPopups(busy)
   return (
     <section
       className="story check-panel"

@@ -75,7 +75,7 @@ export function LessonPanel(): ReactElement {
   const hasPlots = usePlots()
   const busy = useApp(isBusy) || !hasPlots
   const isPrepared = useApp((s) => runToPrepare(s) === undefined)
-  const awaitsPopups = useAwaitsPopups()
+  const awaitsPopups = useAwaitsPopups(busy)
   const isPresented = useApp((s) => s.presenting)
   const awaitsSandbox = useApp((s) => s.awaitsSandbox)
   const playing = useApp((s) => s.playing)
