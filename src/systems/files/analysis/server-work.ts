@@ -75,10 +75,10 @@ function timingOf(
   if (use?.type !== 'cacheHit')
     return [
       'has waited for the disk',
-      `the server must ${isRead ? 'read the block from' : 'write the block to'} its disk${clients > 1 ? `, which ${clients} clients share` : ''}`,
+      `the server must ${isRead ? 'read the block from' : 'write the block to'} its disk${clients > 1 ? ', which its clients share' : ''}`,
     ]
   if (use.wasPrefetched && clients > 1)
-    return ['shares the server’s disk', `the server reads ahead for ${clients} clients`]
+    return ['shares the server’s disk', 'the server reads ahead for other clients too']
   return [
     'need not wait for the disk',
     `the server has ${use.wasPrefetched ? 'read the block ahead' : 'the block in its cache'}`,

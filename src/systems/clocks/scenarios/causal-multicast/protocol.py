@@ -127,7 +127,7 @@ def causal_order():
 
 @eventually
 def all_delivered():
-    """Every process delivers every message"""
+    """Every running process delivers every message"""
     delivered = {p.id: set(p.delivered) for p in states(Process)}
     for text, _ in history("causes"):
         for process, texts in delivered.items():

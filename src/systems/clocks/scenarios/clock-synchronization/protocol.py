@@ -122,7 +122,7 @@ def accurate_setting():
 
 @eventually
 def synchronized():
-    """Every clock ends within 20 ms of the true time"""
+    """Every running clock ends within 20 ms of the true time"""
     for c in states(Client):
         error = abs(c.time() - true_time())
         if error > 20:

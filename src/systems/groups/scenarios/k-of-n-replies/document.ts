@@ -96,7 +96,7 @@ export const kOfNReplies = scenarioDocument({
     metric('framesPerQuery', 'Frames per update'),
     metric('kReachedMs', 'Time to k replies for the first update', 'ms'),
     metric('timeouts', 'GetReply timeouts'),
-    metric('duplicateUpdates', 'Updates applied more than once'),
+    metric('duplicateUpdates', 'Repeated applications of updates'),
     metric('memberState', 'Lowest replica counter'),
     metric('clockErrorMs', 'Clock error after synchronisation', 'ms'),
     metric('outcomeState', 'Result of the last update'),

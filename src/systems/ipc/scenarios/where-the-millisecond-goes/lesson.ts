@@ -47,7 +47,7 @@ export const lesson: Lesson = {
     }),
     step('scheduling', 'Scheduling the server', {
       at: RECEIVED,
-      text: 'S’s kernel runs its half of the protocol, then wakes the server process. This **scheduling**, a context switch, costs {switch:schedulingMicros}.\n\nOnly now does the server see the request.',
+      text: 'S’s kernel runs its half of the protocol, then wakes the server process. This **scheduling**, a context switch, costs {switch:schedulingMicros}.\n\nOnly now does the server see the request. It replies at once, and blocks again.',
       note: 'An arriving packet interrupts the processor, but the interrupt runs only kernel code. The server process is still blocked. The kernel must mark it as ready, choose it to run, and load its registers. The blocked client has to be woken in the same way when the reply arrives, so one call pays for two context switches.',
       ...BUDGET,
       highlight: ['CPU of S: scheduling'],

@@ -183,7 +183,7 @@ def result():
 
 @metric
 def final_cart():
-    """The cart, if the replicas agree"""
+    """The cart, if the running replicas agree"""
     carts = {words(r.cart) for r in states(Replica)}
     return next(iter(carts)) if len(carts) == 1 else None
 
@@ -200,7 +200,7 @@ def returned_items():
 
 @metric
 def items_lost():
-    """Added items in no cart"""
+    """Added items that no running replica has"""
     return len(lost_items())
 
 
@@ -212,7 +212,7 @@ def items_returned():
 
 @metric
 def distinct_states():
-    """Different states at the end"""
+    """Different states of running replicas"""
     return len({frozenset(r.state) for r in states(Replica)})
 
 

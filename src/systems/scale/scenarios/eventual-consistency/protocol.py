@@ -148,7 +148,7 @@ def removals_stay():
 
 @eventually
 def converged():
-    """The replicas converge"""
+    """The running replicas converge"""
     replicas = states(Replica)
     for a, b in zip(replicas, replicas[1:]):
         if a.state != b.state:
