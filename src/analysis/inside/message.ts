@@ -18,7 +18,14 @@ import { joinClauses } from './clauses.ts'
 import { type Level, levelName } from './level.ts'
 import { messageChart, omittedPlaces, PARTS } from './message-chart.ts'
 import { ABOUT_LOSS, messageClauses } from './message-events.ts'
-import { carries, frameType, isRelayed, type Message, messagesIn } from './message-exchange.ts'
+import {
+  carries,
+  frameType,
+  isRelayed,
+  type Message,
+  type Move,
+  messagesIn,
+} from './message-exchange.ts'
 import type { Hop } from './message-hops.ts'
 import { type Journey, journeyOf } from './message-journey.ts'
 import { durationOf, hasCollided, type Step } from './message-steps.ts'
@@ -44,6 +51,14 @@ export function messageOf(
       ? (messages.findLast(({ at, original }) => at <= record && !original) ?? messages[0])
       : messages.find((each) => carries(each, frame === NONE ? entity : frame))
   return message && levelName('message', message.name)
+}
+
+/** The move that an entity is or belongs to, if its message has further moves. */
+export function moveAmongSeveral(model: LessonModel, entity: EntityId): Move | undefined {
+  const frame = model.trace.within(entity, EntityType.frame)
+  return messagesAround(model, entity)
+    .flatMap(({ moves }) => (moves.length > 1 ? moves : []))
+    .find((move) => move.entity === entity || move.frames.includes(frame))
 }
 
 const arrowAt = (items: Intervals<Item>, at: RecordIndex): Item | undefined =>

@@ -4,7 +4,7 @@ import { NONE } from '../../trace/record.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { type Level, levelName } from './level.ts'
 import { levelNamed, pathTo } from './levels.ts'
-import { messageOf } from './message.ts'
+import { messageOf, moveAmongSeveral } from './message.ts'
 
 /** A Send's request or reply opens as a message. Any other packet opens as a frame, and so do one of the `open` message and an attempt, such as a collision. */
 export function levelOfPacket(
@@ -16,8 +16,10 @@ export function levelOfPacket(
   const id = trace.find(entity)
   if (id === NONE || model.setup.protocol) return undefined
   const isAttempt = trace.typeOf(id) === EntityType.attempt
-  const message = isAttempt ? undefined : levelNamed(model, messageOf(model, id, record))
+  // One of several moves, such as a page of a migration, is only a small part of its message.
+  const move = moveAmongSeveral(model, id)
+  const message = isAttempt || move ? undefined : levelNamed(model, messageOf(model, id, record))
   if (message && !pathTo(model, open).includes(message)) return message
-  const frame = trace.within(id, EntityType.frame)
+  const frame = move?.entity === id ? (move.frames[0] ?? NONE) : trace.within(id, EntityType.frame)
   return frame === NONE ? undefined : levelNamed(model, levelName('frame', trace.nameOf(frame)))
 }

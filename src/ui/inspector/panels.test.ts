@@ -1,6 +1,7 @@
 // What Details, “Why?”, the list of events and Look inside say at particular pages of the library.
 import { expect, test } from 'vitest'
 import { frameLevel } from '../../analysis/inside/frame.ts'
+import { pathTo } from '../../analysis/inside/levels.ts'
 import { levelOfPacket } from '../../analysis/inside/packet-level.ts'
 import { inspect } from '../../analysis/inspector/inspect.ts'
 import { selectionDetails } from '../../analysis/inspector/selection-details.ts'
@@ -208,7 +209,10 @@ test('Look inside does not name a copy by its later outcome', async () => {
   const { trace, unfolded } = model()
   const titles = unfolded.all
     .filter(({ type, at }) => type === 'message' && at < trace.prefix(state().cursor))
-    .map(({ entity }) => levelOfPacket(model(), { entity: trace.nameOf(entity) })?.title)
+    .flatMap(({ entity }) =>
+      pathTo(model(), levelOfPacket(model(), { entity: trace.nameOf(entity) })?.name),
+    )
+    .map(({ title }) => title)
   expect(titles).toContain('REPLY, from Old to New')
   expect(titles.join()).not.toContain('REFUSED')
 })
