@@ -68,6 +68,11 @@ export function chainTo(context: Context, record: RecordIndex): Point[] {
   const own = selected.length > 0 ? selected : all
   let event = own.findLast(({ item }) => item) ?? own[0] ?? triggerBehind(context, record)
   while (event?.node && event.type !== 'fault' && chain.length < MOST_EVENTS) {
+    const { type, node, label } = event
+    const isRepeat = chain.some(
+      (each) => each.type === type && each.node === node && each.label === label,
+    )
+    if (isAsked && isRepeat) break
     // A timer that has no name and is not drawn answers no question.
     if (event.label || !isAsked) chain.unshift(event)
     if (event.type === 'timeout') break

@@ -210,7 +210,13 @@ export function explainEvent(context: Context, subject: RecordIndex): Explanatio
     const origin = originOf(model, point.at)
     return point.at >= since && (origin === since || !isRequest(model, origin))
   }
-  const found = hasReason ? behind : withEventsBehind(context, behind, until).filter(isOwn)
+  // A decision that rests on several grounds, such as votes, does not follow from the one that happened to set it off.
+  const joint = decisionsIn(model).findLast(
+    ({ at, restsOn }) => restsOn.length > 1 && behind.some((point) => point.at === at),
+  )
+  const isTold = (point: Point): boolean =>
+    isOwn(point) && (behind.includes(point) || point.at >= (joint?.at ?? 0))
+  const found = hasReason ? behind : withEventsBehind(context, behind, until).filter(isTold)
   // An event that only a figure shows has the lesson's own sentence.
   const label = model.sentences.get(subject)
   const own = label ? [eventPoint(context, { type: 'state', at: subject, label })] : []
