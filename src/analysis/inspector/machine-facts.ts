@@ -40,7 +40,8 @@ function rowFacts(row: Row, { prefix, time }: Looked, thing?: Thing): Fact[] {
       : []
   const texts = chips.map((chip) => chipText(chip).trim())
   const isCollection = ['cells', 'list', 'queue'].includes(thing?.as ?? (thing ? 'value' : 'list'))
-  if (!isCollection && !texts.some(Boolean)) return []
+  const isBlank = isCollection ? thing?.as === 'cells' && total === 0 : !texts.some(Boolean)
+  if (isBlank) return []
   const more = total > chips.length ? ` (${total} in all)` : ''
   const isAlike = texts.length > MOST_REPEATED && new Set(texts).size === 1
   const named = isAlike

@@ -4,6 +4,7 @@ import { EntityType } from '../../trace/entities.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import { messageName, withDiagramNames } from '../lesson/diagram-names.ts'
+import { isDrawnAtArrival } from '../lesson/events.ts'
 import { withMessageLabels } from '../lesson/message-labels.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { ofKind } from '../lesson/packets.ts'
@@ -69,7 +70,7 @@ function arrivalFacts({ trace, prefix }: Looked, { arrivals, entity }: Item): Fa
   }))
 }
 
-function ofMessage(now: Looked, item: Item, inspection: Inspection): Details {
+function ofMessage(model: LessonModel, now: Looked, item: Item, inspection: Inspection): Details {
   const { node, label, at, arrivals, via = [], underWayTo = [] } = item
   const receivers = [...via, ...arrivals.map(({ to }) => to), ...underWayTo]
   const to = [...new Set(receivers.map(({ name }) => name))].join(', ')
@@ -80,7 +81,9 @@ function ofMessage(now: Looked, item: Item, inspection: Inspection): Details {
     ...(to ? [{ term: 'to', value: to }] : []),
     { term: 'contents', value: label },
     ...fields,
-    { term: 'sent', value: isSent ? moment(now.trace.time(at)) : 'not yet' },
+    ...(isDrawnAtArrival(model, item)
+      ? []
+      : [{ term: 'sent', value: isSent ? moment(now.trace.time(at)) : 'not yet' }]),
     ...(isSent ? arrivalFacts(now, item) : []),
   ]
   const more = inspection.facts.filter(({ term }) => !facts.some((each) => each.term === term))
@@ -207,7 +210,7 @@ export function selectionDetails(
   // A group's bar names its own members. Those of a job or a view need not be those in the kernels' tables.
   const isGroup = now.trace.typeOf(now.trace.find(entity)) === EntityType.group
   if (bar) return ofBar(now, bar, isGroup ? { ...inspection, facts: [] } : inspection)
-  if (item) return ofMessage(now, item, inspection)
+  if (model && item) return ofMessage(model, now, item, inspection)
   // The title is rewritten from the kernel's names.
   return ofEntity(model, now, selected, { ...inspection, title: look().title })
 }

@@ -4,7 +4,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { chipText } from './figure.ts'
-import type { Item, LessonNode } from './model.ts'
+import type { Item, LessonModel, LessonNode, Row } from './model.ts'
 import { labelAt } from './repeats.ts'
 import { Intervals } from './sorted.ts'
 
@@ -50,6 +50,27 @@ export function describeItem(item: Item, prefix: number): string {
 }
 
 export const describeEnd = ({ node, label }: Item): string => `On ${node.name}, “${label}” ends.`
+
+/** An arrow that sums up a transfer between two machines may stand at its end, and then does not tell when it began. */
+export const isDrawnAtArrival = (
+  { trace, setup }: LessonModel,
+  { at, node, arrivals }: Item,
+): boolean =>
+  !setup.protocol &&
+  arrivals.length > 0 &&
+  arrivals.every(
+    (each) =>
+      each.at > at &&
+      !each.lost &&
+      each.to.host !== node.host &&
+      trace.time(each.at) === trace.time(at),
+  )
+
+export const describeRow = (
+  machine: string,
+  label: string,
+  state?: Row['history'][number],
+): string => `${machine}, ${label}: ${state?.chips.map(chipText).join(', ') || 'empty'}.`
 
 export function eventSentences(
   trace: Trace,
@@ -97,10 +118,8 @@ export function eventSentences(
         `${name}: ${changes.map(({ text }) => text).join(', then ')}.`,
       )
     for (const { label, history } of rows)
-      for (const changes of byInstant(history)) {
-        const contents = changes.at(-1)?.chips.map(chipText).join(', ') || 'empty'
-        addChange(changes[0]?.at ?? NONE, `${name}, ${label}: ${contents}.`)
-      }
+      for (const changes of byInstant(history))
+        addChange(changes[0]?.at ?? NONE, describeRow(name, label, changes.at(-1)))
   }
   add(trace.length - 1, 'The run ends.')
   return sentences

@@ -143,7 +143,7 @@ function multicastLook(
       .join('; ')
   const brief = missed ? `misses ${missed}` : `reaches ${namesOf(outcomes, prefix, false).length}`
   return {
-    label: `${label} ${withOthers(fate)}`.trim(),
+    label: withOthers(`${label} ${fate}`.trim()),
     alias: `${label} ${fateOf(arrivals, prefix, listOf)}`,
     tone: missed ? 'loss' : 'group',
     entity,
