@@ -138,8 +138,8 @@ export function mapDiagram(moment: Moment, size: Size, place: PagePlace): MapDia
   }
   const sketch = new Sketch(size.width, grid.bottom + REMARK_HEIGHT)
   drawLanes(sketch, moment, { ...grid, left: grid.laneLeft })
-  const nameSides = drawPartitions(sketch, moment, layout, (at) => xOf(at, trace.time(at)))
-  drawItems(sketch, moment, layout, right)
+  const [sides, nameSides] = drawPartitions(sketch, moment, layout, (at) => xOf(at, trace.time(at)))
+  drawItems(sketch, moment, layout, right, sides)
   nameSides()
   sketch.text([right, grid.bottom + REMARK_HEIGHT / 2], NOT_TO_SCALE, {
     size: 13,

@@ -206,6 +206,7 @@ export function drawFailures(
   { highlights, show }: Moment,
   rays: readonly Ray[],
   covered: readonly Box[] = [],
+  wordsOnLanes: readonly string[] = [],
 ): void {
   const signs = [
     ...covered,
@@ -215,6 +216,8 @@ export function drawFailures(
   // An explanation names each kind of failure once, and the mark of a partition does so too.
   const namesOnce = show.rounds ?? show.history
   const named = new Set(namesOnce ? sketch.targets.map(({ label }) => label) : [])
+  // A word that describes one lane would, beside a sign, seem to describe the next lane too.
+  for (const word of wordsOnLanes) named.add(word)
   for (const { tip, fate, lost } of rays) {
     if (!fate || !lost) continue
     const [x, y] = tip

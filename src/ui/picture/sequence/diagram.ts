@@ -211,7 +211,7 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
   const xOfPhase = (record: number): number =>
     record < (frame.scroll?.from ?? 0) ? grid.left : xOfChange(record)
   drawPhases(sketch, moment, begun, xOfPhase, [grid.left + (axis ? 8 : 0), playhead])
-  const nameSides = drawPartitions(sketch, moment, layout, xOfChange)
+  const [sides, nameSides] = drawPartitions(sketch, moment, layout, xOfChange)
   if (frame.until >= moment.prefix) drawPlayhead(sketch, frame)
   if (axis) {
     drawTimeAxis(sketch, axis, grid)
@@ -219,7 +219,7 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
     const x = Math.max(playhead - 6, MARGIN + textWidth(elapsed, 17))
     sketch.text([x, grid.top - 9], elapsed, { size: 17, bold: true, anchor: 'end' })
   }
-  drawItems(sketch, moment, layout, playhead)
+  drawItems(sketch, moment, layout, playhead, sides)
   // The breaks lie over the bars.
   drawFooter(sketch, moment, frame)
   nameSides()

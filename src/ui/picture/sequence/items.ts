@@ -244,7 +244,13 @@ function needsHeight({ grows, show, range, prefix }: Moment, shown: readonly Pla
   return shown.some((each) => isMisplaced(each, shown) || coversEnd(each))
 }
 
-export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhead: number): void {
+export function drawItems(
+  sketch: Sketch,
+  moment: Moment,
+  layout: Layout,
+  playhead: number,
+  wordsOnLanes: readonly string[],
+): void {
   const { prefix, step, range } = moment
   const { slots, brackets, textSize, grid } = layout
   const marked = slots.find(({ group }) => group.matches.length > 0)
@@ -312,5 +318,5 @@ export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhe
         if (at >= (cycle.rounds[1] ?? 0)) sketch.laterRounds.set(at, count).set(end, count)
   }
   const rays = shown.flatMap((each) => each.rays)
-  drawFailures(sketch, moment, rays, breakBoxesOf(layout))
+  drawFailures(sketch, moment, rays, breakBoxesOf(layout), wordsOnLanes)
 }

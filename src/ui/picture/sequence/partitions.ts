@@ -51,15 +51,15 @@ function nameBand(sketch: Sketch, band: Box, text: string): void {
 }
 
 /**
- * If one line can separate the two sides, it is drawn. Otherwise the lanes of the smaller side are shaded. Returns a
- * function that names the shaded lanes, once the other labels have their places.
+ * If one line can separate the two sides, it is drawn. Otherwise the lanes of the smaller side are shaded. Returns the
+ * words for the shaded lanes, and a function that writes them once the other labels have their places.
  */
 export function drawPartitions(
   sketch: Sketch,
   { model, prefix, show }: Moment,
   layout: Layout,
   xOf: (record: number) => number,
-): () => void {
+): readonly [words: readonly string[], write: () => void] {
   const { grid, until, textSize } = layout
   const bands: [Box, string][] = []
   // Only on a single bus does a cut divide the lanes in two.
@@ -96,7 +96,8 @@ export function drawPartitions(
       }
     }
   }
-  return () => {
+  const write = (): void => {
     for (const [band, text] of bands) nameBand(sketch, band, text)
   }
+  return [bands.map(([, text]) => text), write]
 }

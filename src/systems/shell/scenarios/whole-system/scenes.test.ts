@@ -203,6 +203,23 @@ test.each(['Crash in a build', 'Blocked commit', 'Stale replica'])(
   },
 )
 
+test('among the messages, only the machine that is cut off has those words beside it', async () => {
+  const { model } = await resultOf('Stale replica')
+  const stopped = model.unfolded.all
+    .flatMap(({ arrivals }) => arrivals)
+    .find(({ lost }) => lost === 'cut off')
+  const cursor = model.trace.cursorAfter(stopped.at)
+  const step = { to: cursor, figures: ['sequence'] }
+  const { shapes, lanes } = sceneOf([{ model, cursor }], step, { width: 920, height: 450 }).at(
+    -1,
+  ).sketch
+  const rows = shapes.flatMap(({ text, box }) => (text === 'cut off' ? box.y + box.height / 2 : []))
+  expect(rows.length).toBeLessThanOrEqual(1)
+  for (const y of rows)
+    expect(Math.abs(y - lanes.find(({ name }) => name === 'F1').y)).toBeLessThan(3)
+  expect(shapes.some(({ d }) => d?.endsWith('h18m-18 6h18'))).toBe(true)
+})
+
 test('in a chart, each number touches its instant or points to it, and only a fault’s may cover a label', async () => {
   const { model, causes, panelsOf } = await resultOf('Crash in a build')
   const panels = panelsOf('activity')
