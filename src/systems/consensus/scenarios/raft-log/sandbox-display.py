@@ -4,7 +4,6 @@ PENTAGON = [[29, 0], [43.5, 8.8], [38, 23], [20, 23], [14.5, 8.8]]
 TRIANGLE = [[29, 0], [41, 23], [17, 23]]
 CLIENTS = [[0, 3.5], [1.5, 18.5]]  # From here, their messages pass between the servers.
 LATEST_COLUMNS = 5
-ENTRY_TONES = ["group", "request", "reply", "timer"]
 
 
 def role_and_votes(s):
@@ -18,7 +17,7 @@ def entry_cell(s, i):
         return ""
     term, (_, _, value) = s.log[i]
     return {"text": command(value), "note": f"term {term}",
-            "tone": ENTRY_TONES[term % len(ENTRY_TONES)], "dashed": i > s.commit_index}
+            "tone": TERM_TONES[term % 5], "dashed": i > s.commit_index}
 
 
 def earlier_cell(s, last):

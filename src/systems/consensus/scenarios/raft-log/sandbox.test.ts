@@ -56,6 +56,21 @@ test('an election begins about ten seconds after the leader’s crash', async ()
   expect((ms - readyMs) / paceMs).toBeLessThan(12)
 })
 
+test('a term has the colour that it has in the lesson', async () => {
+  const actions = [
+    `${readyMs}ms:call:C1:write 1`,
+    `${readyMs + 100}ms:crash:S2`,
+    `${readyMs + 600}ms:call:C1:write 2`,
+  ]
+  const { model } = await explainedOnce(document, inputsOf(actions))
+  const end = model.trace.length
+  const { rows } = model.figures.get('aligned-logs')(nowAt(end, model.trace.time(end - 1)))
+  const tones = rows.flatMap(({ cells }) =>
+    cells.filter(Boolean).map(({ note, tone }) => [note, tone]),
+  )
+  expect(Object.fromEntries(tones)).toEqual({ 'term 1': 'reply', 'term 2': 'request' })
+})
+
 test('an operation says what it waits for', async () => {
   const { waits, results } = await play(
     ...writes(2, 310, 1),
