@@ -179,7 +179,6 @@ export function VerdictBox({ document, challenge, explain }: VerdictProps): Reac
   const isWithheld = useApp(withholdsVerdict)
   const isDraft = useApp((s) => draftOf(s) !== null)
   const verdict = useVerdict({ document, challenge, explain })
-  const isOfLibrary = useApp(isLibraryChallenge)
   const box = useRef<HTMLDivElement>(null)
   const announced = useRef<unknown>(null)
   const playing = useApp((s) => s.playing)
@@ -201,13 +200,6 @@ export function VerdictBox({ document, challenge, explain }: VerdictProps): Reac
       </div>
     )
   const { met, goalReached, faultsUsed, problems, conditions } = verdict
-  const summary = (
-    <p>
-      {faultsUsed} of {count(challenge.budget.faults, 'fault')} used.{' '}
-      {met && !isDraft ? 'To hand in your solution, copy this page’s link.' : problems.join(' ')}
-    </p>
-  )
-  // Where the main button leaves the solution, a long explanation must not hide how to hand it in.
   return (
     <div className="challenge-verdict" role="status" data-met={met} ref={box}>
       <b>
@@ -225,9 +217,11 @@ export function VerdictBox({ document, challenge, explain }: VerdictProps): Reac
           ))}
         </ul>
       ) : null}
-      {isOfLibrary ? summary : null}
       {met && challenge.explanation ? <Prose text={challenge.explanation} /> : null}
-      {isOfLibrary ? null : summary}
+      <p>
+        {faultsUsed} of {count(challenge.budget.faults, 'fault')} used.{' '}
+        {met && !isDraft ? 'To hand in your solution, copy this page’s link.' : problems.join(' ')}
+      </p>
     </div>
   )
 }
