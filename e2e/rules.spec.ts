@@ -35,6 +35,7 @@ test('the keyboard steps by rule, and finds out why one is needed', async ({ app
   await expect(app.picture.locator('[text-decoration="line-through"]').first()).toBeVisible()
   expect(await app.findings()).toEqual([])
 
+  await expect(button(page, 'The same run with the rule')).toBeEnabled()
   await button(page, 'The same run with the rule').press('Enter')
   await expect(button(page, 'The same run without the rule')).toBeFocused()
   await expect(affectedRules(page)).not.toContainText(/Changed/)

@@ -1,6 +1,6 @@
 /** The side panel during “Show it happen” and “Why is it needed?”. */
 
-import type { ReactElement } from 'react'
+import { type ReactElement, useRef } from 'react'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { demonstrate } from '../store/changes/demonstration.ts'
@@ -10,6 +10,8 @@ import { demonstrationHere, STORY } from '../store/modes/mode.ts'
 import { InvariantList } from '../story/invariant-list.tsx'
 import { Prose } from '../story/prose.tsx'
 import { returnLabel } from '../story/return-label.ts'
+import { useHold } from '../story/use-hold.ts'
+import { useReadOn } from '../story/use-read-on.ts'
 import { experimentProgress } from './experiment-text.tsx'
 
 export function DemonstrationPane(): ReactElement {
@@ -20,15 +22,25 @@ export function DemonstrationPane(): ReactElement {
   const isDecided = useApp(isAtResult)
   const step = useApp((s) => explanationHere(s)?.steps.at(isDecided ? -1 : 0))
   const playing = useApp((s) => s.playing)
-  const isPredicting = useApp((s) => s.presenting) && !playing && !isDecided
+  const isPresented = useApp((s) => s.presenting)
+  const isPredicting = isPresented && !playing && !isDecided
   const refused = useApp((s) => s.refused)
   const exit = useApp((s) => returnLabel(s.back ?? { mode: STORY }))
   const isNeed = demonstration !== undefined && demonstration.kind !== 'example'
   const other = demonstration?.kind === 'with' ? 'without' : 'with'
-  // One button does both, so that it keeps the focus.
-  const goOn = (): void =>
-    isDecided && isNeed ? demonstrate(store, { ...demonstration, kind: other }) : storyStep(1)
-  const leadsOn = !isDecided || demonstration?.kind === 'without'
+  const hasConclusion = isDecided && isNeed
+  const foot = useRef<HTMLDivElement>(null)
+  const readOn = useReadOn(foot, hasConclusion)
+  // A press that was meant for Skip must not leave the conclusion unread.
+  const [isHeld] = useHold(hasConclusion && !readOn && !isPresented ? other : null)
+  // One button does it all, so that it keeps the focus.
+  const goOn = (): void => {
+    if (readOn) readOn()
+    else if (!hasConclusion) storyStep(1)
+    else if (!isHeld) demonstrate(store, { ...demonstration, kind: other })
+  }
+  const next = isDecided ? `The same run ${other} the rule` : playing ? 'Skip' : 'Next'
+  const leadsOn = !isDecided || readOn !== null || demonstration?.kind === 'without'
   return (
     <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls on a small screen */}
@@ -41,10 +53,10 @@ export function DemonstrationPane(): ReactElement {
         ) : null}
         {isDecided ? <InvariantList failedOnly /> : null}
       </div>
-      <div className="foot step-buttons demonstration-buttons">
+      <div className="foot step-buttons demonstration-buttons" ref={foot}>
         {isNeed ? (
-          <Button look={leadsOn ? 'solid' : 'line'} onClick={goOn}>
-            {isDecided ? `The same run ${other} the rule` : playing ? 'Skip' : 'Next'}
+          <Button look={leadsOn ? 'solid' : 'line'} aria-disabled={isHeld} onClick={goOn}>
+            {readOn ? 'Read on' : next}
           </Button>
         ) : null}
         <Button
