@@ -1,7 +1,7 @@
 // On a phone, the main button leads a student to the things that they can do.
 import { signLink } from '../src/share/signed.ts'
 import { linkToCalls, linkToPage } from './lesson-links.ts'
-import { hiddenParts, PHONE, readToEnd } from './lessons/phone.ts'
+import { hiddenParts, PHONE, readToEnd, SMALL_PHONE, TURNED_PHONE } from './lessons/phone.ts'
 import { expect, test } from './page.ts'
 
 test.use({ reducedMotion: 'reduce' })
@@ -9,6 +9,15 @@ test.beforeEach(({ page }) => page.setViewportSize(PHONE))
 
 const button = (page, name) => page.getByRole('button', { name, exact: true })
 const topOf = async (part) => (await part.boundingBox()).y
+
+async function expectAboveFoot(page, part) {
+  await expect(async () => {
+    const { y, height } = await part.boundingBox()
+    const bars = await page.locator('.foot, .playback').filter({ visible: true }).all()
+    expect(y).toBeGreaterThanOrEqual(0)
+    expect(y + height).toBeLessThanOrEqual(Math.min(...(await Promise.all(bars.map(topOf)))))
+  }).toPass()
+}
 
 test('a suggestion that lies just under the foot comes into view without a press', async ({
   app,
@@ -27,6 +36,8 @@ test('the rules follow their introduction, and one press skips them for a challe
   await page.goto(`./?path=short-course${linkToPage('two-phase-commit', 'rules')}`)
   await app.settled()
   expect(await topOf(button(page, 'Skip the rules'))).toBeLessThan(await topOf(app.picture))
+  const picture = await app.picture.boundingBox()
+  expect(await topOf(button(page, 'Parameters'))).toBeGreaterThan(picture.y + picture.height)
   expect(await page.evaluate(hiddenParts)).toEqual([])
   await readToEnd(page)
   await expect(page.locator('.passages > text').last()).toBeInViewport()
@@ -68,6 +79,7 @@ test('the ending’s result can be read to its end, and its Sandbox says when it
   await app.open('course/end')
   await button(page, 'Run this').first().click()
   await expect(button(page, 'Read on')).toBeVisible()
+  expect(await topOf(page.locator('.scene-name'))).toBeLessThan(await topOf(button(page, 'Stop')))
   await readToEnd(page)
   await expect(button(page, 'Back to the Sandbox')).toHaveClass(/solid/)
   await page.goBack()
@@ -80,3 +92,42 @@ test('the ending’s result can be read to its end, and its Sandbox says when it
   await prompt.press('Enter')
   await expect(prompt).toHaveAttribute('placeholder', /^The clock is paused/)
 })
+
+test('the terminal leaves a step’s commands in view', async ({ app, page }) => {
+  await app.openLink(linkToPage('whole-system', 'caught-up'))
+  await button(page, 'Terminal').click()
+  await expectAboveFoot(page, app.story.locator('.step-text .told', { hasText: 'Your turn' }))
+  await expectAboveFoot(page, page.getByRole('textbox', { name: /^Command on/ }))
+})
+
+test('the main button leads through the conclusion of a run without a rule', async ({
+  app,
+  page,
+}) => {
+  await app.openLink(linkToPage('two-phase-commit', 'rules'))
+  const why = app.picture.getByText('Why?', { exact: true }).first()
+  await why.scrollIntoViewIfNeeded()
+  const { x, y, width, height } = await why.boundingBox()
+  await page.mouse.click(x + width / 2, y + height / 2)
+  await expect(app.story).toContainText('Why is rule 2 needed?')
+  await button(page, 'Read on').click()
+  await expect(async () => {
+    if (await button(page, 'Read on').isVisible()) await button(page, 'Read on').click()
+    await expect(button(page, 'The same run with the rule')).toBeVisible({ timeout: 500 })
+  }).toPass()
+  await expectAboveFoot(page, page.locator('.experiment-text > .told').first())
+})
+
+for (const size of [SMALL_PHONE, TURNED_PHONE])
+  test(`at ${size.width} px, handing in follows a long explanation, and is in view`, async ({
+    app,
+    page,
+  }) => {
+    await page.setViewportSize(size)
+    await app.openLink(
+      signLink('p.lamport-clocks@1!do=2ms:delay:P1/message.1=10000!challenge=raise-a-timestamp'),
+    )
+    const last = page.locator('.challenge-verdict > :last-child')
+    await expect(last).toContainText('To hand in')
+    await expectAboveFoot(page, last)
+  })

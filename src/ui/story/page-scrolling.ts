@@ -127,6 +127,14 @@ export function scrollToChart(tab: Element): void {
   requestAnimationFrame(() => requestAnimationFrame(scroll))
 }
 
+/** A terminal is higher than the chart that it covers, and would push a step's commands under the foot. */
+export function scrollToInvitation(tab: Element): void {
+  requestAnimationFrame(() => {
+    const text = screenOf(tab).querySelector('.step-text')
+    if (text) readOn(text)
+  })
+}
+
 export const pageName = (state: AppState): string =>
   [
     state.document?.id,

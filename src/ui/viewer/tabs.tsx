@@ -14,7 +14,8 @@ import { stepFocus } from '../store/pictures/step-focus.ts'
 import { coversProtocol, hasTab, tabHere, withholdsProtocol } from '../store/pictures/tab.ts'
 import { shownState } from '../store/runs/held.ts'
 import { hasWireTab } from '../store/runs/on-screen.ts'
-import { scrollToChart } from '../story/page-scrolling.ts'
+import { stepHere } from '../store/story/steps.ts'
+import { scrollToChart, scrollToInvitation } from '../story/page-scrolling.ts'
 import { hasShell } from '../story/system-panels.tsx'
 import { TimelineButtons } from '../timeline/buttons.tsx'
 import { useStageShare } from './stage-share.ts'
@@ -89,6 +90,7 @@ export function Tabs({ terminal }: Props): ReactElement {
   )
   const isWholeSession = useApp((s) => s.mode.kind === 'shell' && s.inside === null)
   const offersTransaction = useApp((s) => isWholeSession && showsTransaction(s))
+  const isInvited = useApp((s) => s.mode.kind === 'story' && !!stepHere(s)?.try)
   const hasOneChart = useApp((s) => onlyTab(shownState(s)) !== undefined)
   const { stageShare = 0, hasTabsBelow = false } = useStageShare() ?? {}
   const button = (label: string, isOn: boolean, change: Partial<AppState>): ReactElement => (
@@ -122,7 +124,13 @@ export function Tabs({ terminal }: Props): ReactElement {
           <ProtocolButton tab="states" label="States" />
           {button('Timeline', tab === 'timeline', { tab: 'timeline' })}
           {terminal ? (
-            <Button aria-pressed={terminal.isShown} onClick={() => terminal.show(true)}>
+            <Button
+              aria-pressed={terminal.isShown}
+              onClick={({ currentTarget }) => {
+                terminal.show(true)
+                if (isInvited) scrollToInvitation(currentTarget)
+              }}
+            >
               Terminal
             </Button>
           ) : null}
