@@ -131,3 +131,12 @@ for (const size of [SMALL_PHONE, TURNED_PHONE])
     await expect(last).toContainText('To hand in')
     await expectAboveFoot(page, last)
   })
+
+test('a mark’s number stays beside it, and off the arrow to the next machine', async ({ app }) => {
+  const run = 'p.two-phase-commit@3~fanOut=parallel!do=80ms:crash:C!do=81ms:reboot:C'
+  await app.openLink(signLink(`${run}!t=462165045!step=end!experiment=3`))
+  const boxOf = (text) => app.picture.getByText(text, { exact: true }).first().boundingBox()
+  const [mark, number] = [await boxOf('aborts'), await boxOf('4')]
+  expect(Math.abs(number.y - mark.y)).toBeLessThan(number.height)
+  expect(Math.abs(number.x - mark.x - mark.width)).toBeLessThan(2.5 * number.width)
+})

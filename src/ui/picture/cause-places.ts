@@ -9,7 +9,9 @@ import {
   type Box,
   boxAround,
   centreOf,
+  cornersOf,
   distanceTo,
+  distanceToLine,
   growBox,
   overlap,
   type Point,
@@ -239,11 +241,16 @@ function candidatesAt(sketch: Sketch, box: Box, radius: number): Point[] {
   const own = machines.find((each) => each.box === box)
   const covers = (point: Point): boolean =>
     machines.some((other) => distanceTo(other.box, point) < radius)
-  // The number of a mark must not seem to belong to a message's label.
+  // The number of a mark must not seem to belong to a message's label, or away from its mark to an arrow.
   const isMark = isHistory && targets.some((each) => each.type === 'event' && each.box === box)
-  const labels = isMark ? targets.filter(({ type }) => type === 'message') : []
+  const messages = isMark ? targets.filter(({ type }) => type === 'message') : []
+  const arrows = messages.flatMap(({ path = '' }) => cornersOf(path))
+  const isOnArrow = (point: Point): boolean =>
+    arrows.some(([from, to]) => from && to && distanceToLine([from, to], point) < radius)
   const misleads = (point: Point): boolean =>
-    covers(point) || labels.some((label) => distanceTo(label.box, point) < radius + 3)
+    covers(point) ||
+    messages.some((label) => distanceTo(label.box, point) < radius + 3) ||
+    (distanceTo(box, point) > radius + 2 && isOnArrow(point))
   if (!own) return [...around.filter((point) => !misleads(point)), ...around.filter(misleads)]
   const isClear = (point: Point): boolean =>
     machines.every(

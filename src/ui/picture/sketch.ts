@@ -132,6 +132,13 @@ export const boxAround = ([x, y]: Point, width: number, height: number): Box => 
 export const centreOf = ({ x, y, width, height }: Box): Point => [x + width / 2, y + height / 2]
 export const growBox = (box: Box, by: number): Box =>
   boxAround(centreOf(box), box.width + 2 * by, box.height + 2 * by)
+export function distanceToLine([from, to]: readonly [Point, Point], [x, y]: Point): number {
+  const [dx, dy] = [to[0] - from[0], to[1] - from[1]]
+  const part = ((x - from[0]) * dx + (y - from[1]) * dy) / (dx * dx + dy * dy)
+  const foot = along(from, to, clamp(part, 0, 1))
+  return Math.hypot(foot[0] - x, foot[1] - y)
+}
+
 export const distanceTo = (box: Box, [x, y]: Point): number =>
   Math.hypot(x - clamp(x, box.x, box.x + box.width), y - clamp(y, box.y, box.y + box.height))
 export const along = (from: Point, to: Point, part: number): Point => [

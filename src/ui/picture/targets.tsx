@@ -11,17 +11,16 @@ import {
   useRef,
   useState,
 } from 'react'
-import { clamp } from '../../base/arithmetic.ts'
 import { type Anchor, anchorIn } from '../controls/anchor.ts'
 import { PRINTED_SIZE } from './footnote.ts'
 import { pointIn } from './pointer.ts'
 import type { Panel } from './scene.ts'
 import {
-  along,
   type Box,
   boxAround,
   centreOf,
   cornersOf,
+  distanceToLine,
   growBox,
   overlap,
   type Point,
@@ -101,12 +100,9 @@ function arrivalAt(
   const lines = cornersOf(path)
   const clicked = event?.target instanceof SVGPathElement ? event.target : undefined
   if (lines.length !== 1 && !clicked) return undefined
-  const [x, y] = event && clicked ? pointIn(clicked, event) : [0, 0]
-  const distance = ([[x0, y0] = [0, 0], [x1, y1] = [0, 0]]: Point[]): number => {
-    const part = ((x - x0) * (x1 - x0) + (y - y0) * (y1 - y0)) / Math.hypot(x1 - x0, y1 - y0) ** 2
-    const foot = along([x0, y0], [x1, y1], clamp(part, 0, 1))
-    return Math.hypot(foot[0] - x, foot[1] - y)
-  }
+  const point: Point = event && clicked ? pointIn(clicked, event) : [0, 0]
+  const distance = ([from = [0, 0], to = [0, 0]]: Point[]): number =>
+    distanceToLine([from, to], point)
   const [nearest = []] = lines.sort((a, b) => distance(a) - distance(b))
   return [...sketch.tips].find(([, tip]) =>
     nearest.slice(1).some(([px = 0, py = 0]) => Math.hypot(px - tip[0], py - tip[1]) < 1),
