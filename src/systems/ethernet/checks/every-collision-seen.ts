@@ -3,7 +3,7 @@ import type { Checker, EntityId, RecordIndex } from '../../../checks/api.ts'
 /** Holds if the cable and the frames have legal lengths. */
 export const everyCollisionSeen: Checker = {
   id: 'every-collision-seen',
-  label: 'senders detect every collision',
+  label: 'senders detect every collision in time',
   says: 'A station whose frame collides detects it within one slot time (512 bits at 10 Mb/s).',
   start(context, verdict) {
     const { slotBits = 512, bitNs = 100 } = context.setup.cable

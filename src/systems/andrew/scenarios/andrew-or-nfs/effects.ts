@@ -47,7 +47,7 @@ export const effects: readonly Effect[] = [
   whenChanged(
     'loadUnits',
     [follows('serverCalls'), is('design', 'afs-2')],
-    'The workstations share one server, but callbacks keep most opens away from it, so each adds little load.',
+    'The workstations share one server. Callbacks spare it only validations, so each workstation’s fetches and stores still add to its load.',
   ),
   whenSet(
     'happens',

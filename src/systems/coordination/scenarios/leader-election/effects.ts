@@ -11,8 +11,8 @@ export const effects: readonly Effect[] = [
   whenSet(
     'algorithm',
     'ring',
-    [breaks('agreed')],
-    'This ring election does not skip a failed process or link. Its message cannot get past the failure, so no new leader is announced.',
+    [falls('leaders'), breaks('agreed')],
+    'This ring algorithm assumes that nothing fails. It neither watches its leader nor skips a failed process or link, so it cannot replace a leader that has crashed.',
   ),
   whenSet(
     'algorithm',

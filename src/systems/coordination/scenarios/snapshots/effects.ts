@@ -36,6 +36,12 @@ export const effects: readonly Effect[] = [
   ),
   whenSet(
     'markers',
+    'late',
+    [metricIs('total', '=', 300), stays('total'), is('channels', 'fifo'), is('recording', 'on')],
+    'In this run, no transfer leaves between a bank’s recording and its markers. One that did would be counted twice.',
+  ),
+  whenSet(
+    'markers',
     'not-relayed',
     [breaks('completes')],
     'A bank stops recording a channel only when a marker arrives on it. Only B1 sends markers, so the recording of the other channels never ends.',

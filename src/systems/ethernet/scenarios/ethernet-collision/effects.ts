@@ -4,7 +4,6 @@ import {
   type Effect,
   falls,
   follows,
-  measured,
   repairs,
   rises,
   stays,
@@ -14,6 +13,9 @@ import {
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
 import { atLeast, atMost, is, metricIs } from '../../../../document/authoring/shorthand.ts'
+
+/** The check also fails if a collision is detected late. */
+const UNDETECTED = metricIs('silentLosses', '>', 0)
 
 export const effects: readonly Effect[] = [
   whenSet(
@@ -30,7 +32,7 @@ export const effects: readonly Effect[] = [
   ),
   whenRaised(
     'cableMetres',
-    [measured('silentLosses'), breaks('every-collision-seen')],
+    [UNDETECTED, breaks('every-collision-seen')],
     'The round trip now takes longer than sending the frame. A station finishes before the other signal reaches it, and never learns of the collision.',
   ),
   whenLowered(
@@ -54,7 +56,7 @@ export const effects: readonly Effect[] = [
   ),
   whenLowered(
     'frameBytes',
-    [breaks('every-collision-seen'), is('padding', 'off')],
+    [UNDETECTED, breaks('every-collision-seen'), is('padding', 'off')],
     'The shorter frame ends before the other signal arrives, so its sender never learns of the collision.',
   ),
   whenChanged(
@@ -65,7 +67,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'padding',
     'off',
-    [measured('silentLosses'), breaks('every-collision-seen'), atMost('frameBytes', 63)],
+    [UNDETECTED, breaks('every-collision-seen'), atMost('frameBytes', 63)],
     'Without padding, the short frame ends before the other signal arrives, so its sender never learns of the collision.',
   ),
   whenSet(

@@ -53,7 +53,7 @@ export const effects: readonly Effect[] = [
   whenChanged(
     'cutAfter',
     [differs('recoveredState'), metricIs('recoveredState', '=', 'new'), above('cutAfter', 0)],
-    'The crash now comes after the first copy is complete, so the new balance survives.',
+    'At least one copy of the new balance is complete before the crash, so that balance survives.',
   ),
   whenChanged(
     'cutAfter',
