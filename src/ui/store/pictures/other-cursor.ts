@@ -2,13 +2,13 @@
 
 import { compareCursors } from '../../../analysis/cursors.ts'
 import { rangeStart, stepCursors } from '../../../analysis/story/story-steps.ts'
-import { pairsOf } from '../../../experiment/operations.ts'
+import { pairsOf, type TimedOperation } from '../../../experiment/operations.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import { NONE } from '../../../trace/record.ts'
 import { pacedCursor } from '../../picture/composition.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { AppState, RunView } from '../app-state.ts'
-import { explanationHere, isAtResult } from '../changes/experiment.ts'
+import { experimentStep, explanationHere, isAtResult } from '../changes/experiment.ts'
 import { experimentHere, isAtTakeaway } from '../modes/mode.ts'
 import { clockOf, hasClock } from '../playback/sandbox-clock.ts'
 import { pictureHere } from '../story/steps.ts'
@@ -38,14 +38,17 @@ function lastEventOf(run: RunView): Cursor | undefined {
   return record === undefined ? undefined : run.trace.cursorAfter(record)
 }
 
-/** Where the operation that the headline is about ends in the second run. */
-function endOfSubject(state: AppState, run: RunView, other: RunView): Cursor | undefined {
+/** Where one of the first run's operations ends in the second run. */
+function endInOther(
+  run: RunView,
+  other: RunView,
+  isIt: (operation: TimedOperation) => boolean,
+): Cursor | undefined {
   const [now, before] = [run, other].map((each) => {
     const [model, { summary }] = [lessonModelOf(each), each]
     return model && summary && { ...each, model, summary }
   })
-  const subject = explanationHere(state)?.subject
-  const pair = now && pairsOf(now, before).find(({ after }) => after?.index === subject)
+  const pair = now && pairsOf(now, before).find(({ after }) => after && isIt(after))
   const end = pair?.before?.end ?? NONE
   return end === NONE ? undefined : other.trace.cursorAfter(end)
 }
@@ -70,11 +73,19 @@ function reachedIn(state: AppState, run: RunView, other: RunView): (Cursor | nul
   const eventOfStep = ({ trace }: RunView): Cursor | null | undefined =>
     step && stepCursors(trace, [step])[0]
   return [
-    endOfSubject(state, run, other),
+    endInOther(run, other, ({ index }) => index === explanationHere(state)?.subject),
     // If the change does away with the step's event, the second run shows what is missing.
     eventOfStep(run) ? ifReached(eventOfStep) : eventOfStep(other),
     ifReached(lastEventOf),
   ]
+}
+
+/** If a value's result rests at the end of an operation, the second run stops at the same one, unless it has a violation to show. */
+function sameRest(state: AppState, run: RunView, other: RunView): Cursor | undefined {
+  const { comparison, cursor } = state
+  if (comparison?.kind !== 'value' || other.summary?.violations.length) return undefined
+  if (!isAtResult(state) || experimentStep(state)?.picture.to.time !== cursor.time) return undefined
+  return endInOther(run, other, ({ end }) => end !== NONE && run.trace.time(end) === cursor.time)
 }
 
 /** The instant at which one of the runs on screen is drawn while the first is at `cursor`. */
@@ -86,7 +97,7 @@ export function cursorIn(state: AppState, shown: RunView | null, cursor = state.
     withinPage(here, run, other) ??
     reachedIn(here, run, other).reduce<Cursor>(
       (latest, each) => (each && compareCursors(each, latest) > 0 ? each : latest),
-      cursor,
+      sameRest(here, run, other) ?? cursor,
     )
   )
 }
