@@ -1,5 +1,5 @@
 /** What a parameter's card says about its runs. */
-import { authoredWords } from '../../analysis/metrics-view.ts'
+import { authoredWords, isNotable } from '../../analysis/metrics-view.ts'
 import { fillKnownSentences } from '../../analysis/story/placeholders.ts'
 import { brief, valueWords } from '../../analysis/wording/numbers.ts'
 import { joinWithAnd } from '../../base/words.ts'
@@ -101,6 +101,19 @@ export function effectHere({ document, run, before }: Curve): Effect | undefined
   return effect && { ...effect, text: fillKnownSentences(effect.text, figures) }
 }
 
+/** Whether a slider's curve turns notably more than once. */
+export function zigzags(curve: Curve, { name }: MetricSpec): boolean {
+  const results = pointsInOrder(curve)
+    .map(({ metrics }) => metrics[name])
+    .filter((each) => typeof each === 'number')
+  const slopes = results.flatMap((each, i) => {
+    const previous = results[i - 1] ?? each
+    return isNotable(previous, each) ? Math.sign(each - previous) : []
+  })
+  const turns = slopes.filter((each, i) => each !== (slopes[i - 1] ?? each))
+  return curve.parameter.kind === 'number' && turns.length > 1
+}
+
 const MOST_FURTHER_METRICS = 2
 
 /** The metrics that the sentence is about. Without one, a quantity that stays must not suggest that nothing has changed. */
@@ -139,6 +152,13 @@ export interface Verdict {
   readonly text: string
 }
 
+/** The runs whose failures the verdicts tell. A run that was stopped has repaired nothing, so it stands alone. */
+export function judgedPoints(curve: Curve): CurvePoint[] {
+  const before = pointBefore(curve)
+  const isFinished = curve.now.failures.every(({ check }) => check)
+  return before && isFinished ? [curve.now, before] : [curve.now]
+}
+
 /** The present run's failures, and then those that only the run before has. */
 export function verdictsOf(curve: Curve): Verdict[] {
   const [earlier, present] = [pointBefore(curve)?.failures ?? [], curve.now.failures]
@@ -147,31 +167,36 @@ export function verdictsOf(curve: Curve): Verdict[] {
   const verdict = (failure: Failure): Verdict => {
     const [name, subject] = failureWords(curve, failure)
     const isFailure = isIn(present, failure)
-    const when = !isFailure ? ' before, but not now' : isIn(earlier, failure) ? ', as before' : ''
+    const when = !isFailure ? ' only before' : isIn(earlier, failure) ? ', as before' : ''
     return { isFailure, text: `${name}${when}: ${subject}` }
   }
-  // A run that was stopped has repaired nothing.
-  const isFinished = present.every(({ check }) => check)
-  const all = [...present, ...(isFinished ? earlier : [])].map(verdict)
+  const all = judgedPoints(curve).flatMap(({ failures }) => failures.map(verdict))
   return [...new Map(all.map((each) => [each.text, each])).values()]
 }
 
-/** The key to a curve's crosses and gaps: one line for each reason, with the values that have it. */
-export function curveNotes(curve: Curve, metric: MetricSpec): string[] {
+/** The key to a curve's crosses and gaps: one line for each reason, with the values that have it. A line about `told` points alone is left out. */
+export function curveNotes(
+  curve: Curve,
+  metric: MetricSpec,
+  told: readonly CurvePoint[] = [],
+): string[] {
   const isChoice = curve.parameter.kind === 'choice'
-  const notes = new Map<string, { start: string; end: string; values: string[] }>()
+  const notes = new Map<string, { start: string; end: string; values: string[]; isNew: boolean }>()
   for (const point of pointsInOrder(curve)) {
     const [failure] = point.failures
     if (!failure && isMeasured(point, metric)) continue
     const [name, subject] = failure ? failureWords(curve, failure) : []
     const [start, end] = failure ? [`✕ ${name}`, `: ${subject}`] : ['Not measured', '']
-    const note = notes.get(start + end) ?? { start, end, values: [] }
+    const note = notes.get(start + end) ?? { start, end, values: [], isNew: false }
     const setting = settingWords(curve.parameter, point.value)
     note.values.push(isChoice ? `“${setting}”` : setting)
+    note.isNew ||= !failure || !told.includes(point)
     notes.set(start + end, note)
   }
-  return [...notes.values()].map(({ start, end, values }) => {
-    const isEverywhere = values.length > 1 && values.length === curve.points.size
-    return `${start} ${isChoice ? 'with' : 'at'} ${isEverywhere ? 'every value tried' : joinWithAnd(values)}${end}`
-  })
+  return [...notes.values()]
+    .filter(({ isNew }) => isNew)
+    .map(({ start, end, values }) => {
+      const isEverywhere = values.length > 1 && values.length === curve.points.size
+      return `${start} ${isChoice ? 'with' : 'at'} ${isEverywhere ? 'every value tried' : joinWithAnd(values)}${end}`
+    })
 }

@@ -23,6 +23,7 @@ interface Label extends Pick<Mark, 'role' | 'text' | 'x' | 'y'> {
 /** Labels the marks in the given order. The present one always gets its result, and the others only in a free place. */
 export function labelsOf(marks: readonly Mark[], width: number, em: number): Label[] {
   const labels: Label[] = []
+  const ticked = new Set<CurvePoint['value']>()
   const labelAt = ({ role, x }: Mark, text: string, y: number, shift = 0): Label => {
     const halfWidth = (text.length * CHARACTER_EM * em) / 2
     return {
@@ -49,8 +50,12 @@ export function labelsOf(marks: readonly Mark[], width: number, em: number): Lab
   for (const mark of marks) {
     const { role, text, y } = mark
     const tick = labelAt(mark, figure(Number(mark.point.value)), (HEIGHT_EM - 0.55) * em)
-    if (role !== 'rival' && !overlaps(tick)) labels.push(tick)
-    if (!mark.hasNumber) continue
+    if (role !== 'rival' && !overlaps(tick)) {
+      labels.push(tick)
+      ticked.add(mark.point.value)
+    }
+    // Without its own tick, a result would be read against its neighbour's.
+    if (!mark.hasNumber || !ticked.has(mark.point.value)) continue
     const shifts = role === 'now' ? [0, 1, -1] : [0]
     const places = shifts.map((shift) => labelAt(mark, text, y - em, shift))
     if (role !== 'other' && y < (HEIGHT_EM - 3) * em) places.push(labelAt(mark, text, y + em))

@@ -12,7 +12,8 @@ import { sweepQuery } from '../lab/sweep-entry.ts'
 import { formIn, queryOf } from '../lab/sweep-query.ts'
 import { linkOf } from '../store/links/link.ts'
 import { experimentHere } from '../store/modes/mode.ts'
-import { sweptValues, usualQuantity } from './card-words.ts'
+import { cursorIn } from '../store/pictures/other-cursor.ts'
+import { sweptValues, usualQuantity, zigzags } from './card-words.ts'
 import { labelsOf } from './curve-labels.ts'
 import { CurveRuns, type Side } from './curve-runs.ts'
 import { explainValue } from './explain-value.ts'
@@ -143,6 +144,103 @@ test('among crowded points, the number beside the present one is its own', () =>
     .map(({ text }) => text)
     .filter((text) => text.endsWith('Mb/s'))
   expect(results).toEqual(['50.0 Mb/s', '200.0 Mb/s'])
+})
+
+test('a point without a tick has no result, which would stand over its neighbour’s tick', () => {
+  const marks = [
+    ['now', 10, 80],
+    ['other', 104, 62],
+    ['other', 110, 30],
+  ].map(([role, x, y]) => ({ role, x, y, text: `at ${x}`, hasNumber: true, point: { value: x } }))
+  const texts = labelsOf(marks, 300, 12).map(({ text }) => text)
+  expect(texts).toEqual(['10', 'at 10', '104', 'at 104'])
+})
+
+async function textOfCard(lesson: string, step: string, key: string, value: string | number) {
+  return cardOf(await userOf(lesson, { page: { step } }), key).textAt(value)
+}
+
+test('a ring that holds no election after a crash is not said to lose a message', async () => {
+  const text = await textOfCard('leader-election', 'second-crash', 'algorithm', 'ring')
+  expect(text).toMatch(/Leaders at the end: 1 → 0\n.*neither watches its leader/s)
+})
+
+test('a collision that is detected late is not called undetected', async () => {
+  const text = await textOfCard('ethernet-collision', 'news', 'cableMetres', 6400)
+  expect(text).toMatch(
+    /Violated: “senders detect every collision in time”.*Late collisions: 0 → 1/s,
+  )
+  expect(text).not.toContain('never learns')
+})
+
+test('copies that are written at once have no first', async () => {
+  const text = await textOfCard('stable-storage', 'second-put', 'cutAfter', 2.75)
+  expect(text).toContain('At least one copy of the new balance is complete')
+})
+
+test('more AFS workstations add to the server’s load', async () => {
+  const user = await userOf('andrew-or-nfs', { page: { step: 'partition' } })
+  const card = cardOf(user, 'loadUnits')
+  await user.act((s) => s.setParameter('loadUnits', 2))
+  expect(user.text(CardContent, { curve: card.curve() })).toMatch(/43 → 86.*still add to its load/s)
+})
+
+test('late markers that do no harm are given a reason', async () => {
+  const text = await textOfCard('snapshots', 'first-marker', 'markers', 'late')
+  expect(text).toContain('no transfer leaves between')
+})
+
+test('each verdict is given once, and the parameter’s description is folded under its name', async () => {
+  const text = await textOfCard('primary-backup', 'split', 'reads', 'local')
+  expect(text.match(/^(✕ )?(Violated|Goal not met)[^:]*/gm)).toEqual([
+    'Violated',
+    'Goal not met only before',
+  ])
+  expect(text).toContain('About “Reads”\nThe primary either')
+})
+
+test('only a curve that turns twice may be chance', async () => {
+  const user = await atPacketSize()
+  const card = cardOf(user, 'protocolMicros')
+  expect(await card.finishedText()).not.toContain('chance')
+  const metric = usualQuantity(card.curve())
+  const curveOf = (results: number[]) => ({
+    ...card.curve(),
+    points: new Map(
+      results.map((result, value) => [
+        value,
+        { value, metrics: { [metric.name]: result }, failures: [] },
+      ]),
+    ),
+  })
+  expect(zigzags(curveOf([5000, 5700, 5700, 5210]), metric)).toBe(false)
+  expect(zigzags(curveOf([26.2, 23.7, 23.9, 19.2]), metric)).toBe(false)
+  expect(user.text(CardContent, { curve: curveOf([5000, 5700, 5210, 5710]) })).toContain(
+    'may be chance',
+  )
+})
+
+test.each([300, 500])(
+  'Show both has the same frames in both runs at a delay of %d ms',
+  async (ms) => {
+    const user = await userOf('late-is-lost', { page: { step: 'ask-reliable' } })
+    await user.act((s) => s.reveal())
+    await user.act((s) => s.setParameter('playoutMs', ms))
+    await user.act((s) => s.compare({ kind: 'value', key: 'playoutMs' }))
+    const { cursor, other } = user.state()
+    expect((cursor.time - cursorIn(user.state(), other).time) / 1e6).toBeCloseTo(ms - 100, 0)
+  },
+)
+
+test.each([
+  ['protocolMicros', 0],
+  ['overlap', 'off'],
+])('an open question hides the card after a change of %s too', async (key, value) => {
+  const user = await userOf('how-much-of-the-wire', { page: { step: 'overlap', question: 'rate' } })
+  await user.act((s) => s.openCard(key))
+  await user.act((s) => s.setParameter(key, value))
+  expect(experimentHere(user.state())).not.toBeNull()
+  expect(user.text(ParametersPane)).toContain('The result is hidden')
 })
 
 test('an empty Sandbox says that it has nothing to measure', async () => {

@@ -11,8 +11,9 @@ import { movingFocus } from '../controls/focus.ts'
 import { ShowBoth } from '../experiment/show-both.tsx'
 import { offersSweep, sweepQuery } from '../lab/sweep-entry.ts'
 import type { AppState } from '../store/app-state.ts'
+import { userFaults } from '../store/changes/faults.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { placeOf } from '../store/modes/mode.ts'
+import { experimentHere, placeOf } from '../store/modes/mode.ts'
 import { isEmptySandbox } from '../store/modes/operations.ts'
 import { usePlots } from '../store/pictures/use-plots.ts'
 import { sliderQuestionHere } from '../store/story/notes.ts'
@@ -25,11 +26,13 @@ import {
   effectHere,
   furtherMetrics,
   hasChanged,
+  judgedPoints,
   pointsInOrder,
   settingWords,
   sweptValues,
   usualQuantity,
   verdictsOf,
+  zigzags,
 } from './card-words.ts'
 import { CurvePlot, type CurveProps } from './curve-plot.tsx'
 import { CurveRows } from './curve-rows.tsx'
@@ -42,9 +45,11 @@ interface Props {
   readonly parameter: Parameter
 }
 
+/** A new value may turn a question's step into an experiment. Its run “before” is still the one that answers the question. */
 function hasOpenQuestion(state: AppState): boolean {
-  const question = questionHere(state)
-  return state.hiddenFrom !== null || (question !== null && !state.answers[question.id]?.revealed)
+  const page = userFaults(state).length > 0 ? undefined : experimentHere(state)?.page
+  const asked = questionHere(state)?.id ?? state.document?.story.find(({ id }) => id === page)?.ask
+  return state.hiddenFrom !== null || (asked !== undefined && !state.answers[asked]?.revealed)
 }
 
 function reasonWithoutCard(state: AppState): string | null {
@@ -196,12 +201,22 @@ export function CardContent({ curve, rival, onSimulateRest }: ContentProps): Rea
           </Button>
         ) : null}
       </div>
-      {curveNotes(curve, metric).map((note) => (
+      {curveNotes(curve, metric, judgedPoints(curve)).map((note) => (
         <p key={note} className="card-note">
           <Bold text={literal(note)} />
         </p>
       ))}
-      {parameter.says ? <p className="card-note">{parameter.says}</p> : null}
+      {zigzags(curve, metric) ? (
+        <p className="card-note">
+          Each point is a single run. If the runs draw random numbers, a bump may be chance.
+        </p>
+      ) : null}
+      {parameter.says ? (
+        <details className="card-note">
+          <summary>About “{parameter.label}”</summary>
+          <p>{parameter.says}</p>
+        </details>
+      ) : null}
       <AllMetrics curve={curve} plotted={metric} onChoose={setChosen} />
     </>
   )
@@ -249,7 +264,7 @@ function AllMetrics({ curve, plotted, onChoose }: MetricsProps): ReactElement | 
   if (metrics.length < 2) return null
   const changed = metrics.filter((each) => hasChanged(curve, each)).length
   return (
-    <details className="card-metrics" open={!curve.document.effects?.length}>
+    <details open={!curve.document.effects?.length}>
       <summary>
         All {count(metrics.length, 'metric')}
         {changed > 0 ? ` (${changed} changed)` : ''}
