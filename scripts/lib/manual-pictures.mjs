@@ -56,6 +56,21 @@ async function whatIf(page) {
 }
 
 /** @type {Scene} */
+async function card(page) {
+  await page.locator('#scn-parallel-make').click()
+  await settled(page)
+  for (let step = 2; step <= 4; step++) {
+    await press(page, 'Next')
+    await page.getByText(`Step ${step} of`).first().waitFor()
+    await settled(page)
+  }
+  await press(page, 'Parameters')
+  await page.getByRole('slider', { name: /^Processors/ }).fill('8')
+  await page.locator('.parameter-card[data-progress="whole"]').getByText('→').first().waitFor()
+  await settled(page)
+}
+
+/** @type {Scene} */
 async function presenter(page) {
   await openCommit(page)
   await press(page, 'Present')
@@ -177,6 +192,7 @@ export async function shootManual(browser, options) {
   const scenes = {
     'what-if': whatIf,
     rules,
+    card,
     question,
     lesson,
     presenter,
