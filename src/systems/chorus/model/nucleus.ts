@@ -30,18 +30,28 @@ interface Port {
   readonly queue: number[]
   readonly arrivals: Semaphore
   attached: boolean
+  /** The actor has taken a message from the queue, and has not handled it yet. */
+  isServing: boolean
 }
 
 /** Creates a port's local queue and the actor thread that serves it. */
 function* openPort(args: Arguments<typeof NUCLEUS_ARGS>, name: string): Step<Port> {
-  const port: Port = { name, queue: [], arrivals: yield* CreateSemaphore(name, 0), attached: false }
+  const port: Port = {
+    name,
+    queue: [],
+    arrivals: yield* CreateSemaphore(name, 0),
+    attached: false,
+    isServing: false,
+  }
   yield* Fork('actor', function* (self) {
     for (;;) {
       yield* P(port.arrivals)
       const id = port.queue.shift()
       if (id === undefined) continue
+      port.isServing = true
       yield* Emit('portReceived', { message: id })
       yield* Compute(fromMs(args.serviceMs))
+      port.isServing = false
       yield* Emit('portHandled', { message: id })
       yield* Because(`handles m${id}`, 'that message is next in its port’s queue')
       if (args.call === 'rpc')
@@ -117,12 +127,15 @@ export function* nucleus(args: Arguments<typeof NUCLEUS_ARGS>, self: Pid): Progr
   const accepted = new Set<number>()
   yield* JoinGroup(args.group)
   yield* attach(member)
-  yield* IfLost(
-    () =>
-      (single.attached || accepted.size > 0) && [
-        'loses its port and queue',
-        'both exist only in memory',
-      ],
+  // Every site has a port in the group, which matters only once the client has sent to it.
+  let used = single
+  yield* IfLost(() =>
+    used.attached
+      ? ['loses its port and queue', 'both exist only in memory']
+      : (used.isServing || used.queue.length > 0) && [
+          'loses its unfinished work',
+          'a message that it has accepted exists only in memory',
+        ],
   )
   for (;;) {
     const {
@@ -135,6 +148,7 @@ export function* nucleus(args: Arguments<typeof NUCLEUS_ARGS>, self: Pid): Progr
     if (!matches && (code === Code.locatePort || mode === 'broadcast')) continue
     if (code === Code.portMessage && matches && !accepted.has(value)) {
       accepted.add(value)
+      used = port
       yield* enqueue(port, value, false)
     } else if (code === Code.createPort || code === Code.installPort)
       yield* attach(single, [...buffer.bytes.subarray(0, count)])

@@ -1,8 +1,12 @@
+import { expect, test } from 'vitest'
+import { libraryDocument } from '../../../../registry/catalogue.ts'
+import { parseFault } from '../../../../search/mutants.ts'
 import {
   statedReason,
   stays,
   testReasons,
 } from '../../../../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../../../../testing/experiments/experiments.ts'
 
 testReasons('chorus-ports', [
   [
@@ -48,3 +52,18 @@ testReasons('chorus-ports', [
     /S3 has acknowledged m5/,
   ],
 ])
+
+test.each([
+  ['20ms', {}, ['loses its port and queue']],
+  ['33ms', {}, ['loses its unfinished work']],
+  ['46ms', {}, []],
+  ['40ms', { addressing: 'broadcast', removeAtMs: 30 }, ['loses its unfinished work']],
+])('a crash of S1 at %s with %j loses only what S1 still has', async (time, parameters, losses) => {
+  const interventions = [parseFault(`${time}:crash:S1`)]
+  const { model } = await explainedRun(libraryDocument('chorus-ports'), {
+    parameters,
+    interventions,
+  })
+  const acts = model.work().decisions.map(({ act }) => act)
+  expect(acts.filter((act) => act.startsWith('loses'))).toEqual(losses)
+})
