@@ -255,6 +255,28 @@ function lateCasualties(deaths: readonly LessonRecord[], own: readonly Delivery[
   return hosts.every((each) => own.some(({ host }) => host === each)) ? hosts : []
 }
 
+/** A sequencer's crash may void a number, so only a message's last number explains its fate. */
+function assignNumbers(
+  { records }: Group,
+  asked: ReadonlyMap<string, LessonRecord>,
+  work: WorkDraft,
+): void {
+  const starts = new Map(
+    records('broadcast').map(({ entity, message, index }) => [
+      entity,
+      asked.get(message)?.index ?? index,
+    ]),
+  )
+  const owners = new Map<RecordIndex, RecordIndex>()
+  for (const { entity, index } of records('numbered').toReversed()) {
+    owners.set(index, starts.get(entity) ?? NONE)
+    starts.delete(entity)
+  }
+  work.reword((each) =>
+    each.rule === 'numbers' && owners.has(each.at) ? { ...each, about: owners.get(each.at) } : each,
+  )
+}
+
 function addMulticasts(group: Group, work: WorkDraft): void {
   const { lesson, hosts, records, isOrdered } = group
   const latest = asAt(group, NONE)
@@ -265,6 +287,7 @@ function addMulticasts(group: Group, work: WorkDraft): void {
   const views = records('installed')
   const reformations = reformationsOf(group, work)
   const asked = addUnsent(group, work)
+  if (asked.size > 0) assignNumbers(group, asked, work)
   const isOver = lesson.records('runEnd')[0]?.reason === 'quiescent'
   for (const start of records('broadcast')) {
     const { index, entity, message, host: sender } = start

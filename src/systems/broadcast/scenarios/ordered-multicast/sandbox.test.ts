@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest'
+import { reasonsOf } from '../../../../analysis/sandbox/deciding-reasons.ts'
+import { askedIn } from '../../../../analysis/sandbox/operation-rows.ts'
+import { parseFault } from '../../../../search/mutants.ts'
 import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
 import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { orderedMulticast } from './document.ts'
@@ -40,4 +43,18 @@ test('a member that has left the group is offered a restart, which lets it multi
   const column = await columnAfter(orderedMulticast, [...steps, 'reboot:R3', 'R3:send'])
   expect(column).not.toContain('[Restart R3]')
   expect(column.join()).toContain('delivered in order')
+})
+
+test('a number that the sequencer’s crash has voided explains no delivery', async () => {
+  const actions = [
+    '0ms:call:R2:send',
+    '0ms:call:R3:send',
+    '2.198239ms:crash:R1',
+    '501.768985ms:reboot:R1',
+  ]
+  const { model } = await sandboxRun(orderedMulticast, actions)
+  const numbers = model.work().decisions.flatMap(({ act, rule }) => (rule === 'numbers' ? act : []))
+  expect(numbers).toEqual(['numbers B1 as #1', 'numbers A1 as #1', 'numbers B1 as #2'])
+  const reasons = reasonsOf(model, askedIn(model, actions.map(parseFault), []), ['numbers * as'])
+  expect(reasons.map(({ sentence }) => /numbers.*#\d/.exec(sentence)[0])).toEqual(numbers.slice(1))
 })
