@@ -34,7 +34,7 @@ const lineageOf = (path: string): string[] =>
   path.split('.').map((_, i, parts) => parts.slice(0, i + 1).join('.'))
 
 /** By child: when a server that holds its work first gives up the whole transaction, or loses it in a crash. */
-function lossesOf(lesson: Lesson): Map<string, Stretch> {
+export function lossesOf(lesson: Lesson): Map<string, Stretch> {
   const losses = new Map<string, Stretch>()
   const childrenAt = new Map<string, string[]>()
   for (const record of lesson.records('lockInherited', 'change:branchState')) {

@@ -9,6 +9,7 @@ import {
   pushTo,
   userNames,
 } from '../../../analysis/api.ts'
+import { lossesOf } from './child-bars.ts'
 import { type CommitEvent, fateOf, transactionsOf } from './commit-work.ts'
 
 interface Trip {
@@ -97,7 +98,7 @@ function namesAsDrawn(lesson: Lesson): (text: string, at: number) => string {
     })
 }
 
-/** A child's commit is provisional until an ancestor aborts, or the top level commits. */
+/** A child's commit is provisional until its server loses it, an ancestor aborts, or the top level commits. */
 function reviseChildren(
   lesson: Lesson,
   work: WorkDraft,
@@ -105,6 +106,7 @@ function reviseChildren(
 ): void {
   const named = userNames(lesson)
   const ends = lesson.records('clientEnded')
+  const losses = lossesOf(lesson)
   const endOfTop = (id: string, client: string, since: number): CommitEvent | undefined => {
     const events = transactions.get(id) ?? []
     const crash = crashAfter(lesson, client, since)
@@ -134,6 +136,11 @@ function reviseChildren(
       ({ transaction, outcome }) =>
         outcome === 'aborted' && transaction !== id && isWithin(path, transaction),
     )
+    const loss = isKept ? undefined : losses.get(path)
+    if (loss && lesson.trace.time(loss.at) < ((parent ?? top)?.time ?? Number.POSITIVE_INFINITY)) {
+      const words = `${named(path)} ${loss.words[0]}`
+      return { ...operation, revision: { at: Math.max(index, loss.at), state: 'failed', words } }
+    }
     if (parent) return revised(parent.index, false, parent.transaction)
     return top ? revised(top.index, isKept, id) : operation
   })

@@ -41,6 +41,7 @@ test.each([
   [['W:abort T'], 'T1 undone with T'],
   [['W:commit T'], 'T1 committed with T'],
   [['crash:W', { after: 'A aborts' }], 'T1 undone with T'],
+  [['crash:A'], 'T1 lost in A’s crash'],
   [['W:book B'], 'T1 committed provisionally'],
 ])('after %j, the first booking’s row says “%s”', async (steps, words) => {
   const [row] = await columnAfter(nestedTransactions, ['W:book A', ...steps])
