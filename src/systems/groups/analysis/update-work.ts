@@ -72,16 +72,22 @@ function updatesOf(lesson: Lesson): Update[] {
 
 const named = (hosts: readonly string[]): string => fewOrCounted(hosts, 'replicas')
 
+function reportOf({ end }: Update): 'interrupted' | 'failed' | 'sent' | 'OK' {
+  if (!end) return 'interrupted'
+  if (FAILURES.includes(end.after)) return 'failed'
+  return end.after === 'unknown' ? 'sent' : 'OK'
+}
+
 function fateOf(
   { trace }: Lesson,
-  { start, end, applied, handled }: Update,
+  update: Update,
   label: string,
   missing: readonly string[],
 ): Fate {
-  const isFailure = !end || FAILURES.includes(end.after)
+  const { start, applied, handled } = update
+  const report = reportOf(update)
+  const isFailure = report === 'failed' || report === 'interrupted'
   const state = isFailure ? 'failed' : 'done'
-  const success = end?.after === 'unknown' ? 'sent' : 'OK'
-  const report = isFailure ? (end ? 'failed' : 'interrupted') : success
   const lead = {
     failed: `${start.host} reports failure`,
     interrupted: `${start.host} crashes`,
@@ -192,6 +198,10 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
     work.operation(start, until, client, {
       ...head,
       ...fateOf(lesson, update, label, missing),
+      // The client reports before the slowest replica has finished.
+      ...(last.index < until && {
+        waits: [{ at: last.index, words: `${reportOf(update)}, replicas still at work` }],
+      }),
       restsOn: [
         last,
         stated[0]?.at,

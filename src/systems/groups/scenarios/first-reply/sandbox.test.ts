@@ -20,3 +20,9 @@ test('a restarted replica lacks the updates that it had applied', async () => {
   expect(stageAt(99, 'S2')).toEqual(['x = 1', 'has #1'])
   expect(stageAt(150, 'S2')).toEqual(['x = 0', 'lacks #1'])
 })
+
+test('a send has its result as soon as the client reports it', async () => {
+  const { model, operations } = await sandboxRun(firstReply, ['20ms:call:A:send'])
+  const { at } = model.work().decisions.find(({ act }) => act === 'reports OK')
+  expect(operations(model.trace.time(at) / 1e6)).toEqual(['send: OK, replicas still at work'])
+})
