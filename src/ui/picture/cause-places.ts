@@ -48,7 +48,8 @@ function boxOf(
   cause: CauseMark,
 ): Box | undefined {
   const find = (at: number): Box | undefined => {
-    const own = targets.filter((each) => each.record === at)
+    // The edge of the range is not where a bar begins, so a number there would give its cause a wrong time.
+    const own = targets.filter((each) => each.record === at && !each.bar?.beginsEarlier)
     // A crash is drawn on every lane of its machine, and numbered on the first.
     const named = own.find(({ label }) => label === cause.label)
     const target = named ?? own.find(({ label }) => label === own.at(-1)?.label)

@@ -114,6 +114,8 @@ export interface Target {
     readonly owner: string
     readonly end: number
     readonly first?: number | undefined
+    /** It begins before the range that is drawn. */
+    readonly beginsEarlier?: boolean
   }
 }
 

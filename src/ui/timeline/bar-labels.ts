@@ -177,35 +177,82 @@ function labelInRow(plot: Plot, bar: Bar, row: readonly Bar[]): boolean {
   return true
 }
 
+/** Whether two marks belong to one series, as “deliver A1” and “deliver B1” do. */
+const areInSeries = (a: Bar, b: Bar): boolean =>
+  a.label !== b.label && a.label.split(' ')[0] === b.label.split(' ')[0]
+
+/** A mark whose label ends in an ellipsis once `next`, which has no label, has begun. */
+function continued(bar: Bar, next: Bar): Bar {
+  const withEllipsis = (look: Look): Look => ({
+    ...look,
+    forms: formsOf(look).map((form) => (form.endsWith('…') ? form : `${form}, …`)),
+  })
+  return {
+    ...bar,
+    ...withEllipsis(bar),
+    life: { at: bar.life.at, end: Math.max(bar.life.end, next.at) },
+    lookAt: (prefix) => (next.at < prefix ? withEllipsis(bar.lookAt(prefix)) : bar.lookAt(prefix)),
+  }
+}
+
+function placeAround(
+  plot: Plot,
+  bar: Bar,
+  staysAbove: boolean,
+  taken: Iterable<Box>,
+): Box | undefined {
+  const [x, y] = centreOf(bar.box)
+  const away = (bar.box.height + LABEL_HEIGHT) / 2 + 1
+  // In a sandbox, the handle of the user's call lies below its mark.
+  const isCall = !!plot.moment.show.sandbox && bar.tone === 'request'
+  const places = (width: number): Point[] =>
+    [0, width / 2, -width / 2].flatMap((dx): Point[] => {
+      const above: Point = [x + dx, y - away]
+      return staysAbove ? [above] : [above, [x + (isCall ? width / 2 + HANDLE : dx), y + away]]
+    })
+  const signs = [...plot.signs, ...[...taken].map((box) => growBox(box, -2))]
+  return findPlace({ ...plot, signs }, bar, places)
+}
+
+const repeats = (written: Iterable<Bar>, { label, box }: Bar): boolean =>
+  [...written].some((each) => each.label === label && Math.abs(each.box.x - box.x) < REPEAT_GAP)
+
+/** A series with a silent gap would read as another order, so the label before a gap says that more follow. */
+function labelAround(plot: Plot, bars: readonly Bar[], isNearNextRow: boolean): void {
+  const places = new Map<Bar, Box>()
+  const add = (bar: Bar): void => {
+    // Below its row, one label of a series would seem to belong to the next row's.
+    const staysAbove =
+      isNearNextRow && bar.matches.length === 0 && bars.some((each) => areInSeries(each, bar))
+    const place = placeAround(plot, bar, staysAbove, places.values())
+    if (place) return void places.set(bar, place)
+    const previous = [...places.keys()].findLast((each) => areInSeries(each, bar))
+    if (!previous || previous.matches.length > 0 || formsOf(previous)[0]?.endsWith('…')) return
+    places.delete(previous)
+    add(continued(previous, bar))
+  }
+  for (const bar of bars) if (!repeats(places.keys(), bar)) add(bar)
+  for (const [{ life, lookAt, matches }, place] of places)
+    plot.layers.during(life, (sketch, { prefix }) =>
+      writeLabel(sketch, place, { ...lookAt(prefix), matches }),
+    )
+}
+
 /** Labels marks and short bars from above or below, or from the side if the other bars of their `row` are given. */
-export function labelBeside(plot: Plot, bars: readonly Bar[], row?: readonly Bar[]): void {
-  const written: Bar[] = []
+export function labelBeside(
+  plot: Plot,
+  bars: readonly Bar[],
+  row?: readonly Bar[],
+  isNearNextRow = false,
+): void {
   const { model, show, time, prefix: laidOut } = plot.moment
   // A bar that a level's growing axis cuts off is not short. A label beside it would vanish when the axis grows.
   const isCutOff = ({ end }: Bar): boolean =>
     end >= laidOut && time < (levelNamed(model, show.inside)?.to ?? 0)
-  for (const bar of bars.filter((each) => !each.isMinor && !isCutOff(each)).slice(-40)) {
-    const { box, label, matches } = bar
-    if (written.some((each) => each.label === label && Math.abs(each.box.x - box.x) < REPEAT_GAP))
-      continue
-    if (row) {
-      if (labelInRow(plot, bar, row)) written.push(bar)
-      continue
-    }
-    const [x, y] = centreOf(box)
-    const away = (box.height + LABEL_HEIGHT) / 2 + 1
-    // In a sandbox, the handle of the user's call lies below its mark.
-    const isCall = !!plot.moment.show.sandbox && bar.tone === 'request'
-    const places = (width: number): Point[] =>
-      [0, width / 2, -width / 2].flatMap((dx): Point[] => [
-        [x + dx, y - away],
-        [x + (isCall ? width / 2 + HANDLE : dx), y + away],
-      ])
-    const place = findPlace(plot, bar, places)
-    if (!place) continue
-    written.push(bar)
-    plot.layers.during(bar.life, (sketch, { prefix }) =>
-      writeLabel(sketch, place, { ...bar.lookAt(prefix), matches }),
-    )
-  }
+  const wanted = bars.filter((each) => !each.isMinor && !isCutOff(each)).slice(-40)
+  const written: Bar[] = []
+  if (!row) labelAround(plot, wanted, isNearNextRow)
+  else
+    for (const bar of wanted)
+      if (!repeats(written, bar) && labelInRow(plot, bar, row)) written.push(bar)
 }

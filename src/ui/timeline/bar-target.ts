@@ -36,6 +36,11 @@ export function addTarget(plot: Plot, sketch: Sketch, bar: PlacedBar, { prefix }
     description: `${isNamed ? '' : `${owner}: `}${label}, ${times}.`,
     box,
     level: levelOfBar(plot, bar),
-    bar: { owner, end, first: (bar.stages ?? bar.declared) && bar.first },
+    bar: {
+      owner,
+      end,
+      first: (bar.stages ?? bar.declared) && bar.first,
+      beginsEarlier: trace.time(at) < plot.range.from,
+    },
   })
 }

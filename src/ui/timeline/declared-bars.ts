@@ -9,7 +9,7 @@ import {
 import { type Span, untilNext } from '../../analysis/timeline/track.ts'
 import { countWhile } from '../../base/search.ts'
 import type { RecordIndex } from '../../trace/record.ts'
-import type { Box } from '../picture/sketch.ts'
+import { type Box, growBox } from '../picture/sketch.ts'
 import { TONES } from '../picture/tones.ts'
 import { addTarget } from './bar-target.ts'
 import { hasBegun, type Now } from './layers.ts'
@@ -127,6 +127,7 @@ export function drawDeclared(plot: Plot, span: Span, declared: DeclaredBar, plac
   const placed = stretches
     .map((each) => ({ ...each, box: boxOf(each, plot.moment) }))
     .map(withoutPartialNews)
+  plot.signs.push(growBox(boxOf(span, plot.moment), -2))
   let reach = place.left
   layers.during(span, (sketch, now) => {
     const begun = placed

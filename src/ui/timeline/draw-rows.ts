@@ -170,7 +170,8 @@ export function drawRows(
       const least = Math.max(1.7 * LABEL_HEIGHT, model.overview ? bar + LABEL_HEIGHT : 0)
       const row =
         isStacked || height < least ? [...(bars[i] ?? []), ...(marks[i] ?? [])] : undefined
-      labelBeside(plot, around[i]?.filter(isWanted) ?? [], row)
+      const isNearNextRow = !!rows[i + 1]?.node && height < bar + 2 * LABEL_HEIGHT
+      labelBeside(plot, around[i]?.filter(isWanted) ?? [], row, isNearNextRow)
     }
   }
   label(isMarked)

@@ -93,9 +93,18 @@ function withEarlierEvents({ model, step, title }: PictureRun): PictureRun['step
   return { ...step, show: { ...step.show, messagesFrom } }
 }
 
+/** A run may go on after its last frame. The axis doubles once for that, because a longer silence would squeeze the events. */
+function reaching(run: FramedRun, time: number): FramedRun {
+  const { frame, cursor, step, model } = run
+  if (!frame || time <= cursor.time || time > 2 * frame.to) return run
+  const to: Cursor = { time: Math.min(2 * frame.to, model.trace.simulatedNs), ordinal: -1 }
+  return { ...run, frame: { ...frame, to: to.time }, cursor: to, step: { ...step, to } }
+}
+
 /** The run after Fit run. A step may go on for an hour after `time`, so the axis doubles whenever it is full. */
-export function fitted(run: FramedRun, time: number): FramedRun {
-  if (levelOf(run)) return run
+export function fitted(given: FramedRun, { isLive }: Framing, time: number): FramedRun {
+  if (levelOf(given)) return given
+  const run = isLive ? given : reaching(given, time)
   let to = run.frame?.to ?? run.cursor.time
   while (!run.isGrowing && to >= 2 * Math.max(time, NS_PER_MS)) to = Math.ceil(to / 2)
   return { ...run, step: withEarlierEvents(run), frame: { from: 0, to } }

@@ -28,7 +28,7 @@ export interface Plot {
   readonly right: number
   /** The arrows that labels should keep off. */
   readonly arrows: (readonly [from: Point, tip: Point])[]
-  /** The signs of failure, which no label may hide. */
+  /** The signs of failure and the declared bars, which no other label may hide. */
   readonly signs: Box[]
   /** The filled bars, in which a label would leave a hole. */
   readonly filled: Box[]

@@ -304,7 +304,7 @@ export function timelineScenes(): (
     const all = kept(
       runs.map((run) =>
         layout.fitsRun
-          ? fitted(framed(run, layout), run.cursor.time)
+          ? fitted(framed(run, layout), layout, run.cursor.time)
           : paged(framed(run, layout), layout, run.cursor.time),
       ),
       { width, height: height / runs.length },

@@ -60,22 +60,43 @@ function freeFrom(stretches: readonly PlacedStretch[], x: number): number {
   return label ? label.x + label.width + PADDING : (last?.box.x ?? 0)
 }
 
-/** It stands inside its stretch, or after it, or else before it with an arrow. */
+const firstClause = (text: string): string => text.split(/[;:] |, which /)[0] ?? text
+
+/** Where a claim about the stretch at `x` began to hold, which may be in an earlier stretch. */
+function startOf(claim: string, earlier: readonly PlacedStretch[], x: number): number {
+  const lastWithout = earlier.findLastIndex(
+    ({ words }) => !words.some((text) => text === claim || firstClause(text) === claim),
+  )
+  return earlier[lastWithout + 1]?.box.x ?? x
+}
+
+/** It stands inside its stretch, or after it, or else before it with an arrow. An arrow dates its words, so it points only at news. */
 function latestLabel(
   { box, words }: PlacedStretch,
   earlier: readonly PlacedStretch[],
   { name, lastResorts, room }: Labelling,
 ): Label | undefined {
   const size = sizeIn(box)
-  const named = (text: string): string => (name ? `${name} · ${text}` : text)
-  const place = (forms: readonly string[], pointers: readonly string[]): Label | undefined => {
+  const place = (
+    own: readonly string[],
+    named: (text: string) => string,
+    lead: string,
+  ): Label | undefined => {
+    const forms = own.map(named)
     const inside = between(forms, size, box.x, endOf(box))
     if (inside || !room) return inside
-    const after = (own: readonly string[], from = endOf(box)): Label | undefined =>
-      between(own, size, from, room.right)
-    const before = (own: readonly string[], from: number): Label | undefined => {
-      const label = between(own, size, from, box.x)
-      return label && { ...label, x: box.x - PADDING - label.width }
+    const after = (texts: readonly string[], from = endOf(box)): Label | undefined =>
+      between(texts, size, from, room.right)
+    const before = (texts: readonly string[], from: number, to: number): Label | undefined => {
+      const pointers = texts.map((text) => named(`${lead}${text} →`))
+      const label = between(pointers, size, from, to)
+      return label && { ...label, x: to - PADDING - label.width }
+    }
+    const isNews = (text: string): boolean =>
+      box.x - startOf(firstClause(text), earlier, box.x) <= 2 * PADDING
+    const fromItsStart = (text = ''): Label | undefined => {
+      const start = startOf(text, earlier, box.x)
+      return after(forms.slice(-1), start) ?? before(own.slice(-1), room.left, start)
     }
     // After a bar that still grows, a long form would give way to a short one as soon as that fits inside.
     const following = name ? forms : forms.slice(-1)
@@ -84,21 +105,18 @@ function latestLabel(
       (hasRoomAfter
         ? undefined
         : before(
-            pointers.slice(0, -1),
+            own.slice(0, -1).filter(isNews),
             Math.max((room.left + box.x) / 2, freeFrom(earlier, box.x)),
+            box.x,
           )) ??
       after(following) ??
       after(following, box.x) ??
-      before(pointers.slice(-1), room.left)
+      fromItsStart(own.at(-1))
     return outside && { ...outside, isOutside: true }
   }
-  const pointers = words.map((text) => named(`${earlier.length === 0 ? '' : 'then '}${text} →`))
   return (
-    place(words.map(named), pointers) ??
-    place(
-      lastResorts,
-      lastResorts.map((text) => `${text} →`),
-    )
+    place(words, (text) => (name ? `${name} · ${text}` : text), earlier[0] ? 'then ' : '') ??
+    place(lastResorts, (text) => text, '')
   )
 }
 

@@ -131,7 +131,9 @@ function statesOf(
       ...clauseAbout(those('left'), 'has left', 'have left'),
     ].join('; ')
     const forms = [`${name}: ${memberList(hosts)}`, `${name}: ${withRanges(hosts)}`, name]
-    const words = news ? [...forms.map((form) => `${form}; ${news}`), news] : forms.slice(0, -1)
+    const words = news
+      ? [...forms.map((form) => `${form}; ${news}`), news]
+      : [...forms.slice(0, -1), withRanges(hosts)]
     return { at: record, words: those('').length > 0 ? words : [] }
   })
   return end === NONE ? states : [...states, { at: end, words: [] }]

@@ -1,0 +1,93 @@
+// A label or a number on the Timeline claims no other time or order than the run's.
+import { expect, test } from 'vitest'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { signLink } from '../../share/signed.ts'
+import { pageUser } from '../../testing/page/page-user.ts'
+import { placeCauses } from '../picture/cause-places.ts'
+import type { PictureRun } from '../picture/moment.ts'
+import { overlap } from '../picture/sketch.ts'
+import { withCauses } from '../store/pictures/experiment-focus.ts'
+import { pictureRuns } from '../store/pictures/step-focus.ts'
+import { type TimelinePanel, type TimelineScene, timelineScenes } from './scene.ts'
+
+const FIT_RUN = { from: 0, to: 1, fitsRun: true }
+const LAPTOP = { width: 1118, height: 350 }
+
+async function runsAfter(
+  lesson: string,
+  fault: string,
+  time: number,
+): Promise<readonly PictureRun[]> {
+  const { follow, state } = pageUser({ plays: false })
+  const { revision } = libraryDocument(lesson)
+  await follow(signLink(`p.${lesson}@${revision}!do=${fault}!t=${time}!tab=timeline`))
+  return withCauses(state(), pictureRuns(state()))
+}
+
+const sceneOf = (runs: readonly PictureRun[], size = LAPTOP, timeRange = FIT_RUN): TimelineScene =>
+  timelineScenes()(runs, size, { tab: 'timeline', timeRange, unfolded: [] })
+
+const textsOf = ({ sketch }: TimelinePanel) =>
+  sketch.shapes.filter((shape) => shape.type === 'text').sort((a, b) => a.box.x - b.box.x)
+
+function textsInRow(panel: TimelinePanel, row: string): ReturnType<typeof textsOf> {
+  const { y } = panel.rows.find(({ name }) => name === row)
+  return textsOf(panel).filter(({ at, text }) => at[1] === y && text !== row)
+}
+
+test('no arrow dates a commit at the time when a participant hears of it', async () => {
+  const runs = await runsAfter('two-phase-commit', '138ms:crash:P2', 770024659)
+  const [{ model }] = runs
+  for (let width = 350; width <= 1150; width += 50) {
+    const { panels, x } = sceneOf(runs, { ...LAPTOP, width })
+    const tick = x(model.trace.time(model.bars()[0].commitPoint))
+    const labels = textsInRow(panels[0], 'T1')
+    expect(labels.at(-1).text).toMatch(/committed at C|P2 still in doubt/)
+    for (const { text, box } of labels.filter(({ text }) => /committed.*→/.test(text)))
+      expect(box.x + box.width, text).toBeLessThan(tick)
+  }
+})
+
+test('after the sequencer’s crash, the views keep their words and no delivery is silently left out', async () => {
+  const runs = await runsAfter('ordered-multicast', '2.451s:crash:R1', 18620306699)
+  for (let width = 380; width <= 460; width += 10) {
+    const views = textsInRow(sceneOf(runs, { width, height: 290 }).panels[0], 'Replicas')
+    expect(views.map(({ text }) => text).join(), `${width} px`).toMatch(/R1–R5.*R1 is down.*R2–R5/)
+  }
+  const [panel] = sceneOf(runs).panels
+  const readings = panel.rows
+    .filter(({ node }) => node)
+    .map(({ y, height }) =>
+      textsOf(panel)
+        .filter(({ at, text }) => text.startsWith('deliver') && at[1] < y && at[1] > y - height)
+        .flatMap(({ text }) => text.match(/[AB]\d|…/g))
+        .join(''),
+    )
+    .filter(Boolean)
+  expect(readings.length).toBeGreaterThan(2)
+  for (const reading of readings)
+    expect('A1A2B1B2A3B3').toMatch(new RegExp(`${reading.replaceAll('…', '.+')}$`))
+})
+
+test('Fit run reaches the cursor, and a crash before the range has no number', async () => {
+  const runs = await runsAfter('one-machine-image', '3.02s:crash:F1', 13035112000)
+  const [{ causes, model, cursor }] = runs
+  const [whole, command] = [FIT_RUN, null].map((range) => sceneOf(runs, LAPTOP, range))
+  const hasCrash = ({ panels }: TimelineScene): boolean =>
+    placeCauses(panels, causes, model).some(({ cause }) => cause.isFault)
+  expect(whole.range.to).toBeGreaterThan(cursor.time)
+  expect(command.range.from).toBeGreaterThan(3.02e9)
+  expect([whole, command].map(hasCrash)).toEqual([true, false])
+})
+
+test('no label of the first machine covers the group’s bar', async () => {
+  const [panel] = sceneOf(await runsAfter('job-as-a-group', '83ms:crash:W2', 3829481592)).panels
+  const own = textsInRow(panel, 'Job’s group')
+  const stretches = panel.sketch.targets.filter(({ bar }) => bar?.owner === 'Job’s group')
+  expect(stretches).not.toEqual([])
+  expect(
+    textsOf(panel)
+      .filter((each) => !own.includes(each) && stretches.some(({ box }) => overlap(box, each.box)))
+      .map(({ text }) => text),
+  ).toEqual([])
+})
