@@ -31,16 +31,16 @@ test('the keyboard steps by rule, and finds out why one is needed', async ({ app
   for (const key of ['Enter', 'ArrowDown', 'Enter']) await page.keyboard.press(key)
   await expect(app.story).toContainText('Why is rule 2 needed?')
   await expect(app.story).toBeFocused()
-  await expect(affectedRules(page)).toContainText(/Changed: it lacks/)
+  await expect(affectedRules(page)).toContainText(/Rule \d+, changed:/)
   await expect(app.picture.locator('[text-decoration="line-through"]').first()).toBeVisible()
   expect(await app.findings()).toEqual([])
 
   await expect(button(page, 'The same run with the rule')).toBeEnabled()
   await button(page, 'The same run with the rule').press('Enter')
   await expect(button(page, 'The same run without the rule')).toBeFocused()
-  await expect(affectedRules(page)).not.toContainText(/Changed/)
+  await expect(affectedRules(page)).not.toContainText(/, changed:/)
   await page.goBack()
-  await expect(affectedRules(page)).toContainText(/Changed/)
+  await expect(affectedRules(page)).toContainText(/, changed:/)
 })
 
 test('a click on “Why?” needs no menu', async ({ app, page }) => {
@@ -114,5 +114,5 @@ test('an embedded demonstration has its struck words, and so have its saved pict
 
   await page.goto(`./?embed=1${new URL(link).hash}`)
   await expect(app.story).toContainText('Why is rule 2 needed?')
-  await expect(affectedRules(page)).toContainText(/Changed: it lacks/)
+  await expect(affectedRules(page)).toContainText(/Rule \d+, changed:/)
 })

@@ -84,11 +84,35 @@ test('the inspector leads to causes, processes and faults, and Back undoes each'
   await expect(app.story).toContainText('Step 3 of')
 })
 
+test('the picture’s words take no room until they are opened, and follow the step and the tab', async ({
+  app,
+  page,
+}) => {
+  await openStep(app, 'two-phase-commit', 'yes')
+  const words = page.getByRole('region', { name: 'The picture in words' })
+  const heading = app.picture.getByRole('heading', { name: 'The picture in words' })
+  await expect(heading).toBeAttached()
+  await expect(words).toHaveCount(0)
+  await app.more('The picture in words')
+  await expect(
+    words.getByRole('listitem').filter({ hasText: 'YES from P3 reaches C.' }),
+  ).toBeAttached()
+  expect(await app.findings()).toEqual([])
+  await app.tab('Timeline')
+  await expect(words.getByRole('heading')).toHaveText(['Machines', 'Events over time'])
+  const before = await words.textContent()
+  await next(app)
+  await expect(words).not.toHaveText(before)
+  await page.setViewportSize(PHONE)
+  await heading.getByRole('button').click()
+  await expect(words).toHaveCount(0)
+})
+
 test('a link shows what its sender saw', async ({ app, page }) => {
   await openStep(app, 'two-phase-commit', 'forgotten')
   await app.tab('Timeline')
   await button(page, 'Zoom in').click()
-  await app.picture.getByRole('button', { expanded: false }).first().click()
+  await app.picture.locator('.timeline').getByRole('button', { expanded: false }).first().click()
   await card(app, /^Participant P2/).click()
   await choose(page, 'Details')
   await button(app.inspector, 'Why?').click()

@@ -31,9 +31,11 @@ test('a step that shows a sweep settles when the plot is drawn, and invites no s
 }) => {
   await app.open(link)
   expect((await waitUntilSettled(page)).problems).toEqual([])
-  expect(await page.locator(PICTURE).getByLabel(sweep.title).locator('desc').textContent()).toMatch(
-    /\d at .* 0, .*\d at .* 4/,
-  )
+  await page.getByRole('button', { name: 'The picture in words' }).press('Enter')
+  const words = page.getByRole('region', { name: 'The picture in words' })
+  await expect(words.getByRole('heading', { name: sweep.title })).toBeVisible()
+  await expect(words).toContainText(/\d at 0\b.*\d at 4/)
+  await page.getByRole('button', { name: 'The picture in words' }).press('Enter')
   await expect(page.locator(PICTURE).getByRole('button')).toHaveCount(0)
   await page.keyboard.press('i')
   await expect(page.getByRole('group', { name: 'Things to try' })).toBeVisible()

@@ -75,6 +75,7 @@ export const SLOW = [
   'ui/picture/stage/stage.',
   'ui/picture/steady-machines.',
   'ui/picture/trimmed-height.',
+  'ui/picture/words/',
   'ui/presenter/cues.',
   'ui/sandbox/column.',
   'ui/sandbox/resting.',

@@ -16,7 +16,7 @@ const POWER: Readonly<Record<'crash' | 'reboot', Phrases>> = {
 }
 
 /** A label without a phrase is only quoted, because its meaning is unknown here. */
-function linesOf(item: Item, phrases: LessonModel['phrases']): [start: string, end: string] {
+export function linesOf(item: Item, phrases: LessonModel['phrases']): [start: string, end: string] {
   const { type, node, label, train, at, power } = item
   const [start, end] = power
     ? POWER[power]

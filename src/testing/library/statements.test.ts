@@ -9,6 +9,7 @@ import { glossary, libraryDocument } from '../../registry/catalogue.ts'
 import { termFinder } from '../../ui/glossary/find-terms.ts'
 import { faultsIn } from '../experiments/experiment-text.ts'
 import { figureOf } from '../pictures/lesson-run.ts'
+import { wordsOfSketch } from '../pictures/sketch-words.ts'
 import { trial } from '../runs/trial.ts'
 import { panelsOf, runOf, slideOf, textOf } from './lesson-pages.ts'
 import { slideProblems, slidesOf } from './slides.ts'
@@ -58,7 +59,7 @@ describe('optimistic-pages', () => {
       step: { ...run.step, highlight: ['copy of pages 0–4'] },
     }))
     const panels = panelsOf({ runs })
-    const words = panels.map(({ sketch }) => sketch.description).join()
+    const words = panels.map(({ sketch }) => wordsOfSketch(sketch)).join()
     expect(words).toContain('index of pages 0–4')
     expect(words).not.toContain('copy of')
     expect(slideProblems({ ...slide, runs }, panels)).toEqual([])

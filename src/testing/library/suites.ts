@@ -46,6 +46,7 @@ import { testSteadySandbox, testSteadySteps } from './steadiness-tests.ts'
 import { testStory } from './story-tests.ts'
 import { testVerification } from './verification-tests.ts'
 import { testWarnings } from './warning-tests.ts'
+import { testWords } from './words-tests.ts'
 
 type Suite = (document: ScenarioDocument, entry: LibraryEntry) => void
 
@@ -96,6 +97,7 @@ const LESSON_WALKS: readonly Suite[] = [
   testFigures,
   testExplanations,
   testPhonePictures,
+  testWords,
 ]
 
 /** These try shared code with further faults, actions and frames, which no other suite needs. */

@@ -26,7 +26,7 @@ const LAPTOP_PICTURE = { width: 950, height: 620 }
 /** Each paragraph, heading, cell and button ends a line. */
 export const textOf = (markup: string): string =>
   markup
-    .replace(/<\/(p|h\d|li|th|td|button|summary|text|desc)>/g, '\n')
+    .replace(/<\/(p|h\d|li|th|td|button|summary|text)>/g, '\n')
     .replace(/<[^>]*>/g, '')
     .replace(/&[#\w]+;/g, (entity) => ENTITIES[entity])
     .replaceAll('\u00a0', ' ')

@@ -5,6 +5,7 @@ import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { timelineScenes } from '../../ui/timeline/scene.ts'
 import { LessonBar } from '../../ui/transport/lesson-bar.tsx'
 import { pageUser } from '../page/page-user.ts'
+import { wordsOfSketch } from '../pictures/sketch-words.ts'
 
 const BUILD = 'p.whole-system@2~fanOut=parallel!do=0ns:type:W1:make'
 const FINISHED = `${BUILD}!t=3409821253!step=make`
@@ -19,7 +20,8 @@ async function opened(link) {
   const settings = { tab, timeRange, unfolded }
   const size = { width: 950, height: 340 }
   const { range, panels } = timelineScenes()(pictureRuns(user.state()), size, settings)
-  const { targets, description } = panels[0].sketch
+  const { targets } = panels[0].sketch
+  const description = wordsOfSketch(panels[0].sketch)
   const labels = targets.map(({ label }) => label)
   return { from: range.from / 1e9, to: range.to / 1e9, labels, description }
 }
@@ -33,7 +35,7 @@ test('the Wire of a selected transaction shows all its frames, although the inst
 test('the Wire of a finished command shows all its frames, and their collision', async () => {
   const { labels, description } = await opened(WIRE_OF_CAT)
   expect(labels).toEqual(expect.arrayContaining(['LOCATE', 'HERE', 'READ a', 'v1']))
-  expect(description).toBe('9 signals and 1 collision point in view.')
+  expect(description).toMatch(/^9 signals and 1 collision point in view\./)
 })
 
 test('the Wire of a whole build has too many frames to draw, and shows the last', async () => {

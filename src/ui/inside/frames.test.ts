@@ -5,6 +5,7 @@ import { levelOfPacket } from '../../analysis/inside/packet-level.ts'
 import { recordsOf } from '../../analysis/lesson/records.ts'
 import { drawnLevel } from '../../testing/library/frame-levels.ts'
 import { userOf } from '../../testing/page/page-user.ts'
+import { wordsOfSketch } from '../../testing/pictures/sketch-words.ts'
 import { Inspector } from '../inspector/inspector.tsx'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { lookInside } from '../store/inside/entering.ts'
@@ -36,8 +37,8 @@ test('a frame shows the signals of others, also where its axis folds a wait', as
   expect(begun.some(({ time }) => waits.some((wait) => wait.from < time && time < wait.to))).toBe(
     true,
   )
-  const { description } = drawnLevel(model, name, to).panels[0].sketch
-  expect(Number.parseInt(description, 10)).toBeGreaterThanOrEqual(begun.length)
+  const description = wordsOfSketch(drawnLevel(model, name, to).panels[0].sketch)
+  expect(Number(/(\d+) signals/.exec(description)[1])).toBeGreaterThanOrEqual(begun.length)
 })
 
 test('once a message is seen to be lost, its level links to the lesson on that', async () => {

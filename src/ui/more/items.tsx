@@ -11,6 +11,7 @@ import type { Store } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { onlyTab } from '../store/inside/level-here.ts'
 import { linkOf } from '../store/links/link.ts'
+import { useWordsOpen } from '../store/pictures/words-open.ts'
 import { hasWire, hasWireTab } from '../store/runs/on-screen.ts'
 import { draftOf, isRound, showsCode } from '../store/scenario.ts'
 import { startAnnotating } from '../store/story/annotating.ts'
@@ -50,6 +51,7 @@ function runItems(state: Store): Item[] {
     ['Results and state', () => state.setPane('run')],
     showsTabs && hasWire(state) && !hasWireTab(state) && ['Wire', () => state.setTab('wire')],
     ['List of events', () => state.setPane('events')],
+    state.mode.kind !== 'map' && ['The picture in words', () => useWordsOpen.setState(true, true)],
     ['Why this event?', () => state.setPane('why')],
     !presenting && ['Notes', () => state.setPane('about')],
   ]

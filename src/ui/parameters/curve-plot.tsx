@@ -5,7 +5,13 @@ import type { MetricSpec, NumberParameter } from '../../document/document.ts'
 import { curveValues } from '../../lab/parameter-curve.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { useSize } from '../controls/use-size.ts'
-import { pointBefore, pointsInOrder, resultWords, settingWords } from './card-words.ts'
+import {
+  failureWords,
+  pointBefore,
+  pointsInOrder,
+  resultWords,
+  settingWords,
+} from './card-words.ts'
 import { HEIGHT_EM, labelsOf, type Mark } from './curve-labels.ts'
 import type { Curve } from './curve-runs.ts'
 
@@ -84,6 +90,27 @@ function Point({ mark, em }: { mark: Mark; em: number }): ReactElement | null {
   )
 }
 
+/** The curve's points as a list, for screen readers. */
+function CurveWords(
+  props: Pick<CurveProps, 'curve' | 'metric'> & { name: string; marks: readonly Mark[] },
+): ReactElement {
+  const { curve, metric, name, marks } = props
+  return (
+    <div className="aside">
+      <p>{`The curve in words. ${name}:`}</p>
+      <ul>
+        {marks.map(({ point, role }) => {
+          const [failure] = point.failures
+          const when = role === 'now' || role === 'before' ? ` (${role})` : ''
+          const result = `${resultWords(point, metric)} at ${settingWords(curve.parameter, point.value)}`
+          const fault = failure ? `. ${failureWords(curve, failure)[0]}` : ''
+          return <li key={String(point.value)}>{result + when + fault}</li>
+        })}
+      </ul>
+    </div>
+  )
+}
+
 export function CurvePlot(
   props: CurveProps & { readonly parameter: NumberParameter },
 ): ReactElement {
@@ -107,13 +134,9 @@ export function CurvePlot(
     const [nearest] = marks.toSorted((a, b) => distance(a) - distance(b))
     if (nearest) onSelect(nearest.point.value)
   }
-  const results = marks.map(
-    ({ point }) => `${resultWords(point, metric)} at ${settingWords(parameter, point.value)}`,
-  )
   return (
     <div className="curve-plot" ref={box}>
-      {/* biome-ignore lint/a11y/useKeyWithClickEvents: the slider does the same */}
-      <svg role="img" aria-label={`${metric.label}: ${results.join('; ')}`} onClick={select}>
+      <svg aria-hidden="true" onClick={select}>
         <path className="curve-axis" d={`M${INSET} ${axisY(em)}H${width - INSET}`} />
         <path className="curve-axis" d={`M${ordered[0]?.x} ${ordered[0]?.y}V${axisY(em)}`} />
         <g className="card-rival">
@@ -136,6 +159,10 @@ export function CurvePlot(
           <Point key={String(mark.point.value)} mark={mark} em={em} />
         ))}
       </svg>
+      <CurveWords {...{ curve, metric }} name={metric.label} marks={marks} />
+      {rival ? (
+        <CurveWords curve={rival} metric={metric} name="The second run" marks={rivals} />
+      ) : null}
     </div>
   )
 }

@@ -10,6 +10,7 @@ import type { PictureRun, PictureStep } from './moment.ts'
 import { Passages } from './passages.tsx'
 import { AT_REST, type Panel, type PictureSize, scaleFor, sceneOf, type View } from './scene.ts'
 import { Shapes } from './shapes.tsx'
+import { useShownPanels } from './shown-panels.ts'
 import { type Picked, type PictureSelection, Targets } from './targets.tsx'
 import { useSliding } from './use-sliding.ts'
 
@@ -29,12 +30,6 @@ export interface PictureProps {
 
 const KeptShapes = memo(Shapes)
 
-/** A still picture has no buttons to name a read-only run’s events, so the description of their panel does. */
-function descriptionOf({ sketch, comparedRun }: Panel, runs: readonly PictureRun[]): string {
-  if (sketch.description || !runs[comparedRun - 1]?.isReadOnly) return sketch.description
-  return sketch.targets.flatMap(({ list, description }) => (list ? [] : description)).join(' ')
-}
-
 export function LessonSvg({
   runs,
   step,
@@ -45,11 +40,14 @@ export function LessonSvg({
   size,
   view,
   enlargement,
+  describe,
   scale = scaleFor(size),
 }: PictureProps & {
   readonly size: PictureSize
   readonly view?: View
   readonly enlargement?: Enlargement | null | undefined
+  /** Gives a picture that leaves the page its alternative text. */
+  readonly describe?: (panels: readonly Panel[]) => string
 }): ReactElement {
   const [layOut] = useState(() => keepLast(sceneOf))
   const inner = sizeBeforeZoom(size, scale)
@@ -61,6 +59,7 @@ export function LessonSvg({
     .find((name) => !/^(sequence|topology|plot:.*)$/.test(name))
   const panels = layOut(runs, step, inner, { ...(view ?? AT_REST), event })
   const ref = useSliding(runs, panels, JSON.stringify([size, view]))
+  useShownPanels(ref, panels)
   const draw = (panel: Panel, key: number): ReactElement => (
     // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: an SVG group is not interactive
     <g
@@ -68,12 +67,8 @@ export function LessonSvg({
       role="graphics-object"
       aria-label={panel.name}
       data-stage={panel.sketch.isStage ? '' : undefined}
-      tabIndex={
-        onPick && panel.sketch.description && panel.sketch.targets.length === 0 ? 0 : undefined
-      }
       transform={`translate(${panel.x} ${panel.y}) scale(${panel.scale})`}
     >
-      <desc>{descriptionOf(panel, runs)}</desc>
       <KeptShapes
         sketch={
           onPick
@@ -105,6 +100,7 @@ export function LessonSvg({
       data-highlights={JSON.stringify(runs.flatMap((run) => (run.step ?? step)?.highlight ?? []))}
       data-unknown-figure={unknown}
     >
+      {describe ? <desc>{describe(panels)}</desc> : null}
       <rect width={width} height={height} fill="var(--surface)" />
       {panels.map(draw)}
       <CauseMarks panels={panels} runs={runs} />

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { buildLessonModel } from '../../analysis/lesson/build.ts'
 import { cursorAt } from '../../analysis/lesson/position.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
+import { wordsOfSketch } from '../../testing/pictures/sketch-words.ts'
 import { exchange, trial } from '../../testing/runs/trial.ts'
 import { FIGURES } from '../../testing/samples/lesson-figures.ts'
 import { loadLessonModel } from './load-model.ts'
@@ -189,7 +190,7 @@ test.each(FIGURES)('$title: is legible, described and can be highlighted', (figu
     )
     expect(panels.flatMap(problems)).toEqual([])
     expect(highlighted(panels)).toContain('T2')
-    expect(panels.at(-1).sketch.description).toContain('T2')
+    expect(wordsOfSketch(panels.at(-1).sketch)).toContain('T2')
   }
 })
 

@@ -2,6 +2,7 @@
 
 import type { Tone } from '../../analysis/lesson/figure.ts'
 import { clamp } from '../../base/arithmetic.ts'
+import type { Drawn } from './drawn.ts'
 import type { PictureRun, Range } from './moment.ts'
 import { fitText, monoWidth, textWidth } from './text.ts'
 import type { TimeScale } from './time-scale.ts'
@@ -210,8 +211,8 @@ export class Sketch {
   readonly highlights: { readonly matches: Matches; readonly box: Box }[] = []
   /** The event to which a shape belongs, and where that event begins. */
   readonly events = new Map<Shape, { readonly record: number; readonly x: number }>()
-  /** For screen readers: what the targets do not say. */
-  description = ''
+  /** It refers to whole models, so it stays out of a sketch that is compared or stored as data. */
+  readonly #drawn: Drawn[] = []
   /** Whether a figure leaves out rows or columns, or a diagram lacks the room for a label. */
   isPartial = false
   /** The part of a wrapped range that it draws. */
@@ -226,6 +227,16 @@ export class Sketch {
   constructor(width: number, height: number) {
     this.width = width
     this.height = height
+  }
+
+  /** What the picture's words are made from. */
+  get drawn(): Drawn[] {
+    return this.#drawn
+  }
+
+  /** Adds a sentence to the picture's words. */
+  say(text: string): void {
+    this.#drawn.push({ type: 'sentence', text })
   }
 
   get isTruncated(): boolean {

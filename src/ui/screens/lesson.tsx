@@ -25,6 +25,7 @@ import {
 } from '../story/system-panels.tsx'
 import { LessonBar } from '../transport/lesson-bar.tsx'
 import { Picture } from '../viewer/picture.tsx'
+import { WithWords } from '../viewer/picture-words.tsx'
 import { declaredShare, phoneGrowth, SESSION_GROWTH } from '../viewer/stage-share.ts'
 import { TabDescription, Tabs } from '../viewer/tabs.tsx'
 import { usePointerActivity, usePresentation } from './use-presentation.ts'
@@ -117,7 +118,9 @@ export function Lesson(): ReactElement {
         {isMap ? (
           <MapPicture />
         ) : hasDocument ? (
-          <Picture />
+          <WithWords>
+            <Picture />
+          </WithWords>
         ) : (
           <p className="picture-wait">The run appears when the code has no errors.</p>
         )}

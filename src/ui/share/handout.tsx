@@ -8,6 +8,7 @@ import { Paragraphs } from '../controls/paragraphs.tsx'
 import { drawsRules } from '../picture/draws-rules.ts'
 import { legibleSize } from '../picture/legible-height.ts'
 import { LessonSvg } from '../picture/lesson-svg.tsx'
+import { plainWords } from '../picture/words/words.ts'
 import type { AppState } from '../store/app-state.ts'
 import { linkOf } from '../store/links/link.ts'
 import { loadPlotsHere, pictureRuns } from '../store/pictures/step-focus.ts'
@@ -215,7 +216,7 @@ function Picture({ state }: At): ReactElement | null {
   if (runs.length === 0) return null
   const isNarrow = isRound(state) && runs[0]?.model.stage?.figure !== undefined
   const size = isNarrow ? legibleSize(runs, NARROW_PICTURE) : PICTURE
-  const picture = <LessonSvg runs={withCharts(state, runs)} size={size} />
+  const picture = <LessonSvg runs={withCharts(state, runs)} size={size} describe={plainWords} />
   return drawsRules(runs) ? <div className="handout-rules">{picture}</div> : picture
 }
 

@@ -5,6 +5,7 @@ import { createRoot } from 'react-dom/client'
 import { instantsNote, lineText, RESULT_WORDS } from '../../what-if/results/window-list.ts'
 import { LessonSvg } from '../picture/lesson-svg.tsx'
 import { loadLessonModel } from '../picture/load-model.ts'
+import { plainWords } from '../picture/words/words.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 import { isMapping, mapLines, showsMap } from '../store/changes/what-if.ts'
 import { withCauses } from '../store/pictures/experiment-focus.ts'
@@ -32,7 +33,14 @@ async function diagramOf(state: AppState, run: RunView): Promise<Element> {
   await loadPlotsHere(state)
   const runs = withCauses(state, pictureRuns(state))
   const size = { ...SIZE, height: SIZE.height * (state.other ? runs.length : 1) }
-  return renderOffPage(<LessonSvg runs={runs} size={size} event={state.chosenEvent ?? undefined} />)
+  return renderOffPage(
+    <LessonSvg
+      runs={runs}
+      size={size}
+      event={state.chosenEvent ?? undefined}
+      describe={plainWords}
+    />,
+  )
 }
 
 /** The list beside the map explains its numbers, so the file needs it too. */

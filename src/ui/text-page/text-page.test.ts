@@ -31,7 +31,11 @@ test('a page of text says all that its lesson says, folds the answers, and repea
   expect(words).not.toContain(plain(document.story.find((step) => step.try).try))
   expect(markup.match(/(?<=<dt>)\w+/g)).toEqual(['Coordinator'])
 
-  const unfolded = plain(markup.replace(/<details.*?<\/details>/gs, ''))
+  const unfolded = plain(
+    markup
+      .replace(/<details class="words".*?<\/details>/gs, '')
+      .replace(/<details.*?<\/details>/gs, ''),
+  )
   for (const { id, question, because } of document.predictions) {
     const { note } = document.story.find(({ ask }) => ask === id)
     expect([question, because, note].map((text) => unfolded.includes(plain(text)))).toEqual([
@@ -40,6 +44,11 @@ test('a page of text says all that its lesson says, folds the answers, and repea
       false,
     ])
   }
+
+  const inWords = markup.match(/<details class="words".*?<\/details>/gs)
+  expect(inWords).toHaveLength(markup.match(/<figure/g).length)
+  expect(inWords.join()).toContain('<li>C sends PREPARE to P1.</li>')
+  expect(inWords.join().length).toBeLessThan(markup.length / 11)
 
   // The takeaway highlights another part of that step's picture.
   const [takeaway] = markup.match(/<h2 id="takeaway">.*?<\/section>/s)

@@ -96,7 +96,9 @@ export function drawArrows(
 }
 
 /** Arrows without heads, many to a path, for a crowd or for routine traffic. */
-export function drawLines({ layers }: Plot, arrows: readonly Arrow[], paint: Paint): void {
+export function drawLines(plot: Plot, arrows: readonly Arrow[], paint: Paint): void {
+  const { layers } = plot
+  plot.sketch.drawn.push({ type: 'lines', arrows })
   layers.batches(arrows, (sketch, now, begun) =>
     sketch.path(begun.flatMap((arrow) => arrow.raysAt(now).map(pathOf)).join(''), {
       weight: 1,
@@ -111,6 +113,7 @@ export function addTarget(plot: Plot, arrow: Arrow, label?: Box): void {
   const { item, rays } = arrow
   const { line, tip } = rays[0] as Ray
   for (const ray of rays) plot.sketch.tips.set(ray.at, ray.tip)
+  plot.sketch.drawn.push({ type: 'arrow', item })
   plot.layers.during(arrow, (sketch, { prefix }) =>
     sketch.targets.push({
       type: 'message',

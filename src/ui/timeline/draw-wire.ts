@@ -131,7 +131,9 @@ function drawSignals(
     .filter(({ time }) => time >= past.from && time <= past.to)
   plot.signs.push(...meets.map(({ time, metre }) => boxAround([x(time), y(metre)], 12, 12)))
 
-  sketch.description = `${count(drawn.length, 'signal')} and ${count(meets.length, 'collision point')} in view.`
+  sketch.say(
+    `${count(drawn.length, 'signal')} and ${count(meets.length, 'collision point')} in view`,
+  )
   return () => {
     for (const { time, metre } of meets) sketch.cross([x(time), y(metre)])
     for (const { time, metre } of level && meets.length > 1 ? [] : meets.slice(-4))

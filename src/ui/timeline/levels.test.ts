@@ -8,6 +8,7 @@ import { captionAt } from '../../systems/shell/analysis/captions.ts'
 import { transactionsOf } from '../../systems/shell/analysis/transactions.ts'
 import { labelProblems } from '../../testing/audit/labels.ts'
 import { checkFrames, checkLevel, drawnLevel } from '../../testing/library/frame-levels.ts'
+import { wordsOfSketch } from '../../testing/pictures/sketch-words.ts'
 import { trial } from '../../testing/runs/trial.ts'
 import { at, typed } from '../../testing/shell/session.ts'
 import { loadLessonModel } from '../picture/load-model.ts'
@@ -164,7 +165,7 @@ test('a frame’s collisions have room, stay in view under zoom, and are told on
     .filter(({ bar }) => bar.owner === 'W1')
     .map(({ record }) => build.trace.time(record))
   expect(scene.x(second) - scene.x(first)).toBeGreaterThan(150)
-  expect(scene.panels[0].sketch.description).toContain('2 collision points')
+  expect(wordsOfSketch(scene.panels[0].sketch)).toContain('2 collision points')
   const store = createStore(() => ({ timeRange: null }))
   drawnTimeline.set(store, { ...scene, cursor: level.to, end: level.to, isOver: true })
   zoomTimeline(store, 2)

@@ -84,7 +84,7 @@ function drawFold(
     bold: true,
     anchor: 'middle',
   })
-  sketch.description += `The axis skips ${roughLength(to - from)}. `
+  sketch.say(`The axis skips ${roughLength(to - from)}`)
 }
 
 /** The axis shows the run's own clock, as the playback bar does, or else the time since `origin`. */
@@ -193,7 +193,7 @@ export function findPlace(
 
 /** Says why no events are drawn. */
 export function drawNote(plot: Plot, label: string, bottom: number): void {
-  plot.sketch.description = `${label}.`
+  plot.sketch.say(label)
   placeLabel(plot, { label, tone: 'muted' }, () =>
     [1, 2, 3].map((line) => [plot.right, bottom - line * LABEL_HEIGHT + 9]),
   )

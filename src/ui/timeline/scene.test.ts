@@ -5,6 +5,7 @@ import { tapEventsOf } from '../../analysis/wire/tap-events.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { parseFault } from '../../search/mutants.ts'
 import { slidesOf } from '../../testing/library/slides.ts'
+import { wordsOfSketch } from '../../testing/pictures/sketch-words.ts'
 import { exchange, records, room, trial } from '../../testing/runs/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { loadLessonModel } from '../picture/load-model.ts'
@@ -228,7 +229,7 @@ test('an idle gap is folded and labelled, and so is a timeout that would squeeze
   const skipped = async (id, from, to) => {
     const model = await loadLessonModel(trial(libraryDocument(id)))
     const runs = [{ model, cursor: at(to), step: { first: at(from), to: at(to) } }]
-    return timelineScenes()(runs, SIZE, FITTED).panels[0].sketch.description
+    return wordsOfSketch(timelineScenes()(runs, SIZE, FITTED).panels[0].sketch)
   }
   expect(await skipped('ordered-multicast', 20, 35)).toMatch(/The axis skips [\d.]+ ms/)
   expect(await skipped('lost-reply', 0, 110)).toMatch(/^The axis skips 98 ms/)

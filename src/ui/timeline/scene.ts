@@ -276,7 +276,6 @@ function joined({ sketch: whole }: Plot, layers: TimelinePanel['layers'], { pref
   }
   for (const [record, tip] of whole.tips) if (record < prefix) sketch.tips.set(record, tip)
   sketch.signs.push(...whole.signs)
-  sketch.description = whole.description
   // The arrow keys then go through the events in the order of time.
   sketch.targets.sort((a, b) => (a.record ?? 0) - (b.record ?? 0))
   return sketch
@@ -323,6 +322,8 @@ export function timelineScenes(): (
           : [],
       )
       sketch.rows = [...sketch.rows, ...rows.filter((row) => row.members).flatMap(levelsOfMembers)]
+      const moment = { model: plot.moment.model, prefix: now.prefix }
+      sketch.drawn.push({ type: 'timeline', moment, rows, whole: plot.sketch })
       for (const cause of causes) anchor(cause, sketch, plot, rows, now)
       const name = [title, isWire ? 'Signals on the cable' : 'Events over time']
         .filter(Boolean)

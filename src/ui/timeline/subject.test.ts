@@ -5,6 +5,7 @@ import { libraryDocument } from '../../registry/catalogue.ts'
 import { signLink } from '../../share/signed.ts'
 import { wireLabels } from '../../testing/library/wire-labels.ts'
 import { pageUser, userOf } from '../../testing/page/page-user.ts'
+import { wordsOfSketch } from '../../testing/pictures/sketch-words.ts'
 import { linkOf } from '../store/links/link.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { withAuthorsRows } from './authored-runs.ts'
@@ -40,7 +41,7 @@ test('a link keeps Fit run, which ends with the step, and a released link keeps 
   await follow(signLink(`${link}!fit=run`))
   const { range, panels } = timelineOf(state())
   expect([range.from, range.to / state().cursor.time]).toEqual([0, expect.closeTo(1, 1)])
-  expect(panels[0].sketch.description).toContain('The axis skips')
+  expect(wordsOfSketch(panels[0].sketch)).toContain('The axis skips')
   expect(linkOf(state())).toContain('!fit=run')
 })
 

@@ -13,6 +13,7 @@ import { LaneGestures } from '../act/lane-gestures.tsx'
 import { CauseMarks } from '../picture/cause-marks.tsx'
 import type { PictureProps } from '../picture/lesson-svg.tsx'
 import { Shapes } from '../picture/shapes.tsx'
+import { useShownPanels } from '../picture/shown-panels.ts'
 import { Targets } from '../picture/targets.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { endOnScreen } from '../store/runs/on-screen.ts'
@@ -89,6 +90,7 @@ export function TimelineSvg({
   const pick = usePicking(scene, { selection, onPick })
   const ref = useRef<SVGSVGElement>(null)
   useSlide(ref, scene, !!scene.playhead)
+  useShownPanels(ref, panels)
   const seek = ({ target, currentTarget, clientX, defaultPrevented }: MouseEvent): void => {
     const place = (clientX - currentTarget.getBoundingClientRect().left) / scale
     if (place < left || defaultPrevented || (target as Element).closest('[role="button"]')) return
@@ -121,7 +123,6 @@ export function TimelineSvg({
             aria-label={panel.name}
             transform={`translate(0 ${panel.y})`}
           >
-            <desc>{panel.sketch.description}</desc>
             {shapesOf(panel.layers.slice(0, panel.background))}
             <g>
               <g className="timeline-events">{shapesOf(panel.layers.slice(panel.background))}</g>

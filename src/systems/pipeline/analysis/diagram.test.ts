@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { diagramsOf } from '../../../testing/library/drawn-diagram.ts'
 import { panelsOf, slideOf } from '../../../testing/library/lesson-pages.ts'
 import { figureOf } from '../../../testing/pictures/lesson-run.ts'
+import { wordsOfSketch } from '../../../testing/pictures/sketch-words.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { pipeline } from '../scenarios/pipeline/document.ts'
 
@@ -26,5 +27,5 @@ test('A waits for the ACK of record #8 until format has taken #4', async () => {
   expect(drawn.map(({ item }) => item.label).join(', ')).toBe(
     'RECORD #6, ACK, RECORD #7, ACK, waiting, RECORD #8, ACK',
   )
-  expect(panelsOf(slide)[0].sketch.description).toContain('#5 #6 #7 #8')
+  expect(wordsOfSketch(panelsOf(slide)[0].sketch)).toContain('#5, #6, #7, #8')
 })

@@ -1,7 +1,7 @@
 /** Bar charts. */
 
 import { scaleLinear } from 'd3-scale'
-import type { Bars, Marker } from '../../../analysis/lesson/figure.ts'
+import type { Bars } from '../../../analysis/lesson/figure.ts'
 import { brief, figure } from '../../../analysis/wording/numbers.ts'
 import { sum } from '../../../base/arithmetic.ts'
 import { centreOf } from '../sketch.ts'
@@ -79,12 +79,5 @@ export function drawBars(whole: Canvas, bars: Bars): void {
     drawMarker(canvas, marker, [x, y(rows.length - 0.5)], [x, y(-0.5)])
   }
   noteOmitted(canvas, rows.length, bars.rows.length, 'rows')
-  const partsOf = ({ parts }: Row): string[] =>
-    parts.flatMap(({ text, label = text, value }) => (label ? [`${label} ${short(value)}`] : []))
-  sketch.description = [
-    ...rows.map((row) => [`${row.label}: ${textOf(row)}`, ...partsOf(row)].join(', ')),
-    ...markers.map(describe),
-  ].join('. ')
+  sketch.drawn.push({ ...bars, rows })
 }
-
-export const describe = ({ label, at }: Marker): string => `${label} at ${short(at)}`

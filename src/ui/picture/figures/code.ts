@@ -73,11 +73,7 @@ export function drawCode(
     }
     drawBox(canvas, `variable ${i}`, place, value, matchesFor(canvas, value))
   })
-  sketch.description = [
-    lines.map((line) => chipText(line).trim()).join('; '),
-    ...shown.map(({ label, line }) => `${label} is at line ${line + 1}`),
-    ...values.map(({ text }) => text),
-  ].join('. ')
+  sketch.drawn.push({ type: 'code', lines, markers, variables })
 }
 
 function drawLines(

@@ -1,5 +1,5 @@
 /** Labelled arrows between boxes. They curve around other boxes and around each other. */
-import { type Edge, EVERYONE } from '../../../analysis/lesson/figure.ts'
+import type { Edge } from '../../../analysis/lesson/figure.ts'
 import { drawFailure } from '../failures.ts'
 import {
   along,
@@ -167,7 +167,7 @@ const idOf = ({ edge: { from, to, live }, isBranch }: Route): string =>
     : `edge ${from} ${to}${isBranch ? ' branch' : ''}`
 
 /** The message reached its receiver, so its sign touches the receiver's edge. */
-const isRefused = ({ live }: Edge): boolean => live?.state === 'refused'
+export const isRefused = ({ live }: Edge): boolean => live?.state === 'refused'
 
 export function drawRoutes({ sketch, highlights, live }: Canvas, routes: readonly Route[]): void {
   for (const route of routes) {
@@ -268,20 +268,3 @@ export function labelRoutes(
     })
   return placed.every(Boolean)
 }
-
-function fateOf(edge: Edge): string {
-  if (isRefused(edge)) return ' (refused)'
-  return edge.cut ? ' (cut off)' : edge.lost ? ' (lost)' : edge.moving ? ' (in transit)' : ''
-}
-
-export const describeRoutes = (
-  routes: readonly Route[],
-  nodes: ReadonlyMap<string, Placed>,
-): string =>
-  routes
-    .filter(({ isBranch }) => !isBranch)
-    .map(
-      ({ owner, edge }) =>
-        `${owner} to ${edge.to === EVERYONE ? 'everyone' : nodes.get(edge.to)?.name}${edge.label ? `: ${edge.label}` : ''}${fateOf(edge)}. `,
-    )
-    .join('')

@@ -14,14 +14,7 @@ import {
   matchesFor,
   TEXT,
 } from './boxes.ts'
-import {
-  describeRoutes,
-  drawRoutes,
-  labelRoutes,
-  type Placed,
-  routesOf,
-  straight,
-} from './edges.ts'
+import { drawRoutes, labelRoutes, type Placed, routesOf, straight } from './edges.ts'
 import { timeScaleOfEvents } from './event-instants.ts'
 import { type Canvas, drawRowLabel } from './parts.ts'
 
@@ -108,23 +101,13 @@ export function drawEvents(canvas: Canvas, figure: Events): void {
   }
   if (!drawRun(canvas, figure, frame, borders) && !canvas.lacks(Number.POSITIVE_INFINITY, 0))
     sketch.problems.push('no room for a label among the events')
-  sketch.description += [...cuts.map((cut) => describeCut(figure, cut)), ...notes.map(chipText)]
-    .map((sentence) => `${sentence}. `)
-    .join('')
+  sketch.drawn.push(figure)
 }
 
 type Cut = NonNullable<Events['cuts']>[number]
 
 const nameOf = ({ text, label }: Event): string =>
   [text, label].filter(Boolean).join(' ') || 'event'
-
-function describeCut({ lanes, events }: Events, { label, at, shade }: Cut): string {
-  const inside = events.filter((event) => {
-    const place = at[lanes.indexOf(event.lane)] ?? Number.NaN
-    return shade === 'after' ? event.at > place : event.at <= place
-  })
-  return `${label}: ${inside.map(nameOf).join(', ') || 'no events'}`
-}
 
 /** A shaded side is named at its wider end. */
 function isLabelledBelow({ at, shade }: Cut): boolean {
@@ -176,11 +159,6 @@ function drawCuts(canvas: Canvas, { cuts = [] }: Events, { left, right, x, y }: 
 
 const isCrossed = (box: Box, lines: readonly (readonly Point[])[]): boolean =>
   lines.some((points) => points.some((point) => overlap(growBox(box, -2), boxAround(point, 4, 8))))
-
-function describeLane({ events }: Events, lane: string): string {
-  const own = events.filter((each) => each.lane === lane)
-  return `${lane}: ${own.map(nameOf).join(', ')}. `
-}
 
 type PlacedEvent = Placed & { readonly event: Event; readonly lane: number }
 
@@ -267,8 +245,6 @@ function drawRun(
       if (!isCrossed(place, [...arrows, ...borders])) sketch.shapes.splice(first, 1)
       return true
     })
-  sketch.description =
-    lanes.map((lane) => describeLane(figure, lane)).join('') + describeRoutes(routes, nodes)
   const lines = lanes.map((_, i) => ({ x: 0, y: y(i), width: right, height: 1 }))
   return labelRoutes(canvas, routes, [...boxes, ...lines]) && labelled.every(Boolean)
 }

@@ -5,6 +5,7 @@ import { planPlot, plotRequests } from '../../../lab/plot-plan.ts'
 import { keyOf } from '../../../lab/run-request.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { slideProblems } from '../../../testing/library/slides.ts'
+import { wordsOfSketch } from '../../../testing/pictures/sketch-words.ts'
 import { exchange, trial } from '../../../testing/runs/trial.ts'
 import { FIGURES } from '../../../testing/samples/lesson-figures.ts'
 import { sceneOf } from '../scene.ts'
@@ -138,8 +139,8 @@ test('a wide figure takes the width that its neighbour can spare', () => {
 
 test('a diagram of events says which lie before a cut, and which messages have not arrived', () => {
   const [{ sketch }] = sceneWith([sample('A cut')])
-  expect(sketch.description).toContain(
-    'T1 to T2: $10. T2 to T3, not arrived. snapshot: a 1, event.',
+  expect(wordsOfSketch(sketch)).toContain(
+    'Arrow from a 1 on T1 to c 2 on T2: $10. Arrow from event 1 on T2 to T3, where it has not arrived (dashed). The region “snapshot” covers: up to a 1 on T1; up to event 1 on T2; nothing on T3.',
   )
 })
 
@@ -153,7 +154,9 @@ test('a ring places identifiers clockwise from the top, and keys outside their n
   expect(bottom[1] - right[1]).toBeCloseTo(radius)
   expect(top[1]).toBeLessThan(right[1] - radius)
   expect(below[1]).toBeGreaterThan(bottom[1])
-  expect(sketch.description).toContain('Clockwise: T2, N4, K8, N8, N12. N4 to N8: +4.')
+  expect(wordsOfSketch(sketch)).toContain(
+    'Clockwise: T2, N4, K8, N8, N12. A thick arc runs clockwise from 12 to 4. Arrow from N4 to N8: +4.',
+  )
 })
 
 test.each([
@@ -165,11 +168,15 @@ test.each([
     const edges = [{ from: 'N0', to: 'N1', [flag]: isSet }]
     const [{ sketch }] = sceneWith([{ type: 'graph', title: 'Message', nodes, edges }])
     const [shaft, head] = sketch.shapes.filter(({ id }) => id === 'edge N0 N1')
-    return { dashed: shaft.dashed, tip: Number.parseFloat(head.d.slice(1)), ...sketch }
+    return {
+      dashed: shaft.dashed,
+      tip: Number.parseFloat(head.d.slice(1)),
+      words: wordsOfSketch(sketch),
+    }
   })
   expect(Boolean(short.dashed)).toBe(flag === 'moving')
   expect(short.tip).toBeLessThan(delivered.tip - 20)
-  expect(short.description).toContain(`N0 to N1 (${words})`)
+  expect(short.words).toContain(`N0 to N1 (${words})`)
 })
 
 test.each(['table', 'slots'])(

@@ -103,7 +103,7 @@ function attempt(
   if (moment.grows && !isLast && scale > 1 && sketch.isTruncated) return undefined
   live.finish()
   sketch.isPartial = omitted.length > 0
-  if (note) sketch.description += ` Shown: ${omitted.join(', ')}.`
+  if (note) sketch.say(`Shown: ${omitted.join(', ')}`)
   return sketch
 }
 

@@ -11,7 +11,7 @@ import {
   NOTE,
   widthOf,
 } from './boxes.ts'
-import { describeRoutes, drawRoutes, LOOP, labelRoutes, routesOf } from './edges.ts'
+import { drawRoutes, LOOP, labelRoutes, routesOf } from './edges.ts'
 import type { Canvas } from './parts.ts'
 
 type Node = Graph['nodes'][number]
@@ -162,7 +162,6 @@ function drawOutline({ sketch }: Canvas, label: string, boxes: readonly Box[]): 
   const outline = growBox({ x, y, width, height }, OUTLINE)
   sketch.rect(outline, { stroke: 'edge', dashed: true }, 12)
   sketch.text([x + width / 2, y + OUTLINE], label, { size: 16, bold: true, anchor: 'middle' })
-  sketch.description += `${label}. `
   return [outline]
 }
 
@@ -224,14 +223,13 @@ export function drawGraph(canvas: Canvas, graph: Graph): void {
     const [x, y] = centreOf(node.box)
     if (node.note && !live.machineOf(node.id))
       live.placeList(node.note, [x, y + 10], NOTE, node.name)
-    sketch.description += `${[node.name, node.note, node.who?.join(', ')].filter(Boolean).join(': ')}. `
   }
   for (const note of notes) {
     drawCaption(canvas, note.id, note.place, note)
     live.placeList(note.who.join(', '), centreOf(note.place), NOTE + 1)
   }
   if (!labelRoutes(canvas, routes, boxes)) canvas.lacks(Number.POSITIVE_INFINITY, 0)
-  sketch.description += describeRoutes(routes, byId) + captions.map(({ text }) => text).join('. ')
+  sketch.drawn.push(graph)
 }
 
 /** Whether there is too little room for an arrow between two boxes. */

@@ -14,7 +14,6 @@ import {
   widthOf,
 } from './boxes.ts'
 import {
-  describeRoutes,
   drawRoutes,
   labelRoutes,
   type Placed,
@@ -84,19 +83,8 @@ export function drawLayers(canvas: Canvas, layers: Layers): void {
   }
   const boxes = [...placed.map((each) => each.box), ...(cable ? [wire] : [])]
   if (!labelRoutes(canvas, routes, boxes)) canvas.lacks(Number.POSITIVE_INFINITY, 0)
-  sketch.description = describe(layers) + describeRoutes(routes, nodes)
+  sketch.drawn.push(layers)
 }
-
-const describe = ({ columns, boundaries = [] }: Layers): string =>
-  columns
-    .map(({ label, boxes }) => {
-      const parts = boxes.flatMap((each, row) => [
-        each && [each.label, each.note].filter(Boolean).join(': '),
-        boundaries.find(({ below }) => below === row)?.label,
-      ])
-      return `${label ?? 'Column'}, from the top: ${parts.filter(Boolean).join(', ')}. `
-    })
-    .join('')
 
 function drawBoundaries(
   canvas: Canvas,

@@ -4,6 +4,7 @@ import { machinesInFigure, messagesInFigure } from '../../../analysis/lesson/fig
 import { HOST_LIMITS, loadDocument } from '../../../document/loading/load.ts'
 import { knownNames } from '../../../runner/known.ts'
 import { parseFault } from '../../../search/mutants.ts'
+import { wordsOfSketch } from '../../../testing/pictures/sketch-words.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { placeCauses } from '../cause-places.ts'
 import { loadLessonModel } from '../load-model.ts'
@@ -87,11 +88,11 @@ async function drawn(name, ms, ...faults) {
   const cursor = { time: ms * 1e6, ordinal: -1 }
   const step = { to: cursor, figures: [name], show: { cards: false } }
   const panels = sceneOf([{ model, cursor }], step, { width: 900, height: 600 })
-  const { shapes, targets, description } = panels[0].sketch
+  const { shapes, targets } = panels[0].sketch
   return {
     model,
     panels,
-    description,
+    description: wordsOfSketch(panels[0].sketch),
     figure: model.figures.get(name)(nowAt(model.trace.prefix(cursor), cursor.time)),
     texts: shapes.flatMap(({ full }) => full ?? []).join('|'),
     entities: (type) => targets.filter((each) => each.type === type).map(({ entity }) => entity),
@@ -136,7 +137,7 @@ test.each(['given', 'labelled', 'events'])(
     const fate = async (ms, ...faults) => {
       const { description, entities } = await drawn(name, ms, ...faults)
       expect(entities('message')[0]).toBe('S1/ping.1')
-      return / to S2[^(]*?(?:\((.*?)\))?\. (?!PING)/.exec(description)[1]
+      return /Arrow from [^.]* to [^.]*S2[^(]*?(?:\((.*?)\))?\.(?! PING)/.exec(description)[1]
     }
     expect(await fate(5, '0ms:lose:S1/ping.1')).toBe('in transit')
     expect(await fate(11)).toBeUndefined()

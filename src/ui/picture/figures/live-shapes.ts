@@ -170,7 +170,7 @@ export class LiveShapes {
     const isClear = (tag: Box): boolean =>
       this.places.every((other) => other.box === box || !overlap(other.box, tag))
     const place = sketch.firstFree([...candidates.filter(isClear), ...candidates])
-    sketch.description += ` ${machine.name} ${failure === 'crashed' ? 'has' : 'is'} ${failure}.`
+    sketch.say(`${machine.name} ${failure === 'crashed' ? 'has' : 'is'} ${failure}`)
     if (place)
       sketch.chip(place, failure, 'loss', this.moment.highlights.of(failure, machine.name), 9)
     else sketch.line([box.x, box.y + box.height], [box.x + box.width, box.y], { stroke: 'loss' })

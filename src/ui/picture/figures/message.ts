@@ -45,7 +45,7 @@ function flow(blocks: readonly Block[], room: number): Block {
   }
 }
 
-const hex = (byte: number): string => byte.toString(16).toUpperCase().padStart(2, '0')
+export const hex = (byte: number): string => byte.toString(16).toUpperCase().padStart(2, '0')
 
 function blockOf(canvas: Canvas, field: Field, id: string, room: number, owner?: string): Block {
   const { sketch } = canvas
@@ -100,11 +100,6 @@ function blockOf(canvas: Canvas, field: Field, id: string, room: number, owner?:
   return { width, height: 36 + LINE + (note ? 18 : 0), draw }
 }
 
-const describe = ({ text, note, fields, bytes }: Field): string =>
-  [text, note, bytes?.map(hex).join(' '), fields && `(${fields.map(describe).join(', ')})`]
-    .filter(Boolean)
-    .join(' ')
-
 export function drawMessage(canvas: Canvas, { fields, stacked }: Message): void {
   const { sketch, box } = canvas
   // Fields are easier to read in one row, so they wrap only when the type is no longer large.
@@ -115,5 +110,5 @@ export function drawMessage(canvas: Canvas, { fields, stacked }: Message): void 
   )
   if (canvas.lacks(all.width, all.height + 6)) return
   all.draw([box.x + (box.width - all.width) / 2, box.y + (box.height - all.height) / 2])
-  sketch.description = fields.map(describe).join('; ')
+  sketch.drawn.push({ type: 'message', fields })
 }

@@ -8,7 +8,6 @@ import { distinctAscending } from '../../../base/arithmetic.ts'
 import { type Box, boxAround, centreOf, type Point, type Sketch } from '../sketch.ts'
 import { textWidth, widest } from '../text.ts'
 import { seriesTone, TONES } from '../tones.ts'
-import { describe, short } from './charts.ts'
 import { AXIS_HEIGHT, type Canvas, drawMarker, drawXAxis } from './parts.ts'
 
 /** A plot of many runs has no highlights and no live machines. */
@@ -138,7 +137,7 @@ export function drawPlot(whole: PlotCanvas, plot: Plot): ((point: Point) => Poin
   const [{ markers: upright = [] }, { markers: level = [] }] = [plot.x, plot.y]
   for (const each of upright) drawMarker(whole, each, [x(each.at), bottom], [x(each.at), box.y])
   for (const each of level) drawMarker(whole, each, [left, y(each.at)], [right, y(each.at)])
-  sketch.description += [...upright, ...level].map(describe).join('. ')
+  sketch.drawn.push(plot)
   return place
 }
 
@@ -187,9 +186,5 @@ function drawPoints(
       if (Math.abs(centreOf(box)[1] - y) > 1)
         drawSymbol(sketch, [box.x - 6, centreOf(box)[1]], each)
     }
-    const values = (dots ? points : [last]).map(
-      ([at, value]) => `${short(value)} at ${plot.x.label} ${plot.x.names?.[at] ?? short(at)}`,
-    )
-    sketch.description += `${label ? `${label}: ` : ''}${plot.y.label} ${values.join(', ')}. `
   }
 }

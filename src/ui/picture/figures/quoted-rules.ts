@@ -53,7 +53,7 @@ function drawStrip(all: readonly RunRule[], ids: readonly string[], width: numbe
   let y = 0.75 * MARGIN
   for (const [i, pieces] of paragraphs.entries())
     y += drawParagraph(sketch, `quotation ${i}`, pieces, { ...room, y }, LEGIBLE_SIZE)
-  sketch.description = [...quoted.map(description), ...dropped].join(' ')
+  for (const text of [...quoted.map(description), ...dropped]) sketch.say(text)
   return sketch
 }
 

@@ -12,7 +12,7 @@ import {
   TEXT,
   widthOf,
 } from './boxes.ts'
-import { describeRoutes, drawRoutes, labelRoutes, routesOf } from './edges.ts'
+import { drawRoutes, labelRoutes, routesOf } from './edges.ts'
 import type { Canvas } from './parts.ts'
 
 const RADIUS_LEAST = 90
@@ -95,8 +95,5 @@ export function drawRing(canvas: Canvas, figure: Ring): void {
   }
   const boxes = nodes.map((node) => node.box)
   if (!labelRoutes(canvas, routes, boxes)) canvas.lacks(Number.POSITIVE_INFINITY, 0)
-  const clockwise = [...tags.map(({ at, text }) => ({ at, name: text })), ...nodes]
-    .sort((a, b) => a.at - b.at)
-    .map(({ name }) => name)
-  sketch.description = `Clockwise: ${clockwise.join(', ')}. ${describeRoutes(routes, byId)}${notes.map(chipText).join('. ')}`
+  sketch.drawn.push(figure)
 }

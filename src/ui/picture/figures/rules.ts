@@ -111,11 +111,11 @@ export function fitRules(
       sketch.highlight(growBox(row.box, -RING), highlightsOfRule(rule, moment.highlights.patterns))
   }
   if (open.part === 'simulation')
-    sketch.description = figure.details.map((pieces) => ruleText({ pieces })).join(' ')
+    for (const pieces of figure.details) sketch.say(ruleText({ pieces }))
   if (figure.note) {
     const place = { x: NOTE_SIZE, y: NOTE_SIZE, width: panel.width - 2 * NOTE_SIZE }
     drawParagraph(sketch, 'note', [{ text: figure.note }], place, NOTE_SIZE)
-    sketch.description = figure.note
+    sketch.say(figure.note)
   }
   return { sketch, scale }
 }

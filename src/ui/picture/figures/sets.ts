@@ -86,10 +86,7 @@ export function drawSets(canvas: Canvas, { members, sets }: Sets): void {
   })
   for (const label of labels) drawCaption(canvas, label.id, label.place, label)
   drawMembers(canvas, members, (i) => boxAround([x(i), y - half + BOX / 2], boxWidth, BOX))
-  sketch.description = [
-    members.map(({ label, text }) => (text ? `${label}: ${text}` : label)).join(', '),
-    ...sets.map((set) => `${set.label}: ${set.members.join(', ') || 'none'}`),
-  ].join('. ')
+  sketch.drawn.push({ type: 'sets', members, sets })
 }
 
 type Outline = ReturnType<typeof outlinesOf>[number]

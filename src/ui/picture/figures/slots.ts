@@ -286,30 +286,5 @@ export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
     drawLine(canvas, line, `slot ${rows.indexOf(line.row)} ${line.first}`, y + line.top, columns)
     y += line.height + spare
   }
-  canvas.sketch.description = [...rows.map(describe), slots.legend ?? ''].join(' ').trim()
-}
-
-function describeCell(cell: Chip | null): string {
-  const { text, note, dashed } = contentOf(cell)
-  const details = [note, dashed && 'dashed'].filter(Boolean).join(', ')
-  return details ? `${text} (${details})` : text || 'empty'
-}
-
-function describe({
-  label,
-  cells,
-  outlines = [],
-  captions = [],
-  pointers = [],
-  cursor,
-}: Row): string {
-  const parts = [
-    cells.map(describeCell).join(', ') || 'empty',
-    ...[...outlines, ...captions]
-      .filter(({ from, to }) => from <= to)
-      .map((each) => `${each.label ?? 'outlined'}: cells ${each.from + 1} to ${each.to + 1}`),
-    ...pointers.map((each) => `${each.label}: cell ${each.at + 1}`),
-    ...(cursor ? [cursor.label] : []),
-  ]
-  return `${label ? `${label}: ` : ''}${parts.join('; ')}.`
+  canvas.sketch.drawn.push(slots)
 }

@@ -95,11 +95,18 @@ export function drawTable(canvas: Canvas, table: Growing<Table>): void {
   }
   noteOmitted(canvas, rows.length, table.rows.length, 'rows')
   noteOmitted(canvas, columns.length, all.length, 'columns')
-  sketch.description = describe(
-    rows,
-    columns.map(({ index }) => index),
-    heading,
+  sketch.drawn.push(
+    columns.length < all.length ? inColumns(table, rows, columns) : { ...table, rows },
   )
+}
+
+function inColumns(table: Table, rows: Table['rows'], shown: readonly { index: number }[]): Table {
+  const { columns } = table
+  return {
+    type: 'table',
+    ...(columns && { columns: shown.map(({ index }) => columns[index] ?? '') }),
+    rows: rows.map((row) => ({ ...row, cells: shown.map(({ index }) => row.cells[index] ?? '') })),
+  }
 }
 
 function placeCell({ live }: Canvas, cell: Chip | undefined, place: Box, name: string): void {
@@ -160,7 +167,7 @@ export function drawGrid(whole: Canvas, { columns, cells, legend = [] }: Grid): 
   })
   for (const [shade, squares] of pixels)
     sketch.path(squares.join(''), { fill: 'ink', opacity: shade / SHADES })
-  sketch.description = describeGrid(cells.length, chips, legend)
+  sketch.drawn.push({ type: 'grid', columns, cells, legend })
 }
 
 function lacksRoom(canvas: Canvas, table: Table, header: number): boolean {
@@ -180,26 +187,4 @@ function lacksRoom(canvas: Canvas, table: Table, header: number): boolean {
       14,
     ) + 16
   return canvas.lacks(Math.max(labels / 0.35, labels + sum(natural)), 0)
-}
-
-const describe = (
-  rows: Table['rows'],
-  columns: readonly number[],
-  heading: (column: number) => string,
-): string =>
-  rows
-    .map(
-      ({ label, cells }) =>
-        `${label}: ${columns.map((index) => `${heading(index)} ${chipText(cells[index] || 'empty')}`.trim()).join(', ')}.`,
-    )
-    .join(' ')
-
-function describeGrid(count: number, chips: readonly Chip[], legend: readonly Chip[]): string {
-  const counts = legend.map(
-    (entry) =>
-      `${chips.filter((chip) => chipTone(chip) === chipTone(entry)).length} ${chipText(entry)}`,
-  )
-  return [`${count} cells`, ...counts, ...chips.map(chipText).filter(Boolean).slice(0, 64)].join(
-    ', ',
-  )
 }

@@ -3,7 +3,6 @@
 import { type ScaleLinear, scaleLinear } from 'd3-scale'
 import type { Gantt, GanttBar, SpaceTime, Tone } from '../../../analysis/lesson/figure.ts'
 import { areaOf, clipPolygon } from '../../../analysis/wire/polygons.ts'
-import { moment } from '../../../analysis/wording/numbers.ts'
 import { countWhile } from '../../../base/search.ts'
 import { rangeName } from '../alike.ts'
 import { type Box, boxAround, type Point, pathThrough } from '../sketch.ts'
@@ -84,12 +83,6 @@ const BAR_GAP = 3
 /** The share of a bar's thickness that a strip takes. */
 const STRIP = 0.25
 
-const describeBars = (bars: readonly GanttBar[]): string =>
-  bars
-    .slice(-4)
-    .map(({ label, from }) => `${label} from ${moment(from)}`)
-    .join(', ') || 'nothing'
-
 /** The top and the height of a bar on the row at `y`. A strip and the bar under it share the row's thickness. */
 function extentOf(part: GanttBar['part'], y: number, thickness: number): Pick<Box, 'y' | 'height'> {
   const [top, strip] = [y - thickness / 2, thickness * STRIP]
@@ -149,7 +142,6 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
     const y = box.y + (i + 0.5) * pitch
     sketch.line([box.x + left, y], [box.x + box.width, y], { stroke: 'line' })
     const visible = row.bars.filter(({ from, to }) => from <= now && to >= gantt.from)
-    sketch.description += `${row.label}: ${describeBars(visible)}. `
     const starts = visible.map(({ from }) => from).sort((a, b) => a - b)
     // A bar ends at its true time, unless it has to leave a gap before the next one or the cursor.
     const rightOf = (to: number): number => {
@@ -170,10 +162,9 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
   })
   drawGanttBars(canvas, bars, pitch, { ...box, x: box.x + left, width: box.width - left })
   placeRows(canvas, { ...gantt, rows }, pitch, x)
-  for (const marker of markers) {
+  for (const marker of markers)
     drawMarker(canvas, marker, [x(marker.at), box.y + height], [x(marker.at), box.y])
-    sketch.description += `${marker.label} at ${moment(marker.at)}. `
-  }
+  sketch.drawn.push({ ...gantt, rows, markers, to: now })
   noteOmitted(canvas, rows.length, gantt.rows.length, 'rows')
 }
 
@@ -218,10 +209,9 @@ function addLanes(
   }
 }
 
-function drawCut(canvas: Canvas, left: number, right: number, y: number, time: number): void {
+function drawCut(canvas: Canvas, left: number, right: number, y: number): void {
   canvas.sketch.line([left, y], [right, y], { stroke: 'loss', weight: 3, dashed: true })
   labelNear(canvas, [left, y], 'cable cut', 'loss', [], SIDES)
-  canvas.sketch.description += `The cable is cut at ${moment(time)}. `
 }
 
 export function drawSpaceTime(
@@ -260,7 +250,7 @@ export function drawSpaceTime(
   for (const { label, metre, names } of clusters)
     drawRowLabel(canvas, label, y(metre), left, 20, names)
   for (const cut of cuts)
-    drawCut(canvas, x(Math.max(from, cut.from)), x(Math.min(now, cut.to)), y(cut.metre), cut.from)
+    drawCut(canvas, x(Math.max(from, cut.from)), x(Math.min(now, cut.to)), y(cut.metre))
   const visible = marks.filter(({ time }) => time >= from && time <= now).reverse()
   for (const { time, metre, tone } of visible)
     sketch.rect(boxAround([x(time), y(metre)], 9, 9), {
@@ -277,8 +267,8 @@ export function drawSpaceTime(
       highlights.of(label, station),
       SIDES.slice(2),
     )
-    sketch.description = `${station ?? ''}: ${label} at ${moment(time)}. ${sketch.description}`
   }
+  sketch.drawn.push({ type: 'space-time', from, to: now, metres, stations, signals, marks, cuts })
   for (const [label, { corners, tone }] of regions) {
     const centre = labelPoint(corners, tone === 'loss' ? [] : collisions, textWidth(label, 13))
     labelNear(canvas, centre, label, tone, highlights.of(label), [

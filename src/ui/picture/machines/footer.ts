@@ -80,7 +80,7 @@ export function drawFooter(
     sketch.chip(box, group[key], 'group', highlights.of(name))
     if (entity)
       sketch.targets.push({ type: 'chip', entity, label, description: `Group ${text}`, box })
-    else sketch.description += ` Group ${text}.`
+    else sketch.say(`Group ${text}`)
     x += box.width + 6
   }
 }

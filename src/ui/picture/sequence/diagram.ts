@@ -61,7 +61,9 @@ export function drawLanes(
     const style = isThin
       ? { size: 13, ink: 'ink-3' }
       : { size: 16, bold: true, ink: isTrack ? 'ink-2' : 'ink' }
-    sketch.text([MARGIN, hasRole ? y - 8 : y], laneName(lane), { ...style, room })
+    const name = laneName(lane)
+    sketch.drawn.push({ type: 'lane', name, role: hasRole ? role : '' })
+    sketch.text([MARGIN, hasRole ? y - 8 : y], name, { ...style, room })
     if (hasRole) sketch.text([MARGIN, y + 9], role, { size: NOTE_TYPE, ink: 'ink-2', room })
   })
 }
@@ -123,6 +125,7 @@ function drawRemarks(sketch: Sketch, moment: Moment, frame: Frame, y: number): n
   const later = frame.until < moment.prefix && !hasButtons ? onward : ''
   let right = sketch.width - MARGIN - (hasButtons ? BUTTON_WIDTH + MARGIN : 0)
   for (const text of [later, frame.axis ? '' : NOT_TO_SCALE].filter(Boolean)) {
+    sketch.say(text)
     sketch.text([right, y], text, { size: 12, ink: 'ink-3', anchor: 'end' })
     right -= textWidth(text, 12) + MARGIN
   }

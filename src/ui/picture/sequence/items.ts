@@ -225,11 +225,23 @@ function isMisplaced({ box, item, rays }: Placed, shown: readonly Placed[]): boo
   )
 }
 
+const raysIn = ({ rays }: Placed): readonly Ray[] => rays
+
 const breakBoxesOf = ({ breaks = [], grid }: Layout): Box[] =>
   breaks.flatMap(({ x, nodes }) => nodes.map((node) => boxAround([x, laneY(grid, node)], 12, 14)))
 
 const roundsOf = ({ cycle }: Bracket, until: number): number =>
   countWhile(cycle.rounds, (at) => at < until)
+
+/** Writes a bracket's count, which stands for its later rounds. */
+function drawRounds(sketch: Sketch, layout: Layout, bracket: Bracket, until: number): void {
+  const { cycle, box } = bracket
+  const rounds = countOf(layout, bracket, roundsOf(bracket, until), until)
+  const count = drawCount(sketch, box, rounds, layout.textSize + 2)
+  for (const { source } of layout.slots)
+    for (const { at, end } of source.cycle === cycle ? (source.repeats ?? []) : [])
+      if (at >= (cycle.rounds[1] ?? 0)) sketch.laterRounds.set(at, count).set(end, count)
+}
 
 /** Whether a label lies on its own arrowhead, or on the sign of its message's loss. */
 const coversEnd = ({ box, rays }: Placed): boolean =>
@@ -252,7 +264,7 @@ export function drawItems(
   wordsOnLanes: readonly string[],
 ): void {
   const { prefix, step, range } = moment
-  const { slots, brackets, textSize, grid } = layout
+  const { slots, brackets, grid } = layout
   const marked = slots.find(({ group }) => group.matches.length > 0)
   const focus = range ? 0 : Math.max(step?.from ?? 0, marked?.item.at ?? 0)
   // On a time axis, a frame that waits for the network has no arrow yet.
@@ -280,6 +292,7 @@ export function drawItems(
     if (sketch.scrolls && isMisplaced(each, shown)) each.box = undefined
   }
   sketch.isPartial = needsHeight(moment, shown)
+  sketch.drawn.push({ type: 'diagram', moment, layout, slots: shown })
   const drawEach = (draw: (placed: Placed) => void): void => {
     for (const each of shown) sketch.ofEvent(each.item.at, each.x, () => draw(each))
   }
@@ -309,14 +322,6 @@ export function drawItems(
     drawLabel(sketch, layout, each, prefix)
     addTarget(sketch, moment, layout, each)
   })
-  for (const bracket of repeated) {
-    const { cycle, box } = bracket
-    const rounds = countOf(layout, bracket, roundsOf(bracket, until), until)
-    const count = drawCount(sketch, box, rounds, textSize + 2)
-    for (const { source } of slots)
-      for (const { at, end } of source.cycle === cycle ? (source.repeats ?? []) : [])
-        if (at >= (cycle.rounds[1] ?? 0)) sketch.laterRounds.set(at, count).set(end, count)
-  }
-  const rays = shown.flatMap((each) => each.rays)
-  drawFailures(sketch, moment, rays, breakBoxesOf(layout), wordsOnLanes)
+  for (const bracket of repeated) drawRounds(sketch, layout, bracket, until)
+  drawFailures(sketch, moment, shown.flatMap(raysIn), breakBoxesOf(layout), wordsOnLanes)
 }

@@ -67,7 +67,8 @@ export function drawPhases(
 ): void {
   let right = end
   const latestFirst = withLastInstant(begun, moment).slice(-MOST_PHASES).reverse()
-  for (const [i, { at, text }] of latestFirst.entries()) {
+  for (const [i, phase] of latestFirst.entries()) {
+    const { at, text } = phase
     const matches = moment.highlights.of(text)
     const x = xOf(at)
     const names = [text, shortName(text), ...((sketch.scrolls && text.match(NUMBERED_END)) || [])]
@@ -79,7 +80,7 @@ export function drawPhases(
     const after = names.find((each) => textWidth(each, 13) <= sketch.width - right - 2 * PADDING)
     if (i === 0 && !label && after)
       sketch.text([right + PADDING, 20], after, { size: 13, bold: true, ink: 'ink-2' })
-    if (i === 0) sketch.description = text
+    if (text && (label || isWanted)) sketch.drawn.push({ type: 'phase', phase })
     right = x - GAP
     if (right < start) return
   }

@@ -159,6 +159,6 @@ export function drawGroups(sketch: Sketch, moment: Moment, layout: StageLayout):
     for (const outline of outlines)
       if (!isNamed || textWidth(name, TYPE) <= outline.band.width)
         isNamed = drawName(sketch, outline, name, moment.model.processGroups.length > 0) || isNamed
-    sketch.description += ` ${name}: ${members.map(({ node }) => node.name).join(', ')}.`
+    sketch.say(`${name}: ${members.map(({ node }) => node.name).join(', ')}`)
   }
 }

@@ -56,7 +56,7 @@ export function groupsVersion(moment: Moment): unknown[] {
   ]
 }
 
-interface Part extends Pick<Sketch, 'shapes' | 'targets' | 'description'> {
+interface Part extends Pick<Sketch, 'shapes' | 'targets' | 'drawn'> {
   readonly version: readonly unknown[]
   readonly result: unknown
 }
@@ -77,10 +77,10 @@ export function drawKept<T>(
   if (last?.version.every((value, i) => value === version[i])) {
     sketch.shapes.push(...last.shapes)
     sketch.targets.push(...last.targets)
-    sketch.description += last.description
+    sketch.drawn.push(...last.drawn)
     return last.result as T
   }
-  const [shapes, targets, description] = [sketch.shapes, sketch.targets, sketch.description].map(
+  const [shapes, targets, drawn] = [sketch.shapes, sketch.targets, sketch.drawn].map(
     ({ length }) => length,
   )
   const result = draw()
@@ -89,7 +89,7 @@ export function drawKept<T>(
     result,
     shapes: sketch.shapes.slice(shapes),
     targets: sketch.targets.slice(targets),
-    description: sketch.description.slice(description),
+    drawn: sketch.drawn.slice(drawn),
   })
   return result
 }

@@ -7,7 +7,7 @@ import { boxAround, centreOf, growBox, type Listed, type Sketch } from '../sketc
 import { textWidth } from '../text.ts'
 import { TONES } from '../tones.ts'
 import { boltOn, cornerOf, drawBody, drawBolt, drawTimerRing, TIMER_RING } from './bodies.ts'
-import { drawThing, LARGE_TYPE, TYPE } from './kit.ts'
+import { type Drawing, drawThing, LARGE_TYPE, TYPE } from './kit.ts'
 import type { PlacedMachine } from './layout.ts'
 import { nameOf, ringTimerOf } from './slots.ts'
 import { stateOf, stateOfThing } from './state.ts'
@@ -30,8 +30,9 @@ function drawState(
   machine: PlacedMachine,
   view: CardView,
   isDark: boolean,
-): void {
+): Drawing[] {
   const { slot } = machine
+  const drawings: Drawing[] = []
   const hasStatus = slot.things.some(({ thing }) => thing.state === 'status')
   for (const { thing, box, isInside } of slot.things) {
     const tellsCrash = showsCrash(slot.set, view) && thing.state === crashLineOf(machine)
@@ -39,7 +40,7 @@ function drawState(
     const state = stateOfThing(moment, view, tellsCrash ? { state: 'status' } : thing)
     if (!state) continue
     const before = sketch.highlights.length
-    drawThing({
+    const drawing = {
       sketch,
       thing: tellsCrash ? { state: thing.state, large: thing.large ?? false } : thing,
       state,
@@ -50,17 +51,21 @@ function drawState(
         .filter((each) => thing.as === 'cells' && each.thing.as === 'cells' && each.box.x === box.x)
         .map((each) => each.thing.label ?? ''),
       facesLeft: !isInside && slot.side === 'right',
-    })
+    }
+    drawThing(drawing)
+    drawings.push(drawing)
     if (sketch.highlights.length > before) continue
     sketch.highlight(boxAround(centreOf(box), box.width, box.height - 4), view.match(thing.state))
   }
+  return drawings
 }
 
 function drawShape(sketch: Sketch, moment: Moment, machine: PlacedMachine, view: CardView): void {
   const { node, box, slot } = machine
   const { shape = 'node', colour = 'status', crowd, namedBy } = slot.set
   const isDown = showsCrash(slot.set, view)
-  const tone = isDown ? 'crashed' : (stateOf(moment, view, colour)?.values.at(-1)?.tone ?? 'plain')
+  const hue = stateOf(moment, view, colour)?.values.at(-1)
+  const tone = isDown ? 'crashed' : (hue?.tone ?? 'plain')
   const timer = crowd ? undefined : ringTimerOf(slot.set)
   const part = timer && stateOfThing(moment, view, timer)?.part
   if (part !== undefined) drawTimerRing(sketch, box, 1 - part)
@@ -79,15 +84,19 @@ function drawShape(sketch: Sketch, moment: Moment, machine: PlacedMachine, view:
   } as const
   const [x, y] = centreOf(box)
   const newName = namedBy && stateOf(moment, view, namedBy)?.values.at(-1)?.text
+  const name = newName ? `${newName} (${node.name})` : nameOf(slot.set, node)
   if (!crowd)
-    sketch.text(slot.name, newName ? `${newName} (${node.name})` : nameOf(slot.set, node), {
+    sketch.text(slot.name, name, {
       ...style,
       size: shape === 'node' ? LARGE_TYPE : TYPE + 3,
     })
   else if (textWidth(slot.nodes.at(-1)?.name ?? '', TYPE) <= style.room)
     sketch.text([x, y - 3], node.name, { ...style, size: TYPE })
   // The things beside a crowd are those of its first machine.
-  if (node === slot.nodes[0]) drawState(sketch, moment, machine, view, tone === 'strong')
+  const things =
+    node === slot.nodes[0] ? drawState(sketch, moment, machine, view, tone === 'strong') : []
+  const ring = timer && part !== undefined ? { name: timer.state, part } : undefined
+  sketch.drawn.push({ type: 'machine', name, isDown, colour: hue, ring, things })
   // In a crowd the name fills the machine, so the bolt stands on its corner.
   if (isDown)
     drawBolt(sketch, crowd ? [box.x + box.width - 2, box.y] : centreOf(boltOn(box)), !!crowd)

@@ -338,6 +338,7 @@ export function drawMessages(
 ): void {
   const { model, prefix, highlights } = moment
   const tokens = tokensOf(sketch, flights, layout, moment)
+  sketch.drawn.push({ type: 'flights', flights: tokens, prefix })
   const above = sketch.shapes.splice(machines)
   sketch.layer('trails', () => {
     for (const token of tokens) faded(sketch, token, () => drawTrail(sketch, token, layout))

@@ -94,6 +94,7 @@ export function drawHeadings(
         `M${all.x} ${y + tick}V${y}h${arm}M${all.x + all.width} ${y + tick}V${y}h${-arm}`,
         { stroke: 'line-strong' },
       )
+    sketch.drawn.push({ type: 'heading', label: set.label, slots: own })
     sketch.text([x, y], set.label, { size: TYPE, anchor: 'middle', ink: 'ink-2' })
     const box = boxAround([x, y], textWidth(set.label, TYPE), TYPE)
     sketch.highlight(box, highlights.of(set.label))

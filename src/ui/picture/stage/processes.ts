@@ -105,6 +105,7 @@ function drawProcess(sketch: Sketch, { chip, circle, columnWidth }: PlacedProces
     sketch.text([x, y + (DIAMETER + STATE_TYPE) / 2 + 1], state, style)
   })
   sketch.highlight(circle, matches, DIAMETER / 2)
+  sketch.say(`Process ${description}`)
   if (entity) sketch.targets.push({ type: 'chip', entity, label: name, description, box: circle })
 }
 

@@ -57,6 +57,6 @@ export function drawSets(sketch: Sketch, moment: Moment, layout: StageLayout): v
     sketch.rect(boxAround(centre, width, band.height), { fill: inkOf(tone) }, 6)
     const style = { size: TYPE, bold: true, ink: 'on-ink', room: width }
     sketch.text(centre, label, { ...style, anchor: 'middle' })
-    sketch.description += ` ${label} (${members.join(', ')}).`
+    sketch.say(`${label} (${members.join(', ')})`)
   }
 }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { loadDocument } from '../../../document/loading/load.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { labelProblems } from '../../../testing/audit/labels.ts'
+import { wordsOfSketch } from '../../../testing/pictures/sketch-words.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { LAYOUTS, MACHINE_SHAPES } from '../../../trace/stage-plan.ts'
 import { replacesCards } from '../../store/scenario.ts'
@@ -63,8 +64,8 @@ def holders():
     members = [{"label": p.id} for p in states(Peer)]
     return {"type": "sets", "members": members, "sets": [{"label": "Empty", "members": empty}]}`
   const at = await stageOf(load(display).document)
-  expect(at(15).sketch.description).toContain('Empty (P1, P2, P3)')
-  expect(at(21).sketch.description).toContain('Empty (P1, P3)')
+  expect(wordsOfSketch(at(15).sketch)).toContain('Empty (P1, P2, P3)')
+  expect(wordsOfSketch(at(21).sketch)).toContain('Empty (P1, P3)')
   expect(textsOf(at(21, { show: { messages: ['Empty'] } }))).toContain('Empty')
   expect(textsOf(at(21, { show: { messages: ['HELLO'] } }))).not.toContain('Empty')
 })
@@ -181,7 +182,7 @@ test('a timer drains with the time', async () => {
   const left = (ms) => at(ms).sketch.shapes.find(({ fill }) => fill === 'timer')?.box.width
   expect(left(8) / left(2)).toBeCloseTo(0.25)
   expect(left(11)).toBeUndefined()
-  expect(at(2).sketch.description).toContain('ping 80 % left')
+  expect(wordsOfSketch(at(2).sketch)).toContain('ping 80 % left')
 })
 
 test('values beyond the declared room are counted, and listed in words', async () => {

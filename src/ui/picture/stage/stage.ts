@@ -122,6 +122,7 @@ function drawCable(sketch: Sketch, moment: Moment, layout: StageLayout, room: Bo
       bus.height / 2,
     )
   const title = networkTitle(network)
+  sketch.say(`Network: ${title}`)
   const width = textWidth(title, TYPE)
   const lower = drops.filter(({ port }) => port[1] > bus.y).map(({ tap }) => tap[0])
   const x = [bus.x, ...lower.map((tap) => tap + 8)].find((left) =>
@@ -136,6 +137,7 @@ function drawNetworkName(sketch: Sketch, moment: Moment): void {
   const [network] = networksOf(moment.model.setup)
   if (!network) return
   const title = `Network: ${networkTitle(network)}`
+  sketch.say(title)
   const box = boxAround([sketch.width / 2, TYPE], textWidth(title, TYPE), TYPE)
   sketch.text(centreOf(box), title, { size: TYPE, anchor: 'middle', ink: 'ink-3' })
   sketch.highlight(box, patternsOf(moment, network))
@@ -240,5 +242,4 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
   drawPartitions(sketch, moment, wired, signsOf(flights, wired))
   if (hasNetwork) drawMessages(sketch, moment, wired, flights, background)
   drawStateMark(sketch, layout, [...states, ...messagesOffStage(moment, layout)])
-  sketch.description = `${states.map(({ text }) => text).join('. ')}.${sketch.description}`
 }

@@ -1,10 +1,9 @@
 /** Draws the picture of a slide. A deck is white, whatever the page's theme is. */
 
 import type { History } from '../../../analysis/lesson/picture-mode.ts'
-import { drawsRules } from '../../picture/draws-rules.ts'
 import { LessonSvg } from '../../picture/lesson-svg.tsx'
 import type { PictureRun } from '../../picture/moment.ts'
-import { sceneOf } from '../../picture/scene.ts'
+import { plainWords } from '../../picture/words/words.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { withCauses } from '../../store/pictures/experiment-focus.ts'
 import { loadPlotsHere, pictureRuns } from '../../store/pictures/step-focus.ts'
@@ -53,32 +52,6 @@ export async function slidePicture(svg: Element, description: string): Promise<S
   return { png: await dataAddress(png), aspect, description }
 }
 
-/**
- * What a screen reader says of a part of the picture on the page. There it can also visit each message, so a slide adds
- * the labels that a figure's description leaves out.
- */
-function descriptionOf(part: Element): string {
-  const description = part.querySelector('desc')?.textContent ?? ''
-  const drawn = part.hasAttribute('data-stage') ? [] : [...part.querySelectorAll('text')]
-  const labels = [...new Set(drawn.map(({ textContent }) => textContent ?? ''))]
-    .filter((label) => /\p{L}/u.test(label) && !description.includes(label))
-    .join(', ')
-  return [part.getAttribute('aria-label'), description, labels && `Its labels are: ${labels}`]
-    .flatMap((words) => (words ? words.replace(/(?<![.?!])$/, '.') : []))
-    .join(' ')
-}
-
-/** For each part of the picture, the rules that it draws. Their labels alone would include the words that are struck out. */
-function describedRules(runs: readonly PictureRun[]): string[] {
-  if (!drawsRules(runs)) return []
-  return sceneOf(runs, undefined, PICTURE_SIZE).map(({ sketch }) =>
-    sketch.targets
-      .flatMap(({ type, description }) => (type === 'rule' ? description : []))
-      .join(' ')
-      .replaceAll(' Why is it needed?', ''),
-  )
-}
-
 function withStillHistory(run: PictureRun, still: NonNullable<History['still']>): PictureRun {
   const { step } = run
   if (!step?.show?.history) return run
@@ -96,8 +69,8 @@ export async function drawDiagram(
     ? pictureRuns(state).map((run) => withStillHistory(run, casePart))
     : withCauses(state, pictureRuns(state))
   if (runs.length === 0) return null
-  const svg = renderOffPage(<LessonSvg runs={withCharts(state, runs)} size={PICTURE_SIZE} />)
-  const parts = [...svg.querySelectorAll('[role="graphics-object"]')]
-  const rules = describedRules(runs)
-  return slidePicture(svg, parts.map((part, i) => rules[i] || descriptionOf(part)).join(' '))
+  const svg = renderOffPage(
+    <LessonSvg runs={withCharts(state, runs)} size={PICTURE_SIZE} describe={plainWords} />,
+  )
+  return slidePicture(svg, svg.querySelector('desc')?.textContent ?? '')
 }

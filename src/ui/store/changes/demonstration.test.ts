@@ -8,6 +8,7 @@ import { libraryDocument } from '../../../registry/catalogue.ts'
 import { encodeLink } from '../../../share/link.ts'
 import { USUAL_VIEW } from '../../../share/state.ts'
 import { testPage } from '../../../testing/page/page.ts'
+import { wordsOfSketch } from '../../../testing/pictures/sketch-words.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import { sceneOf } from '../../picture/scene.ts'
 import { linkOf, readLink } from '../links/link.ts'
@@ -47,14 +48,16 @@ test('rests on the harm, repeats the faults with the rule, and returns with one 
     'Machines',
     'Sequence diagram',
   ])
-  expect(panelsHere()[0].sketch.description).toMatch(/^Rule 2: .*Changed: it lacks “force COMMIT/)
+  expect(wordsOfSketch(panelsHere()[0].sketch)).toMatch(
+    /^Rule 2: .*Changed: it lacks “force COMMIT/,
+  )
   expect(changed()).toContain(need.rule)
   const faults = state().inputs.interventions
   await show({ ...WITHOUT, kind: 'with' })
   expect(experimentStep(state())).toMatchObject({ title: need.with.title, text: need.with.text })
   expect(state().inputs.interventions).toEqual(faults)
   expect(changed()).toEqual([])
-  expect(panelsHere()[0].sketch.description).toMatch(/^Rule 2: (?!.*Changed)/)
+  expect(wordsOfSketch(panelsHere()[0].sketch)).toMatch(/^Rule 2: (?!.*Changed)/)
   await act((s) => s.setTab('rules'))
   expect(panelsHere().map(({ name }) => name)).toEqual(['Machines', 'Rules'])
   expect(panelsHere()[1].sketch.highlights.map(({ matches }) => matches)).toEqual([['rule:commit']])

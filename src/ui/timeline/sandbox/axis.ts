@@ -102,5 +102,5 @@ export function drawUnevenAxis(
     const box = { x: x(time), y: 3, width: textWidth(text, TICK_SIZE), height: TICK_SIZE }
     if (sketch.firstFree([box])) sketch.text([x(time), 10], text, { size: TICK_SIZE, ink: 'ink-2' })
   }
-  sketch.description = 'The axis is not to scale: where it is dashed, it shortens the time. '
+  sketch.say('The axis is not to scale: where it is dashed, it shortens the time')
 }

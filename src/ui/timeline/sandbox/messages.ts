@@ -152,7 +152,7 @@ export function drawSandboxMessages(plot: Plot, rows: readonly Row[]): () => voi
     stroke: 'loss',
     weight: 1,
   })
-  if (all.length === MOST_DRAWN) sketch.description += 'Zoom in to see the earlier messages. '
+  if (all.length === MOST_DRAWN) sketch.say('Zoom in to see the earlier messages')
   return () => {
     const arrows = news.slice(-MOST_ARROWS)
     drawLines(plot, news.slice(0, -MOST_ARROWS), { stroke: 'ink-3' })

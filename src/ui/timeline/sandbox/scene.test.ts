@@ -6,6 +6,7 @@ import { parseFault } from '../../../search/mutants.ts'
 import { explainedOnce, explainedRun } from '../../../testing/experiments/experiments.ts'
 import { sampleOfLessons, sweepSize } from '../../../testing/harness/sweep-size.ts'
 import { changesByLaterActions, shapesAt } from '../../../testing/library/later-actions.ts'
+import { wordsOfSketch } from '../../../testing/pictures/sketch-words.ts'
 import { HELD_US } from '../../../trace/calls.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { sceneOf } from '../../picture/scene.ts'
@@ -93,7 +94,7 @@ test('without a constant pace, the Timeline only scrolls, and says that it is no
   const scenes = [64.5, 65, 67, 90].map((ms) => timelineAt(ms))
   const distances = scenes.map(({ x }) => x(64.4e6) - x(64e6))
   for (const distance of distances) expect(distance).toBeCloseTo(distances[0])
-  expect(scenes[0].panels[0].sketch.description).toContain('not to scale')
+  expect(wordsOfSketch(scenes[0].panels[0].sketch)).toContain('not to scale')
 })
 
 test('a frame reaches its receiver on the stage about when an idle kernel takes it', async () => {

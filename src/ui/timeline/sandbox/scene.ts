@@ -117,6 +117,7 @@ export function sandboxScene(
   for (const row of rows) drawName(plot, row)
   drawPlayhead(plot, 0, bottom)
   drawEvents({ ...plot, range: past }, rows)
+  sketch.drawn.push({ type: 'timeline', moment, rows })
   // The arrow keys then go through the events in the order of time.
   sketch.targets.sort((a, b) => (a.record ?? 0) - (b.record ?? 0))
   const place = { comparedRun: 1, x: 0, y: 0, scale: 1, top: 0, background: 1 } as const

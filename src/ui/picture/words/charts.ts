@@ -1,0 +1,194 @@
+/** The figures of cells and numbers, in words. */
+import {
+  type Bars,
+  type CellRange,
+  type Code,
+  chipText,
+  chipTone,
+  type Gantt,
+  type Grid,
+  type Marker,
+  type Plot,
+  type Slots,
+  type SpaceTime,
+  type Table,
+} from '../../../analysis/lesson/figure.ts'
+import { count, length, metresWords, moment } from '../../../analysis/wording/numbers.ts'
+import { short, totalOf } from '../figures/charts.ts'
+import { type Block, joined, list, named, sentence, withDetails } from './blocks.ts'
+import { chipWords, LOOKS, looksAmong, looksOfChips } from './looks.ts'
+
+/** A line of a plot is told by this many points at most. */
+const MOST_POINTS = 12
+
+/** `a, a, a, b` is `a × 3, b`. */
+function counted(texts: readonly string[]): string[] {
+  const runs: [text: string, times: number][] = []
+  for (const text of texts) {
+    const last = runs.at(-1)
+    if (last?.[0] === text) last[1]++
+    else runs.push([text, 1])
+  }
+  return runs.flatMap(([text, times]) =>
+    times > 3 ? `${text} × ${times}` : Array(times).fill(text),
+  )
+}
+
+export function tableWords({ columns, rows }: Table): Block[] {
+  const look = looksOfChips(rows.flatMap(({ cells }) => cells))
+  const words = rows.map(({ label, cells }) => [
+    label,
+    ...cells.map((cell) => chipWords(cell, look)),
+  ])
+  return columns
+    ? [{ columns: ['', ...columns], rows: words }]
+    : list(words.map(([label, ...cells]) => joined([label, counted(cells).join(', ')], ': ')))
+}
+
+export function gridWords({ columns, cells, legend = [] }: Grid): Block[] {
+  const chips = cells.filter((cell) => typeof cell !== 'number')
+  const size = `${count(cells.length, 'cell')} in rows of ${columns}`
+  if (chips.length < cells.length) {
+    const shaded = cells.filter((cell) => typeof cell === 'number' && cell > 0).length
+    return [`An image of ${size}, of which ${shaded} are shaded.`]
+  }
+  const look = looksOfChips(chips)
+  const words = chips.map((chip) => {
+    const key = legend.find((entry) => chipTone(entry) === chipTone(chip))
+    if (!key) return chipWords(chip, look)
+    return chipText(chip) ? withDetails(chipText(chip), chipText(key)) : chipText(key)
+  })
+  return [
+    ...named(size, counted(words)),
+    ...named(
+      'In all',
+      legend.map(
+        (key) =>
+          `${chips.filter((chip) => chipTone(chip) === chipTone(key)).length} ${chipText(key)}`,
+      ),
+    ),
+  ]
+}
+
+export function slotsWords({ rows, columns = [], frame, legend }: Slots): Block[] {
+  const look = looksOfChips(rows.flatMap(({ cells }) => cells))
+  const place = (cell: number): string =>
+    columns[cell] ? `column ${columns[cell]}` : `cell ${cell + 1}`
+  const range = ({ label, from, to }: CellRange): string =>
+    `${label || 'outlined'}: ${from === to ? place(from) : `${place(from)} to ${place(to)}`}`
+  const words = rows.map(({ label = '', cells }) => [
+    label,
+    ...cells.map((cell) => (cell === null ? 'gap' : chipWords(cell, look))),
+  ])
+  const notes = rows.map(({ outlines = [], captions = [], pointers = [], cursor }) => [
+    ...[...outlines, ...captions].filter(({ from, to }) => from <= to).map(range),
+    ...pointers.map(({ label, at }) => `${label || 'a pointer'} points at ${place(at)}`),
+    ...(cursor ? [cursor.label] : []),
+  ])
+  const lineOf = ([label, ...cells]: string[], i: number): string =>
+    joined([label, [counted(cells).join(', ') || 'empty', ...(notes[i] ?? [])].join('; ')], ': ')
+  const framed = rows.slice(frame?.from, (frame?.to ?? -1) + 1).map(({ label = '' }) => label)
+  const filled = words.map((row) => [...row, ...columns.slice(row.length - 1).map(() => 'empty')])
+  return [
+    ...(columns.length > 0
+      ? [
+          { columns: ['', ...columns], rows: filled },
+          ...rows.flatMap(({ label }, i) => named(label || `Row ${i + 1}`, notes[i] ?? [], '; ')),
+        ]
+      : list(words.map(lineOf))),
+    ...named(`Inside the frame “${frame?.label ?? ''}”`, framed),
+    ...(legend ? [sentence(legend)] : []),
+  ]
+}
+
+const markerWords = ({ label, at }: Marker): string => `A line marks ${label} at ${short(at)}.`
+
+export function barsWords({ rows, unit, unmeasured, markers = [] }: Bars): Block[] {
+  const lines = rows.map((row) => {
+    const parts = row.parts.map(({ text, label, value }) => {
+      const name = text && label && text !== label ? withDetails(text, label) : (text ?? label)
+      return name && (unmeasured ? name : `${name}: ${short(value)}`)
+    })
+    const total = unmeasured ? 'not known yet' : `${short(totalOf(row))} ${unit}`
+    return withDetails(`${row.label}: ${total.trim()}`, ...parts)
+  })
+  return [...list(lines), ...markers.map(markerWords)]
+}
+
+export function plotWords({ x, y, series }: Plot): Block[] {
+  const lines = series.map(({ label, points, details }) => {
+    const step = Math.max(1, (points.length - 1) / (MOST_POINTS - 1))
+    const told = new Set(Array.from({ length: MOST_POINTS }, (_, i) => Math.round(i * step)))
+    const values = points.flatMap(([at, value], i) => {
+      const [least = value, most = value] = details?.[i]?.range ?? []
+      const range = least < most && `from ${short(least)} to ${short(most)}`
+      const text = `${short(value)} at ${x.names?.[at] ?? short(at)}`
+      return told.has(i) ? withDetails(text, range, details?.[i]?.hollow && 'hollow') : []
+    })
+    const sample = values.length < points.length && `${values.length} of its points`
+    return joined([withDetails(label, sample).trim(), values.join('; ') || 'no points'], ': ')
+  })
+  return [
+    `A plot of ${y.label} over ${x.label}.`,
+    ...list(lines),
+    ...[...(x.markers ?? []), ...(y.markers ?? [])].map(markerWords),
+  ]
+}
+
+export function ganttWords({ rows, from, to: now, origin = 0, markers = [] }: Gantt): Block[] {
+  const time = (ns: number): string => moment(Math.max(0, ns - origin))
+  const look = looksAmong(rows.flatMap(({ bars }) => bars.map(({ tone = 'strong' }) => tone)))
+  const lines = rows.map(({ label, bars }) => {
+    const parts = bars
+      .filter((bar) => bar.from <= now && bar.to >= from)
+      .toSorted((a, b) => a.from - b.from)
+      .map((bar) => {
+        const [start, end] = [Math.max(from, bar.from), Math.min(now, bar.to)]
+        const { label, tone = 'strong' } = bar
+        const name = label ? withDetails(label, look(tone)) : `${LOOKS[tone]} bar`
+        return `${name} at ${time(start)}${end > start ? ` for ${length(end - start)}` : ''}`
+      })
+    return `${label}: ${parts.join('; ') || 'nothing'}`
+  })
+  return [
+    ...list(lines),
+    ...markers.map(({ label, at }) => `A line marks ${label} at ${time(at)}.`),
+  ]
+}
+
+export function spaceTimeWords(figure: SpaceTime): Block[] {
+  const { from, to: now, stations, signals, marks, cuts = [] } = figure
+  const place = (metre: number): string =>
+    stations.find((each) => Math.abs(each.metre - metre) < 0.01)?.label ?? metresWords(metre)
+  const regions = signals.flatMap(({ polygon, label }) => {
+    const times = polygon.filter((_, i) => i % 2 === 0)
+    const time = Math.min(...times)
+    const metre = polygon[2 * times.indexOf(time) + 1] ?? 0
+    const isDrawn = label && time < now && Math.max(...times) > from
+    return isDrawn ? { time, text: `“${label}” spreads from ${place(metre)}` } : []
+  })
+  const lines = [
+    ...regions,
+    ...marks
+      .filter(({ time }) => time >= from && time <= now)
+      .map(({ time, metre, label }) => ({ time, text: `${place(metre)}: ${label}` })),
+    ...cuts.map((cut) => ({ time: cut.from, text: `cable cut at ${place(cut.metre)}` })),
+  ].toSorted((a, b) => a.time - b.time)
+  return [
+    ...named(
+      'Stations along the cable',
+      stations.map(({ label }) => label),
+    ),
+    ...list([...new Set(lines.map(({ time, text }) => `At ${moment(time)}: ${text}`))], true),
+  ]
+}
+
+export function codeWords({ lines, markers = [], variables = [] }: Code): Block[] {
+  return [
+    { lines: lines.map((line) => chipText(line).trim()), isOrdered: true },
+    ...markers
+      .filter(({ line }) => line in lines)
+      .map(({ label, line }) => `${label} is at line ${line + 1}.`),
+    ...named('Variables', variables.map(chipText), '; '),
+  ]
+}

@@ -1,0 +1,214 @@
+/** The events of a stage, a sequence diagram or a Timeline, in the order of their records. A receipt has its own place in it. */
+import { sideOf } from '../../../analysis/lesson/cable.ts'
+import { describeItem, outcome } from '../../../analysis/lesson/events.ts'
+import { linesOf } from '../../../analysis/lesson/listed-events.ts'
+import type { Item } from '../../../analysis/lesson/model.ts'
+import { labelAt } from '../../../analysis/lesson/repeats.ts'
+import { count, moment } from '../../../analysis/wording/numbers.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { countWhile } from '../../../base/search.ts'
+import { joinWithAnd } from '../../../base/words.ts'
+import { NONE, type RecordIndex } from '../../../trace/record.ts'
+import type { Drawn, DrawnDiagram, DrawnFlights, DrawnTimeline } from '../drawn.ts'
+import { textOf } from '../sequence/grid.ts'
+import { timesRepeated } from '../sequence/sandbox-events.ts'
+import { timeText } from '../sequence/time-axis.ts'
+import { endedWaits } from '../sequence/waits.ts'
+import type { Sketch } from '../sketch.ts'
+import { type Block, list, named, sentence, withDetails } from './blocks.ts'
+
+type Arrival = Item['arrivals'][number]
+
+interface Line {
+  /** Between two records, it is a fraction. */
+  readonly at: number
+  readonly text: string
+  /** The arrivals of one message share a line while nothing else happens between them. */
+  readonly receipt?: { readonly item: Item; readonly arrivals: readonly Arrival[] }
+}
+
+const NO_PHRASES = new Map()
+
+const subjectOf = ({ label, node }: Item): string => `${label || 'A message'} from ${node.name}`
+
+/** A folded item with the label under which it is drawn. */
+const labelled = ({ repeats: _, ...item }: Item, label: string): Item => ({ ...item, label })
+
+function messageLines(item: Item, prefix: number, why: (each: Arrival) => string): Line[] {
+  const arrivals = item.arrivals.map((each) => ({ ...each, at: NONE }))
+  const sent = describeItem({ ...item, arrivals, label: item.label || 'a message' }, item.at + 1)
+  const ofArrival = (each: Arrival): Line[] => [
+    { at: Math.max(each.at, item.at), text: why(each), receipt: { item, arrivals: [each] } },
+    ...(each.taken && each.taken < prefix
+      ? [{ at: each.taken, text: `${each.to.name} takes ${subjectOf(item)}.` }]
+      : []),
+  ]
+  return [
+    { at: item.at, text: sent },
+    ...item.arrivals.filter(({ at }) => at < prefix).flatMap(ofArrival),
+  ]
+}
+
+/** What has not ended at the cursor. */
+function openLines(item: Item, prefix: number): string[] {
+  const namesOf = (nodes: readonly Arrival['to'][]): string =>
+    joinWithAnd([...new Set(nodes.map(({ name }) => name))])
+  const flying = item.arrivals.filter(({ at }) => at >= prefix).map(({ to }) => to)
+  const receivers = namesOf([...flying, ...(item.underWayTo ?? [])])
+  const waiting = namesOf(
+    item.arrivals.filter(({ at, taken = 0 }) => at < prefix && taken >= prefix).map(({ to }) => to),
+  )
+  return [
+    receivers && `${subjectOf(item)} is on its way to ${receivers}.`,
+    waiting && `${subjectOf(item)} waits at ${waiting}.`,
+  ].filter(Boolean)
+}
+
+/** `time` is given where the picture is to scale. */
+function inOrder(lines: readonly Line[], time: (at: RecordIndex) => string): Block[] {
+  const merged: Line[] = []
+  const timeOf = ({ at }: Line): string => (Number.isInteger(at) ? time(at) : '')
+  for (const line of lines.toSorted((a, b) => a.at - b.at)) {
+    const last = merged.at(-1)
+    const isAlike = last?.text === line.text && timeOf(last) === timeOf(line)
+    if (isAlike && last.receipt && last.receipt.item === line.receipt?.item) {
+      const arrivals = [...last.receipt.arrivals, ...line.receipt.arrivals]
+      merged.splice(-1, 1, { ...last, receipt: { ...last.receipt, arrivals } })
+    } else merged.push(line)
+  }
+  const words = merged.map((line) => {
+    const { text, receipt } = line
+    const said = receipt
+      ? withDetails(
+          outcome({ ...receipt.item, ...receipt }, NONE, subjectOf(receipt.item)).slice(0, -1),
+          text,
+        )
+      : text
+    return timeOf(line) ? `At ${timeOf(line)}: ${said}` : said
+  })
+  return list(words, true)
+}
+
+function slotLines(
+  slot: DrawnDiagram['slots'][number],
+  { moment: { prefix }, layout }: DrawnDiagram,
+): Line[] {
+  const { item, group, box, rays, isCarried } = slot
+  const { at, end, node, type, power } = item
+  const drawn = textOf(slot, layout.grid, prefix).replace(`${node.name}: `, '')
+  if (type === 'message') {
+    const why = ({ at }: Arrival): string =>
+      rays.find((ray) => ray.at === at || ray.twins?.includes(at))?.lost ?? ''
+    const label = group.type === 'single' ? drawn : item.label
+    const text = `The arrows that begin here share the label “${drawn}”.`
+    return [
+      ...(box && drawn !== label ? [{ at: at - 0.1, text }] : []),
+      ...messageLines(labelled(item, label), prefix, why),
+    ]
+  }
+  const label = box ? drawn : item.label
+  const [begins, ends] = linesOf(labelled(item, label), NO_PHRASES)
+  const ofBar = isCarried ? `On ${node.name}, “${label}” has begun earlier` : begins.slice(0, -1)
+  const start = type === 'span' && !power ? ofBar : `${node.name}: ${label}`
+  return [
+    { at, text: withDetails(start, item.tone === 'pending' && 'dashed') },
+    ...(type === 'span' && end < prefix ? [{ at: end, text: ends }] : []),
+  ]
+}
+
+/** The waits, folded rounds and partitions that lie among a diagram's events. */
+function frameLines({ moment, layout, slots }: DrawnDiagram): Line[] {
+  const { model, prefix } = moment
+  const until = Math.min(prefix, layout.until)
+  const waits = endedWaits(layout, moment).map(({ since, text, repeats }) => ({
+    at: since + 0.5,
+    text: repeats
+      ? `Left out here: ${timesRepeated(repeats, prefix)} more of the same kind.`
+      : `A wait of ${text} follows.`,
+  }))
+  const rounds = layout.brackets.flatMap(({ cycle }): Line[] => {
+    const own = slots.filter(({ source }) => source.cycle === cycle).map(({ item }) => item)
+    const times = countWhile(cycle.rounds, (at) => at < until)
+    if (times < 2 || own.length === 0) return []
+    const last = Math.max(...own.map(({ at, end }) => (end < prefix ? end : at)))
+    return [
+      { at: Math.min(...own.map(({ at }) => at)) - 0.25, text: `A bracket begins: × ${times}.` },
+      { at: last + 0.25, text: `The bracket ends. Its events have begun ${times} times.` },
+    ]
+  })
+  const first = moment.range?.first ?? 0
+  const partitions = (model.setup.networks ? [] : model.partitions)
+    .filter(({ at, end }) => at < until && end >= first)
+    .flatMap((partition) => {
+      const sides = groupBy(
+        layout.grid.all.flat().filter(({ isTrack }) => !isTrack),
+        (node) => sideOf([partition], node),
+      )
+      const [one, other] = [...sides.values()].map((side) => side.map(({ name }) => name))
+      if (!one || !other) return []
+      const text = `A partition separates ${joinWithAnd(one)} from ${joinWithAnd(other)}.`
+      const { at, end } = partition
+      return [{ at, text }, ...(end < until ? [{ at: end, text: 'The partition heals.' }] : [])]
+    })
+  return [...waits, ...rounds, ...partitions]
+}
+
+export function diagramWords(diagram: DrawnDiagram, all: readonly Drawn[]): Block[] {
+  const { moment, layout, slots } = diagram
+  const { axis } = layout
+  const phases = all.flatMap((each) =>
+    each.type === 'phase'
+      ? { at: each.phase.at - 0.5, text: `The phase “${each.phase.text}” begins.` }
+      : [],
+  )
+  const lines = [
+    ...phases,
+    ...frameLines(diagram),
+    ...slots.flatMap((slot) => slotLines(slot, diagram)),
+  ]
+  const time = (at: RecordIndex): string => {
+    const elapsed = axis ? moment.model.trace.time(at) - axis.from : -1
+    return axis && elapsed >= 0 ? timeText(axis, elapsed) : ''
+  }
+  return [
+    ...inOrder(lines, time),
+    ...slots.flatMap(({ item }) => openLines(item, moment.prefix)),
+    ...(axis ? [`The cursor is at ${timeText(axis, Math.max(0, moment.time - axis.from))}.`] : []),
+  ]
+}
+
+/** The messages that lie on a stage. */
+export function flightsWords({ flights, prefix }: DrawnFlights): Block[] {
+  const items = [...new Set(flights.map(({ item }) => item))].map((item) =>
+    labelled(item, labelAt(item, prefix)),
+  )
+  if (items.length === 0) return []
+  const lines = items.flatMap((item) => messageLines(item, prefix, ({ lost }) => lost ?? ''))
+  return [...inOrder(lines, () => ''), ...items.flatMap((item) => openLines(item, prefix))]
+}
+
+export function timelineWords(timeline: DrawnTimeline, sketch: Sketch): Block[] {
+  const [{ drawn }, { targets }] = [timeline.whole ?? sketch, sketch]
+  const { model, prefix } = timeline.moment
+  const hasBegun = ({ at }: Item): boolean => at < Math.max(1, prefix)
+  const arrows = new Set(drawn.flatMap((each) => (each.type === 'arrow' ? each.item : [])))
+  const items = [...arrows].filter(hasBegun).map((item) => labelled(item, labelAt(item, prefix)))
+  const thin = drawn
+    .flatMap((each) => (each.type === 'lines' ? each.arrows : []))
+    .filter(({ item }) => hasBegun(item) && !arrows.has(item))
+  // A bar's, a mark's or a signal's sentence has its own time.
+  const bars = targets
+    .filter(({ type, path, list }) => (type === 'event' || type === 'message') && !path && !list)
+    .map(({ record = 0, description }) => ({ at: record - 0.25, text: description }))
+  const messages = items.flatMap((item) => messageLines(item, prefix, ({ lost }) => lost ?? ''))
+  const rows = timeline.rows.map(({ name }) => name).filter(Boolean)
+  return [
+    ...(timeline.whole?.drawn ?? []).flatMap((each) =>
+      each.type === 'sentence' ? sentence(each.text) : [],
+    ),
+    ...named('Rows', rows, '; '),
+    ...inOrder([...bars, ...messages], (at) => moment(model.trace.time(at))),
+    ...items.flatMap((item) => openLines(item, prefix)),
+    ...(thin.length > 0 ? [sentence(`Thin lines stand for ${count(thin.length, 'message')}`)] : []),
+  ]
+}

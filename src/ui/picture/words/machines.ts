@@ -1,0 +1,83 @@
+/** The machines in words. A stage's machine has only the state that is drawn on it, which may be less than its card has. */
+import type { DrawnMachine } from '../drawn.ts'
+import { type Shape, Sketch, type Target } from '../sketch.ts'
+import { type Drawing, drawThing } from '../stage/kit.ts'
+import { type Block, joined, list, tokensOf, withDetails } from './blocks.ts'
+import { looksAmong } from './looks.ts'
+
+const percent = (part: number): string => `${Math.round(10 * part) * 10} %`
+
+/** A thing is drawn once more by itself, so the words have just the values that found room. */
+function textsOf(drawing: Drawing): string[] {
+  const sketch = new Sketch(drawing.sketch.width, drawing.sketch.height)
+  drawThing({ ...drawing, sketch })
+  const isDashed = (shape: Shape | undefined): boolean => shape?.type === 'rect' && !!shape.dashed
+  return sketch.shapes.flatMap((shape, i, all) =>
+    shape.type === 'text' ? withDetails(shape.full, isDashed(all[i - 1]) && 'dashed') : [],
+  )
+}
+
+function thingWords(drawing: Drawing): string {
+  const { thing, state, peers } = drawing
+  const { as = 'value', label, room } = thing
+  const { total, part, values } = state
+  const name = (label || thing.state).replaceAll('_', ' ').replace(/\s*[:=]$/, '')
+  const texts = textsOf(drawing)
+  const cells = label ? texts.slice(1) : texts
+  switch (as) {
+    case 'value':
+      return texts.join(' ')
+    case 'cells':
+    case 'list': {
+      const look = looksAmong(values.map(({ tone }) => tone))
+      const offset = values.length - cells.length
+      const coloured = cells.map((text, i) => {
+        const value = values[offset + i]
+        return withDetails(text, value?.text === text && look(value.tone))
+      })
+      return `${name}: ${coloured.join(', ') || 'empty'}`
+    }
+    case 'queue':
+      return `${name}: ${cells.join(', ') || (total > 0 ? `${total} waiting` : 'empty')}`
+    case 'lock': {
+      const isHeld = values.some(({ text, tone }) => text !== '' && tone !== 'muted')
+      return total > 0 ? withDetails(texts.join(' '), isHeld ? 'closed lock' : 'open lock') : ''
+    }
+    case 'token':
+      return texts.length > 0 ? withDetails(texts.join(' '), 'token') : ''
+    case 'votes':
+      return total > 0 ? `${name}: ${total} of ${Math.max(room ?? peers, total)}` : ''
+    case 'progress':
+      return part === undefined ? '' : `${name} ${percent(part)} full`
+    case 'timer':
+      return part === undefined ? '' : `${name} ${percent(1 - part)} left`
+    case 'processes':
+      return ''
+  }
+}
+
+function machineWords({ name, isDown, colour, ring, things }: DrawnMachine): string {
+  const state = [...things.map(thingWords), ring && `${ring.name} ${percent(1 - ring.part)} left`]
+  const hue = isDown ? 'crashed' : colour && colour.tone !== 'plain' && colour.text
+  const isSaid = hue && tokensOf(joined(state)).includes(tokensOf(hue))
+  return joined([name, joined([!isSaid && hue, ...state], '; ')], ': ')
+}
+
+/** A card draws what its button says. */
+function targetWords({ type, description }: Target, isStage: boolean): string[] {
+  if (type === 'partition')
+    return [description.replace(/^Heal the partition/, 'A partition has cut off the traffic')]
+  if (isStage) return []
+  return ['machine', 'network', 'message', 'event'].includes(type) ||
+    description.startsWith('Group')
+    ? [description]
+    : []
+}
+
+export function machinesWords({ drawn, targets }: Sketch): Block[] {
+  const machines = drawn.flatMap((each) => (each.type === 'machine' ? machineWords(each) : []))
+  const others = targets
+    .toSorted((a, b) => (a.record ?? -1) - (b.record ?? -1))
+    .flatMap((target) => targetWords(target, machines.length > 0))
+  return list([...machines, ...new Set(others)])
+}
