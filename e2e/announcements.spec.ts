@@ -1,5 +1,5 @@
 // Where the focus goes, and what the live regions add. src/ui/store/story/announcements.test.ts has their wording.
-import { linkToPage } from './lesson-links.ts'
+import { linkToLesson, linkToPage } from './lesson-links.ts'
 import { expect, test } from './page.ts'
 import { openSandbox } from './pointing.ts'
 
@@ -16,7 +16,7 @@ test('a fault and an answer are announced and keep the focus in the story, and t
     .getByRole('button', { name: /^Crash/ })
     .first()
     .press('Enter')
-  await expect(page.locator('[aria-live]', { hasText: /^At .* you crash/ })).toBeAttached()
+  await expect(announced).toContainText(/At .* you crash/)
   await expect(announced).toContainText('Your experiment')
   await app.press('PageUp')
   await expect(app.story).toBeFocused()
@@ -34,6 +34,8 @@ test('a fault and an answer are announced and keep the focus in the story, and t
 
 /** Returns a function that gives the texts which live regions have added since its last call. A region that arrives full is silent. */
 async function listen(page) {
+  const quiet = () => expect(page.locator('.announcements[data-pending=true]')).toHaveCount(0)
+  await quiet()
   const heard = await page.evaluateHandle(() => {
     const texts: unknown[] = []
     new MutationObserver((changes) => {
@@ -42,12 +44,15 @@ async function listen(page) {
         const region = element?.closest('[aria-live], [role=log], [role=status]')
         if (!region || region.getAttribute('aria-live') === 'off') continue
         const nodes = type === 'characterData' ? [target] : [...addedNodes]
-        texts.push(...nodes.map((node) => node.textContent?.trim()).filter(Boolean))
+        texts.push(...nodes.flatMap((node) => node.textContent.trim().split('\n')).filter(Boolean))
       }
     }).observe(document.body, { childList: true, characterData: true, subtree: true })
     return texts
   })
-  return () => heard.evaluate((texts) => texts.splice(0))
+  return async () => {
+    await quiet()
+    return heard.evaluate((texts) => texts.splice(0))
+  }
 }
 
 test('a level’s outcome is heard once, and neither leaving it nor Undo repeats an old result', async ({
@@ -61,7 +66,9 @@ test('a level’s outcome is heard once, and neither leaving it nor Undo repeats
     await app.settled()
     return heard()
   }
-  expect(await hearAfter('Run the build')).toContain('“make -B” succeeds.')
+  const build = await hearAfter('Run the build')
+  expect(build).toContain('“make -B” succeeds.')
+  expect(build.filter((text) => text.includes('cc -c main.c'))).toHaveLength(1)
   const inside = await hearAfter(/^Look inside/)
   const outcome = await page
     .getByRole('list', { name: 'So far' })
@@ -70,7 +77,35 @@ test('a level’s outcome is heard once, and neither leaving it nor Undo repeats
     .textContent()
   expect.soft(inside.filter((text) => text === outcome)).toHaveLength(1)
   expect.soft(await hearAfter(/^Back to/)).toEqual(['You are no longer looking inside.'])
-  expect((await hearAfter('Save a file')).join('\n')).toMatch(/\$ echo/)
+  const saving = (await hearAfter('Save a file')).join('\n')
+  expect(saving).toMatch(/\$ echo/)
+  expect(saving).not.toMatch(/make|cc -c/)
   expect.soft(await hearAfter('Undo')).toEqual([expect.stringMatching(/^Undone: you type echo/)])
   expect(await hearAfter('Start again')).toEqual(['The Sandbox starts again.'])
+})
+
+test('a solved challenge has one verdict', async ({ app, page }) => {
+  await app.open(linkToLesson('lost-reply', { isChallenge: true }))
+  const heard = await listen(page)
+  await page.getByRole('button', { name: 'Show me' }).click()
+  await expect(page.locator('.challenge-verdict')).toHaveAttribute('data-met', 'true')
+  await app.settled()
+  const solving = await heard()
+  expect(solving.filter((text) => /solved|violated/i.test(text))).toEqual([
+    expect.stringMatching(/^Solved\. 1 of 1 fault used\./),
+  ])
+})
+
+test('a changed value announces its card’s result alone', async ({ app, page }) => {
+  await app.open(linkToPage('how-much-of-the-wire', 'idle'))
+  await app.settled()
+  await app.story.getByRole('button', { name: 'Parameters', exact: true }).click()
+  const slider = app.story.getByRole('slider').first()
+  await slider.focus()
+  await app.settled()
+  const heard = await listen(page)
+  await slider.press('ArrowRight')
+  await expect(page.locator('.parameter-card')).toHaveAttribute('data-progress', /whole|stopped/)
+  await app.settled()
+  expect(await heard()).toEqual([expect.stringMatching(/: (from .* to|stays at|.*as before)/)])
 })

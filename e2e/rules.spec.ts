@@ -16,9 +16,9 @@ test('the keyboard steps by rule, and finds out why one is needed', async ({ app
   await app.openLesson('two-phase-commit')
   await app.tab('Rules')
   await page.keyboard.press('ArrowRight')
-  await expect(page.getByText(/^C follows rule 1\./)).toBeAttached()
+  await expect(page.locator('.announcements')).toContainText('C follows rule 1.')
   await page.keyboard.press('ArrowRight')
-  await expect(page.getByText(/^P\d follows rule \d+\./)).toBeAttached()
+  await expect(page.locator('.announcements')).toContainText(/P\d follows rule \d+\./)
   await expect(page.getByRole('button', { name: /^A participant.*latest rule/ })).toBeVisible()
   expect(await app.findings()).toEqual([])
 

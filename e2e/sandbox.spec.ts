@@ -72,7 +72,7 @@ test('a press is listed at once, and after going back it is a later action that 
   expect(listed).toContain('P1 proposes X')
   await button(page, 'Skip ahead').click()
   await expect(resultOf(app, /P1/)).toContainText('X')
-  await expect(page.locator('.announcements')).toHaveText('P1 learns that X is chosen.')
+  await expect(page.locator('.announcements')).toContainText('P1 learns that X is chosen.')
   await button(bar(app), 'P2 proposes Y').click()
   await app.settled()
   await page.keyboard.press('Home')

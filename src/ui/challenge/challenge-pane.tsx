@@ -1,6 +1,7 @@
 /** A challenge: its goal and budget, and the verdict on the run on screen. */
 
 import { type ReactElement, useEffect, useMemo, useRef } from 'react'
+import { withoutMarks } from '../../analysis/wording/marks.ts'
 import { count } from '../../analysis/wording/numbers.ts'
 import { directionOf } from '../../base/text-direction.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
@@ -28,6 +29,7 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { hasSuccessor, openSuccessor, successorLabel } from '../store/modes/left-pages.ts'
 import { challengeHere, draftOf } from '../store/scenario.ts'
 import { isGiven } from '../store/story/annotating.ts'
+import { AnnounceText } from '../story/announce.tsx'
 import { Done } from '../story/done.tsx'
 import { InvariantList } from '../story/invariant-list.tsx'
 import { Prose } from '../story/prose.tsx'
@@ -195,16 +197,25 @@ export function VerdictBox({ document, challenge, explain }: VerdictProps): Reac
   }, [settled])
   if (!verdict || isWithheld)
     return (
-      <div className="challenge-verdict" role="status">
+      <div className="challenge-verdict">
+        <AnnounceText text={refused ?? ''} />
         {refused ?? (verdict ? 'The verdict comes with the result.' : 'Simulating…')}
       </div>
     )
   const { met, goalReached, faultsUsed, problems, conditions } = verdict
+  const [sign, heading] = met
+    ? ['✓', 'Solved']
+    : goalReached
+      ? ['✕', 'Goal reached, but against the rules']
+      : ['○', 'Not solved']
+  const remark = met && !isDraft ? ['To hand in your solution, copy this page’s link.'] : problems
+  const summary = [`${faultsUsed} of ${count(challenge.budget.faults, 'fault')} used.`, ...remark]
+  const unmet = conditions.flatMap(({ met, says }) => (met ? [] : `Not met: ${withoutMarks(says)}`))
+  const isTried = met || !!run?.inputs.interventions.length
   return (
-    <div className="challenge-verdict" role="status" data-met={met} ref={box}>
-      <b>
-        {met ? '✓ Solved' : goalReached ? '✕ Goal reached, but against the rules' : '○ Not solved'}
-      </b>
+    <div className="challenge-verdict" data-met={met} ref={box}>
+      <AnnounceText text={isTried ? [`${heading}.`, ...summary, ...unmet].join(' ') : ''} />
+      <b>{`${sign} ${heading}`}</b>
       {conditions.length > 0 ? (
         <ul className="challenge-conditions">
           {conditions.map((condition) => (
@@ -218,10 +229,7 @@ export function VerdictBox({ document, challenge, explain }: VerdictProps): Reac
         </ul>
       ) : null}
       {met && challenge.explanation ? <Prose text={challenge.explanation} /> : null}
-      <p>
-        {faultsUsed} of {count(challenge.budget.faults, 'fault')} used.{' '}
-        {met && !isDraft ? 'To hand in your solution, copy this page’s link.' : problems.join(' ')}
-      </p>
+      <p>{summary.join(' ')}</p>
     </div>
   )
 }

@@ -1,15 +1,55 @@
-import type { ReactElement } from 'react'
-import { useApp } from '../store/context.ts'
-import { isAtOpenQuestion } from '../store/story/questions.ts'
+/** The announcer: one live region, which speaks the store's `announcement` and each paragraph that `Announce` adds. */
+import { type ReactElement, useEffect, useRef } from 'react'
+import type { StoreApi } from 'zustand/vanilla'
+import type { Store } from '../store/app-state.ts'
+import { useAppStore } from '../store/context.ts'
 
-/** Announces each move to screen readers. */
+/** Chromium reports elements that arrive together in no fixed order, so lines closer than this share one. */
+const GAP_MS = 250
+/** After this much silence the region is emptied, so that a reader who moves down the page does not meet old news. */
+const KEPT_MS = 30_000
+
+/** Returns the function that stops it. A paragraph never changes, because it would be read again as a whole. */
+function startSpeaking(store: StoreApi<Store>, region: HTMLElement): () => void {
+  const lines: string[] = []
+  let timer: ReturnType<typeof setTimeout> | undefined
+  const flush = (): void => {
+    const textContent = lines.splice(0).join('\n')
+    region.append(Object.assign(document.createElement('p'), { textContent }))
+    region.dataset.pending = 'false'
+    timer = setTimeout(() => region.replaceChildren(), KEPT_MS)
+  }
+  const say = (text: string | null): void => {
+    if (!text?.trim()) return
+    lines.push(text)
+    if (lines.length > 1) return
+    clearTimeout(timer)
+    timer = setTimeout(flush, GAP_MS)
+    region.dataset.pending = 'true'
+  }
+  const announcer = document.createElement('div')
+  const paragraphs = new MutationObserver((changes) => {
+    const added = changes.flatMap(({ addedNodes }) => [...addedNodes])
+    for (const each of added) if (each.parentNode) say(each.textContent)
+  })
+  paragraphs.observe(announcer, { childList: true })
+  store.setState({ announcer })
+  // A listener that changes the store makes the others hear of one change twice.
+  let last = store.getState().announcement
+  const stop = store.subscribe(({ announcement }) => {
+    if (announcement !== last) say(announcement)
+    last = announcement
+  })
+  return () => {
+    stop()
+    paragraphs.disconnect()
+    clearTimeout(timer)
+  }
+}
+
 export function Spoken(): ReactElement {
-  const spoken = useApp((s) => s.announcement)
-  const waits = useApp((s) => s.screen === 'scenario' && isAtOpenQuestion(s))
-  return (
-    <p className="aside" aria-live="polite">
-      {spoken}
-      {waits ? ' The run waits here for your answer to the question.' : null}
-    </p>
-  )
+  const store = useAppStore()
+  const region = useRef<HTMLDivElement>(null)
+  useEffect(() => (region.current ? startSpeaking(store, region.current) : undefined), [store])
+  return <div className="aside announcements" aria-live="polite" ref={region} />
 }

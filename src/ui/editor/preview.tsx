@@ -1,5 +1,5 @@
 /** The lesson of the draft's last valid version. */
-import { type KeyboardEvent, type ReactElement, useEffect } from 'react'
+import { type KeyboardEvent, type ReactElement, useEffect, useState } from 'react'
 import { ActionMenu } from '../act/action-menu.tsx'
 import { NoticeBar } from '../chrome/notice.tsx'
 import { Spoken } from '../chrome/spoken.tsx'
@@ -13,6 +13,8 @@ import { MapPicture } from '../screens/lesson.tsx'
 import { showsMap } from '../store/changes/what-if.ts'
 import { StoreContext, useApp } from '../store/context.ts'
 import { startPlayback } from '../store/playback/playback.ts'
+import { Announce } from '../story/announce.tsx'
+import { Announcements } from '../story/announcements.tsx'
 import { LessonPanel } from '../story/lesson-panel.tsx'
 import { PlaceMenu } from '../story/place-switch.tsx'
 import { LessonBar } from '../transport/lesson-bar.tsx'
@@ -36,10 +38,22 @@ export function Preview(): ReactElement {
     }
   }, [])
   const onKeyDown = (event: KeyboardEvent): void => pressInPreview(store, event.nativeEvent)
+  // The page would otherwise be read out again at each key that the author types.
+  const [hasFocus, setHasFocus] = useState(false)
   return (
-    <section className="editor-preview" aria-label="Preview" tabIndex={-1} onKeyDown={onKeyDown}>
+    <section
+      className="editor-preview"
+      aria-label="Preview"
+      tabIndex={-1}
+      onKeyDown={onKeyDown}
+      onFocus={() => setHasFocus(true)}
+      onBlur={({ currentTarget, relatedTarget }) =>
+        setHasFocus(currentTarget.contains(relatedTarget))
+      }
+    >
       <StoreContext value={store}>
         <Content />
+        <Announce>{hasFocus ? <Announcements /> : null}</Announce>
       </StoreContext>
     </section>
   )

@@ -174,6 +174,25 @@ export function verdictsOf(curve: Curve): Verdict[] {
   return [...new Map(all.map((each) => [each.text, each])).values()]
 }
 
+/** Whether the card has all that it compares, or will get no more. */
+export const isCompared = (curve: Curve): boolean =>
+  curve.now.value === curve.startingValue || !!pointBefore(curve) || curve.progress !== 'simulating'
+
+/** A screen reader would name the arrow, or pass over it. */
+export function spokenChange(curve: Curve, metric: MetricSpec): string {
+  const words = changeWords(curve, metric).replace(/(.*) → /, 'from $1 to ')
+  return `${metric.label}: ${words}.`
+}
+
+/** The card's verdicts and quantities, as one announcement. */
+export function spokenResult(curve: Curve, metric: MetricSpec): string {
+  const metrics = [metric, ...furtherMetrics(curve, metric, effectHere(curve))]
+  return [
+    ...verdictsOf(curve).map(({ text }) => text.replace(/\.?$/, '.')),
+    ...metrics.map((each) => spokenChange(curve, each)),
+  ].join(' ')
+}
+
 /** The key to a curve's crosses and gaps: one line for each reason, with the values that have it. A line about `told` points alone is left out. */
 export function curveNotes(
   curve: Curve,

@@ -18,6 +18,7 @@ import { isEmptySandbox } from '../store/modes/operations.ts'
 import { usePlots } from '../store/pictures/use-plots.ts'
 import { sliderQuestionHere } from '../store/story/notes.ts'
 import { questionHere } from '../store/story/questions.ts'
+import { AnnounceText } from '../story/announce.tsx'
 import { useComposedRuns } from '../story/use-composed-runs.ts'
 import {
   allMetrics,
@@ -26,9 +27,12 @@ import {
   effectHere,
   furtherMetrics,
   hasChanged,
+  isCompared,
   judgedPoints,
   pointsInOrder,
   settingWords,
+  spokenChange,
+  spokenResult,
   sweptValues,
   usualQuantity,
   verdictsOf,
@@ -169,7 +173,7 @@ export function CardContent({ curve, rival, onSimulateRest }: ContentProps): Rea
           <CurveRows curve={curve} metric={metric} onSelect={onSelect} />
         )}
         {question ? <p>{question}</p> : null}
-        <div aria-live="polite" aria-atomic="true">
+        <div>
           {verdictsOf(curve).map(({ text, isFailure }) => (
             <p key={text} className="card-verdict" data-failed={isFailure}>
               {text}
@@ -229,8 +233,22 @@ function Quantity({ curve, rival, metric }: Omit<CurveProps, 'onSelect'>): React
   const [own, second] = [true, false].map(
     (isOwn) => runs?.find((each) => (each.trace === trace) === isOwn)?.title,
   )
+  // The card opens at a touch, before the new value arrives, and the starting value's result is no news then.
+  const [hasMoved, setHasMoved] = useState(false)
+  if (!hasMoved && curve.now.value !== curve.startingValue) setHasMoved(true)
+  const isCurrent = useApp((s) => s.inputs === curve.run.inputs) && hasMoved && isCompared(curve)
   return (
     <>
+      <AnnounceText
+        text={isCurrent ? `${second ? `For “${own}”: ` : ''}${spokenResult(curve, metric)}` : ''}
+      />
+      <AnnounceText
+        text={
+          isCurrent && rival && second && isCompared(rival)
+            ? `For “${second}”: ${spokenChange(rival, metric)}`
+            : ''
+        }
+      />
       {second ? <p className="card-note">For “{own}”:</p> : null}
       <p className="card-quantity">
         {metric.label}: <span>{changeWords(curve, metric)}</span>

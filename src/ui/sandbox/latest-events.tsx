@@ -50,10 +50,11 @@ function countHappened(state: AppState): number {
 export const eventsSoFar = (state: AppState): EventLine[] =>
   linesHere(state).slice(0, countHappened(state))
 
-/** What a screen reader hears of a running sandbox: results, and neither heartbeats nor retries. */
-export function latestResult(state: AppState): EventLine | undefined {
-  if (!hasClock(state)) return undefined
-  return eventsSoFar(state).findLast(({ kind }) => kind === 'result')
+/** What a screen reader hears of a sandbox. A fault is announced as it is made, and a shell's caption tells of its decisions. */
+export function spokenEvents(state: AppState): EventLine[] {
+  if (!hasClock(state)) return []
+  const isShell = state.mode.kind === 'shell'
+  return eventsSoFar(state).filter(({ kind }) => (isShell ? kind === 'result' : kind !== 'action'))
 }
 
 function Line({ line, age }: { readonly line: EventLine; readonly age: number }): ReactElement {

@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react'
+import { Announce } from '../story/announce.tsx'
 import { Announcements } from '../story/announcements.tsx'
 import { RunProgress } from '../viewer/run-progress.tsx'
 import { Lesson } from './lesson.tsx'
@@ -12,7 +13,9 @@ export function Scenario(): ReactElement {
     <>
       <Lesson />
       <RunProgress />
-      <Announcements />
+      <Announce>
+        <Announcements />
+      </Announce>
     </>
   )
 }

@@ -268,6 +268,8 @@ export interface AppState {
   readonly embed: boolean
   /** A description of the last move, for screen readers. */
   readonly announcement: string
+  /** An element outside the page. Each paragraph that `Announce` adds to it is spoken. */
+  readonly announcer: HTMLElement | null
 }
 
 export interface Notice {

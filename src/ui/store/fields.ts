@@ -126,6 +126,7 @@ const FIELDS = {
   singleKeys: { initial: true },
   presenting: { initial: false },
   presenterWindow: { initial: null },
+  announcer: { initial: null },
   blank: { initial: false },
   embed: { initial: false },
 } as const satisfies Record<keyof AppState, Field<unknown>>

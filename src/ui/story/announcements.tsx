@@ -1,67 +1,107 @@
-/** Tells screen readers what appears in the story: a question, its answer, an experiment, a result or a violation. */
+/** Tells screen readers what appears in the story: a page, an answer, an experiment, a Sandbox’s events or a violation. */
 
-import { type ReactElement, useState } from 'react'
+import { type ReactElement, useEffect, useRef } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { LevelEvent } from '../../analysis/inside/level.ts'
 import { hasFailed, type InvariantStatus, invariantsAt } from '../../analysis/invariants.ts'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { inPictureWords } from '../../analysis/lesson/picture-words.ts'
 import { guessIsClose, type RunAnswer, wantsNumber } from '../../analysis/story/predictions.ts'
 import { literal, withoutMarks } from '../../analysis/wording/marks.ts'
 import { valueWords } from '../../analysis/wording/numbers.ts'
+import { paragraphsOf } from '../../base/marked-text.ts'
 import type { Prediction } from '../../document/document.ts'
 import { experimentProgress } from '../experiment/experiment-text.tsx'
 import { harmSentence } from '../experiment/harms.tsx'
+import { lessonModelOf } from '../picture/load-model.ts'
 import { deadEndHere } from '../sandbox/dead-ends.ts'
-import { latestResult } from '../sandbox/latest-events.tsx'
+import { spokenEvents } from '../sandbox/latest-events.tsx'
 import { rowsHere } from '../sandbox/press-rows.ts'
 import type { Answer, AppState } from '../store/app-state.ts'
-import { experimentStep, explanationHere, isAtResult } from '../store/changes/experiment.ts'
+import {
+  experimentStep,
+  explanationHere,
+  isAtResult,
+  needsCaption,
+} from '../store/changes/experiment.ts'
 import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
 import { findLevel } from '../store/inside/level-here.ts'
-import { answerHere } from '../store/modes/mode.ts'
+import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
 import { isListFolded, shownLines } from '../store/pictures/experiment-focus.ts'
 import { cursorIn } from '../store/pictures/other-cursor.ts'
 import { hasClock } from '../store/playback/sandbox-clock.ts'
 import { shownState } from '../store/runs/held.ts'
 import { runsOnScreen } from '../store/runs/on-screen.ts'
-import { isAnswerShown, questionHere, runAnswer } from '../store/story/questions.ts'
-import { captionHere, outside, sideOfStep } from '../store/story/steps.ts'
-import { type Failure, failuresOf } from './failures.ts'
+import { pageText } from '../store/story/page-text.ts'
+import { isAnswerShown, isAsking, questionHere, runAnswer } from '../store/story/questions.ts'
+import { captionHere, outside, pageHere, pictureHere, sideOfStep } from '../store/story/steps.ts'
+import { useOldLines } from './announce.tsx'
+import { failuresOf } from './failures.ts'
+import { awaitsLaterPage } from './step.tsx'
 import { useComposedRuns } from './use-composed-runs.ts'
 
+type Line = string | { readonly at: number; readonly text: string }
+
 /**
- * Only added paragraphs are read out, so each sentence is heard once. Those of the page stay while the user looks
- * inside, so that they are not heard again on the way out.
+ * The paragraphs for the announcer. Those of the page stay while the user looks inside, so that they are not heard
+ * again on the way out.
  */
 export function Announcements(): ReactElement {
-  const title = useApp((s) => titleSentence(outside(s)))
-  const question = useApp((s) => questionSentence(outside(s)))
+  const page = useApp(useShallow((s) => pageSentences(outside(s))))
+  const question = useApp(useShallow((s) => questionSentences(outside(s))))
   const experiment = useApp((s) => experimentSentence(outside(s)))
   const waits = useApp(useShallow((s) => waitSentences(outside(s))))
-  const told = [title, question, experiment, useNewResult(), ...waits, ...useViolations()]
+  const told = [...page, ...question, experiment, ...useNewEvents(), ...waits, ...useViolations()]
   const events = useApp(useShallow(levelEvents))
   // A sentence with its instant is heard again when the same happens later.
   const paragraphs = new Map(
-    [...told, ...events].map((each) =>
+    [...useHeld(told), ...events].map((each) =>
       typeof each === 'string' ? [each, each] : [`${each.at} ${each.text}`, each.text],
     ),
   )
   return (
-    <div className="aside announcements" aria-live="polite">
+    <>
       {[...paragraphs].map(([key, text]) => (text ? <p key={key}>{withoutMarks(text)}</p> : null))}
-    </div>
+    </>
   )
 }
 
-const titleSentence = (state: AppState): string =>
-  literal(captionHere(state)?.title ?? captionHere(state)?.step.title ?? '')
+/** Keeps the earlier lines while a run is awaited, and while a parameter's card gives the result on the same page. */
+function useHeld(lines: readonly Line[]): readonly Line[] {
+  const page = useApp((s) => `${s.document?.id} ${pageHere(s)} ${answerHere(s) !== null}`)
+  const isOnWay = useApp(
+    (s) => s.waiting.length > 0 || awaitsLaterPage(s) || (needsCaption(s) && !captionHere(s)),
+  )
+  const hasCard = useApp((s) => s.pane === 'parameters' && s.card !== null)
+  const last = useRef({ page, lines: isOnWay ? [] : lines })
+  const next = isOnWay || (hasCard && page === last.current.page) ? last.current : { page, lines }
+  useEffect(() => {
+    last.current = next
+  })
+  return next.lines
+}
 
-/** A sandbox's latest result, unless Undo or a step back has only uncovered an old one. */
-function useNewResult(): { readonly at: number; readonly text: string } {
-  const text = useApp((s) => latestResult(outside(s))?.sentence ?? '')
-  const at = useApp((s) => latestResult(outside(s))?.cursor.time ?? -1)
-  const [last, setLast] = useState({ at, isOld: false })
-  if (at !== last.at) setLast({ at, isOld: at < last.at })
-  return { at, text: last.isOld ? '' : text }
+/** A challenge and a last page have a verdict of their own, which nothing else should bury. */
+const hasOwnVerdict = (state: AppState): boolean =>
+  state.mode.kind === 'challenge' || isAtTakeaway(state)
+
+/** The title and the caption. Next event passes between two steps, and has its own sentences. */
+function pageSentences(state: AppState): string[] {
+  const isReading = ['story', 'takeaway', 'experiment', 'code'].includes(state.mode.kind)
+  const isAtPage = typeof state.approach?.storyStep === 'number' || sideOfStep(state) === 'at'
+  if (!isReading || !isAtPage) return []
+  const { title, caption } = pageText(state)
+  return title ? [sentence(literal(title)), ...paragraphsOf(caption)] : []
+}
+
+/** The latest of a sandbox's new events, and always its latest result. */
+function useNewEvents(): Line[] {
+  const lines = useApp(useShallow((s) => spokenEvents(outside(s))))
+  const news = lines.slice(useOldLines(lines.length, 0))
+  const result = news.findLast(({ kind }) => kind === 'result')
+  return news
+    .filter((line, i) => line === result || i >= news.length - LINES_READ)
+    .map(({ cursor, sentence: text }) => ({ at: cursor.time, text }))
 }
 
 /** A sandbox's blocked operations, and the way out of a dead end. */
@@ -86,19 +126,28 @@ function levelEvents(state: AppState): LevelEvent[] {
 }
 
 const sentence = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`)
-const failureSentence = ({ heading, reason }: Failure): string => `${heading} ${reason}`
 
-function questionSentence(state: AppState): string {
-  const question = questionHere(state)
-  if (!question) return ''
+function questionSentences(state: AppState): string[] {
+  const [question, words] = [questionHere(state), pageText(state).question]
+  if (!question || !words) return []
   const answer = state.answers[question.id]
   if (isAnswerShown(state)) {
     const result = runAnswer(state, question)
-    return result ? verdict(question, answer, result) : ''
+    if (!result) return []
+    const feedback = words.feedback[answer?.choice ?? -1]
+    return [
+      verdict(question, answer, result),
+      words.reasonNotice,
+      ...paragraphsOf(words.reason),
+      feedback && !state.presenting ? `Why not your answer? ${feedback}` : '',
+    ]
   }
-  if (answerHere(state) || state.approach || sideOfStep(state) === 'before') return ''
-  const chosen = question.choices[answer?.choice ?? -1]
-  return chosen ? `You chose: ${sentence(literal(chosen.text))}` : 'This step asks a question.'
+  if (answerHere(state) || state.approach || sideOfStep(state) === 'before') return []
+  const chosen = answer?.revealed ? undefined : question.choices[answer?.choice ?? -1]
+  return [
+    `${words.lead}: ${words.text}`,
+    chosen ? `You chose: ${sentence(literal(chosen.text))}` : '',
+  ]
 }
 
 function verdict(question: Prediction, answer: Answer | undefined, result: RunAnswer): string {
@@ -121,8 +170,8 @@ const LINES_READ = 6
 /** Each step of an experiment, and its result only when the picture has reached it. */
 function experimentSentence(state: AppState): string {
   const step = experimentStep(state)
-  if (!step || (step.kind === 'result' && !isAtResult(state))) return ''
-  const isResult = step.kind === 'result'
+  const isResult = step?.kind === 'result'
+  if (!step || (isResult && (!isAtResult(state) || hasOwnVerdict(state)))) return ''
   const isListed = isResult && !isListFolded(state)
   const harms = (isResult && explanationHere(state)?.harms) || []
   const lines = [
@@ -150,20 +199,37 @@ function useViolations(): readonly string[] {
   )
   // In a sandbox, waiting is not a failure.
   const isSandbox = useApp(hasClock)
+  // Unless the picture lists it, a failure could give the answer away.
+  const listed = useApp(
+    useShallow((s) => (isAsking(s) ? (pictureHere(s)?.invariants ?? []) : null)),
+  )
   const isTold = (status: InvariantStatus): boolean =>
-    hasFailed(status) && !(isSandbox && status.kind === 'liveness')
-  const told = (statuses: readonly InvariantStatus[], lead: string): string[] =>
-    failuresOf(statuses.filter(isTold)).map((failure) => `${lead}${failureSentence(failure)}`)
+    hasFailed(status) &&
+    (listed?.includes(status.id) ?? true) &&
+    !(isSandbox && status.kind === 'liveness')
+  const told = (
+    statuses: readonly InvariantStatus[],
+    model: LessonModel | null,
+    lead: string,
+  ): string[] =>
+    model
+      ? failuresOf(statuses.filter(isTold)).map(
+          ({ heading, reason }) => `${lead}${heading} ${inPictureWords(model, reason)}`,
+        )
+      : []
   const [first, second] = useComposedRuns() ?? []
+  const models = [useApp((s) => lessonModelOf(s.run)), useApp((s) => lessonModelOf(s.other))]
+  if (useApp(hasOwnVerdict)) return []
   return [
     ...runsOnScreen({ run, other }).flatMap((each, i) =>
       told(
         invariantsAt(each, each.trace.prefix(cursorIn(store.getState(), each, cursor))),
+        models[i] ?? null,
         i > 0 ? 'In run 2: ' : '',
       ),
     ),
     ...(second && second.trace !== first?.trace
-      ? told(invariantsAt(second, second.prefix), `In “${second.title}”: `)
+      ? told(invariantsAt(second, second.prefix), second, `In “${second.title}”: `)
       : []),
   ]
 }

@@ -1,11 +1,12 @@
 /** A sentence on what a command is doing, and the bar above the terminals. */
-import type { PropsWithChildren, ReactElement } from 'react'
+import { type PropsWithChildren, type ReactElement, useState } from 'react'
 import type { AppState } from '../../../ui/store/app-state.ts'
 import { hasTyped } from '../../../ui/store/changes/faults.ts'
 import { useApp } from '../../../ui/store/context.ts'
 import { isOpeningLine } from '../../../ui/store/modes/operations.ts'
 import { hasBackgroundJob, isPaused } from '../../../ui/store/playback/sandbox-clock.ts'
 import { shownState } from '../../../ui/store/runs/held.ts'
+import { Announce } from '../../../ui/story/announce.tsx'
 import { captionAt } from '../analysis/captions.ts'
 
 const INVITATION =
@@ -19,16 +20,37 @@ function captionHere(state: AppState): string | null {
     : null
 }
 
+/** Announces the captions that appear while the clock runs. One that returns after a piece of news is not repeated. */
+function Narration({ caption }: { readonly caption: string | null }): ReactElement {
+  const playing = useApp((s) => s.playing)
+  const [last, setLast] = useState({ caption, told: [] as readonly string[] })
+  if (caption !== last.caption) {
+    const isNew = playing && caption !== null && !last.told.includes(caption)
+    setLast({ caption, told: isNew ? [...last.told, caption] : last.told })
+  }
+  return (
+    <Announce>
+      {last.told.map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+    </Announce>
+  )
+}
+
 export function CommandCaption(): ReactElement {
   const caption = useApp((s) => captionHere(shownState(s)))
   const hasJob = useApp((s) => hasBackgroundJob(shownState(s)))
+  const actions = useApp((s) => shownState(s).run?.inputs.interventions.length)
   const paused = useApp(isPaused)
   return (
-    <p className="told command-caption">
-      {caption ?? INVITATION}
-      {paused ? <b> The clock is paused.</b> : null}
-      {hasJob && !paused ? <b> A job is in the background. Enter skips to its end.</b> : null}
-    </p>
+    <>
+      <Narration key={actions} caption={caption} />
+      <p className="told command-caption">
+        {caption ?? INVITATION}
+        {paused ? <b> The clock is paused.</b> : null}
+        {hasJob && !paused ? <b> A job is in the background. Enter skips to its end.</b> : null}
+      </p>
+    </>
   )
 }
 

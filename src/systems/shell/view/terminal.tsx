@@ -15,6 +15,7 @@ import type { RunView } from '../../../ui/store/app-state.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { lookInside } from '../../../ui/store/inside/entering.ts'
 import { shellHosts } from '../../../ui/store/modes/shell.ts'
+import { Announce, useOldLines } from '../../../ui/story/announce.tsx'
 import { type ScreenLine, terminalRecords, terminalState } from '../analysis/screen.ts'
 import { commandTopic } from '../analysis/work.ts'
 import { CaptionBar } from './caption-bar.tsx'
@@ -27,6 +28,8 @@ export { CommandCaption } from './caption-bar.tsx'
 import { cursorIn } from '../../../ui/store/pictures/other-cursor.ts'
 
 const SCROLLBACK = 1000
+/** Of a longer output, only the end is announced. */
+const LINES_READ = 100
 
 /** Keeps the previous run while the next one arrives, so that the prompt never loses the focus. */
 function useFinishedRun(isOther: boolean): RunView | null {
@@ -128,6 +131,8 @@ interface ScreenProps {
 function Screen({ run, host, records, isCurrent, isSilent, readOnly }: ScreenProps): ReactElement {
   const store = useAppStore()
   const state = useMemo(() => terminalState(records, host), [records, host])
+  const { length } = state.lines
+  const news = state.lines.slice(useOldLines(length, length, isSilent)).slice(-LINES_READ)
   const screen = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     const element = screen.current
@@ -149,7 +154,12 @@ function Screen({ run, host, records, isCurrent, isSilent, readOnly }: ScreenPro
         {state.depth > 1 ? ` (depth ${state.depth})` : ''}
       </h3>
       <div className="terminal-screen" ref={screen}>
-        <Lines lines={state.lines.slice(-SCROLLBACK)} isSilent={isSilent} select={select} />
+        <Lines lines={state.lines.slice(-SCROLLBACK)} select={select} />
+        <Announce>
+          {news.map(({ key, text }) => (
+            <p key={key}>{text}</p>
+          ))}
+        </Announce>
         {state.typedAhead.length > 0 ? (
           <p className="terminal-note">{state.typedAhead.join('\n')}</p>
         ) : null}
@@ -176,11 +186,9 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
 /** A command and its output form one target, which opens the command's level. */
 function Lines({
   lines,
-  isSilent,
   select,
 }: {
   readonly lines: readonly ScreenLine[]
-  readonly isSilent: boolean
   readonly select: (command: number) => void
 }): ReactElement {
   const blocks: ScreenLine[][] = []
@@ -188,8 +196,9 @@ function Lines({
     if (blocks.at(-1)?.[0]?.command === line.command) blocks.at(-1)?.push(line)
     else blocks.push([line])
   }
+  // As a live region, the log would be read again from the command on, whenever a line was added to its button.
   return (
-    <div role="log" aria-label="Terminal output" aria-live={isSilent ? 'off' : 'polite'}>
+    <div role="log" aria-label="Terminal output" aria-live="off">
       {blocks.map((block, i) => {
         const { key, command: own } = block[0] as ScreenLine
         return (

@@ -8,7 +8,7 @@ import { USUAL_VIEW } from '../../../share/state.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { SimulationClient } from '../../../worker/client.ts'
 import { isHistoryFolded } from '../../picture/stage/seating.ts'
-import { latestResult } from '../../sandbox/latest-events.tsx'
+import { spokenEvents } from '../../sandbox/latest-events.tsx'
 import { explanationHere } from '../changes/experiment.ts'
 import { linkOf, readLink } from '../links/link.ts'
 import { stepFocus } from '../pictures/step-focus.ts'
@@ -205,7 +205,7 @@ test.each(Object.keys(DETOURS))('the Sandbox outlasts %s', async (name) => {
   await DETOURS[name](page)
   await page.visit('sandbox')
   expect(page.state().inputs.interventions).toEqual(page.interventions)
-  expect(latestResult(page.state())?.sentence).toBe('T begins.')
+  expect(spokenEvents(page.state()).at(-1)?.sentence).toBe('T begins.')
 })
 
 test('Compare in the Lesson does not show a run of the Sandbox', async () => {

@@ -9,7 +9,6 @@ import type { Cursor } from '../../../trace/cursor.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { Approach, AppState, EventScale, Store } from '../app-state.ts'
 import { hasTyped, isChangedHere } from '../changes/faults.ts'
-import { doubtsCaption } from '../changes/values.ts'
 import { go, updateMode } from '../modes/go.ts'
 import { answerHere, experimentHere, isClocked, STORY } from '../modes/mode.ts'
 import { drawnTimeline } from '../pictures/timeline-zoom.ts'
@@ -30,13 +29,6 @@ export const readingSeconds = ({ title, text }: { title: string; text: string })
   Math.min(READING_SECONDS.most, secondsToRead(`${title} ${text}`))
 
 export const endOf = (state: AppState): Cursor => ({ time: endOnScreen(state), ordinal: -1 })
-
-/** A varied step's title is announced once it is known to hold. */
-function announced(state: AppState, storyStep: number | null): Partial<AppState> {
-  if (storyStep === null) return {}
-  const step = storyOf(state)[storyStep]
-  return { announcement: doubtsCaption(state, step) ? '' : (step?.title ?? '') }
-}
 
 /** A step opens its tab once, so that the user can choose another while it plays. */
 function turnedTo(state: AppState, storyStep: number | null): Partial<AppState> {
@@ -76,7 +68,8 @@ export function jump(
     playing: false,
     openQuestion: null,
     ...turnedTo(state, storyStep),
-    ...announced(state, storyStep),
+    // The page speaks for itself, and the last move's sentence may be needed again.
+    ...(storyStep !== null && { announcement: '' }),
   })
   syncQuestion(store)
 }
@@ -190,7 +183,6 @@ function rest(store: StoreApi<Store>, approach: Approach, unread: number): void 
   store.setState({
     cursor: approach.to,
     approach: { ...approach, restSeconds },
-    ...announced(state, approach.storyStep),
   })
 }
 

@@ -3,20 +3,22 @@ import { expect, test } from 'vitest'
 import { withoutMarks } from '../../../analysis/wording/marks.ts'
 import { activeSteps } from '../../../document/story/active-steps.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { userOf } from '../../../testing/page/page-user.ts'
-import { Spoken } from '../../chrome/spoken.tsx'
+import { textOf, userOf } from '../../../testing/page/page-user.ts'
 import { Announcements } from '../../story/announcements.tsx'
 import { ModePanel } from '../../story/panels.tsx'
 import { experimentStep } from '../changes/experiment.ts'
 import { goBack, lookInside } from '../inside/entering.ts'
 import { levelHere, offeredLevel } from '../inside/level-here.ts'
 import { startAgain } from '../modes/places.ts'
+import { stepEvent } from '../playback/lesson-playback.ts'
+import { pageText } from './page-text.ts'
 import { runAnswer } from './questions.ts'
+import { sideOfStep } from './steps.ts'
 
 test('a fault and its outcome are announced, and so is an earlier step of the experiment', async () => {
   const { state, act, text, fault } = await userOf('two-phase-commit')
   await fault('crash', 'P2')
-  expect(text(Spoken)).toMatch(/^At .* you crash/)
+  expect(state().announcement).toMatch(/^At .* you crash/)
   const outcome = experimentStep(state()).title
   expect(text(Announcements)).toContain(`: ${outcome}`)
   await act((s) => s.storyStep(-1))
@@ -24,46 +26,54 @@ test('a fault and its outcome are announced, and so is an earlier step of the ex
   expect(text(Announcements)).not.toContain(outcome)
 })
 
-test('choices, answers and violations are announced', async () => {
+const plain = (text) => textOf(withoutMarks(text)).replace(/\s+/g, ' ')
+
+test('Next announces the title, caption and question, and Reveal the verdict and its reason', async () => {
   const lesson = libraryDocument('lost-reply')
   const { state, act, text, markup } = await userOf(lesson.id)
   const reached = { questions: 0, violations: 0 }
+  const heard = () => plain(text(Announcements))
   const expectViolations = () => {
     const isShown = markup(ModePanel).includes('data-state="violated"')
-    expect(text(Announcements).includes('Violated:')).toBe(isShown)
+    expect(heard().includes('Violated:')).toBe(isShown)
+    expect(heard()).not.toMatch(/\b[A-Z]\w*\.[a-z]\w+/)
     if (isShown) reached.violations++
   }
-  for (const { ask } of activeSteps(lesson)) {
+  for (const { ask, title } of activeSteps(lesson)) {
     expectViolations()
+    expect(paragraphsOf({ text })[0]).toContain(title)
+    expect(heard()).toContain(plain(pageText(state()).caption))
+    expect(state().announcement).toBe('')
     if (ask) {
       reached.questions++
       const question = lesson.predictions.find(({ id }) => id === ask)
-      expect(text(Announcements)).toContain('This step asks a question.')
+      expect(heard()).toContain(plain(pageText(state()).question.text))
+      expect(heard()).not.toContain(plain(pageText(state()).question.reason))
       await act((s) => s.choose(0))
-      expect(text(Announcements)).toContain(`You chose: ${question.choices[0].text}`)
+      expect(heard()).toContain(`You chose: ${question.choices[0].text}`)
       await act((s) => s.storyStep(1))
       const { choice } = runAnswer(state(), question)
-      expect(text(Announcements)).toContain(
+      expect(paragraphsOf({ text })[0]).toContain(
         `${choice === 0 ? 'Right' : 'Wrong'}. The answer is: ${question.choices[choice].text}`,
       )
+      expect(heard()).toContain(plain(pageText(state()).question.reason))
       expectViolations()
     }
     await act((s) => s.storyStep(1))
   }
+  expect(state().announcement).toBe('The end of the lesson.')
+  expect(heard()).toContain(plain(lesson.takeaway.title))
+  expect(heard()).not.toContain('Violated:')
   expect(Math.min(reached.questions, reached.violations)).toBeGreaterThan(0)
 })
 
-test('an open question is announced until it is answered or the lesson is left', async () => {
-  const { state, act, text } = await userOf('message-exchange')
-  const waits = () => text(Spoken).includes('The run waits here')
-  for (const leave of [(s) => s.reveal(), (s) => s.gallery()]) {
-    expect(waits()).toBe(false)
-    for (let press = 0; press < 8 && !state().openQuestion; press++)
-      await act((s) => s.storyStep(1))
-    expect(waits()).toBe(true)
-    await act(leave)
-  }
-  expect(waits()).toBe(false)
+test('Next event between two steps announces its event and no caption', async () => {
+  const { store, state, act, text } = await userOf('two-phase-commit')
+  await act((s) => s.storyStep(1))
+  await act(() => stepEvent(store, 1))
+  expect(sideOfStep(state())).not.toBe('at')
+  expect(state().announcement).not.toBe('')
+  expect(paragraphsOf({ text })).toEqual([])
 })
 
 async function sandboxOf(lesson) {
@@ -83,7 +93,10 @@ test('an operation that blocks is announced with its way out, and one that goes 
   expect(paragraphsOf(user)).toEqual([])
   await user.fault('crash', 'C')
   await user.act((s) => s.play(true))
-  expect(paragraphsOf(user)).toEqual([
+  expect(paragraphsOf(user)).toContain(
+    'C forgets the transaction, because no decision has reached its disk.',
+  )
+  expect(paragraphsOf(user).slice(-2)).toEqual([
     'C: T1 (value 1): is blocked until C restarts.',
     expect.stringMatching(/^Only C can tell the participants the outcome/),
   ])
@@ -91,8 +104,8 @@ test('an operation that blocks is announced with its way out, and one that goes 
 })
 
 test('Undo says what it takes back, and Start again that it has emptied the Sandbox', async () => {
-  const { store, act, text, fault, press } = await sandboxOf('two-phase-commit')
-  const spoken = () => text(Spoken).trim()
+  const { store, state, act, fault, press } = await sandboxOf('two-phase-commit')
+  const spoken = () => state().announcement
   await press('Run a transaction')
   await fault('crash', 'P2')
   await act((s) => s.undo())
@@ -104,15 +117,17 @@ test('Undo says what it takes back, and Start again that it has emptied the Sand
 })
 
 test('a typed line clears the last announcement, so that the same can be heard again', async () => {
-  const { store, act, text } = await sandboxOf('whole-system')
+  const { store, state, act } = await sandboxOf('whole-system')
   for (let round = 0; round < 2; round++) {
     await act((s) => s.typeLine('W1', 'echo 2**3'))
-    expect(text(Spoken).trim()).toBe('')
+    expect(state().announcement).toBe('')
     await act((s) => s.undo())
-    expect(text(Spoken)).toContain('Undone: you type echo 2**3 on W1. The run now has no actions.')
+    expect(state().announcement).toContain(
+      'Undone: you type echo 2**3 on W1. The run now has no actions.',
+    )
   }
   await act(() => startAgain(store))
-  expect(text(Spoken)).toContain('The Sandbox starts again.')
+  expect(state().announcement).toContain('The Sandbox starts again.')
 })
 
 test('each level announces its outcome, and the way back adds nothing', async () => {
