@@ -2,10 +2,10 @@ import { useSyncExternalStore } from 'react'
 
 /** The windows that show a lesson as one page which scrolls. screens/narrow.css has the same query. */
 const NARROW_WINDOW =
-  '(max-width: 719px), (max-width: 1023px) and (orientation: portrait), (max-height: 479px)'
+  '(max-width: 44.9375em), (max-width: 63.9375em) and (orientation: portrait), (max-height: 29.9375em)'
 
 /** Such a window has the picture beside the text if it also matches this query. */
-const TURNED_WINDOW = '(min-width: 560px) and (orientation: landscape)'
+const TURNED_WINDOW = '(min-width: 35em) and (orientation: landscape)'
 
 /** Every frame asks several times, and a list keeps itself up to date. */
 const mediaLists = new Map<string, MediaQueryList | undefined>()

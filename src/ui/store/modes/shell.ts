@@ -44,8 +44,8 @@ export const offersShell = ({ document }: AppState): boolean =>
   document !== null && runsShell(document)
 
 /** The windows whose side column holds the terminals and a caption. */
-export const LARGE_WINDOW = '(min-width: 1024px) and (min-height: 620px)'
-export const PHONE_WINDOW = '(max-width: 559px), (max-height: 479px)'
+export const LARGE_WINDOW = '(min-width: 64em) and (min-height: 38.75em)'
+export const PHONE_WINDOW = '(max-width: 34.9375em), (max-height: 29.9375em)'
 
 /** An embed, a challenge and a teacher's form keep their terminals below the picture. */
 const hasOwnLayout = (state: AppState): boolean =>
