@@ -30,6 +30,9 @@ export function SiteLinks(): ReactElement {
         Write your own scenario
       </a>
       {marking}
+      <a href="manual/docs/accessibility.html" target="_blank" rel="noopener">
+        Accessibility
+      </a>
       <span>
         <a href="one-machine.html" download>
           Download as one HTML file
