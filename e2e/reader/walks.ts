@@ -14,7 +14,7 @@ interface Listener {
 
 const TRANSCRIPT = 'test-results/speech.txt'
 const BUILD_MS = 300_000
-const MOST_TABS = 80
+const MOST_PRESSES = 80
 /** Such as `A.client/send1`. */
 const INTERNAL_NAME = /\b[A-Z]\w*\.[a-z]\w+/
 
@@ -24,7 +24,7 @@ const textsOf = (page: Page, selector: string): Promise<string[]> =>
 
 /** Presses Tab until the control has the focus, and Orca has named it. */
 async function tabTo({ page, orca }: Listener, control: Locator, name: string): Promise<void> {
-  for (let presses = 0; presses < MOST_TABS; presses++) {
+  for (let presses = 0; presses < MOST_PRESSES; presses++) {
     const before = await page.evaluateHandle(() => document.activeElement)
     const isAhead = await control.evaluate(
       (each) =>
@@ -87,6 +87,27 @@ async function takeLesson(listener: Listener): Promise<void> {
   assert.ok(questions > 0, 'The lesson has asked no question.')
 }
 
+async function readPicture({ page, orca }: Listener): Promise<void> {
+  // In browse mode, H goes to the next heading, and Down reads on.
+  orca.press('h')
+  await orca.saysOnce('The picture in words', 'heading level 2')
+  orca.press('Return')
+  const lines = page.getByRole('region', { name: 'The picture in words' }).locator('li')
+  await lines.first().waitFor()
+  const unread = await lines.allTextContents()
+  for (let presses = 0; unread.length > 0; presses++) {
+    assert.ok(presses < MOST_PRESSES, `Down does not reach “${unread[0]}”.`)
+    orca.press('Down')
+    await until('the next line', () => orca.said() !== '')
+    // Orca may announce a list before it reads the first item.
+    await until(
+      'a whole line',
+      () => !/(list with \d+ items?|leaving \w+)\.?\n$/i.test(orca.said()),
+    )
+    if (orca.timesSaid(unread[0]) > 0) unread.shift()
+  }
+}
+
 async function runBuild(listener: Listener): Promise<void> {
   const { page, orca } = listener
   await tabTo(
@@ -115,6 +136,12 @@ const WALKS = [
     link: linkTo(libraryDocument('lost-reply')),
     motion: 'reduce',
     take: takeLesson,
+  },
+  {
+    name: 'a picture in words',
+    link: linkTo(libraryDocument('lost-reply')),
+    motion: 'reduce',
+    take: readPicture,
   },
   {
     name: 'a build',
