@@ -85,6 +85,11 @@ for (const document of lessons.filter(({ switches }) =>
     }
   })
 
+test('a job keeps its bar if a crash empties its group before its remote program joins', async () => {
+  const model = await modelOf('one-machine-image', ['2520ms:crash:W'])
+  expect(groupProblems(model, TRUTHS['one-machine-image'])).toEqual([])
+})
+
 const RESTART = ['100ms:crash:S1', '400ms:reboot:S1']
 
 describe('the comparison catches a mutant', () => {

@@ -81,7 +81,7 @@ const kernelGroup =
       tablesAt(model, prefix).filter(({ group }) => model.trace.localName(group) === internalName),
     )
 
-/** A shell uses an identifier again, so a job lasts from its first member until its group is empty. */
+/** A shell uses an identifier again, so a job lasts until another begins in its empty group. A remote program may still join after a crash has emptied it. */
 const jobs: Truth = (model, prefix) => {
   const { trace } = model
   const isSpread = (group: EntityId): boolean => {
@@ -90,11 +90,12 @@ const jobs: Truth = (model, prefix) => {
     for (const record of changesOf(model)) {
       if (record.type !== 'change:memberOf' || Math.max(record.before, record.after) !== group)
         continue
+      if (size === 0 && /^job(#|$)/.test(trace.localName(trace.parentOf(record.entity)))) {
+        if (record.index >= prefix) break
+        hosts.clear()
+      }
       hosts.add(record.host)
       size += record.after < 0 ? -1 : 1
-      if (size > 0) continue
-      if (record.index >= prefix) break
-      hosts.clear()
     }
     return hosts.size > 1
   }
