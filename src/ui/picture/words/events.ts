@@ -179,9 +179,11 @@ export function diagramWords(diagram: DrawnDiagram, all: readonly Drawn[]): Bloc
 
 /** The messages that lie on a stage. */
 export function flightsWords({ flights, prefix }: DrawnFlights): Block[] {
-  const items = [...new Set(flights.map(({ item }) => item))].map((item) =>
-    labelled(item, labelAt(item, prefix)),
+  // The copies of one message that have arrived and that have failed come from different lists, as different objects.
+  const messages = new Map(
+    flights.map(({ item }) => [[item.at, ...item.arrivals.map(({ to }) => to.id)].join(), item]),
   )
+  const items = [...messages.values()].map((item) => labelled(item, labelAt(item, prefix)))
   if (items.length === 0) return []
   const lines = items.flatMap((item) => messageLines(item, prefix, ({ lost }) => lost ?? ''))
   return [...inOrder(lines, () => ''), ...items.flatMap((item) => openLines(item, prefix))]

@@ -17,6 +17,12 @@ test('a replica on the stage receives a write before it acknowledges it', async 
   )
 })
 
+test('a message on the stage that reaches only some receivers is told once', async () => {
+  const words = await wordsOfStep('paxos', 'problem')
+  expect(words.match(/P1 sends ACCEPT/g)).toHaveLength(1)
+  expect(words.match(/from P1 does not reach A3/g)).toHaveLength(1)
+})
+
 test('a second run has its events', async () => {
   const panels = panelsOf(await slideOf('lost-reply', 'lost'))
   expect(plainWords(panels.filter(({ comparedRun }) => comparedRun === 2))).toContain(
