@@ -14,6 +14,7 @@ import { spreadCases, spreadSeeds } from '../harness/sweep-size.ts'
 import { drawCalls } from '../library/random-calls.ts'
 import { AFTERMATH_NS, runsAndFaults } from '../library/runs-and-faults.ts'
 import { slidesOf } from '../library/slides.ts'
+import { wordsOfSketch } from '../pictures/sketch-words.ts'
 import { trial } from '../runs/trial.ts'
 import { groupProblems } from './group-problems.ts'
 import { newStates } from './new-states.ts'
@@ -130,8 +131,9 @@ describe('the comparison catches a mutant', () => {
 test('the stage’s outline leaves out a replica that has restarted without joining', async () => {
   const model = await modelOf('first-reply', RESTART)
   const stageAt = (ms: number): string =>
-    sceneOf([{ model, cursor: { time: ms * 1e6, ordinal: -1 } }], undefined, SIZE)[0].sketch
-      .description
+    wordsOfSketch(
+      sceneOf([{ model, cursor: { time: ms * 1e6, ordinal: -1 } }], undefined, SIZE)[0].sketch,
+    )
   expect(stageAt(0)).toContain('Replica group: S1, S2, S3, S4, S5.')
   expect(stageAt(450)).toContain('Replica group: S2, S3, S4, S5.')
 })

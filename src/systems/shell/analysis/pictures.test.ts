@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { Highlights } from '../../../analysis/lesson/highlights.ts'
 import { labelledRounds } from '../../../analysis/sandbox/labelled-rounds.ts'
 import { repairAdvice } from '../../../analysis/sandbox/session-state.ts'
+import { wordsOfSketch } from '../../../testing/pictures/sketch-words.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { loadLessonModel } from '../../../ui/picture/load-model.ts'
 import { sceneOf } from '../../../ui/picture/scene.ts'
@@ -184,7 +185,7 @@ test.each([WIDE, PHONE])(
   'a job has one outline on a stage of width $width, although its members are not neighbours',
   (size) => {
     const { machines } = pictureOf(build, 1000, { size })
-    expect(machines.description).toContain('job 1 “make”: W1, P1, P2, P4')
+    expect(wordsOfSketch(machines)).toContain('job 1 “make”: W1, P1, P2, P4')
     expect(machines.shapes.filter(({ stroke }) => stroke === 'group')).toHaveLength(1)
   },
 )
@@ -264,8 +265,8 @@ test.each([
   ['fails', [[344, 'W2', 'rm util.c']]],
 ])('a job is no longer drawn after its make %s', async (_, lines) => {
   const model = await session([72, 'W1', 'make -j4'], ...lines, [9000, 'W1', 'jobs'])
-  expect(pictureOf(model, 1000).machines.description).toContain('job 1 “make -j4”')
-  expect(pictureOf(model, 9001).machines.description).not.toContain('job 1')
+  expect(wordsOfSketch(pictureOf(model, 1000).machines)).toContain('job 1 “make -j4”')
+  expect(wordsOfSketch(pictureOf(model, 9001).machines)).not.toContain('job 1')
 })
 
 test('each server’s doubt ends at its own place, once its own answer has arrived', async () => {
