@@ -6,6 +6,7 @@ import {
   chipText,
   chipTone,
   type Gantt,
+  type GanttBar,
   type Grid,
   type Marker,
   type Plot,
@@ -137,16 +138,25 @@ export function plotWords({ x, y, series }: Plot): Block[] {
 
 export function ganttWords({ rows, from, to: now, origin = 0, markers = [] }: Gantt): Block[] {
   const time = (ns: number): string => moment(Math.max(0, ns - origin))
+  // The chart does not show how long a bar is if its edge or the cursor cuts it off.
+  const extent = (bar: GanttBar): string => {
+    const isCarried = bar.from < from
+    const start = isCarried ? `from before ${time(from)}` : `at ${time(bar.from)}`
+    if (bar.to === bar.from) return start
+    if (bar.to >= now) return `${start} up to the present, ${time(now)}`
+    return isCarried
+      ? `${start} until ${time(bar.to)}`
+      : `${start} for ${length(bar.to - bar.from)}`
+  }
   const look = looksAmong(rows.flatMap(({ bars }) => bars.map(({ tone = 'strong' }) => tone)))
   const lines = rows.map(({ label, bars }) => {
     const parts = bars
       .filter((bar) => bar.from <= now && bar.to >= from)
       .toSorted((a, b) => a.from - b.from)
       .map((bar) => {
-        const [start, end] = [Math.max(from, bar.from), Math.min(now, bar.to)]
         const { label, tone = 'strong' } = bar
         const name = label ? withDetails(label, look(tone)) : `${LOOKS[tone]} bar`
-        return `${name} at ${time(start)}${end > start ? ` for ${length(end - start)}` : ''}`
+        return `${name} ${extent(bar)}`
       })
     return `${label}: ${parts.join('; ') || 'nothing'}`
   })

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { panelsOf, slideOf } from '../../../testing/library/lesson-pages.ts'
 import { withChart } from '../../timeline/still-chart.ts'
+import { ganttWords } from './charts.ts'
 import { plainWords, wordsOf } from './words.ts'
 
 const wordsOfStep = async (id, step) => plainWords(panelsOf(await slideOf(id, step)))
@@ -21,6 +22,16 @@ test('a message on the stage that reaches only some receivers is told once', asy
   const words = await wordsOfStep('paxos', 'problem')
   expect(words.match(/P1 sends ACCEPT/g)).toHaveLength(1)
   expect(words.match(/from P1 does not reach A3/g)).toHaveLength(1)
+})
+
+test('a bar that the edge or the cursor cuts off has no duration', () => {
+  const bar = (label, fromMs, toMs) => ({ label, from: fromMs * 1e6, to: toMs * 1e6 })
+  const rows = [{ label: 'Disk', bars: [bar('a', 0, 12), bar('b', 13, 15), bar('c', 16, 90)] }]
+  expect(
+    ganttWords({ type: 'gantt', from: 10e6, to: 20e6, rows })[0].lines[0].replace(/\s/g, ' '),
+  ).toBe(
+    'Disk: a from before 10 ms until 12 ms; b at 13 ms for 2 ms; c at 16 ms up to the present, 20 ms.',
+  )
 })
 
 test('a second run has its events', async () => {
