@@ -10,6 +10,8 @@ import { Choices } from '../../ui/act/open-menu.tsx'
 import { machineOf } from '../../ui/act/subject.ts'
 import { LessonSvg } from '../../ui/picture/lesson-svg.tsx'
 import { lessonModelOf } from '../../ui/picture/load-model.ts'
+import { sceneOf } from '../../ui/picture/scene.ts'
+import { plainWords } from '../../ui/picture/words/words.ts'
 import { rowsHere } from '../../ui/sandbox/press-rows.ts'
 import { press, pressesHere } from '../../ui/sandbox/pressing.ts'
 import { instantOnScreen } from '../../ui/store/action-menu.ts'
@@ -58,6 +60,7 @@ export function pageUser(options = {}) {
     /** The text of the side column. */
     column: (): string => text(ModePanel),
     picture: (): string => markup(LessonSvg, { runs: pictureRuns(state()), size: LAPTOP_PICTURE }),
+    words: (): string => plainWords(sceneOf(pictureRuns(state()), undefined, LAPTOP_PICTURE)),
     rows: (): string[] => rowsHere(state()).map(({ label, words }) => `${label}: ${words}`),
     /** The buttons of the list of machines and messages. */
     list: (): string[] => buttonsIn(markup(MenuList, menuProps())),

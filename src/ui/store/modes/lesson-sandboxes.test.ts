@@ -37,12 +37,12 @@ test('a follower can be made to time out, and a leader cannot', async () => {
 })
 
 test('the table of logs draws an entry dashed until it is committed', async () => {
-  const { picture, press, fault } = await sandbox('raft-log')
+  const { words, press, fault } = await sandbox('raft-log')
   for (const server of ['S1', 'S3', 'S4']) await fault('crash', server)
   await press('Write x = 1')
-  expect(picture()).toContain('S2: x=1 (term 1, dashed)')
+  expect(words()).toMatch(/S2: [^.]*x=1 \(term 1, dashed\)/)
   await fault('reboot', 'S1')
-  expect(picture()).toContain('S2: x=1 (term 1)')
+  expect(words()).toMatch(/S2: [^.]*x=1 \(term 1\)/)
 })
 
 test('each election that the user starts is listed with its winner', async () => {
