@@ -200,7 +200,7 @@ test('a scenario’s own plot opens by keyboard, fits a phone, is saved, and eac
   await points.first().press('Enter')
   await expect(plotted(page)).toHaveCount(0)
   await app.settled()
-  expect(decodeLink(page.url()).state.inputs.parameters).toEqual({ rounds: 1 })
+  await expect.poll(() => decodeLink(page.url()).state.inputs.parameters).toEqual({ rounds: 1 })
 })
 
 test('a plot can be cancelled, keeps its results, and Esc leaves it', async ({ app }) => {
