@@ -34,7 +34,7 @@ test('the first picture does not wait for the menu, which opens when it has arri
   app,
   page,
 }) => {
-  const release = await holdBack(page, /\/open-menu-[\w-]{8}\.js$/)
+  const release = await holdBack(page, /\/popups-[\w-]{8}\.js$/)
   await page.goto(`./${linkToLesson('two-phase-commit')}`, { waitUntil: 'commit' })
   await expect(app.picture.locator('svg text').first()).toBeVisible()
   await page.keyboard.press('x')

@@ -8,8 +8,10 @@ const LESSON_ENTRIES = [
   '/src/registry/lessons.ts',
 ]
 
+const POPUPS = ['/src/ui/act/open-menu.tsx', '/src/ui/glossary/definition.tsx']
+
 /**
- * One file each for the gallery, the runtime, the lesson screen and the explanations, with all that it imports. Automatic splitting
+ * One file each for the gallery, the runtime, the lesson screen, the explanations and the popups, with all that it imports. Automatic splitting
  * makes dozens of tiny files, and requests the last of them only when the run has finished.
  */
 export const codeSplitting: Rolldown.CodeSplittingOptions = {
@@ -22,6 +24,7 @@ export const codeSplitting: Rolldown.CodeSplittingOptions = {
       priority: 1,
     },
     { name: 'explaining', test: (id) => id.endsWith('/src/ui/store/explanations/explaining.ts') },
+    { name: 'popups', test: (id) => POPUPS.some((entry) => id.endsWith(entry)) },
   ],
 }
 
