@@ -48,7 +48,9 @@ test('the picture and the run are saved as files', async ({ page }) => {
   }
   const svg = String(await save('SVG'))
   expect(svg).toContain('>PREPARE<')
-  expect(svg.match(/not to scale/g)).toHaveLength(1)
+  const [words, drawing] = svg.split('</desc>')
+  expect(words).toContain('C sends PREPARE')
+  expect(drawing.match(/not to scale/g)).toHaveLength(1)
   expect(svg).not.toMatch(/var\(|(fill|stroke)=""/)
   const png = await save('as PNG')
   expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([2000, 1320])
