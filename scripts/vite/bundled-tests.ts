@@ -21,7 +21,7 @@ const SHARED = [PENDING_IMPORTS, inRoot('src/testing/harness/file-cleanups.ts')]
 const likeModules: BundlerPlugin = {
   name: 'one-machine:like-modules',
   transform: {
-    filter: { id: /\.(tsx?|mjs)$/, code: /\bimport(\(|\.meta\.url)/ },
+    filter: { id: /\.(tsx?|mjs)$|^\0virtual:/, code: /\bimport(\(|\.meta\.url)/ },
     handler(source, id) {
       const edits: [start: number, end: number, text: string][] = []
       new Visitor({
