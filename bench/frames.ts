@@ -17,7 +17,7 @@ function fixFrameRate(perSecond: number) {
 
 /** Runs in the page. Counts only frames in which the picture changes, because Play also rests. */
 function play(most: number): Promise<number> {
-  return new Promise((resolve) => {
+  return new Promise((resolve, reject) => {
     let [changed, still] = [0, 0]
     const options = { attributes: true, childList: true, subtree: true }
     new MutationObserver(() => {
@@ -26,6 +26,7 @@ function play(most: number): Promise<number> {
     const frame = () => {
       if (still++ === 0) changed++
       if (changed >= most || (changed > 10 && still > 30)) resolve(changed)
+      else if (still > 600) reject(new Error('The picture does not move.'))
       else requestAnimationFrame(frame)
     }
     frame()

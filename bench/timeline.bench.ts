@@ -5,7 +5,7 @@ import { formatPreset } from '../src/share/preset.ts'
 import { signLink } from '../src/share/signed.ts'
 import { withBrowser } from './browser.ts'
 import { cpuClock } from './clicks.ts'
-import { movingFrameMs, pageForFrames } from './frames.ts'
+import { movingFrameMs, pageForFrames, pressPlay } from './frames.ts'
 import { open, pressAndWait, untilIdle } from './raft-sandbox.ts'
 import { baseSite } from './released-site.ts'
 import { detail, limitedRatio, median } from './statistics.ts'
@@ -53,6 +53,8 @@ async function frameMs(browser: Browser, site: string, sandbox: Sandbox): Promis
   await untilIdle(page)
   return movingFrameMs(page, async () => {
     await pressAndWait(page, sandbox.button)
+    // A link opens its Sandbox with the clock paused.
+    await pressPlay(page)
   })
 }
 
