@@ -1,4 +1,7 @@
-// Check on Paxos in Python, against Show me on the same protocol as a JSON script, which runs on kernels.
+/**
+ * Check on Paxos in Python, against Show me on the same protocol as a JSON script, which runs on simulated kernels. Both are
+ * measured in processor time on one core.
+ */
 import { readFileSync } from 'node:fs'
 import { defaultInputs } from '../src/runner/run.ts'
 import { ChallengeSearch } from '../src/search/challenge-search.ts'

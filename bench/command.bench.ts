@@ -1,4 +1,4 @@
-// The installed command against an empty Node program.
+/** The installed command against `node -e 0`, in elapsed time. */
 import { execFileSync } from 'node:child_process'
 import { builtCommand } from './built-command.ts'
 import { median, ratioRow, row, time } from './statistics.ts'

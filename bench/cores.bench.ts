@@ -1,4 +1,7 @@
-// The installed `check` on correct Raft and Kafka: one core against two.
+/**
+ * The installed `check` makes 5,000 runs of two correct versions of Raft, and of Kafka without reboots, with one thread and with
+ * two. The figures are elapsed times, start-up included, so they need an idle machine.
+ */
 import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'

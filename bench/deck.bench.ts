@@ -1,4 +1,8 @@
-/** Whether the time and the memory of a PowerPoint export grow in proportion to its slides. Needs dist/. */
+/**
+ * Whether the time and the memory of a PowerPoint export grow in proportion to its slides. It exports a lecture of six lessons,
+ * and then one that repeats them four times. The memory is the most that the page's process holds, less what it held before the
+ * export. Needs dist/.
+ */
 import { execFileSync } from 'node:child_process'
 import type { Browser } from '@playwright/test'
 import { exportDeck, slidesOf } from '../e2e/decks/powerpoint.ts'

@@ -1,4 +1,8 @@
-/** All bytes that the host sends in the minute after a first link. Needs dist/. */
+/**
+ * All bytes that the host sends in the minute after a first link, with their headers and anything that is stored for offline use.
+ * The reader presses nothing, and a relay limits the line to 1.6 Mb/s and 150 ms. `SCENARIOS=id,id` chooses other lessons, and
+ * each takes a minute. Needs dist/.
+ */
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { type AddressInfo, connect, createServer } from 'node:net'

@@ -1,4 +1,7 @@
-/** A loaded Ethernet, not recorded: simulated time per real time, and per CPU time, which other load affects less. */
+/**
+ * Stations send 512-byte frames on a 10 Mb/s cable, and the run is not recorded. It reports simulated time per elapsed time, and
+ * per processor time, which other load affects less.
+ */
 import type { TrafficSpec } from '../src/document/document.ts'
 import { defaultInputs, runScenario } from '../src/runner/run.ts'
 import { room } from '../src/testing/runs/trial.ts'

@@ -1,4 +1,9 @@
-/** The memory of explaining a Sandbox's run against that of recording it, on the command line and in the page. Needs dist/. */
+/**
+ * The memory of explaining a run of two-phase commit's Sandbox, in which an action comes every 300 ms and every tenth restarts P1.
+ * With 200 actions, the run has over a million records. For the installed command, it is the peak resident memory of `run` with
+ * `--explain` and without it, when the records are discarded as they come. For the page and its workers, it is the JavaScript
+ * heap and the array buffers after a garbage collection, before and after a press of Explain. Needs dist/.
+ */
 import { spawnSync } from 'node:child_process'
 import type { Browser } from '@playwright/test'
 import { sum } from '../src/base/arithmetic.ts'
@@ -42,8 +47,8 @@ function peakMegabytes(args: readonly string[]): number {
 }
 
 function compare(name: string, recording: number, explaining: number): void {
-  row(`${name}: recorded, explained`, `${Math.round(recording)}, ${Math.round(explaining)} MB`)
-  limitedRatio(`${name}: explained against recorded`, explaining / recording, 3)
+  row(`${name}: run alone, explained`, `${Math.round(recording)}, ${Math.round(explaining)} MB`)
+  limitedRatio(`${name}: explained against the run alone`, explaining / recording, 3)
 }
 
 async function measurePage(browser: Browser, site: string, count: number): Promise<void> {

@@ -1,4 +1,7 @@
-// An explanation reads the whole trace, and its cost must grow no faster than that does.
+/**
+ * An explanation reads the whole trace, and its cost must grow no faster than that does. This explains a lost reply in runs of
+ * two lengths, each without and with a description that states its operations.
+ */
 
 import { buildLessonModel } from '../src/analysis/lesson/build.ts'
 import type { LessonDescription } from '../src/analysis/lesson/description.ts'

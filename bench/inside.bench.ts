@@ -1,4 +1,8 @@
-/** From a press of Look inside to its picture, against a fault and against a longer session. Needs dist/. */
+/**
+ * The processor time of the page and its workers from a press of Look inside in the whole system to the new picture, with reduced
+ * motion. It is the mean of a transaction, a message and a frame, and is compared with a crash of F1 and with a longer session.
+ * Needs dist/.
+ */
 import type { Browser, Locator, Page } from '@playwright/test'
 import { withBrowser } from './browser.ts'
 import { chooseMachine, cpuClock, READING_MS } from './clicks.ts'

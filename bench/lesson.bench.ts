@@ -1,4 +1,4 @@
-// The Lesson view draws only the window in view: a step must not get slower as a run gets longer.
+/** The time to draw one step as SVG, without a browser. Only the window in view is drawn, so a longer run must cost no more. */
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { buildLessonModel } from '../src/analysis/lesson/build.ts'

@@ -1,4 +1,7 @@
-/** The memory of a Sandbox that has been played, against that of the same run from its link. Needs dist/. */
+/**
+ * The memory of Raft's Sandbox after 200 writes with the clock running, against that of the same run from its link. It is the
+ * JavaScript heap and the array buffers after a garbage collection. Needs dist/.
+ */
 import type { Browser } from '@playwright/test'
 import { LIMITS } from '../src/document/limits.ts'
 import { withBrowser } from './browser.ts'

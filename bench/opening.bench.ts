@@ -1,4 +1,8 @@
-/** From a click on a card to the lesson's picture: the costliest lessons against the lightest. Needs dist/. */
+/**
+ * The elapsed time from a click on a card to the first step's picture, for the lessons with the costliest first runs and the one
+ * with the cheapest. The gallery simulates the lessons whose cards are in view, so a card is clicked both seen and, as only a
+ * script can, unseen. `SCENARIOS=id,id` chooses other lessons, and `SCENARIOS=all` measures every one. Needs dist/.
+ */
 import type { Browser, Page } from '@playwright/test'
 import { activeSteps } from '../src/document/story/active-steps.ts'
 import { namedInputs, runOfStep } from '../src/document/story/pictures.ts'

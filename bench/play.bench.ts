@@ -1,4 +1,8 @@
-/** The processor time of one frame of Play in the Timeline, against the last release. Needs dist/. */
+/**
+ * The processor time of Chromium's main thread for one moving frame of the Timeline, against the last release. It plays a build in
+ * the whole system, a write in Raft's Sandbox and hundred-workstations, and compares Present with and without the presenter's
+ * window. Needs dist/.
+ */
 import type { Browser } from '@playwright/test'
 import { libraryDocument } from '../src/registry/catalogue.ts'
 import { signLink } from '../src/share/signed.ts'

@@ -1,4 +1,7 @@
-/** What the rules cost in a moving frame, also in a full Sandbox. Needs dist/. */
+/**
+ * A moving frame in the Rules tab against one in the Diagram, from the start of two-phase commit and during a write in Raft's
+ * Sandbox. It then compares that Sandbox's 200th write with its first. Needs dist/.
+ */
 import type { Browser } from '@playwright/test'
 import { LIMITS } from '../src/document/limits.ts'
 import { libraryDocument } from '../src/registry/catalogue.ts'

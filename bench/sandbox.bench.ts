@@ -1,4 +1,8 @@
-/** A write in Raft's Sandbox: the first against the last release's, and later ones against the first. Needs dist/. */
+/**
+ * The elapsed time from a write in Raft's Sandbox, with five servers, to the first frame of the new run. It is measured at the
+ * start, after five minutes with 30 writes, and at the limit of fifteen minutes with 200. An action continues a simulation that
+ * trails the cursor, so a second action that follows at once has to wait for the whole run. Needs dist/.
+ */
 import type { Browser } from '@playwright/test'
 import { LIMITS } from '../src/document/limits.ts'
 import { withBrowser } from './browser.ts'

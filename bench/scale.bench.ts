@@ -1,5 +1,7 @@
-// Time and memory per event at ten times a scenario's default size (`scale` in its test-settings.ts).
-// SCENARIOS=id,id measures only those.
+/**
+ * The processor time and the memory of an event at ten times a scenario's default size (`scale` in its test-settings.ts), relative
+ * to the default. `SCENARIOS=id,id` measures only those.
+ */
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { runnerImport } from 'vite'

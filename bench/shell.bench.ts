@@ -1,4 +1,4 @@
-// The whole system: a late command costs no more than an early one, and a larger system no more per event.
+/** The whole system: a late command must cost no more than an early one, and a build on 80 processors no more per event than one on 8. */
 import { defaultInputs, runScenario } from '../src/runner/run.ts'
 import { wholeSystem } from '../src/systems/shell/scenarios/whole-system/document.ts'
 import { continuedSession } from '../src/testing/shell/continued.ts'

@@ -1,4 +1,8 @@
-/** The first `npm start` in an installed checkout, against the last release: the gallery's pictures, and the first lesson. */
+/**
+ * Elapsed times after the first `npm start`, in a copy of the checkout that has its packages and no caches, against the last
+ * release. A window of 1920 × 1080 has the first row of lessons in view. A second start opens Start here as soon as the gallery
+ * appears.
+ */
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { rmSync } from 'node:fs'
