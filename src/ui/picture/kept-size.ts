@@ -42,7 +42,12 @@ function* searchSandboxSize(run: PictureRun, box: Size): Search<PictureSize> {
   const { figures, show } = run.step ?? {}
   const machines = show?.keepsLanes ? [...cards, ...lanes] : lanes
   const rows = `${new Set(machines.map(({ id }) => id)).size} ${phases.length > 0}`
-  const key = JSON.stringify([setup, figures, { ...show, additions: [] }, run.title, box])
+  // An action also moves the end of the run.
+  const lasting = [
+    { ...setup, until: null },
+    { ...show, additions: [] },
+  ]
+  const key = JSON.stringify([lasting, figures, run.title, box])
   const known = sandboxSizes.get(key)
   if (known?.rows === rows && figures?.join() === 'sequence') return known.size
   const steady = known && known.size.height - (known.size.extra ?? 0)

@@ -51,11 +51,13 @@ test.each(['raft-log', 'two-phase-commit'])(
     const values = offer.args.map(({ usual }) => usual)
     await act(() => ask(store, machine, offer, values))
     const size = keptSize(pictureRuns(state()), BOX)
+    await act(() => ask(store, machine, offer, values))
     await act((s) =>
       s.intervene({ time: Math.round(s.cursor.time), action: 'crash', target: machine }),
     )
-    expect(state().run.inputs.interventions).toHaveLength(2)
-    expect(searches(state())).toBe(false)
+    expect(state().run.inputs.interventions).toHaveLength(3)
+    // The machines above the Timeline have the same height.
+    expect(searchSize(pictureRuns(state()), BOX).next().done).toBe(true)
     expect(legibleSize(atStepEnd(pictureRuns(state())), BOX)).toMatchObject(size)
   },
   120_000,
