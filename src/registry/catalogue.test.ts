@@ -51,6 +51,14 @@ test('every scenario has search terms and belongs to exactly one lecture', () =>
   expect(taught.sort()).toEqual(library.map(({ id }) => id).sort())
 })
 
+test('a lesson comes after those that it asks the student to read first', () => {
+  const order = lectures.flatMap(({ inClass, afterClass }) => [...inClass, ...afterClass])
+  for (const { id, notes } of library)
+    expect(order.slice(0, order.indexOf(id)), id).toEqual(
+      expect.arrayContaining(notes.readFirst ?? []),
+    )
+})
+
 test('glossary entries name existing lessons, and no lesson defines a term twice', () => {
   const seen = new Set()
   for (const { term, lessons } of glossary)

@@ -3,7 +3,7 @@ import { apolloStore } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 58,
-  lecture: { id: 'structure', position: 6, afterClass: true },
+  lecture: { id: 'structure', position: 7, afterClass: true },
   document: apolloStore,
   terms: [
     'single-level store',

@@ -3,7 +3,7 @@ import { document } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 56,
-  lecture: { id: 'structure', position: 4, afterClass: true },
+  lecture: { id: 'structure', position: 5, afterClass: true },
   document,
   terms: [
     'Chorus',

@@ -3,7 +3,7 @@ import { document } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 57,
-  lecture: { id: 'structure', position: 5, afterClass: true },
+  lecture: { id: 'structure', position: 6, afterClass: true },
   document,
   terms: [
     'Eden',

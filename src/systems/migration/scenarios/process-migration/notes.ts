@@ -7,7 +7,7 @@ export const notes: Notes = {
     'A long computation is running on a borrowed workstation when the owner comes back. Killing it would waste its work, and leaving it would slow the owner down. Moving it means copying its whole memory, which takes seconds for a large program. If it stops for that long, its clients are held up, and may even conclude that it has crashed.',
   prerequisites:
     'A process’s state consists of its memory, which is divided into pages, its registers, and what the kernel records about it. The memory hardware marks each page that is written. A client’s kernel resends a request that gets no reply.',
-  readFirst: ['remote-execution'],
+  readFirst: ['lost-reply'],
   assumptions:
     'Both machines can run the same code, and the program uses no device on Old. It keeps writing to a small part of its memory, its **working set**, at a steady rate. The short freeze depends on that. By this model’s own choice, pre-copy ends early if a round leaves at most 3 KB dirty, or over three quarters as much as the round before. Messages may be lost and machines may crash, and a timeout does not tell Old which has happened.',
   history:

@@ -3,7 +3,7 @@ import { document } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 45,
-  lecture: { id: 'parallelism', position: 6, afterClass: true },
+  lecture: { id: 'structure', position: 4, afterClass: true },
   document,
   terms: [
     'monitor',
