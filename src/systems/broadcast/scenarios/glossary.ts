@@ -44,6 +44,11 @@ export const glossary = [
       definition:
         'The guarantee that members which survive a membership change have delivered the same messages before it. The Isis toolkit introduced it.',
     },
+    Gap: {
+      local: true,
+      definition:
+        'A missing sequence number, from which a receiver learns that a message has not reached it.',
+    },
   }),
   ...taughtIn(['ordered-multicast', 'lost-reply'], {
     'Sequence number':

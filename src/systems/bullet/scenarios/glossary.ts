@@ -13,6 +13,13 @@ export const glossary = [
       aliases: ['capabilities'],
       definition: 'An unforgeable token that names an object and grants rights to it.',
     },
+    Snapshot: {
+      local: true,
+      definition: 'The data as it was at one moment, which later updates do not change.',
+    },
+    'Multiversion concurrency control':
+      'Keeping old versions of the data, so that a reader sees a consistent one without locking out writers.',
+    'Dangling reference': 'A name that leads to something which no longer exists.',
   }),
   ...taughtIn(['swap-the-name'], {
     'Directory server':

@@ -31,6 +31,9 @@ export const glossary = [
       'Starting a program on another machine so that it behaves as it would on the user’s own.',
     'Execution environment':
       'What a program inherits from its creator: arguments, environment variables, the working directory, and its input and output.',
+    'Naming context':
+      'The setting, such as a current directory, in which a short name has its meaning.',
+    'Partial failure': 'The failure of some parts of a system while the others go on running.',
   }),
   ...taughtIn(['remote-execution', 'message-exchange'], {
     'Network transparency':

@@ -9,4 +9,10 @@ export const glossary = taughtIn(['hundred-workstations'], {
     definition:
       'A method that computes the throughput and response time of a closed queueing network by adding one client at a time.',
   },
+  Saturation: {
+    aliases: ['saturate', 'saturated'],
+    local: true,
+    definition:
+      'The state of a resource that is busy all the time, so that more load only lengthens its queue.',
+  },
 })

@@ -4,6 +4,10 @@ export const glossary = [
   ...taughtIn(['gateway-firewall'], {
     Firewall: 'A gateway that passes only the traffic that a site’s policy allows.',
     'Broadcast storm': 'A burst of broadcasts that loads every machine and link it reaches.',
+    Authenticate: {
+      local: true,
+      definition: 'To check that a caller is who it claims to be.',
+    },
   }),
   ...taughtIn(['gateway-firewall', 'protocol-conversion'], {
     Proxy:

@@ -21,6 +21,12 @@ export const glossary = [
     'Group Send':
       'V’s Send to a process group. It returns with the first reply, which proves only that one member received the message.',
     'Best-effort': 'Delivered if nothing goes wrong, with no guarantee and no notice of loss.',
+    Divergence: {
+      aliases: ['diverge', 'diverged'],
+      local: true,
+      definition:
+        'The state in which replicas hold different values, because they have not applied the same updates.',
+    },
   }),
   ...taughtIn(['first-reply', 'k-of-n-replies'], {
     GetReply: 'The V operation that collects further replies after a group Send has returned.',

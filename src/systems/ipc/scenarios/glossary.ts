@@ -137,5 +137,10 @@ export const glossary = [
       definition: 'A message that confirms the receipt of another.',
       local: true,
     },
+    'Cumulative acknowledgement': {
+      aliases: ['cumulative'],
+      local: true,
+      definition: 'An acknowledgement that confirms every packet before the one that it names.',
+    },
   }),
 ]

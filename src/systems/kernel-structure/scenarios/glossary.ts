@@ -9,4 +9,5 @@ export const glossary = taughtIn(['hosted-or-bare'], {
     'A kernel that contains services such as the file system in its own address space.',
   Daemon: 'A background process that works on behalf of others.',
   'Fault isolation': 'Confining a failure to the component in which it occurs.',
+  'Kernel panic': 'The halt of a whole machine after an error in its kernel.',
 })

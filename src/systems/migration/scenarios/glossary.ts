@@ -20,4 +20,9 @@ export const glossary = taughtIn(['process-migration'], {
   Team: 'In V, the processes that share one address space. They correspond to the threads of one process today.',
   'Logical host':
     'In V, a group of processes and address spaces that migrates as a unit and keeps its process identifiers.',
+  Downtime: {
+    local: true,
+    definition:
+      'Another name for the freeze time, in which a migrating process runs on neither machine.',
+  },
 })

@@ -11,4 +11,6 @@ export const glossary = taughtIn(['pipeline'], {
   },
   'Bounded buffer':
     'A queue of fixed capacity. The producer blocks when it is full, the consumer when it is empty.',
+  'End-to-end check':
+    'A check by the first and the last stage that the whole job was done, whatever each hop has acknowledged.',
 })

@@ -14,6 +14,8 @@ export const glossary = [
       'Each gateway tells its neighbours its distance to every network, and routes through the neighbour that is nearest.',
     'Hop limit':
       'The number of gateways that may forward a packet. It stops a packet from looping forever.',
+    'Fate sharing':
+      'Keeping a conversation’s state only in its two hosts, so that it is lost only if one of them fails.',
   }),
   ...taughtIn(['reverse-path'], {
     Flooding: 'Forwarding a packet on every line except the one on which it arrived.',

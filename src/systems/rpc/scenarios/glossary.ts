@@ -17,6 +17,13 @@ export const glossary = [
       'Passing a variable by copying it to the callee, and copying its final value back on return.',
     'Exporter id':
       'A number that identifies one run of a server. A call with an old one has a stale binding and is refused.',
+    Aliases: {
+      local: true,
+      definition:
+        'Two names for one variable, so that a write through either is seen through both.',
+    },
+    'Stale binding':
+      'A client’s binding to a server that has restarted since, and has forgotten the earlier calls.',
   }),
   ...taughtIn(['three-dialects'], {
     'Implicit acknowledgement':

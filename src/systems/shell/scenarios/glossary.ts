@@ -18,4 +18,11 @@ export const glossary = [
       'The terminal echoes and collects the keys, and passes them to the program only when the line is complete.',
     'Input focus': 'The right to receive what the user types. One program has it at a time.',
   }),
+  ...taughtIn(['whole-system'], {
+    Majority: {
+      local: true,
+      definition:
+        'More than half of a set of machines. Any two majorities have a machine in common.',
+    },
+  }),
 ]

@@ -27,4 +27,12 @@ export const glossary = [
       'Communication in which each party waits for the other. In Ada the caller also waits while its call executes.',
     'Grain size': 'The amount of work in one parallel task.',
   }),
+  ...taughtIn(['semaphores-and-threads', 'occam-channels'], {
+    Deadlock: {
+      aliases: ['deadlocked'],
+      local: true,
+      definition:
+        'A state in which processes or threads wait for each other, so that none of them can go on.',
+    },
+  }),
 ]

@@ -122,11 +122,23 @@ export const glossary = [
       definition:
         'The property that concurrent transactions have the same effect as if they had run one at a time in some order.',
     },
+    Durable: {
+      local: true,
+      definition:
+        'Certain to survive a crash. A subtransaction’s updates become durable only when its top-level transaction commits.',
+    },
   }),
   ...taughtIn(['sweep-after-crash'], {
     'Transaction manager':
       'The service on each node that tracks who takes part in a transaction and runs the commit protocol for them.',
     'One-phase commit':
       'Telling a participant that a transaction has ended without asking for its vote. It suits servers whose state need not survive a crash.',
+  }),
+  ...taughtIn(['half-done-work', 'intentions-list', 'swap-the-name'], {
+    Redo: {
+      local: true,
+      definition:
+        'To repeat recorded writes during recovery, because they may not have been made before the crash.',
+    },
   }),
 ]

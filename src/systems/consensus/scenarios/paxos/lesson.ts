@@ -243,7 +243,7 @@ export const lesson: Lesson = {
         ties: [{ sentence: 'P1 adopts', at: sent('P1/accept.2'), highlight: ['P1'] }],
       },
       because:
-        'P1 adopts the value of the **highest** reported ballot. Had X been chosen in ballot 11, ballot 12 would have adopted it. But Y may have been chosen, and here A2 and A3 did choose it.',
+        'P1 adopts the value of the highest reported ballot. Had X been chosen in ballot 11, ballot 12 would have adopted it. But Y may have been chosen, and here A2 and A3 did choose it.',
     },
   ],
   invariants: ['agreement', 'termination'],

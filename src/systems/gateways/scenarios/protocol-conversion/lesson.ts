@@ -159,7 +159,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'On either line, G2 can send only four DATA packets in each round trip. Half the speed adds only about **a tenth** to the time.',
+        'On either line, G2 can send only four DATA packets in each round trip. Half the speed adds only about a tenth to the time.',
       reveal: {
         to: acknowledged(12),
         ties: [

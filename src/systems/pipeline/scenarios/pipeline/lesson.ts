@@ -192,7 +192,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'C had acknowledged #45, so format does not resend it. Print goes from #44 to #46. Detecting the loss needs an **end-to-end** check.',
+        'C had acknowledged #45, so format does not resend it. Print goes from #44 to #46. Detecting the loss needs an **end-to-end check**.',
     },
   ],
   invariants: ['stream-whole', 'buffer-bounds', 'stages-finish'],

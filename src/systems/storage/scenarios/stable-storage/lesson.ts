@@ -157,7 +157,7 @@ export const lesson: Lesson = {
         answer('Neither of the values', '=', 'lost'),
       ],
       because:
-        'One crash tears both copies, and even the old balance is lost. To survive such a crash, the copies must be written **one after the other**.',
+        'One crash tears both copies, and even the old balance is lost. To survive such a crash, the copies must be written one after the other.',
     },
     {
       id: 'between',

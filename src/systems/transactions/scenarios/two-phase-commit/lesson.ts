@@ -257,7 +257,7 @@ export const lesson: Lesson = {
       ],
       reveal: { to: { ms: 700 }, highlight: ['P*: Lock x'] },
       because:
-        'Even together, they cannot know whether C logged COMMIT. They can only keep asking C: two-phase commit is a **blocking** protocol.',
+        'Even together, they cannot know whether C logged COMMIT. They can only keep asking C: two-phase commit is a **blocking protocol**.',
     },
   ],
   invariants: ['one-decision', 'commit-after-prepared'],
