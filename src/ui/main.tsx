@@ -17,8 +17,10 @@ import { labQueryIn, scenarioIn } from './store/links/plain-links.ts'
 import { loadFailure } from './store/load-failure.ts'
 import { wasPresenting } from './store/memory.ts'
 import { browserZoom, watchBrowserZoom } from './store/pictures/browser-zoom.ts'
+import { takeMarker } from './text-page/passage.ts'
 
 forgetFailedPreloads()
+takeMarker()
 const isLink = location.hash.length > 1
 const embed = new URLSearchParams(location.search).get('embed') === '1'
 const store = createPageStore({

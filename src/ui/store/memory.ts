@@ -54,6 +54,13 @@ export const rememberSandbox = (scenario: string, link: string | null): boolean 
 export const recallSandbox = (scenario: string): string | null =>
   readFromTab(`${SANDBOX}.${scenario}`)
 
+const PASSAGE = 'one-machine.passage'
+
+/** Keeps the way back to a page of text for this tab, or removes it for null. False if it cannot. */
+export const rememberPassage = (address: string | null): boolean => keepInTab(PASSAGE, address)
+
+export const recallPassage = (): string | null => readFromTab(PASSAGE)
+
 const PRACTICE = 'one-machine.practice'
 
 /** Keeps a round's answers or a lesson's seen questions for this tab, or removes them for null. False if it cannot. */

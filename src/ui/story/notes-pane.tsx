@@ -2,16 +2,20 @@
 
 import type { ReactElement } from 'react'
 import type { StudentQuestion } from '../../document/document.ts'
+import { stepAnchor } from '../../document/story/lesson-prose.ts'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { isInCourse } from '../gallery/path.ts'
 import { gallery } from '../loading/library.ts'
+import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { isAtTakeaway } from '../store/modes/mode.ts'
 import { hasStory } from '../store/scenario.ts'
 import { showAnsweringRun, stepWithNote } from '../store/story/notes.ts'
 import { pageText } from '../store/story/page-text.ts'
 import { isAsking } from '../store/story/questions.ts'
+import { pageHere, storyOf } from '../store/story/steps.ts'
 import { HAS_TEXT_PAGES, TextLink } from '../text-page/text-link.tsx'
 import { ModelNotes, SourceFiles } from './model-notes.tsx'
 import { Prose } from './prose.tsx'
@@ -60,13 +64,21 @@ export function NotesPane(): ReactElement {
   )
 }
 
+/** A reader who is still at the first step begins at the top of the text. */
+function anchorHere(state: AppState): string | undefined {
+  if (isAtTakeaway(state)) return 'takeaway'
+  const step = pageHere(state)
+  return step && step !== storyOf(state)[0]?.id ? stepAnchor(step) : undefined
+}
+
 /** Only the library's own lesson has a page of text, and a frame must not leave its lesson. */
 function AsText(): ReactElement | null {
   const id = useApp((s) => (s.authored || s.embed || s.challenge !== null ? null : s.document?.id))
+  const anchor = useApp(anchorHere)
   const card = gallery.find((each) => each.id === id)
   return HAS_TEXT_PAGES && card ? (
     <p className="told">
-      <TextLink id={card.id} />
+      <TextLink id={card.id} anchor={anchor} />
     </p>
   ) : null
 }

@@ -6,6 +6,7 @@ import type { StoryStep } from '../../../document/document.ts'
 import { isComposed } from '../../../document/story/pictures.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import type { Approach, AppState, Store } from '../app-state.ts'
+import { explanationHere } from '../changes/experiment.ts'
 import { userFaults } from '../changes/faults.ts'
 import { answerStart, leaveAnswer } from '../modes/answer.ts'
 import { answerHere, experimentHere, isAtTakeaway } from '../modes/mode.ts'
@@ -13,6 +14,7 @@ import { hasStory, showsCode } from '../scenario.ts'
 import { isAnswerShown, questionHere } from '../story/questions.ts'
 import { motionStart, showStep, showTakeaway, stepAhead } from '../story/step-runs.ts'
 import { adjacentStep, currentStep, sideOfStep, stepOrder } from '../story/steps.ts'
+import { playExperiment } from './experiment-playback.ts'
 import { endOf, finishApproach, playTo, readingSeconds } from './lesson-playback.ts'
 
 /** Whoever reads the code or compares runs wants to watch the run that is on screen. */
@@ -92,4 +94,16 @@ export function playPage(store: StoreApi<Store>): void {
   const stay = { seconds: 0, move: () => finishApproach(store) }
   if (motion) playTo(store, motion.to, motion.storyStep, motion.from, stay)
   else store.getState().play(true)
+}
+
+/** Whether the step or answer on screen has anything to play. */
+export function hasMotion(state: AppState): boolean {
+  const motion = pageMotion(state)
+  return motion !== null && compareCursors(motion.from, motion.to) < 0
+}
+
+/** Plays the step, answer or experiment on screen from its beginning, and stays on it. */
+export function playAgain(store: StoreApi<Store>): void {
+  if (explanationHere(store.getState())) playExperiment(store, null, 0)
+  else if (hasMotion(store.getState())) playPage(store)
 }
