@@ -213,8 +213,11 @@ export class Sketch {
   readonly events = new Map<Shape, { readonly record: number; readonly x: number }>()
   /** It refers to whole models, so it stays out of a sketch that is compared or stored as data. */
   readonly #drawn: Drawn[] = []
+  readonly #routeLengths: number[] = []
   /** Whether a figure leaves out rows or columns, or a diagram lacks the room for a label. */
   isPartial = false
+  /** The numbered messages of a stage, and whether its arrows had room for the numbers. */
+  order?: { readonly messages: readonly string[]; readonly isWritten: boolean } | undefined
   /** The part of a wrapped range that it draws. */
   range?: Range
   /** Whether it draws the machines in their present state. */
@@ -232,6 +235,11 @@ export class Sketch {
   /** What the picture's words are made from. */
   get drawn(): Drawn[] {
     return this.#drawn
+  }
+
+  /** The lengths of a stage's fixed links, and of the arrows between its machines. */
+  get routeLengths(): number[] {
+    return this.#routeLengths
   }
 
   /** Adds a sentence to the picture's words. */

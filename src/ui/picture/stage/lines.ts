@@ -10,7 +10,7 @@ import { textWidth } from '../text.ts'
 import { cablesOf, hasCableMenu } from './cables.ts'
 import { LINE, TYPE } from './kit.ts'
 import type { StageLayout } from './layout.ts'
-import { distance } from './routes.ts'
+import { distance, lengthOf } from './routes.ts'
 
 /** A line's label is this far below it, clear of the messages. */
 const LABEL_DROP = 42
@@ -24,6 +24,7 @@ export const linesOf = ({ model }: Moment, { plan }: StageLayout): NetworkSetup[
 export function drawLink(sketch: Sketch, route: readonly Point[]): void {
   const [from, to] = route.slice(-2) as [Point, Point]
   const length = distance(from, to)
+  sketch.routeLengths.push(lengthOf(route))
   if (length < 1) return
   const [dx, dy] = [(to[0] - from[0]) / length, (to[1] - from[1]) / length]
   const corner = (back: number, aside: number): Point => [

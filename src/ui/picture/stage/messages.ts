@@ -26,7 +26,7 @@ import { gatewayOf } from './cables.ts'
 import type { Flight } from './flights.ts'
 import { TYPE } from './kit.ts'
 import type { StageLayout } from './layout.ts'
-import { arrowTexts } from './order.ts'
+import { arrowTexts, numberedMessages } from './order.ts'
 import { distance, lengthOf, routeUpTo, stretchesIn } from './routes.ts'
 import { union } from './slots.ts'
 
@@ -236,7 +236,10 @@ function tokensOf(
   let resting = rest(texts)
   // The numbers are not worth a label's place.
   const lacksLabel = [...texts].some(([each, text]) => each.hasArrived && !isWritten(resting, text))
-  if (lacksLabel || (moment.grows && isCrowdedByNumbers(resting))) {
+  const isWithoutNumbers = lacksLabel || (moment.grows && isCrowdedByNumbers(resting))
+  const messages = numberedMessages(texts)
+  if (messages.length > 0) sketch.order = { messages, isWritten: !isWithoutNumbers }
+  if (isWithoutNumbers) {
     texts = new Map(arrows.map((each) => [each, each.item.label]))
     resting = rest(texts)
   }
@@ -338,6 +341,7 @@ export function drawMessages(
 ): void {
   const { model, prefix, highlights } = moment
   const tokens = tokensOf(sketch, flights, layout, moment)
+  if (!layout.bus) sketch.routeLengths.push(...flights.map(({ route }) => lengthOf(route)))
   sketch.drawn.push({ type: 'flights', flights: tokens, prefix })
   const above = sketch.shapes.splice(machines)
   sketch.layer('trails', () => {

@@ -1,4 +1,5 @@
 /** A stage without a history numbers its arrows, because nothing else tells the order of their messages. */
+import { joinWithAnd } from '../../../base/words.ts'
 import type { Moment } from '../moment.ts'
 import type { Flight } from './flights.ts'
 
@@ -45,4 +46,15 @@ export function arrowTexts(
   return new Map(
     rounds.flatMap((round, i) => round.map((each) => [each, numberOf(i) + each.item.label])),
   )
+}
+
+/** The numbered texts with their arrows' ends, such as `2. FORWARD from S1 to S2`. */
+export function numberedMessages(texts: ReadonlyMap<Flight, string>): string[] {
+  const numbered = [...texts].filter(([{ item }, text]) => text !== item.label)
+  const names = (all: readonly string[]): string => joinWithAnd([...new Set(all)])
+  return [...new Set(numbered.map(([, text]) => text))].map((text) => {
+    const arrows = numbered.flatMap(([arrow, its]) => (its === text ? arrow : []))
+    const senders = names(arrows.map(({ item }) => item.node.name))
+    return `${text} from ${senders} to ${names(arrows.map(({ to }) => to.node.name))}`
+  })
 }
