@@ -105,9 +105,14 @@ test('every link and anchor of the pages of text leads somewhere', async ({ requ
       document?.notes.readings.flatMap(({ url }) => (url ? new URL(url).href : [])) ?? [],
     )
     for (const { origin, pathname } of own) found.add(origin + pathname)
-    const live = own.flatMap(({ href, hash }) => (href.startsWith(`${baseURL}#`) ? hash : []))
+    const live = own.filter(({ origin, pathname, hash }) => origin + pathname === baseURL && hash)
+    const returns = live.slice(1).map(({ searchParams }) => searchParams.get('text'))
+    expect(ids, address).toEqual(expect.arrayContaining(returns))
     if (!document) continue
-    expectLiveLinks(document, live)
+    expectLiveLinks(
+      document,
+      live.map(({ hash }) => hash),
+    )
     expectQuotesInPlace(document.id, html)
     successors.set(document.id, html.match(/<footer>.*?href="\.\.\/([\w-]+)/)?.[1])
   }
@@ -160,7 +165,48 @@ test('the gallery, the opening frame and the Notes lead to the text, and Run thi
   await expect(app.story.getByRole('heading', { name: 'The commit point' })).toBeVisible()
   await page.keyboard.press('n')
   await app.story.getByRole('link', AS_TEXT).click()
-  await expect(page).toHaveURL(/lessons\/two-phase-commit\/$/)
+  await expect(page).toHaveURL(/lessons\/two-phase-commit\/#step-/)
+  await expect(page.getByRole('heading', { name: '3. The commit point' })).toBeInViewport()
+})
+
+test('Run this plays its page once, stops at an open question, and leads back to its paragraph', async ({
+  app,
+  page,
+}) => {
+  const [skip, reveal] = ['Skip', 'Reveal'].map((name) => app.story.getByRole('button', { name }))
+  const back = page.getByRole('link', { name: 'Back to the text' })
+  await page.goto('lessons/two-phase-commit/')
+  const asking = page.locator('section:has(.question)').first()
+  await asking.getByRole('link', { name: /^Run this: step/ }).click()
+  await expect(skip).toBeVisible()
+  expect(new URL(page.url()).search).toBe('')
+  await expect(reveal).toBeVisible({ timeout: 20_000 })
+  await app.settled()
+  await page.goBack()
+
+  await asking.getByText('The answer', { exact: true }).click()
+  const answer = asking.getByRole('link', { name: /^Run this: the answer/ })
+  await answer.click()
+  await skip.click()
+  await app.settled()
+  await page.reload()
+  await expect(app.story.getByRole('heading', { name: 'The answer' })).toBeVisible()
+  await expect(skip).toBeHidden()
+  await back.click()
+  await expect(asking.getByText(/^Choice \d/)).toBeInViewport()
+
+  await page.goto(`./${new URL(await answer.getAttribute('href'), page.url()).hash}`)
+  await expect(app.story.getByRole('heading', { name: 'The answer' })).toBeVisible()
+  await expect(skip.or(back)).toHaveCount(0)
+})
+
+test('a picture whose arrows have no room for their numbers tells their order', async ({
+  page,
+}) => {
+  await page.goto('lessons/primary-backup/')
+  await expect(page.locator('section:has(#step-write) .wide')).toContainText(
+    /3\. ACK.*4\. OK|4\. OK.*3\. ACK/,
+  )
 })
 
 test('without its style sheet, a page of text shows each picture once, in the same colours', async ({

@@ -51,6 +51,14 @@ test('the development server draws a page when it is asked for', async () => {
   expect((await get('nothing/')).status).toBe(404)
 }, 240_000)
 
+test('each chapter of the contents begins with two sentences', async () => {
+  const contents = (await textFiles(library, () => false)).get('lessons/index.html')
+  const introductions = [...contents.matchAll(/<\/h2>\n<p>(.*?)<\/p>/g)]
+  expect(introductions.map(([, text]) => text.match(/\.( |$)/g)?.length)).toEqual(
+    lectures.map(() => 2),
+  )
+})
+
 test('the preview’s picture, its address and the sitemap need the site’s address', async () => {
   onTestFinished(() => vi.unstubAllEnvs())
   const filesAt = (address) => {

@@ -1,6 +1,7 @@
 /** Publishes every lesson as a page of text under lessons/, with their contents, the index to the sources and a sitemap. */
 import { readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
+import { LECTURE_INTRODUCTIONS } from '../../src/registry/lectures.ts'
 import type { TextPageSource } from '../../src/ui/text-page/text-page.tsx'
 import { withContentPolicy } from './content-policy.ts'
 import { escapeHtml, iconTag, type Preview, previewTags, siteAddress, sitemap } from './previews.ts'
@@ -48,6 +49,7 @@ function contents({ lectures, gallery }: Library): string {
           `<dt><a href="${card.id}/">${escapeHtml(card.title)}</a></dt><dd>${escapeHtml(card.asks)}</dd>`,
       )
     return `<h2 id="${id}"><a href="#${id}">${i + 1}. ${escapeHtml(lecture)}</a></h2>
+<p>${escapeHtml(LECTURE_INTRODUCTIONS[id] ?? '')}</p>
 <dl>${items.map((item) => `<div>${item}</div>`).join('\n')}</dl>`
   })
   const chapters = lectures.map(
@@ -71,7 +73,7 @@ function sourcesOf({ documents, gallery, glossary, lectures }: Library): TextPag
       return {
         document,
         next,
-        terms: glossary.filter(({ lessons }) => lessons.includes(document.id)),
+        terms: glossary.filter(({ lessons, local }) => !local || lessons.includes(document.id)),
         titles: Object.fromEntries(cards.map(({ id, title }) => [id, title])),
       }
     })

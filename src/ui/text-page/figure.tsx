@@ -1,47 +1,70 @@
 import type { ReactElement } from 'react'
-import { legibleSize } from '../picture/legible-height.ts'
 import { LessonSvg } from '../picture/lesson-svg.tsx'
-import { sceneOf } from '../picture/scene.ts'
 import { wordsOf } from '../picture/words/words.ts'
 import { WordsHtml } from '../picture/words/words-html.tsx'
 import { linkOf } from '../store/links/link.ts'
-import { type Illustration, WIDE } from './illustrations.ts'
+import { hasMotion } from '../store/playback/story-playback.ts'
+import type { Illustration, Picture } from './illustrations.ts'
+import { narrowPicture } from './narrow-picture.ts'
+import { markedLink } from './passage.ts'
 
 /** The way from a lesson's page of text to the live page. */
 export const SITE = '../../'
-/** The room that the live page has on a phone. A picture grows taller if it needs to. */
-const NARROW = { width: 390, height: 328 }
-/** A Timeline or a Wire takes the height that it is given. */
-const NARROW_CHART = { ...NARROW, height: NARROW.height + 160, extra: 160 }
 
 /** The picture is drawn for both widths, and the style sheet shows one. Without it, the wide one shows. */
-export function Figure({ state, name, runs, sameAs }: Illustration): ReactElement {
+export function Figure({ state, name, landing, picture, sameAs }: Illustration): ReactElement {
+  const label = hasMotion(state) ? 'Run this' : 'Open this'
+  const href = SITE + markedLink(linkOf(state), landing)
   const link = (
-    <a className="run" href={SITE + linkOf(state)} aria-label={`Run this: ${name}`}>
-      Run this
+    <a className="run" href={href} aria-label={`${label}: ${name}`}>
+      {label}
     </a>
   )
-  // The words stand for the drawing, whose parts would be read in the order in which they are painted.
-  const image = { role: 'img', 'aria-label': 'A diagram, whose words follow' }
-  return sameAs ? (
-    <p className="same-picture">
-      See the picture of <a href={`#${sameAs.anchor}`}>{sameAs.name}</a>. {link}
-    </p>
-  ) : (
+  if (!picture) return <p>{link}</p>
+  if (sameAs)
+    return (
+      <p className="same-picture">
+        See the picture of <a href={`#${sameAs.landing}`}>{sameAs.name}</a>. {link}
+      </p>
+    )
+  return (
     <figure aria-label={`The picture of ${name}`}>
-      <div className="narrow" hidden {...image}>
-        <LessonSvg runs={runs} size={runs[0]?.chart ? NARROW_CHART : legibleSize(runs, NARROW)} />
+      <div className="narrow" hidden>
+        <Drawing {...narrowPicture(picture)} />
       </div>
-      <div className="wide" {...image}>
-        <LessonSvg runs={runs} size={WIDE} />
+      <div className="wide">
+        <Drawing {...picture} />
       </div>
       <details className="words">
         <summary>
           <h3>The picture in words</h3>
         </summary>
-        <WordsHtml sections={wordsOf(sceneOf(runs, undefined, WIDE))} heading="h4" />
+        <WordsHtml sections={wordsOf(picture.panels)} heading="h4" />
       </details>
-      <figcaption>{link}</figcaption>
+      <figcaption>
+        <span className="on-paper">The picture of {name}</span>
+        {link}
+      </figcaption>
     </figure>
+  )
+}
+
+/** A still picture cannot show the order of its messages by moving, so numbers that found no room on the arrows stand below it. */
+function Drawing({ runs, panels, size }: Picture): ReactElement {
+  const orders = panels.flatMap(({ sketch: { order }, comparedRun }) =>
+    order && !order.isWritten ? { ...order, title: runs[comparedRun - 1]?.title } : [],
+  )
+  return (
+    <>
+      {/* The words stand for the drawing, whose parts would be read in the order in which they are painted. */}
+      <div role="img" aria-label="A diagram, whose words follow">
+        <LessonSvg runs={runs} size={size} />
+      </div>
+      {orders.map(({ title, messages }) => (
+        <p className="order" key={title ?? ''}>
+          <b>{runs.length > 1 ? title : 'In order'}:</b> {messages.join('; ')}.
+        </p>
+      ))}
+    </>
   )
 }

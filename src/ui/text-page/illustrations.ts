@@ -3,70 +3,86 @@ import { answerAnchor, stepAnchor } from '../../document/story/lesson-prose.ts'
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
 import { drawsRules } from '../picture/draws-rules.ts'
 import type { PictureRun } from '../picture/moment.ts'
-import { sceneOf } from '../picture/scene.ts'
+import { type Panel, type PictureSize, sceneOf } from '../picture/scene.ts'
 import type { WalkedLesson } from '../share/walk-lesson.ts'
 import type { AppState } from '../store/app-state.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { stepHere } from '../store/story/steps.ts'
 import { withCharts } from '../timeline/page-charts.ts'
 
-export const WIDE = { width: 840, height: 600 }
+const WIDE = { width: 840, height: 600 }
 
 /** A step, an answer or the takeaway. */
 interface Section {
   readonly state: AppState
   readonly anchor: string
+  /** Where a link to it leads. A browser unfolds an answer only for an anchor inside it. */
+  readonly landing: string
   /** As in “the picture of step 3”. */
   readonly name: string
 }
 
-export interface Illustration extends Section {
+export interface Picture {
   readonly runs: readonly PictureRun[]
+  readonly size: PictureSize
+  readonly panels: readonly Panel[]
+}
+
+export interface Illustration extends Section {
+  /** A step that shows only the rules has none, because the page lists them as text. */
+  readonly picture: Picture | undefined
   /** The earlier section that has this picture. */
   readonly sameAs: Section | undefined
 }
 
+const unfolded = (state: AppState, anchor: string, name: string): Section => ({
+  state,
+  anchor,
+  landing: anchor,
+  name,
+})
+
 function sectionsOf({ steps, end }: WalkedLesson): Section[] {
   const ofSteps = steps.flatMap(({ number, state, answer }): Section[] => {
     const id = stepHere(state)?.id
-    const step = { state, anchor: stepAnchor(id), name: `step ${number}` }
-    return answer
-      ? [step, { state: answer, anchor: answerAnchor(id), name: `the answer to step ${number}` }]
-      : [step]
+    const step = unfolded(state, stepAnchor(id), `step ${number}`)
+    const [anchor, name] = [answerAnchor(id), `the answer to step ${number}`]
+    return answer ? [step, { state: answer, anchor, landing: `open-${anchor}`, name }] : [step]
   })
-  return [...ofSteps, { state: end, anchor: 'takeaway', name: 'the takeaway' }]
+  return [...ofSteps, unfolded(end, 'takeaway', 'the takeaway')]
 }
 
-/** The page lists the rules as text, so the picture has the step's other figures, or else the run's usual one. */
-function withoutRules(run: PictureRun): PictureRun {
-  if (!run.step || !drawsRules([run])) return run
-  const others = run.step.figures?.filter((name) => name !== RULES_FIGURE) ?? []
-  return { ...run, step: { ...run.step, figures: others } }
+function withoutRules(run: PictureRun): PictureRun[] {
+  if (!run.step || !drawsRules([run])) return [run]
+  const figures = run.step.figures?.filter((name) => name !== RULES_FIGURE) ?? []
+  return figures.length > 0 ? [{ ...run, step: { ...run.step, figures } }] : []
 }
 
-/** It is equal for two pictures that differ only in what they highlight. */
-function drawingOf(runs: readonly PictureRun[]): string {
-  const unmarked = runs.map((run) =>
-    run.step
-      ? { ...run, step: { ...run.step, highlight: [], reserved: [], look: undefined } }
-      : run,
-  )
-  return JSON.stringify(sceneOf(unmarked, undefined, WIDE).map(({ sketch }) => sketch.shapes))
-}
+const withoutHighlights = (run: PictureRun): PictureRun =>
+  run.step ? { ...run, step: { ...run.step, highlight: [], reserved: [], look: undefined } } : run
+
+const shapesOf = (panels: readonly Panel[]): string =>
+  JSON.stringify(panels.map(({ sketch }) => sketch.shapes))
 
 export function illustrationsOf(lesson: WalkedLesson): Illustration[] {
-  const drawn: (Section & { readonly drawing: string })[] = []
+  const drawn: (Section & { readonly shapes: string; readonly unmarked: string })[] = []
+  const isUnfolded = ({ anchor, landing }: Section): boolean => anchor === landing
   return sectionsOf(lesson).map((section) => {
     const { state } = section
     const onScreen = pictureRuns(state)
-    const runs = withCharts(state, onScreen.map(withoutRules))
-    const drawing = drawingOf(runs)
-    // A step's caption needs its picture nearby, whereas a summary may point far back.
+    const runs = withCharts(state, onScreen.flatMap(withoutRules))
+    if (runs.length === 0) return { ...section, picture: undefined, sameAs: undefined }
+    const panels = sceneOf(runs, undefined, WIDE)
+    const shapes = shapesOf(panels)
+    const unmarked = shapesOf(sceneOf(runs.map(withoutHighlights), undefined, WIDE))
+    const inView = drawn.filter(isUnfolded)
+    // A step's caption needs its highlights or a picture nearby, whereas a summary may point far back, also into an answer.
     const isSummary = state === lesson.end || drawsRules(onScreen)
-    const sameAs = drawn.slice(isSummary ? 0 : -1).find((each) => each.drawing === drawing)
-    // A link cannot lead to a picture in a folded answer.
-    const isFolded = lesson.steps.some(({ answer }) => answer === state)
-    if (!sameAs && !isFolded) drawn.push({ ...section, drawing })
-    return { ...section, runs, sameAs }
+    const near = isSummary ? [...inView, ...drawn] : inView.slice(-1)
+    const sameAs =
+      near.find((each) => each.unmarked === unmarked) ??
+      inView.find((each) => each.shapes === shapes)
+    if (!sameAs) drawn.push({ ...section, shapes, unmarked })
+    return { ...section, picture: { runs, size: WIDE, panels }, sameAs }
   })
 }

@@ -1,26 +1,30 @@
 /** A step of a page of text, with its answer folded under its question. */
-import type { ReactElement } from 'react'
+import type { PropsWithChildren, ReactElement } from 'react'
 import { Paragraphs } from '../controls/paragraphs.tsx'
-import { type At, Text } from '../share/handout-text.tsx'
+import type { At } from '../share/handout-text.tsx'
 import type { WalkedLesson } from '../share/walk-lesson.ts'
-import { allFeedback, pageText } from '../store/story/page-text.ts'
+import { allFeedback, filledHere, pageText } from '../store/story/page-text.ts'
 import { stepHere } from '../store/story/steps.ts'
+import { Caption } from './caption.tsx'
 import { Figure } from './figure.tsx'
 import type { Illustration } from './illustrations.ts'
 import { RuleList } from './rule-list.tsx'
 
-interface Props extends Pick<WalkedLesson, 'steps'> {
+interface Props extends Pick<WalkedLesson, 'steps'>, PropsWithChildren {
   readonly step: Illustration
   readonly answer: Illustration | undefined
 }
 
-/** The caption lacks the step's `try`, which is about the live page. */
-export function Step({ step, answer, steps }: Props): ReactElement {
+/** The caption lacks the step's `try`, which is about the live page. The children follow it. */
+export function Step({ step, answer, steps, children }: Props): ReactElement {
   const { state } = step
   return (
     <>
-      <Text state={state} text={stepHere(state)?.text} />
-      <Figure {...step} />
+      <div className="illustrated">
+        <Caption state={state} text={filledHere(state, stepHere(state)?.text)} />
+        {children}
+        <Figure {...step} />
+      </div>
       <RuleList state={state} steps={steps} />
       {answer ? <Question {...answer} /> : <Note state={state} />}
     </>
@@ -42,11 +46,13 @@ function Question(answer: Illustration): ReactElement | null {
       </ol>
       <details id={answer.anchor}>
         <summary>The answer</summary>
-        <p>
-          <b>{question.answer.replace(/^(\d+)\. /, 'Choice $1: ')}</b>
-        </p>
-        <Paragraphs text={question.reason} />
-        <Figure {...answer} />
+        <div className="illustrated" id={answer.landing}>
+          <p>
+            <b>{question.answer.replace(/^(\d+)\. /, 'Choice $1: ')}</b>
+          </p>
+          <Caption state={answer.state} text={question.reason} />
+          <Figure {...answer} />
+        </div>
         <Paragraphs text={allFeedback(question)} />
         <Note state={answer.state} />
       </details>

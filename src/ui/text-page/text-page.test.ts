@@ -13,7 +13,11 @@ const plain = (text) => text.replace(/<[^>]*>|&[^;\s]*;|[^\p{L}\d]/gu, '')
 test('a page of text says all that its lesson says, folds the answers, and repeats no picture', async () => {
   const page = testPage(libraryDocument, { plays: false })
   let isOver = false
-  const terms = ['Coordinator', 'Alien'].map((term) => ({ term, definition: '', lessons: [] }))
+  const terms = ['Coordinator', 'Alien'].map((term) => ({
+    term,
+    definition: '',
+    lessons: [document.id],
+  }))
   const simulated = simulatedPage({ document, terms, titles: {} }).finally(() => {
     isOver = true
   })
@@ -55,7 +59,13 @@ test('a page of text says all that its lesson says, folds the answers, and repea
   expect(takeaway).toContain('href="#step-forgotten"')
   expect(takeaway).not.toContain('<svg')
 
-  const links = [...markup.matchAll(/href="\.\.\/\.\.\/(#[^"]*)"/g)].map(([, hash]) => hash)
+  const [listing] = markup.match(/<h2 id="step-rules">.*?<\/section>/s)
+  expect(listing).not.toContain('<svg')
+  expect(markup).toContain('<b class="reply-ink">YES</b>')
+
+  const marked = [...markup.matchAll(/href="\.\.\/\.\.\/\?text=([\w-]+)(#[^"]*)"/g)]
+  for (const [, anchor] of marked) expect(markup).toContain(` id="${anchor}"`)
+  const links = marked.map(([, , hash]) => hash)
   expect(links.filter((hash) => hash.includes('page=end')).map(opensReading)).toEqual([
     false,
     false,

@@ -2,24 +2,25 @@
 import { Fragment, type ReactElement, type ReactNode } from 'react'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { GlossaryEntry } from '../../document/library-entry.ts'
-import { activeSteps } from '../../document/story/active-steps.ts'
-import { proseBesideCaptions, stepAnchor } from '../../document/story/lesson-prose.ts'
+import { stepAnchor } from '../../document/story/lesson-prose.ts'
 import { Bold } from '../controls/bold.tsx'
-import { termFinder } from '../glossary/find-terms.ts'
 import { Text } from '../share/handout-text.tsx'
 import type { WalkedLesson } from '../share/walk-lesson.ts'
 import { linkTo } from '../store/links/plain-links.ts'
 import { pageText } from '../store/story/page-text.ts'
 import { stepHere } from '../store/story/steps.ts'
 import { ReadingList } from '../story/reading-list.tsx'
+import { Definitions } from './definitions.tsx'
 import { Figure, SITE } from './figure.tsx'
 import { type Illustration, illustrationsOf } from './illustrations.ts'
+import { markedLink } from './passage.ts'
 import { Step } from './step.tsx'
+import { type Definition, definitionsOf } from './terms.ts'
 
 /** What a page needs of the library. */
 export interface TextPageSource {
   readonly document: ScenarioDocument
-  /** The terms that the lesson teaches. */
+  /** The entries of the glossary that apply in the lesson. */
   readonly terms: readonly GlossaryEntry[]
   /** The titles of the lessons that it names, by id. */
   readonly titles: Readonly<Record<string, string>>
@@ -40,8 +41,9 @@ const hasContent = ([, , content]: Section): boolean => Boolean(content)
 export function TextPage(props: Props): ReactElement {
   const { document } = props
   const before = notesBefore(props).filter(hasContent)
-  const steps = stepsAndTakeaway(props)
-  const after = notesAfter(props).filter(hasContent)
+  const definitions = definitionsOf(document, props.terms)
+  const steps = stepsAndTakeaway(props, definitions)
+  const after = notesAfter(props, definitions).filter(hasContent)
   // The titles of later steps would answer the questions of earlier ones.
   const listed = [
     ...before,
@@ -110,14 +112,22 @@ function notesBefore(props: Props): Section[] {
   ]
 }
 
-function stepsAndTakeaway({ lesson, document }: Props): Section[] {
+function stepsAndTakeaway(
+  { lesson, document }: Props,
+  definitions: readonly Definition[],
+): Section[] {
   const { steps, end } = lesson
+  const neededIn = ({ anchor }: Illustration): ReactElement => (
+    <Definitions of={definitions.filter(({ neededAt }) => neededAt === anchor)} />
+  )
   const illustrations = illustrationsOf(lesson)
   const ofSteps = steps.map(({ number, state, answer }): Section => {
     const index = illustrations.findIndex((each) => each.state === state)
     const [step, next] = illustrations.slice(index) as [Illustration, Illustration]
     const content = (
-      <Step key={number} step={step} answer={answer ? next : undefined} steps={steps} />
+      <Step key={number} step={step} answer={answer ? next : undefined} steps={steps}>
+        {neededIn(step)}
+      </Step>
     )
     return [step.anchor, `${number}. ${pageText(state).title}`, content]
   })
@@ -125,8 +135,11 @@ function stepsAndTakeaway({ lesson, document }: Props): Section[] {
   const { title } = pageText(end)
   const takeaway = (
     <>
-      <Text state={end} text={document.takeaway?.text} />
-      {document.takeaway?.picture ? <Figure {...last} /> : null}
+      <div className="illustrated">
+        <Text state={end} text={document.takeaway?.text} />
+        {neededIn(last)}
+        {document.takeaway?.picture ? <Figure {...last} /> : null}
+      </div>
       <Text state={end} lead="In use today" text={document.takeaway?.today} />
     </>
   )
@@ -136,31 +149,22 @@ function stepsAndTakeaway({ lesson, document }: Props): Section[] {
   ]
 }
 
-function termsUsed({ document, terms }: Props): GlossaryEntry[] {
-  const story = activeSteps(document)
-  const captions = story.flatMap(({ title, text }) => [title, text])
-  const words = [document.title, ...captions, ...proseBesideCaptions({ ...document, story })].join(
-    '. ',
-  )
-  return terms.filter((term) => termFinder([term], document.id)(words).some(({ entry }) => entry))
-}
-
-function notesAfter(props: Props): Section[] {
+function notesAfter(props: Props, definitions: readonly Definition[]): Section[] {
   const { document, lesson, experiments } = props
-  const terms = termsUsed(props)
   const { assumptions, questions, history, readings } = document.notes ?? {}
   const { omits, sources } = document.takeaway ?? {}
-  const asked = questions?.map(({ question, answer, step, suggestion }) => {
+  const asked = questions?.map(({ question, answer, step, suggestion }, i) => {
+    const anchor = `question-${i + 1}`
     // With a suggestion, the answer is about another run than the step's.
     const shown = !suggestion && lesson.steps.find(({ state }) => stepHere(state)?.id === step)
     return (
       <Fragment key={question}>
-        <h3>
+        <h3 id={anchor}>
           <Bold text={question} />
         </h3>
         {prose(props, answer)}
         {suggestion ? (
-          <a className="run" href={SITE + experiments.get(question)}>
+          <a className="run" href={SITE + markedLink(experiments.get(question) ?? '', anchor)}>
             Run this: {suggestion.label}
           </a>
         ) : null}
@@ -172,16 +176,6 @@ function notesAfter(props: Props): Section[] {
       </Fragment>
     )
   })
-  const definitions = terms.length > 0 && (
-    <dl>
-      {terms.map(({ term, definition }) => (
-        <div key={term}>
-          <dt>{term}</dt>
-          <dd>{definition}</dd>
-        </div>
-      ))}
-    </dl>
-  )
   const reading = readings && <ReadingList readings={readings} />
   const model = (sources || omits) && (
     <>
@@ -192,7 +186,7 @@ function notesAfter(props: Props): Section[] {
   return [
     ['assumptions', 'Assumptions', prose(props, assumptions)],
     ['questions', 'Questions that students ask', asked],
-    ['terms', 'Terms', definitions],
+    ['terms', 'Terms', definitions.length > 0 && <Definitions of={definitions} />],
     ['history', 'History', prose(props, history)],
     ['reading', 'Further reading', reading],
     ['model', 'The model', model],
