@@ -53,6 +53,16 @@ test('a build plays as packets, a group and votes, and survives a typed crash', 
   await expect(picture(page)).toContainText('missing')
 })
 
+test('a full terminal shows why it refuses a line', async ({ app, page }) => {
+  await openSandbox(app, 'whole-system')
+  await type(app, 'make')
+  await expect(output(page)).toContainText("'calc' done")
+  await prompt(page).fill('crash F2; make')
+  await prompt(page).press('Enter')
+  const note = await terminal(page, 'W1').getByText('Not sent').boundingBox()
+  expect(note.y + note.height).toBeLessThanOrEqual((await prompt(page).boundingBox()).y + 1)
+})
+
 test('typed faults are marked and move no control, and the stage stays above the Timeline', async ({
   app,
   page,

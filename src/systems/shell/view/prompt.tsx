@@ -1,6 +1,13 @@
 /** The line being typed, with history, completion and Ctrl-C. Only a finished line enters the simulation. */
 
-import { type ClipboardEvent, type KeyboardEvent, type ReactElement, useRef, useState } from 'react'
+import {
+  type ClipboardEvent,
+  type KeyboardEvent,
+  type ReactElement,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react'
 import type { StoreApi } from 'zustand'
 import { isTyped } from '../../../trace/run-inputs.ts'
 import { INTERRUPT, lineProblem, TYPED_LINES_MAX } from '../../../trace/terminal.ts'
@@ -148,9 +155,15 @@ export function Prompt(props: PromptProps): ReactElement {
     busy: 'Enter skips ahead',
     down: 'down',
   }
+  const remark = useRef<HTMLParagraphElement>(null)
+  // The prompt sticks to the bottom of a full screen, and would cover the note.
+  useLayoutEffect(() => {
+    const screen = remark.current?.parentElement
+    if (note) screen?.scrollTo({ top: screen.scrollHeight })
+  }, [note])
   return (
     <>
-      <p className="terminal-note" aria-live="polite">
+      <p className="terminal-note" aria-live="polite" ref={remark}>
         {note}
       </p>
       <label className="terminal-prompt">
