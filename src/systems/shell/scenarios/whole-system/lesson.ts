@@ -155,7 +155,7 @@ export const lesson: Lesson = {
       at: CAUGHT_UP,
       when: REPLICATED,
       text: 'F1 reboots, and copies the files that it lacks from the other servers. Now all the copies agree again.',
-      try: '\n\nYour turn: in the terminals, type **touch scan.c; make** on W1, and then **crash F2** on W2.',
+      try: '\n\nYour turn: type **make -B** in W1’s terminal to build everything again, and crash a machine while that runs.',
       note: 'Reads would be correct even if F1 stayed behind, because every majority includes F2 or F3. But the new files would have only two copies, so the loss of one more disk would leave just one. Catching up restores the third copy.',
       ties: [{ sentence: 'Now all', at: CAUGHT_UP, highlight: ['F1'] }],
       show: { lanes: ['F*'], messages: ['FETCH*'] },
