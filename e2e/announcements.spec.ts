@@ -96,7 +96,10 @@ test('a solved challenge has one verdict', async ({ app, page }) => {
   ])
 })
 
-test('a changed value announces its card’s result alone', async ({ app, page }) => {
+test('a changed value announces its card’s result alone, and a fault beside the card its own', async ({
+  app,
+  page,
+}) => {
   await app.open(linkToPage('how-much-of-the-wire', 'idle'))
   await app.settled()
   await app.story.getByRole('button', { name: 'Parameters', exact: true }).click()
@@ -108,4 +111,19 @@ test('a changed value announces its card’s result alone', async ({ app, page }
   await expect(page.locator('.parameter-card')).toHaveAttribute('data-progress', /whole|stopped/)
   await app.settled()
   expect(await heard()).toEqual([expect.stringMatching(/: (from .* to|stays at|.*as before)/)])
+  await app.story.focus()
+  await app.press('x')
+  await page.getByRole('dialog').locator('.act').first().click()
+  await page.getByRole('button', { name: /^Crash it/ }).click()
+  await app.settled()
+  expect(await heard()).toContainEqual(expect.stringMatching(/^Your experiment/))
+})
+
+test('a lesson’s page is heard without its terminal’s output', async ({ app, page }) => {
+  await app.openLesson('whole-system')
+  const heard = await listen(page)
+  await app.press('PageDown')
+  await app.settled()
+  await expect(page.getByRole('log').first()).toContainText('$ echo')
+  expect((await heard())[0]).toBe(`${await page.locator('.step-text h2').textContent()}.`)
 })

@@ -66,9 +66,11 @@ export function Announcements(): ReactElement {
   )
 }
 
-/** Keeps the earlier lines while a run is awaited, and while a parameter's card gives the result on the same page. */
+/** Keeps the earlier lines while a run is awaited, and while a parameter's card gives the result on the same page and with the same faults. */
 function useHeld(lines: readonly Line[]): readonly Line[] {
-  const page = useApp((s) => `${s.document?.id} ${pageHere(s)} ${answerHere(s) !== null}`)
+  const page = useApp((s) =>
+    [s.document?.id, pageHere(s), answerHere(s) !== null, s.inputs?.interventions.length].join(),
+  )
   const isOnWay = useApp(
     (s) => s.waiting.length > 0 || awaitsLaterPage(s) || (needsCaption(s) && !captionHere(s)),
   )

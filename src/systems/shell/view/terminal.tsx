@@ -14,6 +14,7 @@ import { lessonModelOf } from '../../../ui/picture/load-model.ts'
 import type { RunView } from '../../../ui/store/app-state.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { lookInside } from '../../../ui/store/inside/entering.ts'
+import { isOnPage } from '../../../ui/store/modes/mode.ts'
 import { shellHosts } from '../../../ui/store/modes/shell.ts'
 import { Announce, useOldLines } from '../../../ui/story/announce.tsx'
 import { type ScreenLine, terminalRecords, terminalState } from '../analysis/screen.ts'
@@ -67,7 +68,9 @@ export function Terminal(): ReactElement | null {
   useEffect(() => {
     if (typedOn && typedAt !== undefined) choose(typedOn)
   }, [typedOn, typedAt])
-  const isSilent = useIsRepeating(records)
+  // A lesson's own output would be heard before the page's title.
+  const isLesson = useApp(isOnPage)
+  const isSilent = useIsRepeating(records) || isLesson
   if (!run) return null
   // The list of commands needs the room, until the next command.
   const line = records.findLast((record) => record.type === 'commandBegun')?.line
