@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { chipText } from '../../../analysis/lesson/figure.ts'
+import { chipText, nowAt } from '../../../analysis/lesson/figure.ts'
 import { recordsOf } from '../../../analysis/lesson/records.ts'
 import { stepCursors } from '../../../analysis/story/story-steps.ts'
 import { inputsOf } from '../../../document/rules/rule-runs.ts'
@@ -78,4 +78,13 @@ test('a block has no value while it is being written, even with the same content
   const row = model.cards[0].rows.find(({ label }) => label === 'Disk 1')
   const values = row.history.flatMap(({ chips }) => chips.map(chipText))
   expect(values.slice(-5)).toEqual(['0', 'writing', '70', 'writing', '70'])
+})
+
+test('the table of the update leaves out the earlier write, also before the update begins', async () => {
+  const { model } = await recordRun(stableStorage, inputsOf(stableStorage, {}))
+  const { index, time } = recordsOf(model.trace, ['stablePutOpen'])[1]
+  const { rows } = model.figures.get('update')(nowAt(index, time))
+  expect(rows.map(({ label, cells }) => [label, ...cells.map(chipText)])).toEqual([
+    ['before', '100', '100', '100'],
+  ])
 })

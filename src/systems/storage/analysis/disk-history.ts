@@ -66,13 +66,16 @@ export class DiskHistory {
   figure(
     title: string,
     columns: readonly string[],
-    since = Infinity,
+    since?: RecordIndex,
     most = ROWS_SHOWN,
   ): FigureSource {
-    const recent: Row[] = [
-      { index: since, label: 'before', end: 0 },
-      ...this.rows.filter(({ index }) => index > since),
-    ]
+    const rowsAt = (prefix: number): Row[] =>
+      since === undefined
+        ? this.rows
+        : [
+            { index: Math.min(since, prefix - 1), label: 'before', end: 0 },
+            ...this.rows.filter(({ index }) => index > since),
+          ]
     const before = (column: string, end: RecordIndex): Chip | undefined => {
       const changes = this.columns.get(column) ?? []
       return changes[countWhile(changes, ({ index }) => index < end) - 1]?.chip
@@ -82,7 +85,7 @@ export class DiskHistory {
       title,
       columns,
       rows: now
-        .past(now.prefix <= since ? this.rows : recent, most)
+        .past(rowsAt(now.prefix), most)
         .map(({ index, label, end, target, crash = now.prefix }, i, rows) => ({
           label: crash < now.prefix ? `${label}, crash` : label,
           cells: columns.map((column) => {

@@ -10,7 +10,9 @@ const TORN = {}
 const BETWEEN_WRITES = { cutAfter: 1.5 }
 const OLD_BALANCE = 'The old balance of 100 survives'
 
-const COPIES = { from: { kind: 'stablePutOpen', nth: 2 }, figures: ['update'] }
+/** The write of 70 has begun, so the bytes of 100 are no longer marked as new. */
+const WRITING = { kind: 'diskOpen', after: { kind: 'stablePutOpen', nth: 2 } }
+const COPIES = { from: WRITING, figures: ['update'] }
 
 const VERIFIES =
   ' and read it back. If it differs from what you wrote, try again, unless the disk has failed'
