@@ -36,7 +36,7 @@ interface PageChoices {
   readonly chosenRules?: RulePart | undefined
   /** Whatever the page highlights at some time. The rules among it stay in view. */
   readonly pageHighlights?: readonly string[] | undefined
-  /** The rules have neither tags nor light. */
+  /** The rules have no tags, light or italics. */
   readonly hasPlainRules?: boolean
   /** The ids of the rules that stand above the picture. */
   readonly quotedRules?: readonly string[] | undefined

@@ -14,6 +14,8 @@ export interface PlacedRule
   /** The machines that followed it last. */
   readonly tags: readonly string[]
   readonly isLit: boolean
+  /** The run never needs it, before the cursor or after. A changed rule may be what the run lacks, so it does not count. */
+  readonly isUnused: boolean
 }
 
 export interface PlacedRole {
@@ -33,6 +35,10 @@ export interface Rules {
 
 const followingsByHost = cached((model: LessonModel) =>
   groupBy(followingsOf(model), ({ host }) => host),
+)
+
+const usedRules = cached(
+  (model: LessonModel) => new Set(followingsOf(model).map(({ rule }) => rule)),
 )
 
 /** The last of a list that has happened, unless its machine has crashed since. */
@@ -64,7 +70,8 @@ export function rulesAt(model: LessonModel, prefix: number): Rules {
       const places = hosts.map(ruleOf)
       const rules = role.rules.map(({ id, number, part, pieces, isChanged, isNeeded }) => {
         const tags = machines.filter((_, i) => places[i] === id)
-        return { id, number, part, pieces, isChanged, isNeeded, tags, isLit: id === lit }
+        const isUnused = !isChanged && !usedRules(model).has(id)
+        return { id, number, part, pieces, isChanged, isNeeded, tags, isLit: id === lit, isUnused }
       })
       return { name: role.name, machines, rules }
     }),

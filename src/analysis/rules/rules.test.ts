@@ -49,6 +49,14 @@ test('a crash takes a machine’s tag and its light away, until it follows a rul
   ])
 })
 
+test('a rule that is struck out does not count as unused', async () => {
+  const model = await modelOf(lostReply, { parameters: { duplicateTable: 'off' } })
+  const unused = rulesAt(model, 0).roles.flatMap(({ rules }) =>
+    rules.filter((each) => each.isUnused),
+  )
+  expect(unused.map(({ id }) => id)).toEqual(['fail', 'start-over'])
+})
+
 const raftWith = (...rules) =>
   modelOf({
     ...libraryDocument('raft-election'),

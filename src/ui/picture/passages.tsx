@@ -9,11 +9,12 @@ import { FONT } from './text.ts'
 
 type Line = Extract<Shape, { type: 'text' }>
 
-const spanElement = ({ text, ink, bold, isStruck }: Span, key: number): ReactElement => (
+const spanElement = ({ text, ink, bold, isStruck, isItalic }: Span, key: number): ReactElement => (
   <tspan
     key={key}
     fill={`var(--${ink})`}
     fontWeight={bold ? 700 : 400}
+    fontStyle={isItalic ? 'italic' : undefined}
     textDecoration={isStruck ? 'line-through' : undefined}
   >
     {text}

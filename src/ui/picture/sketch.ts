@@ -43,6 +43,7 @@ export interface Span {
   readonly ink: string
   readonly bold?: boolean
   readonly isStruck?: boolean
+  readonly isItalic?: boolean
 }
 
 /** Lines that are read, selected and copied as one text. */

@@ -3,16 +3,26 @@ import type { PlacedRule } from '../../../analysis/rules/figure.ts'
 import { directionOf } from '../../../base/text-direction.ts'
 import { type RulePiece, ruleLabel, ruleText } from '../../../trace/run-rules.ts'
 import { SIGN_LAYER } from '../footnote.ts'
-import { type Box, centreOf, growBox, type Passage, type Sketch, type Span } from '../sketch.ts'
-import { fitText, textWidth } from '../text.ts'
+import {
+  type Box,
+  centreOf,
+  growBox,
+  overlap,
+  type Passage,
+  type Sketch,
+  type Span,
+} from '../sketch.ts'
+import { fitText, NOTE_TYPE, textWidth } from '../text.ts'
 import { inkOf, TONES } from '../tones.ts'
 import {
   CHANGED,
   HEADING_HEIGHT,
   LINE_HEIGHT,
+  MARGIN,
   NUMBER_WIDTH,
   PADDING,
   type Row,
+  type RuleLayout,
   SMALL,
   WHY,
 } from './rule-layout.ts'
@@ -30,6 +40,13 @@ const placeIn =
     width: width * type,
     height: height * type,
   })
+
+/** The type of a rule that the run never needs. Italics have the widths of upright letters, so the lines break as before. */
+const quietly = ({ text }: Pick<Span, 'text'>): Span => ({ text, ink: 'ink-3', isItalic: true })
+
+/** From the top of a row up to the middle of its heading. */
+const HEADING_RISE = 0.45 * HEADING_HEIGHT
+const KEY = 'This run never needs the rules in italics.'
 
 /** The box is as high as the type. */
 function drawLine(
@@ -72,10 +89,29 @@ export function drawParagraph(
   return lines.length * LINE_HEIGHT * type
 }
 
+/** Says what the italics mean, where the rules leave room: in a lower corner, or else beside a heading. */
+export function drawKey(sketch: Sketch, { rows, type }: RuleLayout): void {
+  const [width, height] = [textWidth(KEY, NOTE_TYPE, false), NOTE_TYPE]
+  const foot = sketch.height - height - MARGIN
+  const corners = [sketch.width - width - 2 * MARGIN, 2 * MARGIN].map((x) => ({ x, y: foot }))
+  const besideHeadings = rows
+    .filter(({ isHeaded }) => isHeaded)
+    .map(({ box }) => ({
+      x: box.x + box.width - width - MARGIN,
+      y: box.y - HEADING_RISE * type - height / 2,
+    }))
+  const box = sketch.firstFree(
+    [...corners, ...besideHeadings]
+      .map((place) => ({ ...place, width, height }))
+      .filter((place) => !rows.some((row) => overlap(row.box, place))),
+  )
+  if (box) drawLine(sketch, { id: 'key', direction: 'ltr' }, box, [quietly({ text: KEY })])
+}
+
 function drawHeading(sketch: Sketch, { entry, box }: Row, below: Passage, type: number): void {
   const { text, size } = fitText(entry.heading, SMALL * type, box.width - type)
   const passage = { ...below, id: `above ${below.id}` }
-  const drop = -0.45 * HEADING_HEIGHT - PADDING - LINE_HEIGHT / 2
+  const drop = -HEADING_RISE - PADDING - LINE_HEIGHT / 2
   const line = placeIn(box, type, passage)(0.4, drop, textWidth(text, size / type), size / type)
   drawLine(sketch, passage, line, [{ text, ink: 'ink-2', bold: true }], entry.heading)
 }
@@ -106,6 +142,7 @@ function describe(heading: string, rule: PlacedRule): string {
     `${heading}, rule ${rule.number}: ${ruleText(rule)}`,
     rule.isChanged && `Changed: it lacks “${struck.trim()}”.`,
     rule.tags.length > 0 && `Last followed by ${rule.tags.join(', ')}.`,
+    rule.isUnused && 'This run never needs it.',
     rule.isLit && 'It is the latest rule.',
     rule.isNeeded && 'Why is it needed?',
   ]
@@ -143,15 +180,16 @@ export function drawRow(
   const place = placeIn(row.box, type, passage)
   if (row.isHeaded) drawHeading(sketch, row, passage, type)
   if (rule) sketch.layer(id, () => drawBand(sketch, rule, row, place, type))
+  const styled = (spans: Span[]): Span[] => (rule?.isUnused ? spans.map(quietly) : spans)
   const number = `${rule?.number ?? '–'}`
   const width = textWidth(number, 1)
   const span = { text: `${number} `, ink: 'ink-2', bold: !!rule?.isLit }
-  drawLine(sketch, passage, place(NUMBER_WIDTH - 0.45 - width, 0, width, 1), [span])
+  drawLine(sketch, passage, place(NUMBER_WIDTH - 0.45 - width, 0, width, 1), styled([span]))
   for (const [i, line] of row.lines.entries())
     drawLine(
       sketch,
       passage,
       place(NUMBER_WIDTH, i * LINE_HEIGHT, line.width, 1),
-      spansOf(pieces, line),
+      styled(spansOf(pieces, line)),
     )
 }

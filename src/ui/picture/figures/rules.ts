@@ -18,7 +18,7 @@ import type { Size } from '../scene.ts'
 import { growBox, RING, Sketch } from '../sketch.ts'
 import { type ButtonRow, buttonRow, drawButtons } from './rule-buttons.ts'
 import { entriesOf, legibleHeight, type Row, type RuleLayout, ruleLayout } from './rule-layout.ts'
-import { drawParagraph, drawRow } from './rule-rows.ts'
+import { drawKey, drawParagraph, drawRow } from './rule-rows.ts'
 
 const NOTE_SIZE = 17
 const LAYOUTS_KEPT = 8
@@ -78,13 +78,20 @@ function drawnRow(
   row: Row,
   rule: PlacedRule | undefined,
 ): Sketch {
-  const key = `${id} ${rule?.isLit} ${rule?.tags}`
+  const key = `${id} ${rule?.isLit} ${rule?.isUnused} ${rule?.tags}`
   const known = rows.get(key)
   if (known) return known
   const sketch = new Sketch(row.box.width, row.box.height)
   drawRow(sketch, id, row, rule, layout.type)
   rows.set(key, sketch)
   return sketch
+}
+
+/** Italics tell the run's future, which would answer a question, and which the user of a Sandbox has yet to choose. */
+function shownRules({ model, show }: Moment, figure: Rules): PlacedRule[] {
+  const rules = placedRules(show.hasPlainRules ? listOf(model) : figure)
+  const isOpenEnded = show.hasPlainRules || show.mode === 'sandbox'
+  return isOpenEnded ? rules.map((rule) => ({ ...rule, isUnused: false })) : rules
 }
 
 /** The rules choose their own type size, and have their roles' headings in place of a title. */
@@ -101,7 +108,9 @@ export function fitRules(
   const sketch = new Sketch(panel.width / scale, panel.height / scale)
   if (scale < 1) sketch.problems.push('the rules are too long for their panel')
   drawButtons(sketch, figure, drawn.buttons, open)
-  const rules = placedRules(moment.show.hasPlainRules ? listOf(moment.model) : figure)
+  const rules = shownRules(moment, figure).filter(({ id }) =>
+    drawn.layout.rows.some(({ entry }) => entry.rule?.id === id),
+  )
   for (const [i, row] of drawn.layout.rows.entries()) {
     const rule = rules.find(({ id }) => id === row.entry.rule?.id)
     const { shapes, targets } = drawnRow(drawn, rule ? `rule ${rule.id}` : `detail ${i}`, row, rule)
@@ -110,6 +119,7 @@ export function fitRules(
     if (rule)
       sketch.highlight(growBox(row.box, -RING), highlightsOfRule(rule, moment.highlights.patterns))
   }
+  if (rules.some(({ isUnused }) => isUnused)) drawKey(sketch, drawn.layout)
   if (open.part === 'simulation')
     for (const pieces of figure.details) sketch.say(ruleText({ pieces }))
   if (figure.note) {

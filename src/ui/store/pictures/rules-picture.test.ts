@@ -114,6 +114,23 @@ test('the arrow keys go from rule to rule, and no sentence moves', async () => {
   expect(state().cursor).toEqual(cursor)
 })
 
+test('the rules that the run never needs are in italics, except in the Sandbox', async () => {
+  const italics = () => {
+    const lines = rulesPanel().sketch.shapes.filter(({ spans }) => spans?.[0].isItalic)
+    return [...new Set(lines.map(({ passage }) => passage.id))]
+  }
+  await open(libraryDocument('lost-reply'), { page: { step: 'rules' }, tab: 'rules' })
+  await act((s) => s.seek({ time: 0, ordinal: -1 }))
+  expect(italics()).toEqual(['rule fail', 'rule start-over', 'key'])
+  const { description } = rulesPanel().sketch.targets.find(({ entity }) => entity === 'fail')
+  expect(description).toContain('This run never needs it.')
+  await act((s) => s.intervene({ time: 5e6, action: 'crash', target: 'S' }))
+  expect(italics()).not.toContain('rule fail')
+  expect(italics()).toContain('rule filter')
+  await act((s) => s.visit('sandbox'))
+  expect(italics()).toEqual([])
+})
+
 test('the choice survives a fault, the Sandbox, Present and a link', async () => {
   await open(libraryDocument('two-phase-commit'), { tab: 'diagram' })
   const actions = [
