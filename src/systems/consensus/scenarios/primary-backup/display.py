@@ -21,6 +21,14 @@ def acknowledged(v):
     return ("acknowledged", "plain") if v.acked == v.view[0] else ("not acknowledged", "pending")
 
 
+def view_bar(v):
+    """A view that a crashed primary has left unacknowledged says so, because V must wait in it"""
+    number, primary, backup = v.view
+    if v.acked < number and primary not in [s.id for s in states(Server)]:
+        return (f"view {number}: not acknowledged", "pending")
+    return (f"view {number}: {primary}, {backup or 'no backup'}", "timer")
+
+
 message("ping", lambda ready: f"PING({ready})" if ready else "GET VIEW", tone="request")
 message("view", lambda view: f"VIEW {view[0]}", tone="timer")
 message("state", lambda view, data: f"STATE(x = {data[0]})", tone="group")
@@ -34,8 +42,7 @@ crash_words(ViewServer, view="the current view", alive="its list of recent pings
 crash_words(Server, x="x = {}", view="its view")
 crash_words(Client, view="its view", serial="its request counter")
 lanes(Client, "S1", ViewServer, "S2", "S3")
-show(ViewServer, status=acknowledged, view=lambda v: v.view[0],
-     bar=lambda v: (f"view {v.view[0]}: {v.view[1]}, {v.view[2] or 'no backup'}", "timer"))
+show(ViewServer, status=acknowledged, view=lambda v: v.view[0], bar=view_bar)
 show(Server, "x", status=role, view=lambda s: s.view[0],
      bar=lambda s: (f"primary of view {s.view[0]}", "plain") if s.view[1] == s.id else None)
 show(
