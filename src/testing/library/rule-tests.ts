@@ -4,6 +4,7 @@ import type { ScenarioDocument } from '../../document/document.ts'
 import type { LibraryEntry } from '../../document/library-entry.ts'
 import { declaredRules, needsOf } from '../../document/rules/rule-runs.ts'
 import { sentencesIn } from '../../document/story/ties.ts'
+import { citedRules } from '../../trace/rule-citations.ts'
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
 import { sweepSize } from '../harness/sweep-size.ts'
 import { demonstrationProblems } from './demonstration-problems.ts'
@@ -36,6 +37,15 @@ export function testRules(document: ScenarioDocument, { mutants }: LibraryEntry)
     const accounts = needsOf(document).flatMap((need) => [need.without, need.with])
     const texts = accounts.map(({ text }) => text)
     expect(texts.filter((text) => sentencesIn(text).length > 2)).toEqual([])
+  })
+
+  test('no rule cites one that is on another slide', () => {
+    const rules = declaredRules(document).filter(({ part }) => part !== 'simulation')
+    const partOf = (cited: string) => rules.find(({ id }) => id === cited)?.part ?? 'normal'
+    const citing = rules.filter(({ id, text }) =>
+      citedRules(text).some((cited) => partOf(cited) !== partOf(id)),
+    )
+    expect(citing.map(({ id }) => id)).toEqual([])
   })
 
   test('every rule is followed in its example', async () => {

@@ -194,7 +194,7 @@ export const lesson: Lesson = {
       at: { kind: 'installed', nth: -1 },
       figures: ['protocol-rules'],
       show: { rules: 'failure' },
-      text: 'A view is a numbered list of members. Rules {rule:request} to {rule:poll} ignore messages from other views. Members in the same view deliver in one order, if crashed ones stay out. A message that no voter has is lost, even if it was delivered.\n\nProgress needs one member to call an undisturbed election, and timely answers from a majority with more than r members.',
+      text: 'A view is a numbered list of members, and crashed ones stay out. If at most r members miss each election, every delivered message survives, and all views share one order. If more do, a delivered message can be lost, and only members of one view must agree.\n\nProgress needs one member to call an undisturbed election, and timely answers from a majority with more than r members.',
     }),
   ],
   predictions: [

@@ -15,9 +15,10 @@ const REJOINS = [is('byHand', 'on'), is('rejoins', 'on')]
 const NEEDS_SEQUENCER = struck.whole(UNORDERED)
 const IN_ELECTION = { part: 'failure', changes: [NEEDS_SEQUENCER], example: ELECTION } as const
 const TO_SEQUENCER = 'to the sequencer as a **REQUEST**'
-const REPEAT = '. Repeat it until you have delivered it, and only then send your next one'
+const REPEAT =
+  '. Give it a unique name, and repeat it until you have delivered it. Only then send another'
 const IN_ORDER =
-  'in the order of their numbers, each once and skipping none, and keep them. Hold back a **TENTATIVE** one until its **ACCEPT** comes'
+  'in the order of their numbers. Skip none, repeat none, and keep them all. A **TENTATIVE** one waits for its **ACCEPT**'
 const AWAITS = 'Repeat it until r other members have sent its **ACK**.'
 const TWO_UPDATES = {
   from: { kind: 'broadcast' },
@@ -41,7 +42,7 @@ const withBB = (strike: string, write: string): RuleChange[] =>
   )
 
 const member: Rule[] = [
-  rule('request', `Give your message a unique name, and send it ${TO_SEQUENCER}${REPEAT}.`, {
+  rule('request', `Send your message ${TO_SEQUENCER}${REPEAT}.`, {
     evidence: [{ message: 'REQUEST *' }, sendsPacket('BROADCAST'), decision('sends * only once')],
     changes: [
       struck(UNORDERED, TO_SEQUENCER + REPEAT, 'to all members, once'),
@@ -73,7 +74,7 @@ const member: Rule[] = [
   }),
   rule(
     'ask',
-    'While a message is missing or an **ACCEPT** is overdue, keep sending **NACK** to the sequencer. Otherwise confirm its polls.',
+    'Ask the sequencer for a missing message or an overdue **ACCEPT**: repeat **NACK** until it comes.',
     {
       evidence: [{ message: 'NACK *' }],
       sends: ['NACK *'],
@@ -83,7 +84,7 @@ const member: Rule[] = [
   ),
   rule(
     'acknowledge',
-    'If no message is missing, answer each **TENTATIVE** with **ACK**. Only the r lowest-numbered current members besides the sequencer do so.',
+    'Answer each **TENTATIVE** with **ACK**, if no message is missing. Only the r lowest-numbered current members besides the sequencer do so.',
     {
       evidence: [{ message: 'ACK *' }],
       sends: ['ACK *'],
@@ -93,7 +94,7 @@ const member: Rule[] = [
   ),
   rule(
     'invite',
-    'If a member stops answering you, a view omits you, or an election stalls, become a candidate. Multicast **INVITE** with a unique view number, higher than any that you have seen.',
+    'Become a candidate if a member stops answering you, a view omits you, or an election stalls. Multicast **INVITE** with a unique view number, above all that you have seen.',
     {
       evidence: [{ kind: 'suspected' }, { message: 'INVITE' }],
       sends: ['INVITE'],
@@ -102,7 +103,7 @@ const member: Rule[] = [
   ),
   rule(
     'vote',
-    'Answer the highest **INVITE** so far with a **VOTE** that describes your history: all messages up to your first gap, delivered or held back. From then on, take no part in lower views or their elections.',
+    'Vote for the highest **INVITE** so far, and abandon all lower views and their elections. Your **VOTE** describes your history: all messages up to your first gap, delivered or not.',
     {
       evidence: [{ message: 'VOTE' }],
       sends: ['VOTE'],
@@ -111,7 +112,7 @@ const member: Rule[] = [
   ),
   rule(
     'leave',
-    'On a **NEW VIEW** that lists you, fetch its sequencer’s history. If that does not begin with what you have delivered, leave the group. Also leave if your elections keep failing.',
+    'Leave the group if your new view’s history does not begin with what you have delivered, or if your elections keep failing.',
     {
       part: 'failure',
       evidence: [{ kind: 'memberStopped' }],
@@ -121,7 +122,7 @@ const member: Rule[] = [
   ),
   rule(
     'join-view',
-    'If you stay, enter that view, once. Its history replaces all that you hold, and its **TENTATIVE** messages stay held back.',
+    'Otherwise enter a **NEW VIEW** that lists you, once. Its sequencer’s history replaces all that you hold, and **TENTATIVE** messages still wait. Always ignore messages from other views, except an election’s.',
     {
       evidence: [{ kind: 'installed' }],
       ...IN_ELECTION,
@@ -138,7 +139,7 @@ const member: Rule[] = [
 const sequencer: Rule[] = [
   rule(
     'number',
-    'Give each message the next number, from #1, unless it already has one. Keep it, and if r\u00a0=\u00a00, multicast it as **DATA**.',
+    'Give each message the next number, from #1, unless it has one. Keep it, and if r\u00a0=\u00a00, multicast it as **DATA**.',
     {
       evidence: [decision('numbers *')],
       changes: [
@@ -181,14 +182,14 @@ const sequencer: Rule[] = [
       },
     },
   ),
-  rule('resend', 'On a **NACK** or a repeated request, resend what that member has missed.', {
+  rule('resend', 'Resend what a member has missed, on its **NACK** or repeated request.', {
     evidence: [decision('resends #*')],
     changes: [NEEDS_SEQUENCER],
     example: GAP,
   }),
   rule(
     'poll',
-    'When the group falls silent, poll the members with the last number until all have confirmed it.',
+    'Poll a silent group with the last number, until every member confirms that it has missed nothing.',
     {
       evidence: [sendsPacket('SYNC')],
       changes: [NEEDS_SEQUENCER],
@@ -200,12 +201,12 @@ const sequencer: Rule[] = [
 const candidate: Rule[] = [
   rule(
     'collect-votes',
-    'Vote for yourself, and collect **VOTE**s for a while. You need a majority of the original group. Among the voters whose last view is highest, fetch the longest history.',
+    'Win a majority of the original group: vote for yourself, and collect **VOTE**s for a while. Fetch the longest history among the voters whose last view is highest.',
     { evidence: [{ kind: 'packetIn', entity: '*/VOTE.*', by: 'receiver' }], ...IN_ELECTION },
   ),
   rule(
     'take-over',
-    'Check it as in rule {rule:leave}. If you stay, enter the view as its sequencer, and multicast **NEW VIEW**, which lists the voters. Continue that history, and apply rule {rule:accept} to any message that you have not delivered.',
+    'Become the sequencer, unless that history makes you leave. Enter and multicast a **NEW VIEW** of the voters. Continue the history, and send what you have not delivered as **TENTATIVE** again.',
     {
       evidence: [decision('becomes the new sequencer'), decision('remains the sequencer')],
       ...IN_ELECTION,

@@ -187,7 +187,7 @@ export const lesson: Lesson = {
       // Beside the stage, the rules would have too small a type on a slide.
       figures: ['protocol-rules'],
       show: { cards: false, rules: 'normal' },
-      text: 'A view has a number, a primary and at most one backup. All machines begin in view 1, and both copies of the data are equal.',
+      text: 'The view server V names the views. Each has a number, a primary and at most one backup. All machines begin in view 1, and both copies of the data are equal.',
       try: '\n\nA machine’s name marks the last rule that it followed.',
     }),
     step.withoutButtons('rules-after-failure', 'The rules of a view change', {

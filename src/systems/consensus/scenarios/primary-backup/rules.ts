@@ -12,12 +12,17 @@ import { answered, BOTH_CRASH, CRASH, HEALED, SPLIT, seed } from './shared.ts'
 
 const FAILOVER = { seed, interventions: [CRASH] }
 const NO_FAILOVER = is('failover', 'off')
+const NO_TRANSFER = is('transfer', 'off')
+const READY = ': any backup must have your data'
 const LOCAL_READS = is('reads', 'local')
 
 const SECOND_CRASH = {
   historyFrom: { ms: 0 },
   from: { ms: 60.5 },
-  show: { messages: ['view *:*', 'WRITE x = 1', 'OK', 'READ', 'x = *'] },
+  show: {
+    cards: false,
+    messages: ['view *:*', 'WRITE x = 1', 'OK', 'READ', 'x = *'],
+  },
   waits: [],
 }
 /** C1’s write at the new primary, and then C2’s read at the old one. */
@@ -31,7 +36,7 @@ const lateRead = (...highlight: string[]) => ({
 const client: Rule[] = [
   rule(
     'request',
-    'Number your requests in order, and send one at a time to the primary. Wait for the answer with that number. On each timeout, ask the view server V for the **VIEW**, and send the same request to its primary.',
+    'Send the primary one request at a time, numbered in order, and wait for its own answer. On each timeout, ask V for the **VIEW**, and resend to its primary.',
     {
       evidence: [sending('request'), sending('ping')],
       sends: ['WRITE *', 'READ', 'GET VIEW'],
@@ -43,12 +48,12 @@ const client: Rule[] = [
 const viewServer: Rule[] = [
   rule(
     'tell',
-    'Answer every **PING** and every client with the current **VIEW**. View 1 is acknowledged from the start. A later view is acknowledged once its primary’s **PING** names it.',
+    'Tell the current **VIEW** to all who ping or ask. It is acknowledged if it is view 1, or once its primary’s **PING** names it.',
     { part: 'failure', evidence: [sending('view')], sends: ['VIEW *'], quiet: true },
   ),
   rule(
     'change-view',
-    'If the primary stops pinging, start the next view with its backup as the primary. Also change the view to drop a silent backup, or to fill a missing backup’s place with an idle server that pings.',
+    'Promote the backup, in the next view, if the primary stops pinging. Likewise drop a silent backup, or replace a missing one with an idle server that pings.',
     {
       part: 'failure',
       evidence: [decision('makes * the *'), decision('drops the backup')],
@@ -76,9 +81,9 @@ const viewServer: Rule[] = [
           'S1 crashes between C1’s write of x = 1 and its next write, and the successor S2 crashes before it has sent its STATE to S3; then C2 asks to read x.',
         harm: {
           ...SECOND_CRASH,
-          highlight: ['WRITE x = 1', 'view 3*', 'x = 0'],
+          highlight: ['WRITE x = 1', 'view 2: not acknowledged', 'x = 0'],
           title: 'A completed write is lost',
-          text: 'C1 writes x = 1, but S1 crashes, and so does its successor S2, before it has sent its STATE. V promotes S3 all the same, so C2 reads x = 0.',
+          text: 'C1 writes x = 1, but S1 crashes, and so does its successor S2, before it has sent its STATE. V promotes S3 although view 2 is not acknowledged, so C2 reads x = 0.',
           at: { kind: 'violation', entity: 'one_copy' },
         },
         otherwise: {
@@ -95,26 +100,27 @@ const viewServer: Rule[] = [
 const primary: Rule[] = [
   rule(
     'serve',
-    'Serve clients only while you are the primary of your view, and ready in it. Every server begins ready in view 1.',
+    `Serve clients only as your view’s primary, and only when ready${READY}. All start ready in view 1.`,
     {
       evidence: [decision('ignores the request')],
+      changes: [reworded(NO_TRANSFER, READY)],
       example: { seed, interventions: [CRASH, fault(25, 'lose', 'S3/installed.1')] },
     },
   ),
   rule(
     'transfer',
-    'In each new view, send the backup a **STATE** with the view, your data and your saved results. Repeat it until **INSTALLED** comes for that view. Then, or at once if you have no backup, you are ready.',
+    'Bring each new view’s backup up to date: repeat **STATE**, with the view, your data and saved results. You are ready on that view’s **INSTALLED**, or at once without a backup.',
     {
       part: 'failure',
       evidence: [sending('state'), handling('on_installed'), decision('sends no state to *')],
       sends: ['STATE'],
-      changes: [struck.whole(is('transfer', 'off'), 'In a new view, you are ready at once.')],
+      changes: [struck.whole(NO_TRANSFER, 'In a new view, you are ready at once.')],
       example: FAILOVER,
     },
   ),
   rule(
     'forward',
-    '**FORWARD** each request to the backup, even a **READ**, with your view’s number. If an earlier one still awaits its **ACK**, drop the new request and repeat that **FORWARD**.',
+    '**FORWARD** each request to the backup, even a **READ**, with your view’s number. While one awaits its **ACK**, repeat it in place of any new one.',
     {
       evidence: [sending('forward')],
       sends: ['FORWARD'],
@@ -142,7 +148,7 @@ const primary: Rule[] = [
   ),
   rule(
     'answer',
-    'On the **ACK** for the forwarded request and your view, or at once if you have no backup, execute the request and answer the client.',
+    'Execute and answer after the **ACK** for that request and view, or at once if you have no backup.',
     {
       evidence: [sending('reply')],
       sends: ['OK', 'x = *'],
@@ -154,7 +160,7 @@ const primary: Rule[] = [
 const backup: Rule[] = [
   rule(
     'install',
-    'On a **STATE**, unless you have been ready in its view or a later one, replace your view, data and results with those that it brings. That makes you a ready backup. Answer every **STATE** with **INSTALLED** for its view.',
+    'Copy a **STATE**’s view, data and results, and you are ready. Skip that if you have been ready in its view or a later one, but always answer **INSTALLED** for its view.',
     {
       part: 'failure',
       evidence: [sending('installed')],
@@ -164,7 +170,7 @@ const backup: Rule[] = [
   ),
   rule(
     'confirm',
-    'On a **FORWARD**, execute the request and send **ACK**. But if its view is not yours, only send **REJECT** with your view.',
+    'Execute each **FORWARD**, and send **ACK**. But if its view is not yours, only send **REJECT** with your view.',
     {
       evidence: [sending('ack'), sending('reject')],
       sends: ['ACK', 'REJECT'],
@@ -200,7 +206,7 @@ const backup: Rule[] = [
 const server: Rule[] = [
   rule(
     'ping',
-    'From the start, keep sending V a **PING** with the last view in which you were ready. If a **VIEW** or **REJECT** brings a later view than yours, adopt it, and drop any request that awaits an **ACK**.',
+    'Keep sending V a **PING**, from the start, with the last view in which you were ready. Adopt any later view from a **VIEW** or **REJECT**, and drop a request that awaits its **ACK**.',
     {
       part: 'failure',
       evidence: [sending('ping'), handling('on_view'), handling('on_reject')],
@@ -210,7 +216,7 @@ const server: Rule[] = [
   ),
   rule(
     'ignore',
-    'Save the number and result of each client’s last executed request. If that client sends the same or a lower number, use the saved result instead of executing the request.',
+    'Execute no request twice. Save each client’s last number and result, and reuse that result for the same or a lower number.',
     {
       evidence: [decision('treats * as a duplicate')],
       changes: [struck.whole(is('filter', 'off'), 'Execute every copy of a request.')],
@@ -219,7 +225,7 @@ const server: Rule[] = [
   ),
   rule(
     'restart',
-    'Before you send anything, save your whole state on disk in one step, including a request that awaits its **ACK**. V likewise saves its view, and whether it is acknowledged.',
+    'Save before you send: write your whole state to disk in one step, even a request that awaits its **ACK**. V saves its view and the acknowledgement.',
     {
       evidence: [{ kind: 'reboot' }],
       example: { seed, interventions: [fault(15, 'reboot', 'S2')] },

@@ -64,7 +64,7 @@ const leader: Rule[] = [
   }),
   rule(
     'replicate',
-    'Keep sending each follower **AppendEntries** with its next entry, if any, beginning with the first of your term. Include the preceding entry’s index and term, and how far you have committed.',
+    'Keep sending each follower its next entry, if any, in **AppendEntries**. Begin with your term’s first. Include the preceding entry’s index and term, and how far you have committed.',
     {
       evidence: [sending('append')],
       sends: ['AppendEntries', 'heartbeat'],
@@ -73,14 +73,14 @@ const leader: Rule[] = [
   ),
   rule(
     'advance',
-    'On an **OK** of your term, note, for this term only, how far that follower’s log matches yours, and go on from there.',
+    'Track how far each follower matches you, and go on from there. Count only this term’s **OK**s.',
     {
       evidence: [executing('self.match_index[sender], self.next_index[sender] =')],
     },
   ),
   rule(
     'step-back',
-    'On a **REJECT** of your term, send that follower the preceding entry next. But never send entry 0, or one that it has confirmed in this term.',
+    'Step back one entry on a **REJECT** of your term. But never send entry 0, or one that this follower has confirmed in this term.',
     {
       part: 'failure',
       evidence: [executing('self.replicate(sender, index)')],
@@ -90,7 +90,7 @@ const leader: Rule[] = [
   ),
   rule(
     'commit',
-    'Once a majority, including you, stores an entry of your term, commit it and all before it.',
+    'Commit an entry of your term once a majority, including you, stores it. That commits all before it.',
     {
       evidence: [decision('commits entry *')],
       changes: [struck(is('bug', 'old-terms'), 'of your term', 'of any term')],
@@ -119,7 +119,7 @@ const leader: Rule[] = [
 const follower: Rule[] = [
   rule(
     'check',
-    'Say **REJECT** if the leader’s term is older than yours, or if no entry of yours has the preceding entry’s index and term.',
+    'Say **REJECT** if the logs differ: no entry of yours has the preceding index and term. Also reject an older term’s leader.',
     {
       evidence: [{ message: 'REJECT' }],
       sends: ['REJECT'],
@@ -149,14 +149,14 @@ const follower: Rule[] = [
   ),
   rule(
     'store',
-    'Otherwise store the entry, unless you have one with its index and term. If a different entry has that index, first delete it and all after it.',
+    'Otherwise store the entry, unless you have it. If yours at that index has another term, first delete it and all after it.',
     {
       evidence: [executing('self.log[i:] = entries')],
     },
   ),
   rule(
     'accept',
-    'Then say **OK** with its index, or the preceding index if no entry came. Commit as far as the leader has, but not beyond that index.',
+    'Then say **OK** up to that entry, or the preceding one if none came. Commit as far as the leader has, but not beyond your **OK**.',
     {
       // The follower commits, and so applies, before it answers.
       evidence: [
@@ -188,7 +188,7 @@ const server: Rule[] = [
   ),
   rule(
     'restrict',
-    'Refuse your vote to a candidate whose log is behind yours. A log is behind if its last entry has an older term, or the same term and a lower index.',
+    'Vote only for a candidate whose log is not behind yours. A log is behind if its last entry has an older term, or the same term and a lower index.',
     {
       part: 'failure',
       // A vote that is refused for another reason belongs to the election, which these rules leave out.
@@ -219,7 +219,7 @@ const server: Rule[] = [
   ),
   rule(
     'step-down',
-    'Every message carries its sender’s term. If that is higher than yours, first adopt it and become a follower that has not voted, even if you lead.',
+    'Give way to a higher term, even if you lead: first adopt it, as a follower that has not voted. Every message carries its sender’s term.',
     {
       part: 'failure',
       evidence: [executing('self.term, self.voted_for, self.role = term,')],
@@ -228,7 +228,7 @@ const server: Rule[] = [
   ),
   rule(
     'restart',
-    'Always save your log, term and vote on disk before you send anything. Restart as a follower that has committed and applied nothing.',
+    'Save your log, term and vote on disk before you send anything. Restart as a follower that has committed and applied nothing.',
     {
       part: 'failure',
       evidence: [{ kind: 'reboot' }],

@@ -176,7 +176,7 @@ export const lesson: Lesson = {
       at: opened(2),
       figures: ['protocol-rules'],
       show: { rules: 'normal' },
-      text: 'An open that begins after a store’s ACK gets that version or a newer one, if the server stays up and can reach every holder in time. A workstation does one open or close at a time. The kernels match replies to requests, and deliver no request twice or out of order.',
+      text: 'Once a store has its ACK, no later open gets an older version, as long as F stays up and can reach every holder in time.\n\nA workstation does one open or close at a time. The kernels match replies to requests, and deliver no request twice or out of order.',
       try: '\n\nA machine’s name marks the last rule that it followed.',
     }),
     step.withoutButtons('rules-after-failure', 'The rules after a failure', {
@@ -185,7 +185,7 @@ export const lesson: Lesson = {
       at: ALL_NOTIFIED,
       figures: ['protocol-rules'],
       show: { rules: 'failure' },
-      text: 'An open still gets the last acknowledged version or a newer one, if the running workstations get each INVALIDATE or RESTARTED before F next answers a request. One that is cut off can read a stale copy.\n\nWe also assume that no file is damaged, and that no message sent before a crash arrives after the restart.',
+      text: 'A workstation that is cut off can read a stale copy. Nobody does if each INVALIDATE or RESTARTED reaches the running workstations before F answers again.\n\nWe assume that no file is damaged, and that no message from before a crash arrives after the restart.',
     }),
   ],
   predictions: [

@@ -32,11 +32,11 @@ const STORE_AFTER_RESTART = { from: { ms: 3899 }, at: opened(3), show: WRITER_AN
 
 const IF_PROMISED = ' if you hold a callback for it'
 const workstation: Rule[] = [
-  rule('use', `To open a file, use your cached copy${IF_PROMISED}.`, {
+  rule('use', `Open a file from your cache${IF_PROMISED}.`, {
     evidence: [decision('uses its cached *')],
     changes: [
       struck(NEVER, IF_PROMISED),
-      reworded(ALWAYS, IF_PROMISED, ' only after this open has validated it'),
+      reworded(ALWAYS, IF_PROMISED, ' only after validating it for this open'),
       reworded(
         EXPIRES,
         IF_PROMISED,
@@ -65,7 +65,7 @@ const workstation: Rule[] = [
   }),
   rule(
     'fetch',
-    'If you have no copy, or know that it is out of date, send **FETCH**. Use and cache the **DATA**.',
+    '**FETCH** the file if your copy is missing, or known to be old. Use and cache the **DATA**.',
     {
       evidence: [decision('fetches the file')],
       sends: ['FETCH*'],
@@ -73,7 +73,7 @@ const workstation: Rule[] = [
   ),
   rule(
     'validate',
-    'In any other case, send **VALIDATE**. Use your copy if **LATEST** names its version, and otherwise fetch the file.',
+    'Otherwise **VALIDATE** your copy. Use it if **LATEST** names its version, or else fetch the file.',
     {
       evidence: [{ kind: 'fileChecking' }],
       sends: ['VALIDATE*'],
@@ -82,7 +82,7 @@ const workstation: Rule[] = [
   ),
   rule(
     'store',
-    'To close a changed file, send it in a **STORE**. Cache it as the version that the **ACK** names.',
+    '**STORE** a changed file when you close it. Cache it as the version that the **ACK** names.',
     {
       evidence: [{ kind: 'fileSaving' }, { kind: 'fileSaved' }],
       sends: ['STORE*'],
@@ -90,7 +90,7 @@ const workstation: Rule[] = [
   ),
   rule(
     'hold',
-    'You get a callback with each copy that the server sends, confirms or stores, unless you know of a newer version.',
+    'Hold a callback for each copy that the server sends, confirms or stores, unless you know of a newer version.',
     {
       evidence: [{ kind: 'believes', where: { hasCallback: true } }],
       changes: ONLY_FOR_CALLBACKS,
@@ -98,7 +98,7 @@ const workstation: Rule[] = [
   ),
   rule(
     'give-up',
-    'On **INVALIDATE**, remember the highest version number so far, even if you have no copy. Give up the callback, and then send **ACK**.',
+    'Give up the callback on **INVALIDATE**, and then send **ACK**. Remember the highest version so far, even without a copy.',
     {
       evidence: [decision('stops trusting its copy')],
       changes: ONLY_FOR_CALLBACKS,
@@ -106,14 +106,14 @@ const workstation: Rule[] = [
   ),
   rule(
     'resend',
-    'Resend a request that gets no answer. If the server stays silent, the open or close fails. After a failed close, discard your copy.',
+    'Resend an unanswered request. If the server stays silent, the open or close fails. After a failed close, discard your copy.',
     {
       part: 'failure',
       evidence: [decision('resends *'), decision('gives up storing *')],
       example: withFault(1000, 'crash', 'F'),
     },
   ),
-  rule('restart', 'After a restart, begin with an empty cache and no callbacks.', {
+  rule('restart', 'Restart with an empty cache and no callbacks.', {
     part: 'failure',
     evidence: [RESTARTS],
     changes: [reworded(VALIDATES, ' and no callbacks')],
@@ -121,7 +121,7 @@ const workstation: Rule[] = [
   }),
   rule(
     'give-up-all',
-    'On **RESTARTED**, give up all your callbacks. Keep the copies, which rule {rule:validate} will check.',
+    'Give up all your callbacks on **RESTARTED**. Keep the copies, but validate each before you use it.',
     {
       part: 'failure',
       evidence: [decision('gives up its callback')],
@@ -131,12 +131,12 @@ const workstation: Rule[] = [
 ]
 
 const INVALIDATES =
-  'Then send **INVALIDATE**, with its number, to all other holders of a callback. Wait for their **ACK**s, and drop their callbacks.'
-const ANNOUNCES = 'Multicast **RESTARTED** before you serve any request.'
+  'Then **INVALIDATE** all other callbacks: send their holders that number, wait for the **ACK**s, and drop the callbacks.'
+const ANNOUNCES = 'Multicast **RESTARTED** whenever you start, before you serve anybody.'
 const server: Rule[] = [
   rule(
     'serve',
-    'Finish each request before you take the next. Answer **FETCH** with **DATA**, and **VALIDATE** with **LATEST**.',
+    'Serve one request at a time. Answer **FETCH** with **DATA**, and **VALIDATE** with **LATEST**.',
     {
       evidence: [{ message: 'DATA *' }, { message: 'LATEST *' }],
     },
@@ -145,7 +145,7 @@ const server: Rule[] = [
     evidence: [{ kind: 'promiseGiven' }],
     changes: ONLY_FOR_CALLBACKS,
   }),
-  rule('invalidate', `On **STORE**, write the next version to disk. ${INVALIDATES}`, {
+  rule('invalidate', `Save a **STORE** on disk as the next version. ${INVALIDATES}`, {
     evidence: [{ kind: 'fileCommitted' }],
     sends: ['INVALIDATE*'],
     changes: [struck(NEVER, INVALIDATES), reworded(VALIDATES, ` ${INVALIDATES}`)],
@@ -155,7 +155,7 @@ const server: Rule[] = [
   }),
   rule(
     'stop-waiting',
-    'Resend an **INVALIDATE** that gets no answer. If the holder stays silent, presume that it has crashed, and go on as if it had answered.',
+    'Do not wait forever. Resend an unanswered **INVALIDATE**, but in the end presume a crash, and go on without the **ACK**.',
     {
       part: 'failure',
       evidence: [decision('resends INVALIDATE*'), decision('drops *’s callback')],
@@ -178,7 +178,7 @@ const server: Rule[] = [
   ),
   rule(
     'announce',
-    `Whenever you start, you have the files and their version numbers, but no record of callbacks. ${ANNOUNCES}`,
+    `${ANNOUNCES} A restart keeps the files and their versions, but no record of callbacks.`,
     {
       part: 'failure',
       evidence: [RESTARTS, { message: 'RESTARTED' }],

@@ -12,7 +12,7 @@ const closed = (result: string) => ({ kind: 'sendClose', entity: '*/send*', wher
 /** S has executed the request, and its reply is lost. */
 const REBOOT = [fault(12, 'reboot', 'S')]
 const CHECKING =
-  'look up its client in your duplicate filter. If there is no entry, or one with a lower number, store a fresh entry with this number in its place, on disk, and only then '
+  'only if it is new: your duplicate filter has a lower number for its client, or none. First store its number there, in a fresh entry on disk'
 const KEEPING =
   ' Save it in this call’s entry, which stays on disk for another {switch:alienRetentionMs}.'
 const NOT_ON_DISK = [
@@ -39,35 +39,35 @@ const client: Rule[] = [
   ),
   rule(
     'retransmit',
-    'After {switch:retransmitMs} without an answer, send the same request again, up to a fixed number of times.',
+    'Resend the request after {switch:retransmitMs} without an answer, up to a fixed number of times.',
     {
       evidence: [decision('resends *')],
     },
   ),
-  rule(
-    'return',
-    'On the **REPLY** to this call, return its result. Ignore answers to other calls.',
-    {
-      evidence: [closed('replied'), { kind: 'ignored', entity: '*/REPLY.*', by: 'receiver' }],
-    },
-  ),
-  rule('fail', 'After the last timeout, or on a **NACK**, report that the call has failed.', {
+  rule('return', 'Return the result in this call’s **REPLY**. Ignore answers to other calls.', {
+    evidence: [closed('replied'), { kind: 'ignored', entity: '*/REPLY.*', by: 'receiver' }],
+  }),
+  rule('fail', 'Report failure after the last timeout, or on a **NACK**.', {
     evidence: [
       { kind: 'sendClose', where: { result: 'noAnswer' } },
       ...['serverLost', 'staleBinding', 'noSuchProcess'].map(closed),
     ],
     example: { interventions: [fault(12, 'crash', 'S')] },
   }),
-  rule('start-over', 'After a restart, forget your call, and take a new client identifier.', {
-    evidence: [{ kind: 'reboot' }],
-    example: { interventions: [fault(12, 'reboot', 'A')] },
-  }),
+  rule(
+    'start-over',
+    'Restart as a new client: forget your call, and take a new client identifier.',
+    {
+      evidence: [{ kind: 'reboot' }],
+      example: { interventions: [fault(12, 'reboot', 'A')] },
+    },
+  ),
 ]
 
 const server: Rule[] = [
-  rule('execute', `When a request comes, ${CHECKING}execute the request.`, {
+  rule('execute', `Execute a request ${CHECKING}.`, {
     evidence: [{ kind: 'received', by: 'receiver' }],
-    changes: [struck(NO_FILTER, CHECKING), ...NOT_ON_DISK],
+    changes: [struck(NO_FILTER, CHECKING, 'whenever it comes'), ...NOT_ON_DISK],
     need: {
       without: { duplicateTable: 'off' },
       scene: 'A asks S to add 5 to a balance of 100, and S does so, but its reply is lost.',
@@ -86,7 +86,7 @@ const server: Rule[] = [
       },
     },
   }),
-  rule('reply', `After executing, send **REPLY**.${KEEPING}`, {
+  rule('reply', `Send the result in a **REPLY**.${KEEPING}`, {
     evidence: [{ kind: 'replied', by: 'replier' }],
     sends: ['REPLY*'],
     changes: [struck(NO_FILTER, KEEPING), ...NOT_ON_DISK],
@@ -113,7 +113,7 @@ const server: Rule[] = [
   }),
   rule(
     'filter',
-    'If the entry already has the request’s number, resend its **REPLY**, if any. Send **NACK** if you crashed before saving one. Drop an older request.',
+    'Answer a duplicate from its entry: resend the **REPLY**, if any, or send **NACK** if you crashed before saving one. Drop an older request.',
     {
       evidence: [
         { kind: 'duplicate', by: 'receiver' },
@@ -125,7 +125,7 @@ const server: Rule[] = [
   ),
   rule(
     'boot-number',
-    'Count your boots on disk. A client learns that number when it finds you, and sends it with each request. If the number is old, answer **NACK** in place of rules {rule:execute} to {rule:filter}.',
+    'But answer only **NACK** to a client that found you before your last restart. To tell, count your boots on disk. A client learns that number when it finds you, and sends it with each request.',
     {
       when: [CHECKED],
       evidence: [{ message: 'NACK*' }],

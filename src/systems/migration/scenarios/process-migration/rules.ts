@@ -37,7 +37,7 @@ const ASKS = 'keep the program frozen, and send **STATUS?** until it is answered
 const source: Rule[] = [
   rule(
     'reserve',
-    'Ask the destination to **ALLOCATE MEMORY**. Wait for it to confirm this, and each later transfer, before you go on.',
+    'Reserve room first, with **ALLOCATE MEMORY**. Wait until the destination confirms this, and each later transfer.',
     {
       evidence: [{ kind: 'migrationRequested' }],
       sends: ['ALLOCATE MEMORY'],
@@ -45,7 +45,7 @@ const source: Rule[] = [
   ),
   rule(
     'pre-copy',
-    'While the program runs, send all **PAGES**, and then, for a few rounds, the dirty ones. A page is dirty if it has changed since you last began to send it.',
+    'Copy while the program runs. Send all **PAGES**, and then, for a few rounds, the dirty ones, which have changed since you last began to send them.',
     {
       evidence: PRE_COPY_ROUNDS.map((round) => ({ kind: 'roundBegun', where: { round } })),
       sends: ['PAGES'],
@@ -78,27 +78,22 @@ const source: Rule[] = [
       },
     },
   }),
-  rule('defer', 'While it is frozen, answer its clients with **REPLY-PENDING**.', {
+  rule('defer', 'Answer its clients with **REPLY-PENDING** while it is frozen.', {
     evidence: [{ kind: 'putOffFrozen', by: 'machine' }],
     changes: [struck(is('replyPending', 'off'), '**REPLY-PENDING**', 'silence')],
   }),
   rule(
     'hand-over',
-    'Send the **KERNEL STATE**, including the saved replies with which a kernel answers repeated requests. Then send **TAKE OVER**.',
+    'Hand over: send the **KERNEL STATE**, with the replies saved for repeated requests. Then send **TAKE OVER**.',
     {
       evidence: [{ kind: 'stateTaken' }, { message: 'TAKE OVER' }],
       sends: ['KERNEL STATE'],
-      changes: [
-        struck(
-          is('answers', 'stay'),
-          ', including the saved replies with which a kernel answers repeated requests',
-        ),
-      ],
+      changes: [struck(is('answers', 'stay'), ', with the replies saved for repeated requests')],
     },
   ),
-  rule('delete', 'On **RUNNING**, delete your copy.', {
+  rule('delete', 'Delete your copy on **RUNNING**.', {
     evidence: [ended('moved')],
-    changes: [struck(is('oldCopy', 'kept'), 'delete', 'resume')],
+    changes: [struck(is('oldCopy', 'kept'), 'Delete', 'Resume')],
     need: {
       overrides: SMALL,
       without: { oldCopy: 'kept' },
@@ -120,7 +115,7 @@ const source: Rule[] = [
   }),
   rule(
     'keep',
-    'On **NOT TAKEN**, or if a step fails before you have sent **TAKE OVER**, abandon the migration, and let your copy run.',
+    'Let your copy run if the migration fails before you send **TAKE OVER**, or if you get **NOT TAKEN**.',
     {
       part: 'failure',
       evidence: [ended('stayed')],
@@ -157,7 +152,7 @@ const source: Rule[] = [
   }),
   rule(
     'give-up',
-    'On **UNKNOWN**, delete your copy if it is still frozen. The destination may have run the program before it crashed, so your copy may be out of date.',
+    'On **UNKNOWN**, delete your copy if it is still frozen, because the destination may have run the program.',
     {
       part: 'failure',
       evidence: [ended('lost')],
@@ -175,7 +170,7 @@ const source: Rule[] = [
 const destination: Rule[] = [
   rule(
     'receive',
-    'Give the migration a unique number, for the source to quote. Allocate the memory, store the pages and the state, and confirm each step.',
+    'Build the new copy from the pages and the state, and confirm each step. Give the migration a unique number, for the source to quote.',
     {
       evidence: [{ kind: 'moveClose', entity: '*.room*/move*', where: { result: 'done' } }],
       quiet: true,
@@ -183,18 +178,18 @@ const destination: Rule[] = [
   ),
   rule(
     'take-over',
-    'On the first **TAKE OVER**, resume the program from that copy, and broadcast its **NEW LOCATION**.',
+    'Resume the program on the first **TAKE OVER**, and broadcast its **NEW LOCATION**.',
     {
       evidence: [decision('resumes the program')],
       sends: ['NEW LOCATION'],
     },
   ),
-  rule('answer', 'Then answer **RUNNING**, and do so again whenever the source asks.', {
+  rule('answer', 'Then answer **RUNNING**, now and whenever the source asks.', {
     evidence: [{ message: 'RUNNING' }],
   }),
   rule(
     'refuse',
-    'If **STATUS?** reaches you before any **TAKE OVER**, answer **NOT TAKEN**. From then on, refuse **TAKE OVER** with the same answer.',
+    'Refuse a late **TAKE OVER**: if **STATUS?** comes first, answer both with **NOT TAKEN** from then on.',
     {
       part: 'failure',
       evidence: [{ message: 'NOT TAKEN' }],
@@ -203,7 +198,7 @@ const destination: Rule[] = [
   ),
   rule(
     'forget',
-    'But if **TAKE OVER** or **STATUS?** quotes a number from before your last restart, do not take over. Answer **UNKNOWN**.',
+    'But never guess after a restart. If **TAKE OVER** or **STATUS?** quotes a number from before it, only answer **UNKNOWN**.',
     {
       part: 'failure',
       evidence: [{ message: 'UNKNOWN' }],
@@ -215,7 +210,7 @@ const destination: Rule[] = [
 const client: Rule[] = [
   rule(
     'resend',
-    'Resend your request, **ADD**, until its **COUNT** comes, and follow any **NEW LOCATION**. If nobody answers, try a broadcast, and in the end give up.',
+    'Resend your **ADD** until its **COUNT** comes, and follow any **NEW LOCATION**. If nobody answers, try a broadcast, and in the end give up.',
     {
       evidence: [decision('resends *'), decision('broadcasts its request')],
       example: withEvent('here-lost'),

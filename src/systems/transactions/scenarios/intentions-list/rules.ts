@@ -22,7 +22,7 @@ const MESSAGES = { from: { ms: 1406.3 } }
 const client: Rule[] = [
   rule(
     'transact',
-    'Send **BEGIN**, each update, and then **COMMIT**. Give each request a new number, and wait for its own answer. If an update is refused, send **ABORT** and stop.',
+    'Send **BEGIN**, each update, and then **COMMIT**. Number each request, and wait for its own answer. If an update is refused, send **ABORT** and stop.',
     {
       evidence: ['BEGIN', ...UPDATES, 'COMMIT', 'ABORT'].map((message) => ({ message })),
       changes: [reworded([is('end', 'abort'), NOT_BY_HAND], '**COMMIT**', '**ABORT**')],
@@ -42,25 +42,25 @@ const client: Rule[] = [
 const server: Rule[] = [
   rule(
     'begin',
-    'On **BEGIN**, open a transaction with an empty list, or refuse if one is open. Answer with an identifier that you have never used, which its requests and entries will carry.',
+    'Open a transaction with an empty list on **BEGIN**, or refuse if one is open. Answer with an identifier never used before, which its requests and entries carry.',
     {
       evidence: [{ kind: 'transactionOpen', where: { isRedo: false } }],
       changes: [
         reworded(
           is('abortsAbandoned', 'on'),
-          'open a transaction with an empty list, or refuse if one is open',
-          'abort the client’s open transaction, and open another with an empty list',
+          'or refuse if one is open',
+          'after aborting the client’s open one',
         ),
       ],
     },
   ),
   rule(
     'intend',
-    'On an update of the open transaction, write the account’s new balance to the list, and then answer. Do not touch the account itself.',
+    'Do not touch an account yet. On an update of the open transaction, write the new balance to the list, and then answer.',
     {
       evidence: [{ kind: 'operated' }],
       changes: [
-        struck(is('intentions', 'relative'), 'the account’s new balance', 'the amount to add'),
+        struck(is('intentions', 'relative'), 'the new balance', 'the amount to add'),
         struck(EARLY_FLAG, 'to the list', 'only to memory'),
       ],
       need: {
@@ -87,7 +87,7 @@ const server: Rule[] = [
   ),
   rule(
     'commit',
-    'On **COMMIT** of the open transaction, set the commit flag, now that the list is complete. In the same write, record its identifier as the last commit.',
+    'Commit in one write. On **COMMIT** of the open transaction, set the commit flag and record the identifier, now that the list is complete.',
     {
       evidence: [{ kind: 'flagBegun' }, { kind: 'flagSet' }],
       changes: [
@@ -151,7 +151,7 @@ const server: Rule[] = [
   ),
   rule(
     'apply',
-    'With the flag set, apply the transaction’s entries in order. Then clear the flag, but keep the identifier. The transaction is now closed.',
+    'Apply the transaction’s entries in order, once the flag is set. Then clear the flag, keep the identifier, and close the transaction.',
     {
       // A redo has the same records. But it needs a restart, and is followed by reads of the accounts.
       evidence: [
@@ -166,7 +166,7 @@ const server: Rule[] = [
   ),
   rule(
     'filter',
-    'If you have served a request with this client and number since you last started, only repeat its answer.',
+    'Serve no request twice. If you have answered this client and number since you last started, only repeat that answer.',
     {
       part: 'failure',
       evidence: [decision('resends its stored reply')],
@@ -175,7 +175,7 @@ const server: Rule[] = [
   ),
   rule(
     'abort',
-    'On **ABORT** of the open transaction, close it, and answer **ABORTED**. Also answer **ABORTED** to a late **COMMIT** of a transaction that you know has aborted.',
+    'Close the open transaction on its **ABORT**, and answer **ABORTED**. Say the same to a late **COMMIT**, if you know that its transaction aborted.',
     {
       part: 'failure',
       evidence: [{ message: 'ABORTED' }],
@@ -184,7 +184,7 @@ const server: Rule[] = [
   ),
   rule(
     'refuse',
-    'Otherwise, refuse an update, **COMMIT** or **ABORT** whose transaction is not open.',
+    'Refuse any other update, **COMMIT** or **ABORT** whose transaction is not open.',
     {
       part: 'failure',
       evidence: [{ kind: 'requestRefused' }],
@@ -196,7 +196,7 @@ const server: Rule[] = [
 const recovery: Rule[] = [
   rule(
     'restart',
-    'When you start, no transaction is open. Let stable storage repair itself, and read the flag. Serve nobody until recovery has ended.',
+    'Recover before you serve anybody. Start with no transaction open, let stable storage repair itself, and read the flag.',
     {
       part: 'failure',
       evidence: [{ kind: 'recoveryOpen' }],
@@ -205,7 +205,7 @@ const recovery: Rule[] = [
   ),
   rule(
     'redo',
-    'If the flag is set, follow rule {rule:apply} again, with all entries that have the recorded identifier.',
+    'If the flag is set, apply the entries again: all with the recorded identifier, in order. Then clear the flag.',
     {
       part: 'failure',
       evidence: [decision('redoes the whole intentions list'), recovered('replayed')],
@@ -214,7 +214,7 @@ const recovery: Rule[] = [
   ),
   rule(
     'ignore',
-    'If it is not set, apply nothing. A transaction that began after the last commit has aborted.',
+    'If it is clear, apply nothing. A transaction that began after the last commit has aborted.',
     {
       part: 'failure',
       evidence: [recovered('discarded'), recovered('nothing')],

@@ -92,7 +92,7 @@ const coordinator: Rule[] = [
   ),
   rule(
     'answer',
-    'On **DECISION?**, if you are still collecting votes, first finish rule {rule:commit} or {rule:abort}. Then answer **COMMITTED** if your log has COMMIT, and otherwise **ABORTED**.',
+    'On **DECISION?**, if you are still collecting votes, finish that and decide first. Then answer **COMMITTED** if your log has COMMIT, and otherwise **ABORTED**.',
     {
       part: 'failure',
       evidence: [
@@ -105,7 +105,7 @@ const coordinator: Rule[] = [
   ),
   rule(
     'redo',
-    'After a restart, resend **COMMIT** by rule {rule:end} if your log has COMMIT but no END. Without COMMIT, the transaction has aborted for good, so ignore all votes.',
+    'After a restart with COMMIT but no END in your log, resend **COMMIT** until all have sent **ACK**, and log END. Without COMMIT, the transaction has aborted for good, so ignore all votes.',
     {
       part: 'failure',
       evidence: [decided({ source: 'log' })],
@@ -175,7 +175,7 @@ const participant: Rule[] = [
   ),
   rule(
     'ask',
-    'If you time out in doubt, keep your locks, and send **DECISION?** to the coordinator until you learn the decision. Obey it by rule {rule:obey}.',
+    'If you time out in doubt, keep your locks, and send **DECISION?** to the coordinator until you learn the decision. Then commit or abort as usual.',
     {
       part: 'failure',
       evidence: [{ kind: 'inquired' }, decided({ source: 'impatience' })],
@@ -183,7 +183,7 @@ const participant: Rule[] = [
       changes: [
         struck(
           IMPATIENT,
-          'keep your locks, and send **DECISION?** to the coordinator until you learn the decision. Obey it by rule {rule:obey}',
+          'keep your locks, and send **DECISION?** to the coordinator until you learn the decision. Then commit or abort as usual',
           'abort',
         ),
       ],
