@@ -144,12 +144,6 @@ function Card({ entry }: { readonly entry: GalleryEntry }): ReactElement {
         <h3>{entry.title}</h3>
         <Summary entry={entry} />
         <span className="tags">
-          {entry.pair ? (
-            <span className="tagp">
-              <PairSign />
-              Faulty and correct variants
-            </span>
-          ) : null}
           {entry.alsoMakes ? (
             <span className="tagp">
               <FileSign />
@@ -164,15 +158,6 @@ function Card({ entry }: { readonly entry: GalleryEntry }): ReactElement {
 
 function makesWords({ alsoMakes }: GalleryEntry): string {
   return alsoMakes ? `Your own makefile, or ${alsoMakes}’s` : ''
-}
-
-function PairSign(): ReactElement {
-  return (
-    <svg width="18" height="12" viewBox="0 0 18 12" aria-hidden="true" className="pair-sign">
-      <rect x=".75" y=".75" width="7" height="10.5" rx="2" className="broken" />
-      <rect x="10.25" y=".75" width="7" height="10.5" rx="2" className="fixed" />
-    </svg>
-  )
 }
 
 function FileSign(): ReactElement {
