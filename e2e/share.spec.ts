@@ -55,8 +55,11 @@ test('the picture and the run are saved as files', async ({ page }) => {
   const png = await save('as PNG')
   expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([2000, 1320])
   const { trace, setup } = trial(lesson, namedInputs(lesson, steps[3].run))
+  await expect(page.getByRole('button', { name: /Wireshark|Perfetto|embed code/ })).toHaveCount(0)
+  await page.getByText('Embed code, Wireshark and Perfetto').press('Enter')
+  await expect(page.getByRole('button', { name: 'Copy embed code' })).toBeVisible()
   expect(await save('pcapng')).toEqual(Buffer.concat([...pcapng(trace, setup)]))
-  expect(String(await save('Perfetto'))).toBe([...traceEvents(trace, setup)].join(''))
+  expect(String(await save('Trace for Perfetto'))).toBe([...traceEvents(trace, setup)].join(''))
   expect(JSON.parse(await save('as a file')).id).toBe(lesson.id)
 })
 

@@ -1,4 +1,4 @@
-/** The export buttons of Share. */
+/** The export buttons of Share. Those for other programs are folded. */
 import { type ReactElement, useState } from 'react'
 import { isTyped } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
@@ -7,6 +7,8 @@ import { saveLecture } from '../lecture/lecture-file.ts'
 import { IS_FULL_SITE, useOffline } from '../loading/offline.ts'
 import { canMap, showsMap } from '../store/changes/what-if.ts'
 import { useAppStore } from '../store/context.ts'
+import { iframeCode } from './addresses.ts'
+import { CopyField } from './copy-field.tsx'
 import { DeckRow } from './deck/deck-row.tsx'
 import { FILES, failedToLoad, fileStem } from './files.ts'
 import { type Task, useTask } from './use-task.ts'
@@ -19,7 +21,14 @@ const saveDissector: Task = async () => {
   return `${DISSECTOR_FILE} was sent to your downloads. Copy it to Wireshark’s personal Lua plugins folder.`
 }
 
-export function Exports({ page }: { readonly page: string }): ReactElement {
+interface Props {
+  /** The address of the site. */
+  readonly page: string
+  /** The link that is shared. */
+  readonly url: string
+}
+
+export function Exports({ page, url }: Props): ReactElement {
   const { getState } = useAppStore()
   const tasks = useTask()
   const { status, start } = tasks
@@ -74,12 +83,6 @@ export function Exports({ page }: { readonly page: string }): ReactElement {
         {canMap(getState()) ? tickbox('“What if?” cases', 'map') : null}
       </div>
       <div className="row">
-        <h3>Whole run</h3>
-        {button('Frames for Wireshark (pcapng)', save('pcapng'))}
-        {button('Wireshark dissector (Lua)', saveDissector)}
-        {button('Trace for Perfetto (JSON)', save('trace.json'))}
-      </div>
-      <div className="row">
         <h3>Scenario</h3>
         {button(`Save the ${subject} as a file`, save('json'))}
         {lecture &&
@@ -97,6 +100,27 @@ export function Exports({ page }: { readonly page: string }): ReactElement {
           {isStored ? <small>The download needs a connection.</small> : null}
         </div>
       ) : null}
+      <details className="drawer">
+        <summary>Embed code, Wireshark and Perfetto</summary>
+        <CopyField
+          label="The embed code"
+          action="Copy embed code"
+          text={iframeCode(url, getState().document?.title ?? '')}
+        />
+        {IS_FULL_SITE ? (
+          <p>
+            <a href="manual/docs/teachers.html#embedding" target="_blank" rel="noopener">
+              How to use a lesson in a slide deck
+            </a>
+          </p>
+        ) : null}
+        <div className="row">
+          <h3>Whole run</h3>
+          {button('Frames for Wireshark (pcapng)', save('pcapng'))}
+          {button('Wireshark dissector (Lua)', saveDissector)}
+          {button('Trace for Perfetto (JSON)', save('trace.json'))}
+        </div>
+      </details>
       <p role="status">{status}</p>
     </section>
   )

@@ -1,10 +1,9 @@
-/** The link, its QR code and iframe code, and the exports. */
+/** The link, its QR code, and the exports. */
 
 import { type ReactElement, useId, useMemo, useState } from 'react'
 import { fitsLink, tooManyFaults } from '../../share/interventions.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
 import { Dialog } from '../dialogs/dialog.tsx'
-import { IS_FULL_SITE } from '../loading/offline.ts'
 import { ShareNote } from '../protocol/share-note.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -12,7 +11,7 @@ import { forHandingIn, linkOf, linkStateOf } from '../store/links/link.ts'
 import { readPreference, writePreference } from '../store/memory.ts'
 import { isAtTakeaway } from '../store/modes/mode.ts'
 import { mainInputs } from '../store/story/step-runs.ts'
-import { iframeCode, pageAddress, parseBase, type Reach, reachOf } from './addresses.ts'
+import { pageAddress, parseBase, type Reach, reachOf } from './addresses.ts'
 import { CopyField } from './copy-field.tsx'
 import { Exports } from './exports.tsx'
 import { forStudents } from './for-students.ts'
@@ -98,27 +97,15 @@ export function ShareDialog(): ReactElement {
             />
             Open from the start
           </label>
-          <CopyField
-            label="The embed code"
-            action="Copy embed code"
-            text={iframeCode(url, getState().document?.title ?? '')}
-          />
           <BaseField value={base} onChange={setBase} />
           <p className="share-warning" role="status">
             {WARNINGS[reachOf(page)]}
           </p>
           <p>{lengthNote(url, decoded.ok, state.lecture !== null)}</p>
-          {IS_FULL_SITE ? (
-            <p>
-              <a href="manual/docs/teachers.html#embedding" target="_blank" rel="noopener">
-                How to use a lesson in a slide deck
-              </a>
-            </p>
-          ) : null}
         </div>
         <ShareCode url={url} warning={WARNINGS[reachOf(page)]} />
       </div>
-      <Exports page={page} />
+      <Exports page={page} url={url} />
     </Dialog>
   )
 }
