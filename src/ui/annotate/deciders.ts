@@ -2,9 +2,11 @@
 import { useMemo } from 'react'
 import { observedValue, variableNames } from '../../analysis/story/observed.ts'
 import type { Metrics } from '../../analysis/story/predictions.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
 import { type AnnotatedQuestion, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
 import { useApp } from '../store/context.ts'
-import { ownChecksFirst } from './goals.ts'
+import { offersShell } from '../store/modes/shell.ts'
+import { offeredChecks } from './goals.ts'
 import { typedValue, useMetrics } from './metrics.ts'
 
 type Decider = Pick<AnnotatedQuestion, 'metric' | 'variable' | 'invariant' | 'until'>
@@ -25,7 +27,15 @@ export function deciderOf(key: string): Decider {
   return name ? { [kind]: name } : {}
 }
 
-export function useDeciders(): Deciders {
+/** Whether a variable such as `P1.node/clock` belongs to a script. */
+const isOfScript = (document: ScenarioDocument | null, variable: string): boolean =>
+  !!document?.processes.some(
+    ({ name, program }) => program === 'script' && variable.includes(`.${name}`),
+  )
+
+/** The options include what the question already has. Those of a shell leave out its servers' variables, which are only semaphores. */
+export function useDeciders({ invariant, variable: chosen }: Decider): Deciders {
+  const isShell = useApp(offersShell)
   const metrics = useMetrics()
   const document = useApp((s) => s.document)
   const run = useApp((s) => (s.run?.summary ? s.run : null))
@@ -33,12 +43,12 @@ export function useDeciders(): Deciders {
     () => ({
       options: [
         ...metrics.options,
-        ...ownChecksFirst(document, run?.setup.checks ?? []).map(
+        ...offeredChecks(document, run?.setup.checks ?? [], invariant).map(
           ({ id, label }) => [keyOf({ invariant: id }), `Invariant: ${label}`] as const,
         ),
-        ...(run ? variableNames(run) : []).map(
-          (variable) => [keyOf({ variable }), `Variable: ${variable}`] as const,
-        ),
+        ...(run ? variableNames(run) : [])
+          .filter((variable) => !isShell || variable === chosen || isOfScript(document, variable))
+          .map((variable) => [keyOf({ variable }), `Variable: ${variable}`] as const),
       ],
       metrics: metrics.values,
       resultOf: ({ metric, until, ...observed }) => {
@@ -48,7 +58,7 @@ export function useDeciders(): Deciders {
         return observedValue(run, { ...observed, ...reveal })
       },
     }),
-    [document, metrics, run],
+    [document, metrics, run, isShell, invariant, chosen],
   )
 }
 

@@ -5,7 +5,7 @@ import { isMetricError } from '../../trace/script.ts'
 import { Button } from '../controls/button.tsx'
 import { SelectField, TextField } from '../controls/fields.tsx'
 import { useApp } from '../store/context.ts'
-import { FAILED, namedValues, ownChecksFirst, VIOLATED } from './goals.ts'
+import { FAILED, namedValues, offeredChecks, VIOLATED } from './goals.ts'
 import { COMPARISONS, typedValue, useMetrics } from './metrics.ts'
 
 interface Props {
@@ -38,7 +38,7 @@ export function GoalFields({ challenge, onChange }: Props): ReactElement {
         value={violates === undefined ? challenge.metric : prefix + violates}
         options={[
           ...(metrics.options.length > 0 ? metrics.options : [['none', 'Choose…'] as const]),
-          ...ownChecksFirst(document, checks).flatMap(({ id, label }) => [
+          ...offeredChecks(document, checks, violates).flatMap(({ id, label }) => [
             [CHECK + id, `${VIOLATED}: ${label}`] as const,
             ...(hasAssumptions ? [[CHECK_OR_ASSUMPTION + id, `${FAILED}: ${label}`] as const] : []),
           ]),

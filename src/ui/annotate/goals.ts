@@ -12,13 +12,15 @@ import { COMPARISONS } from './metrics.ts'
 export const VIOLATED = 'Violated'
 export const FAILED = 'Violated or assumption failed'
 
-/** The scenario's checks, then those that the simulator makes in every run. */
-export function ownChecksFirst(
+/** The scenario's own checks. One that the simulator makes in every run is offered only to a question or goal that already has it. */
+export function offeredChecks(
   document: ScenarioDocument | null,
   checks: readonly CheckSetup[],
+  chosen: string | undefined,
 ): CheckSetup[] {
-  const own = [...(document?.checks ?? []), ...(document?.assertions ?? []).map(({ id }) => id)]
-  return checks.toSorted((a, b) => Number(own.includes(b.id)) - Number(own.includes(a.id)))
+  const { protocol, checks: named = [], invariants = [], assertions = [] } = document ?? {}
+  const own = [...named, ...invariants, ...assertions.map(({ id }) => id), chosen]
+  return checks.filter(({ id }) => protocol !== undefined || own.includes(id))
 }
 
 /** The words with which any part of a document, such as a question or an outcome, compares a metric. */

@@ -22,7 +22,7 @@ interface Props {
 }
 
 export function QuestionForm({ question, time, onChange }: Props): ReactElement {
-  const deciders = useDeciders()
+  const deciders = useDeciders(question)
   const { text, choices, because, until } = question
   const key = keyOf(question)
   const edit = (changes: Partial<AnnotatedQuestion>): void => onChange({ ...question, ...changes })
