@@ -24,6 +24,8 @@ export type Figure = {
   readonly title: string
   /** Its rows are a history or stable storage. Otherwise a crash must empty its machine's row. */
   readonly durable?: boolean
+  /** The machine whose inside it shows. A failure of that machine is named beside the title, because it strikes no one part. */
+  readonly inside?: string | undefined
   /** Added by the model: the machine of each node and box by its id, and of each row, lane and heading by its label. */
   readonly machines?: ReadonlyMap<string, LiveMachine>
 } & (

@@ -3,6 +3,7 @@
 import { type ReactElement, useState } from 'react'
 import { type FaultChoice, faultMenu, type Place } from '../../analysis/faults/fault-menu.ts'
 import { machineNamer } from '../../analysis/lesson/work.ts'
+import { figureAt } from '../../experiment/picture.ts'
 import { permits } from '../../search/results/challenge.ts'
 import { HELD_US } from '../../trace/calls.ts'
 import { EntityType } from '../../trace/entities.ts'
@@ -13,6 +14,8 @@ import { endHeldPlayback } from '../store/action-menu.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 import { isByHandHere } from '../store/changes/by-hand.ts'
 import { useAppStore } from '../store/context.ts'
+import { pictureRuns } from '../store/pictures/step-focus.ts'
+import { tabHere } from '../store/pictures/tab.ts'
 import { hasClock } from '../store/playback/sandbox-clock.ts'
 import { challengeHere, mayUse } from '../store/scenario.ts'
 import { ActWithAmount } from './act-with-amount.tsx'
@@ -121,6 +124,14 @@ export function offersMore(state: AppState, place: MenuPlace, hasSubject: boolea
   return hasNetworkFaults || (hasSubject && (actions?.some(isRare) ?? true))
 }
 
+/** Whether the picture shows only the inside of a machine, and so no network to cut it off from. */
+function showsOnlyInside(state: AppState): boolean {
+  const [run] = ['diagram', 'states'].includes(tabHere(state)) ? pictureRuns(state) : []
+  const { figures = [], show } = run?.step ?? {}
+  if (!run || show?.cards !== false || figures.length === 0) return false
+  return figures.every((name) => figureAt(run.model, name, run.cursor)?.inside !== undefined)
+}
+
 export function Faults({ place, entity, receiver: aim, isMore }: Props): ReactElement {
   const state = useAppStore().getState()
   const [chosen, choose] = useState(aim ?? '')
@@ -145,6 +156,7 @@ export function Faults({ place, entity, receiver: aim, isMore }: Props): ReactEl
   const isCommon = ({ vain, intervention: { action, amount } }: FaultChoice): boolean =>
     !vain &&
     (!isDown || action === 'decay') &&
+    !(action === 'isolate' && showsOnlyInside(state)) &&
     (COMMON.includes(action) ||
       (state.challenge !== null && action === 'reboot') ||
       (action === 'hold' && amount === HELD_US))

@@ -270,6 +270,16 @@ test('a failure is named once', async () => {
   expect(timesIn(texts, 'cut off')).toBe(1)
 })
 
+test.each([
+  ['isolate', 'cut off'],
+  ['crash', 'crashed'],
+])('after %s, the sign belongs to the whole multiprocessor', async (action, sign) => {
+  const { panels } = await resultOf('computer-room', 'problem', `3.5166ms:${action}:M1`)
+  const texts = panels[0].sketch.shapes.flatMap(({ text }) => text ?? [])
+  expect(texts).toContain('CPU 1')
+  expect(texts.filter((text) => text.includes(sign))).toEqual([`M1 ${sign}`])
+})
+
 test('a frame that arrives just before a partition is drawn before it', async () => {
   const { panel, model } = await resultOf(
     'pipeline',

@@ -112,10 +112,15 @@ function describeCaches(lesson: Lesson): void {
       bus = []
     }
   })
-  drawAccesses(lesson, cpus, rows)
+  drawAccesses(lesson, host, cpus, rows)
 }
 
-function drawAccesses(lesson: Lesson, cpus: readonly number[], rows: readonly Access[]): void {
+function drawAccesses(
+  lesson: Lesson,
+  host: string,
+  cpus: readonly number[],
+  rows: readonly Access[],
+): void {
   const columns = ['Variable', 'Value', 'Bus', ...cpus.map((cpu) => `Cache ${cpu}`)]
   const empty = [{ label: 'at the start', cells: ['any', '0', 'idle', ...cpus.map(() => 'empty')] }]
   lesson.figure('caches', (now) => {
@@ -123,6 +128,7 @@ function drawAccesses(lesson: Lesson, cpus: readonly number[], rows: readonly Ac
     return {
       type: 'table',
       title: 'The state of the line after each access',
+      inside: host,
       columns,
       rows: recent.length > 0 ? recent : empty,
     }

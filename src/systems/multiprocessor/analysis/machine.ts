@@ -214,9 +214,10 @@ export function describeMachine(
       .map((text) => (addresses.length > 1 ? `[${text}]` : text))
       .join(' ')
   const outages = lesson.records('crash', 'reboot').filter((record) => record.host === host)
-  lesson.figure('states', (now) =>
-    statesOf(since(now.past(accesses, 1), now.past(outages, 1))[0], cpus),
-  )
+  lesson.figure('states', (now) => ({
+    ...statesOf(since(now.past(accesses, 1), now.past(outages, 1))[0], cpus),
+    inside: host,
+  }))
   const machineAt = (now: Now, namesStates: boolean): Figure => {
     const recent = since(now.past(accesses, 64), now.past(outages, 1))
     const access = recent.at(-1)
@@ -243,6 +244,7 @@ export function describeMachine(
     }
     return {
       type: 'layers',
+      inside: host,
       title: `Caches and memory on one bus${addresses.length > 1 ? '; [ ] is a line' : ''}`,
       cable: true,
       columns: [

@@ -1,11 +1,17 @@
 /** The threaded server's critical section as code, and its use of the processor. */
 import type { Chip, Code, GanttBar, Lesson, Tone } from '../../../analysis/api.ts'
+import { hostName } from '../../../analysis/api.ts'
 import { type ActivitySpan, threadName } from './activities.ts'
 
 const UPDATE = ['  slot = next', '  cache[slot] = block', '  next = slot + 1']
 const SLOTS_SHOWN = 2
 /** Shorter gaps are context switches and message handling. */
 const SHORT_NS = 1e6
+
+function serverOf(lesson: Lesson): string | undefined {
+  const [server] = lesson.processes('threaded-server')
+  return server === undefined ? undefined : hostName(lesson.trace, server)
+}
 
 export function describeSection(lesson: Lesson, spans: readonly ActivitySpan[]): void {
   const mutex = lesson.records('change:value').filter(({ name }) => name === 'mutex')
@@ -14,6 +20,7 @@ export function describeSection(lesson: Lesson, spans: readonly ActivitySpan[]):
   const [chosen, filled] = [lesson.records('slotChosen'), lesson.records('slotFilled')]
   const crashes = lesson.records('crash').filter(({ host }) => host === chosen[0]?.host)
   const omissions = lesson.records('releaseOmitted')
+  const inside = serverOf(lesson)
   lesson.figure('code', (now) => {
     const since = now.past(crashes, 1)[0]?.index ?? 0
     const writes = now.past(filled, 32).filter(({ index }) => index > since)
@@ -47,6 +54,7 @@ export function describeSection(lesson: Lesson, spans: readonly ActivitySpan[]):
     return {
       type: 'code',
       title: 'Putting a block in the cache',
+      inside,
       lines,
       markers: [...markers, ...skipped],
       longestMarker: 'thread 1',
@@ -92,12 +100,14 @@ export function describeInterleaving(lesson: Lesson, spans: readonly ActivitySpa
   }
   actions.sort((a, b) => a.index - b.index)
   const columns = [...new Set(spans.map(({ name }) => name))]
+  const inside = serverOf(lesson)
   lesson.figure('interleaving', (now) => {
     const past = now.past(actions)
     const first = Math.max(0, past.length - STEPS_SHOWN)
     return {
       type: 'table',
       title: 'What the threads do, in order',
+      inside,
       columns,
       rows: Array.from({ length: STEPS_SHOWN }, (_, i) => {
         const action = past[first + i]
@@ -141,6 +151,7 @@ export function describeProcessor(lesson: Lesson, spans: readonly ActivitySpan[]
       { from: woken, to: span.to, label: 'ready', tone: 'plain' },
     ]
   }
+  const inside = serverOf(lesson)
   lesson.figure('threads', (now) => {
     const recent = now.past(spans, 40)
     const from = recent[0] === spans[0] ? 0 : (recent[0]?.from ?? 0)
@@ -160,6 +171,7 @@ export function describeProcessor(lesson: Lesson, spans: readonly ActivitySpan[]
       type: 'gantt',
       rowHeight: 26,
       title: 'The server over time (solid: running)',
+      inside,
       from,
       to: Math.max(now.until, now.time),
       rows: [

@@ -97,7 +97,7 @@ function attempt(
   if (isCramped) return undefined
   sketch.shapes.splice(0, titles)
   const [note, size] = [omitted.slice(0, panel.width > 600 ? 2 : 1).join(', '), 13 / scale]
-  const room = box.width - live.drawAbsent([margin + box.width, top / 2], size)
+  const room = box.width - live.drawBesideTitle([margin + box.width, top / 2], size)
   sketch.text([margin + room, top / 2], note, { size, ink: 'ink-2', anchor: 'end' })
   drawTitle(room - (note ? textWidth(note, size) + 8 : 0))
   if (moment.grows && !isLast && scale > 1 && sketch.isTruncated) return undefined

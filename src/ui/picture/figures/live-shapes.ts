@@ -34,13 +34,15 @@ export class LiveShapes {
   private readonly sketch: Sketch
   private readonly moment: Moment
   private readonly machines: Figure['machines']
+  private readonly inside: Figure['inside']
   private readonly places: Place[] = []
   private readonly arrows = new Map<Edge, { points: readonly Point[]; label?: Box }>()
 
-  constructor(sketch: Sketch, moment: Moment, { machines }: Figure) {
+  constructor(sketch: Sketch, moment: Moment, { machines, inside }: Figure) {
     this.sketch = sketch
     this.moment = moment
     this.machines = machines
+    this.inside = inside
   }
 
   machineOf(key: string): LiveMachine | undefined {
@@ -106,7 +108,8 @@ export class LiveShapes {
     for (const place of places) {
       const { name, failure } = place.machine
       const own = places.filter(({ machine }) => machine.name === name)
-      if (failure && place === own[0] && !own.some(({ text }) => text.includes(failure)))
+      const isTagged = place === own[0] && name !== this.inside
+      if (failure && isTagged && !own.some(({ text }) => text.includes(failure)))
         this.tag(place, failure)
       const description = [name, place.listedIn, failure].filter(Boolean).join(', ')
       sketch.targets.push({
@@ -133,13 +136,19 @@ export class LiveShapes {
     }
   }
 
-  /** Without the cards, the failure of a machine that the figure leaves out would not be seen. Returns the width used. */
-  drawAbsent([right, y]: Point, size: number): number {
+  /**
+   * Names the failures that no shape can carry: that of the machine whose inside is shown and, without the cards, those of
+   * the machines that the figure leaves out. Returns the width used.
+   */
+  drawBesideTitle([right, y]: Point, size: number): number {
     const { model, prefix, show } = this.moment
-    if (show.cards !== false || !this.machines) return 0
+    if (!this.machines) return 0
     const drawn = this.places.map(({ machine }) => machine.host)
-    const failed = [...new Set(model.cards.map(({ host }) => host))]
+    const absent = (show.cards === false ? model.cards : [])
+      .map(({ host }) => host)
       .filter((host) => host < model.trace.entityCount && !drawn.includes(host))
+    const whole = this.inside === undefined ? [] : [model.trace.find(this.inside)]
+    const failed = [...new Set([...absent, ...whole])]
       .map((host) => machineAt(model, host, prefix))
       .filter(({ failure }) => failure)
     let x = right
