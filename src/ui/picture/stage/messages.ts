@@ -212,6 +212,24 @@ function isCrowdedByNumbers(labels: ReturnType<typeof restingOf>): boolean {
   })
 }
 
+/** The arrows' texts and their places. The numbers are not worth a label's place. */
+function arrowLabels(
+  sketch: Sketch,
+  moment: Moment,
+  arrows: readonly Flight[],
+  place: (texts: ReadonlyMap<Flight, string>) => ReturnType<typeof restingOf>,
+): { texts: Map<Flight, string>; resting: ReturnType<typeof restingOf> } {
+  const texts = arrowTexts(moment, arrows)
+  const resting = place(texts)
+  const lacksLabel = [...texts].some(([each, text]) => each.hasArrived && !isWritten(resting, text))
+  const hasRoom = !lacksLabel && !(moment.grows && isCrowdedByNumbers(resting))
+  const messages = numberedMessages(texts)
+  if (messages.length > 0) sketch.order = { messages, isWritten: hasRoom }
+  if (hasRoom) return { texts, resting }
+  const plain = new Map(arrows.map((each) => [each, each.item.label]))
+  return { texts: plain, resting: place(plain) }
+}
+
 /** The copies of a multicast share one label, which goes on the longest way without oncoming traffic. */
 function tokensOf(
   sketch: Sketch,
@@ -230,19 +248,9 @@ function tokensOf(
     ({ item, fate }) => !fate || highlights.ofLabel(item).length > 0,
   )
   const forks = !model.setup.protocol
-  const rest = (texts: ReadonlyMap<Flight, string>): ReturnType<typeof restingOf> =>
-    restingOf(sketch, flights, texts, [...obstacles, ...marks], forks)
-  let texts = arrowTexts(moment, arrows)
-  let resting = rest(texts)
-  // The numbers are not worth a label's place.
-  const lacksLabel = [...texts].some(([each, text]) => each.hasArrived && !isWritten(resting, text))
-  const isWithoutNumbers = lacksLabel || (moment.grows && isCrowdedByNumbers(resting))
-  const messages = numberedMessages(texts)
-  if (messages.length > 0) sketch.order = { messages, isWritten: !isWithoutNumbers }
-  if (isWithoutNumbers) {
-    texts = new Map(arrows.map((each) => [each, each.item.label]))
-    resting = rest(texts)
-  }
+  const { texts, resting } = arrowLabels(sketch, moment, arrows, (each) =>
+    restingOf(sketch, flights, each, [...obstacles, ...marks], forks),
+  )
   const textOf = (flight: Flight): string => texts.get(flight) ?? flight.item.label
   obstacles.push(...[...resting.values()].map(({ box }) => box))
   const named = new Set(
