@@ -205,7 +205,7 @@ test('a picture whose arrows have no room for their numbers tells their order', 
 }) => {
   await page.goto('lessons/primary-backup/')
   await expect(page.locator('section:has(#step-write) .wide')).toContainText(
-    /3\. ACK.*4\. OK|4\. OK.*3\. ACK/,
+    /3\.\sACK.*4\.\sOK|4\.\sOK.*3\.\sACK/,
   )
 })
 

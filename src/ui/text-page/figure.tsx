@@ -62,7 +62,8 @@ function Drawing({ runs, panels, size }: Picture): ReactElement {
       </div>
       {orders.map(({ title, messages }) => (
         <p className="order" key={title ?? ''}>
-          <b>{runs.length > 1 ? title : 'In order'}:</b> {messages.join('; ')}.
+          <b>{runs.length > 1 ? title : 'In order'}:</b>{' '}
+          {messages.map((text) => text.replace(' ', '\u00a0')).join('; ')}.
         </p>
       ))}
     </>

@@ -10,6 +10,11 @@ const HIGH = { ...LOW, height: 480 }
 const shortestRoute = ({ panels }: Picture): number =>
   Math.min(...panels.flatMap(({ sketch }) => sketch.routeLengths))
 
+const stageLabels = ({ panels }: Picture): number =>
+  panels
+    .flatMap(({ sketch }) => (sketch.isStage ? sketch.shapes : []))
+    .filter(({ type }) => type === 'text').length
+
 export function narrowPicture(wide: Picture): Picture {
   const { runs } = wide
   // Only the panels of a stage with arrows are read.
@@ -23,7 +28,9 @@ export function narrowPicture(wide: Picture): Picture {
   if (runs[0]?.chart) return at({ ...HIGH, extra: HIGH.height - LOW.height })
   const high = at(legibleSize(runs, HIGH))
   if (!hasRoutes) return high
-  // A higher stage has larger machines, which may squeeze the arrows between neighbours.
+  // A higher stage has larger machines, which may squeeze the arrows between neighbours, and their labels.
   const low = at(legibleSize(runs, LOW))
-  return shortestRoute(low) > shortestRoute(high) ? low : high
+  const isSqueezed =
+    shortestRoute(high) < shortestRoute(low) || stageLabels(high) < stageLabels(low)
+  return isSqueezed ? low : high
 }
