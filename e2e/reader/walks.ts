@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { type Browser, chromium, type Locator, type Page } from '@playwright/test'
 import { BROWSER_FLAGS, SANDBOX } from '../../scripts/lib/browser-flags.mjs'
 import { libraryDocument } from '../../src/registry/catalogue.ts'
-import { linkTo, linkToSandbox } from '../../src/ui/store/links/plain-links.ts'
+import { linkTo, linkToPractice, linkToSandbox } from '../../src/ui/store/links/plain-links.ts'
 import { Orca, until } from './orca.ts'
 
 interface Listener {
@@ -87,6 +87,18 @@ async function takeLesson(listener: Listener): Promise<void> {
   assert.ok(questions > 0, 'The lesson has asked no question.')
 }
 
+/** The open words change with each page, and Orca drops an announcement among too many changes. */
+async function takeRound(listener: Listener): Promise<void> {
+  const { page, orca } = listener
+  await page.getByRole('button', { name: 'The picture in words' }).press('Enter')
+  while ((await page.locator('[data-activity=takeaway]').count()) === 0) {
+    await answerQuestion(listener)
+    await pressNext(listener)
+    await orca.saysOnce(...(await page.locator('.predict > h3').allInnerTexts()))
+  }
+  await orca.saysOnce('of 5 correctly')
+}
+
 async function readPicture({ page, orca }: Listener): Promise<void> {
   // In browse mode, H goes to the next heading, and Down reads on.
   orca.press('h')
@@ -136,6 +148,12 @@ const WALKS = [
     link: linkTo(libraryDocument('lost-reply')),
     motion: 'reduce',
     take: takeLesson,
+  },
+  {
+    name: 'a round of practice',
+    link: linkToPractice(libraryDocument('raft-election')),
+    motion: 'reduce',
+    take: takeRound,
   },
   {
     name: 'a picture in words',

@@ -4,8 +4,11 @@ import type { StoreApi } from 'zustand/vanilla'
 import type { Store } from '../store/app-state.ts'
 import { useAppStore } from '../store/context.ts'
 
-/** Chromium reports elements that arrive together in no fixed order, so lines closer than this share one. */
-const GAP_MS = 250
+/**
+ * Chromium reports elements that arrive together in no fixed order, so lines closer than this share one. Orca also drops
+ * a line that arrives while it is still reading the changes of a new page.
+ */
+const GAP_MS = 500
 /** After this much silence the region is emptied, so that a reader who moves down the page does not meet old news. */
 const KEPT_MS = 30_000
 

@@ -3,7 +3,9 @@
 import { Fragment, type ReactElement } from 'react'
 import type { Block, Section } from './blocks.ts'
 
-function element(block: Block, key: number): ReactElement {
+function element(block: Block, index: number): ReactElement {
+  // A changed block is replaced whole. A change of each line would flood a screen reader, which then drops announcements.
+  const key = JSON.stringify([index, block])
   if (typeof block === 'string') return <p key={key}>{block}</p>
   if ('lines' in block) {
     const List = block.isOrdered ? 'ol' : 'ul'
