@@ -68,7 +68,7 @@ function viewActions(store: StoreApi<Store>): ViewActions {
   return {
     select: (selection) => store.setState({ selection }),
     setTab: (tab) => store.setState({ tab }),
-    setRate: (rate) => store.setState({ rate }),
+    setRate: (rate) => store.setState({ rate, announcement: `Speed ${rate}×.` }),
     setLayer: (layer) => store.setState({ layer }),
     // A menu stands beside its subject, which moves.
     enlarge: (enlargement) => store.setState({ enlargement, menu: null }),

@@ -81,7 +81,7 @@ function Speed(): ReactElement {
     <>
       <span className="speed wide-only">
         {button('Slower', '−', RATES[RATES.indexOf(rate) - 1])}
-        <span aria-live="polite">{`Speed ${rate}×`}</span>
+        <span>{`Speed ${rate}×`}</span>
         {button('Faster', '+', RATES[RATES.indexOf(rate) + 1])}
       </span>
       <select

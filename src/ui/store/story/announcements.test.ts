@@ -6,6 +6,7 @@ import { libraryDocument } from '../../../registry/catalogue.ts'
 import { textOf, userOf } from '../../../testing/page/page-user.ts'
 import { Announcements } from '../../story/announcements.tsx'
 import { ModePanel } from '../../story/panels.tsx'
+import { LessonBar } from '../../transport/lesson-bar.tsx'
 import { experimentStep } from '../changes/experiment.ts'
 import { goBack, lookInside } from '../inside/entering.ts'
 import { levelHere, offeredLevel } from '../inside/level-here.ts'
@@ -24,6 +25,15 @@ test('a fault and its outcome are announced, and so is an earlier step of the ex
   await act((s) => s.storyStep(-1))
   expect(text(Announcements)).toContain(`: ${experimentStep(state()).title}`)
   expect(text(Announcements)).not.toContain(outcome)
+})
+
+test('the speed is announced when it changes, and not when a lesson opens', async () => {
+  const { state, act, markup } = await userOf('two-phase-commit')
+  expect(markup(LessonBar)).toContain('Speed 1×')
+  expect(markup(LessonBar)).not.toContain('aria-live')
+  expect(state().announcement).toBe('')
+  await act((s) => s.setRate(2))
+  expect(state().announcement).toBe('Speed 2×.')
 })
 
 const plain = (text) => textOf(withoutMarks(text)).replace(/\s+/g, ' ')
