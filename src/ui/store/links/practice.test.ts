@@ -8,6 +8,7 @@ import { pageUser, userOf } from '../../../testing/page/page-user.ts'
 import { command } from '../../../testing/runs/command.ts'
 import { reportResults } from '../../embed/embed-results.ts'
 import { momentOf } from '../../picture/moment.ts'
+import { Announcements } from '../../story/announcements.tsx'
 import { LessonPanel } from '../../story/lesson-panel.tsx'
 import { demonstrate } from '../changes/demonstration.ts'
 import { placesHere } from '../modes/places.ts'
@@ -69,6 +70,8 @@ test('a round asks its questions, explains them, reports them and counts the rig
   await user.answer(1)
   await user.next()
   expect(user.column()).toContain('You answered 1 of 2 correctly')
+  expect(user.state().announcement).toBe('The end of the round.')
+  expect(user.text(Announcements)).toContain('You answered 1 of 2 correctly.')
   expect(user.column()).toContain('Another round')
   expect(reports).toEqual(TWO.split(',').map((id, i) => [questionId(id), i === 0]))
 })
