@@ -66,6 +66,10 @@ test('the preview keeps its step through edits and errors, opens as a lesson, an
   await app.settled()
   await app.story.press('PageDown')
   await expect(app.story).toContainText('Bob replies.')
+  await button(page, 'The picture in words').press('Enter')
+  const words = preview(page).getByRole('region', { name: 'The picture in words' })
+  await expect(words).toContainText('Ann sends SEND to Bob.')
+  await button(page, 'The picture in words').press('Enter')
 
   // Only the simulator knows the processors.
   await write(page, SCENARIO.replace('"name": "Bob"', '"name": "Bob", "processor": "z80"'))

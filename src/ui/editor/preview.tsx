@@ -19,6 +19,7 @@ import { LessonPanel } from '../story/lesson-panel.tsx'
 import { PlaceMenu } from '../story/place-switch.tsx'
 import { LessonBar } from '../transport/lesson-bar.tsx'
 import { Picture } from '../viewer/picture.tsx'
+import { WithWords } from '../viewer/picture-words.tsx'
 import { RunProgress } from '../viewer/run-progress.tsx'
 import { Tabs } from '../viewer/tabs.tsx'
 import { preview, useChecked } from './session.ts'
@@ -82,7 +83,13 @@ function Content(): ReactElement {
       </div>
       <div className="picture-place">
         {isMap ? null : <Tabs />}
-        {isMap ? <MapPicture /> : <Picture />}
+        {isMap ? (
+          <MapPicture />
+        ) : (
+          <WithWords>
+            <Picture />
+          </WithWords>
+        )}
         <ActionMenu />
         <RunProgress />
         <NoticeBar />
