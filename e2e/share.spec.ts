@@ -121,6 +121,7 @@ test('the Timeline, the Wire and the map are saved as they are on screen, and th
     await page.getByRole('button', { name: tab, exact: true }).click()
     const svg = await expectSaved(page.locator(`section[aria-label="${tab}"] > svg`))
     expect(svg).toContain('>Coordinator<')
+    expect(svg).toMatch(/<desc>Machines\. C: [^<]*(Events over time|Signals on the cable)\./)
   }
   await page.keyboard.press('k')
   await expect(page.locator('.map-window').first()).toBeAttached()

@@ -7,10 +7,19 @@ export type ShowPanels = (svg: Element, panels: readonly Panel[]) => () => void
 
 export const ShownPanels = createContext<ShowPanels | null>(null)
 
+const latest = new WeakMap<Element, readonly Panel[]>()
+
+/** What a drawing on the screen shows now. */
+export const panelsIn = (svg: Element): readonly Panel[] => latest.get(svg) ?? []
+
 export function useShownPanels(
   svg: { readonly current: Element | null },
   panels: readonly Panel[],
 ): void {
   const show = useContext(ShownPanels)
-  useEffect(() => (svg.current ? show?.(svg.current, panels) : undefined), [show, svg, panels])
+  useEffect(() => {
+    if (!svg.current) return undefined
+    latest.set(svg.current, panels)
+    return show?.(svg.current, panels)
+  }, [show, svg, panels])
 }

@@ -1,5 +1,7 @@
 /** Copies the drawings on screen into one SVG. The Timeline, the Wire and the map keep their layout in the page, not in the store. */
+import { panelsIn } from '../picture/shown-panels.ts'
 import { FONT, textWidth } from '../picture/text.ts'
+import { plainWords } from '../picture/words/words.ts'
 
 const SVG = 'http://www.w3.org/2000/svg'
 /** The Timeline's overview and the copy of its axis are controls, and are left out. */
@@ -59,6 +61,8 @@ export function copyOfScreen(heading?: string, key: readonly string[] = []): Ele
   )
   const height = Math.ceil(bottom + (key.length > 0 ? key.length * LINE + MARGIN : 0))
   const svg = element('svg', { width, height, viewBox: `0 0 ${width} ${height}` })
+  const words = plainWords(drawings.flatMap(({ original }) => panelsIn(original)))
+  if (words) svg.append(Object.assign(element('desc', {}), { textContent: words }))
   svg.append(element('rect', { width, height, fill: 'var(--surface)' }))
   for (const { original, box } of drawings) {
     const copy = original.cloneNode(true) as Element
