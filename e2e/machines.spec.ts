@@ -20,7 +20,7 @@ test('Enter on a partition heals it', async ({ app, page }) => {
   )
   await app.settled()
   await page
-    .getByRole('button', { name: /^Heal the partition between R1, R2 and R3/ })
+    .getByRole('button', { name: /^Heal the partition between R1, R2 on one side and R3/ })
     .press('Enter')
   await expect
     .poll(() => decodeLink(new URL(page.url()).hash).state?.inputs.interventions)

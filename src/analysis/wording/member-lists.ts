@@ -29,3 +29,11 @@ export const clauseAbout = (
   plural: string,
 ): string[] =>
   names.length === 0 ? [] : [`${withRanges(names)} ${names.length > 1 ? plural : singular}`]
+
+/** The sides of a partition, each of which is a list of names. */
+export function betweenSides(sides: readonly string[]): string {
+  const [one, other] = sides
+  return sides.length > 2
+    ? `between these sides: ${sides.join('; ')}`
+    : `between ${one} on one side and ${other} on the other`
+}

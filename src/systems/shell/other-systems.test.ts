@@ -89,7 +89,9 @@ test.each([
     typed(0.1, ''),
     at(0.5, 'cut', cable, { amount }),
   )
-  expect(targetsOf(stageOf(model), 'partition')[0].description).toContain(`between ${side} and`)
+  expect(targetsOf(stageOf(model), 'partition')[0].description).toContain(
+    `between ${side} on one side`,
+  )
 })
 
 test('a reason names the site whose majority it means', async () => {

@@ -124,10 +124,10 @@ test('a chip carries its process’s marks, and ends with a crash', () => {
 })
 
 test.each([
-  ['P3', 'C, P1, P2 and P3', ['cut off']],
-  ['P1', 'C, P2, P3 and P1', ['cut off']],
-  ['P2,P3', 'C, P1 and P2, P3', ['partition']],
-  ['P1,P3', 'C, P2 and P1, P3', ['side B', 'side B']],
+  ['P3', 'C, P1, P2 on one side and P3', ['cut off']],
+  ['P1', 'C, P2, P3 on one side and P1', ['cut off']],
+  ['P2,P3', 'C, P1 on one side and P2, P3', ['partition']],
+  ['P1,P3', 'C, P2 on one side and P1, P3', ['side B', 'side B']],
 ])(
   'isolating %s breaks the cable only if that separates the sides',
   async (target, sides, words) => {
@@ -135,7 +135,7 @@ test.each([
       interventions: [{ time: 0, action: 'isolate', target }],
     })
     const sketch = machinesAt(model, endOf(model))
-    const description = `Heal the partition between ${sides}`
+    const description = `Heal the partition between ${sides} on the other`
     expect(ofType(sketch, 'partition')).toMatchObject([{ entity: 'cable', description }])
     const texts = textsOf(sketch).map(({ text }) => text)
     expect(texts.filter((text) => /^(cut off|partition|side B)$/.test(text))).toEqual(words)

@@ -9,6 +9,7 @@ import {
 import type { Partition } from '../../../analysis/lesson/model.ts'
 import { hasLeftOutline } from '../../../analysis/lesson/process-groups.ts'
 import { latest, pushTo } from '../../../analysis/lesson/sorted.ts'
+import { betweenSides } from '../../../analysis/wording/member-lists.ts'
 import { count } from '../../../analysis/wording/numbers.ts'
 import { clamp } from '../../../base/arithmetic.ts'
 import type { NetworkSetup } from '../../../trace/networks.ts'
@@ -154,7 +155,7 @@ function drawPartitions(sketch: Sketch, moment: Moment, cable: Cable, network: N
   }
   for (const [i, cut] of cuts.entries()) {
     const sides = sidesOf(cuts)
-    const between = sides.length > 1 ? ` between ${sides.map(namesOf).join(' and ')}` : ''
+    const between = sides.length > 1 ? ` ${betweenSides(sides.map(namesOf))}` : ''
     // Of two equal sides, the one that the user chose is marked.
     const isChosen = ([card]: PlacedCard[]): number =>
       Number(!!card && !!cut.isolated?.includes(card.node.host))

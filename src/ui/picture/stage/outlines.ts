@@ -6,6 +6,7 @@ import {
   passesSignals,
   sideOf,
 } from '../../../analysis/lesson/cable.ts'
+import { betweenSides } from '../../../analysis/wording/member-lists.ts'
 import { clamp } from '../../../base/arithmetic.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { rangeName } from '../alike.ts'
@@ -261,7 +262,7 @@ export function drawPartitions(
     const sides = [smaller, larger].map((side) => side.map(({ node }) => node.name).join(', '))
     for (const box of places.slice(0, 1)) {
       sketch.highlight(box, highlights.of('partition'))
-      const description = `Heal the partition between ${sides.join(' and ')}`
+      const description = `Heal the partition ${betweenSides(sides)}`
       sketch.targets.push({
         type: 'partition',
         entity: model.trace.nameOf(cut.network),
