@@ -84,7 +84,7 @@ test('an arrow is held for its receiver and released, and the time never goes ba
   await expect(app.story).toContainText(/You hold.*P2/)
   await expect(app.story).not.toContainText('Violated')
   await ask(app, 'P1', 'Multicast')
-  await expect(button(app.picture, /^Process P2/)).toHaveAccessibleName(/held back.*1\.1/)
+  await expect(button(app.picture, /^Process P2/)).toHaveAccessibleName(/hold-back queue.*1\.1/)
   await button(app.story, /^Release /).click()
   await expect(resultOf(app, /P1/)).toContainText('delivered by all')
 })

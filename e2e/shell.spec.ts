@@ -116,7 +116,9 @@ test('make survives two crashes, and its link replays the session', async ({ app
       .first()
       .click()
     await page
-      .getByRole('button', { name: host === 'P' ? /P\d.*cc parse/ : /^(file server )?F1\b/i })
+      .getByRole('button', {
+        name: host === 'P' ? /^Processor P\d.*parse/ : /^(file server )?F1\b/i,
+      })
       .first()
       .click()
     await choose(page, /^Crash/)

@@ -37,14 +37,22 @@ function orderProblems(panel: Panel, { model, cursor }: PictureRun): string[] {
     ({ type, at }) => type === 'message' && drawn.has(at) && !standIns.has(at),
   )
   const prefix = model.trace.prefix(cursor)
+  const pointOf = (at: number): string | undefined =>
+    panel.sketch.targets.find(({ record, start }) => record === at && start)?.start?.join()
   const events = messages.flatMap(({ at, node, label, arrivals }) => [
-    { at, start: ` ${node.name} sends ${label} to`, name: arrivals[0]?.to.name },
+    {
+      at,
+      start: ` ${node.name} sends ${label} to`,
+      name: arrivals[0]?.to.name,
+      point: pointOf(at),
+    },
     ...arrivals
       .filter((each) => each.at < prefix && !each.lost)
       .map((each) => ({
         at: each.at,
         start: ` ${label} from ${node.name} reaches`,
         name: each.to.name,
+        point: undefined,
       })),
   ])
   const placed = events
@@ -60,6 +68,11 @@ function orderProblems(panel: Panel, { model, cursor }: PictureRun): string[] {
       return places.length === twins.length ? { ...event, line: places[earlier] ?? 0 } : []
     })
     .sort((a, b) => a.at - b.at || a.line - b.line)
+    // Arrows that leave one point may share a line, which has the record of the first.
+    .filter(
+      ({ line, point }, i, all) =>
+        !point || all.findIndex((each) => each.line === line && each.point === point) === i,
+    )
   return placed
     .filter(({ line }, i) => line < (placed[i - 1]?.line ?? 0))
     .map(({ line }) => `${panel.name}: “${lines[line]?.trim()}” is told too early.`)

@@ -52,6 +52,16 @@ export interface DrawnMachine {
   /** How much of the timer around it has passed. */
   readonly ring: { readonly name: string; readonly part: number } | undefined
   readonly things: readonly Drawing[]
+  /** The machines with which it shares one box. Its things then stand beside that box. */
+  readonly crowd: PlacedSlot['nodes'] | undefined
+}
+
+/** A fixed way between two places of a stage: a grey arrow, or the line of a network. */
+export interface DrawnLink {
+  readonly type: 'link'
+  readonly from: string
+  readonly to: string
+  readonly isDirected: boolean
 }
 
 export interface DrawnDiagram {
@@ -79,6 +89,7 @@ export interface DrawnTimeline {
 export type Drawn =
   | DrawnFigure
   | DrawnMachine
+  | DrawnLink
   | DrawnDiagram
   | DrawnFlights
   | DrawnTimeline

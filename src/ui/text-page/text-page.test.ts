@@ -51,7 +51,7 @@ test('a page of text says all that its lesson says, folds the answers, and repea
 
   const inWords = markup.match(/<details class="words".*?<\/details>/gs)
   expect(inWords).toHaveLength(markup.match(/<figure/g).length)
-  expect(inWords.join()).toContain('<li>C sends PREPARE to P1.</li>')
+  expect(inWords.join()).toContain('<li>C sends PREPARE to P1, P2, P3, in turn.</li>')
   expect(inWords.join().length).toBeLessThan(markup.length / 11)
 
   // The takeaway highlights another part of that step's picture.

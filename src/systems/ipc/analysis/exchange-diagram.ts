@@ -5,6 +5,8 @@ import { describeWork } from './call-work.ts'
 import { describeCalls, stateLabel } from './calls.ts'
 import { addTimingFigures } from './timing-figures.ts'
 
+type Arrow = readonly [record: number, edge: Edge]
+
 const arrowsByEvent = (near: string, far: string): Readonly<Record<string, readonly Edge[]>> => ({
   sendOpen: [{ from: 'client', to: near, label: 'Send()', tone: 'request' }],
   received: [{ from: far, to: 'server', label: 'Receive() returns', tone: 'request' }],
@@ -42,10 +44,13 @@ function addKernelsFigure(lesson: Lesson): void {
       type: step.type === 'sendClose' && step.result !== 'replied' ? 'failed' : step.type,
     }))
   const requests = requestsOf(lesson, exchange)
-  const latestRequest = (now: Now): Edge[] =>
+  const latestRequest = (now: Now): Arrow[] =>
     now
       .past(requests, 1)
-      .map(({ index, label }) => ({ from: near, to: far, label, tone: 'request', message: index }))
+      .map(({ index, label }) => [
+        index,
+        { from: near, to: far, label, tone: 'request', message: index },
+      ])
   const reply = lesson.packets
     .filter((packet) => packet.exchange === exchange && packet.type === 'REPLY')
     .filter(({ arrivals }) => arrivals.some(({ lost }) => !lost))
@@ -70,12 +75,12 @@ function addKernelsFigure(lesson: Lesson): void {
     return { label, note, tone: note.startsWith('blocked') ? 'pending' : 'plain' }
   }
   /** The server's first call, until its Reply takes the arrow's place. */
-  const receiveCall = (now: Now): Edge[] =>
-    now.past(ofServer).some(({ after }) => after === 'receiving') &&
-    now.past(ofServer, 1)[0]?.after !== 'dead' &&
-    !hasReplied(now)
-      ? [{ from: 'server', to: far, label: 'Receive()', tone: 'pending' }]
+  const receiveCall = (now: Now): Arrow[] => {
+    const call = now.past(ofServer).find(({ after }) => after === 'receiving')
+    return call && now.past(ofServer, 1)[0]?.after !== 'dead' && !hasReplied(now)
+      ? [[call.index, { from: 'server', to: far, label: 'Receive()', tone: 'pending' }]]
       : []
+  }
   lesson.figure('kernels', (now) => ({
     type: 'layers',
     title: 'One message exchange',
@@ -87,9 +92,12 @@ function addKernelsFigure(lesson: Lesson): void {
         boxes: [box('server', ofServer, now), near === far ? null : kernel(far)],
       },
     ],
-    arrows: latestRequest(now)
-      .concat([...now.past(own), ...now.past(reply)].flatMap(({ type }) => edges[type] ?? []))
-      .concat(receiveCall(now))
+    // The picture's words tell the arrows in this order.
+    arrows: [...now.past(own), ...now.past(reply)]
+      .flatMap(({ index, type }) => (edges[type] ?? []).map((edge): Arrow => [index, edge]))
+      .concat(latestRequest(now), receiveCall(now))
+      .sort(([a], [b]) => a - b)
+      .map(([, edge]) => edge)
       .filter(({ from, to }) => from !== to),
   }))
 }

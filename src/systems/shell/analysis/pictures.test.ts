@@ -103,8 +103,11 @@ test.each([
 
 test('a file server shows its latest file, and whether it is stale', () => {
   const cardsAt = (ms) => ['F1', 'F2'].map((name) => cardOf(pictureOf(stale, ms).machines, name))
-  expect(cardsAt(3000)).toEqual(['File server F1, note v1, stale', 'File server F2, note v2'])
-  expect(cardsAt(4200)).toEqual(['File server F1, note v2', 'File server F2, note v2'])
+  expect(cardsAt(3000)).toEqual([
+    'File server F1, stale, File note v1',
+    'File server F2, File note v2',
+  ])
+  expect(cardsAt(4200)).toEqual(['File server F1, File note v2', 'File server F2, File note v2'])
 })
 
 test.each(['sequence', 'activity'])('the rows of a build stay in place in “%s”', (figure) => {

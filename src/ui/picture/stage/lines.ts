@@ -46,10 +46,17 @@ export function drawLines(sketch: Sketch, moment: Moment, layout: StageLayout): 
   const isMesh = lines.filter(({ kind }) => kind === 'line').length > 1
   for (const network of lines) {
     const { attachments, kind, name, entity, latencyNs = 0 } = network
-    const [from, to] = attachments.map(
-      ({ host }) => [...layout.machines.values()].find(({ node }) => node.host === host)?.box,
+    const [first, second] = attachments.map(({ host }) =>
+      [...layout.machines.values()].find(({ node }) => node.host === host),
     )
-    if (!from || !to) continue
+    if (!first || !second) continue
+    const [from, to] = [first.box, second.box]
+    sketch.drawn.push({
+      type: 'link',
+      from: first.node.name,
+      to: second.node.name,
+      isDirected: false,
+    })
     const [start, end] = [centreOf(from), centreOf(to)]
     const [x, y] = along(start, end, 0.5)
     const isCut = cuts.some((cut) => cut.network === entity)

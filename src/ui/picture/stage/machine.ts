@@ -1,9 +1,19 @@
 /** One machine on the stage: its shape, its name and its state. */
+import { capital } from '../../../analysis/wording/names.ts'
 import { NONE } from '../../../trace/record.ts'
 import type { MachineSet } from '../../../trace/stage-plan.ts'
+import type { DrawnMachine } from '../drawn.ts'
 import { type CardView, cardView } from '../machines/card-view.ts'
 import type { Moment } from '../moment.ts'
-import { boxAround, centreOf, growBox, type Listed, type Sketch } from '../sketch.ts'
+import {
+  type Box,
+  boxAround,
+  centreOf,
+  growBox,
+  type Listed,
+  type Sketch,
+  type Target,
+} from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { TONES } from '../tones.ts'
 import { boltOn, cornerOf, drawBody, drawBolt, drawTimerRing, TIMER_RING } from './bodies.ts'
@@ -42,7 +52,7 @@ function drawState(
     const before = sketch.highlights.length
     const drawing = {
       sketch,
-      thing: tellsCrash ? { state: thing.state, large: thing.large ?? false } : thing,
+      thing: tellsCrash ? { state: 'status', large: thing.large ?? false } : thing,
       state,
       box,
       isOnInk: isInside && isDark,
@@ -60,7 +70,12 @@ function drawState(
   return drawings
 }
 
-function drawShape(sketch: Sketch, moment: Moment, machine: PlacedMachine, view: CardView): void {
+function drawShape(
+  sketch: Sketch,
+  moment: Moment,
+  machine: PlacedMachine,
+  view: CardView,
+): DrawnMachine {
   const { node, box, slot } = machine
   const { shape = 'node', colour = 'status', crowd, namedBy } = slot.set
   const isDown = showsCrash(slot.set, view)
@@ -96,10 +111,34 @@ function drawShape(sketch: Sketch, moment: Moment, machine: PlacedMachine, view:
   const things =
     node === slot.nodes[0] ? drawState(sketch, moment, machine, view, tone === 'strong') : []
   const ring = timer && part !== undefined ? { name: timer.state, part } : undefined
-  sketch.drawn.push({ type: 'machine', name, isDown, colour: hue, ring, things })
   // In a crowd the name fills the machine, so the bolt stands on its corner.
   if (isDown)
     drawBolt(sketch, crowd ? [box.x + box.width - 2, box.y] : centreOf(boltOn(box)), !!crowd)
+  return { type: 'machine', name, isDown, colour: hue, ring, things, crowd: crowd && slot.nodes }
+}
+
+const timerText = (part: number): string => `${Math.round(10 * (1 - part)) * 10} % left`
+
+function thingText({ thing, state: { values, total, part } }: Drawing, view: CardView): string {
+  const { state, as = 'value', label } = thing
+  const name = label || (as === 'value' ? '' : state)
+  if (as === 'processes') return view.chips.map(({ description }) => description).join(', ')
+  if (as === 'timer') return part === undefined ? '' : `${name} ${timerText(part)}`
+  const text = as === 'votes' ? `${total || ''}` : values.map((each) => each.text).join(' ')
+  return text && `${name} ${text}`.trim()
+}
+
+/** A button names only the state that is drawn, because the rest could give an answer away. */
+function buttonName(title: string, shapes: readonly DrawnMachine[], view: CardView): string {
+  const state = shapes.flatMap(({ isDown, colour, ring, things, crowd }) => {
+    const texts = (crowd ? [] : things).map((each) => thingText(each, view))
+    const hue = isDown ? 'crashed' : colour && colour.tone !== 'plain' && colour.text
+    const isSaid = hue && texts.some((text) => text !== hue && text.includes(hue))
+    return [!isSaid && hue, ...texts, ring && `${ring.name} ${timerText(ring.part)}`]
+  })
+  // The title begins with the role, which may also be drawn.
+  const others = state.filter((text) => text && !title.startsWith(`${capital(text)} `))
+  return [...new Set([title, ...others])].join(', ')
 }
 
 /** The state that only the stage draws, in words. */
@@ -111,7 +150,7 @@ function stageWords(moment: Moment, { node, slot }: PlacedMachine, view: CardVie
     const { values = [], part } = stateOfThing(moment, view, thing) ?? {}
     const text =
       as === 'timer' && part !== undefined
-        ? `${Math.round(10 * (1 - part)) * 10} % left`
+        ? timerText(part)
         : values.map((each) => each.text).join(' ')
     const isSaid = view.status?.text === text || view.chips.some((chip) => chip.name === text)
     return text && !isSaid ? `${name} ${text}` : []
@@ -129,26 +168,29 @@ export function drawMachine(
   const { model } = moment
   const view = cardView(moment, node)
   const shapes = [machine, ...parts.filter((part) => part.node === node)]
-  const description = [
-    view.description,
-    ...shapes.flatMap((each) => stageWords(moment, each, view)),
-  ].join(', ')
-  const entity = node.host === NONE ? undefined : model.trace.nameOf(node.host)
-  if (entity) sketch.targets.push({ type: 'machine', entity, label: view.title, description, box })
-  for (const shape of shapes) {
-    const { entity, part } = shape.slot.set
-    if (!entity) continue
-    const label = `${node.name}, ${part}`
-    const description = [label, ...stageWords(moment, shape, view)].join(', ')
-    sketch.targets.push({ type: 'machine', entity, label, description, box: shape.box })
-  }
-  const before = sketch.highlights.length
+  const [before, firstTarget] = [sketch.highlights.length, sketch.targets.length]
+  const drawn: DrawnMachine[] = []
   const draw = (): void =>
     sketch.layer(node.id, () => {
-      for (const each of shapes) drawShape(sketch, moment, each, view)
+      for (const each of shapes) drawn.push(drawShape(sketch, moment, each, view))
     })
   if (model.cards.includes(node)) draw()
   else sketch.muted(draw)
+  sketch.drawn.push(...drawn)
+  const entity = node.host === NONE ? undefined : model.trace.nameOf(node.host)
+  const button = (entity: string | undefined, label: string, box: Box, own = drawn): Target[] =>
+    entity
+      ? [{ type: 'machine', entity, label, description: buttonName(label, own, view), box }]
+      : []
+  // The machine's buttons come before those of the processes in it.
+  sketch.targets.splice(
+    firstTarget,
+    0,
+    ...button(entity, view.title, box),
+    ...shapes.flatMap(({ slot: { set }, box }, i) =>
+      button(set.entity, `${node.name}, ${set.part}`, box, drawn.slice(i, i + 1)),
+    ),
+  )
   // A highlight of state that has no box of its own goes to the whole machine.
   const found = sketch.highlights.slice(before).flatMap(({ matches }) => matches)
   const asked = [
@@ -161,5 +203,6 @@ export function drawMachine(
     asked.filter((pattern) => !found.includes(pattern)),
     cornerOf(slot.set.shape ?? 'node', box),
   )
-  return { text: description, entity }
+  const state = [view.description, ...shapes.flatMap((each) => stageWords(moment, each, view))]
+  return { text: state.join(', '), entity }
 }

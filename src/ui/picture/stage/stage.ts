@@ -8,6 +8,7 @@ import { cached } from '../../../base/cached.ts'
 import { LruCache } from '../../../base/lru-cache.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import type { StagePlan } from '../../../trace/stage-plan.ts'
+import { rangeName } from '../alike.ts'
 import { drawInformationSign } from '../footnote.ts'
 import { cardView } from '../machines/card-view.ts'
 import { networkTitle, patternsOf } from '../machines/topology.ts'
@@ -32,7 +33,13 @@ import { drawGroups } from './groups.ts'
 import { namedMachines } from './highlighted-machines.ts'
 import { drawKept, groupsVersion, machineVersion } from './kept-parts.ts'
 import { TYPE } from './kit.ts'
-import { LEAST_SCALE, LEGIBLE_SCALE, layOutStage, type StageLayout } from './layout.ts'
+import {
+  LEAST_SCALE,
+  LEGIBLE_SCALE,
+  layOutStage,
+  type PlacedMachine,
+  type StageLayout,
+} from './layout.ts'
 import { addCableTarget, drawLines, drawLink } from './lines.ts'
 import { drawMachine } from './machine.ts'
 import { drawMessages, signsOf } from './messages.ts'
@@ -143,6 +150,9 @@ function drawNetworkName(sketch: Sketch, moment: Moment): void {
   sketch.highlight(box, patternsOf(moment, network))
 }
 
+const placeName = ({ node, slot }: PlacedMachine): string =>
+  slot.set.crowd ? rangeName(slot.nodes) : nameOf(slot.set, node)
+
 /** The links between machines stand for the network. Those between the parts of one machine do not. */
 function drawLinks(sketch: Sketch, moment: Moment, layout: StageLayout): void {
   const [network] = networksOf(moment.model.setup)
@@ -160,6 +170,7 @@ function drawLinks(sketch: Sketch, moment: Moment, layout: StageLayout): void {
     if (!from || !to || (isNetwork && moment.show.network === false)) continue
     const route = routeOf({ ...layout, bus: undefined }, from, to)
     drawLink(sketch, route)
+    sketch.drawn.push({ type: 'link', from: placeName(from), to: placeName(to), isDirected: true })
     if (isNetwork) sketch.highlight(union(route.map((point) => boxAround(point, 0, 10))), matches)
   }
 }

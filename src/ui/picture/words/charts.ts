@@ -15,12 +15,16 @@ import {
   type Table,
 } from '../../../analysis/lesson/figure.ts'
 import { count, length, metresWords, moment } from '../../../analysis/wording/numbers.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import { short, totalOf } from '../figures/charts.ts'
+import type { Point } from '../sketch.ts'
 import { type Block, joined, list, named, sentence, withDetails } from './blocks.ts'
 import { chipWords, LOOKS, looksAmong, looksOfChips } from './looks.ts'
 
 /** A line of a plot is told by this many points at most. */
 const MOST_POINTS = 12
+/** A chart with a longer row begins with a summary. */
+const BARS_WITHOUT_SUMMARY = 6
 
 /** `a, a, a, b` is `a × 3, b`. */
 function counted(texts: readonly string[]): string[] {
@@ -37,13 +41,18 @@ function counted(texts: readonly string[]): string[] {
 
 export function tableWords({ columns, rows }: Table): Block[] {
   const look = looksOfChips(rows.flatMap(({ cells }) => cells))
-  const words = rows.map(({ label, cells }) => [
-    label,
-    ...cells.map((cell) => chipWords(cell, look)),
-  ])
-  return columns
-    ? [{ columns: ['', ...columns], rows: words }]
-    : list(words.map(([label, ...cells]) => joined([label, counted(cells).join(', ')], ': ')))
+  const used = rows.findLastIndex(({ label, cells }) => label.trim() || cells.some(chipText)) + 1
+  const words = rows
+    .slice(0, used)
+    .map(({ label, cells }) => [label, ...cells.map((cell) => chipWords(cell, look))])
+  return [
+    ...(columns
+      ? [{ columns: ['', ...columns], rows: words }]
+      : list(words.map(([label, ...cells]) => joined([label, counted(cells).join(', ')], ': ')))),
+    ...(used < rows.length
+      ? [`The table ends with ${count(rows.length - used, 'empty row')}.`]
+      : []),
+  ]
 }
 
 export function gridWords({ columns, cells, legend = [] }: Grid): Block[] {
@@ -136,47 +145,93 @@ export function plotWords({ x, y, series }: Plot): Block[] {
   ]
 }
 
+/** A bar that goes on as a strip is one shape with it, and the strip has the whole length. */
+const withoutStems = (bars: readonly GanttBar[]): GanttBar[] =>
+  bars.filter(
+    ({ part, from, label }) =>
+      part === 'strip' ||
+      !bars.some((each) => each.part === 'strip' && each.from === from && each.label === label),
+  )
+
 export function ganttWords({ rows, from, to: now, origin = 0, markers = [] }: Gantt): Block[] {
   const time = (ns: number): string => moment(Math.max(0, ns - origin))
+  const start = (ns: number): string => `from ${ns < from ? `before ${time(from)}` : time(ns)}`
+  const end = (ns: number): string =>
+    ns >= now ? `up to the present, ${time(now)}` : `until ${time(ns)}`
   // The chart does not show how long a bar is if its edge or the cursor cuts it off.
   const extent = (bar: GanttBar): string => {
-    const isCarried = bar.from < from
-    const start = isCarried ? `from before ${time(from)}` : `at ${time(bar.from)}`
-    if (bar.to === bar.from) return start
-    if (bar.to >= now) return `${start} up to the present, ${time(now)}`
-    return isCarried
-      ? `${start} until ${time(bar.to)}`
-      : `${start} for ${length(bar.to - bar.from)}`
+    if (bar.to === bar.from) return `at ${time(bar.from)}`
+    const isWhole = bar.from >= from && bar.to < now
+    return `${start(bar.from)} ${isWhole ? `for ${length(bar.to - bar.from)}` : end(bar.to)}`
   }
   const look = looksAmong(rows.flatMap(({ bars }) => bars.map(({ tone = 'strong' }) => tone)))
-  const lines = rows.map(({ label, bars }) => {
-    const parts = bars
-      .filter((bar) => bar.from <= now && bar.to >= from)
-      .toSorted((a, b) => a.from - b.from)
-      .map((bar) => {
-        const { label, tone = 'strong' } = bar
-        const name = label ? withDetails(label, look(tone)) : `${LOOKS[tone]} bar`
-        return `${name} ${extent(bar)}`
-      })
+  const drawn = rows.map(({ label, bars }) => ({
+    label,
+    bars: withoutStems(bars.filter((bar) => bar.from <= now && bar.to >= from)).sort(
+      (a, b) => a.from - b.from,
+    ),
+  }))
+  const summaryOf = ({ label, bars }: Gantt['rows'][number]): string => {
+    if (!bars[0]) return `${label} has no bars`
+    const last = bars.reduce((latest, bar) => Math.max(latest, bar.to), 0)
+    const repeated = [...groupBy(bars, (bar) => bar.label)].map(
+      ([name, same]) => name && same.length > 1 && `“${name}” ${same.length} times`,
+    )
+    const whole = `${count(bars.length, 'bar')} ${start(bars[0].from)} ${end(last)}`
+    return withDetails(`${label} has ${whole}`, ...repeated)
+  }
+  const lines = drawn.map(({ label, bars }) => {
+    const parts = bars.map((bar) => {
+      const { label, tone = 'strong' } = bar
+      return withDetails(label || `${LOOKS[tone]} bar`, label && look(tone), extent(bar))
+    })
     return `${label}: ${parts.join('; ') || 'nothing'}`
   })
+  const isLong = drawn.some(({ bars }) => bars.length > BARS_WITHOUT_SUMMARY)
   return [
-    ...list(lines),
+    ...(isLong ? ['In short:', ...list(drawn.map(summaryOf))] : []),
     ...markers.map(({ label, at }) => `A line marks ${label} at ${time(at)}.`),
+    ...(isLong ? ['Every bar:'] : []),
+    ...list(lines),
   ]
+}
+
+interface Region extends Pick<SpaceTime['signals'][number], 'label' | 'tone'> {
+  readonly corners: readonly Point[]
+  /** Its earliest corner. */
+  readonly start: Point
+  readonly end: number
+}
+
+function regionOf({ polygon, label, tone }: SpaceTime['signals'][number]): Region {
+  const corners = polygon
+    .flatMap((time, i): Point[] => (i % 2 ? [] : [[time, polygon[i + 1] ?? 0]]))
+    .sort(([a], [b]) => a - b)
+  return { label, tone, corners, start: corners[0] ?? [0, 0], end: corners.at(-1)?.[0] ?? 0 }
+}
+
+/** A collision is drawn in pieces, one for each pair of overlapping signals, and a jam continues the signal before it. */
+function continues({ label, tone, start: [time, metre] }: Region, earlier: Region): boolean {
+  if (tone !== earlier.tone) return false
+  if (tone === 'loss') return label === earlier.label && time <= earlier.end
+  return !label && earlier.corners.some(([t, m]) => Math.hypot(t - time, m - metre) < 0.01)
 }
 
 export function spaceTimeWords(figure: SpaceTime): Block[] {
   const { from, to: now, stations, signals, marks, cuts = [] } = figure
   const place = (metre: number): string =>
     stations.find((each) => Math.abs(each.metre - metre) < 0.01)?.label ?? metresWords(metre)
-  const regions = signals.flatMap(({ polygon, label }) => {
-    const times = polygon.filter((_, i) => i % 2 === 0)
-    const time = Math.min(...times)
-    const metre = polygon[2 * times.indexOf(time) + 1] ?? 0
-    const isDrawn = label && time < now && Math.max(...times) > from
-    return isDrawn ? { time, text: `“${label}” spreads from ${place(metre)}` } : []
-  })
+  const regions = signals
+    .map(regionOf)
+    .filter(({ start: [time], end }) => time < now && end > from)
+    // A collision without a label is named by a mark.
+    .filter(({ label, tone }) => label || tone !== 'loss')
+    .sort((a, b) => a.start[0] - b.start[0])
+    .filter((region, i, all) => !all.slice(0, i).some((earlier) => continues(region, earlier)))
+    .map(({ label, start: [time, metre] }) => ({
+      time,
+      text: `${label ? `“${label}”` : 'a signal'} spreads from ${place(metre)}`,
+    }))
   const lines = [
     ...regions,
     ...marks

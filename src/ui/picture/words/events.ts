@@ -13,11 +13,13 @@ import type { Drawn, DrawnDiagram, DrawnFlights, DrawnTimeline } from '../drawn.
 import { textOf } from '../sequence/grid.ts'
 import { timesRepeated } from '../sequence/sandbox-events.ts'
 import { timeText } from '../sequence/time-axis.ts'
+import { ribbonsOf } from '../sequence/transfers.ts'
 import { endedWaits } from '../sequence/waits.ts'
 import type { Sketch } from '../sketch.ts'
 import { type Block, list, named, sentence, withDetails } from './blocks.ts'
 
 type Arrival = Item['arrivals'][number]
+type Slot = DrawnDiagram['slots'][number]
 
 interface Line {
   /** Between two records, it is a fraction. */
@@ -34,20 +36,25 @@ const subjectOf = ({ label, node }: Item): string => `${label || 'A message'} fr
 /** A folded item with the label under which it is drawn. */
 const labelled = ({ repeats: _, ...item }: Item, label: string): Item => ({ ...item, label })
 
-function messageLines(item: Item, prefix: number, why: (each: Arrival) => string): Line[] {
+function sending(item: Item, label = item.label || 'a message'): Line {
   const arrivals = item.arrivals.map((each) => ({ ...each, at: NONE }))
-  const sent = describeItem({ ...item, arrivals, label: item.label || 'a message' }, item.at + 1)
+  return { at: item.at, text: describeItem({ ...item, arrivals, label }, item.at + 1) }
+}
+
+function arrivalLines(item: Item, prefix: number, why: (each: Arrival) => string): Line[] {
   const ofArrival = (each: Arrival): Line[] => [
     { at: Math.max(each.at, item.at), text: why(each), receipt: { item, arrivals: [each] } },
     ...(each.taken && each.taken < prefix
       ? [{ at: each.taken, text: `${each.to.name} takes ${subjectOf(item)}.` }]
       : []),
   ]
-  return [
-    { at: item.at, text: sent },
-    ...item.arrivals.filter(({ at }) => at < prefix).flatMap(ofArrival),
-  ]
+  return item.arrivals.filter(({ at }) => at < prefix).flatMap(ofArrival)
 }
+
+const messageLines = (item: Item, prefix: number): Line[] => [
+  sending(item),
+  ...arrivalLines(item, prefix, ({ lost }) => lost ?? ''),
+]
 
 /** What has not ended at the cursor. */
 function openLines(item: Item, prefix: number): string[] {
@@ -89,30 +96,79 @@ function inOrder(lines: readonly Line[], time: (at: RecordIndex) => string): Blo
   return list(words, true)
 }
 
-function slotLines(
-  slot: DrawnDiagram['slots'][number],
-  { moment: { prefix }, layout }: DrawnDiagram,
-): Line[] {
+/** Which frame of its message an arrow stands for, if it is the edge of a ribbon. */
+function frameOf(
+  { item, source }: Slot,
+  { moment, layout }: DrawnDiagram,
+): 'first' | 'last' | undefined {
+  const { outerFrame, at } = item
+  if (outerFrame && ribbonsOf(layout, moment.prefix).some(({ slot }) => slot.source === source))
+    return outerFrame.sent < at ? 'last' : 'first'
+  return undefined
+}
+
+/** The arrows of a fan leave one point, and so share a sentence, although a kernel sends them one after another. */
+function sendingLines(slot: Slot, item: Item, diagram: DrawnDiagram): Line[] {
+  const { layout, slots } = diagram
+  const isInFan = (each: Slot): boolean =>
+    each.group === slot.group && each.x === slot.x && each.item.label === slot.item.label
+  const fan = slot.group.type === 'fan' ? slots.filter(isInFan).map((each) => each.item) : []
+  if (fan.length > 1) {
+    if (fan[0] !== slot.item) return []
+    const { at, text } = sending({ ...item, arrivals: fan.flatMap(({ arrivals }) => arrivals) })
+    const isInTurn = fan.some((each) => layout.grid.timeOf(each.at) > layout.grid.timeOf(at))
+    return [{ at, text: isInTurn ? `${text.slice(0, -1)}, in turn.` : text }]
+  }
+  const endsRibbon = frameOf(slot, diagram) === 'last'
+  return [endsRibbon ? sending(item, `the last frame of ${item.label}`) : sending(item)]
+}
+
+/** The edge of each ribbon that is not its arrow. A ribbon has no label until its arrow begins. */
+function ribbonLines({ moment: { prefix }, layout }: DrawnDiagram): Line[] {
+  return ribbonsOf(layout, prefix).flatMap(({ slot: { item } }): Line[] => {
+    const { sent = NONE, at = NONE } = item.outerFrame ?? {}
+    const label = (item.at < prefix && item.label) || 'a message'
+    if (sent < item.at) return [{ ...sending(item, `the first frame of ${label}`), at: sent }]
+    const last = `The last frame of ${label} from ${item.node.name}`
+    return at < prefix ? [{ at, text: outcome(item, NONE, last) }] : []
+  })
+}
+
+function barEndLines(item: Item, { moment: { model, prefix }, slots }: DrawnDiagram): Line[] {
+  const { end, node, label, power } = item
+  if (end >= prefix) return []
+  // The mark of a restart tells that an outage has ended.
+  if (power && slots.some((each) => each.item.power === 'reboot' && each.item.at === end)) return []
+  // A bar that a crash cuts off has not come to its own end.
+  if (model.outages.some(({ host, at }) => host === node.host && at === end))
+    return [{ at: end + 0.05, text: `On ${node.name}, the crash cuts off the bar “${label}”.` }]
+  return [{ at: end, text: linesOf(item, NO_PHRASES)[1] }]
+}
+
+function slotLines(slot: Slot, diagram: DrawnDiagram): Line[] {
   const { item, group, box, rays, isCarried } = slot
-  const { at, end, node, type, power } = item
-  const drawn = textOf(slot, layout.grid, prefix).replace(`${node.name}: `, '')
+  const { at, node, type, power } = item
+  const { prefix } = diagram.moment
+  const drawn = textOf(slot, diagram.layout.grid, prefix).replace(`${node.name}: `, '')
   if (type === 'message') {
     const why = ({ at }: Arrival): string =>
-      rays.find((ray) => ray.at === at || ray.twins?.includes(at))?.lost ?? ''
-    const label = group.type === 'single' ? drawn : item.label
+      rays.find((ray) => ray.at === at || ray.twins?.includes(at))?.lost ??
+      (frameOf(slot, diagram) === 'first' ? 'its first frame' : '')
+    const message = labelled(item, group.type === 'single' ? drawn : item.label)
     const text = `The arrows that begin here share the label “${drawn}”.`
     return [
-      ...(box && drawn !== label ? [{ at: at - 0.1, text }] : []),
-      ...messageLines(labelled(item, label), prefix, why),
+      ...(box && drawn !== message.label ? [{ at: at - 0.1, text }] : []),
+      ...sendingLines(slot, message, diagram),
+      ...arrivalLines(message, prefix, why),
     ]
   }
   const label = box ? drawn : item.label
-  const [begins, ends] = linesOf(labelled(item, label), NO_PHRASES)
+  const [begins] = linesOf(labelled(item, label), NO_PHRASES)
   const ofBar = isCarried ? `On ${node.name}, “${label}” has begun earlier` : begins.slice(0, -1)
   const start = type === 'span' && !power ? ofBar : `${node.name}: ${label}`
   return [
     { at, text: withDetails(start, item.tone === 'pending' && 'dashed') },
-    ...(type === 'span' && end < prefix ? [{ at: end, text: ends }] : []),
+    ...(type === 'span' ? barEndLines(labelled(item, label), diagram) : []),
   ]
 }
 
@@ -164,6 +220,7 @@ export function diagramWords(diagram: DrawnDiagram, all: readonly Drawn[]): Bloc
   const lines = [
     ...phases,
     ...frameLines(diagram),
+    ...ribbonLines(diagram),
     ...slots.flatMap((slot) => slotLines(slot, diagram)),
   ]
   const time = (at: RecordIndex): string => {
@@ -185,7 +242,7 @@ export function flightsWords({ flights, prefix }: DrawnFlights): Block[] {
   )
   const items = [...messages.values()].map((item) => labelled(item, labelAt(item, prefix)))
   if (items.length === 0) return []
-  const lines = items.flatMap((item) => messageLines(item, prefix, ({ lost }) => lost ?? ''))
+  const lines = items.flatMap((item) => messageLines(item, prefix))
   return [...inOrder(lines, () => ''), ...items.flatMap((item) => openLines(item, prefix))]
 }
 
@@ -202,7 +259,7 @@ export function timelineWords(timeline: DrawnTimeline, sketch: Sketch): Block[] 
   const bars = targets
     .filter(({ type, path, list }) => (type === 'event' || type === 'message') && !path && !list)
     .map(({ record = 0, description }) => ({ at: record - 0.25, text: description }))
-  const messages = items.flatMap((item) => messageLines(item, prefix, ({ lost }) => lost ?? ''))
+  const messages = items.flatMap((item) => messageLines(item, prefix))
   const rows = timeline.rows.map(({ name }) => name).filter(Boolean)
   return [
     ...(timeline.whole?.drawn ?? []).flatMap((each) =>

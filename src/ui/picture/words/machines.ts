@@ -1,8 +1,11 @@
 /** The machines in words. A stage's machine has only the state that is drawn on it, which may be less than its card has. */
-import type { DrawnMachine } from '../drawn.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { count, joinWithAnd } from '../../../base/words.ts'
+import { rangeName } from '../alike.ts'
+import type { DrawnLink, DrawnMachine } from '../drawn.ts'
 import { type Shape, Sketch, type Target } from '../sketch.ts'
 import { type Drawing, drawThing } from '../stage/kit.ts'
-import { type Block, joined, list, tokensOf, withDetails } from './blocks.ts'
+import { type Block, joined, list, named, tokensOf, withDetails } from './blocks.ts'
 import { looksAmong } from './looks.ts'
 
 const percent = (part: number): string => `${Math.round(10 * part) * 10} %`
@@ -56,11 +59,47 @@ function thingWords(drawing: Drawing): string {
   }
 }
 
-function machineWords({ name, isDown, colour, ring, things }: DrawnMachine): string {
+const hueOf = ({ isDown, colour }: DrawnMachine): string =>
+  isDown ? 'crashed' : colour && colour.tone !== 'plain' ? colour.text : ''
+
+function machineWords(machine: DrawnMachine): string {
+  const { name, ring, things } = machine
   const state = [...things.map(thingWords), ring && `${ring.name} ${percent(1 - ring.part)} left`]
-  const hue = isDown ? 'crashed' : colour && colour.tone !== 'plain' && colour.text
+  const hue = hueOf(machine)
   const isSaid = hue && tokensOf(joined(state)).includes(tokensOf(hue))
   return joined([name, joined([!isSaid && hue, ...state], '; ')], ': ')
+}
+
+/** The members are told by their states, and what stands beside their box belongs to none of them. */
+function crowdWords(members: readonly DrawnMachine[]): string {
+  const states = [...groupBy(members, hueOf)].map(([hue, same]) =>
+    withDetails(
+      joined([same.length > 1 && `${same.length}`, hue || 'uncoloured'], ' '),
+      ...same.map(({ name }) => name),
+    ),
+  )
+  const beside = members.flatMap(({ things }) => things.map(thingWords)).filter(Boolean)
+  const group = `A group of ${count(members.length, 'machine')}, ${rangeName(members)}`
+  return [...named(group, states, '; '), ...named('Beside the group', beside, '; ')].join(' ')
+}
+
+function linkWords(links: readonly DrawnLink[]): string[] {
+  const arrows = links.filter(({ isDirected }) => isDirected)
+  const lines = links.filter(({ isDirected }) => !isDirected)
+  return [
+    ...named(
+      'Grey routes',
+      [...groupBy(arrows, ({ from }) => from)].map(
+        ([from, own]) => `from ${from} to ${joinWithAnd([...new Set(own.map(({ to }) => to))])}`,
+      ),
+      '; ',
+    ),
+    ...named(
+      'Lines',
+      lines.map(({ from, to }) => `between ${from} and ${to}`),
+      '; ',
+    ),
+  ]
 }
 
 /** A card draws what its button says. */
@@ -75,9 +114,15 @@ function targetWords({ type, description }: Target, isStage: boolean): string[] 
 }
 
 export function machinesWords({ drawn, targets }: Sketch): Block[] {
-  const machines = drawn.flatMap((each) => (each.type === 'machine' ? machineWords(each) : []))
+  const all = drawn.filter((each) => each.type === 'machine')
+  const machines = [...groupBy(all, (each) => each.crowd ?? each).values()].flatMap((members) =>
+    members.length > 1 ? crowdWords(members) : members.map(machineWords),
+  )
   const others = targets
     .toSorted((a, b) => (a.record ?? -1) - (b.record ?? -1))
     .flatMap((target) => targetWords(target, machines.length > 0))
-  return list([...machines, ...new Set(others)])
+  return [
+    ...list([...machines, ...new Set(others)]),
+    ...linkWords(drawn.filter((each) => each.type === 'link')),
+  ]
 }

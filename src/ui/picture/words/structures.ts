@@ -62,14 +62,29 @@ export function graphWords({ nodes, edges, outlines = [], captions = [] }: Graph
 
 type Event = Events['events'][number]
 
-/** An event without a name of its own on its lane is counted from the left. */
-function eventNames(events: readonly Event[]): Names {
-  const nameOf = ({ text, label }: Event): string => joined([text, label], ' ')
+/** An event without a name is called after its message. Unless that gives it a name of its own on its lane, it is counted from the left. */
+function eventNames(events: readonly Event[], messages: readonly Edge[]): Names {
+  const eventOf = (id: string): Event | undefined => events.find((each) => each.id === id)
+  const messageName = ({ id }: Event): string => {
+    const edge = messages.find(({ to }) => to === id) ?? messages.find(({ from }) => from === id)
+    if (!edge) return ''
+    const [act, otherId] = edge.to === id ? ['arrival', edge.from] : ['sending', edge.to]
+    const other = eventOf(otherId)
+    // The arrows of a fan have one label, and a dot's label names its message.
+    const label =
+      edge.label ||
+      messages.find(({ from, tone, label }) => from === edge.from && tone === edge.tone && label)
+        ?.label ||
+      (!other?.text && !other?.vector && other?.label)
+    return label ? `${act} of ${label}` : ''
+  }
+  const names = new Map(
+    events.map((event) => [event, joined([event.text, event.label], ' ') || messageName(event)]),
+  )
   return new Map(
-    events.map((event) => {
+    [...names].map(([event, name]) => {
       const own = events.filter(({ lane }) => lane === event.lane)
-      const name = nameOf(event)
-      const isUnique = name && own.every((each) => each === event || nameOf(each) !== name)
+      const isUnique = name && own.every((each) => each === event || names.get(each) !== name)
       const counted = withDetails(`event ${own.indexOf(event) + 1}`, name)
       return [event.id, `${isUnique ? name : counted} on ${event.lane}`]
     }),
@@ -81,7 +96,8 @@ export function eventsWords(figure: Events): Block[] {
   const events = figure.events
     .filter(({ lane }) => lanes.includes(lane))
     .toSorted((a, b) => a.at - b.at)
-  const names = eventNames(events)
+  const names = eventNames(events, messages)
+  const hasDots = events.some(({ text }) => !text)
   const look = looksAmong(events.filter(({ text }) => text).map(({ tone }) => tone))
   const cutWords = cuts.flatMap(({ label, at, shade }) => {
     const places = lanes.flatMap((lane, i) => {
@@ -101,7 +117,9 @@ export function eventsWords(figure: Events): Block[] {
   return [
     ...named('Lanes', lanes),
     ...list(
-      events.map(({ id, text, tone }) => withDetails(names.get(id) ?? '', text && look(tone))),
+      events.map(({ id, text, tone }) =>
+        withDetails(names.get(id) ?? '', text && hasDots && 'circled', text && look(tone)),
+      ),
       true,
     ),
     ...arrowWords(messages, new Map([...unreached, ...names])),

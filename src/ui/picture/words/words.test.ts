@@ -1,10 +1,17 @@
 import { expect, test } from 'vitest'
-import { panelsOf, slideOf } from '../../../testing/library/lesson-pages.ts'
+import { panelsOf, slideOf, slidesOfStep } from '../../../testing/library/lesson-pages.ts'
 import { withChart } from '../../timeline/still-chart.ts'
+import { plainText } from './blocks.ts'
 import { ganttWords } from './charts.ts'
 import { plainWords, wordsOf } from './words.ts'
 
-const wordsOfStep = async (id, step) => plainWords(panelsOf(await slideOf(id, step)))
+const wordsOfStep = async (id, step) =>
+  plainWords(panelsOf(await slideOf(id, step))).replace(/\s/g, ' ')
+const buttonsOf = (panels) =>
+  panels.flatMap(({ sketch }) =>
+    sketch.targets.flatMap(({ type, description }) => (type === 'machine' ? description : [])),
+  )
+const wordsOfAnswer = async (id, step) => plainWords(panelsOf((await slidesOfStep(id, step))[1]))
 
 test('a message that overtakes another is received first', async () => {
   expect(await wordsOfStep('ordered-multicast', 'request')).toContain(
@@ -30,7 +37,98 @@ test('a bar that the edge or the cursor cuts off has no duration', () => {
   expect(
     ganttWords({ type: 'gantt', from: 10e6, to: 20e6, rows })[0].lines[0].replace(/\s/g, ' '),
   ).toBe(
-    'Disk: a from before 10 ms until 12 ms; b at 13 ms for 2 ms; c at 16 ms up to the present, 20 ms.',
+    'Disk: a (from before 10 ms until 12 ms); b (from 13 ms for 2 ms); c (from 16 ms up to the present, 20 ms).',
+  )
+})
+
+test('a long chart begins with a summary of each row', () => {
+  const bars = [...'abababa'].map((label, i) => ({ label, from: i * 1e6, to: (i + 1) * 1e6 }))
+  const blocks = ganttWords({ type: 'gantt', from: 0, to: 9e6, rows: [{ label: 'Disk', bars }] })
+  expect(plainText([{ heading: '', blocks }]).replace(/\s/g, ' ')).toMatch(
+    /^In short: Disk has 7 bars from 0 µs until 7 ms \(“a” 4 times, “b” 3 times\)\. Every bar:/,
+  )
+})
+
+test('a bar that goes on as a strip is told once, with its whole length', async () => {
+  expect(await wordsOfStep('late-is-lost', 'problem')).toContain(
+    'frame #2: in transit (blue, from 80.02 ms for 71.232 ms); missed',
+  )
+})
+
+test('a time in a label stays apart from the time of its bar', async () => {
+  expect(await wordsOfStep('global-names', 'move')).toContain(
+    'stored at 12 ms (from 12.149 ms up to the present',
+  )
+})
+
+test('a collision is told once, with both signals', async () => {
+  const words = await wordsOfStep('ethernet-collision', 'through')
+  expect(words.match(/“collision”/g)).toHaveLength(1)
+  expect(words).toMatch(/“frame from S1” spreads from S1.*a signal spreads from S2.*“collision”/)
+})
+
+test('a restart is told once', async () => {
+  expect(await wordsOfAnswer('lost-reply', 'crash')).toContain('S: crashed. S: restart.')
+})
+
+test('the arrows between layers are in the order of their events', async () => {
+  expect(await wordsOfStep('message-exchange', 'received')).toMatch(
+    /: Send\(\).*: REQUEST.*: Receive\(\) returns.*: Reply\(\)/,
+  )
+})
+
+test('a fan is one sentence, and a crash comes before the end of the bar that it cuts off', async () => {
+  const words = await wordsOfStep('two-phase-commit', 'participant-failure')
+  expect(words.match(/C sends PREPARE[^.]*/g)).toEqual(['C sends PREPARE to P1, P2, P3, in turn'])
+  expect(words).toContain('P3: crashed. On P3, the crash cuts off the bar “in doubt”.')
+  expect(words).not.toContain('“in doubt” ends')
+})
+
+test('a ribbon has the times of both its edges, and a stage its routes', async () => {
+  const words = await wordsOfStep('file-server-cache', 'evict')
+  expect(words).toMatch(
+    /At \+23[.\d]* ms: F sends the first frame of DATA to C1\. At \+29 ms: F sends the last frame of DATA to C1\./,
+  )
+  expect(words).toContain('Grey routes: from F to F disk; from F disk to F.')
+})
+
+test('the arrow of a request in several frames is its first', async () => {
+  expect(await wordsOfStep('swap-the-name', 'end')).toContain(
+    'from E1 reaches D1 (its first frame). The last frame of SWAP v1→v2 from E1 reaches D1.',
+  )
+})
+
+test('what stands beside a crowd belongs to none of its machines', async () => {
+  const panels = panelsOf((await slidesOfStep('hundred-workstations', 'upgrade'))[1])
+  expect(plainWords(panels)).toMatch(
+    /A group of 40 machines, W1–W40: .*Beside the group: 40 workstations; Mean response.*from W1–W40 to F1/,
+  )
+  expect(buttonsOf(panels).join()).not.toMatch(/workstations|response/)
+})
+
+test('a partition’s sides are told apart', async () => {
+  expect(await wordsOfStep('primary-backup', 'read')).toContain(
+    'between S1, C2 on one side and V, S2, S3, C1 on the other.',
+  )
+})
+
+test('a highlight has its whole text and its owner', async () => {
+  expect(await wordsOfAnswer('lost-reply', 'crash')).toMatch(
+    /Highlighted: “#1 executed 2 times” on S\..*Highlighted: “execute again” on S\./,
+  )
+  expect(await wordsOfStep('primary-backup', 'read')).toContain('Highlighted: “READ” from C2.')
+})
+
+test('a highlighted bar of the Timeline has its row', async () => {
+  const [, { runs }] = await slidesOfStep('lost-reply', 'crash')
+  expect(plainWords(panelsOf({ runs: runs.map((run) => withChart(run, 'timeline')) }))).toMatch(
+    /Highlighted: “execute again” in the row “S\b/,
+  )
+})
+
+test('an event without a name is called after its message', async () => {
+  expect(await wordsOfAnswer('snapshots', 'channel')).toContain(
+    'Arrow from $10 on B2 to arrival of $10 on B1',
   )
 })
 
@@ -44,14 +142,15 @@ test('a second run has its events', async () => {
 test('an arrow names the events that it joins, and a cut those at its edge', async () => {
   expect(await wordsOfStep('lamport-clocks', 'cones')).toContain('Arrow from e on P3 to f on P2.')
   expect(await wordsOfStep('snapshots', 'fifo')).toContain(
-    '“before the cut” covers: up to event 2 on B2; up to event 1 on B1; up to $30 on B3.',
+    '“before the cut” covers: up to arrival of $30 on B2; up to arrival of $20 on B1; up to $30 on B3.',
   )
 })
 
-test('a machine has only the state that is drawn on it', async () => {
-  const words = await wordsOfStep('swap-the-name', 'end')
-  expect(words).toContain('directory block: name → v1')
-  expect(words).not.toMatch(/name → v2/i)
+test('a machine and its button have only the state that is drawn on it', async () => {
+  const panels = panelsOf(await slideOf('swap-the-name', 'end'))
+  expect(plainWords(panels)).toContain('directory block: name → v1')
+  expect(buttonsOf(panels).join()).toContain('name → v1')
+  expect([plainWords(panels), ...buttonsOf(panels)].join()).not.toMatch(/name → v2/i)
 })
 
 test('a record is dashed until it is on the disk', async () => {

@@ -2,7 +2,7 @@
 import type { Drawn } from '../drawn.ts'
 import { SIGN_LAYER } from '../footnote.ts'
 import type { Panel } from '../scene.ts'
-import { boxAround, centreOf, overlap, type Sketch } from '../sketch.ts'
+import type { Sketch } from '../sketch.ts'
 import {
   type Block,
   list,
@@ -15,6 +15,7 @@ import {
 } from './blocks.ts'
 import * as charts from './charts.ts'
 import { diagramWords, flightsWords, timelineWords } from './events.ts'
+import { highlightedWords } from './highlighted.ts'
 import { machinesWords } from './machines.ts'
 import * as structures from './structures.ts'
 
@@ -51,6 +52,7 @@ const KINDS: { readonly [T in Drawn['type']]: Words<T> } = {
     ),
   sentence: ({ text }) => [sentence(text)],
   machine: included,
+  link: included,
   lane: included,
   phase: included,
   arrow: included,
@@ -75,16 +77,6 @@ export const piecesOf = (label: string): string[] =>
     .split(' → ')
     .map(tokensOf)
     .filter((piece) => piece.trim())
-
-/** The first label within each outline. */
-function highlighted(sketch: Sketch): string[] {
-  const labels = labelsOf(sketch)
-  const texts = sketch.highlights.flatMap(
-    ({ box }) =>
-      labels.find((label) => overlap(box, boxAround(centreOf(label.box), 1, 1)))?.full ?? [],
-  )
-  return named('Highlighted', [...new Set(texts)], '; ')
-}
 
 function sectionOf({ name: heading, sketch }: Pick<Panel, 'name' | 'sketch'>): Section {
   const { drawn, targets } = sketch
@@ -115,7 +107,7 @@ function sectionOf({ name: heading, sketch }: Pick<Panel, 'name' | 'sketch'>): S
     blocks: [
       ...blocks,
       ...named('Also written', [...new Set(others)], '; '),
-      ...highlighted(sketch),
+      ...highlightedWords(sketch, labelsOf(sketch)),
     ],
   }
 }
