@@ -45,7 +45,9 @@ function nameMessages(lesson: Lesson): void {
         label: type === 'REQUEST' ? `${type} ${text}` : `DATA ${number} ${text}`,
         tone: toneOfUpdate(text),
       }
-    if (type === 'ORDERED' || type === 'REPAIR') return `DATA ${number} ${text}`.trim()
+    // Each repair answers a NACK of its own, so two of them are no fan.
+    if (type === 'ORDERED' || type === 'REPAIR')
+      return { label: `DATA ${number} ${text}`.trim(), isReply: type === 'REPAIR' }
     if (program === 'token-site' && type === 'BROADCAST' && isRetransmission) return `retry ${text}`
     if (type === 'UNORDERED') return { label: `DATA ${text}`, tone: toneOfUpdate(text) }
     if (type === 'BROADCAST') return `DATA ${text}`

@@ -22,7 +22,7 @@ const missesB1 = (site: string) =>
     (type) => ({ time: 0, action: 'lose', target: `R2.site/letter1/${type}.1@${site}` }) as const,
   )
 const GAP_SEEN = { ms: 31.9 }
-const ANNOUNCED = { ms: 576.6 }
+const ANNOUNCED = { ms: 576.8 }
 const RECOVERED = { ms: 603 }
 const ALL_DELIVERED = { kind: 'logged', nth: 4 }
 const aboutB1 = (packet: string) => ({ kind: 'packetOut', entity: `R2.site/letter1/${packet}` })
@@ -150,24 +150,25 @@ export const lesson: Lesson = {
       run: 'two-copies',
       from: { kind: 'suspected' },
       at: ANNOUNCED,
-      text: 'The token is lost with R2. R1 resends its ACK ten times, to R2 alone, and then starts a **reformation**. R3 and R4 answer with JOIN. Three sites of four are a majority, so they may form a new ring. R1 has the longest history, so it creates a new token. It announces the ring with NEW-LIST, and offers the token to R3.',
+      text: 'The token is lost with R2. R1 resends its ACK ten times, to R2 alone, and then starts a **reformation**. R3 and R4 answer with JOIN. Three sites of four are a majority, so they may form a new ring. R1 has the longest history, so it creates a new token. It announces the ring with NEW-LIST, and offers the TOKEN to R3.',
       note: 'A site reports the length of its history when it joins. The new ring must continue from the longest history among its members. A shorter one might lack a message that some site has already delivered, and its number would then be given to another message. R3 has not yet taken the new token, so no site holds it at this moment.\n\nThe ring needs every site to take its turn, so the crash of any site forces a reformation, even if it did not hold the token.',
-      show: only(...REFORMATION, 'takes the token'),
+      show: only(...REFORMATION, 'TOKEN *'),
       ties: [
         { sentence: 'R3 and', at: { ms: 574.8 } },
         { sentence: 'Three sites', at: { kind: 'installed' } },
         { sentence: 'R1 has', at: ANNOUNCED },
       ],
-      keywords: { JOIN: 'JOIN', 'NEW-LIST': 'NEW-LIST' },
+      keywords: { JOIN: 'JOIN', 'NEW-LIST': 'NEW-LIST', TOKEN: 'TOKEN *' },
     }),
     step.withoutButtons('survivors', 'The delivered message survives', {
       run: 'two-copies',
       from: ANNOUNCED,
       at: { ms: 603 },
-      text: 'R3 and R4 now see their gap, and fetch B1 from R1. As the new token is passed on, all three deliver B1 as #1, just as R2 did before its crash.\n\nWhatever a site delivers has L + 1 copies, so at least one outlasts L crashes.',
+      text: 'R3 and R4 now see their gap, and each fetches B1 from R1. As the new TOKEN is passed on, all three deliver B1 as #1, just as R2 did before its crash.\n\nWhatever a site delivers has L + 1 copies, so at least one outlasts L crashes.',
       figures: ['sequence', 'delivery-logs'],
-      show: { ...only('NACK *', 'DATA #1 *'), cards: false },
+      show: { ...only('NACK *', 'DATA #1 *', 'R3: TOKEN *'), cards: false },
       ties: [{ sentence: 'As the', at: ALL_DELIVERED }],
+      keywords: { TOKEN: 'TOKEN *' },
       invariants: ['prefix-logs'],
     }),
     step('failure', 'What if the crash comes earlier?', {
@@ -175,7 +176,7 @@ export const lesson: Lesson = {
       from: sent('R1'),
       at: { ms: 15 },
       text: 'In a new run, R1 broadcasts its own message X1 and numbers it, but both frames are lost and R1 crashes.',
-      note: 'Losing X1 does no harm to consistency, because no application has seen it. Had R1 delivered X1 at once, it might have acted on a message that the survivors would never get.\n\nWaiting for L + 1 copies makes delivery uniform: whatever any site delivers, even one that then crashes, the survivors deliver too, provided that at most L sites fail.',
+      note: 'Losing X1 does no harm to consistency, because no application has seen it. Had R1 delivered X1 at once, it might have acted on a message that the survivors would never get.\n\nWaiting for L + 1 copies makes delivery uniform: whatever any site delivers, even one that then crashes, the survivors deliver too, provided that at most L sites fail, and that a majority survives to form a new ring.',
       // The logs would give the answer away.
       show: { ...only('DATA X1', 'ACK * X1', '*deliver X1'), cards: false },
       keywords: { lost: 'lost' },
