@@ -17,8 +17,10 @@ const entersView2 = (machine: string) => ({
   entity: `${machine}/view`,
   where: { after: '(2*' },
 })
+const INSTALLED = handled('S2', 'installed')
 const ACKNOWLEDGED = { kind: 'change:text', entity: 'V/acked', where: { after: '2' } }
-const UNTIL_VIEW_2 = { from: { ms: 30 }, at: { ms: 75 } }
+/** It begins before the fault, when V has just had its last PING from S1. */
+const UNTIL_VIEW_2 = { from: { ms: 23 }, at: { ms: 75 } }
 
 export const lesson: Lesson = {
   runs: [
@@ -43,7 +45,7 @@ export const lesson: Lesson = {
     run('rules', 'One write, rule by rule', { seed }),
     run('rules-after-failure', 'A view change, rule by rule', { seed, interventions: [CRASH] }),
     run('crashed', 'Run 1: S1 crashes', { seed, interventions: [CRASH] }),
-    run('cut-off', 'Run 2: S1 is only cut off', { seed, interventions: [SPLIT] }),
+    run('cut-off', 'Run 2: S1 is only cut off; V sees the same', { seed, interventions: [SPLIT] }),
   ],
   story: [
     step('write', 'The primary forwards every operation', {
@@ -76,18 +78,28 @@ export const lesson: Lesson = {
       keywords: { pings: 'PING', 'view 2': 'VIEW 2', backup: 'S3: backup' },
       suggestions: [{ label: 'Never change the view', set: { failover: 'off' } }],
     }),
-    step.withoutButtons('transfer', 'State transfer, then acknowledgement', {
+    step.withoutButtons('transfer', 'The new backup gets the data', {
       run: 'crash',
       from: entersView2('S3'),
-      at: ACKNOWLEDGED,
-      ...onStage('STATE', 'INSTALLED', 'S2: PING(2)'),
-      highlight: ['STATE', 'INSTALLED', 'S2: PING(2)'],
-      text: 'The new backup starts without the data. So S2 copies its STATE to S3 before it serves any client. This is **state transfer**. Only after S3 answers INSTALLED does S2’s PING carry the number 2. That **acknowledges** the view: V now knows that S3 is up to date.',
+      at: INSTALLED,
+      ...onStage('STATE', 'INSTALLED'),
+      highlight: ['STATE', 'INSTALLED'],
+      text: 'The new backup starts without the data. So S2 copies its STATE to S3 before it serves any client. This is **state transfer**. S3 answers INSTALLED.',
       ties: [
         { sentence: 'So S2', at: handled('S3', 'state'), highlight: ['S3: x'] },
-        { sentence: 'Only after', at: ACKNOWLEDGED, highlight: ['acknowledged', 'INSTALLED'] },
+        { sentence: 'S3 answers', at: INSTALLED },
       ],
-      keywords: { STATE: 'STATE', PING: 'PING' },
+      keywords: { STATE: 'STATE', INSTALLED: 'INSTALLED' },
+    }),
+    step.withoutButtons('acknowledged', 'The primary acknowledges the view', {
+      run: 'crash',
+      from: INSTALLED,
+      at: ACKNOWLEDGED,
+      ...onStage('S2: PING(2)'),
+      highlight: ['S2: PING(2)'],
+      text: 'Only now does S2’s PING carry the number 2. That **acknowledges** the view: V knows that S3 is up to date.',
+      ties: [{ sentence: 'That', at: ACKNOWLEDGED, highlight: ['acknowledged'] }],
+      keywords: { PING: 'PING' },
     }),
     step('blocked', 'The new primary crashes too', {
       from: { ms: 59 },
@@ -111,7 +123,7 @@ export const lesson: Lesson = {
       },
       highlight: ['view 2:*'],
       compare: { run: 'cut-off', ...UNTIL_VIEW_2, highlight: ['view 2:*'], place: 'below' },
-      text: 'We go back to when S1 fell silent. In run 1, it has crashed. In run 2, a partition stops its PING.\n\nIn both runs, V hears nothing from S1 for 30 ms, so it starts view 2. In run 2, it replaces a primary that is still running.',
+      text: 'We go back to when S1 fell silent. In run 1, it crashes. In run 2, a partition stops its PING.\n\nIn both runs, V hears nothing from S1 for a whole period of 30 ms, so it starts view 2. In run 2, it replaces a primary that is still running.',
       note: 'V can act only on what it has received, so no rule can replace S1 in run 1 and keep it in run 2. A longer timeout does not help, because a partition may last longer still. If V never replaced a silent primary, one crash would stop the service. The protocol must therefore stay correct when V’s suspicion is wrong.',
       keywords: { PING: 'PING' },
     }),
@@ -193,7 +205,7 @@ export const lesson: Lesson = {
     step.withoutButtons('rules-after-failure', 'The rules of a view change', {
       run: 'rules-after-failure',
       from: { ms: 59 },
-      at: handled('S2', 'installed'),
+      at: INSTALLED,
       figures: ['protocol-rules'],
       show: { cards: false, rules: 'failure' },
       text: 'The clients see what looks like a single server, as long as disks survive crashes and no client restarts.\n\nAn answer is not guaranteed. The service can stop while V is down, while a link is broken, or if a server fails before the last failure has been repaired.',
