@@ -96,3 +96,6 @@ export const BY_DIRECTORY = {
   editor: 'names',
   'name-reader': 'names',
 } as const
+
+/** The blocks of a directory's disk before those of the names. */
+export const FIRST_BLOCKS = 2

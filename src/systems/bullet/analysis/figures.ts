@@ -1,6 +1,7 @@
 /** The figures of immutable files: versions and their name, a directory's blocks, and the parts of a read. */
 import type { Chip, FigureSource, Graph, Layer, Lesson, Place } from '../../../analysis/api.ts'
 import { chipText, chipTone } from '../../../analysis/api.ts'
+import { FIRST_BLOCKS } from '../records.ts'
 
 export type VersionLabel = (version: number) => string
 
@@ -95,7 +96,7 @@ export function versionsAcross(lesson: Lesson, label: VersionLabel): FigureSourc
 
 export const directoryRecords = (lesson: Lesson, server: string) =>
   lesson
-    .records('intentionKept', 'nameLinked', 'rolledForward', 'crash', 'diskLost')
+    .records('intentionKept', 'nameLinked', 'rolledForward', 'crash', 'diskLost', 'blockTorn')
     .filter(({ host }) => host === server)
 
 export function directoryAfter(
@@ -109,7 +110,9 @@ export function directoryAfter(
   for (const record of records) {
     if (record.type === 'crash') memory = lost
     else if (record.type === 'diskLost') commit = directory = lost
-    else if (record.type === 'intentionKept') isCommitting = true
+    else if (record.type === 'blockTorn') {
+      if (record.block === FIRST_BLOCKS) directory = { text: 'torn', tone: 'loss' }
+    } else if (record.type === 'intentionKept') isCommitting = true
     else if (record.type === 'rolledForward') [commit, directory] = ['empty', `name → ${intended}`]
     else if (record.entry === 1) {
       intended = label(record.version)

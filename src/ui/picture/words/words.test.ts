@@ -147,9 +147,12 @@ test('an arrow names the events that it joins, and a cut those at its edge', asy
 })
 
 test('a machine and its button have only the state that is drawn on it', async () => {
-  const panels = panelsOf(await slideOf('swap-the-name', 'end'))
-  expect(plainWords(panels)).toContain('directory block: name → v1')
-  expect(buttonsOf(panels).join()).toContain('name → v1')
+  const [run] = (await slideOf('swap-the-name', 'end')).runs
+  // The step hides the machines, because they would answer its question.
+  const step = { ...run.step, show: { ...run.step.show, cards: true } }
+  const panels = panelsOf({ runs: [{ ...run, step }] })
+  expect(plainWords(panels)).toContain('directory block: torn')
+  expect(buttonsOf(panels).join()).toContain('torn')
   expect([plainWords(panels), ...buttonsOf(panels)].join()).not.toMatch(/name → v2/i)
 })
 

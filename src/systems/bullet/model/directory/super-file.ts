@@ -13,7 +13,7 @@ import {
   NameContent,
   Show,
 } from '../../../../kernel/api.ts'
-import { DirectoryMode } from '../../records.ts'
+import { DirectoryMode, FIRST_BLOCKS } from '../../records.ts'
 import { versionName } from '../immutable-store/identifiers.ts'
 import { traceName } from '../immutable-store/names.ts'
 import { isSame, type Row, rowsIn, rowsToBytes } from './rows.ts'
@@ -21,8 +21,6 @@ import { isSame, type Row, rowsIn, rowsToBytes } from './rows.ts'
 const FIRST = 0x50a9
 const NAME = 0x50aa
 const HEAD_BYTES = 12
-/** Blocks before those of the names. */
-const FIRST_BLOCKS = 2
 
 interface First {
   /** Which writing of the two this is: the higher number is the newer. */

@@ -20,10 +20,14 @@ export const lesson: Lesson = {
     run('unconditional', 'Without the comparison', {
       overrides: { servers: 1, comparison: 'off' },
     }),
-    run('crash', 'D1 crashes', {
+    run('slow-reader', 'R1 stalls after its LOOKUP', {
+      overrides: ALONE,
+      interventions: [{ time: 3501.6e6, action: 'pause', target: 'R1', amount: 650_000 }],
+    }),
+    run('torn', 'D1 crashes while it writes the directory block', {
       overrides: ALONE,
       interventions: [
-        { time: 4140e6, action: 'crash', target: 'D1' },
+        { time: 4120e6, action: 'interrupt', target: 'D1/disk' },
         { time: 4640e6, action: 'reboot', target: 'D1' },
       ],
     }),
@@ -48,15 +52,15 @@ export const lesson: Lesson = {
       ],
     }),
     step.withoutButtons('reader', 'A reader gets one whole version', {
-      run: 'one-editor',
+      run: 'slow-reader',
       from: { ms: 3490 },
       at: { kind: 'versionRead', entity: 'R1.reader', nth: 2 },
       show: {
-        machines: ['D1', 'F1', 'E1', 'R*'],
+        machines: ['D1', 'F1', 'E1', 'R1'],
         messages: ['R1: LOOKUP', 'R1: READ *', 'SWAP *'],
         cards: false,
       },
-      text: 'We follow one reader. It asks D1 which version has the name, and reads that from the file server F1. Before the SWAP it gets all of v1. Afterwards it gets all of v2. The update is **atomic**: a reader never gets a mixture of the two.',
+      text: 'The reader R1 asks D1 which version has the name, and reads that from the file server F1. Here R1 is slow, and the SWAP comes in between, but it still gets all of v1. Afterwards it gets all of v2. The update is **atomic**: a reader never gets a mixture of the two.',
       ties: [{ sentence: 'Afterwards', at: { kind: 'versionRead', entity: 'R1.reader', nth: 2 } }],
       keywords: { SWAP: 'SWAP *' },
       highlight: ['SWAP *'],
@@ -75,13 +79,14 @@ export const lesson: Lesson = {
       ],
       keywords: { OK: 'OK' },
     }),
-    step('end', 'D1 crashes between the two writes', {
+    step('end', 'D1 crashes during the second write', {
       aliases: ['silent', 'alone', 'fork', 'one-again', 'crash', 'back', 'last-look'],
       historyFrom: EDITED,
       from: SAVED,
       at: { ms: 4600 },
-      ...BLOCKS,
-      text: 'D1 crashes and loses its memory, while the two blocks on its disk disagree.',
+      // The disk would show the answer.
+      show: { ...BLOCKS.show, cards: false },
+      text: 'D1 crashes while it overwrites the directory block. That block is torn, and D1’s memory is lost.',
       keywords: { crashes: 'crashed' },
       suggestions: [],
       ask: 'after-crash',
@@ -161,26 +166,27 @@ export const lesson: Lesson = {
     {
       id: 'after-crash',
       question: 'What does the name refer to after D1 restarts?',
-      run: 'crash',
+      run: 'torn',
       metric: 'recoveredState',
       choices: [
         answer(
           'The old version, v1',
           '=',
           'old',
-          'The directory block still says v1, but recovery reads the commit block too.',
+          'The torn block no longer says v1, and going back would undo a swap for which E1 has had its OK.',
         ),
         answer(
           'Nothing: it is damaged',
           '=',
           'nothing',
-          'The blocks differ, but both are intact, and the commit block holds the later change.',
+          'The directory block is unreadable, but the commit block was complete before that write began.',
         ),
         answer('The new version, v2', '=', 'new'),
       ],
       because:
         'Recovery finds the swap in the commit block and **redoes** it in the directory block. It then empties the commit block. The first write committed the swap, so E1’s OK stays true.',
       reveal: {
+        show: { ...BLOCKS.show, cards: true },
         to: { kind: 'directoryMode', entity: 'D1.names#*' },
         ties: [
           {

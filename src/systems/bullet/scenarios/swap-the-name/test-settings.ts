@@ -3,7 +3,7 @@ import { lowers, outage, raises, type TestSettings } from '../../../../testing/l
 export const settings: TestSettings = {
   otherAnswers: [
     { prediction: 'lost', parameters: { comparison: 'on' }, answer: /^Both/ },
-    { prediction: 'after-crash', parameters: { servers: 2, editors: 4 }, answer: /old/ },
+    { prediction: 'after-crash', parameters: { crashAtMs: 4114 }, answer: /old/ },
   ],
   outage: [
     outage(['6s:wreck:D1/disk', '6s:wreck:D2/disk'], {
