@@ -5,7 +5,7 @@ import {
   run,
   step,
 } from '../../../../document/authoring/lesson-parts.ts'
-import { is, type Lesson, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { fault, is, type Lesson, metricIs } from '../../../../document/authoring/shorthand.ts'
 import { restartInDoubt } from '../shared.ts'
 import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'
@@ -19,6 +19,7 @@ const CRASH = { kind: 'crash' }
 const VOTED = { ms: 168 }
 const AT_P2 = { lanes: ['C', 'P2', 'A', 'B'] }
 const LAST_DECISION = { kind: 'decided', entity: 'P*', nth: -1 }
+const RELEASED = { kind: 'decided', entity: 'P2/T*' }
 const C_COMMITS = { kind: 'decided', entity: 'C/T*', where: { decision: 'commit' } }
 const RECOVERY_ENDS = { ...LAST_DECISION, after: { kind: 'reboot', entity: 'C' } }
 const RECOVERY = ['DECISION?', 'COMMIT', 'log COMMIT', 'in doubt', 'restart', 'presume abort']
@@ -54,6 +55,14 @@ export const lesson: Lesson = {
       overrides: { ...PARALLEL, participant: 'cooperative' },
     }),
     run('informed', 'P1 knows', { overrides: { ...P1_KNOWS, participant: 'cooperative' } }),
+    run('not-voted', 'P3 has not voted', {
+      overrides: { ...PARALLEL, crashPoint: 'never', participant: 'cooperative' },
+      interventions: [
+        fault(0, 'lose', 'C.coordinator-call3/send1/SEND.1'),
+        fault(180, 'crash', 'C'),
+        fault(5180, 'reboot', 'C'),
+      ],
+    }),
     run('rules', 'One round, rule by rule', {
       overrides: { ...PARALLEL, crashPoint: 'never', participant: 'cooperative' },
     }),
@@ -103,7 +112,11 @@ export const lesson: Lesson = {
       historyFrom: { ms: 4700 },
       from: { ms: 5100 },
       at: { kind: 'sendClose', entity: 'B.visitor/send1' },
-      show: { ...AT_P2, messages: ['READ', 'DECISION?', 'in doubt', 'blocked', 'restart'] },
+      show: { ...AT_P2, messages: ['READ', 'DECISION?', 'in doubt', 'restart'] },
+      waits: [
+        { lane: 'A', from: { kind: 'lockAwaited' }, to: RELEASED },
+        { lane: 'B', from: { kind: 'lockAwaited', nth: 2 }, to: RELEASED },
+      ],
       text: 'C is down for five seconds. P2 keeps asking for the decision; only its last request is drawn. After its restart, C finds no COMMIT in its log, so it answers ABORTED (**presumed abort**). P2 releases x and serves the clients, one of which has waited {metric:lockWaitMs@before}.',
       note: 'C may answer ABORTED although all three voted YES. It sends COMMIT only after that record is on its disk, so an empty log proves that no participant was told to commit. The participants could not use this argument themselves, because it needs C’s log.',
       ties: [
@@ -123,17 +136,14 @@ export const lesson: Lesson = {
       suggestions: [],
       ask: 'unilateral',
     }),
-    step('end', 'Can the participants help each other?', {
-      aliases: ['others'],
-      historyFrom: BEGUN,
-      from: VOTED,
+    step.withoutButtons('end', 'Can the participants help each other?', {
+      aliases: ['others', 'held'],
+      from: BEGUN,
       at: { ms: 181 },
       show: SITES,
-      text: 'Now nobody gives up. In **cooperative termination**, a participant in doubt asks its peers as well as C. C crashes after the votes, and restarts much later.',
-      note: 'The participants can even learn that all three voted YES, and still may not commit. In this very run, C restarts without a COMMIT record, and treats the transaction as aborted. Nor may they agree to abort, because in a run that looks the same to them, C has logged COMMIT, and will act on it.',
-      keywords: { crashes: 'crashed' },
-      suggestions: [],
-      ask: 'held',
+      text: 'Now nobody in doubt gives up. In **cooperative termination**, such a participant asks its peers as well as C. Here the PREPARE for P3 is lost, and C crashes before it can resend it.',
+      keywords: { lost: 'lost', crashes: 'crashed' },
+      ask: 'released',
     }),
     step('freed', 'One peer that knows is enough', {
       aliases: ['let-off', 'enough'],
@@ -142,7 +152,7 @@ export const lesson: Lesson = {
       from: { ms: 190 },
       at: { ms: 1185 },
       show: { ...SITES, messages: ['COMMIT', 'DECISION?', 'in doubt', 'log COMMIT'] },
-      text: 'Suppose instead that C’s COMMIT reaches P1. P2 and P3 get no answer from C, so they ask P1, which replies COMMITTED. Both commit and release x, while C is still down.',
+      text: 'Suppose instead that all vote YES, and C’s COMMIT reaches only P1. P2 and P3 get no answer from C, so they ask P1, which replies COMMITTED. Both commit and release x, while C is still down.',
       note: 'A participant that asks a peer can find one of three things. If the peer knows the decision, the participant adopts it. If the peer has not voted, the peer can abort, and then both may, because C cannot commit without that vote. If the peer is in doubt too, the participant learns nothing. So cooperative termination blocks in fewer runs, but it still blocks when every reachable peer is in doubt.',
       ties: [
         { sentence: 'P2 and P3', at: { ms: 1137 }, highlight: ['P1: Log'] },
@@ -154,6 +164,16 @@ export const lesson: Lesson = {
       ],
       keywords: { COMMITTED: 'COMMITTED' },
       suggestions: [],
+    }),
+    step.withoutButtons('undecided', 'If all are in doubt, they still block', {
+      run: 'peers',
+      from: { ms: 1100 },
+      at: { ms: 1500 },
+      show: { ...SITES, messages: ['P1: DECISION?', 'in doubt'] },
+      text: 'This time C has crashed after all three votes, and has told nobody. P1 asks its peers, and both answer UNDECIDED. Three YES votes do not reveal whether C logged COMMIT, so all wait until C is back.',
+      note: 'The participants can even learn that all three voted YES, and still may not commit. In this very run, C restarts without a COMMIT record, and treats the transaction as aborted. Nor may they agree to abort, because in a run that looks the same to them, C has logged COMMIT, and will act on it.',
+      ties: [{ sentence: 'P1 asks', at: { ms: 1145 }, highlight: ['UNDECIDED'] }],
+      keywords: { UNDECIDED: 'UNDECIDED' },
     }),
     step.withoutButtons('rules', 'The rules of the normal case', {
       run: 'rules',
@@ -213,34 +233,37 @@ export const lesson: Lesson = {
         'P1 receives the decision and commits. P2 and P3 time out and abort, and neither decision can be taken back. Deciding alone avoids blocking, but gives up **atomicity**.',
     },
     {
-      id: 'held',
-      question: 'How long do the participants stay in doubt?',
-      run: 'peers',
+      id: 'released',
+      question: 'When can P1 and P2 release x?',
+      run: 'not-voted',
       reveal: {
-        from: { ms: 1100 },
-        to: { ms: 1500 },
-        show: { ...SITES, messages: ['P1: DECISION?', 'in doubt'] },
-        ties: [{ sentence: 'P1 asks', at: { ms: 1145 }, highlight: ['UNDECIDED'] }],
-        keywords: { UNDECIDED: 'UNDECIDED' },
+        from: { ms: 500 },
+        to: { ms: 1181 },
+        show: { ...SITES, messages: ['P1: DECISION?', 'in doubt', 'abort'] },
+        ties: [
+          { sentence: 'It aborts', at: { kind: 'decided', entity: 'P3/T*' } },
+          { sentence: 'C cannot', at: LAST_DECISION, highlight: ['P*: Lock x'] },
+        ],
+        keywords: { ABORTED: 'ABORTED' },
       },
       metric: 'inDoubtMs',
       choices: [
         answer(
-          'Until they have compared votes',
+          'When they have asked each other',
           '<',
-          2000,
-          'Unanimous YES votes allow C to commit, but C may still have crashed before it logged the decision.',
+          1000,
+          'Both are in doubt, and neither knows whether P3 has voted YES too.',
         ),
-        answerBetween(
-          'Until they agree to abort together',
-          2000,
-          4999,
-          'They would agree with each other, but for all they know C has logged COMMIT.',
+        answerBetween('When they have asked P3', 1000, 4999),
+        answer(
+          'Only when C is running again',
+          '>=',
+          5000,
+          'That holds if all have voted YES, but P3 has promised nothing, and C cannot commit without its vote.',
         ),
-        answer('Until C is running again', '>=', 5000),
       ],
       because:
-        'P1 asks its peers, and both answer UNDECIDED. Three YES votes do not reveal whether C logged COMMIT, so all wait until C is back. Here the longest wait is {metric:inDoubtMs}.',
+        'P3 has not voted, so it is not in doubt. It aborts on its own, and answers ABORTED, as drawn for P1. C cannot have committed without P3’s vote, so P1 and P2 abort too.',
     },
   ],
   invariants: ['one-decision', 'in-doubt-holds-locks', 'transactions-terminate'],

@@ -8,7 +8,7 @@ export const settings: TestSettings = {
       parameters: { participant: 'patient' },
       answer: /commits everywhere/,
     },
-    { prediction: 'held', parameters: { crashPoint: 'after-one-decision' }, answer: /compared/ },
+    { prediction: 'released', parameters: { participant: 'patient' }, answer: /^Only when C/ },
   ],
   outage: [
     {
