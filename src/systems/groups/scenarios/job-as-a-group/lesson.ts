@@ -15,8 +15,6 @@ const ACK_DELAYED = {
   amount: 1000,
 } as const
 const BEST_FOUND = { ms: 285.3 }
-const SEARCHED = { kind: 'searchEnded' }
-const RESULT_ASKED = { kind: 'sendOpen', entity: 'O.operator/send1' }
 const DESTROY = { kind: 'controlAsked', entity: 'O.operator/end*' }
 const LANES = ['O', 'W*']
 const ENDING = { lanes: LANES, messages: ['DESTROY', 'ACK', 'late ACK', 'job ended', 'orphaned'] }
@@ -40,6 +38,7 @@ const CRASH_O = {
 const SUSPENDED = { kind: 'controlled', where: { operation: 'suspend' }, nth: -1 }
 /** O has begun DESTROY, so the ACKs of the previous operation are gone. */
 const DESTROYING = { ms: 250.3 }
+const DESTROY_ARRIVED = { ms: 251.2 }
 const ANSWERED = { ms: 252.58 }
 
 export const lesson: Lesson = {
@@ -47,11 +46,11 @@ export const lesson: Lesson = {
     run('small', 'No frame is lost', { overrides: SMALL }),
     // With this seed O's process runs between the first ACK of DESTROY and the second.
     run('late-acks', 'Two ACKs are late', { overrides: SMALL, seed: 17 }),
-    run('first-ack', 'DESTROY is lost at W1', {
+    run('first-ack', 'Run 1: DESTROY is lost at W1', {
       overrides: SMALL,
       interventions: LOST_AT_W1,
     }),
-    run('ack-lost', 'Only W1’s ACK is lost', {
+    run('ack-lost', 'Run 2: W1’s ACK is lost; O sees the same', {
       overrides: SMALL,
       interventions: [{ time: 0, action: 'lose', target: 'O.operator/end*/REPLY.1' }],
     }),
@@ -72,7 +71,7 @@ export const lesson: Lesson = {
       run: 'small',
       from: { ms: 0 },
       at: { ms: 10.5 },
-      text: 'A master and three workers search for the shortest tour of nine cities. The master gives the first task to its local worker, and sends a TASK to each of the other two.\n\nHow can the operator O stop such a job? All four processes join one **process group**, whose identifier names the whole job.',
+      text: 'A master and three workers search for the shortest tour of nine cities. The master gives the first task to its local worker, and sends a TASK to each of the other two.\n\nAll four processes join one **process group**. Its identifier names the whole job, both for the workers and for the operator O.',
       note: 'The job’s processes start on whichever machines are free, and more may be added while it runs. The group’s identifier stays the same throughout, so O can address the job without knowing where its parts are. The group consists of processes, not machines: a kernel acts only on the members, and leaves its other processes alone.',
       show: { messages: ['TASK*'], lanes: LANES },
       ties: [{ sentence: 'The master', at: { kind: 'replied' } }],
@@ -88,15 +87,45 @@ export const lesson: Lesson = {
       show: { lanes: ['W*'], messages: ['BOUND*'] },
       keywords: { BOUND: 'BOUND*' },
     }),
-    step.withoutButtons('pruning', 'Shared bounds shorten the search', {
-      run: 'sharing',
-      from: { ms: 0 },
-      at: SEARCHED,
+    step.withoutButtons('pruning', 'A lost bound only costs time', {
+      run: 'two-losses',
+      from: BEST_FOUND,
+      at: { ms: 288 },
       assumes: [is('share', 'on-improvement')],
-      text: 'A worker skips every route that cannot beat the shortest tour that it knows of. With the others’ bounds it can skip more, so the search takes {metric:nodesExpanded@sharing} steps instead of {metric:nodesExpanded@not-sharing}. It ends after {metric:searchMs@sharing} instead of {metric:searchMs@not-sharing}.',
-      note: 'This method is called branch and bound. A worker builds a route city by city, and abandons it as soon as it cannot beat the bound.',
-      figures: ['plot:time'],
-      show: { cards: false },
+      text: 'A worker skips every route that cannot beat its bound. So sharing the bounds shortens the search from {metric:searchMs@not-sharing} to {metric:searchMs@sharing}.\n\nIn a new run, W3 misses this BOUND, and skips fewer routes. The search still finds the shortest tour, but takes {metric:searchMs@two-losses}.',
+      note: 'This method is called branch and bound. A worker builds a route city by city, and abandons it as soon as it cannot beat the shortest tour that it knows of. With the others’ bounds, the search takes {metric:nodesExpanded@sharing} steps instead of {metric:nodesExpanded@not-sharing}.',
+      show: { lanes: ['W*'], messages: ['BOUND 66'] },
+      keywords: { BOUND: 'BOUND*', misses: 'lost' },
+    }),
+    step('suspend', 'One multicast suspends the job', {
+      aliases: ['suspended'],
+      run: 'small',
+      from: { kind: 'controlAsked', entity: 'O.operator/suspend*' },
+      at: { ms: 110 },
+      text: 'The operator uses the same group to control the job. In a new run, O pauses it with one multicast of SUSPEND. Each **kernel** stops its own members of the group. It then sends one ACK for all of them.',
+      note: 'There are three ACKs for four processes because W1 runs both the master and a worker, and its kernel answers for both.',
+      show: { messages: ['SUSPEND', 'ACK'] },
+      ties: [
+        { sentence: 'Each', at: SUSPENDED },
+        { sentence: 'It then', at: { kind: 'gotReply', nth: 2 }, highlight: ['O: Answers'] },
+      ],
+      keywords: { SUSPEND: 'SUSPEND', ACK: 'ACK' },
+    }),
+    step('resume', 'The job behaves like one process', {
+      run: 'small',
+      historyFrom: { ms: 0 },
+      from: { ms: 110 },
+      at: { ms: 240 },
+      text: 'None of the job’s processes runs while it is suspended. RESUME lets each continue from where it stopped. If nothing is lost, either operation is one multicast, however many machines the job uses.',
+      figures: ['job-states'],
+      show: { messages: CONTROL },
+      ties: [{ sentence: 'RESUME', at: { ...SUSPENDED, where: { operation: 'resume' } } }],
+      keywords: { RESUME: 'RESUME', suspended: 'suspended' },
+      suggestions: [
+        CRASH_W2,
+        CRASH_O,
+        { label: 'Run the job on six machines', set: { workers: 6 } },
+      ],
     }),
     step.withoutButtons('destroy', 'O does not wait for every ACK', {
       aliases: ['found', 'too-early'],
@@ -104,7 +133,7 @@ export const lesson: Lesson = {
       historyFrom: DESTROY,
       from: DESTROYING,
       at: END,
-      text: 'To end a running job, O multicasts DESTROY. Each **kernel** terminates its own members of the group, and sends an ACK. No kernel knows the size of the group, so the **first** ACK completes the call. O declares the job ended, and ignores the late ACKs.',
+      text: 'To end the job, O multicasts DESTROY. Each kernel terminates its own members of the group, and sends an ACK. No kernel knows the size of the group, so for DESTROY the **first** ACK completes the call. O declares the job ended, and ignores the late ACKs.',
       note: 'The kernels carry out the operation because the processes themselves may not cooperate. A worker that is busy computing, or is stuck in a loop, would never read a message that asked it to stop.',
       show: ENDING,
       invariants: ['job-gone'],
@@ -114,20 +143,20 @@ export const lesson: Lesson = {
       ],
       keywords: { DESTROY: 'DESTROY', ACK: 'ACK' },
     }),
-    step.withoutButtons('two-losses', 'What if a multicast is lost?', {
-      from: BEST_FOUND,
-      at: { ms: 288 },
-      text: 'In a new run, W3 misses this BOUND, which only slows the search. O waits until the search is over, and then sends DESTROY. That frame is lost at W1.',
-      note: 'The search still finds the shortest tour, but takes {metric:searchMs@two-losses} instead of {metric:searchMs@sharing}. An orphan is a process that keeps running, or keeps its memory, although nobody wants its result any more.\n\nOne ACK is enough when any member will do, as in a search for a server. DESTROY makes a claim about every member, and the ACK of one kernel says nothing about another. Repeating the multicast would make orphans less likely, but O still could not know that none was left.',
-      show: { lanes: LANES, messages: ['BOUND 66'] },
-      keywords: { BOUND: 'BOUND*', misses: 'lost' },
+    step.withoutButtons('two-losses', 'What if DESTROY is lost?', {
+      from: DESTROY,
+      at: DESTROY_ARRIVED,
+      text: 'In a new run, O multicasts DESTROY again. The frame reaches W2 and W3, but is lost at W1.',
+      note: 'An orphan is a process that keeps running, or keeps its memory, although nobody wants its result any more.\n\nOne ACK is enough when any member will do, as in a search for a server. DESTROY makes a claim about every member, and the ACK of one kernel says nothing about another. Repeating the multicast would make orphans less likely, but O still could not know that none was left.',
+      show: ENDING,
+      keywords: { DESTROY: 'DESTROY', lost: 'lost' },
       ask: 'missed',
     }),
     step('loss', 'O cannot tell whether orphans are left', {
       run: 'first-ack',
       from: DESTROY,
       at: ANSWERED,
-      text: 'In the first run, W1’s processes live on. In the second, they are gone. O hears from W2 and W3 in both, so it cannot tell the runs apart.\n\nThe group’s identifier does not even tell O that a third ACK is missing.',
+      text: 'Run 1 is the one that we have just seen, in which W1’s processes live on. In run 2, they are gone. O hears from W2 and W3 in both, so it cannot tell the runs apart.\n\nThe group’s identifier does not even tell O that a third ACK is missing.',
       show: { ...ENDING, cards: false },
       invariants: [],
       compare: { run: 'ack-lost', from: DESTROY, at: ANSWERED, place: 'below' },
@@ -153,41 +182,11 @@ export const lesson: Lesson = {
       keywords: { lost: 'lost', timeout: 'timeout', ACKs: 'ACK' },
       suggestions: [{ label: 'Wait for one ACK only', set: { destroy: '1-reliable' } }],
     }),
-    step('suspend', 'One multicast suspends the job', {
-      aliases: ['suspended'],
-      run: 'small',
-      from: { kind: 'controlAsked', entity: 'O.operator/suspend*' },
-      at: { ms: 110 },
-      text: 'In a new run, O only pauses the job, with one multicast of SUSPEND. Each kernel stops its own members of the group. It then sends one ACK for all of them. The four processes on O’s list are on three hosts, so O waits for three ACKs.',
-      note: 'There are three ACKs for four processes because W1 runs both the master and a worker, and its kernel answers for both.',
-      show: { messages: ['SUSPEND', 'ACK'] },
-      ties: [
-        { sentence: 'Each', at: SUSPENDED },
-        { sentence: 'It then', at: { kind: 'gotReply', nth: 2 }, highlight: ['O: Answers'] },
-      ],
-      keywords: { SUSPEND: 'SUSPEND', ACK: 'ACK' },
-    }),
-    step('resume', 'The job behaves like one process', {
-      run: 'small',
-      historyFrom: { ms: 0 },
-      from: { ms: 110 },
-      at: { ms: 240 },
-      text: 'None of the job’s processes runs while it is suspended. RESUME lets each continue from where it stopped. If nothing is lost, either operation is one multicast, however many machines the job uses.',
-      figures: ['job-states'],
-      show: { messages: CONTROL },
-      ties: [{ sentence: 'RESUME', at: { ...SUSPENDED, where: { operation: 'resume' } } }],
-      keywords: { RESUME: 'RESUME', suspended: 'suspended' },
-      suggestions: [
-        CRASH_W2,
-        CRASH_O,
-        { label: 'Run the job on six machines', set: { workers: 6 } },
-      ],
-    }),
   ],
   predictions: [
     {
       id: 'missed',
-      run: 'two-losses',
+      run: 'first-ack',
       question: 'What becomes of W1’s two processes?',
       metric: 'jobState',
       choices: [
@@ -206,13 +205,11 @@ export const lesson: Lesson = {
         answer('They live on, and O does not notice', '=', 'orphaned'),
       ],
       because:
-        'W2’s ACK completes DESTROY, so O believes that the job has ended. The two processes on W1 live on as **orphans**.',
+        'W3’s ACK completes DESTROY, so O believes that the job has ended. The two processes on W1 live on as **orphans**.',
       reveal: {
-        historyFrom: BEST_FOUND,
-        from: SEARCHED,
-        to: { ms: 422 },
-        show: { lanes: LANES, messages: ['BOUND 66', ...ENDING.messages] },
-        waits: [{ lane: 'O', from: RESULT_ASKED, to: DESTROY }],
+        historyFrom: DESTROY,
+        from: DESTROY_ARRIVED,
+        to: ANSWERED,
         ties: [{ sentence: 'The two', at: ENDED, highlight: ['* orphan'] }],
         keywords: { ACK: 'ACK', orphans: 'orphaned' },
       },
