@@ -7,14 +7,14 @@ test('a tied sentence keeps its space and waits for its event, unless motion is 
   app,
   page,
 }) => {
-  await openStep(app, 'lost-reply', 'The reply is lost')
-  const sentence = app.story.locator('.told', { hasText: 'It never reaches A' })
+  await openStep(app, 'lost-reply', 'A cannot tell which message was lost')
+  const sentence = app.story.locator('.told', { hasText: 'A hears nothing' })
   await expect(sentence).toHaveAttribute('data-tie', 'current')
   const ink = await page
-    .locator('svg text', { hasText: /^lost$/ })
+    .locator('svg text', { hasText: /^timeout$/ })
     .first()
     .evaluate((label) => getComputedStyle(label).fill)
-  await expect(sentence.getByText('never reaches', { exact: true })).toHaveCSS('color', ink)
+  await expect(sentence.getByText('timeout', { exact: true })).toHaveCSS('color', ink)
   expect(await app.findings()).toEqual([])
   const place = await sentence.boundingBox()
 
@@ -24,7 +24,7 @@ test('a tied sentence keeps its space and waits for its event, unless motion is 
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   await expect(sentence).toHaveCSS('opacity', '0')
   expect(await sentence.boundingBox()).toEqual(place)
-  expect(await app.story.ariaSnapshot()).toContain('It never reaches A')
+  expect(await app.story.ariaSnapshot()).toContain('A hears nothing')
   await page.keyboard.press('PageDown')
   await expect(sentence).toHaveCSS('opacity', '1')
 })

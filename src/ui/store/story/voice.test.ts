@@ -41,7 +41,7 @@ test('each tie lights up what it names in its turn, and nothing moves for that',
   const lit = framesOfNext(await after(1)).map((frame) =>
     pictureRuns(frame)[0].step.highlight.join(),
   )
-  expect([...new Set(lit)]).toEqual(['', 'REPLY*', 'lost'])
+  expect([...new Set(lit)]).toEqual(['', 'REPLY*', 'lost', 'timeout'])
   expect(await playbackProblems(lesson)).toEqual([])
 })
 
@@ -94,7 +94,7 @@ test('Play plays the first step too', async () => {
 
 test('a keyword has the tone of its thing, once that has appeared', async () => {
   const [{ model, cursor }] = pictureRuns((await after(2)).state())
-  const tones = keywordTones(model, ['ADD*', 'S: REPLY*', 'lost', 'timeout'], [], cursor)
+  const tones = keywordTones(model, ['ADD*', 'S: REPLY*', 'lost', 'execute again'], [], cursor)
   expect(tones).toEqual(['request', 'reply', 'loss', undefined])
 })
 
