@@ -223,3 +223,22 @@ test('a poll sets the fast clock back, and still leaves it ahead', async () => {
   expect(before).toBeGreaterThan(after)
   expect(text).toContain(`leaves C1 and C2 ahead by ${Math.round(after)}`)
 })
+
+test('five jobs are placed when the run server crashes, and all of them finish', () => {
+  const { trace } = runOf('processor-pool', 'crash')
+  const [crash] = recordsOf(trace, ['crash'])
+  const counts = (end?: number) =>
+    (['jobQueued', 'jobStarted', 'jobFinished'] as const).map(
+      (kind) => recordsOf(trace, [kind], 0, end).length,
+    )
+  const [queued, started, finished] = counts(crash.index)
+  expect([started - finished, queued - started]).toEqual([3, 2])
+  expect(counts()).toEqual([queued, queued, queued])
+})
+
+test('the question about a dangling name is asked before R1 has read v2', async () => {
+  const [{ run, now, text }] = await screensOf('immutable-versions', 'end')
+  const reads = recordsOf(run.trace, ['versionRead'], 0, now.prefix)
+  expect(reads.filter(({ host }) => host === 'R1')).toHaveLength(1)
+  expect(text).toContain('R1 has not yet read v2')
+})

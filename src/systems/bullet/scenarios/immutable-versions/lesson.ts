@@ -120,7 +120,7 @@ export const lesson: Lesson = {
       from: { kind: 'saveBegun', where: { save: 2 } },
       at: { ms: 5990 },
       show: { ...showing('COMMIT *', 'LINK *', 'name → *'), cards: false },
-      text: 'Now F1 has no replica. To reply sooner, it keeps new files only in RAM for up to a minute. Names go to disk at once.',
+      text: 'In a new run, R1 has not yet read v2, and F1 has no replica. To reply sooner, F1 keeps new files only in RAM for up to a minute. Names go to disk at once.',
       note: 'The result is a **dangling reference**: a name that leads to no file. In this run v1 was only in RAM too, so it is lost as well. The general rule is to make an object durable before anything durable points to it. A crash between the two writes then leaves only a file without a name, which wastes space but misleads nobody.',
       highlight: ['name → v2'],
       suggestions: [{ label: 'Reply only after the disk write', set: { replyAfterDisk: 'on' } }],

@@ -185,11 +185,11 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'P4 finishes first, and takes the waiting jobs in turn. A new job, like W1’s, waits only while all processors are busy.',
+        'P4 finishes first, and takes the waiting jobs in turn. A new job, like W1’s, waits only while all processors are busy. The share falls from {metric:idleWhileQueuedPercent@busy} to {metric:idleWhileQueuedPercent}.',
     },
     {
       id: 'server-down',
-      question: 'What happens to the jobs?',
+      question: 'Three jobs are running, and two are waiting. What happens to them?',
       run: 'crash',
       reveal: {
         from: { ms: 59_900 },
@@ -200,24 +200,25 @@ export const lesson: Lesson = {
         ],
         keywords: { rejected: 'rejected' },
       },
-      metric: 'jobsRefused',
+      // The run's last new job is still waiting for R's answer, so one job is always unfinished.
+      metric: 'jobsOpen',
       choices: [
         answer(
-          'Old and new jobs all run',
-          '=',
-          0,
-          'The processors are still up, but a workstation learns only from R which of them to use.',
+          'All five fail',
+          '>',
+          5,
+          'A job goes directly from its workstation to its processor, and does not need R while it runs.',
         ),
         answerBetween(
-          'Only the first few new jobs fail',
-          1,
+          'Only the running ones finish',
+          2,
           5,
-          'That would need another machine to take over R’s role, and this system has none.',
+          'That would be so with a shared queue at R, but here the jobs wait at their processors.',
         ),
-        answer('Old jobs finish; all new ones fail', '>', 5),
+        answer('All five finish', '<', 2),
       ],
       because:
-        'Only R allocates processors, so every new request times out (shown as “rejected”). The jobs already placed finish, and the pool falls idle. R is a **single point of failure**.',
+        'Only R allocates processors, so every new request times out (shown as “rejected”). The jobs already placed do not need R. They all finish, and the pool falls idle. R is a **single point of failure** for new jobs.',
     },
   ],
   invariants: ['job-on-one-processor', 'jobs-finish'],

@@ -7,7 +7,7 @@ export const settings: TestSettings = {
       parameters: { freeProcessor: 'asks-again', pollSeconds: 30 },
       answer: /^About/,
     },
-    { prediction: 'server-down', parameters: { users: 1, jobsPerMinute: 1 }, answer: /^Only/ },
+    { prediction: 'server-down', parameters: { processors: 'one-queue' }, answer: /^Only/ },
   ],
   byHand: [
     {

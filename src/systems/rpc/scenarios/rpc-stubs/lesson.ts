@@ -121,7 +121,8 @@ export const lesson: Lesson = {
     },
     {
       id: 'reboot',
-      question: 'A’s next CALL carries the old id. What should S do?',
+      question:
+        'No call may ever execute twice. A’s next CALL carries the old id. What should S do?',
       run: 'reboot',
       metric: 'remoteResultState',
       choices: [
