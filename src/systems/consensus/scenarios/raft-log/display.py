@@ -146,12 +146,20 @@ def terms():
 
 @lesson_figure
 def ballots():
-    """The latest vote on each log"""
+    """The latest vote on each log, and the committed entries that a refused candidate lacks"""
     shown, rows = indexes(), []
     votes = {m["receiver"]: m for m in messages(last=16, without=["append", "appended"])
              if m["name"] == "vote"}
-    for s in states(Server, crashed=True):
+    everyone, committed = states(Server, crashed=True), committed_log()
+    refused = [s for s in everyone if s.id in votes and not votes[s.id]["fields"]["granted"]]
+    lacking = [i for i in shown if i < len(committed)
+               and any(s.log[i:i + 1] != [committed[i]] for s in refused)]
+    for s in everyone:
         rows.append(log_row(s, shown))
+        if lacking and all(s.log[i:i + 1] == [committed[i]] for i in lacking):
+            rows[-1]["captions"] = [
+                {"from": lacking[0] - shown[0], "to": lacking[-1] - shown[0], "label": "committed"}
+            ]
         last = max(0, len(s.log) - 1 - shown[0])
         if s.id in votes:
             voter, granted = votes[s.id]["sender"], votes[s.id]["fields"]["granted"]

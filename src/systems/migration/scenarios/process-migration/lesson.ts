@@ -117,7 +117,8 @@ export const lesson: Lesson = {
         ...ADDS,
         messages: ['freeze', 'PAGES', 'KERNEL STATE', 'TAKE OVER', 'resume', 'delete copy'],
       },
-      text: 'Old sends the last PAGES, and the kernel’s state of the processes. Moving that state takes most of the freeze. On TAKE OVER, New resumes the program, with the **same process identifiers**. Old deletes its copy when New confirms that it is RUNNING.',
+      waits: [{ lane: 'New', from: copied(-2), to: copied(-1) }],
+      text: 'Old sends the last PAGES, and the kernel’s state of the processes. Waiting for that state takes most of the freeze of {metric:freezeMs}. On TAKE OVER, New resumes the program, with the **same process identifiers**. Old deletes its copy when New confirms that it is RUNNING.',
       note: 'The order of these steps keeps two copies from running at once: Old freezes its copy before New may start. The kernel’s state includes the replies that it has stored to recognise duplicate requests. Without them, a request that C resends across the move could be counted twice.',
       highlight: ['TAKE OVER'],
       ties: [

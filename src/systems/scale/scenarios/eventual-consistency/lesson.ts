@@ -25,7 +25,7 @@ export const lesson: Lesson = {
       ...PLAIN_SETS,
       interventions: [call(15, 'B', 'remove milk')],
     }),
-    run('never-added', 'Run 2: A’s first CART is lost', {
+    run('never-added', 'Run 2: a CART is lost; A sees the same', {
       ...PLAIN_SETS,
       interventions: [fault(0, 'lose', 'A/push.1')],
     }),
@@ -91,16 +91,6 @@ export const lesson: Lesson = {
       suggestions: [],
       ask: 'removal',
     }),
-    step.withoutButtons('absent', 'Removed, or never received?', {
-      run: 'removed',
-      ...UNTIL_EMPTY_CART,
-      show: { cards: false, machines: ['A', 'B'], axis: 'time' },
-      compare: { run: 'never-added', ...UNTIL_EMPTY_CART, place: 'below' },
-      text: 'Suppose that carts have only items, and no version vectors. In run 1, B gets A’s CART and removes the milk. In run 2, that CART is lost.\n\nA receives the same empty CART in both runs. It keeps the milk and sends it back, which is wrong in run 1. Dropping the milk would be wrong in run 2.',
-      note: 'A union is wrong in run 1, an intersection is wrong in run 2, and any other rule fails in one of them too. B has to send more than its items.\n\nA version vector would tell these two runs apart. But between siblings, as in the previous step, it does not say which items were added or removed.',
-      keywords: { CART: 'CART' },
-      invariants: [],
-    }),
     step('crdt', 'A CRDT remembers the removal', {
       run: 'crdt',
       from: WRITTEN,
@@ -112,6 +102,16 @@ export const lesson: Lesson = {
       keywords: { Merging: 'tea, eggs' },
       suggestions: [{ label: 'Delete without a tombstone', set: { tombstones: 'off' } }],
       invariants: ['removals_stay'],
+    }),
+    step.withoutButtons('absent', 'Removed, or never received?', {
+      run: 'removed',
+      ...UNTIL_EMPTY_CART,
+      show: { cards: false, machines: ['A', 'B'], axis: 'time' },
+      compare: { run: 'never-added', ...UNTIL_EMPTY_CART, place: 'below' },
+      text: 'Why is the tombstone needed? Suppose that B just deletes the item. In run 1, B gets A’s CART and removes the milk. In run 2, that CART is lost.\n\nA receives the same empty CART in both runs. It keeps the milk and sends it back, which is wrong in run 1. Dropping the milk would be wrong in run 2.',
+      note: 'A union is wrong in run 1, an intersection is wrong in run 2, and any other rule fails in one of them too. B has to send more than its items.\n\nA version vector would tell these two runs apart. But between siblings, it does not say which items were added or removed.',
+      keywords: { CART: 'CART' },
+      invariants: [],
     }),
     step.withoutButtons('added-again', 'An addition wins over a concurrent removal', {
       run: 'added-again',
@@ -155,8 +155,8 @@ export const lesson: Lesson = {
       from: { ms: 69 },
       at: { ms: 76 },
       ...STAGE,
-      highlight: ['B: CART'],
-      text: 'A still lacks the eggs until its next exchange with B. B answers with the merged CART, so all three carts converge.',
+      highlight: ['CART'],
+      text: 'A still lacks the eggs when it next sends its CART to B. B answers with the merged one, so all three carts converge.',
       ties: [{ sentence: 'B answers', at: handled('A', 'reply') }],
       keywords: { CART: 'CART', converge: 'tea, eggs' },
       suggestions: [{ label: 'Send each write only once', set: { gossip: 'once' } }],
