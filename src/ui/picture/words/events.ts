@@ -41,9 +41,19 @@ function sending(item: Item, label = item.label || 'a message'): Line {
   return { at: item.at, text: describeItem({ ...item, arrivals, label }, item.at + 1) }
 }
 
+/** A message that the network has duplicated has two arrows to one receiver. */
+const isCopy = ({ arrivals }: Item, { to, process, sent, at }: Arrival): boolean =>
+  arrivals.some(
+    (each) => each.to === to && each.process === process && each.sent === sent && each.at < at,
+  )
+
 function arrivalLines(item: Item, prefix: number, why: (each: Arrival) => string): Line[] {
   const ofArrival = (each: Arrival): Line[] => [
-    { at: Math.max(each.at, item.at), text: why(each), receipt: { item, arrivals: [each] } },
+    {
+      at: Math.max(each.at, item.at),
+      text: why(each) || (isCopy(item, each) ? 'a second copy' : ''),
+      receipt: { item, arrivals: [each] },
+    },
     ...(each.taken && each.taken < prefix
       ? [{ at: each.taken, text: `${each.to.name} takes ${subjectOf(item)}.` }]
       : []),
@@ -60,13 +70,18 @@ const messageLines = (item: Item, prefix: number): Line[] => [
 function openLines(item: Item, prefix: number): string[] {
   const namesOf = (nodes: readonly Arrival['to'][]): string =>
     joinWithAnd([...new Set(nodes.map(({ name }) => name))])
-  const flying = item.arrivals.filter(({ at }) => at >= prefix).map(({ to }) => to)
-  const receivers = namesOf([...flying, ...(item.underWayTo ?? [])])
+  const receiversOf = (areCopies: boolean): Arrival['to'][] =>
+    item.arrivals
+      .filter((each) => each.at >= prefix && isCopy(item, each) === areCopies)
+      .map(({ to }) => to)
+  const receivers = namesOf([...receiversOf(false), ...(item.underWayTo ?? [])])
+  const repeated = namesOf(receiversOf(true))
   const waiting = namesOf(
     item.arrivals.filter(({ at, taken = 0 }) => at < prefix && taken >= prefix).map(({ to }) => to),
   )
   return [
     receivers && `${subjectOf(item)} is on its way to ${receivers}.`,
+    repeated && `A second copy of ${subjectOf(item)} is on its way to ${repeated}.`,
     waiting && `${subjectOf(item)} waits at ${waiting}.`,
   ].filter(Boolean)
 }
