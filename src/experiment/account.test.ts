@@ -10,6 +10,7 @@ import { readExperiment } from '../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../testing/experiments/experiments.ts'
 import { stage } from '../testing/experiments/staged.ts'
 import { explain } from './explain.ts'
+import { NO_CHANGE } from './headline.ts'
 
 const tell = (id, change, parameters = {}) =>
   readExperiment(libraryDocument(id), change, { parameters })
@@ -17,8 +18,8 @@ const tell = (id, change, parameters = {}) =>
 test('a fault after all work changes nothing', async () => {
   expect(await tell('message-exchange', ['50ms:crash:S'])).toMatchObject({
     verdict: 'no effect',
-    title: 'A’s call 3 completes',
-    text: 'This comes before your change.',
+    title: NO_CHANGE,
+    text: 'A’s call 3 completes. This comes before your change.',
     rows: [],
   })
 })
@@ -209,6 +210,16 @@ async function linked(link) {
   return { ...examined.explanation, result: examined.explanation.steps.at(-1) }
 }
 
+test('a harm that happens anyway is not the headline', async () => {
+  const { result } = await linked(
+    '#s=1p.gateway-firewall@1~outward=off!do=301.299956ms:isolate:X!t=441683501!step=denied!experiment=3!print=b3db.577e.fkfl34',
+  )
+  expect(result).toMatchObject({
+    title: 'No operation’s result changes',
+    text: 'The broadcast storm spreads beyond its own site. This also happens without your change.',
+  })
+})
+
 test('a decision that both runs make does not stand over a delay', async () => {
   const { comparison, result } = await linked(
     '#s=1p.remote-disk-beats-local@4~readAhead=off!do=748.84966ms:lose:D.remote/send2/REPLY.1!t=831433598!step=first-page!experiment=3.ti013i',
@@ -242,14 +253,14 @@ test('an interrupted operation is followed by its second attempt', async () => {
 })
 
 test('an operation that ends just before a fault gives way to later work', async () => {
-  const { title } = await readExperiment(
+  const { causes } = await readExperiment(
     plainly('andrew-or-nfs'),
     ['12.04175602s:crash:S', '13s:reboot:S'],
     {
       parameters: { design: 'nfs' },
     },
   )
-  expect(title).toBe('E writes v1')
+  expect(causes).toMatch(/^E writes v1\. This also happens without your change\.$/m)
 })
 
 test('a value that moves a throughput gives both figures, and no list', async () => {
@@ -316,7 +327,7 @@ test('a liveness goal that is not met is not called a violation', async () => {
 
 test('a restart that repairs the lesson’s own crash is not called a fault', async () => {
   const { text } = await tell('nobody-holds-the-list', ['1.5s:reboot:B'])
-  expect(text).toBe('This comes before your change.')
+  expect(text).toMatch(/\. This comes before your change\.$/)
 })
 
 test('a loss of the lesson is marked if the user’s change makes it strike another message', async () => {

@@ -10,8 +10,14 @@ import type { Context } from './context.ts'
 import { byEntryAndWords, byMachineAndRule, decisionsIn, isStatedIn } from './decisions.ts'
 import type { ComparisonRow, Verdict } from './explanation.ts'
 import { failureOf, newFailures } from './failures.ts'
-import { inheritedIn, repeatsViolation } from './harms.ts'
-import { aboutValues, metricHeadline, steadyHeadline, violationWords } from './headline.ts'
+import { inheritedIn } from './harms.ts'
+import {
+  aboutValues,
+  metricHeadline,
+  NO_CHANGE,
+  steadyHeadline,
+  violationWords,
+} from './headline.ts'
 import { type LineKey, listOf, stoppedBy } from './list.ts'
 import { missingWork } from './missing-work.ts'
 import {
@@ -28,7 +34,13 @@ import {
 } from './operations.ts'
 import type { Account } from './result.ts'
 import { asTitle, paragraphs, type Words } from './sentences.ts'
-import { failedByHand, subjectByHand, subjectOfFaults, subjectOfValues } from './subject.ts'
+import {
+  failedByHand,
+  struckBy,
+  subjectByHand,
+  subjectOfFaults,
+  subjectOfValues,
+} from './subject.ts'
 import { delayRow, metricChanges, quantityRows, resultRows } from './table.ts'
 
 function verdictOf({ pairs, decisions }: Context): Verdict {
@@ -107,21 +119,41 @@ function wordsWithoutSubject(context: Context): Words {
   return { title, text: '' }
 }
 
-/** What the subject's own sentence cannot say, because it knows only one run. */
-function comparedWithBaseline(context: Context, subject: Pair): string {
+/** Whether a pair ends alike in both runs, also if their ends leave it open. */
+const endsAlike = ({ change, before, after }: Pair): boolean =>
+  change === 'none' || (change === 'cut short' && before?.state === after?.state)
+
+/** The headline over a fate or a violation that the baseline has too. It says what has changed, or that nothing has. */
+const changeHeadline = (context: Context): string =>
+  context.entries[0] && context.pairs.every(endsAlike)
+    ? NO_CHANGE
+    : wordsWithoutSubject(context).title
+
+/** A fate that the baseline shares is news only if it is a success, and the fault has struck or delayed the operation. */
+function happensAnyway(context: Context, subject: Pair): boolean {
+  const { before, after, change } = subject
+  if (change !== 'none' || !before || !after) return false
+  const isStruck = context.entries.some((fault) => struckBy(context, fault).includes(subject))
+  const isTouched = isStruck || isSlower(subject) || fateSentence(before) !== fateSentence(after)
+  return !isGood(after) || !isTouched
+}
+
+/** The subject's own sentence knows only one run, and these words add what the baseline shows. */
+function wordsOfSubject(context: Context, subject: Pair): Words {
   const [entry] = context.entries
   const { before, change } = subject
   const after = eitherOf(subject)
-  if (!entry) return 'From this instant on, the fault has nothing to act on.'
-  if (change === 'none') {
-    if (after.end < entry.record) return 'This comes before your change.'
-    const isTold = after.isWrong && repeatsViolation(context)
-    const anyway = isGood(after) || isTold ? '' : 'This also happens without your change.'
-    return [anyway, missingWork(context)].join(' ').trim()
+  const title = fateSentence(after)
+  if (happensAnyway(context, subject)) {
+    const isEarlier = entry && after.end < entry.record
+    const when = isEarlier ? 'comes before your change' : 'also happens without your change'
+    return { title: changeHeadline(context), text: `${literal(`${title}.`)} This ${when}.` }
   }
+  if (!entry) return { title, text: 'From this instant on, the fault has nothing to act on.' }
+  if (change === 'none') return { title, text: missingWork(context) }
   const hidesResult =
-    before && change === 'result' && isGood(after) && fateSentence(before) === fateSentence(after)
-  return hidesResult ? literal(`Its result is “${after.result}”.`) : ''
+    before && change === 'result' && isGood(after) && fateSentence(before) === title
+  return { title, text: hidesResult ? literal(`Its result is “${after.result}”.`) : '' }
 }
 
 /** Whether a fault strikes, or stops a message, while an operation is open. Otherwise its delay may be mere chance. */
@@ -139,7 +171,9 @@ function withSecondAttempt({ pairs }: Context, account: Account): Account {
       after?.host === first.host && after.label === first.label && after.start > first.end,
   )?.after
   if (!again || again.state === 'waiting') return account
-  const text = literal(`After the restart: ${fateSentence(again)}.`)
+  const second = literal(`After the restart: ${fateSentence(again)}.`)
+  const text =
+    account.words.title === fateSentence(first) ? second : `${account.words.text} ${second}`
   return { ...account, words: { ...account.words, text }, settled: again.end }
 }
 
@@ -155,7 +189,7 @@ function violatingDecision({ run: { model }, decisions }: Context, violation: Re
   return decision && !decisions.includes(decision) ? decisionSentence(model, decision) : ''
 }
 
-/** If a fault changes no fate and a violation still follows it, a good fate in the headline would make the run seem correct. */
+/** If a fault changes no fate and a violation still follows it, a good fate in the headline would make the run seem correct. The harms name the violation. */
 function withInheritedViolation(context: Context, account: Account): Account {
   const { operation, verdict } = account
   const [entry] = context.entries
@@ -163,8 +197,8 @@ function withInheritedViolation(context: Context, account: Account): Account {
   if (verdict === 'violation' || verdict === 'changed') return account
   const failure = inheritedIn(context).find(({ record }) => (record ?? 0) > entry.record)
   if (!failure) return account
-  const { title } = violationWords(context, failure)
-  const fate = `${literal(`${account.words.title}.`)} ${account.words.text}`.trim()
+  const title = changeHeadline(context)
+  const fate = literal(`${fateSentence(operation)}.`)
   const cause = violatingDecision(context, failure.record ?? 0)
   const isAfter = operation.end <= (failure.record ?? 0)
   return {
@@ -183,9 +217,7 @@ export function faultAccount(context: Context): Account {
     subject?.change === 'none' && isSlower(subject) && meetsFault(context, eitherOf(subject))
   const told = withViolation(context, {
     ...account,
-    words: subject
-      ? { ...account.words, text: comparedWithBaseline(context, subject) }
-      : wordsWithoutSubject(context),
+    words: subject ? wordsOfSubject(context, subject) : wordsWithoutSubject(context),
     comparison: isLater && !eitherOf(subject).endsAfterAnswer ? [delayRow(subject)] : [],
   })
   return withSecondAttempt(context, withInheritedViolation(context, told))

@@ -4,7 +4,7 @@
  * - The **change** is what the user has added: faults, calls or new values. Each fault or call is an **entry**.
  * - The **baseline** is the run without the change. What the baseline lacks is **new**.
  * - An operation's **fate** is its state and its result.
- * - The **subject** is the operation that the headline is about, and the **witness** is the record that makes the headline true.
+ * - The **subject** is the operation that the result is about, and the **witness** is the record that makes the headline true.
  * - A **point** is a sentence of the list, with its event: a fault, the first message that it stops, or a new decision.
  * - An **account** is a verdict, a headline and a list of points.
  * - An **outcome** is a result that a lesson's author has written for one experiment.
@@ -173,6 +173,8 @@ export interface Explanation {
   readonly verdict: Verdict | null
   /** An index into the run's operations. */
   readonly subject: number | null
+  /** The records on which the subject's fate rests. */
+  readonly grounds?: readonly RecordIndex[] | undefined
   /** Names a new failure of an invariant. */
   readonly label?: 'Violation' | 'Goal not met' | undefined
   readonly steps: readonly ExplanationStep[]

@@ -28,11 +28,12 @@ test('a violation that the change makes worse has the headline’s count, and th
   ])
 })
 
-test('a fault that changes no fate has the violation that follows it as its headline', async () => {
-  const { title, verdict, steps } = await explained('paxos', 'minority', '4.5ms:crash:A1')
+test('a fault that changes no fate says so, and names the violation that follows it', async () => {
+  const { title, verdict, steps, harms } = await explained('paxos', 'minority', '4.5ms:crash:A1')
   expect(steps.at(-1).text).toBe(
     'P1 learns that X is chosen. A3 **accepts Y**, because it has made no promise for a higher ballot.',
   )
-  expect(title).toBe('Both X and Y are chosen')
+  expect(title).toBe('No operation’s result changes')
+  expect(harms).toMatchObject([{ kind: 'violation', sentence: 'Both X and Y are chosen.' }])
   expect(verdict).not.toBe('violation')
 })

@@ -80,10 +80,6 @@ function inheritedViolations(context: Context, prefix: number, subject?: TimedOp
   }))
 }
 
-/** Whether a violation is named with the words “also without your change”. */
-export const repeatsViolation = (context: Context): boolean =>
-  inheritedViolations(context, NONE).some(({ when }) => when !== 'earlier')
-
 /** An intended refusal is no harm, the table has the user's own calls, and a violation tells of the wrong results. */
 function harmedOperations(context: Context, subject: TimedOperation | undefined): TimedOperation[] {
   const told = [subject, ...[...context.asked.values()].map(eitherOf)].map((each) => each?.index)
@@ -98,8 +94,9 @@ function harmedOperations(context: Context, subject: TimedOperation | undefined)
 export function harmsOf(context: Context, account: Account, prefix: number): Harm[] {
   const harmed = account.isMeasured ? [] : harmedOperations(context, account.operation)
   const isPast = ({ end }: TimedOperation): boolean => end < (account.operation?.start ?? 0)
+  const { title, text } = account.words
   const fates = [...groupBy(harmed, fateSentence)]
-    .filter(([sentence]) => sentence !== account.words.title)
+    .filter(([sentence]) => sentence !== title && !text.startsWith(literal(`${sentence}.`)))
     .map(
       ([sentence, alike]): Harm => ({
         kind: 'operation',

@@ -1,4 +1,4 @@
-/** The words for new values, for a violation and for a written outcome. */
+/** The words for new values, for a fault that changes nothing, for a violation and for a written outcome. */
 
 import type { InvariantStatus } from '../analysis/invariants.ts'
 import { inPictureWords } from '../analysis/lesson/picture-words.ts'
@@ -18,6 +18,8 @@ export const aboutValues = (context: Context): string =>
     .flatMap(({ label, says }) => (says ? `**${label}.** ${says}` : []))
     .slice(0, 2)
     .join(' ')
+
+export const NO_CHANGE = 'No operation’s result changes'
 
 export const metricHeadline = ({ label, before, after }: ComparisonRow): string =>
   `${label}: ${before} → ${after}`

@@ -1,12 +1,13 @@
 /** Finds where the picture of a result comes to rest: on a violation, or after the machines have caught up. */
 import { writeEndOf } from '../analysis/lesson/lane-events.ts'
+import { originOf } from '../analysis/lesson/slice.ts'
 import { findRecord } from '../analysis/matching.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Operation } from '../trace/work.ts'
 import type { Context } from './context.ts'
 import { newFailures } from './failures.ts'
 import { inheritedIn } from './harms.ts'
-import { differs, takesOtherTime } from './operations.ts'
+import { differs, isGood, takesOtherTime } from './operations.ts'
 import type { Account } from './result.ts'
 
 export const latestOf = (records: readonly RecordIndex[]): RecordIndex =>
@@ -69,7 +70,13 @@ export function restOf(context: Context, account: Account, witness: RecordIndex)
   const isMissed =
     account.operation?.state === 'failed' && trace.time(failure?.record ?? 0) <= trace.time(witness)
   const limit = baseline && isUnmet && !isMissed ? NONE : next
-  const following = points.filter(({ at, isGiven }) => !isGiven && at < limit)
+  // Work that succeeds only after that limit is not played in part, which would leave the headline behind.
+  const unfinished = pairs.flatMap(({ after }) =>
+    after && isGood(after) && after.end >= limit ? after.start : [],
+  )
+  const following = points.filter(
+    ({ at, isGiven }) => !isGiven && at < limit && !unfinished.includes(originOf(run.model, at)),
+  )
   const listed = latestOf([witness, settled, ...following.map(({ end }) => end)])
   if (!baseline) return listed
   const heldUp = pairs

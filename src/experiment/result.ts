@@ -15,6 +15,7 @@ import {
   type Verdict,
 } from './explanation.ts'
 import { failureOf, isErrorFirst, newFailures } from './failures.ts'
+import { groundsOf } from './grounds.ts'
 import { harmsOf } from './harms.ts'
 import { outcomeWords } from './headline.ts'
 import { movedFault, nextMovesOf } from './next-moves.ts'
@@ -41,7 +42,7 @@ export interface Account {
   readonly awaitsUser?: boolean
   /** The headline is a violation that comes before the user's last entry. */
   readonly isPast?: boolean
-  /** The headline is a violation that the baseline has too. */
+  /** The picture rests on a violation that the baseline has too. */
   readonly isInherited?: boolean
   /** The rule that sets the subject's duration, if the screen does not show it. */
   readonly timing?: string | undefined
@@ -146,6 +147,7 @@ function explainAccount(context: Context, plain: Account, authored?: Authored): 
     comparison: account.comparison,
     harms: harmsOf(context, account, trace.prefix(picture.to)),
     subject: operation?.index ?? null,
+    grounds: authored ? [] : groundsOf(model, operation),
     unsettledNs: isOpen && !authored ? summary.simulatedNs : undefined,
     failed: newFailures(context).map(({ id }) => id),
     next:

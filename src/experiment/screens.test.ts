@@ -63,15 +63,15 @@ test('the other operations that wait are named, and waiting is no violation', as
   expect(harms).toMatchObject([{ kind: 'operation', sentence: 'C2’s read is not answered.' }])
 })
 
-test('a harm that the fault does not cause says so once', async () => {
+test('a harm that the fault does not cause says so', async () => {
   const before = { parameters: { merge: 'lww', removal: 'off' } }
   const { title, text, harms } = await changed(
     'eventual-consistency',
     before,
     '25ms:isolate:B 52ms:heal:cable',
   )
-  expect(title).toMatch(/the tea is lost/)
-  expect(text).toBe('')
+  expect(title).toBe('No operation’s result changes')
+  expect(text).toMatch(/the tea is lost\. This also happens without your change\.$/)
   expect(harms).toEqual([
     { kind: 'violation', sentence: 'C lacks tea, because a merge has discarded it.', count: 1 },
   ])

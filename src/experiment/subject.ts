@@ -17,7 +17,7 @@ import {
 } from './operations.ts'
 
 /** The operations whose message a fault stops, or which are open on the machine that it strikes. */
-function struckBy(context: Context, fault: Fault): Pair[] {
+export function struckBy(context: Context, fault: Fault): Pair[] {
   const { model } = context.run
   const messages = [fault, ...stoppedBy(context, fault)].flatMap(({ item }) =>
     item?.type === 'message' ? item.at : [],

@@ -168,13 +168,13 @@ test('no window that precedes the build reaches beyond its beginning', async () 
   expect(map.points.filter(({ fromNs, toNs }) => fromNs < begunNs && begunNs < toNs)).toEqual([])
 })
 
-test('a title that another machine’s event makes false is said to describe one instant', async () => {
+test('a title without a case names no other machine’s work, and is said to describe one instant', async () => {
   const map = await plainLockMap()
   const lines = linesOf([], await progressOf(map, 'P1'))
   const window = lines
     .flatMap(({ windows }) => windows)
     .find(({ fromNs, toNs }) => fromNs < 13e6 && 13e6 < toNs)
-  expect((await outcomeAt(map, 13e6, 'P1')).title).not.toBe(window.outcome.title)
+  expect((await outcomeAt(map, 13e6, 'P1')).title).toBe('No operation’s result changes')
   expect((await outcomeAt(map, window.point.fault.time, 'P1')).title).toBe(window.outcome.title)
   expect(isOfOneInstant(window)).toBe(true)
   expect(instantsNote(lines)).toContain('marks each instant that was tried')

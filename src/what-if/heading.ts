@@ -3,6 +3,7 @@
 import { fewOrCounted } from '../base/words.ts'
 import type { Ending } from '../experiment/ending.ts'
 import type { ExplainedRun } from '../experiment/explanation.ts'
+import { NO_CHANGE } from '../experiment/headline.ts'
 import { crashBefore } from '../experiment/missing-work.ts'
 import { differs, fateSentence, type Pair } from '../experiment/operations.ts'
 import type { FaultOutcome } from './results/windows.ts'
@@ -23,10 +24,12 @@ function crashBeforeWork({ model }: ExplainedRun, pairs: readonly Pair[]): strin
   return crashBefore(model, pairs, [only.before])
 }
 
-/** If a fault changes nothing, the headline quotes some operation, which would seem to be singled out on every machine's row. */
+/** If a fault changes nothing, the headline may quote the operation that it strikes, which would seem to be singled out on every machine's row. */
 function noEffect(pairs: readonly Pair[], { verdict, title }: Told): string | undefined {
   const isQuoted = pairs.some(({ after }) => after && fateSentence(after) === title)
-  return verdict === 'no effect' && isQuoted ? 'No operation is affected' : undefined
+  return verdict === 'no effect' && (isQuoted || title === NO_CHANGE)
+    ? 'No operation is affected'
+    : undefined
 }
 
 export const headingOf = (

@@ -98,6 +98,7 @@ const WAITING = { state: 'waiting', end: NONE, sentence: undefined }
 
 const FLAWS = {
   'headline-is-quoted': () => screen({ headline: `${truth.screen.headline}, 5 ms later` }),
+  'headline-is-news': () => screen({ headline: 'No operation’s result changes' }),
   'verdict-is-true': () => screen({ verdict: 'tolerated' }),
   'changed-fate-is-told': () => screen({ subject: null }),
   'harm-follows-fault': () => operation({ end: crash().at - 50 }),

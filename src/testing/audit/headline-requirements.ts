@@ -41,6 +41,15 @@ const isSubjects = ({ document, screen, hasNewValue }: Given): boolean =>
   !document.outcomes?.some(({ title }) => title === screen.headline) &&
   !(hasNewValue && / → |: still /.test(screen.headline))
 
+const quotes = (words: string, { sentence, label, result }: Timed): boolean =>
+  sentence ? words === sentence : words.includes(label) && words.includes(result)
+
+/** Whether the user has added only faults, and the subject ends as it does in the baseline. */
+const keepsItsFate = ({ entries, pairs, screen }: Given): boolean =>
+  entries.length > 0 &&
+  entries.every(({ action }) => action !== 'call') &&
+  pairs.some((each) => each.after?.index === screen.subject && hasSameFate(each))
+
 function showsDuration(cell: string, operation: Timed | undefined): boolean {
   const [amount = '', unit = ''] = cell.replaceAll(',', '').split(/\s/)
   const shown = Number(amount) * (NS_PER_UNIT[unit] ?? 0)
@@ -58,15 +67,29 @@ export const HEADLINE_REQUIREMENTS: readonly Requirement[] = [
   },
   {
     name: 'headline-is-quoted',
-    says: 'The headline about an operation is its system’s sentence, unchanged, or else has its label and result.',
+    says: 'The headline about an operation is its system’s sentence, unchanged, or else has its label and result. A fate that a fault leaves as it was may open the text instead.',
     check: (given) => {
-      const [subject, { headline }] = [subjectOf(given), given.screen]
+      const [subject, { headline, text }] = [subjectOf(given), given.screen]
       if (!subject || !isSubjects(given)) return []
-      const { sentence, label, result } = subject
-      const isQuoted = sentence
-        ? headline === sentence
-        : headline.includes(label) && headline.includes(result)
-      return isQuoted ? [] : [`“${headline}” is not the fate of ${subject.name}.`]
+      const isInText = keepsItsFate(given) && quotes(text.split(/\. This /)[0] ?? '', subject)
+      return isInText || quotes(headline, subject)
+        ? []
+        : [`“${headline}” is not the fate of ${subject.name}.`]
+    },
+  },
+  {
+    name: 'headline-is-news',
+    says: 'A fault’s headline is no harm that the baseline has too, and no fate from before the fault. It says that nothing changes only if that is so.',
+    check: (given) => {
+      const { screen, changed, newViolations, changeNs } = given
+      if (/^No operation.s result changes$/.test(screen.headline))
+        return changed[0] || newViolations[0] ? ['A result does change.'] : []
+      const subject = subjectOf(given)
+      if (!subject || newViolations[0] || !isSubjects(given) || !keepsItsFate(given)) return []
+      const isOld = subject.state !== 'waiting' && (!isGood(subject) || subject.endNs < changeNs)
+      return isOld && quotes(screen.headline, subject)
+        ? ['This also happens without the fault.']
+        : []
     },
   },
   {

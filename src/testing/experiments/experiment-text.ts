@@ -13,6 +13,8 @@ import { explainedRun } from './experiments.ts'
 
 interface Told {
   readonly title: string
+  /** The headline, or the sentence under it if that happens without the change too. */
+  readonly fate: string
   readonly text: string
   readonly verdict: Explanation['verdict']
   /** The sentences of the list, the reasons that only the command line prints, and the text under the headline. */
@@ -60,6 +62,9 @@ export async function readExperiment(
     .join('\n')
   return {
     title: result.title,
+    fate:
+      /^(.*)\. This (also happens without|comes before) your change/.exec(result.text)?.[1] ??
+      result.title,
     text: result.ground ?? result.timing ?? result.text,
     verdict: explanation.verdict,
     causes,
@@ -94,7 +99,7 @@ export const statedReason = (pattern: RegExp) => ({ stated: pattern })
 /** A decision that the screen must quote, in whatever words. */
 export const decides = (machine: string, rule: string) => ({ rule: `${machine}: ${rule}` })
 
-/** The headline of a change that leaves every result as it was. */
+/** The fate that is told of a change that leaves every result as it was. */
 export const stays = (headline: RegExp) => ({ stays: headline })
 
 /** A pattern for the fate is matched with the headline, and a text with an operation's line. */
@@ -121,7 +126,7 @@ export function testReasons(
       expect(result.operations).toContainEqual(expect.stringContaining(fate))
     else if ('stays' in fate) {
       expect(['no effect', 'tolerated']).toContain(result.verdict)
-      expect(result.title).toMatch(fate.stays)
+      expect(result.fate).toMatch(fate.stays)
     } else expect(result.title).toMatch(fate)
     for (const reason of reasons)
       if ('stated' in reason) expect(result.decisions()).toMatch(reason.stated)

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { explain } from '../../experiment/explain.ts'
+import { NO_CHANGE } from '../../experiment/headline.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { faultsIn } from '../../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../../testing/experiments/experiments.ts'
@@ -8,8 +9,8 @@ import { harmSentence } from './harms.tsx'
 const BOTH = 'Both X and Y are chosen'
 
 test.each([
-  ['2ms:crash:A1', BOTH, 'The **violation** also occurs without your change.'],
-  ['26ms:crash:A3', BOTH, 'The **violation** comes before your change.'],
+  ['2ms:crash:A1', NO_CHANGE, `**Violation**, also without your change: ${BOTH}.`],
+  ['26ms:crash:A3', NO_CHANGE, `**Violation** before your change: ${BOTH}.`],
   [
     '5ms:crash:P1',
     'X is chosen although P1 crashes',

@@ -13,7 +13,7 @@ testReasons('gateway-firewall', [
   [
     ['0ms:lose:A.client/getpid1/GETPID-via-G1.1'],
     { outward: 'off' },
-    stays(/A local broadcast was forwarded/),
+    stays(/^No operation’s result changes$/),
     /A’s call of service 1 succeeds/,
     statedReason(/G1 answers LOCATE itself/),
   ],

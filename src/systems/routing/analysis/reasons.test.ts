@@ -35,7 +35,12 @@ testReasons('store-and-forward', [
   [['2900ms:reboot:G2'], { service: 'circuit' }, /is lost/, /no circuit with that label/],
   [{ routes: 'loop' }, {}, /Message 1 is lost/, /has reached the hop limit/],
   [['2900ms:reboot:G1'], { service: 'circuit' }, /is lost/, /loses its circuit labels/],
-  [['2600ms:reboot:G1'], {}, /receives message 2/, /loses its routes.*G1 learns a route via G2/s],
+  [
+    ['2600ms:reboot:G1'],
+    {},
+    stays(/receives message 2/),
+    /loses its routes.*G1 learns a route via G2/s,
+  ],
   [
     ['0ms:lose:G2.router/update2/ROUTES.3'],
     {},

@@ -5,6 +5,7 @@ import { parseFault } from '../../../search/mutants.ts'
 import {
   readExperiment,
   statedReason,
+  stays,
   testReasons,
 } from '../../../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../../../testing/experiments/experiments.ts'
@@ -21,8 +22,8 @@ testReasons(
       /“cat note” succeeds/,
       /goes on with 2 of the 3/,
     ],
-    [['1.543466624s:reboot:RS'], {}, /succeed/, /loses only its table of loads/],
-    [['1s:crash:P8'], {}, /succeed/, /loses no work/],
+    [['1.543466624s:reboot:RS'], {}, stays(/succeed/), /loses only its table of loads/],
+    [['1s:crash:P8'], {}, stays(/succeed/), /loses no work/],
     [['1543466624ns:isolate:L1'], {}, /no printer/, /cannot print/],
   ],
   {},

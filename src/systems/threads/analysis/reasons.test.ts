@@ -1,4 +1,9 @@
-import { decides, statedReason, testReasons } from '../../../testing/experiments/experiment-text.ts'
+import {
+  decides,
+  statedReason,
+  stays,
+  testReasons,
+} from '../../../testing/experiments/experiment-text.ts'
 
 testReasons('four-notations', [
   [['129.47ms:reboot:M'], { processors: 2 }, /again/, /has saved nothing/],
@@ -12,7 +17,7 @@ testReasons('four-notations', [
   [
     ['9ms:reboot:M'],
     { waitingTest: 'if' },
-    /The sum comes out as 15 instead of 21/,
+    stays(/The sum comes out as 15 instead of 21/),
     /M begins the sum again/,
     statedReason(/does not test the buffer again/),
   ],

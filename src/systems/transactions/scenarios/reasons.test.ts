@@ -24,7 +24,7 @@ testReasons('commit-bill', [
   [
     ['840ms:reboot:P1'],
     {},
-    /commits/,
+    stays(/commits/),
     /stays in doubt, because its log has PREPARED.*P1 asks for the decision/s,
   ],
   [
@@ -150,7 +150,7 @@ testReasons('nested-transactions', [
   [
     ['171.684924ms:crash:A'],
     { ...SMOOTH, end: 'abort' },
-    /without a booking/,
+    stays(/without a booking/),
     /W gives up on ABORT/,
     statedReason(/traveller cancels/),
   ],

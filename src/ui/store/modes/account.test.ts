@@ -1,5 +1,6 @@
 // Explain opens the numbered account of a Sandbox, and a link says which of the two it shows.
 import { expect, test } from 'vitest'
+import { withoutMarks } from '../../../analysis/wording/marks.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { opensAccount } from '../../../share/account-links.ts'
 import { decodeLink } from '../../../share/link.ts'
@@ -10,6 +11,7 @@ import { experimentIndex, experimentStep, isAtResult } from '../changes/experime
 import { linkOf, readLink } from '../links/link.ts'
 import { revisit } from '../links/revisiting.ts'
 import { ALL_EVENTS, listHere, shownLines } from '../pictures/experiment-focus.ts'
+import { jump } from '../playback/lesson-playback.ts'
 import { setPaused } from '../playback/sandbox-clock.ts'
 import { closeAccount, openAccount } from './account.ts'
 import { behaviourOf } from './behaviours.ts'
@@ -113,9 +115,28 @@ test('a long account opens with the lost job and the user’s faults, and folds 
   expect(isAtResult(state())).toBe(true)
   expect(experimentStep(state()).title).toMatch(/job is lost/)
   const actions = shownLines(state()).map(({ intervention }) => intervention?.action)
-  expect(actions).toEqual(['crash', 'isolate', 'reboot', 'heal', undefined])
+  expect(actions).toEqual([undefined, undefined, 'crash', 'isolate', 'reboot', 'heal'])
+  expect(shownLines(state())[1].sentence).toMatch(/^P1 \*\*accepts a job from W1/)
   store.setState({ unfolded: [ALL_EVENTS] })
   expect(shownLines(state())).toEqual(listHere(state()))
+})
+
+test('a folded list keeps the reasons for its headline, and the picture rests there', async () => {
+  const { store, state, act } = await linked(
+    '#s=1p.price-of-consistency@3~fanOut=parallel!do=298.347151ms:crash:S2!t=611354452!step=they-meet!experiment=3!rows=stage-only!print=f133.614d.rkzv3u',
+  )
+  const { title, picture } = experimentStep(state())
+  await act(() => jump(store, picture.to))
+  expect([title, ...shownLines(state()).map(({ sentence }) => withoutMarks(sentence))]).toEqual([
+    'A reads v1',
+    'S2 crashes.',
+    'READ from A does not reach S2.',
+    expect.stringMatching(/^A gives up on READ/),
+    expect.stringMatching(/^A skips S2/),
+    expect.stringMatching(/^A returns v1/),
+  ])
+  const write = listHere(state()).find(({ sentence }) => sentence.includes('numbers the write'))
+  expect(picture.to.time).toBeLessThan(write.atNs)
 })
 
 test('Present after Explain begins on the first page too', async () => {

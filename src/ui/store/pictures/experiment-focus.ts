@@ -5,13 +5,14 @@ import { compareCursors } from '../../../analysis/cursors.ts'
 import { cached } from '../../../base/cached.ts'
 import { countWhile } from '../../../base/search.ts'
 import type { Cause, ExplanationStep } from '../../../experiment/explanation.ts'
+import { reasonsAmong } from '../../../experiment/grounds.ts'
 import { withRetriesFolded } from '../../../experiment/retries.ts'
 import { isByHand, isCall } from '../../../trace/calls.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import type { RecordIndex } from '../../../trace/record.ts'
 import type { PictureRun, PictureStep } from '../../picture/moment.ts'
 import type { AppState, Store } from '../app-state.ts'
-import { experimentStep, explanationHere, isRevealed } from '../changes/experiment.ts'
+import { experimentStep, explanationHere, isAtResult, isRevealed } from '../changes/experiment.ts'
 import { hasTyped, userFaults } from '../changes/faults.ts'
 import { jump } from '../playback/lesson-playback.ts'
 
@@ -60,9 +61,9 @@ export function listHere(state: AppState): readonly Cause[] {
 }
 
 /** How many lines of the list have happened at the cursor. */
-function countHappened(state: AppState): number {
+function countHappened(state: AppState, lines = listHere(state)): number {
   const prefix = state.run?.trace.prefix(state.cursor) ?? 0
-  return countWhile(listHere(state), ({ at }) => at < prefix)
+  return countWhile(lines, ({ at }) => at < prefix)
 }
 
 /** The name in `unfolded` of the rest of a long list. */
@@ -86,25 +87,29 @@ export const isByUser = (state: AppState, { isFault, intervention }: Cause): boo
     ({ time, action }) => time === intervention?.time && action === intervention.action,
   )
 
-const lineAtCursor = (state: AppState): Cause | undefined =>
-  listHere(state)[countHappened(state) - 1]
+/** Where the result rests, the line at the cursor may have nothing to do with the headline. */
+function lineAtCursor(state: AppState): Cause | undefined {
+  const rest = experimentStep(state)?.picture.to
+  const isResting = isAtResult(state) && rest && compareCursors(state.cursor, rest) <= 0
+  return isResting ? undefined : listHere(state)[countHappened(state) - 1]
+}
 
-/** A long list shows only the user's faults and the line at the cursor. The user's calls have their table. */
+/** A long list shows only the user's faults, the headline's reasons and the line at the cursor. The user's calls have their table. */
 export function shownLines(state: AppState): readonly Cause[] {
-  if (isListFolded(state)) return NO_CAUSES
+  const explanation = explanationHere(state)
+  if (!explanation || isListFolded(state)) return NO_CAUSES
   const known = listHere(state).slice(0, countKnown(state))
   if (!isListLong(state) || state.unfolded.includes(ALL_EVENTS)) return known
-  const current = lineAtCursor(state)
+  const kept = [lineAtCursor(state), ...reasonsAmong(listHere(state), explanation)]
   return known.filter(
     (line) =>
-      line === current ||
+      kept.includes(line) ||
       (line.intervention && !isCall(line.intervention) && isByUser(state, line)),
   )
 }
 
 /** How many of the shown lines have happened at the cursor. */
-export const countShownSoFar = (state: AppState): number =>
-  shownLines(state).indexOf(lineAtCursor(state) as Cause) + 1
+export const countShownSoFar = (state: AppState): number => countHappened(state, shownLines(state))
 
 export const whyStep = ({ pane, whyAnswer }: AppState): ExplanationStep | undefined =>
   pane === 'why' ? whyAnswer?.steps.at(-1) : undefined

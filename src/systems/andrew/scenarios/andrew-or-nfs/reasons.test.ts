@@ -4,6 +4,7 @@ import {
   decides,
   readExperiment,
   statedReason,
+  stays,
   testReasons,
 } from '../../../../testing/experiments/experiment-text.ts'
 
@@ -29,7 +30,12 @@ testReasons('andrew-or-nfs', [
     /S stores v2, but E is not told/,
     /E reports an error/,
   ],
-  [['12.05s:reboot:S'], { design: 'nfs' }, /E writes v1/, decides('S', 'loses only its cache')],
+  [
+    ['12.05s:reboot:S'],
+    { design: 'nfs' },
+    stays(/E writes v1/),
+    decides('S', 'loses only its cache'),
+  ],
   [
     ['90s:crash:S'],
     {},

@@ -14,7 +14,7 @@ test.each([
   ['19us:crash:S1', /station that has crashed/, 'lost in the crash', 'never received'],
   ['19us:reboot:S1', /restart erases a frame/, 'lost in the crash', 'arrives'],
   ['0us:lose:S1/frame1', /its sender does not notice/, 'never received', 'arrives'],
-  ['200us:cut:cable=1250', /gets through/, 'arrives', 'arrives'],
+  ['200us:cut:cable=1250', /^No operation’s result changes$/, 'arrives', 'arrives'],
 ])(
   'the heading after %s agrees with the fates of both frames',
   async (fault, heading, ...fates) => {
