@@ -141,12 +141,13 @@ const TRANSITIONS: readonly (readonly [State, State, label: string, bend: number
 ]
 const PLACES = { Modified: [1, 0], Shared: [2, 2], Invalid: [0, 2] } as const
 
-function statesOf(access: Access | undefined, cpus: readonly number[]): Figure {
+function statesOf(host: string, access: Access | undefined, cpus: readonly number[]): Figure {
   const isTaken = (from: State, to: State): boolean =>
     cpus.some((cpu) => stateOf(access?.before, cpu) === from && stateOf(access?.copies, cpu) === to)
   return {
     type: 'graph',
     title: 'MSI: the states of a line',
+    inside: host,
     nodes: Object.values(STATES).map((id) => ({
       id,
       at: PLACES[id],
@@ -214,10 +215,9 @@ export function describeMachine(
       .map((text) => (addresses.length > 1 ? `[${text}]` : text))
       .join(' ')
   const outages = lesson.records('crash', 'reboot').filter((record) => record.host === host)
-  lesson.figure('states', (now) => ({
-    ...statesOf(since(now.past(accesses, 1), now.past(outages, 1))[0], cpus),
-    inside: host,
-  }))
+  lesson.figure('states', (now) =>
+    statesOf(host, since(now.past(accesses, 1), now.past(outages, 1))[0], cpus),
+  )
   const machineAt = (now: Now, namesStates: boolean): Figure => {
     const recent = since(now.past(accesses, 64), now.past(outages, 1))
     const access = recent.at(-1)
