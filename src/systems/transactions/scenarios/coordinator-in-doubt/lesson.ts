@@ -238,7 +238,7 @@ export const lesson: Lesson = {
       run: 'not-voted',
       reveal: {
         from: { ms: 500 },
-        to: { ms: 1181 },
+        to: { kind: 'sendClose', entity: 'B.visitor/send1' },
         show: { ...SITES, messages: ['P1: DECISION?', 'in doubt', 'abort'] },
         ties: [
           { sentence: 'It aborts', at: { kind: 'decided', entity: 'P3/T*' } },
