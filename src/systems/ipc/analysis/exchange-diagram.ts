@@ -27,6 +27,15 @@ const requestsOf = (
       label: retry ? `REQUEST (retry ${retry})` : 'REQUEST',
     }))
 
+const deliveredRepliesOf = (
+  { packets }: Lesson,
+  exchange: number | undefined,
+): { index: number; type: string }[] =>
+  packets
+    .filter((packet) => packet.exchange === exchange && packet.type === 'REPLY')
+    .filter(({ arrivals }) => arrivals.some(({ lost }) => !lost))
+    .map(({ sent }) => ({ index: sent, type: 'packet' }))
+
 /** The first exchange, as calls to the kernels and packets between them. */
 function addKernelsFigure(lesson: Lesson): void {
   const { trace } = lesson
@@ -51,11 +60,7 @@ function addKernelsFigure(lesson: Lesson): void {
         index,
         { from: near, to: far, label, tone: 'request', message: index },
       ])
-  const reply = lesson.packets
-    .filter((packet) => packet.exchange === exchange && packet.type === 'REPLY')
-    .filter(({ arrivals }) => arrivals.some(({ lost }) => !lost))
-    .slice(0, 1)
-    .map(({ sent }) => ({ index: sent, type: 'packet' }))
+  const reply = deliveredRepliesOf(lesson, exchange).slice(0, 1)
   const span = near === far ? 2 : 1
   const kernel = (id: string): Layer => ({ id, label: 'kernel', tone: 'muted', span })
   const changes = lesson.records('change:state')
