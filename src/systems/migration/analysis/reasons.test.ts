@@ -18,12 +18,7 @@ testReasons(
       /loses the incoming copy/,
     ],
     [['500ms:crash:Old'], {}, 'Old migration: failed, is lost with Old', /only in memory/],
-    [
-      ['500ms:crash:New'],
-      {},
-      'Old migration: failed, stays on Old',
-      /has not confirmed a handover/,
-    ],
+    [['500ms:crash:New'], {}, 'Old migration: failed, stays on Old', /failed before any handover/],
     [
       { oldCopy: 'kept' },
       {},

@@ -149,7 +149,12 @@ export function* moveTo(moving: Moving, guest: Pid, state: number): Step<Migrati
   else yield* ClearEnvironment(guest)
   yield* Emit('migrationEnded', { outcome: end })
   if (end === MigrationEnd.stayed)
-    yield* Because('keeps the program', 'the destination has not confirmed a handover')
+    yield* Because(
+      'keeps the program',
+      number > 0
+        ? 'the destination has not confirmed a handover'
+        : 'the copying has failed before any handover',
+    )
   else if (moving.oldCopy === 'kept')
     yield* Because(
       'resumes its copy too',
