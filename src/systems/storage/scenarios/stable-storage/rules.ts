@@ -11,7 +11,7 @@ const BETWEEN_WRITES = { cutAfter: 1.5 }
 const OLD_BALANCE = 'The old balance of 100 survives'
 
 /** The write of 70 has begun, so the bytes of 100 are no longer marked as new. */
-const WRITING = { kind: 'diskOpen', after: { kind: 'stablePutOpen', nth: 2 } }
+const WRITING = { kind: 'diskOpen', where: { access: 'write' }, after: { kind: 'stablePutClose' } }
 const COPIES = { from: WRITING, figures: ['update'] }
 
 const VERIFIES =
