@@ -194,7 +194,8 @@ export const lesson: Lesson = {
       at: { kind: 'installed', nth: -1 },
       figures: ['protocol-rules'],
       show: { rules: 'failure' },
-      text: 'A view is a numbered list of members, and crashed ones stay out. If at most r members miss each election, every delivered message survives, and all views share one order. If more do, a delivered message can be lost, and only members of one view must agree.\n\nProgress needs one member to call an undisturbed election, and timely answers from a majority with more than r members.',
+      assumes: [is('resilience', 0)],
+      text: 'A view is a numbered list of members; crashed ones stay out. If at most r members miss each election, no delivered message is lost, and all views share one order. Here r\u00a0=\u00a00, so only members of one view must agree.\n\nProgress needs one undisturbed election, and timely answers from a majority with more than r members.',
     }),
   ],
   predictions: [

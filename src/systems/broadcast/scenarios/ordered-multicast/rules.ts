@@ -74,7 +74,7 @@ const member: Rule[] = [
   }),
   rule(
     'ask',
-    'Ask the sequencer for a missing message or an overdue **ACCEPT**: repeat **NACK** until it comes.',
+    'Ask the sequencer for a missing message or an overdue **ACCEPT**: repeat **NACK** until it comes. Otherwise confirm its polls.',
     {
       evidence: [{ message: 'NACK *' }],
       sends: ['NACK *'],
@@ -112,7 +112,7 @@ const member: Rule[] = [
   ),
   rule(
     'leave',
-    'Leave the group if your new view’s history does not begin with what you have delivered, or if your elections keep failing.',
+    'Fetch a new view’s history. Leave the group if that does not begin with what you have delivered, or if your elections keep failing.',
     {
       part: 'failure',
       evidence: [{ kind: 'memberStopped' }],
@@ -187,15 +187,11 @@ const sequencer: Rule[] = [
     changes: [NEEDS_SEQUENCER],
     example: GAP,
   }),
-  rule(
-    'poll',
-    'Poll a silent group with the last number, until every member confirms that it has missed nothing.',
-    {
-      evidence: [sendsPacket('SYNC')],
-      changes: [NEEDS_SEQUENCER],
-      quiet: true,
-    },
-  ),
+  rule('poll', 'Poll a silent group with the last number, until all have confirmed it.', {
+    evidence: [sendsPacket('SYNC')],
+    changes: [NEEDS_SEQUENCER],
+    quiet: true,
+  }),
 ]
 
 const candidate: Rule[] = [
@@ -206,7 +202,7 @@ const candidate: Rule[] = [
   ),
   rule(
     'take-over',
-    'Become the sequencer, unless that history makes you leave. Enter and multicast a **NEW VIEW** of the voters. Continue the history, and send what you have not delivered as **TENTATIVE** again.',
+    'Become the sequencer, unless that history makes you leave. Enter the view, and multicast **NEW VIEW**, which lists the voters. Continue the history. If r\u00a0>\u00a00, what you have not delivered needs its **TENTATIVE**, **ACK**s and **ACCEPT** again.',
     {
       evidence: [decision('becomes the new sequencer'), decision('remains the sequencer')],
       ...IN_ELECTION,

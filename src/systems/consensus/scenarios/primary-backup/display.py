@@ -25,7 +25,7 @@ def view_bar(v):
     """A view that a crashed primary has left unacknowledged says so, because V must wait in it"""
     number, primary, backup = v.view
     if v.acked < number and primary not in [s.id for s in states(Server)]:
-        return (f"view {number}: not acknowledged", "pending")
+        return (f"view {number}: still not acknowledged", "pending")
     return (f"view {number}: {primary}, {backup or 'no backup'}", "timer")
 
 

@@ -36,7 +36,7 @@ const lateRead = (...highlight: string[]) => ({
 const client: Rule[] = [
   rule(
     'request',
-    'Send the primary one request at a time, numbered in order, and wait for its own answer. On each timeout, ask V for the **VIEW**, and resend to its primary.',
+    'Send the primary one request at a time, numbered in order, and wait for the answer with that number. On each timeout, ask V for the **VIEW**, and resend to its primary.',
     {
       evidence: [sending('request'), sending('ping')],
       sends: ['WRITE *', 'READ', 'GET VIEW'],
@@ -81,7 +81,7 @@ const viewServer: Rule[] = [
           'S1 crashes between C1’s write of x = 1 and its next write, and the successor S2 crashes before it has sent its STATE to S3; then C2 asks to read x.',
         harm: {
           ...SECOND_CRASH,
-          highlight: ['WRITE x = 1', 'view 2: not acknowledged', 'x = 0'],
+          highlight: ['WRITE x = 1', 'view 2: still not acknowledged', 'x = 0'],
           title: 'A completed write is lost',
           text: 'C1 writes x = 1, but S1 crashes, and so does its successor S2, before it has sent its STATE. V promotes S3 although view 2 is not acknowledged, so C2 reads x = 0.',
           at: { kind: 'violation', entity: 'one_copy' },
@@ -206,7 +206,7 @@ const backup: Rule[] = [
 const server: Rule[] = [
   rule(
     'ping',
-    'Keep sending V a **PING**, from the start, with the last view in which you were ready. Adopt any later view from a **VIEW** or **REJECT**, and drop a request that awaits its **ACK**.',
+    'Keep sending V a **PING**, from the start, with the last view in which you were ready. Adopt any later view from a **VIEW** or **REJECT**. When you do, drop a request that awaits its **ACK**.',
     {
       part: 'failure',
       evidence: [sending('ping'), handling('on_view'), handling('on_reject')],

@@ -64,7 +64,7 @@ const leader: Rule[] = [
   }),
   rule(
     'replicate',
-    'Keep sending each follower its next entry, if any, in **AppendEntries**. Begin with your term’s first. Include the preceding entry’s index and term, and how far you have committed.',
+    'Keep sending each follower its next entry, if any, in **AppendEntries**. Begin with the first entry of your term. Include the preceding entry’s index and term, and how far you have committed.',
     {
       evidence: [sending('append')],
       sends: ['AppendEntries', 'heartbeat'],
@@ -156,7 +156,7 @@ const follower: Rule[] = [
   ),
   rule(
     'accept',
-    'Then say **OK** up to that entry, or the preceding one if none came. Commit as far as the leader has, but not beyond your **OK**.',
+    'Then say **OK** with its index, or the preceding index if no entry came. Commit as far as the leader has, but not beyond that index.',
     {
       // The follower commits, and so applies, before it answers.
       evidence: [

@@ -22,7 +22,7 @@ const MESSAGES = { from: { ms: 1406.3 } }
 const client: Rule[] = [
   rule(
     'transact',
-    'Send **BEGIN**, each update, and then **COMMIT**. Number each request, and wait for its own answer. If an update is refused, send **ABORT** and stop.',
+    'Send **BEGIN**, each update, and then **COMMIT**. Give each request a new number, and wait for its answer. If an update is refused, send **ABORT** and stop.',
     {
       evidence: ['BEGIN', ...UPDATES, 'COMMIT', 'ABORT'].map((message) => ({ message })),
       changes: [reworded([is('end', 'abort'), NOT_BY_HAND], '**COMMIT**', '**ABORT**')],
@@ -166,7 +166,7 @@ const server: Rule[] = [
   ),
   rule(
     'filter',
-    'Serve no request twice. If you have answered this client and number since you last started, only repeat that answer.',
+    'Filter duplicates. If you have answered this client and number since you last started, only repeat that answer.',
     {
       part: 'failure',
       evidence: [decision('resends its stored reply')],
@@ -205,7 +205,7 @@ const recovery: Rule[] = [
   ),
   rule(
     'redo',
-    'If the flag is set, apply the entries again: all with the recorded identifier, in order. Then clear the flag.',
+    'If the flag is set, apply the entries again: all with the recorded identifier, in order. Then clear the flag, but keep the identifier.',
     {
       part: 'failure',
       evidence: [decision('redoes the whole intentions list'), recovered('replayed')],

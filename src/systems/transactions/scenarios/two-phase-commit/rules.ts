@@ -105,10 +105,10 @@ const coordinator: Rule[] = [
   ),
   rule(
     'redo',
-    'After a restart with COMMIT but no END in your log, resend **COMMIT** until all have sent **ACK**, and log END. Without COMMIT, the transaction has aborted for good, so ignore all votes.',
+    'After a restart, read your log. With COMMIT but no END, resend **COMMIT** until all have sent **ACK**, and log END. Without COMMIT, the transaction has aborted for good, so ignore all votes.',
     {
       part: 'failure',
-      evidence: [decided({ source: 'log' })],
+      evidence: [decided({ source: 'log' }), { kind: 'reboot' }],
       sends: ['COMMIT'],
       example: { overrides: PARALLEL, interventions: [fault(COMMITTED_MS, 'reboot', 'C')] },
     },
