@@ -124,7 +124,7 @@ export const lesson: Lesson = {
       from: handled('P5', 'election'),
       at: { ms: 43 },
       ...STAGE,
-      text: 'No process can replace the 5. When it returns to P5, P5 has won, and sends ELECTED around the ring. That makes {metric:cost@ring} messages in all, or 3N\u00a0−\u00a01. This is the worst case for one initiator, since P2 comes just after the winner.',
+      text: 'No process can replace the 5. When it returns to P5, P5 has won, and sends ELECTED around the ring. With that last lap, the election takes {metric:cost@ring} messages, or 3N\u00a0−\u00a01. This is the worst case for one initiator, since P2 comes just after the winner.',
       note: 'A number returns only if every other process has passed it on, so it must be the highest. With N processes, the worst case for one initiator takes N − 1 messages to reach the winner, N to carry its number around, and N to announce it. The last round is needed because the others cannot tell that the number they passed on has won.',
       highlight: ['ELECTION 5'],
       ties: [{ sentence: 'When it', at: handled('P5', 'election', 2) }],

@@ -185,7 +185,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'P4 finishes first, and takes the waiting jobs in turn. A new job, like W1’s, waits only while all processors are busy. The share falls from {metric:idleWhileQueuedPercent@busy} to {metric:idleWhileQueuedPercent}.',
+        'P4 finishes first, and takes the waiting jobs in turn. A new job, like W1’s, waits only while all processors are busy. Waiting beside an idle processor now takes {metric:idleWhileQueuedPercent} of the time, instead of {metric:idleWhileQueuedPercent@busy}.',
     },
     {
       id: 'server-down',
@@ -195,8 +195,8 @@ export const lesson: Lesson = {
         from: { ms: 59_900 },
         to: { kind: 'jobRefused', nth: -1 },
         ties: [
-          { sentence: 'Only R', at: { kind: 'jobRefused' } },
-          { sentence: 'The jobs', at: { kind: 'jobFinished', nth: -1 } },
+          { sentence: 'They all', at: { kind: 'jobFinished', nth: -1 } },
+          { sentence: 'Only R', at: { kind: 'jobRefused', nth: -1 } },
         ],
         keywords: { rejected: 'rejected' },
       },
@@ -218,7 +218,7 @@ export const lesson: Lesson = {
         answer('All five finish', '<', 2),
       ],
       because:
-        'Only R allocates processors, so every new request times out (shown as “rejected”). The jobs already placed do not need R. They all finish, and the pool falls idle. R is a **single point of failure** for new jobs.',
+        'The five jobs are already placed, and do not need R. They all finish, and the pool falls idle. Only R allocates processors, so every new request times out (shown as “rejected”). R is a **single point of failure** for new jobs.',
     },
   ],
   invariants: ['job-on-one-processor', 'jobs-finish'],

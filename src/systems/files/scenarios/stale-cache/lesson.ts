@@ -185,7 +185,7 @@ export const lesson: Lesson = {
       at: ALL_NOTIFIED,
       figures: ['protocol-rules'],
       show: { rules: 'failure' },
-      text: 'A workstation that is cut off can read a stale copy. Nobody does if each INVALIDATE or RESTARTED reaches the running workstations before F answers again.\n\nWe assume that no file is damaged, and that no message from before a crash arrives after the restart.',
+      text: 'A workstation that is cut off can read a stale copy. No read is stale if each INVALIDATE or RESTARTED reaches the running workstations before F answers again.\n\nWe assume that no file is damaged, and that no message from before a crash arrives after the restart.',
     }),
   ],
   predictions: [

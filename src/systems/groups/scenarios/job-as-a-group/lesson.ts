@@ -102,7 +102,7 @@ export const lesson: Lesson = {
       run: 'small',
       from: { kind: 'controlAsked', entity: 'O.operator/suspend*' },
       at: { ms: 110 },
-      text: 'The operator uses the same group to control the job. In a new run, O pauses it with one multicast of SUSPEND. Each **kernel** stops its own members of the group. It then sends one ACK for all of them.',
+      text: 'The operator uses the same group to control the job. In a new run, O pauses it with one multicast of SUSPEND. Each **kernel** stops its own members of the group. It then sends one ACK for all of them. O has a list of the job’s processes, and waits for all three hosts.',
       note: 'There are three ACKs for four processes because W1 runs both the master and a worker, and its kernel answers for both.',
       show: { messages: ['SUSPEND', 'ACK'] },
       ties: [
@@ -133,7 +133,7 @@ export const lesson: Lesson = {
       historyFrom: DESTROY,
       from: DESTROYING,
       at: END,
-      text: 'To end the job, O multicasts DESTROY. Each kernel terminates its own members of the group, and sends an ACK. No kernel knows the size of the group, so for DESTROY the **first** ACK completes the call. O declares the job ended, and ignores the late ACKs.',
+      text: 'To end the job, O multicasts DESTROY. Each kernel terminates its own members of the group, and sends an ACK. No kernel knows the size of the group, and O does not use its list, so the **first** ACK completes the call. O declares the job ended, and ignores the late ACKs.',
       note: 'The kernels carry out the operation because the processes themselves may not cooperate. A worker that is busy computing, or is stuck in a loop, would never read a message that asked it to stop.',
       show: ENDING,
       invariants: ['job-gone'],
@@ -146,7 +146,7 @@ export const lesson: Lesson = {
     step.withoutButtons('two-losses', 'What if DESTROY is lost?', {
       from: DESTROY,
       at: DESTROY_ARRIVED,
-      text: 'In a new run, O multicasts DESTROY again. The frame reaches W2 and W3, but is lost at W1.',
+      text: 'In a new run, O multicasts DESTROY. The frame reaches W2 and W3, but is lost at W1.',
       note: 'An orphan is a process that keeps running, or keeps its memory, although nobody wants its result any more.\n\nOne ACK is enough when any member will do, as in a search for a server. DESTROY makes a claim about every member, and the ACK of one kernel says nothing about another. Repeating the multicast would make orphans less likely, but O still could not know that none was left.',
       show: ENDING,
       keywords: { DESTROY: 'DESTROY', lost: 'lost' },

@@ -263,7 +263,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'P3 has not voted, so it is not in doubt. It aborts on its own, and answers ABORTED, as drawn for P1. C cannot have committed without P3’s vote, so P1 and P2 abort too.',
+        'P3 has not voted, so it is not in doubt. It aborts on its own, and answers ABORTED. C cannot have committed without P3’s vote, so P1 and P2 abort too. Only P1’s questions to its peers are drawn.',
     },
   ],
   invariants: ['one-decision', 'in-doubt-holds-locks', 'transactions-terminate'],
