@@ -180,7 +180,7 @@ testReasons('sweep-after-crash', [
   [
     { failure: 'partition' },
     {},
-    /aborts, and all its resources are released/,
+    stays(/aborts, and all its resources are released/),
     /no YES has come from B/,
     statedReason(/A aborts.*does not answer the probe/),
   ],
@@ -200,7 +200,7 @@ testReasons('sweep-after-crash', [
   [
     { failure: 'program' },
     {},
-    /aborts, and all its resources are released/,
+    stays(/aborts, and all its resources are released/),
     /owns the transaction has ended/,
   ],
   [['512ms:crash:W'], SMOOTH, /still holds 2 resources/, /after voting YES it may not abort/],

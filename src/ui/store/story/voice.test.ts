@@ -70,7 +70,8 @@ test('an untied collision takes seconds', async () => {
 })
 
 test('a step in another run starts at its from, with the earlier history in its range', async () => {
-  const { state } = await after(2, withLostStep({ run: 'filtered' }))
+  const { from } = lesson.story.find(({ id }) => id === 'again')
+  const { state } = await after(2, withLostStep({ run: 'filtered', at: from, ties: [] }))
   const { cursor: lost, run } = state()
   state().storyStep(1)
   expect(state().run === run).toBe(false)
