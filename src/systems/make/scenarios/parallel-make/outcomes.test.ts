@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { explain } from '../../../../experiment/explain.ts'
+import { NO_CHANGE } from '../../../../experiment/headline.ts'
 import { parseFault } from '../../../../search/mutants.ts'
 import { readExperiment } from '../../../../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../../../../testing/experiments/experiments.ts'
@@ -8,12 +9,12 @@ import { parallelMake as document } from './document.ts'
 test.each([
   ['34036ms:isolate:P2', 'The build finishes', 34_036],
   ['31s:isolate:P3', 'The build finishes', 34_036],
-])('%s is explained as “%s”, by %i ms', async (fault, title, latestMs) => {
+])('%s is explained as “%s”, by %i ms', async (fault, fate, latestMs) => {
   const parameters = {}
   const baseline = await explainedRun(document, { parameters })
   const run = await explainedRun(document, { parameters, interventions: [parseFault(fault)] })
   const result = explain({ document, run, baseline }).steps.at(-1)
-  expect(result.title).toBe(title)
+  expect([result.title, result.text.split('. ')[0]]).toEqual([NO_CHANGE, fate])
   expect(result.atNs / 1e6).toBeLessThanOrEqual(latestMs)
 })
 
