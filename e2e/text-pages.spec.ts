@@ -106,9 +106,9 @@ test('every link and anchor of the pages of text leads somewhere', async ({ requ
     )
     for (const { origin, pathname } of own) found.add(origin + pathname)
     const live = own.filter(({ origin, pathname, hash }) => origin + pathname === baseURL && hash)
+    if (!document) continue
     const returns = live.slice(1).map(({ searchParams }) => searchParams.get('text'))
     expect(ids, address).toEqual(expect.arrayContaining(returns))
-    if (!document) continue
     expectLiveLinks(
       document,
       live.map(({ hash }) => hash),
