@@ -19,8 +19,8 @@ const entersView2 = (machine: string) => ({
 })
 const INSTALLED = handled('S2', 'installed')
 const ACKNOWLEDGED = { kind: 'change:text', entity: 'V/acked', where: { after: '2' } }
-/** It begins before the fault, when V has just had its last PING from S1. */
-const UNTIL_VIEW_2 = { from: { ms: 23 }, at: { ms: 75 } }
+/** It begins well before the fault, so that S1 is seen as a primary whose PING arrives. */
+const UNTIL_VIEW_2 = { from: { ms: 0 }, at: { ms: 80 } }
 
 export const lesson: Lesson = {
   runs: [
