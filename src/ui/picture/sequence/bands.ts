@@ -374,6 +374,10 @@ export class Bands {
     this.edges.fill(this.x)
   }
 
+  advanceTo(x: number): void {
+    this.x = Math.max(this.x, x)
+  }
+
   skip(gap: Gap): void {
     this.breaks.push({ ...gap, x: this.right + BREAK / 2 })
     this.x = this.right + BREAK

@@ -36,6 +36,8 @@ export interface Selection {
   readonly startTime?: number | undefined
   /** The time at which a step's range ends. */
   readonly endTime?: number | undefined
+  /** The events at that time stand no further left than this. */
+  readonly endX?: number | undefined
   readonly items: readonly Item[]
   /** Nothing that begins at this record or later is in view. */
   readonly until: number
@@ -132,7 +134,9 @@ function joining(
   )
   if (isInterrupted || sends(item.node)) return undefined
   if (may('fan') && members.every((other) => receiverOf(other) !== to)) return 'fan'
-  return may('sheaf') && receiverOf(first) === to && !sends(to) ? 'sheaf' : undefined
+  // On a delivered arrow, “PING × 2” would say that a lost one has arrived too.
+  const endsAlike = receiverOf(first) === to && first.arrivals[0]?.lost === item.arrivals[0]?.lost
+  return may('sheaf') && endsAlike && !sends(to) ? 'sheaf' : undefined
 }
 
 /** Each reply has a request of its own, so replies are sent together only if they leave at one instant. */

@@ -13,6 +13,7 @@ import type { Moment, Range } from '../moment.ts'
 import type { Size } from '../scene.ts'
 import { NOTE_TYPE, widest } from '../text.ts'
 import { endOf } from './arrows.ts'
+import { fitBeside } from './compared-runs.ts'
 import {
   AMPLE,
   COMPRESSED,
@@ -282,17 +283,10 @@ export const isCrowded = (moment: Moment, size: Size): boolean =>
 function rangeByOrder(moment: Moment, size: Size, range: Range): Layout | undefined {
   const fit = fitOf(moment, size, range)
   if (!fit) return undefined
-  const { selection, grid, omitted } = fit
   const { peer } = moment
-  const other = peer?.range && fitOf(peer, size, peer.range)?.density
-  return cacheLayout(moment, size, [range, other], () => {
-    // Compared runs take the closer of their two spacings, so that the longer run looks longer.
-    const shared = other && {
-      ...fit.density,
-      size: Math.min(other.size, fit.density.size),
-      slant: Math.min(other.slant, fit.density.slant),
-    }
-    const density = shared && fitsIn(selection, grid, shared) ? shared : fit.density
+  const other = peer?.range && fitOf(peer, size, peer.range)
+  return cacheLayout(moment, size, [range, peer?.range, other?.density], () => {
+    const { selection, grid, density, omitted } = other ? fitBeside(fit, other) : fit
     const skips = !selection.gaps && !!selection.skips
     return { ...settleSpacing(selection, grid, density), grid, omitted, skips, until: range.prefix }
   })

@@ -110,7 +110,7 @@ export function spaceByOrder(
   grid: Grid,
   style: Style,
 ): Spacing {
-  const { until, gaps, waits = [], endTime } = selection
+  const { until, gaps, waits = [], endTime, endX } = selection
   // The band of a wait gives the time since its beginning, which is therefore in the diagram.
   const startTime = Math.min(
     selection.startTime ?? 0,
@@ -148,7 +148,10 @@ export function spaceByOrder(
     happenings.unshift({ at: wait.at - 0.5, place: (bands) => bands.wait(wait) })
   const rank = ({ isArrival }: Happening): number => (isArrival ? 0 : 1)
   happenings.sort((a, b) => byRecord(a, b) || rank(a) - rank(b))
-  for (const { place } of happenings) place(bands)
+  for (const { at, place } of happenings) {
+    if (endX && grid.timeOf(Math.floor(at)) === endTime) bands.advanceTo(endX)
+    place(bands)
+  }
   const { ticks, brackets, breaks, right } = bands
   const slots = [...bands.slots.values()]
   joinToPower(slots, grid)
