@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { buildLessonModel } from '../../../analysis/lesson/build.ts'
 import { namedInputs } from '../../../document/story/pictures.ts'
 import { faultsIn } from '../../../testing/experiments/experiment-text.ts'
 import { cardHistories, finalFigure } from '../../../testing/pictures/lesson-labels.ts'
@@ -43,4 +44,11 @@ test('the new ring leaves out the crashed site', () => {
   const run = trial(tokenSite, namedInputs(tokenSite, 'crash'))
   const { edges } = finalFigure(run, describeLesson, 'token-ring')
   expect(edges.map(({ from, to }) => `${from} ${to}`)).toEqual(['R2 R3', 'R3 R4', 'R4 R2'])
+})
+
+test('a new token is not drawn as a retransmission, but a repeated ACK is', () => {
+  const run = trial(tokenSite, namedInputs(tokenSite, 'two-copies'))
+  const { all } = buildLessonModel(run, [describeLesson]).unfolded
+  expect(all.find(({ label }) => label === 'TOKEN #2').dashed).toBe(false)
+  expect(all.findLast(({ label }) => label === 'ACK #1 B1').dashed).toBe(true)
 })

@@ -1,6 +1,13 @@
 /** Ordered broadcast in the Lesson view: the sequencer or token, hold-back queues and delivery logs. */
 
-import type { Chip, EntityId, Lesson, LessonRecord } from '../../../analysis/api.ts'
+import type {
+  Chip,
+  EntityId,
+  Lesson,
+  LessonRecord,
+  MessageStyle,
+  Packet,
+} from '../../../analysis/api.ts'
 import { hostName, isDeclared, pushTo } from '../../../analysis/api.ts'
 import { describeWork } from './multicast-work.ts'
 import { addOrderFigures, toneOfUpdate } from './order-figures.ts'
@@ -23,36 +30,51 @@ const STOPPED = {
   unstable: 'gave up',
 }
 
+/** `text` names the message that the packet is about. */
+function styleOf(
+  { program, type, field, isRetransmission }: Packet,
+  text: string,
+): MessageStyle | string {
+  const number = `#${field('data', NUMBER_WORD)}`
+  if (type === 'TENTATIVE') return `${type} ${number} ${text}`
+  if (type === 'RESULT') return 'NEW VIEW'
+  if (type === 'CONFIRM') return type
+  if (type === 'TOKEN-ACK')
+    return field('data', MESSAGE_WORD) === 0
+      ? { label: `TOKEN ${number}`, train: 'TOKEN' }
+      : { label: `ACK ${number} ${text}`, tone: 'reply' }
+  if (type === 'RETRANS' || type === 'LETTER-NACK')
+    return { label: `NACK ${number}`, tone: 'request' }
+  // The two updates keep the colours that they have in the table of values.
+  if (/^[AB]/.test(text) && (type === 'REQUEST' || type === 'ORDERED'))
+    return {
+      label: type === 'REQUEST' ? `${type} ${text}` : `DATA ${number} ${text}`,
+      tone: toneOfUpdate(text),
+    }
+  // Each repair answers a NACK of its own, so two of them are no fan.
+  if (type === 'ORDERED' || type === 'REPAIR')
+    return { label: `DATA ${number} ${text}`.trim(), isReply: type === 'REPAIR' }
+  if (program === 'token-site' && type === 'BROADCAST' && isRetransmission)
+    return { label: `retry ${text}`, dashed: true }
+  if (type === 'UNORDERED') return { label: `DATA ${text}`, tone: toneOfUpdate(text) }
+  if (type === 'BROADCAST') return `DATA ${text}`
+  if (type === 'VOTE' || type === 'JOIN') return { label: type, tone: 'reply' }
+  return ['ACCEPT', 'ACK'].includes(type) ? `${type} ${number}` : `${type} ${text}`.trim()
+}
+
 function nameMessages(lesson: Lesson): void {
   const texts = new Map(lesson.records('broadcast').map(({ entity, message }) => [entity, message]))
-  lesson.nameMessages(({ program, type, exchange, field, isRetransmission }) => {
+  const firstSent = new Map<string, number>()
+  lesson.nameMessages((packet) => {
+    const { program, type, exchange, from, sent } = packet
     if (!PROGRAMS.includes(program)) return undefined
     if (HOUSEKEEPING.includes(type)) return null
-    const text = texts.get(exchange) ?? ''
-    const number = `#${field('data', NUMBER_WORD)}`
-    if (type === 'TENTATIVE') return `${type} ${number} ${text}`
-    if (type === 'RESULT') return 'NEW VIEW'
-    if (type === 'CONFIRM') return type
-    if (type === 'TOKEN-ACK')
-      return field('data', MESSAGE_WORD) === 0
-        ? { label: `TOKEN ${number}`, train: 'TOKEN' }
-        : { label: `ACK ${number} ${text}`, tone: 'reply' }
-    if (type === 'RETRANS' || type === 'LETTER-NACK')
-      return { label: `NACK ${number}`, tone: 'request' }
-    // The two updates keep the colours that they have in the table of values.
-    if (/^[AB]/.test(text) && (type === 'REQUEST' || type === 'ORDERED'))
-      return {
-        label: type === 'REQUEST' ? `${type} ${text}` : `DATA ${number} ${text}`,
-        tone: toneOfUpdate(text),
-      }
-    // Each repair answers a NACK of its own, so two of them are no fan.
-    if (type === 'ORDERED' || type === 'REPAIR')
-      return { label: `DATA ${number} ${text}`.trim(), isReply: type === 'REPAIR' }
-    if (program === 'token-site' && type === 'BROADCAST' && isRetransmission) return `retry ${text}`
-    if (type === 'UNORDERED') return { label: `DATA ${text}`, tone: toneOfUpdate(text) }
-    if (type === 'BROADCAST') return `DATA ${text}`
-    if (type === 'VOTE' || type === 'JOIN') return { label: type, tone: 'reply' }
-    return ['ACCEPT', 'ACK'].includes(type) ? `${type} ${number}` : `${type} ${text}`.trim()
+    const named = styleOf(packet, texts.get(exchange) ?? '')
+    const style = typeof named === 'string' ? { label: named } : named
+    // Packets of one type and exchange can carry different numbers, and then neither repeats the other.
+    const key = `${from} ${exchange} ${style.label}`
+    if (!firstSent.has(key)) firstSent.set(key, sent)
+    return { dashed: packet.isRetransmission && firstSent.get(key) !== sent, ...style }
   })
 }
 
