@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { buildLessonModel } from '../../../analysis/lesson/build.ts'
+import { namedInputs } from '../../../document/story/pictures.ts'
 import { cardHistories } from '../../../testing/pictures/lesson-labels.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { immutableVersions } from '../scenarios/immutable-versions/document.ts'
@@ -22,4 +23,13 @@ test.each([
   const figure = buildLessonModel(run, [describeLesson]).figures.get('versions')
   const { nodes } = figure({ past: (records) => records })
   expect(nodes.filter(({ note }) => note.endsWith('edit lost'))).toHaveLength(lost)
+})
+
+test.each([
+  ['torn', ['torn directory block', 'crashed']],
+  ['one-editor', []],
+])('the run %s marks a torn block only where a crash interrupts its write', (name, expected) => {
+  const run = trial(swapTheName, namedInputs(swapTheName, name))
+  const labels = buildLessonModel(run, [describeLesson]).unfolded.all.map(({ label }) => label)
+  expect(labels.filter((label) => /torn|crashed/.test(label))).toEqual(expected)
 })

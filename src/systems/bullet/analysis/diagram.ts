@@ -9,6 +9,7 @@ import type {
   LessonRecord,
 } from '../../../analysis/api.ts'
 import { pushTo } from '../../../analysis/api.ts'
+import { FIRST_BLOCKS } from '../records.ts'
 import {
   directoryFigure,
   partsFigure,
@@ -176,6 +177,13 @@ function describeStores(lesson: Lesson, label: VersionLabel): void {
 function describeDirectories(lesson: Lesson, label: VersionLabel): void {
   for (const record of lesson.records('rolledForward'))
     lesson.mark(record, record.host, record.isRecovery ? 'redo' : 'directory block')
+  const servers = new Set(lesson.records('directoryMode').map(({ host }) => host))
+  for (const { host, block, index } of lesson.records('blockTorn')) {
+    if (!servers.has(host) || block !== FIRST_BLOCKS) continue
+    // The mark stands before the bar of the crash, where the write was under way.
+    const crash = lesson.records('crash').findLast((each) => each.index < index)
+    lesson.mark(crash ?? index, host, 'torn directory block', 'loss')
+  }
   const hasPartner = lesson.processes('directory').length > 1
   for (const record of hasPartner ? lesson.records('directoryMode') : []) {
     const text = { waits: 'awaits partner', oneCopy: 'serves alone', twoCopies: '' }[record.mode]
