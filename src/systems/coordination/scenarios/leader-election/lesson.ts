@@ -13,6 +13,7 @@ const later = (node: string, name: string) => ({
   ...handled(node, name),
   after: { kind: 'intervention' },
 })
+const RETURNED = handled('P5', 'election', 2)
 const ANNOUNCED = handled('P*', 'coordinator', -1)
 
 export const lesson: Lesson = {
@@ -122,13 +123,24 @@ export const lesson: Lesson = {
     step.withoutButtons('elected', 'A number that returns has won', {
       run: 'ring',
       from: handled('P5', 'election'),
-      at: { ms: 43 },
+      at: RETURNED,
       ...STAGE,
-      text: 'No process can replace the 5. When it returns to P5, P5 has won, and sends ELECTED around the ring. With that last lap, the election takes {metric:cost@ring} messages, or 3N\u00a0−\u00a01. This is the worst case for one initiator, since P2 comes just after the winner.',
-      note: 'A number returns only if every other process has passed it on, so it must be the highest. With N processes, the worst case for one initiator takes N − 1 messages to reach the winner, N to carry its number around, and N to announce it. The last round is needed because the others cannot tell that the number they passed on has won.',
+      text: 'No process can replace the 5. When it returns to P5, every other process has passed it on, so it must be the highest. P5 has won, but the others do not know that yet.',
       highlight: ['ELECTION 5'],
-      ties: [{ sentence: 'When it', at: handled('P5', 'election', 2) }],
-      keywords: { 'the 5': 'ELECTION 5', ELECTED: 'ELECTED*' },
+      show: { messages: ['ELECTION*'] },
+      ties: [{ sentence: 'When it', at: RETURNED }],
+      keywords: { 'the 5': 'ELECTION 5' },
+    }),
+    step.withoutButtons('announced', 'A last lap announces the winner', {
+      run: 'ring',
+      from: RETURNED,
+      at: handled('P5', 'elected'),
+      ...STAGE,
+      text: 'P5 sends ELECTED around the ring, and each process that gets it follows P5. The election took {metric:cost@ring} messages in all, or 3N\u00a0−\u00a01. This is the worst case for one initiator, since P2 comes just after the winner.',
+      note: 'With N processes, the worst case for one initiator takes N − 1 messages to reach the winner, N to carry its number around, and N to announce it.',
+      highlight: ['ELECTED 5'],
+      ties: [{ sentence: 'The election', at: handled('P5', 'elected') }],
+      keywords: { ELECTED: 'ELECTED*' },
     }),
     step('partition', 'The network splits', {
       from: { ms: 59 },
@@ -157,10 +169,10 @@ export const lesson: Lesson = {
       metric: 'winner',
       choices: [
         answer(
-          'P2, which started the election',
+          'P1, whose timer runs out first',
           '=',
-          'P2',
-          'Starting an election gives no advantage: P3 is still running, and has a higher number.',
+          'P1',
+          'P1 does time out first, but P2 and P3 answer its ELECTION with OK, so it waits too.',
         ),
         answer('P3, after another election', '=', 'P3'),
         answer(
