@@ -194,11 +194,11 @@ export const lesson: Lesson = {
       reveal: {
         from: { ms: 59_900 },
         to: { kind: 'jobRefused', nth: -1 },
+        ...JOBS,
         ties: [
           { sentence: 'They all', at: { kind: 'jobFinished', nth: -1 } },
           { sentence: 'Only R', at: { kind: 'jobRefused', nth: -1 } },
         ],
-        keywords: { rejected: 'rejected' },
       },
       // The run's last new job is still waiting for R's answer, so one job is always unfinished.
       metric: 'jobsOpen',
@@ -218,7 +218,7 @@ export const lesson: Lesson = {
         answer('All five finish', '<', 2),
       ],
       because:
-        'The five jobs are already placed, and do not need R. They all finish, and the pool falls idle. Only R allocates processors, so every new request times out (shown as “rejected”). R is a **single point of failure** for new jobs.',
+        'The five jobs are already placed, and do not need R. They all finish, and the pool falls idle. Only R allocates processors, so every new request times out, and its job is rejected. R is a **single point of failure** for new jobs.',
     },
   ],
   invariants: ['job-on-one-processor', 'jobs-finish'],
