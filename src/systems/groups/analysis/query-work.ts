@@ -127,7 +127,9 @@ export function describeWork(lesson: Lesson, work: WorkDraft, members: readonly 
       )
     const stop =
       end.type === 'gotReply' && !isReply(end) ? work.statedBy(client, end)[0]?.at : undefined
-    const share = got === wanted ? 'every reply' : `${got} of ${count(wanted, 'reply', 'replies')}`
+    // A member that has crashed sends no reply, but the client still expects one.
+    const expected = count(wanted, 'expected reply', 'expected replies')
+    const share = got === wanted ? 'every reply' : `${got} of ${expected}`
     work.operation(start, Math.max(stop ?? end.index, counted, stranger?.index ?? 0), host, {
       ...head,
       state: got === wanted ? 'done' : 'failed',

@@ -39,7 +39,7 @@ testReasons('job-as-a-group', [
 ])
 
 testReasons('multicast-or-unicast', [
-  [['30ms:crash:M2'], {}, /7 of 8 replies/, decides('A', 'stops collecting replies')],
+  [['30ms:crash:M2'], {}, /7 of 8 expected replies/, decides('A', 'stops collecting replies')],
   [
     { match: 'address' },
     { idsSharing16Bits: 1 },
@@ -51,7 +51,7 @@ testReasons('multicast-or-unicast', [
 
 testReasons('reply-implosion', [
   [['4ms:crash:A'], {}, /A’s query \d+ is cut short by a crash/, /program dies with the machine/],
-  [{ members: 20 }, {}, /of 20 replies/, /no free receive buffer/],
+  [{ members: 20 }, {}, /of 20 expected replies/, /no free receive buffer/],
   [{ jitter: 'on' }, {}, /13 of 16/, /drops 3 replies, because 16 replies within/],
 ])
 
