@@ -74,7 +74,7 @@ const member: Rule[] = [
   }),
   rule(
     'ask',
-    'Ask the sequencer for a missing message or an overdue **ACCEPT**: repeat **NACK** until it comes. Otherwise confirm its polls.',
+    'Ask the sequencer for a missing message or an overdue **ACCEPT**: repeat **NACK** until it comes.',
     {
       evidence: [{ message: 'NACK *' }],
       sends: ['NACK *'],
@@ -112,7 +112,7 @@ const member: Rule[] = [
   ),
   rule(
     'leave',
-    'Fetch a new view’s history. Leave the group if that does not begin with what you have delivered, or if your elections keep failing.',
+    'Leave the group if a new view’s history does not begin with what you have delivered, or if your elections keep failing.',
     {
       part: 'failure',
       evidence: [{ kind: 'memberStopped' }],
@@ -122,7 +122,7 @@ const member: Rule[] = [
   ),
   rule(
     'join-view',
-    'Otherwise enter a **NEW VIEW** that lists you, once. Its sequencer’s history replaces all that you hold, and **TENTATIVE** messages still wait. Always ignore messages from other views, except an election’s.',
+    'Otherwise enter a **NEW VIEW** that lists you, once. First replace all that you hold with its sequencer’s history. **TENTATIVE** messages still wait. Always ignore messages from other views, except an election’s.',
     {
       evidence: [{ kind: 'installed' }],
       ...IN_ELECTION,
@@ -187,11 +187,15 @@ const sequencer: Rule[] = [
     changes: [NEEDS_SEQUENCER],
     example: GAP,
   }),
-  rule('poll', 'Poll a silent group with the last number, until all have confirmed it.', {
-    evidence: [sendsPacket('SYNC')],
-    changes: [NEEDS_SEQUENCER],
-    quiet: true,
-  }),
+  rule(
+    'poll',
+    'Poll a silent group with the last number, until every member confirms that it has all messages.',
+    {
+      evidence: [sendsPacket('SYNC')],
+      changes: [NEEDS_SEQUENCER],
+      quiet: true,
+    },
+  ),
 ]
 
 const candidate: Rule[] = [
