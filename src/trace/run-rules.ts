@@ -55,6 +55,8 @@ export interface RunRule {
   readonly isChanged: boolean
   /** It moves a tag, but lights nothing. */
   readonly isQuiet: boolean
+  /** Part of it applies even in a run without its evidence. */
+  readonly isStanding: boolean
   /** It has “Why is it needed?”. */
   readonly isNeeded: boolean
   readonly evidence: readonly RunEvidence[]

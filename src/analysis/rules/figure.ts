@@ -14,7 +14,7 @@ export interface PlacedRule
   /** The machines that followed it last. */
   readonly tags: readonly string[]
   readonly isLit: boolean
-  /** The run never needs it, before the cursor or after. A changed rule may be what the run lacks, so it does not count. */
+  /** The run shows no use of it, before the cursor or after. */
   readonly isUnused: boolean
 }
 
@@ -40,6 +40,10 @@ const followingsByHost = cached((model: LessonModel) =>
 const usedRules = cached(
   (model: LessonModel) => new Set(followingsOf(model).map(({ rule }) => rule)),
 )
+
+/** A changed rule may be what the run lacks. A standing rule, or a limit of the model, applies without any evidence. */
+const mayBeUnused = ({ isChanged, isStanding, part }: RunRule): boolean =>
+  !isChanged && !isStanding && part !== 'simulation'
 
 /** The last of a list that has happened, unless its machine has crashed since. */
 function latestOf(
@@ -68,9 +72,10 @@ export function rulesAt(model: LessonModel, prefix: number): Rules {
       const hosts = hostsOfRole(model, role)
       const machines = hosts.map((host) => machineName(model, host))
       const places = hosts.map(ruleOf)
-      const rules = role.rules.map(({ id, number, part, pieces, isChanged, isNeeded }) => {
+      const rules = role.rules.map((rule) => {
+        const { id, number, part, pieces, isChanged, isNeeded } = rule
         const tags = machines.filter((_, i) => places[i] === id)
-        const isUnused = !isChanged && !usedRules(model).has(id)
+        const isUnused = mayBeUnused(rule) && !usedRules(model).has(id)
         return { id, number, part, pieces, isChanged, isNeeded, tags, isLit: id === lit, isUnused }
       })
       return { name: role.name, machines, rules }

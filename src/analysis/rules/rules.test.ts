@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { handling, rule, sending } from '../../document/authoring/rule-parts.ts'
 import { fault } from '../../document/authoring/shorthand.ts'
+import { namedInputs } from '../../document/story/pictures.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { trial } from '../../testing/runs/trial.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
@@ -17,6 +18,12 @@ const placesAt = (model, cursor) =>
     .roles.flatMap(({ rules }) => rules)
     .filter(({ tags, isLit }) => isLit || tags.length > 0)
     .map(({ id, tags, isLit }) => `${isLit ? '*' : ''}${id} ${tags}`)
+
+const unusedIn = (model) =>
+  rulesAt(model, 0)
+    .roles.flatMap(({ rules }) => rules)
+    .filter(({ isUnused }) => isUnused)
+    .map(({ id }) => id)
 
 function stops(model, from, by) {
   const next = adjacentFollowing(model, from, by)
@@ -51,10 +58,25 @@ test('a crash takes a machine’s tag and its light away, until it follows a rul
 
 test('a rule that is struck out does not count as unused', async () => {
   const model = await modelOf(lostReply, { parameters: { duplicateTable: 'off' } })
-  const unused = rulesAt(model, 0).roles.flatMap(({ rules }) =>
-    rules.filter((each) => each.isUnused),
-  )
-  expect(unused.map(({ id }) => id)).toEqual(['fail', 'start-over'])
+  expect(unusedIn(model)).toEqual(['fail', 'start-over'])
+})
+
+test.for([
+  ['causal-multicast', 'rules', ''],
+  ['coordinator-in-doubt', 'rules-after-failure', 'abort answer vote-no recover'],
+  ['ethernet-collision', 'fixed', 'finish receive discard'],
+  ['first-reply', 'rules', 'retransmit fail filter'],
+  ['lamport-clocks', 'rules', ''],
+  ['leader-election', 'rules', ''],
+  ['leader-election', 'ring', 'drop'],
+  ['ordered-multicast', 'rules-after-failure', 'ask acknowledge leave accept resend'],
+  ['paxos', 'rules', 'back-off time-out refuse'],
+  ['primary-backup', 'crash', 'keep-view'],
+  ['raft-election', 'rules', 'refuse reject'],
+  ['raft-log', 'rules-after-failure', ''],
+])('in %s, the run “%s” leaves unused no standing rule and no limit', async ([id, run, unused]) => {
+  const document = libraryDocument(id)
+  expect(unusedIn(await modelOf(document, namedInputs(document, run))).join(' ')).toBe(unused)
 })
 
 const raftWith = (...rules) =>

@@ -82,14 +82,14 @@ export function rulesOfRun(document: ScenarioDocument, values: Values): RunRules
       text: withRuleNumbers(piece.text, numbers),
     }))
   const worded = (rule: Rule): RunRule | [] => {
-    const { part = 'normal', sends = [], quiet = false, need } = rule
+    const { part = 'normal', sends = [], quiet = false, standing = false, need } = rule
     const numbered = numbers.find(({ id }) => id === rule.id)
     if (!numbered) return []
     const pieces = citingPieces(rule)
     const isChanged = pieces.some(({ isStruck }) => isStruck)
     const evidence = resolvedEvidence(document.protocol ?? '', rule.evidence)
-    const isNeeded = need !== undefined
-    return { ...numbered, part, pieces, isChanged, isQuiet: quiet, isNeeded, evidence, sends }
+    const flags = { isChanged, isQuiet: quiet, isStanding: standing, isNeeded: need !== undefined }
+    return { ...numbered, part, pieces, ...flags, evidence, sends }
   }
   return {
     roles: present.map(({ name, machines, rules }) => ({

@@ -140,6 +140,10 @@ export const rule = objectOf({
     'The labels of the messages that it sends, as they are drawn.',
   ),
   quiet: optional(yesOrNo, 'It is routine, like a heartbeat: it moves a tag, but lights nothing.'),
+  standing: optional(
+    yesOrNo,
+    'Part of it applies even in a run without its evidence, like “save before you send”, so it is never in italics.',
+  ),
   changes: optional(list(ruleChange, 8, 1), 'How parameters change its words.'),
   example: optional(
     ruleRun,

@@ -41,12 +41,16 @@ const placeIn =
     height: height * type,
   })
 
-/** The type of a rule that the run never needs. Italics have the widths of upright letters, so the lines break as before. */
-const quietly = ({ text }: Pick<Span, 'text'>): Span => ({ text, ink: 'ink-3', isItalic: true })
+/** The type of an unused rule, whose messages keep their colours. Italics have the widths of upright letters, so the lines break as before. */
+const quietly = (span: Span): Span => ({
+  ...span,
+  ink: span.bold ? span.ink : 'ink-3',
+  isItalic: true,
+})
 
 /** From the top of a row up to the middle of its heading. */
 const HEADING_RISE = 0.45 * HEADING_HEIGHT
-const KEY = 'This run never needs the rules in italics.'
+const KEY = 'This run shows no use of the rules in italics.'
 
 /** The box is as high as the type. */
 function drawLine(
@@ -105,7 +109,10 @@ export function drawKey(sketch: Sketch, { rows, type }: RuleLayout): void {
       .map((place) => ({ ...place, width, height }))
       .filter((place) => !rows.some((row) => overlap(row.box, place))),
   )
-  if (box) drawLine(sketch, { id: 'key', direction: 'ltr' }, box, [quietly({ text: KEY })])
+  if (box)
+    drawLine(sketch, { id: 'key', direction: 'ltr' }, box, [
+      { text: KEY, ink: 'ink-3', isItalic: true },
+    ])
 }
 
 function drawHeading(sketch: Sketch, { entry, box }: Row, below: Passage, type: number): void {
@@ -142,7 +149,7 @@ function describe(heading: string, rule: PlacedRule): string {
     `${heading}, rule ${rule.number}: ${ruleText(rule)}`,
     rule.isChanged && `Changed: it lacks “${struck.trim()}”.`,
     rule.tags.length > 0 && `Last followed by ${rule.tags.join(', ')}.`,
-    rule.isUnused && 'This run never needs it.',
+    rule.isUnused && 'This run shows no use of it.',
     rule.isLit && 'It is the latest rule.',
     rule.isNeeded && 'Why is it needed?',
   ]

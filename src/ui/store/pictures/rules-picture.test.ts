@@ -114,7 +114,7 @@ test('the arrow keys go from rule to rule, and no sentence moves', async () => {
   expect(state().cursor).toEqual(cursor)
 })
 
-test('the rules that the run never needs are in italics, except in the Sandbox', async () => {
+test('the rules that the run does not use are in italics, except in the Sandbox', async () => {
   const italics = () => {
     const lines = rulesPanel().sketch.shapes.filter(({ spans }) => spans?.[0].isItalic)
     return [...new Set(lines.map(({ passage }) => passage.id))]
@@ -122,8 +122,11 @@ test('the rules that the run never needs are in italics, except in the Sandbox',
   await open(libraryDocument('lost-reply'), { page: { step: 'rules' }, tab: 'rules' })
   await act((s) => s.seek({ time: 0, ordinal: -1 }))
   expect(italics()).toEqual(['rule fail', 'rule start-over', 'key'])
+  const spans = rulesPanel().sketch.shapes.flatMap((shape) => shape.spans ?? [])
+  const [unused, used] = spans.filter(({ text }) => text === 'NACK')
+  expect(unused).toEqual({ ...used, isItalic: true })
   const { description } = rulesPanel().sketch.targets.find(({ entity }) => entity === 'fail')
-  expect(description).toContain('This run never needs it.')
+  expect(description).toContain('This run shows no use of it.')
   await act((s) => s.intervene({ time: 5e6, action: 'crash', target: 'S' }))
   expect(italics()).not.toContain('rule fail')
   expect(italics()).toContain('rule filter')
@@ -170,3 +173,17 @@ test('edited code has no rules, and no step that shows them', () => {
   expect(document.rules).toBeUndefined()
   expect(document.story.map(({ id }) => id)).not.toContain('rules')
 })
+
+test.for(library.filter(({ rules }) => rules))(
+  '$id explains its italics on a slide',
+  async (lesson) => {
+    for (const { id } of lesson.story.filter(({ figures }) => figures?.includes(RULES_FIGURE))) {
+      await open(lesson, { page: { step: id } })
+      const italics = rulesPanel(PROJECTOR).sketch.shapes.filter(({ spans }) => spans?.[0].isItalic)
+      expect(
+        italics.some(({ passage }) => passage.id === 'key'),
+        id,
+      ).toBe(italics.length > 0)
+    }
+  },
+)

@@ -96,6 +96,7 @@ const everyProcess: Rule[] = [
     },
   }),
   rule('restart', `Save each timestamp on disk before you use it. ${CONTINUES}`, {
+    standing: true,
     evidence: [{ kind: 'reboot' }],
     changes: [struck(PHYSICAL, CONTINUES)],
     example: { seed, interventions: [fault(12, 'reboot', 'P3')] },

@@ -121,6 +121,7 @@ const proposer: Rule[] = [
     'start-over',
     'Save each ballot on disk before you use it. After a restart, go to rule {rule:prepare}.',
     {
+      standing: true,
       evidence: [RESTARTS],
       changes: [
         reworded(is('byHand', 'on'), 'go to rule {rule:prepare}', 'wait until the user asks'),
@@ -178,6 +179,7 @@ const acceptor: Rule[] = [
     'remember',
     'Before you answer, save your promise and what you have accepted on disk, for use after a restart.',
     {
+      standing: true,
       evidence: [RESTARTS],
       changes: [
         struck(is('forget', 'promised'), 'your promise and'),

@@ -102,6 +102,7 @@ const primary: Rule[] = [
     'serve',
     `Serve clients only as your view’s primary, and only when ready${READY}. All start ready in view 1.`,
     {
+      standing: true,
       evidence: [decision('ignores the request')],
       changes: [reworded(NO_TRANSFER, READY)],
       example: { seed, interventions: [CRASH, fault(25, 'lose', 'S3/installed.1')] },
@@ -218,6 +219,7 @@ const server: Rule[] = [
     'ignore',
     'Execute no request twice. Save each client’s last number and result, and reuse that result for the same or a lower number.',
     {
+      standing: true,
       evidence: [decision('treats * as a duplicate')],
       changes: [struck.whole(is('filter', 'off'), 'Execute every copy of a request.')],
       example: { seed, interventions: [fault(0, 'lose', 'S1/reply.1')] },
@@ -227,6 +229,7 @@ const server: Rule[] = [
     'restart',
     'Save before you send: write your whole state to disk in one step, even a request that awaits its **ACK**. V saves its view and the acknowledgement.',
     {
+      standing: true,
       evidence: [{ kind: 'reboot' }],
       example: { seed, interventions: [fault(15, 'reboot', 'S2')] },
     },

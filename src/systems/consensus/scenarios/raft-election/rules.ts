@@ -143,6 +143,7 @@ const server: Rule[] = [
     'adopt',
     'Every message carries its sender’s term. If that is higher than yours, first adopt it and become a follower that has not voted, even if you lead.',
     {
+      standing: true,
       evidence: [executing(SEES_HIGHER)],
       changes: [struck(is('stepDown', 'off'), 'even if', 'unless')],
       example: PARTITION,
@@ -152,6 +153,7 @@ const server: Rule[] = [
     'restart',
     'Save your term and your vote on disk before you send anything. Start and restart as a follower, with your timer set.',
     {
+      standing: true,
       evidence: [{ kind: 'reboot' }],
       changes: [
         struck(is('saved', 'term'), ' and your vote'),

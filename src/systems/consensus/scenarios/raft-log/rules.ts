@@ -80,7 +80,7 @@ const leader: Rule[] = [
   ),
   rule(
     'step-back',
-    'Step back one entry on a **REJECT** of your term. But never send entry 0, or one that this follower has confirmed in this term.',
+    'Step back one entry on a **REJECT** of your term. But never send entry\u00a00, or one that this follower has confirmed in this term.',
     {
       part: 'failure',
       evidence: [executing('self.replicate(sender, index)')],
@@ -222,6 +222,7 @@ const server: Rule[] = [
     'Give way to a higher term, even if you lead: first adopt it, as a follower that has not voted. Every message carries its sender’s term.',
     {
       part: 'failure',
+      standing: true,
       evidence: [executing('self.term, self.voted_for, self.role = term,')],
       example: PARTITION,
     },
@@ -231,6 +232,7 @@ const server: Rule[] = [
     'Save your log, term and vote on disk before you send anything. Restart as a follower that has committed and applied nothing.',
     {
       part: 'failure',
+      standing: true,
       evidence: [{ kind: 'reboot' }],
       changes: [struck(is('bug', 'log-lost'), 'log,')],
       example: restartOf('S2'),

@@ -143,6 +143,7 @@ const bully: Rule[] = [
     quiet: true,
   }),
   rule('restart', 'At the start, and after a restart, follow nobody, and listen for a leader.', {
+    standing: true,
     evidence: [RESTARTS],
     changes: [
       reworded(BY_HAND, 'At the start, and after', 'After'),

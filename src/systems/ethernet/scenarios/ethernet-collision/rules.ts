@@ -37,6 +37,7 @@ const always: Rule[] = [
     'defer',
     'For each queued frame in turn, listen first. Defer while a signal is passing, and for 9.6 µs after it.',
     {
+      standing: true,
       evidence: [{ kind: 'deferOpen' }],
       changes: [reworded(EXPERIMENTAL, ', and for 9.6 µs after it')],
     },

@@ -50,6 +50,7 @@ const client: Rule[] = [
     'discard',
     'An **ACK** counts only if it has the number of the current update. Discard any other.',
     {
+      standing: true,
       evidence: [
         { kind: 'ignored', entity: '*/REPLY.*', where: { reason: 'oldSequence' }, by: 'receiver' },
       ],

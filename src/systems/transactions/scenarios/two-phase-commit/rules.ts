@@ -92,7 +92,7 @@ const coordinator: Rule[] = [
   ),
   rule(
     'answer',
-    'On **DECISION?**, if you are still collecting votes, finish that and decide first. Then answer **COMMITTED** if your log has COMMIT, and otherwise **ABORTED**.',
+    'On **DECISION?**, if you are still collecting votes, decide first. Then answer **COMMITTED** if your log has COMMIT, and otherwise **ABORTED**.',
     {
       part: 'failure',
       evidence: [
@@ -105,7 +105,7 @@ const coordinator: Rule[] = [
   ),
   rule(
     'redo',
-    'After a restart, read your log. With COMMIT but no END, resend **COMMIT** until all have sent **ACK**, and log END. Without COMMIT, the transaction has aborted for good, so ignore all votes.',
+    'After a restart, resend **COMMIT** as usual if your log has COMMIT but no END. Without COMMIT, the transaction has aborted for good, so ignore all votes.',
     {
       part: 'failure',
       evidence: [decided({ source: 'log' }), { kind: 'reboot' }],
@@ -175,7 +175,7 @@ const participant: Rule[] = [
   ),
   rule(
     'ask',
-    'If you time out in doubt, keep your locks, and send **DECISION?** to the coordinator until you learn the decision. Then commit or abort as usual.',
+    'If you time out in doubt, keep your locks, and send **DECISION?** to the coordinator until you learn the decision. Then obey it.',
     {
       part: 'failure',
       evidence: [{ kind: 'inquired' }, decided({ source: 'impatience' })],
@@ -183,7 +183,7 @@ const participant: Rule[] = [
       changes: [
         struck(
           IMPATIENT,
-          'keep your locks, and send **DECISION?** to the coordinator until you learn the decision. Then commit or abort as usual',
+          'keep your locks, and send **DECISION?** to the coordinator until you learn the decision. Then obey it',
           'abort',
         ),
       ],
@@ -227,6 +227,7 @@ const participant: Rule[] = [
     'Once you have voted, answer **PREPARE** with that vote. Never repeat or undo a commit, but answer every **COMMIT** with **ACK**.',
     {
       part: 'failure',
+      standing: true,
       evidence: [{ kind: 'duplicate', entity: '*.coordinator*', by: 'receiver' }],
       example: VOTE_LOST,
     },
