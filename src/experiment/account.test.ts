@@ -220,6 +220,20 @@ test('a harm that happens anyway is not the headline', async () => {
   })
 })
 
+test('work that fails in both runs also gives its result without the fault', async () => {
+  expect(await tell('reply-implosion', ['3.95ms:crash:M3'])).toMatchObject({
+    title: 'A collects 8 of 16 expected replies',
+    causes: expect.stringContaining('Without your change: A collects 7 of 16 expected replies.'),
+  })
+})
+
+test('a success that a crash does not even delay is said to happen anyway', async () => {
+  expect(await tell('processor-pool', ['53.2s:crash:W4', '53.3s:reboot:W4'])).toMatchObject({
+    title: 'W4’s job 1 finishes on P1',
+    causes: expect.stringContaining('This also happens without your change.'),
+  })
+})
+
 test('a decision that both runs make does not stand over a delay', async () => {
   const { comparison, result } = await linked(
     '#s=1p.remote-disk-beats-local@4~readAhead=off!do=748.84966ms:lose:D.remote/send2/REPLY.1!t=831433598!step=first-page!experiment=3.ti013i',

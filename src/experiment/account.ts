@@ -150,7 +150,20 @@ function wordsOfSubject(context: Context, subject: Pair): Words {
     return { title: changeHeadline(context), text: `${literal(`${title}.`)} This ${when}.` }
   }
   if (!entry) return { title, text: 'From this instant on, the fault has nothing to act on.' }
-  if (change === 'none') return { title, text: missingWork(context) }
+  if (change === 'none') {
+    const isSame = before?.endNs === after.endNs && fateSentence(before) === title
+    const remark = isSame ? 'This also happens without your change.' : ''
+    return { title, text: paragraphs(remark, missingWork(context)) }
+  }
+  // Work that goes wrong in both runs may even fare better with the fault.
+  if (
+    before &&
+    !isGood(before) &&
+    !isGood(after) &&
+    change === 'result' &&
+    fateSentence(before) !== title
+  )
+    return { title, text: literal(`Without your change: ${fateSentence(before)}.`) }
   const hidesResult =
     before && change === 'result' && isGood(after) && fateSentence(before) === title
   return { title, text: hidesResult ? literal(`Its result is “${after.result}”.`) : '' }

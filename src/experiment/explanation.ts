@@ -175,6 +175,8 @@ export interface Explanation {
   readonly subject: number | null
   /** The records on which the subject's fate rests. */
   readonly grounds?: readonly RecordIndex[] | undefined
+  /** The headline needs no further reason, as in “W4 crashes before its job 5”. */
+  readonly namesItsReason?: boolean
   /** Names a new failure of an invariant. */
   readonly label?: 'Violation' | 'Goal not met' | undefined
   readonly steps: readonly ExplanationStep[]

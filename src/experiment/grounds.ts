@@ -17,8 +17,9 @@ export function groundsOf(model: LessonModel, operation: Operation | undefined):
 /** The lines on which the subject rests, or else the last two up to the headline's instant. */
 export function reasonsAmong(
   lines: readonly Cause[],
-  { grounds = [], witness }: Explanation,
+  { grounds = [], witness, namesItsReason }: Explanation,
 ): Cause[] {
+  if (namesItsReason) return []
   const named = lines.filter((line) =>
     [line, ...(line.repeats ?? [])].some(({ at }) => grounds.includes(at)),
   )

@@ -1,9 +1,15 @@
 /** Words for the operations that only the baseline has, since the run has no sentence for them. */
 import type { LessonModel } from '../analysis/lesson/model.ts'
 import { capital } from '../analysis/wording/names.ts'
-import { NONE } from '../trace/record.ts'
 import type { Context } from './context.ts'
-import { differs, eitherOf, operationName, type Pair, type TimedOperation } from './operations.ts'
+import {
+  differs,
+  eitherOf,
+  isDownForGood,
+  operationName,
+  type Pair,
+  type TimedOperation,
+} from './operations.ts'
 
 const isRepeated = (pairs: readonly Pair[], missing: TimedOperation): boolean =>
   pairs.some(({ after }) => after && operationName(after) === operationName(missing))
@@ -16,24 +22,28 @@ const timesOf = ({ length }: readonly unknown[]): string =>
 
 /** Such as “P1 crashes before its request to enter”, if all these operations are those of a machine that is down for good. */
 export function crashBefore(
-  { outages, trace }: LessonModel,
+  model: LessonModel,
   pairs: readonly Pair[],
   [first, ...rest]: readonly TimedOperation[],
 ): string | undefined {
-  if (!first || first.isShared || rest.some(({ host }) => host !== first.host)) return undefined
-  const { host, machine, label, startNs } = first
-  const isDown = outages.some(
-    ({ host: its, at, end }) => its === host && end === NONE && trace.time(at) <= startNs,
-  )
-  if (!isDown) return undefined
+  if (!first || !isDownForGood(model, first) || rest.some(({ host }) => host !== first.host))
+    return undefined
+  const { machine, label } = first
   const areAlike = rest.every((each) => each.label === label)
   const ordinal = isRepeated(pairs, first) ? 'next ' : rest.length > 0 && areAlike ? 'first ' : ''
   return `${machine} crashes before its ${ordinal}${label}${areAlike ? '' : ` and ${othersOf(rest)}`}`
 }
 
+const missingOf = (pairs: readonly Pair[]): TimedOperation[] =>
+  pairs.filter((each) => differs(each) && !each.after).map(eitherOf)
+
+/** Whether the only work that is missing is a crashed machine's own. */
+export const lacksOnlyCrashedWork = ({ run, pairs }: Context): boolean =>
+  crashBefore(run.model, pairs, missingOf(pairs)) !== undefined
+
 /** A sentence, or empty if no operation is missing. */
 export function missingWork({ run, pairs, changeNs }: Context): string {
-  const missing = pairs.filter((each) => differs(each) && !each.after).map(eitherOf)
+  const missing = missingOf(pairs)
   const [first, ...rest] = missing
   if (!first) return ''
   const crash = crashBefore(run.model, pairs, missing)

@@ -86,6 +86,14 @@ export function changeOf(before: Operation | undefined, after: TimedOperation): 
   return before ? 'result' : 'added'
 }
 
+/** Whether the machine of a baseline's operation has crashed before that begins, and never restarts. */
+export const isDownForGood = (
+  { outages, trace }: ExplainedRun['model'],
+  { host, startNs, isShared }: TimedOperation,
+): boolean =>
+  !isShared &&
+  outages.some((each) => each.host === host && each.end === NONE && trace.time(each.at) <= startNs)
+
 /** In the order of their starts, and then those that only the baseline has. */
 export function pairsOf(run: ExplainedRun, baseline: ExplainedRun | null | undefined): Pair[] {
   const [own = [], usual = []] = [run, baseline].map((each) => (each ? operationsOf(each) : []))
@@ -131,7 +139,10 @@ export function pairsOf(run: ExplainedRun, baseline: ExplainedRun | null | undef
       (before): Pair => ({
         before,
         after: undefined,
-        change: isAtEnd(before) || isBehind(before) ? 'cut short' : 'missing',
+        change:
+          (isAtEnd(before) && !isDownForGood(run.model, before)) || isBehind(before)
+            ? 'cut short'
+            : 'missing',
       }),
     ),
   ]

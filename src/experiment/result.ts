@@ -18,6 +18,7 @@ import { failureOf, isErrorFirst, newFailures } from './failures.ts'
 import { groundsOf } from './grounds.ts'
 import { harmsOf } from './harms.ts'
 import { outcomeWords } from './headline.ts'
+import { lacksOnlyCrashedWork } from './missing-work.ts'
 import { movedFault, nextMovesOf } from './next-moves.ts'
 import { delayOf, differs, type TimedOperation, takesOtherTime } from './operations.ts'
 import { type Authored, authoredResult } from './outcomes.ts'
@@ -148,6 +149,8 @@ function explainAccount(context: Context, plain: Account, authored?: Authored): 
     harms: harmsOf(context, account, trace.prefix(picture.to)),
     subject: operation?.index ?? null,
     grounds: authored ? [] : groundsOf(model, operation),
+    namesItsReason:
+      !authored && !operation && verdict === 'changed' && lacksOnlyCrashedWork(context),
     unsettledNs: isOpen && !authored ? summary.simulatedNs : undefined,
     failed: newFailures(context).map(({ id }) => id),
     next:

@@ -99,8 +99,13 @@ function changedAmong(
       (last?.after?.endNs ?? 0) > (last?.before?.endNs ?? 0)
     )
   }
+  const isPrevented = ({ host, startNs, isShared }: Timed): boolean => {
+    const outage = run.model.outages.findLast((each) => each.host === host)
+    return !isShared && outage?.end === NONE && run.model.trace.time(outage.at) <= startNs
+  }
   const isLeftOpen = ({ before, after }: Pair): boolean => {
-    if (!after) return !!before && (isLate(before, run) || isOnlyDelayed(before))
+    if (!after)
+      return !!before && !isPrevented(before) && (isLate(before, run) || isOnlyDelayed(before))
     if (isUnderWay(after, run)) return true
     return (
       !!baseline && isGood(after) && (before ? isUnderWay(before, baseline) : isLate(after, run))

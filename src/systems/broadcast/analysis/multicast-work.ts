@@ -338,7 +338,8 @@ function addMulticasts(group: Group, work: WorkDraft): void {
         ? [...left, view, isLost ? own[0] : awaited[0]]
         : [...(awaited.length > 0 ? awaited : [numbers.get(entity)]), own.at(-1)]
     const recovery = losses[0] && recoveryOf(work, start, last)
-    const restsOn = [...(isOrdered ? ordered : unordered), ...dead, ...losses, recovery]
+    const call = work.statedAs('calls for a new ring').findLast((at) => at < (awaited[0] ?? 0))
+    const restsOn = [call, ...(isOrdered ? ordered : unordered), ...dead, ...losses, recovery]
     work.operation(asked.get(message) ?? index, end, entity, { ...head, ...fate, restsOn })
   }
 }

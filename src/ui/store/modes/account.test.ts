@@ -139,6 +139,30 @@ test('a folded list keeps the reasons for its headline, and the picture rests th
   expect(picture.to.time).toBeLessThan(write.atNs)
 })
 
+async function foldedResult(link) {
+  const { store, state, act } = await linked(link)
+  const { title, picture } = experimentStep(state())
+  await act(() => jump(store, picture.to))
+  return [title, ...shownLines(state()).map(({ sentence }) => withoutMarks(sentence))]
+}
+
+test('a crash that prevents a late job is the headline, and other users’ jobs are folded', async () => {
+  const link =
+    '#s=1p.processor-pool@6!do=53.2s:crash:W4!t=118718796317!step=shared!experiment=3!rows=stage-only!print=fa51.dd98.6uth31'
+  expect(await foldedResult(link)).toEqual([
+    'W4 crashes before its job 5',
+    expect.stringMatching(/^W4 crashes\./),
+  ])
+})
+
+test('a delivery that waits for a new ring keeps the reason for that ring', async () => {
+  const link =
+    '#s=1p.token-site@4~lossPercent=0~sites=4!do=0ns:lose:R2.site/letter1/BROADCAST.1@R3!do=0ns:lose:R2.site/letter1/TOKEN-ACK.1@R3!do=31.9ms:crash:R2!t=566760575!step=gap!experiment=3!print=71ff.73a4.uuwb5c'
+  expect(await foldedResult(link)).toContain(
+    'R3 calls for a new ring, because R2 has not answered its repeated attempts.',
+  )
+})
+
 test('Present after Explain begins on the first page too', async () => {
   const { store, state, act } = await withTwoTransactions()
   await act(() => openAccount(store))
