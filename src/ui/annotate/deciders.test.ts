@@ -13,6 +13,7 @@ test('the simulator’s checks and a shell’s semaphores are listed only where 
   const question = (decider) => markup(QuestionForm, { question: { ...NEW_QUESTION, ...decider } })
   const goal = (violates) => markup(GoalFields, { challenge: { violates } })
   expect(question({})).toContain(`invariant:${own}`)
+  expect(question({})).toContain('Variable: F1.files/')
   for (const text of [standard.id, variable]) expect(question({}) + goal(own)).not.toContain(text)
   expect(question({ invariant: standard.id })).toContain(`Invariant: ${standard.label}`)
   expect(question({ variable })).toContain(`Variable: ${variable}`)

@@ -2,7 +2,6 @@
 import { useMemo } from 'react'
 import { observedValue, variableNames } from '../../analysis/story/observed.ts'
 import type { Metrics } from '../../analysis/story/predictions.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
 import { type AnnotatedQuestion, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
 import { useApp } from '../store/context.ts'
 import { offersShell } from '../store/modes/shell.ts'
@@ -27,13 +26,10 @@ export function deciderOf(key: string): Decider {
   return name ? { [kind]: name } : {}
 }
 
-/** Whether a variable such as `P1.node/clock` belongs to a script. */
-const isOfScript = (document: ScenarioDocument | null, variable: string): boolean =>
-  !!document?.processes.some(
-    ({ name, program }) => program === 'script' && variable.includes(`.${name}`),
-  )
+/** The trace keeps the semaphores of the shell's servers as variables, but they decide no question. */
+const SHELL_SEMAPHORE = /\.(host\/changes|files\/needed)$/
 
-/** The options include what the question already has. Those of a shell leave out its servers' variables, which are only semaphores. */
+/** The options include what the question already has. */
 export function useDeciders({ invariant, variable: chosen }: Decider): Deciders {
   const isShell = useApp(offersShell)
   const metrics = useMetrics()
@@ -47,7 +43,7 @@ export function useDeciders({ invariant, variable: chosen }: Decider): Deciders 
           ({ id, label }) => [keyOf({ invariant: id }), `Invariant: ${label}`] as const,
         ),
         ...(run ? variableNames(run) : [])
-          .filter((variable) => !isShell || variable === chosen || isOfScript(document, variable))
+          .filter((variable) => !isShell || variable === chosen || !SHELL_SEMAPHORE.test(variable))
           .map((variable) => [keyOf({ variable }), `Variable: ${variable}`] as const),
       ],
       metrics: metrics.values,
