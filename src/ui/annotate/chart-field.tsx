@@ -38,7 +38,8 @@ export function ChartField({ step, figures, usual, onChange }: Props): ReactElem
     wire: useApp(hasWire),
   }
   const tabs = Object.entries(isOffered).flatMap(([name, is]) => (is || name === tab ? name : []))
-  const listed = figures.filter((name) => name === figure || !UNLISTED.includes(name))
+  const unlisted = [...UNLISTED, ...(isOffered.states ? ['states'] : [])]
+  const listed = figures.filter((name) => name === figure || !unlisted.includes(name))
   const choose = (value: string): void => {
     const chosen = value.startsWith(TAB) ? (value.slice(TAB.length) as Tab) : 'diagram'
     const chart = {
