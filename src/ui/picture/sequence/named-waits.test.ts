@@ -22,6 +22,15 @@ test('a named wait is one bar with its duration, and its retries are drawn once'
   expect(layout.waits).toEqual([])
 })
 
+test('each blocked client waits until its reply has arrived', async () => {
+  const [slide] = await slidesOfStep('coordinator-in-doubt', 'back')
+  const items = diagramsOf(slide.runs, panelsOf(slide))[0].drawn.map(({ item }) => item)
+  const replies = items.filter(({ label }) => label === 'OK').flatMap(({ arrivals }) => arrivals)
+  expect(replies).toHaveLength(2)
+  for (const { to, at } of replies)
+    expect(items.find(({ node, label }) => node === to && label === 'waiting').end).toBe(at)
+})
+
 test('the event that begins a wait is drawn before its bar', async () => {
   const [slide] = await slidesOfStep('token-site', 'delivered')
   const [{ texts, layout }] = diagramsOf(slide.runs, panelsOf(slide))

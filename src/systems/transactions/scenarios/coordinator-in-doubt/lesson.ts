@@ -19,7 +19,8 @@ const CRASH = { kind: 'crash' }
 const VOTED = { ms: 168 }
 const AT_P2 = { lanes: ['C', 'P2', 'A', 'B'] }
 const LAST_DECISION = { kind: 'decided', entity: 'P*', nth: -1 }
-const RELEASED = { kind: 'decided', entity: 'P2/T*' }
+const SERVED = { kind: 'sendClose', entity: 'B.visitor/send1' }
+const replyTo = (client: string) => ({ kind: 'packetIn', entity: `${client}.*/send1/REPLY.1` })
 const C_COMMITS = { kind: 'decided', entity: 'C/T*', where: { decision: 'commit' } }
 const RECOVERY_ENDS = { ...LAST_DECISION, after: { kind: 'reboot', entity: 'C' } }
 const RECOVERY = ['DECISION?', 'COMMIT', 'log COMMIT', 'in doubt', 'restart', 'presume abort']
@@ -111,13 +112,13 @@ export const lesson: Lesson = {
       run: 'before',
       historyFrom: { ms: 4700 },
       from: { ms: 5100 },
-      at: { kind: 'sendClose', entity: 'B.visitor/send1' },
+      at: SERVED,
       show: { ...AT_P2, messages: ['READ', 'DECISION?', 'in doubt', 'restart'] },
       waits: [
-        { lane: 'A', from: { kind: 'lockAwaited' }, to: RELEASED },
-        { lane: 'B', from: { kind: 'lockAwaited', nth: 2 }, to: RELEASED },
+        { lane: 'A', from: { kind: 'lockAwaited' }, to: replyTo('A') },
+        { lane: 'B', from: { kind: 'lockAwaited', nth: 2 }, to: replyTo('B') },
       ],
-      text: 'C is down for five seconds. P2 keeps asking for the decision; only its last request is drawn. After its restart, C finds no COMMIT in its log, so it answers ABORTED (**presumed abort**). P2 releases x and serves the clients, one of which has waited {metric:lockWaitMs@before}.',
+      text: 'C is down for five seconds. P2 keeps asking for the decision; only its last request is drawn. After its restart, C finds no COMMIT in its log, so it answers ABORTED (**presumed abort**). P2 releases x, and at last serves the clients.',
       note: 'C may answer ABORTED although all three voted YES. It sends COMMIT only after that record is on its disk, so an empty log proves that no participant was told to commit. The participants could not use this argument themselves, because it needs C’s log.',
       ties: [
         { sentence: 'After its', at: { ms: 5646 } },
@@ -141,7 +142,7 @@ export const lesson: Lesson = {
       from: BEGUN,
       at: { ms: 181 },
       show: SITES,
-      text: 'Now nobody in doubt gives up. In **cooperative termination**, such a participant asks its peers as well as C. Here the PREPARE for P3 is lost, and C crashes before it can resend it.',
+      text: 'In **cooperative termination**, a participant in doubt does not give up. It asks its peers as well as C. Here the PREPARE for P3 is lost, and C crashes before it can resend it.',
       keywords: { lost: 'lost', crashes: 'crashed' },
       ask: 'released',
     }),
@@ -191,7 +192,8 @@ export const lesson: Lesson = {
       assumes: [is('participant', 'cooperative')],
       figures: ['protocol-rules'],
       show: { rules: 'failure' },
-      text: 'Here C crashes after telling P1, so the others ask their peers.\n\nIf the logs survive, no two machines ever decide differently, despite crashes and lost, repeated or late messages. But a participant in doubt blocks until it reaches C, or a peer that knows.',
+      text: 'If the logs survive, no two machines ever decide differently, despite crashes and lost, repeated or late messages. But a participant in doubt blocks until it reaches C, or a peer that knows.',
+      try: '\n\nHere C crashes after telling P1, so the others ask their peers.',
     }),
   ],
   predictions: [
@@ -238,10 +240,14 @@ export const lesson: Lesson = {
       run: 'not-voted',
       reveal: {
         from: { ms: 500 },
-        to: { kind: 'sendClose', entity: 'B.visitor/send1' },
+        to: SERVED,
         show: { ...SITES, messages: ['P1: DECISION?', 'in doubt', 'abort'] },
         ties: [
-          { sentence: 'It aborts', at: { kind: 'decided', entity: 'P3/T*' } },
+          { sentence: 'P3 has', at: { kind: 'decided', entity: 'P3/T*' } },
+          {
+            sentence: 'When asked',
+            at: { kind: 'replied', entity: 'P1.*', after: CRASH, nth: 3 },
+          },
           { sentence: 'C cannot', at: LAST_DECISION, highlight: ['P*: Lock x'] },
         ],
         keywords: { ABORTED: 'ABORTED' },
@@ -249,7 +255,7 @@ export const lesson: Lesson = {
       metric: 'inDoubtMs',
       choices: [
         answer(
-          'When they have asked each other',
+          'When the two have compared votes',
           '<',
           1000,
           'Both are in doubt, and neither knows whether P3 has voted YES too.',
@@ -263,7 +269,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'P3 has not voted, so it is not in doubt. It aborts on its own, and answers ABORTED. C cannot have committed without P3’s vote, so P1 and P2 abort too. Only P1’s questions to its peers are drawn.',
+        'P3 has not voted, so it may abort on its own, and does so at its timeout. When asked, it answers ABORTED. C cannot have committed without P3’s vote, so P1 and P2 abort too. Only P1’s questions to its peers are drawn.',
     },
   ],
   invariants: ['one-decision', 'in-doubt-holds-locks', 'transactions-terminate'],
