@@ -67,7 +67,7 @@ export const lesson: Lesson = {
       at: heard(6),
       figures: ['team'],
       show: { messages: ['ADD'] },
-      text: 'The program has two processes: the counter serves C, and the worker computes. Both write to one address space, which the cells in Old stand for. The V system calls the two processes a **team**; today we would call them threads of one process. The whole team must move with its memory.',
+      text: 'The program has two processes: the counter serves C, and the worker computes. Both write to the same memory, drawn as blue cells. The pages that the worker keeps changing are its working set. The V system calls the two processes a **team**; today we would call them threads of one process. The whole team must move with its memory.',
       ties: [{ sentence: 'Both write', at: heard(4), highlight: ['Old: Amount'] }],
       keywords: { cells: 'Old: Memory 1' },
       suggestions: [{ label: 'Double the address space', set: { addressSpaceKB: 512 } }],
@@ -118,8 +118,14 @@ export const lesson: Lesson = {
         ...ADDS,
         messages: ['freeze', 'PAGES', 'KERNEL STATE', 'TAKE OVER', 'resume', 'delete copy'],
       },
-      waits: [{ lane: 'New', from: copied(-2), to: copied(-1) }],
-      text: 'Old sends the last PAGES, and the kernel’s state of the processes. Waiting for that state takes most of the freeze of {metric:freezeMs}. On TAKE OVER, New resumes the program, with the **same process identifiers**. Old deletes its copy when New confirms that it is RUNNING.',
+      waits: [
+        {
+          lane: 'New',
+          from: copied(-2),
+          to: { kind: 'moveOpen', entity: 'New.room/send*/move*', nth: -1 },
+        },
+      ],
+      text: 'Old sends the last PAGES, and the kernel’s state of the processes. The freeze lasts {metric:freezeMs}, and for half of it New waits until Old has collected that state. On TAKE OVER, New resumes the program, with the **same process identifiers**. Old deletes its copy when New confirms that it is RUNNING.',
       note: 'The order of these steps keeps two copies from running at once: Old freezes its copy before New may start. The kernel’s state includes the replies that it has stored to recognise duplicate requests. Without them, a request that C resends across the move could be counted twice.',
       highlight: ['TAKE OVER'],
       ties: [
@@ -217,7 +223,8 @@ export const lesson: Lesson = {
       at: { kind: 'migrationEnded' },
       figures: ['protocol-rules'],
       show: { rules: 'failure' },
-      text: 'Two copies never run at once, even if messages are lost or a machine crashes. But a crash erases that machine’s copy, and can lose the program. After TAKE OVER, the source’s copy stays frozen until the destination answers.\n\nHere TAKE OVER is lost, so Old asks, and then resumes its copy.',
+      text: 'Two copies never run at once, even if messages are lost or a machine crashes. But a crash erases that machine’s copy, and can lose the program. After TAKE OVER, the source’s copy stays frozen until the destination answers.',
+      try: '\n\nHere TAKE OVER is lost, so Old asks, and then resumes its copy.',
     }),
   ],
   predictions: [
@@ -352,7 +359,7 @@ export const lesson: Lesson = {
     slider: {
       question: 'How fast must the program write to double its freeze?',
       switch: 'dirtyKBps',
-      step: 'round',
+      step: 'thawed',
     },
     today: 'Xen moves a whole virtual machine by pre-copy, and freezes it only for the last round.',
     omits:
