@@ -7,11 +7,13 @@ import {
   partTitle,
   RULE_PARTS,
   type RulePart,
+  type RunRule,
   type RunRules,
   ruleText,
 } from '../../trace/run-rules.ts'
 import { isolateRightToLeft } from '../controls/bold.tsx'
 import { drawsRules } from '../picture/draws-rules.ts'
+import { inkOf } from '../picture/tones.ts'
 import type { At } from '../share/handout-text.tsx'
 import type { WalkedLesson } from '../share/walk-lesson.ts'
 import type { AppState } from '../store/app-state.ts'
@@ -39,6 +41,18 @@ export function RuleList({ state, steps }: At & Pick<WalkedLesson, 'steps'>): Re
   )
 }
 
+/** A message's name has the colour of its arrow. */
+function RuleWords({ pieces }: Pick<RunRule, 'pieces'>): ReactElement[] {
+  return pieces
+    .filter(({ isStruck }) => !isStruck)
+    .map(({ text, tone }, i) => (
+      // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of one rule never move
+      <Fragment key={i}>
+        {tone ? <b className={inkOf(tone)}>{text}</b> : isolateRightToLeft(text)}
+      </Fragment>
+    ))
+}
+
 function Part({
   rules,
   part,
@@ -59,7 +73,7 @@ function Part({
           <ol start={role.rules[0]?.number}>
             {role.rules.map((rule) => (
               <li key={rule.id} id={ruleAnchor(rule.id)}>
-                {isolateRightToLeft(ruleText(rule))}
+                <RuleWords pieces={rule.pieces} />
               </li>
             ))}
           </ol>

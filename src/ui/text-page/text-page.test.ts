@@ -61,7 +61,8 @@ test('a page of text says all that its lesson says, folds the answers, and repea
 
   const [listing] = markup.match(/<h2 id="step-rules">.*?<\/section>/s)
   expect(listing).not.toContain('<svg')
-  expect(markup).toContain('<b class="reply-ink">YES</b>')
+  for (const part of [listing, markup.slice(0, markup.indexOf(listing))])
+    expect(part).toContain('<b class="reply-ink">YES</b>')
 
   const marked = [...markup.matchAll(/href="\.\.\/\.\.\/\?text=([\w-]+)(#[^"]*)"/g)]
   for (const [, anchor] of marked) expect(markup).toContain(` id="${anchor}"`)
@@ -80,6 +81,14 @@ test('only a step’s `try` tells the reader to use the live page', () => {
     ...proseBesideCaptions(each),
   ])
   expect(texts.filter((text) => instruction.test(text))).toEqual([])
+})
+
+test('the caption of the rules does not point at their run, which the page does not draw', () => {
+  const steps = library.flatMap(({ story }) =>
+    story.filter(({ figures }) => figures?.join() === 'protocol-rules'),
+  )
+  expect(steps.length).toBeGreaterThan(20)
+  expect(steps.map(({ text }) => text).filter((text) => /\bHere\b/.test(text))).toEqual([])
 })
 
 test('no caption depends on where its picture stands, or on the theme', () => {

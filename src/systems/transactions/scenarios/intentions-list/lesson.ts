@@ -148,7 +148,8 @@ export const lesson: Lesson = {
       at: { ...APPLIED, nth: 3 },
       figures: ['protocol-rules'],
       show: { rules: 'failure' },
-      text: 'Here F crashes with the list half applied.\n\nIf stable storage survives, recovery leaves all of a transaction or none, however often F crashes. After COMMITTED, it leaves all. The rules do not promise progress: a transaction that is left open keeps others out. A client that restarts counts as a new client.',
+      text: 'If stable storage survives, recovery leaves all of a transaction or none, however often F crashes. After COMMITTED, it leaves all. The rules do not promise progress: a transaction that is left open keeps others out. A client that restarts counts as a new client.',
+      try: '\n\nHere F crashes with the list half applied.',
     }),
   ],
   predictions: [

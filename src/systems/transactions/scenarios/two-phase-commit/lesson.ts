@@ -193,7 +193,8 @@ export const lesson: Lesson = {
       at: { kind: 'decided', where: { source: 'presumption' } },
       figures: ['protocol-rules'],
       show: { rules: 'failure' },
-      text: 'Here C restarts before it has logged COMMIT, and P1 is the first to ask.\n\nNo two machines ever decide differently, even if they crash and messages are lost, repeated or late. This assumes that the logs survive. A participant in doubt blocks while it cannot reach C.',
+      text: 'No two machines ever decide differently, even if they crash and messages are lost, repeated or late. This assumes that the logs survive. A participant in doubt blocks while it cannot reach C.',
+      try: '\n\nHere C restarts before it has logged COMMIT, and P1 is the first to ask.',
     }),
   ],
   predictions: [
