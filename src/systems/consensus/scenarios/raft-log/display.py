@@ -146,20 +146,15 @@ def terms():
 
 @lesson_figure
 def ballots():
-    """The latest vote on each log, and the committed entries that a refused candidate lacks"""
+    """The latest vote on each log, and then the committed entries on the other logs that have them"""
     shown, rows = indexes(), []
     votes = {m["receiver"]: m for m in messages(last=16, without=["append", "appended"])
              if m["name"] == "vote"}
-    everyone, committed = states(Server, crashed=True), committed_log()
-    refused = [s for s in everyone if s.id in votes and not votes[s.id]["fields"]["granted"]]
-    lacking = [i for i in shown if i < len(committed)
-               and any(s.log[i:i + 1] != [committed[i]] for s in refused)]
-    for s in everyone:
+    committed = committed_log()[shown[0]:shown[-1] + 1]
+    for s in states(Server, crashed=True):
         rows.append(log_row(s, shown))
-        if lacking and all(s.log[i:i + 1] == [committed[i]] for i in lacking):
-            rows[-1]["captions"] = [
-                {"from": lacking[0] - shown[0], "to": lacking[-1] - shown[0], "label": "committed"}
-            ]
+        if votes and committed and s.log[shown[0]:][:len(committed)] == committed:
+            rows[-1]["captions"] = [{"from": 0, "to": len(committed) - 1, "label": "committed"}]
         last = max(0, len(s.log) - 1 - shown[0])
         if s.id in votes:
             voter, granted = votes[s.id]["sender"], votes[s.id]["fields"]["granted"]

@@ -194,7 +194,7 @@ export const lesson: Lesson = {
         keywords: { 'term 1': 'S1: term 1', 'term 2': 'S3*: term 2' },
       },
       because:
-        'S3 refuses, because its log ends in term 2, and S1’s only in term 1. This **election restriction** protects the committed entries 2 and 3, which S1 lacks. S3 then wins the next election.',
+        'S3 refuses, because its log ends in term 2, and S1’s only in term 1. This **election restriction** keeps S1 from overwriting the committed entries of term 2. S3 then wins the next election.',
     },
     {
       id: 'majority',
