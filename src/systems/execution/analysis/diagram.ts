@@ -160,10 +160,12 @@ function describeResponse(lesson: Lesson): void {
   })
 }
 
-/** Rejected jobs get a row of marks, once there are any. */
+/** Rejected jobs get a row of marks, once there are any. A line shows which jobs outlast the run server. */
 function describeSchedule(lesson: Lesson, schedule: Schedule): void {
   const source = schedule.figure('Jobs on each processor, labelled by user', 90)
   const refusals = lesson.records('jobRefused')
+  const servers = hostsOf(lesson, 'run-server')
+  const crashes = lesson.records('crash').filter(({ host }) => servers.includes(host))
   lesson.figure('jobs', (now) => {
     const chart = source(now)
     if (chart.type !== 'gantt') return chart
@@ -171,9 +173,12 @@ function describeSchedule(lesson: Lesson, schedule: Schedule): void {
       .past(refusals, 90)
       .filter(({ time }) => time >= chart.from)
       .map(({ time }) => ({ from: time, to: time, label: '', tone: 'loss' }) as const)
-    return bars.length > 0
-      ? { ...chart, rows: [...chart.rows, { label: 'Rejected', bars }] }
-      : chart
+    const markers = now
+      .past(crashes, 1)
+      .filter(({ time }) => time >= chart.from)
+      .map(({ time, host }) => ({ at: time, label: `${host} crashes`, tone: 'loss' }) as const)
+    const rows = bars.length > 0 ? [...chart.rows, { label: 'Rejected', bars }] : chart.rows
+    return { ...chart, rows, markers }
   })
 }
 

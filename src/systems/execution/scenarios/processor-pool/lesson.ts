@@ -185,7 +185,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'P4 finishes first, and takes the waiting jobs in turn. A new job, like W1’s, waits only while all processors are busy. Waiting beside an idle processor now takes {metric:idleWhileQueuedPercent} of the time, instead of {metric:idleWhileQueuedPercent@busy}.',
+        'P4 finishes first, and takes the waiting jobs in turn. A new job, like W1’s, goes to the next free processor. A job now waits beside an idle one only while messages travel: for {metric:idleWhileQueuedPercent} of the time, instead of {metric:idleWhileQueuedPercent@busy}.',
     },
     {
       id: 'server-down',
@@ -218,7 +218,7 @@ export const lesson: Lesson = {
         answer('All five finish', '<', 2),
       ],
       because:
-        'The five jobs are already placed, and do not need R. They all finish, and the pool falls idle. Only R allocates processors, so every new request times out, and its job is rejected. R is a **single point of failure** for new jobs.',
+        'The five jobs are already placed, and do not need R. They all finish: two on P1, one on P2 and two on P4. Only R allocates processors, so every new request times out, and its job is rejected. R is a **single point of failure** for new jobs.',
     },
   ],
   invariants: ['job-on-one-processor', 'jobs-finish'],
