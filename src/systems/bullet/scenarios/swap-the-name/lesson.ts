@@ -60,7 +60,7 @@ export const lesson: Lesson = {
         messages: ['R1: LOOKUP', 'R1: READ *', 'SWAP *'],
         cards: false,
       },
-      text: 'The reader R1 asks D1 which version has the name, and reads that from the file server F1. Here R1 is slow, and the SWAP comes in between, but it still gets all of v1. Afterwards it gets all of v2. The update is **atomic**: a reader never gets a mixture of the two.',
+      text: 'The reader R1 asks D1 which version has the name, and reads that from the file server F1. Here the SWAP comes between these two requests, but R1 still gets all of v1. Afterwards it gets all of v2. The update is **atomic**: a reader never gets a mixture of the two.',
       ties: [{ sentence: 'Afterwards', at: { kind: 'versionRead', entity: 'R1.reader', nth: 2 } }],
       keywords: { SWAP: 'SWAP *' },
       highlight: ['SWAP *'],
@@ -184,11 +184,12 @@ export const lesson: Lesson = {
         answer('The new version, v2', '=', 'new'),
       ],
       because:
-        'Recovery finds the swap in the commit block and **redoes** it in the directory block. It then empties the commit block. The first write committed the swap, so E1’s OK stays true.',
+        'The swap has survived the crash in the commit block. Recovery **redoes** it in the directory block, and then empties the commit block. The first write committed the swap, so E1’s OK stays true.',
       reveal: {
         show: { ...BLOCKS.show, cards: true },
         to: { kind: 'directoryMode', entity: 'D1.names#*' },
         ties: [
+          { sentence: 'The swap', at: { kind: 'reboot' }, highlight: ['Commit block'] },
           {
             sentence: 'Recovery',
             at: { kind: 'rolledForward', where: { isRecovery: true } },

@@ -55,7 +55,7 @@ export const lesson: Lesson = {
       from: { ms: 70 },
       at: { ...later('P2', 'ok'), nth: 2 },
       ...STAGE,
-      text: 'P2’s timer runs out first. In the **bully algorithm**, it sends ELECTION to every process with a higher number. P3 and P4 answer OK, which tells P2 to give up. It now waits for a winner, but only for a limited time.',
+      text: 'P2’s timer runs out first. In the **bully algorithm**, it sends ELECTION to every process with a higher number. P3 and P4 answer OK, which tells P2 to give up. It waits for a winner until its timer runs out again.',
       note: 'P2 cannot simply name P4 as the next leader, because it does not know which of the higher processes are still running. An OK tells it that a better candidate exists, and that this candidate will carry on. P2 need not ask the lower processes, since none of them could beat it.',
       highlight: ['P2: ELECTION', 'OK'],
       show: { messages: ['P2: ELECTION', 'OK'] },
@@ -97,7 +97,7 @@ export const lesson: Lesson = {
       at: { ms: 86 },
       ...STAGE,
       text: 'In a new run, P2 starts an election again. This time P4 answers OK, and then crashes before it has won.',
-      note: 'P1 times out first, but gets an OK and waits too. If messages arrive in time, only the highest running process can win, because only its ELECTION goes unanswered.',
+      note: 'P1 times out next, but gets an OK and waits too. If messages arrive in time, only the highest running process can win, because only its ELECTION goes unanswered.',
       highlight: ['P4: OK'],
       suggestions: [],
       ask: 'second-crash',
@@ -169,10 +169,10 @@ export const lesson: Lesson = {
       metric: 'winner',
       choices: [
         answer(
-          'P1, whose timer runs out first',
+          'P2, which started the election',
           '=',
-          'P1',
-          'P1 does time out first, but P2 and P3 answer its ELECTION with OK, so it waits too.',
+          'P2',
+          'Starting an election gives no advantage: P3 is still running, and has a higher number.',
         ),
         answer('P3, after another election', '=', 'P3'),
         answer(

@@ -122,7 +122,7 @@ export const lesson: Lesson = {
     {
       id: 'reboot',
       question:
-        'No call may execute twice, and A wants an answer. Its next CALL carries the old id. What should S do?',
+        'No call may execute twice. A’s next CALL carries the old id. What is the best that S can do?',
       run: 'reboot',
       metric: 'remoteResultState',
       choices: [

@@ -108,7 +108,7 @@ export const lesson: Lesson = {
       ...UNTIL_EMPTY_CART,
       show: { cards: false, machines: ['A', 'B'], axis: 'time' },
       compare: { run: 'never-added', ...UNTIL_EMPTY_CART, place: 'below' },
-      text: 'Why is the tombstone needed? Suppose that a cart is only a set of items. In run 1, B gets A’s CART and removes the milk. In run 2, that CART is lost.\n\nA receives the same empty CART in both runs. It keeps the milk and sends it back, which is wrong in run 1. Dropping the milk would be wrong in run 2.',
+      text: 'Why must a removal leave a record? Suppose that a cart is only a set of items. In run 1, B gets A’s CART and removes the milk. In run 2, that CART is lost.\n\nA receives the same empty CART in both runs. It keeps the milk and sends it back, which is wrong in run 1. Dropping the milk would be wrong in run 2.',
       note: 'A union is wrong in run 1, an intersection is wrong in run 2, and any other rule fails in one of them too. B has to send more than its items.\n\nA version vector would tell these two runs apart. But between siblings, it does not say which items were added or removed.',
       keywords: { CART: 'CART' },
       invariants: [],
