@@ -16,7 +16,7 @@ const NEEDS_SEQUENCER = struck.whole(UNORDERED)
 const IN_ELECTION = { part: 'failure', changes: [NEEDS_SEQUENCER], example: ELECTION } as const
 const TO_SEQUENCER = 'to the sequencer as a **REQUEST**'
 const REPEAT =
-  '. Give it a unique name, and repeat it until you have delivered it. Only then send another'
+  ', under a unique name. Repeat it until you have delivered it. Only then send another'
 const IN_ORDER =
   'in the order of their numbers. Skip none, repeat none, and keep them all. A **TENTATIVE** one waits for its **ACCEPT**'
 const AWAITS = 'Repeat it until r other members have sent its **ACK**.'
@@ -122,7 +122,7 @@ const member: Rule[] = [
   ),
   rule(
     'join-view',
-    'Otherwise enter a **NEW VIEW** that lists you, once. First replace all that you hold with its sequencer’s history. **TENTATIVE** messages still wait. Always ignore messages from other views, except an election’s.',
+    'Otherwise enter a **NEW VIEW** that lists you, once. First replace all that you hold with its sequencer’s history. **TENTATIVE** messages still wait. Always ignore messages from other views, except those of an election.',
     {
       evidence: [{ kind: 'installed' }],
       ...IN_ELECTION,
@@ -206,7 +206,7 @@ const candidate: Rule[] = [
   ),
   rule(
     'take-over',
-    'Become the sequencer, unless that history makes you leave. Enter the view, and multicast **NEW VIEW**, which lists the voters. Continue the history. If r\u00a0>\u00a00, what you have not delivered needs its **TENTATIVE**, **ACK**s and **ACCEPT** again.',
+    'Become the sequencer, unless you must leave by rule {rule:leave}. Enter the view, and multicast **NEW VIEW**, which lists the voters. Continue the history. If r\u00a0>\u00a00, what you have not delivered needs its **TENTATIVE**, **ACK**s and **ACCEPT** again.',
     {
       evidence: [decision('becomes the new sequencer'), decision('remains the sequencer')],
       ...IN_ELECTION,

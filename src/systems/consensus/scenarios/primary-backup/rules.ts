@@ -53,7 +53,7 @@ const viewServer: Rule[] = [
   ),
   rule(
     'change-view',
-    'Promote the backup, in the next view, if the primary stops pinging. Likewise drop a silent backup, or replace a missing one with an idle server that pings.',
+    'Start the next view to promote the backup if the primary stops pinging. Also do so to drop a silent backup, or to replace a missing one with an idle server that pings.',
     {
       part: 'failure',
       evidence: [decision('makes * the *'), decision('drops the backup')],
@@ -110,7 +110,7 @@ const primary: Rule[] = [
   ),
   rule(
     'transfer',
-    'Bring each new view’s backup up to date: repeat **STATE**, with the view, your data and saved results. You are ready on that view’s **INSTALLED**, or at once without a backup.',
+    'Bring each new view’s backup up to date. Repeat **STATE**, with the view, your data and saved results, until **INSTALLED** comes for that view. Then, or at once without a backup, you are ready.',
     {
       part: 'failure',
       evidence: [sending('state'), handling('on_installed'), decision('sends no state to *')],
@@ -121,7 +121,7 @@ const primary: Rule[] = [
   ),
   rule(
     'forward',
-    '**FORWARD** each request to the backup, even a **READ**, with your view’s number. While one awaits its **ACK**, repeat it in place of any new one.',
+    '**FORWARD** each request to the backup, even a **READ**, with your view’s number. While a **FORWARD** awaits its **ACK**, drop any new request, and repeat that **FORWARD**.',
     {
       evidence: [sending('forward')],
       sends: ['FORWARD'],
@@ -161,7 +161,7 @@ const primary: Rule[] = [
 const backup: Rule[] = [
   rule(
     'install',
-    'Copy a **STATE**’s view, data and results, and you are ready. Skip that if you have been ready in its view or a later one, but always answer **INSTALLED** for its view.',
+    'Adopt the view, data and results that a **STATE** brings, which makes you ready. Skip that if you have been ready in its view or a later one, but always answer **INSTALLED** for its view.',
     {
       part: 'failure',
       evidence: [sending('installed')],
@@ -227,7 +227,7 @@ const server: Rule[] = [
   ),
   rule(
     'restart',
-    'Save before you send: write your whole state to disk in one step, even a request that awaits its **ACK**. V saves its view and the acknowledgement.',
+    'Save before you send: write your whole state to disk in one step, even a request that awaits its **ACK**. V saves its view, and whether it is acknowledged.',
     {
       standing: true,
       evidence: [{ kind: 'reboot' }],

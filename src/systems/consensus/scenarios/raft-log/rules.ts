@@ -64,7 +64,7 @@ const leader: Rule[] = [
   }),
   rule(
     'replicate',
-    'Keep sending each follower its next entry, if any, in **AppendEntries**. Begin with the first entry of your term. Include the preceding entry’s index and term, and how far you have committed.',
+    'Keep sending each follower **AppendEntries**, with its next entry if there is one. Begin with the first entry of your term. Include the preceding entry’s index and term, and how far you have committed.',
     {
       evidence: [sending('append')],
       sends: ['AppendEntries', 'heartbeat'],
@@ -80,7 +80,7 @@ const leader: Rule[] = [
   ),
   rule(
     'step-back',
-    'Step back one entry on a **REJECT** of your term. But never send entry\u00a00, or one that this follower has confirmed in this term.',
+    'Step back one entry on a follower’s **REJECT** of your term. But never send entry\u00a00, or one that this follower has confirmed in this term.',
     {
       part: 'failure',
       evidence: [executing('self.replicate(sender, index)')],
@@ -119,7 +119,7 @@ const leader: Rule[] = [
 const follower: Rule[] = [
   rule(
     'check',
-    'Say **REJECT** if the logs differ: no entry of yours has the preceding index and term. Also reject an older term’s leader.',
+    'Say **REJECT** if no entry of yours has the preceding index and term, or if the leader’s term is older than yours.',
     {
       evidence: [{ message: 'REJECT' }],
       sends: ['REJECT'],

@@ -131,7 +131,7 @@ const workstation: Rule[] = [
 ]
 
 const INVALIDATES =
-  'Then **INVALIDATE** all other callbacks: send their holders that number, wait for the **ACK**s, and drop the callbacks.'
+  'Then **INVALIDATE** all other callbacks: send their holders the version number, wait for the **ACK**s, and drop the callbacks.'
 const ANNOUNCES = 'Multicast **RESTARTED** whenever you start, before you serve anybody.'
 const server: Rule[] = [
   rule(

@@ -44,7 +44,7 @@ const client: Rule[] = [
       evidence: [decision('resends *')],
     },
   ),
-  rule('return', 'Return the result in this call’s **REPLY**. Ignore answers to other calls.', {
+  rule('return', 'Return the result from this call’s **REPLY**. Ignore answers to other calls.', {
     evidence: [closed('replied'), { kind: 'ignored', entity: '*/REPLY.*', by: 'receiver' }],
   }),
   rule('fail', 'Report failure after the last timeout, or on a **NACK**.', {

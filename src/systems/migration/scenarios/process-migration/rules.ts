@@ -115,7 +115,7 @@ const source: Rule[] = [
   }),
   rule(
     'keep',
-    'Let your copy run if the migration fails before you send **TAKE OVER**, or if you get **NOT TAKEN**.',
+    'Give up, and let your copy run, if a step fails before you send **TAKE OVER**, or if you get **NOT TAKEN**.',
     {
       part: 'failure',
       evidence: [ended('stayed')],
@@ -170,7 +170,7 @@ const source: Rule[] = [
 const destination: Rule[] = [
   rule(
     'receive',
-    'Build the new copy from the pages and the state, and confirm each step. Give the migration a unique number, for the source to quote.',
+    'Give the migration a unique number, for the source to quote. Build the new copy from the pages and the state, and confirm each step.',
     {
       evidence: [{ kind: 'moveClose', entity: '*.room*/move*', where: { result: 'done' } }],
       quiet: true,
@@ -198,7 +198,7 @@ const destination: Rule[] = [
   ),
   rule(
     'forget',
-    'But never guess after a restart. If **TAKE OVER** or **STATUS?** quotes a number from before it, only answer **UNKNOWN**.',
+    'But never guess after a restart. If **TAKE OVER** or **STATUS?** quotes a number from before the restart, only answer **UNKNOWN**.',
     {
       part: 'failure',
       evidence: [{ message: 'UNKNOWN' }],

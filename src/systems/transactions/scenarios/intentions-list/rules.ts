@@ -42,7 +42,7 @@ const client: Rule[] = [
 const server: Rule[] = [
   rule(
     'begin',
-    'Open a transaction with an empty list on **BEGIN**, or refuse if one is open. Answer with an identifier never used before, which its requests and entries carry.',
+    'On **BEGIN**, open a transaction with an empty list, or refuse if one is open. Answer with an identifier never used before, which its requests and entries carry.',
     {
       evidence: [{ kind: 'transactionOpen', where: { isRedo: false } }],
       changes: [
@@ -166,7 +166,7 @@ const server: Rule[] = [
   ),
   rule(
     'filter',
-    'Filter duplicates. If you have answered this client and number since you last started, only repeat that answer.',
+    'Filter duplicates. If you have answered a request with this client and number since you last started, only repeat that answer.',
     {
       part: 'failure',
       evidence: [decision('resends its stored reply')],

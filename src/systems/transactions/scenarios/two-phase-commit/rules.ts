@@ -92,7 +92,7 @@ const coordinator: Rule[] = [
   ),
   rule(
     'answer',
-    'On **DECISION?**, if you are still collecting votes, decide first. Then answer **COMMITTED** if your log has COMMIT, and otherwise **ABORTED**.',
+    'On **DECISION?**, if you are still collecting votes, finish that and decide first. Then answer **COMMITTED** if your log has COMMIT, and otherwise **ABORTED**.',
     {
       part: 'failure',
       evidence: [
