@@ -150,7 +150,7 @@ export const lesson: Lesson = {
       run: 'two-copies',
       from: { kind: 'suspected' },
       at: ANNOUNCED,
-      text: 'The token is lost with R2. R1 resends its ACK ten times, to R2 alone, and then starts a **reformation**. R3 and R4 answer with JOIN. Three sites of four are a majority, so they may form a new ring. R1 has the longest history, so it announces the ring with NEW-LIST, and offers R3 a new TOKEN. Like an ACK, this offer is numbered and broadcast.',
+      text: 'The token is lost with R2. R1 resends its ACK ten times, to R2 alone, and then starts a **reformation**. R3 and R4 answer with JOIN. Three sites of four are a majority, so R1 announces a new ring with NEW-LIST. R1 has the longest history, so it creates the TOKEN, and offers it to R3. Like an ACK, this offer is numbered and broadcast.',
       note: 'A site reports the length of its history when it joins. The new ring must continue from the longest history among its members. A shorter one might lack a message that some site has already delivered, and its number would then be given to another message. R3 has not yet taken the new token, so no site holds it at this moment.\n\nThe ring needs every site to take its turn, so the crash of any site forces a reformation, even if it did not hold the token.',
       show: only(...REFORMATION, 'TOKEN *'),
       ties: [

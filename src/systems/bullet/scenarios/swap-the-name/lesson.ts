@@ -184,12 +184,12 @@ export const lesson: Lesson = {
         answer('The new version, v2', '=', 'new'),
       ],
       because:
-        'The swap has survived the crash in the commit block. Recovery **redoes** it in the directory block, and then empties the commit block. The first write committed the swap, so E1’s OK stays true.',
+        'At the restart, the commit block still holds the swap. Recovery **redoes** it in the directory block, and then empties the commit block. The first write committed the swap, so E1’s OK stays true.',
       reveal: {
         show: { ...BLOCKS.show, cards: true },
         to: { kind: 'directoryMode', entity: 'D1.names#*' },
         ties: [
-          { sentence: 'The swap', at: { kind: 'reboot' }, highlight: ['Commit block'] },
+          { sentence: 'At the restart', at: { kind: 'reboot' }, highlight: ['Commit block'] },
           {
             sentence: 'Recovery',
             at: { kind: 'rolledForward', where: { isRecovery: true } },

@@ -112,8 +112,8 @@ export const lesson: Lesson = {
       run: 'small',
       from: { kind: 'controlAsked', entity: 'O.operator/suspend*' },
       at: { ms: 110 },
-      text: 'The operator uses the same group to control the job. In a new run, O pauses it with one multicast of SUSPEND. Each **kernel** stops its own members of the group. It then sends one ACK for all of them.',
-      note: 'There are three ACKs for four processes because W1 runs both the master and a worker, and its kernel answers for both. O waits for all three here. The last step shows what it must know to do that.',
+      text: 'The operator uses the same group to control the job. In a new run, O pauses it with one multicast of SUSPEND. Each **kernel** stops its own members of the group. It then sends one ACK for all of them, and O waits for the three ACKs.',
+      note: 'There are three ACKs for four processes because W1 runs both the master and a worker, and its kernel answers for both. The last step shows what O must know in order to wait for all of them.',
       show: { messages: ['SUSPEND', 'ACK'] },
       ties: [
         { sentence: 'Each', at: SUSPENDED },

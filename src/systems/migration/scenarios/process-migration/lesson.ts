@@ -67,7 +67,7 @@ export const lesson: Lesson = {
       at: heard(6),
       figures: ['team'],
       show: { messages: ['ADD'] },
-      text: 'The program has two processes: the counter serves C, and the worker computes. Both write to the same memory, drawn as blue cells. The pages that the worker keeps changing are its working set. The V system calls the two processes a **team**; today we would call them threads of one process. The whole team must move with its memory.',
+      text: 'The program has two processes: the counter serves C, and the worker computes. Both write to the same memory, drawn as blue cells. The worker keeps changing the pages of its working set. The V system calls the two processes a **team**; today we would call them threads of one process. The whole team must move with its memory.',
       ties: [{ sentence: 'Both write', at: heard(4), highlight: ['Old: Amount'] }],
       keywords: { cells: 'Old: Memory 1' },
       suggestions: [{ label: 'Double the address space', set: { addressSpaceKB: 512 } }],
@@ -125,7 +125,7 @@ export const lesson: Lesson = {
           to: { kind: 'moveOpen', entity: 'New.room/send*/move*', nth: -1 },
         },
       ],
-      text: 'Old sends the last PAGES, and the kernel’s state of the processes. The freeze lasts {metric:freezeMs}, and for half of it New waits until Old has collected that state. On TAKE OVER, New resumes the program, with the **same process identifiers**. Old deletes its copy when New confirms that it is RUNNING.',
+      text: 'Old sends the last PAGES, and the kernel’s state of the processes. New waits while Old collects that state, and that wait is part of the freeze of {metric:freezeMs}. On TAKE OVER, New resumes the program, with the **same process identifiers**. Old deletes its copy when New confirms that it is RUNNING.',
       note: 'The order of these steps keeps two copies from running at once: Old freezes its copy before New may start. The kernel’s state includes the replies that it has stored to recognise duplicate requests. Without them, a request that C resends across the move could be counted twice.',
       highlight: ['TAKE OVER'],
       ties: [

@@ -123,7 +123,7 @@ export const lesson: Lesson = {
       from: SECOND_PUT,
       at: { kind: 'stablePutClose', nth: 2 },
       figures: ['protocol-rules'],
-      text: 'StableGet reads the value of the last successful write, or of a later, interrupted one. No later read gets an older value.\n\nWe assume that the copies start equal, and that no fault or write damages the only good one. Operations, including Cleanup, run one at a time, and checksums reveal all damage. A disk eventually takes a write, or fails for good.',
+      text: 'StableGet reads the value of the last successful write, or of a later, interrupted one. No read goes back to an older value.\n\nWe assume that the copies start equal, and that no fault or write damages the only good one. Operations, including Cleanup, run one at a time, and checksums reveal all damage. A disk eventually takes a write, or fails for good.',
     }),
   ],
   predictions: [
