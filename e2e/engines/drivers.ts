@@ -72,6 +72,8 @@ async function firefox(defer) {
     socket.send(JSON.stringify({ id: ++id, method, params }))
     const [{ result, message }] = await once(replies, String(id), {
       signal: AbortSignal.timeout(TIMEOUT_MS),
+    }).catch(() => {
+      throw new Error(`No answer to ${method} ${JSON.stringify(params)}`)
     })
     if (!result || result.exceptionDetails) throw new Error(message ?? result.exceptionDetails.text)
     return result
