@@ -21,5 +21,9 @@ export const click = (browser, selector, text) => find(browser, selector, text, 
 
 export async function visit(browser, address) {
   await browser.goto('about:blank')
+  // Firefox's driver can answer early if the old page rewrites its address, and then loses the next navigation.
+  await until('the blank page', () =>
+    browser.evaluate(() => location.href === 'about:blank' && document.readyState === 'complete'),
+  )
   await browser.goto(address)
 }
