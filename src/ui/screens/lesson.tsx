@@ -35,6 +35,7 @@ import './presentation.css'
 import './terminals.css'
 import './embed.css'
 import './narrow.css'
+import './current-sentence.css'
 import './shell-phone.css'
 
 const CodePanel = part(() => import('../protocol/code-panel.tsx').then((its) => its.CodePanel))
