@@ -42,3 +42,14 @@ test('a wait that continues below states its duration once', async () => {
 test('a narrow bar between two others keeps its label', async () => {
   expect(await textsOf('job-as-a-group', 'resume')).toContain('suspended')
 })
+
+test('“cut off” does not follow the label of the message that arrives', async () => {
+  const shapes = await shapesOf('primary-backup', 'silence')
+  const pings = shapes.filter(({ text }) => text === 'PING(1)').map(({ box }) => box)
+  const [, arrived] = pings
+  expect(pings).toHaveLength(4)
+  const following = shapes.filter(
+    ({ text, box }) => text === 'cut off' && box.x < arrived.x + arrived.width + arrived.height,
+  )
+  expect(following).toEqual([])
+})

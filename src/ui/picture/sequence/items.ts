@@ -116,6 +116,12 @@ function boxNow(sketch: Sketch, layout: Layout, slot: Slot, prefix: number): Box
   return { ...box, width: Math.min(box.width, width) }
 }
 
+/** A failure's word that followed a delivered message's label would seem to be about that message. */
+const spaceAfterDelivered = ({ box, rays }: Placed): Box[] =>
+  box && rays.length > 0 && rays.every(({ lost }) => !lost)
+    ? [{ ...box, x: box.x + box.width, width: box.height }]
+    : []
+
 function drawLabel(sketch: Sketch, layout: Layout, placed: Placed, prefix: number): void {
   const { ahead, item, lit, rays, isContext } = placed
   const box = ahead ?? placed.box
@@ -323,5 +329,6 @@ export function drawItems(
     addTarget(sketch, moment, layout, each)
   })
   for (const bracket of repeated) drawRounds(sketch, layout, bracket, until)
-  drawFailures(sketch, moment, shown.flatMap(raysIn), breakBoxesOf(layout), wordsOnLanes)
+  const covered = [...breakBoxesOf(layout), ...shown.flatMap(spaceAfterDelivered)]
+  drawFailures(sketch, moment, shown.flatMap(raysIn), covered, wordsOnLanes)
 }
