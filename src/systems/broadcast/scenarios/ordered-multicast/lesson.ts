@@ -196,7 +196,7 @@ export const lesson: Lesson = {
       show: { rules: 'failure' },
       assumes: [is('resilience', 0)],
       text: 'A view is a numbered list of members; crashed ones stay out. If no view lacks more than r of the original members, each new view keeps the delivered messages and their order. Otherwise only members of the same view must agree.\n\nProgress needs one undisturbed election, and timely answers from a majority with more than r members.',
-      try: '\n\nHere r\u00a0=\u00a00, so C1 is lost.',
+      try: '\n\nHere r\u00a0=\u00a00, and C1 is lost.',
     }),
   ],
   predictions: [

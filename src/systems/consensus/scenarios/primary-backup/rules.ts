@@ -110,7 +110,7 @@ const primary: Rule[] = [
   ),
   rule(
     'transfer',
-    'Bring each new view’s backup up to date. Repeat **STATE**, with the view, your data and saved results, until **INSTALLED** comes for that view. Then, or at once without a backup, you are ready.',
+    'Bring each new view’s backup up to date. Repeat **STATE**, with the view, your data and saved results, until **INSTALLED** comes for that view. Then you are ready; without a backup, you are ready at once.',
     {
       part: 'failure',
       evidence: [sending('state'), handling('on_installed'), decision('sends no state to *')],

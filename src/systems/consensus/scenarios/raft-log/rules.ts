@@ -80,7 +80,7 @@ const leader: Rule[] = [
   ),
   rule(
     'step-back',
-    'Step back one entry on a follower’s **REJECT** of your term. But never send entry\u00a00, or one that this follower has confirmed in this term.',
+    'Step back one entry on a **REJECT** that carries your term. But never send entry\u00a00, or one that this follower has confirmed in this term.',
     {
       part: 'failure',
       evidence: [executing('self.replicate(sender, index)')],
@@ -156,7 +156,7 @@ const follower: Rule[] = [
   ),
   rule(
     'accept',
-    'Then say **OK** with its index, or the preceding index if no entry came. Commit as far as the leader has, but not beyond that index.',
+    'Then say **OK** with the entry’s index, or the preceding index if no entry came. Commit as far as the leader has, but not beyond that index.',
     {
       // The follower commits, and so applies, before it answers.
       evidence: [

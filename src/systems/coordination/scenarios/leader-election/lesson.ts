@@ -55,7 +55,7 @@ export const lesson: Lesson = {
       from: { ms: 70 },
       at: { ...later('P2', 'ok'), nth: 2 },
       ...STAGE,
-      text: 'P2’s timer runs out first. In the **bully algorithm**, it sends ELECTION to every process with a higher number. P3 and P4 answer OK, which tells P2 to give up. It waits for a winner until its timer runs out again.',
+      text: 'P2’s timer runs out first. In the **bully algorithm**, it sends ELECTION to every process with a higher number. P3 and P4 answer OK, which tells P2 to give up. It waits for a winner, at most until its timer runs out again.',
       note: 'P2 cannot simply name P4 as the next leader, because it does not know which of the higher processes are still running. An OK tells it that a better candidate exists, and that this candidate will carry on. P2 need not ask the lower processes, since none of them could beat it.',
       highlight: ['P2: ELECTION', 'OK'],
       show: { messages: ['P2: ELECTION', 'OK'] },

@@ -185,7 +185,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'P4 finishes first, and takes the waiting jobs in turn. A new job, like W1’s, goes to the next free processor. A job now waits beside an idle processor only while messages travel: for {metric:idleWhileQueuedPercent} of the time, instead of {metric:idleWhileQueuedPercent@busy}.',
+        'P4 finishes first, and takes the waiting jobs in turn. A new job, like W1’s, waits for the next free processor. A job now waits beside an idle processor only while messages travel: for {metric:idleWhileQueuedPercent} of the time, instead of {metric:idleWhileQueuedPercent@busy}.',
     },
     {
       id: 'server-down',
