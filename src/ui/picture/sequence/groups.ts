@@ -90,8 +90,6 @@ function samplesOf(members: readonly Item[], isExplanation: boolean): Item[] {
 
 const receiverOf = ({ arrivals }: Item): unknown => arrivals.length === 1 && arrivals[0]?.to
 
-const isLost = ({ arrivals }: Item): boolean => arrivals.every(({ lost }) => lost)
-
 const callerOf = (item: Item): unknown => (isReply(item) ? receiverOf(item) : item.node)
 
 function mayShare({ members: [first] }: Group, item: Item, sharing: Sharing): boolean {
@@ -143,10 +141,7 @@ function joining(
 
 /** Each reply has a request of its own, so replies are sent together only if they leave at one instant. */
 function areSentTogether(first: Item, second: Item, { timeOf, sendingTakesTime }: Lanes): boolean {
-  // A lost message ends early, so a delivered one is the better measure.
-  const delivered = [first, second].filter((each) => !isLost(each))
-  const measured = delivered.length > 0 ? delivered : [first, second]
-  const transit = Math.min(...measured.map((each) => transitOf(each, timeOf)))
+  const transit = Math.min(transitOf(first, timeOf), transitOf(second, timeOf))
   const most = sendingTakesTime && !isReply(second) ? FAN_TRANSITS * transit : 0
   return timeOf(second.at) - timeOf(first.at) <= most
 }
@@ -163,6 +158,7 @@ function staysApart(
   if (!gaps || !type || !previous) return false
   if (type === 'sheaf') return isApart?.(previous, item) ?? false
   if (type === 'fan') return !!item.dashed && items[index - 1] !== previous
+  const isLost = ({ arrivals }: Item): boolean => arrivals.every(({ lost }) => lost)
   if (isLost(previous) !== isLost(item) && previous.node !== item.node) return true
   if (members.some((each) => isApart?.(each, item))) return true
   return gaps.some(
