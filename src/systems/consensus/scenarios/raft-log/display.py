@@ -146,7 +146,7 @@ def terms():
 
 @lesson_figure
 def ballots():
-    """The latest vote on each log, and then the committed entries on the other logs that have them"""
+    """The latest vote on each candidate's log, and the committed entries on the others"""
     shown, rows = indexes(), []
     votes = {m["receiver"]: m for m in messages(last=16, without=["append", "appended"])
              if m["name"] == "vote"}
