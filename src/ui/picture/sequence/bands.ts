@@ -184,16 +184,14 @@ export class Bands {
   /** The gaps that a message crosses, how far it has advanced in each, and the first x at which it can leave. */
   private wayOf({ item }: Entry): Way {
     const { own, ends, gaps, farthest, advance } = crossingOf(item, this.grid, this.style.slant)
+    const sentNs = this.grid.timeOf(item.at)
     const earliest = Math.max(
       this.x + this.step,
       this.free(own),
       this.afterWrites.get(own) ?? 0,
-      ...ends.map((band) => afterMark(this.marks.get(band), this.grid.timeOf(item.at))),
+      ...ends.map((band) => afterMark(this.marks.get(band), sentNs)),
       endsBar(this.bars.get(own), item.at, this.grid)
-        ? Math.max(
-            this.spanLabels.get(own) ?? 0,
-            afterEarlier(this, this.grid.timeOf(item.at), true),
-          )
+        ? Math.max(this.spanLabels.get(own) ?? 0, afterEarlier(this, sentNs, true))
         : 0,
       ...gaps.map((gap) => this.free(gap) - advance(gap) / 2),
     )
