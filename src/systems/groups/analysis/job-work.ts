@@ -169,10 +169,10 @@ function addControl(
     )
   else if (call) fate = done('finds no process', `${label} finds no process in the ${noun}`)
   else if (exited)
-    fate = {
-      ...fate,
-      sentence: `${label} does not reach the ${noun}’s processes on ${exited}, which exit by themselves`,
-    }
+    fate = done(
+      'reaches every remaining process',
+      `${label} does not reach the ${noun}’s processes on ${exited}, which exit by themselves`,
+    )
   work.operation(start, Math.max(end.index, effects.at(-1)?.index ?? 0), host, {
     ...head,
     ...fate,

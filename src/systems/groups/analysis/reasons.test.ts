@@ -88,6 +88,15 @@ test('a query ends only when its client has counted the last reply', async () =>
   expect(model.trace.read(end)).toMatchObject({ type: 'change:value', after: 8 })
 })
 
+test('SUSPEND is not credited with a worker that exits before it can be reached', async () => {
+  const { model } = await explainedRun(libraryDocument('job-as-a-group'), {
+    parameters: { workers: 3, destroyAtMs: 250 },
+    interventions: faultsIn('99ms:isolate:W2'),
+  })
+  const { result } = model.work().operations.find(({ label }) => label === 'SUSPEND')
+  expect(result).toBe('reaches every remaining process')
+})
+
 test('the join of another user’s process counts as refused', async () => {
   const { model } = await explainedRun(libraryDocument('nobody-holds-the-list'), {})
   expect(model.work().operations.filter(({ isRefused }) => isRefused)).toMatchObject([
