@@ -123,7 +123,7 @@ export const lesson: Lesson = {
       },
       highlight: ['view 2:*'],
       compare: { run: 'cut-off', ...UNTIL_VIEW_2, highlight: ['view 2:*'], place: 'below' },
-      text: 'We go back to when S1 fell silent. In run 1, it crashes. In run 2, a partition stops its PING.\n\nIn both runs, V hears nothing from S1 for a whole period of 30 ms, so it starts view 2. In run 2, it replaces a primary that is still running.',
+      text: 'We go back to when S1 fell silent. In run 1, it crashes. In run 2, a partition stops its PING.\n\nV checks every 30 ms. In both runs, it hears nothing from S1 between 30 ms and 60 ms, so it starts view 2. In run 2, it replaces a primary that is still running.',
       note: 'V can act only on what it has received, so no rule can replace S1 in run 1 and keep it in run 2. A longer timeout does not help, because a partition may last longer still. If V never replaced a silent primary, one crash would stop the service. The protocol must therefore stay correct when V’s suspicion is wrong.',
       keywords: { PING: 'PING' },
     }),

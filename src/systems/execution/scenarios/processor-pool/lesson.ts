@@ -165,7 +165,7 @@ export const lesson: Lesson = {
         to: { ms: 62_500 },
         ties: [
           { sentence: 'P4 finishes', at: job('jobStarted', 4, 4), highlight: ['P4'] },
-          { sentence: 'A new job', at: job('jobQueued', 1, 3), highlight: ['R: Queue'] },
+          { sentence: 'W1’s new job', at: job('jobQueued', 1, 3), highlight: ['R: Queue'] },
         ],
       },
       metric: 'idleWhileQueuedPercent',
@@ -185,7 +185,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'P4 finishes first, and takes the waiting jobs in turn. A new job, like W1’s, waits for the next free processor. A job now waits beside an idle processor only while messages travel: for {metric:idleWhileQueuedPercent} of the time, instead of {metric:idleWhileQueuedPercent@busy}.',
+        'P4 finishes first, and takes the waiting jobs in turn. W1’s new job will go to whichever processor is free next. A job now waits beside an idle processor only while messages travel: for {metric:idleWhileQueuedPercent} of the time, instead of {metric:idleWhileQueuedPercent@busy}.',
     },
     {
       id: 'server-down',

@@ -67,7 +67,7 @@ export const lesson: Lesson = {
       at: heard(6),
       figures: ['team'],
       show: { messages: ['ADD'] },
-      text: 'The program has two processes: the counter serves C, and the worker computes. Both write to one address space, drawn as Old’s blue cells. The pages that the worker keeps changing are its working set. The V system calls the two processes a **team**; today we would call them threads of one process. The whole team must move with its memory.',
+      text: 'The program has two processes: the counter serves C, and the worker computes. Both write to one address space, drawn as Old’s blue cells. The V system calls the two processes a **team**; today we would call them threads of one process. The whole team must move with its memory.\n\nThe part that the worker keeps changing is its **working set**.',
       ties: [{ sentence: 'Both write', at: heard(4), highlight: ['Old: Amount'] }],
       keywords: { cells: 'Old: Memory 1' },
       suggestions: [{ label: 'Double the address space', set: { addressSpaceKB: 512 } }],
