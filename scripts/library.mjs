@@ -2,7 +2,6 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { ensureInstalled, root, runTool } from './lib/project.mjs'
-import { DEFAULT_RUNS } from './lib/tiers.mjs'
 
 const REFERENCE = 'src/testing/reference'
 const ACROSS_SYSTEMS = ['src/testing/release', 'src/lab/plot-plan']
@@ -49,15 +48,6 @@ if (!ensureInstalled()) process.exit(1)
 // One worker loads the library once, and no two tests rewrite a page at the same time. The isolated projects would load it again.
 process.exitCode = runTool(
   'vitest',
-  [
-    'run',
-    '--maxWorkers=1',
-    '--project=together',
-    '--reporter=minimal',
-    '--exclude',
-    DEFAULT_RUNS,
-    ...files,
-    ...filter,
-  ],
+  ['run', '--maxWorkers=1', '--project=together', '--reporter=minimal', ...files, ...filter],
   { env },
 )

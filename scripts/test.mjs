@@ -10,7 +10,6 @@ import { Journal, journalName } from './lib/journal.mjs'
 import { cache, ensureInstalled, root, toolCommand } from './lib/project.mjs'
 import { browserReport, failureList, timeTable } from './lib/reports.mjs'
 import { GROUPS, runStages } from './lib/stages.mjs'
-import { DEFAULT_RUNS } from './lib/tiers.mjs'
 import { TURN } from './lib/turn.mjs'
 
 const SLOWEST_SHOWN = 3
@@ -37,17 +36,9 @@ const stages = {
     const workers = args.some((arg) => arg.startsWith('--maxWorkers')) ? [] : ['--maxWorkers=100%']
     const isNamed = args.some((arg) => /^(-t|--testNamePattern)(=|$)/.test(arg))
     const env = { ONE_MACHINE_REPORT: reports.unit, ...(isNamed && { ONE_MACHINE_NAMED: '1' }) }
-    const repeated = mode === '--full' ? ['--exclude', DEFAULT_RUNS] : []
     const passed = await tool(
       'vitest',
-      [
-        'run',
-        ...reporters,
-        ...workers,
-        ...repeated,
-        ...(resumes ? ['--passWithNoTests'] : []),
-        ...args,
-      ],
+      ['run', ...reporters, ...workers, ...(resumes ? ['--passWithNoTests'] : []), ...args],
       env,
     )
     if (existsSync(reports.unit)) addToTotal(readJson(reports.unit))

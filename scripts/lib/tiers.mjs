@@ -89,9 +89,6 @@ export const SLOW = [
   'worker/',
 ]
 
-/** The fast tier's excerpt of the baselines. It adds nothing to a run that compares them whole. */
-export const DEFAULT_RUNS = 'src/testing/release/default-runs.test.ts'
-
 /** These files represent the slow folders in the fast tier. */
 export const QUICK = [
   'experiment/harms.',
