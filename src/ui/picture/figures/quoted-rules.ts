@@ -61,7 +61,12 @@ function drawStrip(all: readonly RunRule[], ids: readonly string[], width: numbe
 export function quotedRules(moment: Moment, width: number): Sketch | undefined {
   const ids = moment.show.quotedRules
   if (!ids || moment.figures?.includes(RULES_FIGURE)) return undefined
-  return cacheLayout(moment, { width, height: 0 }, ['quoted rules', ids], () =>
+  const strip = cacheLayout(moment, { width, height: 0 }, ['quoted rules', ids], () =>
     drawStrip(rulesIn(moment.model.setup.rules), ids, width),
   )
+  // A panel draws its divider on its sketch, so each frame needs its own.
+  const sketch = new Sketch(strip.width, strip.height)
+  sketch.shapes.push(...strip.shapes)
+  sketch.drawn.push(...strip.drawn)
+  return sketch
 }

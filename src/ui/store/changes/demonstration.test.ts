@@ -171,6 +171,16 @@ function withRule(lesson, id, change) {
   return { ...lesson, rules: { ...lesson.rules, roles } }
 }
 
+test('the quoted rules of two runs side by side are the same in every frame', async () => {
+  await atSecondStep()
+  await show(WITHOUT)
+  await act((s) => s.compare())
+  const shapesOnTheRight = () =>
+    panelsHere().find(({ name, x }) => x > 0 && name.endsWith('Affected rules')).sketch.shapes
+  const first = [...shapesOnTheRight()]
+  expect(shapesOnTheRight()).toEqual(first)
+})
+
 /** A need with only its required fields. */
 function plainNeed({ need: { scene, harm, otherwise, ...run } }) {
   const plain = ({ title, text, at }) => ({ title, text, at })
