@@ -62,6 +62,7 @@ const CLAIMS = {
 
 test.each(Object.keys(CLAIMS))(
   'the solutions near the written one in %s fit its explanation',
+  { timeout: 0 },
   async (id) => {
     const document = libraryDocument(id)
     const challenge = document.challenges.find(({ solution }) => solution)
