@@ -33,12 +33,10 @@ export function kindOf({ setup }: LessonModel, { host }: LessonNode): MachineKin
 /** The chart of a command has only some of the jobs. */
 export const jobTrack = cached((model: LessonModel): Track => {
   const starts = new Set(model.unfolded.all.filter(({ node }) => isTrack(node)).map(({ at }) => at))
-  const [{ spans, lookOf } = trackOf('Group', [], ownLook)] = groupTracks(model)
-  return trackOf(
-    'Group',
-    spans.all.filter(({ at }) => starts.has(at)),
-    lookOf,
+  const processGroups = model.processGroups.filter(({ members: [first] }) =>
+    starts.has(first?.at ?? NONE),
   )
+  return groupTracks({ ...model, processGroups })[0] ?? trackOf('Group', [], ownLook)
 })
 
 /** A machine's bars without statuses such as “idle”. A program in the pool is filled, as its processor is on the stage. */

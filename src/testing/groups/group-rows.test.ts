@@ -2,9 +2,11 @@ import { describe, expect, test } from 'vitest'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import type { ProcessGroup } from '../../analysis/lesson/process-groups.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
+import { namedInputs } from '../../document/story/pictures.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { parseFault } from '../../search/mutants.ts'
 import { NONE } from '../../trace/record.ts'
+import { withFault } from '../../trace/run-inputs.ts'
 import { placeCauses } from '../../ui/picture/cause-places.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import { sceneOf } from '../../ui/picture/scene.ts'
@@ -89,6 +91,16 @@ for (const document of lessons.filter(({ switches }) =>
 test('a job keeps its bar if a crash empties its group before its remote program joins', async () => {
   const model = await modelOf('one-machine-image', ['2520ms:crash:W'])
   expect(groupProblems(model, TRUTHS['one-machine-image'])).toEqual([])
+})
+
+test('a job has a second bar if a remote program joins after a crash has ended its first', async () => {
+  const document = libraryDocument('whole-system')
+  const inputs = withFault(namedInputs(document, 'build'), parseFault('5390ms:crash:W1'))
+  const { model } = await recordRun(document, inputs)
+  expect(timelineOf(model).wordsOf('Group').slice(-2)).toEqual([
+    'job 1 “make -j4” · W1 (P5 leaves)',
+    'job 1 “make -j4” · P3',
+  ])
 })
 
 const RESTART = ['100ms:crash:S1', '400ms:reboot:S1']
