@@ -2,7 +2,7 @@
 
 import { onlyInFull } from '../src/testing/harness/sweep-size.ts'
 import { linkToLesson, linkToPage } from './lesson-links.ts'
-import { hiddenParts, SMALL_PHONE } from './lessons/phone.ts'
+import { hiddenParts, readToEnd, SMALL_PHONE } from './lessons/phone.ts'
 import { choose } from './menu.ts'
 import { expect, test } from './page.ts'
 import { activeSteps, lectures, libraryDocument } from './product.ts'
@@ -29,7 +29,7 @@ const smallestLabel = (page) =>
 /** In a narrow window, the main button scrolls until the end of the page is above the foot. */
 const readUntilInView = (page, last) =>
   expect(async () => {
-    await page.getByRole('button', { name: 'Read on' }).evaluateAll(([button]) => button?.click())
+    await readToEnd(page)
     const [box, buttons] = [
       await last.boundingBox(),
       await page.locator('.step-buttons').boundingBox(),

@@ -110,11 +110,9 @@ test('the main button leads through the conclusion of a run without a rule', asy
   const { x, y, width, height } = await why.boundingBox()
   await page.mouse.click(x + width / 2, y + height / 2)
   await expect(app.story).toContainText('Why is rule 2 needed?')
-  await button(page, 'Read on').click()
-  await expect(async () => {
-    if (await button(page, 'Read on').isVisible()) await button(page, 'Read on').click()
-    await expect(button(page, 'The same run with the rule')).toBeVisible({ timeout: 500 })
-  }).toPass()
+  await expect(button(page, 'Read on')).toBeVisible()
+  await readToEnd(page)
+  await expect(button(page, 'The same run with the rule')).toBeVisible()
   await expectAboveFoot(page, page.locator('.experiment-text > .told').first())
 })
 

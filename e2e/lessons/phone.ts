@@ -44,11 +44,14 @@ export function hiddenParts(): string[] {
 export const readToEnd = (page: Page): Promise<{ presses: number; hidesOffer: boolean }> =>
   page.evaluate(async () => {
     const foot = document.querySelector('.step-buttons')
-    const main = foot.lastElementChild as HTMLElement
     for (let presses = 0; presses < 10; presses++) {
       // The page is measured, scrolled and measured again before the button has its label.
       for (let frames = 0; frames < 4; frames++) await new Promise(requestAnimationFrame)
-      if (main.textContent !== 'Read on') {
+      // The label is read and pressed in one task, because the button may take another meaning in between.
+      const main = [...foot.querySelectorAll('button')].find(
+        ({ textContent }) => textContent === 'Read on',
+      )
+      if (!main) {
         const offer = document.querySelector('[data-suggestion], .takeaway-offers > *')
         const { top = 0, bottom = 0 } = offer?.getBoundingClientRect() ?? {}
         return { presses, hidesOffer: top < 0 || bottom > foot.getBoundingClientRect().top + 4 }
