@@ -60,35 +60,37 @@ const CLAIMS = {
   ],
 }
 
-test.each(Object.keys(CLAIMS))(
-  'the solutions near the written one in %s fit its explanation',
-  { timeout: 0 },
-  async (id) => {
-    const document = libraryDocument(id)
-    const challenge = document.challenges.find(({ solution }) => solution)
+const challengeOf = (id) => libraryDocument(id).challenges.find(({ solution }) => solution)
+const FAULTS = Object.keys(CLAIMS).flatMap((id) =>
+  challengeOf(id).solution.map((_, index) => [id, index]),
+)
+
+test.each(FAULTS)(
+  'the solutions in %s that vary the written fault %i fit its explanation',
+  async (id, index) => {
+    const [document, challenge] = [libraryDocument(id), challengeOf(id)]
     const runOf = (interventions) => {
       const inputs = { ...startOf(document, challenge), interventions }
       return { inputs, ...trial(document, inputs) }
     }
+    const fault = challenge.solution[index]
+    const others = challenge.solution.filter((each) => each !== fault)
+    const without = runOf(others)
+    expect(judge(document, challenge, without).met, 'every fault is needed').toBe(false)
+    const nearest = (await offeredFaults(without))
+      .filter((each) => budgetProblems(challenge, [...others, each]).length === 0)
+      .sort((a, b) => Math.abs(a.time - fault.time) - Math.abs(b.time - fault.time))
+      .slice(0, sweepSize({ tiers: 4, full: 60 }))
     let solved = 0
-    for (const fault of challenge.solution) {
-      const others = challenge.solution.filter((each) => each !== fault)
-      const without = runOf(others)
-      expect(judge(document, challenge, without).met, 'every fault is needed').toBe(false)
-      const nearest = (await offeredFaults(without))
-        .filter((each) => budgetProblems(challenge, [...others, each]).length === 0)
-        .sort((a, b) => Math.abs(a.time - fault.time) - Math.abs(b.time - fault.time))
-        .slice(0, sweepSize({ tiers: 4, full: 60 }))
-      for (const replacement of [fault, ...nearest]) {
-        const run = runOf([...others, replacement])
-        if (!judge(document, challenge, run).met) continue
-        solved++
-        const facts = { trace: run.trace, metrics: run.summary.metrics }
-        expect(
-          CLAIMS[id].filter((claim) => !isTrue(claim, facts)),
-          JSON.stringify(replacement),
-        ).toEqual([])
-      }
+    for (const replacement of [fault, ...nearest]) {
+      const run = runOf([...others, replacement])
+      if (!judge(document, challenge, run).met) continue
+      solved++
+      const facts = { trace: run.trace, metrics: run.summary.metrics }
+      expect(
+        CLAIMS[id].filter((claim) => !isTrue(claim, facts)),
+        JSON.stringify(replacement),
+      ).toEqual([])
     }
     expect(solved).toBeGreaterThan(0)
   },
