@@ -2,10 +2,12 @@ import { expect, test } from 'vitest'
 import { recordsOf } from '../../../analysis/api.ts'
 import { levelName } from '../../../analysis/inside/level.ts'
 import { eventLinesOf } from '../../../analysis/sandbox/event-lines.ts'
+import { namedInputs } from '../../../document/story/pictures.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { at, typed } from '../../../testing/shell/session.ts'
 import { EntityType } from '../../../trace/entities.ts'
+import { withFault } from '../../../trace/run-inputs.ts'
 import { loadLessonModel } from '../../../ui/picture/load-model.ts'
 import { momentOf } from '../../../ui/picture/moment.ts'
 import { sceneOf } from '../../../ui/picture/scene.ts'
@@ -208,4 +210,12 @@ test('the servers of /remote are the second site, whatever the machines’ label
   const { groups } = await loadLessonModel(run)
   const { members } = groups.find(({ label }) => label === 'Second site')
   expect(members.map(({ name }) => name)).toEqual(['R1', 'R2'])
+})
+
+test('a processor is ready, and not idle, while its program waits for a start that never comes', async () => {
+  const document = libraryDocument('whole-system')
+  const inputs = withFault(namedInputs(document, 'build'), at(5.39, 'crash', 'W1'))
+  const texts = textsAt(await loadLessonModel(trial(document, inputs)), 9e9)
+  expect(texts.filter((text) => text === 'ready')).toHaveLength(1)
+  expect(texts[texts.indexOf('P3') + 1]).toBe('ready')
 })

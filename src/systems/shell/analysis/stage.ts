@@ -7,7 +7,7 @@ import type { ReplicaState } from './replica-chips.ts'
 import { chosenHost } from './stage-labels.ts'
 import { hostsOf, planOf, secondSiteOf } from './stage-plan.ts'
 import { heardAt, transactionWithId } from './transactions.ts'
-import { baseName, isRemote, jobsOf, outputOf } from './work.ts'
+import { baseName, isRemote, jobsOf, outputOf, runsFrom } from './work.ts'
 
 /** The rows are durable so that they can say that their machine has crashed. */
 const ON_STAGE = { stageOnly: true, durable: true }
@@ -123,22 +123,25 @@ function describeProcessors(lesson: Lesson, programs: readonly Activity[]): void
           interruptedWorkOf(lesson, each, programs)
         return { ...each, joined: from, left: to, during }
       })
+    const unstarted = members.filter((each) => each.host === name && runsFrom(trace, each) === NONE)
     const power = lesson.records('crash', 'reboot').filter(({ host }) => host === name)
     for (const at of inOrder([
       0,
       ...power.map(({ index }) => index),
       ...own.flatMap(({ joined, from, left }) => [joined, from, left]),
+      ...unstarted.flatMap(({ from, to }) => [from, to]),
     ])) {
       const present = own.filter(({ joined, left }) => joined <= at && at < left)
       const started = present.filter(({ from }) => from <= at)
       const running = started.at(-1) ?? present.at(-1)
+      const isReady = running || unstarted.some(({ from, to }) => from <= at && at < to)
       const chip: Chip =
         running && running.from <= at
           ? {
               text: started.length > 1 ? `runs ${started.length}` : programName(running.label),
               tone: 'strong',
             }
-          : { text: running ? 'ready' : 'idle', tone: 'plain' }
+          : { text: isReady ? 'ready' : 'idle', tone: 'plain' }
       const isDown = power.findLast(({ index }) => index <= at)?.type === 'crash'
       lesson.row(at, name, 'Program', [isDown ? CRASHED : chip], ON_STAGE)
       lesson.row(at, name, 'Progress', [], {
