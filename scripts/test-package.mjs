@@ -17,7 +17,7 @@ const expect = playwright.expect.configure({ timeout: 60_000 })
 const { checksum } = await import(
   pathToFileURL(await bundle('src/share/encoding.ts', ['src/share'])).href
 )
-const { corpus, RELEASES } = await import(
+const { RELEASES, writtenBy } = await import(
   pathToFileURL(await bundle('src/testing/release/corpus.ts', ['src'])).href
 )
 const scratch = mkdtempSync(join(tmpdir(), 'one-machine-'))
@@ -63,11 +63,8 @@ function checkCommands({ folder, bin, json }) {
 /** A link with a fault from each release runs to its end with its own inputs. */
 function checkReleasedLinks({ name, json }) {
   for (const release of RELEASES) {
-    const { link, state } = corpus('links').find(
-      (each) =>
-        each.release === release &&
-        !each.state.document &&
-        each.state.inputs.interventions.length > 0,
+    const { link, state } = writtenBy(release, 'links').find(
+      (each) => !each.state.document && each.state.inputs.interventions.length > 0,
     )
     const { scenario, seed, interventions, endReason } = json('run', '--link', link)
     const { inputs } = state

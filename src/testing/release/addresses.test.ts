@@ -7,12 +7,21 @@ import { VIEWS, viewIn } from '../../ui/lab/lab.tsx'
 import { formIn } from '../../ui/lab/sweep-query.ts'
 import { COURSE_END, coursePageIn, labQueryIn } from '../../ui/store/links/plain-links.ts'
 import { corpus } from './corpus.ts'
+import { sweepAt } from './sweep-results.ts'
 
 test.for(corpus('lab'))('$link of $release opens $view', ({ link, view, form }) => {
   expect(VIEWS).toContainEqual({ view: viewIn(labQueryIn(link)), label: view })
   if (!form) return
   expect(formIn(labQueryIn(link), library)).toMatchObject(form)
   expect(() => planSweep(libraryDocument(form.scenario), form)).not.toThrow()
+})
+
+test.for(corpus('sweeps'))('$link of $release plots the same points', (entry) => {
+  const { form, revision, columns, points } = sweepAt(entry.link)
+  expect(form).toMatchObject(entry.form)
+  expect(columns.slice(0, entry.columns.length)).toEqual(entry.columns)
+  const isRevised = revision > entry.revision
+  expect(points).toMatchObject(isRevised ? entry.points.map(({ x }) => ({ x })) : entry.points)
 })
 
 test.for(corpus('course-pages'))('$link of $release is a page of the course', ({ link, page }) => {

@@ -6,19 +6,22 @@ import { PROGRAMS } from '../../registry/programs.ts'
 import { decodeLink } from '../../share/link.ts'
 import { readLink } from '../../ui/store/links/link.ts'
 import { command } from '../runs/command.ts'
-import { corpus, fieldsOf, findMissing } from './corpus.ts'
+import { corpus, fieldsOf, findMissing, RELEASES, writtenBy } from './corpus.ts'
 import { argumentNames, idsOf, nameGroups } from './names.ts'
 import { idOfFile, openFile } from './sections.ts'
 
 const files = corpus('scenarios').map((file) => ({ name: idOfFile(file), ...file }))
 const scenarios = files.filter(({ name, document }) => name === document?.id)
+const copies = RELEASES.flatMap((release) => writtenBy(release, 'scenarios'))
+const latestCopy = (id) =>
+  copies.findLast(({ name, document }) => document?.id === id && (name ?? id) === id)?.document
 
 test.for(scenarios.map((each) => [each.name, each.release, each]))(
   '%s keeps the parameters, defaults, metrics, plots and challenges of %s',
   ([id, , { document }]) => {
     const current = libraryDocument(id)
     // The first two releases disagree on one default, of `ordering` in ordered-multicast. The later one holds.
-    const latest = scenarios.findLast(({ name }) => name === id).document
+    const latest = latestCopy(id)
     const defaults = { ...valuesOf(document, {}), ...valuesOf(latest, {}) }
     expect(valuesOf(current, {})).toMatchObject(defaults)
     for (const { key, values, min, max, step } of document.switches)
@@ -87,7 +90,7 @@ test.each([...commands])('sim %s', async (line, argv) => {
 test('sim list gives every scenario a wave, and a released one its own', async () => {
   const listed = JSON.parse((await command('list')).out)
   for (const { id, wave } of listed) {
-    const released = scenarios.findLast(({ name }) => name === id)?.document.wave
+    const released = latestCopy(id)?.wave
     expect(released ? [released] : [1, 2], id).toContain(wave)
   }
 })

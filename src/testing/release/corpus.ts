@@ -27,27 +27,73 @@ function withCurrentNames(key: string, value) {
   return tuple ? { ...rest, inputs: tuple } : value
 }
 
-const entries = new Map<string, ReturnType<typeof read>>()
+/** The lines of a release's `name.jsonl` or `name.jsonl.gz`, if it has one. */
+function linesOf(release: string, name: string): string[] {
+  const file = ['jsonl', 'jsonl.gz']
+    .map((ending) => `${FOLDER}/${release}/${name}.${ending}`)
+    .find(existsSync)
+  if (!file) return []
+  const bytes = readFileSync(file)
+  return String(file.endsWith('.gz') ? gunzipSync(bytes) : bytes)
+    .trim()
+    .split('\n')
+}
 
-/** The entries of `name.jsonl` or `name.jsonl.gz` from every release that has one. */
-export function corpus(name: string) {
-  if (!entries.has(name)) entries.set(name, read(name))
-  return entries.get(name) as ReturnType<typeof read>
+/**
+ * Most entries are the same in several releases, and only the first stores them. A later one has the entry's number in its
+ * place: the line `0` in `links` stands for the first link that any release stored.
+ */
+const isRepeat = (line: string): boolean => /^\d+$/.test(line)
+
+/** The lines that a release stores for its entries, if it follows the `earlier` ones. */
+export function withoutRepeats(
+  name: string,
+  texts: readonly string[],
+  earlier = RELEASES,
+): string[] {
+  const stored = earlier
+    .flatMap((release) => linesOf(release, name))
+    .filter((line) => !isRepeat(line))
+  const numbers = new Map(stored.map((text, number) => [text, number]))
+  return texts.map((text) => {
+    if (numbers.has(text)) return String(numbers.get(text))
+    numbers.set(text, numbers.size)
+    return text
+  })
 }
 
 function read(name: string) {
-  return RELEASES.flatMap((release) => {
-    const file = ['jsonl', 'jsonl.gz']
-      .map((ending) => `${FOLDER}/${release}/${name}.${ending}`)
-      .find(existsSync)
-    if (!file) return []
-    const bytes = readFileSync(file)
-    return String(file.endsWith('.gz') ? gunzipSync(bytes) : bytes)
-      .trim()
-      .split('\n')
-      .map((line) => ({ release, ...JSON.parse(line, withCurrentNames) }))
-  })
+  const entries = []
+  const byRelease = new Map<string, typeof entries>()
+  for (const release of RELEASES) {
+    const written = linesOf(release, name).map((line) => {
+      if (isRepeat(line)) return entries[Number(line)]
+      entries.push({ release, releases: [], ...JSON.parse(line, withCurrentNames) })
+      return entries.at(-1)
+    })
+    for (const entry of new Set(written)) entry.releases.push(release)
+    byRelease.set(release, written)
+  }
+  return { entries, byRelease }
 }
+
+const files = new Map<string, ReturnType<typeof read>>()
+const cachedRead = (name: string) => files.get(name) ?? files.set(name, read(name)).get(name)
+
+/** Each entry of that name once. Its `releases` are those that wrote it, and its `release` is the first of them. */
+export const corpus = (name: string) => cachedRead(name).entries
+
+/** What one release wrote, in its order, including the entries that it shares with others. */
+export const writtenBy = (release: string, name: string) => cachedRead(name).byRelease.get(release)
+
+/** The scenario's file in each of the releases that wrote the entry. Equal files count once. */
+export const filesBehind = ({ releases }, scenario: string) => [
+  ...new Set(
+    releases.map((release) =>
+      writtenBy(release, 'scenarios').find(({ name }) => name === scenario),
+    ),
+  ),
+]
 
 export const findMissing = (released, current) => released.filter((name) => !current.includes(name))
 

@@ -45,8 +45,8 @@ test('every release since 1.0.0 has its editions stored', () => {
   const since = RELEASES.slice(RELEASES.indexOf('fbbbe1bb'))
   // Unpacking is slow in a worker with a large heap, so each lesson is unpacked only once.
   const stored = new Map()
-  for (const { release, document } of corpus('scenarios')) {
-    if (!since.includes(release) || !document || !hasEditions(document)) continue
+  for (const { release, releases, document } of corpus('scenarios')) {
+    if (!since.includes(releases.at(-1)) || !document || !hasEditions(document)) continue
     if (!stored.has(document.id)) stored.set(document.id, editionsOf(document.id).map(editionOf))
     expect(stored.get(document.id), release).toContain(editionOf(document))
   }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { library } from '../../registry/catalogue.ts'
 import { LINK_CHARS_MAX } from '../../share/link.ts'
-import { corpus } from './corpus.ts'
+import { writtenBy } from './corpus.ts'
 import { linkTo } from './record/links.ts'
 
 /** 1.6.0, and its limit. */
@@ -12,9 +12,8 @@ const RELEASE = { commit: 'f8b5e868', charsMax: 18 * 1024 }
 const lengthOf = (document) => linkTo(defaultInputs(document), { document }).length
 
 const fitted = ({ id }) =>
-  corpus('scenarios').some(
-    ({ release, name, document }) =>
-      release === RELEASE.commit && name === id && lengthOf(document) <= RELEASE.charsMax,
+  writtenBy(RELEASE.commit, 'scenarios').some(
+    ({ name, document }) => name === id && lengthOf(document) <= RELEASE.charsMax,
   )
 
 test.for(library.filter(fitted))('a copy of $id still fits a link', (lesson) => {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { judgeAttempt } from '../../search/attempt.ts'
 import { memoize } from '../harness/memoize.ts'
-import { corpus } from './corpus.ts'
+import { corpus, filesBehind } from './corpus.ts'
 import { outcomeOf } from './outcome.ts'
 import { openFile } from './sections.ts'
 
@@ -28,16 +28,16 @@ test.for(corpus('outcomes').map((each) => [each.argv.join(' '), each.release, ea
 
 test.for(corpus('challenges'))(
   'the challenge $challenge in the file $file of $release keeps its conditions',
-  ({ release, file, challenge: id, attempts }) => {
-    const document = openFile(
-      corpus('scenarios').find((each) => each.release === release && each.name === file),
-    )
-    const challenge = document.challenges.find((each) => each.id === id)
-    const isRevised = libraryDocument(file).revision > document.revision
-    for (const { inputs, verdict } of attempts) {
-      const sentences = { conditions: verdict.conditions.map(({ says }) => ({ says })) }
-      const today = judgeAttempt({ document, challenge, inputs })
-      expect(today).toMatchObject(isRevised ? sentences : verdict)
+  (entry) => {
+    const { file, challenge: id, attempts } = entry
+    for (const document of filesBehind(entry, file).map(openFile)) {
+      const challenge = document.challenges.find((each) => each.id === id)
+      const isRevised = libraryDocument(file).revision > document.revision
+      for (const { inputs, verdict } of attempts) {
+        const sentences = { conditions: verdict.conditions.map(({ says }) => ({ says })) }
+        const today = judgeAttempt({ document, challenge, inputs })
+        expect(today).toMatchObject(isRevised ? sentences : verdict)
+      }
     }
   },
 )

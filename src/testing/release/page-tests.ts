@@ -102,13 +102,13 @@ export function testPages(document: ScenarioDocument): void {
     // Links of several releases lead to one opening, which is then followed only once.
     const indexes = new Map()
     for (const each of recorded) {
-      const { link, release } = each
+      const { link, releases } = each
       const { opening } = await readLink(link, libraryDocument)
       const key = JSON.stringify([opening.page, opening.selection])
       expect(opening.page, link).toBeDefined()
       if (!indexes.has(key)) indexes.set(key, await indexOpenedBy(page, pages, link))
       // Before 1.2.0, one place could stand for several pages.
-      const isAmbiguous = RELEASES.indexOf(release) < RELEASES.indexOf('11773b3a')
+      const isAmbiguous = RELEASES.indexOf(releases.at(-1)) < RELEASES.indexOf('11773b3a')
       const meant = isAmbiguous ? recorded.filter((its) => isSamePlace(its.link, link)) : [each]
       expect(
         meant.map((its) => indexToday(document, pages, its)),

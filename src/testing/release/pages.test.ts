@@ -14,7 +14,7 @@ import { restingPage } from '../../ui/store/story/pages.ts'
 import { sampleOfLessons } from '../harness/sweep-size.ts'
 import { testPage } from '../page/page.ts'
 import { command } from '../runs/command.ts'
-import { corpus, RELEASES } from './corpus.ts'
+import { RELEASES, writtenBy } from './corpus.ts'
 import { follow, pagesOf, stateOf } from './page-tests.ts'
 
 /** Links of later releases name their page, so the table ends here. */
@@ -24,7 +24,7 @@ test('the table has the pages of the releases up to 1.3.0, and nothing else', ()
   const releases = RELEASES.slice(0, RELEASES.indexOf(LAST_IN_TABLE) + 1)
   const table = {}
   for (const release of releases) {
-    const pages = corpus('pages').filter((page) => page.release === release)
+    const pages = writtenBy(release, 'pages')
     expect(pages.length, release).toBeGreaterThan(200)
     // Early releases wrote one link for several pages. It leads to the first, and a later release overrules it.
     for (const { link, kind, step = TAKEAWAY, question } of pages.toReversed()) {
@@ -38,7 +38,7 @@ test('the table has the pages of the releases up to 1.3.0, and nothing else', ()
 
 describe('other links', () => {
   const ofRelease = (release, id) =>
-    corpus('pages').filter((each) => each.release === release && each.scenario === id)
+    writtenBy(release, 'pages').filter(({ scenario }) => scenario === id)
   const fingerprintOf = async (link) =>
     JSON.parse((await command('run', '--link', link)).out).fingerprint
 

@@ -8,7 +8,7 @@ import { sceneOf } from '../../ui/picture/scene.ts'
 import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { sampleOfLessons } from '../harness/sweep-size.ts'
 import { testPage } from '../page/page.ts'
-import { corpus, findMissing, recordsHash } from './corpus.ts'
+import { corpus, filesBehind, findMissing, recordsHash } from './corpus.ts'
 import { idsOf } from './names.ts'
 import { demonstrationFacts, followedIn } from './rule-facts.ts'
 import { pageAt, stateAt } from './screen-facts.ts'
@@ -91,13 +91,13 @@ test.for(sampleOfLessons(lessons))(
 
 test.for(corpus('followings'))(
   'machines follow the same rules in $scenario as $release saved it, in run %#',
-  async ({ release, scenario, inputs, followed }) => {
-    const file = corpus('scenarios').find(
-      (each) => each.release === release && each.name === scenario,
-    )
-    expect(await followedIn(openFile(file), inputs)).toEqual(followed)
-    const saved = openFile(file)
-    const document = { ...saved, protocol: `# Course 101\n${saved.protocol}` }
-    expect(await followedIn(openFile({ document }), inputs)).toEqual(followed)
+  async (entry) => {
+    const { scenario, inputs, followed } = entry
+    for (const file of filesBehind(entry, scenario)) {
+      expect(await followedIn(openFile(file), inputs)).toEqual(followed)
+      const saved = openFile(file)
+      const document = { ...saved, protocol: `# Course 101\n${saved.protocol}` }
+      expect(await followedIn(openFile({ document }), inputs)).toEqual(followed)
+    }
   },
 )

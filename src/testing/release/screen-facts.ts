@@ -76,6 +76,19 @@ export function comparisonOf(state: AppState): object {
   }
 }
 
+/** `runs` may change with the scenario's revision, and `facts` may not. */
+export function timelineFactsOf(state: AppState): { facts: object; runs: string[] } {
+  const { run, other, timeRange, cursor } = state
+  const { place, tab, actions, machines } = factsOf(state)
+  const showsBoth = state.comparison !== null
+  return {
+    facts: { place, tab, actions, machines, time: cursor.time, timeRange, showsBoth },
+    runs: [run, ...(showsBoth ? [other] : [])].map(({ summary }) =>
+      recordsHash(summary.fingerprint),
+    ),
+  }
+}
+
 /** What the chosen tab draws. A later release may draw more. */
 export function drawnIn(state: AppState): string[] {
   const [runs, tab] = [pictureRuns(state), tabHere(state)]

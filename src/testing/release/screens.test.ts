@@ -8,7 +8,7 @@ import { readLink } from '../../ui/store/links/link.ts'
 import { NotesPane } from '../../ui/story/notes-pane.tsx'
 import { testPage } from '../page/page.ts'
 import { corpus, findMissing } from './corpus.ts'
-import { comparisonOf, drawnIn, factsOf, stateAt } from './screen-facts.ts'
+import { comparisonOf, drawnIn, factsOf, stateAt, timelineFactsOf } from './screen-facts.ts'
 import { openFile } from './sections.ts'
 
 test.for(corpus('screens'))('the link of $release to $name opens that screen', async (entry) => {
@@ -22,6 +22,14 @@ test.for(corpus('comparisons'))('the link of $release to $name keeps its runs', 
   const { pane, plots } = entry.facts
   const kept = state.document.revision > entry.revision ? { pane, plots } : entry.facts
   expect(comparisonOf(state), entry.link).toMatchObject(kept)
+})
+
+test.for(corpus('timelines'))('the link of $release to $name keeps its chart', async (entry) => {
+  const state = await stateAt(entry.link)
+  const { facts, runs } = timelineFactsOf(state)
+  expect(facts, entry.link).toMatchObject(entry.facts)
+  expect(findMissing(entry.drawn, drawnIn(state)), entry.link).toEqual([])
+  if (state.document.revision === entry.revision) expect(runs, entry.link).toEqual(entry.runs)
 })
 
 test.for(corpus('course'))(

@@ -60,9 +60,9 @@ async function lostOutcomes(
 
 /** Call it beside the lesson's other tests, whose runs it shares. */
 export function testSuggestions(document: ScenarioDocument): void {
-  for (const { release, document: old } of corpus('scenarios')) {
+  for (const { release, releases, document: old } of corpus('scenarios')) {
     const isSameLesson = old?.id === document.id && old.revision === document.revision
-    if (!isSameLesson || !old.outcomes || !RECENT.includes(release)) continue
+    if (!isSameLesson || !old.outcomes || !RECENT.includes(releases.at(-1))) continue
     test(`the suggestions of ${release} keep their outcomes`, async () => {
       const { story, predictions, suggestions, outcomes, runs } = old
       const lost = await lostOutcomes(document, {

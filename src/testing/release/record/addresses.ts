@@ -4,6 +4,7 @@ import { library } from '../../../registry/catalogue.ts'
 import { SHORT_COURSE } from '../../../registry/lectures.ts'
 import { formIn, queryOf } from '../../../ui/lab/sweep-query.ts'
 import { COURSE_END, courseLink, labLink } from '../../../ui/store/links/plain-links.ts'
+import { sweepAt } from '../sweep-results.ts'
 
 const FILLED_FORM = {
   scenario: 'andrew-or-nfs',
@@ -25,6 +26,20 @@ export function recordLab(): object[] {
     ...forms.map((form) => ({ link: labLink(queryOf(form)), view: 'Parameter sweep', form })),
   ]
 }
+
+/** A list with fixed values, a range with a fault and later seeds, and every value of a choice. */
+const SWEEPS = [
+  'scenario=how-much-of-the-wire&switch=protocolMicros&values=100,3000&seeds=1',
+  'scenario=two-phase-commit&switch=participants&values=2..4/1&metric=framesSent&seeds=2&firstSeed=5&do=120ms:crash:C',
+  'scenario=lost-reply&switch=duplicateTable&seeds=2',
+  'scenario=andrew-or-nfs&switch=loadUnits&values=1&seeds=1&set=design:nfs',
+]
+
+export const recordSweeps = (): object[] =>
+  SWEEPS.map((query) => {
+    const link = labLink(queryOf(formIn(query, library)))
+    return { link, ...sweepAt(link) }
+  })
 
 export const recordCoursePages = (): object[] =>
   ['', ...SHORT_COURSE.lessons.slice(1), COURSE_END].map((page) => ({

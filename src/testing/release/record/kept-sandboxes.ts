@@ -37,9 +37,17 @@ export async function recordKeptSandboxes(): Promise<object[]> {
     ({ setParameter }) => setParameter('pool', 4),
     ({ typeLine }) => typeLine('W1', 'ls'),
   ]
+  // Each line plays until its jobs have ended, so the user goes back to where they still run.
+  const jobs: Action[] = [
+    ({ typeLine }) => typeLine('W1', 'sleep 20 @ * & sleep 30 @ * &'),
+    ({ seek }) => seek({ time: 1e9, ordinal: -1 }),
+    ({ typeLine }) => typeLine('W2', 'sleep 20 @ * &'),
+    ({ seek }) => seek({ time: 2e9, ordinal: -1 }),
+  ]
   return [
     await keptSandbox('a transaction and a crash', 'two-phase-commit', transaction, toLesson),
     await keptSandbox('a session behind an answer', 'two-phase-commit', transaction, toAnswer),
     await keptSandbox('a shell with a smaller pool', 'whole-system', session, toLesson),
+    await keptSandbox('a shell with several jobs', 'whole-system', jobs, toLesson),
   ]
 }

@@ -10,12 +10,12 @@ import { PROGRAMS } from '../../../registry/programs.ts'
 import { cachedTrial } from '../../library/cached-runs.ts'
 import { command } from '../../runs/command.ts'
 import { trial } from '../../runs/trial.ts'
-import { corpus, FOLDER, fieldsOf, RELEASES } from '../corpus.ts'
+import { corpus, FOLDER, fieldsOf, RELEASES, withoutRepeats } from '../corpus.ts'
 import { argumentNames, nameGroups } from '../names.ts'
 import { pinnedRuns, simulate } from '../pinned-runs.ts'
 import { practiceValues } from '../practice.ts'
 import { openFile } from '../sections.ts'
-import { recordAnchors, recordCoursePages, recordLab } from './addresses.ts'
+import { recordAnchors, recordCoursePages, recordLab, recordSweeps } from './addresses.ts'
 import { byHandLinks } from './by-hand.ts'
 import { recordChallenges } from './challenges.ts'
 import { recordComparisons } from './comparisons.ts'
@@ -28,6 +28,8 @@ import { recordPages } from './pages.ts'
 import { recordDemonstrations, recordFollowings, recordRuleNumbers } from './rules.ts'
 import { recordCourse, recordReadings, recordScreens } from './screens.ts'
 import { recordTeacherSteps } from './teacher-steps.ts'
+import { recordAnnotations, recordLectures } from './teaching.ts'
+import { recordTimelines } from './timelines.ts'
 import { recordWork } from './work.ts'
 
 const documents = [...library, ...exercises, ...caseStudies]
@@ -115,7 +117,11 @@ export async function record(release: string): Promise<void> {
   const files = {
     work: await recordWork(),
     anchors: recordAnchors(),
+    lectures: await recordLectures(),
+    annotations: await recordAnnotations(),
+    timelines: await recordTimelines(),
     lab: recordLab(),
+    sweeps: recordSweeps(),
     'course-pages': recordCoursePages(),
     challenges: recordChallenges(),
     comparisons: await recordComparisons(),
@@ -141,7 +147,8 @@ export async function record(release: string): Promise<void> {
   renewEditions()
   mkdirSync(`${FOLDER}/${release}`, { recursive: true })
   for (const [name, lines] of Object.entries(files)) {
-    const text = lines.map((line) => `${JSON.stringify(line)}\n`).join('')
+    const texts = lines.map((line) => JSON.stringify(line))
+    const text = `${withoutRepeats(name, texts).join('\n')}\n`
     writeFileSync(`${FOLDER}/${release}/${name}.jsonl.gz`, gzipSync(text, { level: 9 }))
   }
   writeFileSync(`${FOLDER}/releases.json`, `${JSON.stringify([...RELEASES, release])}\n`)

@@ -1,0 +1,24 @@
+/** Runs the sweep that a link to the lab holds. */
+import Papa from 'papaparse'
+import { keyOf, resultOfRun, runInputsOf } from '../../lab/run-request.ts'
+import { planSweep, seriesOf, sweepCsv, sweepRequests } from '../../lab/sweep.ts'
+import { library, libraryDocument } from '../../registry/catalogue.ts'
+import { parseIntervention } from '../../share/interventions.ts'
+import { formIn } from '../../ui/lab/sweep-query.ts'
+import { labQueryIn } from '../../ui/store/links/plain-links.ts'
+import { trial } from '../runs/trial.ts'
+
+export function sweepAt(link: string) {
+  const form = formIn(labQueryIn(link), library)
+  const document = libraryDocument(form.scenario)
+  const interventions = form.actions.map((text) => parseIntervention(text).intervention)
+  const plan = planSweep(document, { ...form, interventions })
+  const results = sweepRequests(plan).map((request) => {
+    const { summary } = trial(document, runInputsOf(request, document), 'nothing')
+    return [keyOf(request), resultOfRun(summary)] as const
+  })
+  const series = seriesOf(plan, new Map(results))
+  const [columns] = Papa.parse<string[]>(sweepCsv(plan, series)).data
+  const points = series.map(({ x, values }) => ({ x, values }))
+  return { form, revision: document.revision, columns, points }
+}
