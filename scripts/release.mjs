@@ -23,7 +23,7 @@ const { version } = JSON.parse(read('package.json'))
 if (process.argv.length > 2) refuse('It takes no arguments. The version is that in package.json.')
 const changelog = read('CHANGELOG.md')
 const section = changelog.split(/^## /m).find((each) => each.split(/\s/)[0] === version)
-if (!section?.slice(version.length).trim())
+if (!section?.includes('\n- '))
   refuse(`CHANGELOG.md needs a section “## ${version}” that says what has changed.`)
 if (git('status', '--porcelain') !== '')
   refuse('Commit your changes first, so that the corpus is that of a commit.')
@@ -50,7 +50,8 @@ const status =
   run(...npmCommand('version', '--no-git-tag-version', 'minor'))
 if (status !== 0) process.exit(status)
 const next = JSON.parse(read('package.json')).version
-writeFileSync(join(root, 'CHANGELOG.md'), changelog.replace(`## ${version}`, `## ${next}\n\n$&`))
+const opening = `## ${next}\n\n**What to do**\n\n**What is new**\n\n`
+writeFileSync(join(root, 'CHANGELOG.md'), changelog.replace(`## ${version}`, `${opening}$&`))
 const turnFile = 'scripts/lib/turn.mjs'
 writeFileSync(join(root, turnFile), read(turnFile).replace(/TURN = \d+/, `TURN = ${TURN + 1}`))
 console.log(`Tag ${commit} as v${version}, and commit the result, which begins ${next}.`)
