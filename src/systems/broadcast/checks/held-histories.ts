@@ -16,7 +16,6 @@ export function heldHistories(context: FoldContext): HeldHistories {
   const lists = new Map<number, Messages>([[0, new Map()]])
   const listOf = new Map<EntityId, number>()
   const held = new Map<EntityId, Messages>()
-  let latest = 0
   const messagesOf = (list: number): Messages => lists.get(list) ?? new Map()
   context.on('broadcast', ({ entity, message }) => void texts.set(entity, message))
   context.on('numbered', ({ entity, sequencer, sequence }) => {
@@ -27,11 +26,10 @@ export function heldHistories(context: FoldContext): HeldHistories {
     const own = held.get(entity) ?? new Map<number, string>()
     held.set(entity, own.set(sequence, message))
   })
-  context.on('listBegins', ({ entity, list, timestamp }) => {
-    listOf.set(entity, list)
-    if (lists.has(list)) return
-    lists.set(list, new Map([...messagesOf(latest)].filter(([stamp]) => stamp <= timestamp)))
-    latest = Math.max(latest, list)
+  context.on('listBegins', ({ entity, list }) => void listOf.set(entity, list))
+  // A list begins with the history of its first token site, which need not come from the list before it.
+  context.on('tokenAccepted', ({ entity, list }) => {
+    if (!lists.has(list)) lists.set(list, new Map(held.get(entity)))
   })
   context.on('historyCut', ({ entity, timestamp }) => {
     const own = held.get(entity)

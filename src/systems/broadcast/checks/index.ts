@@ -1,6 +1,6 @@
 import { type Checker, checkPerInstance } from '../../../checks/api.ts'
 import { BY_GROUP } from '../records.ts'
-import { heldByResilience } from './held-by-resilience.ts'
+import { heldByResilience, storedBeforeDelivery } from './held-by-resilience.ts'
 import { majorityList } from './majority-list.ts'
 import { multicastsDelivered } from './multicasts-delivered.ts'
 import { prefixLogs } from './prefix-logs.ts'
@@ -12,6 +12,7 @@ export const checkers: readonly Checker[] = [
   survivorsAgree,
   tokenComplete,
   heldByResilience,
+  storedBeforeDelivery,
   majorityList,
   multicastsDelivered,
 ].map((checker) => checkPerInstance(BY_GROUP, checker))

@@ -99,8 +99,13 @@ export const orderedMulticast = scenarioDocument({
     { timeMs: CRASH_MS, action: 'crash', target: 'R1', when: [NOT_BY_HAND, CRASHES] },
   ],
   until: { quiescent: true },
-  checks: ['prefix-logs', 'survivors-agree', 'multicasts-delivered'],
-  promisedWhen: { 'prefix-logs': [ORDERED, AWAITED], 'survivors-agree': [ORDERED, AWAITED] },
+  checks: ['prefix-logs', 'survivors-agree', 'stored-before-delivery', 'multicasts-delivered'],
+  promisedWhen: {
+    'prefix-logs': [ORDERED, AWAITED],
+    'survivors-agree': [ORDERED, AWAITED],
+    'stored-before-delivery': [AWAITED],
+    'multicasts-delivered': [AWAITED],
+  },
   swept: { resilience: [0, 1, 2] },
   tolerates: [
     { fault: 'lose', highestRatePercent: 20 },

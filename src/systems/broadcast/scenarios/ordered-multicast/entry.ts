@@ -51,5 +51,8 @@ export const entry: LibraryEntry = {
     mutant('wait for r acknowledgements', 'survivors-agree', {
       parameters: { acks: 'not-awaited', resilience: 1, happens: 'sequencer-crashes' },
     }),
+    mutant.withoutFaults('copies before delivery', 'stored-before-delivery', {
+      parameters: { acks: 'not-awaited', resilience: 1 },
+    }),
   ],
 }

@@ -185,7 +185,7 @@ export const lesson: Lesson = {
       at: ROUND,
       figures: ['protocol-rules'],
       show: { rules: 'normal' },
-      text: 'R1 is the sequencer, and r is the resilience degree. If no member crashes or is cut off, all deliver every message once, and in the same order. Nobody delivers a message before r\u00a0+\u00a01 members have it.',
+      text: 'R1 is the sequencer, and r is the resilience degree. If no member crashes or is suspected, all deliver every message once, and in the same order. Nobody delivers a message before r\u00a0+\u00a01 members, or all in a smaller view, have it.',
       try: '\n\nA machine’s name marks the last rule that it followed.',
     }),
     step.withoutButtons('rules-after-failure', 'The rules after a failure', {
@@ -195,7 +195,7 @@ export const lesson: Lesson = {
       figures: ['protocol-rules'],
       show: { rules: 'failure' },
       assumes: [is('resilience', 0)],
-      text: 'A view is a numbered list of members; crashed ones stay out. If no view lacks more than r of the original members, each new view keeps the delivered messages and their order. Otherwise only members of the same view must agree.\n\nProgress needs one undisturbed election, and timely answers from a majority with more than r members.',
+      text: 'A view is a numbered list of members; crashed ones stay out. If no view lacks more than r of the original members, each new view keeps the delivered messages and their order. Otherwise only members of the same view must agree.\n\nProgress needs one undisturbed election, and timely answers from a majority.',
       try: '\n\nHere r\u00a0=\u00a00, and C1 is lost.',
     }),
   ],

@@ -19,7 +19,7 @@ const REPEAT =
   ', under a unique name. Repeat it until you have delivered it. Only then send another'
 const IN_ORDER =
   'in the order of their numbers. Skip none, repeat none, and keep them all. A **TENTATIVE** one waits for its **ACCEPT**'
-const AWAITS = 'Repeat it until r other members have sent its **ACK**.'
+const AWAITS = 'Repeat it until r other members, or all in a smaller view, have sent its **ACK**.'
 const TWO_UPDATES = {
   from: { kind: 'broadcast' },
   at: { ms: 35 },

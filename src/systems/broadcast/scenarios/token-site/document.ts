@@ -105,7 +105,7 @@ export const tokenSite = scenarioDocument({
     'prefix-logs': ALL,
     'survivors-agree': ALL,
     'token-complete': [GUARDED, MAJORITY],
-    'multicasts-delivered': [GUARDED, MAJORITY],
+    'multicasts-delivered': ALL,
     'held-by-resilience': [RESILIENT, GUARDED],
     'majority-list': [MAJORITY],
   },

@@ -114,7 +114,7 @@ export const lesson: Lesson = {
       from: { ms: 21.3 },
       at: { kind: 'logged', nth: 4 },
       text: 'To outlast L crashes, a message needs L + 1 copies. A site delivers it once it knows that L + 1 token sites have it.\n\nWe replay B1 with L = 1, no loss and less traffic. R2 takes the token, and delivers. Its next ACK would tell the others, but no message comes within 20 ms, so it sends CONFIRM.',
-      note: 'To deliver a message is to hand it to the application, which cannot be undone. The protocol counts only the sites that have held the token since the message was numbered. Others may have it too, but they have not said so. Even its sender does not count until it takes the token, because it may have missed the number. After L passes of the token, L + 1 different sites have the message.',
+      note: 'To deliver a message is to hand it to the application, which cannot be undone. The protocol counts only the sites that have held the token since the message was numbered. Others may have it too, but they have not said so. Even its sender does not count until it takes the token, because it may have missed the number. After L passes of the token, L + 1 different sites have the message. A ring with fewer sites waits for all of them.',
       show: only('ACK *', 'TOKEN *', 'CONFIRM', '*deliver B1'),
       waits: IDLE_TOKEN,
       ties: [

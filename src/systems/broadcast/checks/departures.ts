@@ -1,0 +1,173 @@
+/** Compares the reason for which a member leaves its group with what has happened in the run. */
+
+import {
+  type EntityId,
+  Faults,
+  type FoldContext,
+  type KnownLimit,
+  pauses,
+  programOf,
+} from '../../../checks/api.ts'
+import type { LeaveReason } from '../records.ts'
+import type { GroupLimits } from './group-limits.ts'
+
+const ELECTION_PACKET = /\/(INVITE|VOTE|RESULT|REFORM|JOIN|NEW-LIST)\.\d+/
+const VOTE_PACKET = /\/(VOTE|JOIN)\.\d+/
+
+/** The violation, if the run has no evidence for a member's reason. */
+export const UNFOUNDED: Readonly<Record<LeaveReason, string>> = {
+  noMajority: 'left the group for lack of a majority, although it could reach one',
+  diverged:
+    'left the group because a new view lacks a message that it had delivered, although the resilience degree covers every failure',
+  tooFarBehind: 'left the group, although the history buffer could hold all that it had missed',
+  unstable: 'left the group because the view kept changing, although nothing disturbed it',
+}
+
+export class Departures {
+  private readonly context: FoldContext
+  private readonly limits: GroupLimits
+  private readonly faults: Faults
+  private readonly wasPaused: ReturnType<typeof pauses>
+  /** When each member entered its view, and when it first called an election after that. */
+  private readonly enteredNs = new Map<EntityId, number>()
+  private readonly calledNs = new Map<EntityId, number>()
+  private readonly endedNs = new Map<EntityId, number>()
+  /** By pair of host names: when a packet of an election was lost, unless a vote has got through since. */
+  private readonly lostNs = new Map<string, number>()
+  private delayedUntilNs = -1
+  private highestNumber = 0
+  private readonly deliveredNumbers = new Map<EntityId, number>()
+
+  constructor(context: FoldContext, limits: GroupLimits) {
+    this.context = context
+    this.limits = limits
+    this.faults = new Faults(context)
+    this.wasPaused = pauses(context)
+    const { enteredNs, calledNs, endedNs } = this
+    context.on('installed', ({ entity, time }) => {
+      enteredNs.set(entity, time)
+      calledNs.delete(entity)
+    })
+    context.on('packetOut', ({ entity, packetType, time }) => {
+      if (packetType !== 'INVITE' && packetType !== 'REFORM') return
+      const caller = context.parentOf(context.parentOf(entity))
+      if (!calledNs.has(caller)) calledNs.set(caller, time)
+    })
+    context.on('processDestroyed', ({ entity, time }) => void endedNs.set(entity, time))
+    context.on('intervention', ({ action, amount, time }) => {
+      if (action === 'delay' || action === 'hold')
+        this.delayedUntilNs = Math.max(this.delayedUntilNs, time + amount * 1000)
+    })
+    this.watchLosses()
+    this.watchNumbers()
+  }
+
+  /** Returns null if nothing that has been observed supports the member's reason. */
+  limitOf(member: EntityId, reason: LeaveReason, nowNs: number): KnownLimit | null {
+    const evidence = {
+      diverged: () => this.limits.lostDeliveryOf(member),
+      noMajority: () => this.noMajority(member, nowNs) ?? this.overrun(member),
+      tooFarBehind: () => this.overrun(member),
+      unstable: () => this.unstable(member, nowNs),
+    }[reason]()
+    const name = this.limits.hostName(member)
+    return evidence && { ...evidence, says: `${name} left the group. ${evidence.says}` }
+  }
+
+  private noMajority(member: EntityId, nowNs: number): KnownLimit | null {
+    const sinceNs = this.calledNs.get(member) ?? nowNs
+    const members = this.limits.currentMembers()
+    const obstacles = members.flatMap((peer) => {
+      if (peer === member) return []
+      return this.limits.endOf(peer) ?? this.obstacle(member, peer, sinceNs, nowNs) ?? []
+    })
+    if (2 * obstacles.length < members.length) return null
+    return {
+      limit: 'no-majority',
+      says: `It had no timely answers from a majority: ${[...new Set(obstacles)].join('; ')}.`,
+    }
+  }
+
+  private unstable(member: EntityId, nowNs: number): KnownLimit | null {
+    const sinceNs = this.enteredNs.get(member) ?? 0
+    const [obstacle] = this.limits.currentMembers().flatMap((peer) => {
+      if (peer === member) return []
+      const hasJustEnded = (this.endedNs.get(peer) ?? -1) >= sinceNs
+      const end = hasJustEnded ? this.limits.endOf(peer) : null
+      return this.obstacle(member, peer, sinceNs, nowNs) ?? end ?? []
+    })
+    if (!obstacle) return null
+    return {
+      limit: 'unstable-view',
+      says: `The view had changed too often, and its last one was disturbed too: ${obstacle}.`,
+    }
+  }
+
+  private overrun(member: EntityId): KnownLimit | null {
+    const { program, args } = programOf(this.context, member) ?? {}
+    const size = Number(args?.historySize ?? (program === 'token-site' ? 512 : 128))
+    const behind = this.highestNumber - (this.deliveredNumbers.get(member) ?? 0)
+    if (behind <= size) return null
+    return {
+      limit: 'history-overrun',
+      says: `It was ${behind} numbers behind, and a history buffer holds ${size}.`,
+    }
+  }
+
+  /** What has kept two running members from answering each other in time. */
+  private obstacle(
+    member: EntityId,
+    peer: EntityId,
+    sinceNs: number,
+    nowNs: number,
+  ): string | null {
+    const { faults, limits } = this
+    const beyond = limits
+      .currentMembers()
+      .filter((each) => faults.arePartitioned(member, each, sinceNs))
+    if (beyond.includes(peer)) return `a partition cut it off from ${limits.named(beyond)}`
+    for (const each of [member, peer]) {
+      const name = limits.hostName(each)
+      if (this.wasPaused(faults.hostOf(each), sinceNs, nowNs)) return `${name} was paused`
+      if (faults.speedPercent(each) < 100) return `${name} was slowed down`
+    }
+    if ((this.lostNs.get(this.pairOf(member, peer)) ?? -1) >= sinceNs)
+      return `an election’s packet to or from ${limits.hostName(peer)} was lost`
+    return this.delayedUntilNs >= sinceNs ? 'packets were delayed' : null
+  }
+
+  private pairOf(one: EntityId, other: EntityId): string {
+    return [one, other]
+      .map((each) => this.faults.hostOf(each))
+      .sort()
+      .join()
+  }
+
+  /** An election's packet is an entity of the member that sends it. */
+  private watchLosses(): void {
+    const { context, lostNs } = this
+    context.on(['lost', 'frameDropped'], ({ entity, receiver, time }) => {
+      if (!ELECTION_PACKET.test(context.nameOf(entity))) return
+      for (const each of receiver < 0 ? this.limits.currentMembers() : [receiver])
+        lostNs.set(this.pairOf(entity, each), time)
+    })
+    context.on('packetIn', ({ entity, receiver }) => {
+      if (lostNs.size > 0 && VOTE_PACKET.test(context.nameOf(entity)))
+        lostNs.delete(this.pairOf(entity, receiver))
+    })
+  }
+
+  private watchNumbers(): void {
+    const numbers = new Map<string, number>()
+    this.context.on('held', ({ entity, message, sequence }) => {
+      numbers.set(`${entity} ${message}`, sequence)
+      this.highestNumber = Math.max(this.highestNumber, sequence)
+    })
+    this.context.on('tokenPassed', ({ timestamp }) => {
+      this.highestNumber = Math.max(this.highestNumber, timestamp)
+    })
+    this.context.on('logged', ({ entity, message }) => {
+      this.deliveredNumbers.set(entity, numbers.get(`${entity} ${message}`) ?? 0)
+    })
+  }
+}
