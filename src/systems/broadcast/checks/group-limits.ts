@@ -77,7 +77,10 @@ export class GroupLimits {
     if (!delivery || text === undefined) return null
     const resilience = resilienceOf(this.context, member)
     const all = this.currentMembers().length
-    const copies = Math.min(resilience + 1, this.views.get(delivery.view)?.size ?? all)
+    const majority = Math.floor(all / 2) + 1
+    // A small view makes do with fewer copies, but one without a majority should not exist.
+    const available = Math.max(majority, this.views.get(delivery.view)?.size ?? all)
+    const copies = Math.min(resilience + 1, available)
     const exceeded = (event: string): KnownLimit => ({
       limit: 'resilience-exceeded',
       says: `${event}. With resilience degree ${resilience}, the delivered message ${text} need not survive that.`,
@@ -87,7 +90,7 @@ export class GroupLimits {
     )
     if (crashed.length >= copies) return exceeded(`${this.named(crashed)} held ${text}, and failed`)
     for (const [view, { founder, size, installed }] of this.views) {
-      if (view <= delivery.view || 2 * size <= all) continue
+      if (view <= delivery.view || size < majority) continue
       const absent = delivery.holders.filter((each) => !installed.has(each))
       // A restarted member counts towards a view's size, but has lost its history.
       const restarted = crashed.filter((each) => !this.currentMembers().includes(each))

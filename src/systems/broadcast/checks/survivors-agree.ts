@@ -17,7 +17,7 @@ export const survivorsAgree: Checker = {
       else verdict.broken(`${context.nameOf(entity)} ${UNFOUNDED[reason]}.`, index)
     })
 
-    /** Returns whether `log` differs from `theirs`. A member that has ended may lack messages, but not have others. */
+    /** Returns whether the two logs show a violation. A member that has ended may lack messages, but not have others. */
     const judge = (process: EntityId, other: EntityId, mayLack: boolean): boolean => {
       const [log = [], theirs = []] = [logs.get(process), logs.get(other)]
       const position = theirs.findIndex((text, i) => log[i] !== text)
@@ -34,18 +34,18 @@ export const survivorsAgree: Checker = {
             ? `${context.nameOf(other)} and ${context.nameOf(process)} delivered different messages at position ${position + 1}.`
             : `${context.nameOf(other)} delivered a message at position ${position + 1} that ${context.nameOf(process)} never did.`,
         )
-      return true
+      return !limit
     }
 
     return (_, reason) => {
       if (reason !== EndReason.quiescent) return verdict.notJudged(NOT_AT_REST)
       if ([...logs.values()].some((log) => log.length > 0)) verdict.exercised()
       const members = [...logs.keys()]
-      const differing = members.filter(
+      const violating = members.filter(
         (process) => !ended.has(process) && members.some((other) => judge(process, other, false)),
       )
       // The survivors' logs may be too short to show that two others have disagreed.
-      if (differing.length === 0)
+      if (violating.length === 0)
         members.some((process) => members.some((other) => judge(process, other, true)))
     }
   },
