@@ -54,7 +54,7 @@ function addReplicaValues(lesson: Lesson, members: readonly string[]): void {
 }
 
 function addHistories(lesson: Lesson, members: readonly string[]): void {
-  const records = lesson.records('held', 'logged', 'crash')
+  const records = lesson.records('held', 'logged', 'historyCut', 'crash')
   const histories = members.map((label) => ({
     label,
     own: records.filter(({ host }) => host === label),
@@ -63,11 +63,15 @@ function addHistories(lesson: Lesson, members: readonly string[]): void {
     const seen = histories.map(({ label, own }) => {
       const all = past(own, 4 * SHOWN)
       const recent = all.slice(all.findLastIndex(({ type }) => type === 'crash') + 1)
+      const held = new Map<number, string>()
+      for (const each of recent) {
+        if (each.type === 'held') held.set(each.sequence, each.message)
+        if (each.type !== 'historyCut') continue
+        for (const sequence of held.keys()) if (sequence > each.timestamp) held.delete(sequence)
+      }
       return {
         label,
-        held: new Map(
-          recent.flatMap((each) => (each.type === 'held' ? [[each.sequence, each.message]] : [])),
-        ),
+        held,
         delivered: new Set(
           recent.flatMap((each) => (each.type === 'logged' ? [each.message] : [])),
         ),

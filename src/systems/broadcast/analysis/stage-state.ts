@@ -15,7 +15,7 @@ const toneOf = (message: string): Tone => (/^[AB]/.test(message) ? toneOfUpdate(
 
 function describeReplica(lesson: Lesson, host: string): void {
   const delivered: Chip[] = []
-  const waiting = new Map<string, Chip>()
+  const waiting = new Map<number, Chip>()
   let x = INITIAL
   const draw = (at: number): void => {
     lesson.row(at, host, 'Updates', delivered, KEPT)
@@ -24,23 +24,23 @@ function describeReplica(lesson: Lesson, host: string): void {
   }
   draw(0)
   const members = lesson.processes('ordered-member').filter((each) => isDeclared(lesson, each))
-  for (const record of lesson.records('held', 'logged', 'processCreated')) {
+  for (const record of lesson.records('held', 'logged', 'historyCut', 'processCreated')) {
     if (record.host !== host) continue
     if (record.type === 'processCreated') {
       if (!members.includes(record.entity)) continue
       delivered.length = 0
       waiting.clear()
       x = INITIAL
-      draw(record.index)
-      continue
-    }
-    const { message } = record
-    const tone = toneOf(message)
-    if (record.type === 'held')
-      waiting.set(message, { text: `#${record.sequence} ${message}`, tone })
-    else {
-      waiting.delete(message)
-      delivered.push({ text: message, tone })
+    } else if (record.type === 'historyCut') {
+      for (const sequence of waiting.keys())
+        if (sequence > record.timestamp) waiting.delete(sequence)
+    } else if (record.type === 'held') {
+      const { sequence, message } = record
+      waiting.set(sequence, { text: `#${sequence} ${message}`, tone: toneOf(message) })
+    } else {
+      const { position, message } = record
+      waiting.delete(position)
+      delivered.push({ text: message, tone: toneOf(message) })
       x = applyUpdate(x, message)
     }
     draw(record.index)
