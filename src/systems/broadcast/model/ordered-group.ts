@@ -11,7 +11,7 @@ import {
 } from '../../../kernel/api.ts'
 import { runMember } from './ordering/event-loop.ts'
 import { Member, type MemberOptions } from './ordering/member.ts'
-import type { Schedule } from './ordering/peer.ts'
+import { OLD_HISTORY_ARG, type Schedule } from './ordering/peer.ts'
 import { unorderedMember } from './ordering/unordered-member.ts'
 
 /** Bytes that pass in about a tenth of the time until they are sent again (our choice). */
@@ -51,6 +51,12 @@ const MEMBER_ARGS = {
     'awaited',
   ),
   historyTransfer: arg.flag('whether a new sequencer fetches what it lacks', 'on'),
+  inherited: arg.oneOf(
+    ['awaits-acks', 'counts-votes'],
+    'how a new sequencer learns that others hold an undelivered message',
+    'awaits-acks',
+  ),
+  oldHistory: OLD_HISTORY_ARG,
   senders: arg.number('members after the first that send', 2),
   letters: arg.number('messages of each of them', 2),
   bytes: arg.number('bytes of a message', 64),
@@ -108,6 +114,7 @@ export const orderedMemberProgram = defineProgram({
       resilience: args.resilience,
 
       historySize: args.historySize,
+      oldHistory: args.oldHistory,
       retryNs: fromMs(args.retryMs) * scale,
       gapNs: fromMs(args.gapMs) * scale,
       retriesMax: args.tries,
@@ -116,6 +123,7 @@ export const orderedMemberProgram = defineProgram({
       inviteNs: fromMs(args.inviteMs),
       mutant: {
         acceptsAtOnce: args.acks === 'not-awaited',
+        countsVotesAsAcks: args.inherited === 'counts-votes',
         forgetsPending: !args.resubmit,
         skipsHistoryTransfer: !args.historyTransfer,
       },

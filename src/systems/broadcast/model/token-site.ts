@@ -1,7 +1,7 @@
 /** Sites of a token list: program definitions. */
 
 import { type Arguments, arg, defineProgram, fromMs } from '../../../kernel/api.ts'
-import type { Schedule } from './ordering/peer.ts'
+import { OLD_HISTORY_ARG, type Schedule } from './ordering/peer.ts'
 import type { TokenOptions } from './token-site/options.ts'
 import { tokenSite } from './token-site/token-site.ts'
 
@@ -48,6 +48,7 @@ const SITE_ARGS = {
     'who has the token of a new list',
     'longest-history',
   ),
+  oldHistory: OLD_HISTORY_ARG,
   letters: arg.number('messages of all sites together', 10),
   perSecond: arg.number('of them in a second', 100),
   bytes: arg.number('bytes of a message', 64),
@@ -76,6 +77,7 @@ export const tokenSiteProgram = defineProgram({
       majority: args.majority,
       newTokenSite: args.newTokenSite,
       historySize: args.historySize,
+      oldHistory: args.oldHistory,
       retryNs: fromMs(args.retryMs),
       triesMax: args.tries,
       confirmNs: fromMs(args.confirmMs),

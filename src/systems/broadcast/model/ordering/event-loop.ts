@@ -53,6 +53,7 @@ export function* runMember(member: Member, schedule: Schedule, isRestarted = fal
     if (datagram && isSubmission(datagram.content)) member.submitted.push(datagram.content.text)
     else if (datagram)
       yield* onPacket(member, member.peers.indexOf(datagram.from), decode(datagram.content))
+    if (!member.isResetting) yield* member.completeHistory(member.view)
     if (member.hasLeft) return
     for (const timer of timers.takeExpired()) {
       if (timer === 'nextMessage') yield* onMessageDue(member, schedule)
@@ -60,7 +61,6 @@ export function* runMember(member: Member, schedule: Schedule, isRestarted = fal
       else if (!member.isResetting) yield* TIMEOUT_HANDLERS[timer](member)
     }
     if (member.view !== view && !member.options.mutant.forgetsPending) yield* sendPending(member)
-    if (!member.hasLeft && !member.isResetting) yield* member.verify(member.view)
     if (member.hasLeft) return
     yield* deliverInOrder(member)
     while (!member.pending && member.submitted.length > 0) {

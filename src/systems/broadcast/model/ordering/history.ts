@@ -8,6 +8,8 @@ export interface GroupMessage {
   readonly bytes: number
 }
 
+export type Entry = readonly [sequenceNumber: number, message: GroupMessage]
+
 export class HistoryBuffer {
   /** Every message up to this sequence number has been received. */
   lastInOrder = 0
@@ -59,6 +61,24 @@ export class HistoryBuffer {
 
   isDuplicate({ sender, id }: GroupMessage): boolean {
     return id <= this.lastIdFrom(sender)
+  }
+
+  /** A copy that ends with `last`. */
+  upTo(last: number): HistoryBuffer {
+    const copy = new HistoryBuffer(this.size)
+    for (const [sequenceNumber, message] of this.messages)
+      copy.messages.set(sequenceNumber, message)
+    for (const [sender, id] of this.evicted) copy.evicted.set(sender, id)
+    copy.lastInOrder = this.lastInOrder
+    copy.truncate(last)
+    return copy
+  }
+
+  /** The messages from `first` on, in the order of their numbers. An entry that only passes a token is none. */
+  messagesFrom(first: number): Entry[] {
+    return [...this.messages]
+      .filter(([sequenceNumber, { id }]) => sequenceNumber >= first && id > 0)
+      .sort(([one], [other]) => one - other)
   }
 
   /** Discards the messages after `last`, and returns how many there were. */

@@ -12,14 +12,13 @@ import {
 import type { DatagramType } from '../../../../trace/kinds.ts'
 import { type GroupMessage, messageKey } from './history.ts'
 import type { Packet } from './packet.ts'
-import { Peer } from './peer.ts'
+import { type HistoryOptions, Peer } from './peer.ts'
 
-export interface MemberOptions {
+export interface MemberOptions extends HistoryOptions {
   /** Messages of at least this size use BB, shorter ones PB. */
   readonly bbFromBytes: number
   /** How many members besides the sequencer store a message before it is delivered. */
   readonly resilience: number
-  readonly historySize: number
   readonly retryNs: number
   readonly retriesMax: number
   /** The minimum time between two retransmission requests. */
@@ -30,7 +29,10 @@ export interface MemberOptions {
   readonly inviteNs: number
   /** Deliberate mistakes, which the checks must catch. */
   readonly mutant: Readonly<
-    Record<'acceptsAtOnce' | 'forgetsPending' | 'skipsHistoryTransfer', boolean>
+    Record<
+      'acceptsAtOnce' | 'countsVotesAsAcks' | 'forgetsPending' | 'skipsHistoryTransfer',
+      boolean
+    >
   >
 }
 
@@ -88,7 +90,7 @@ export class Member extends Peer<(typeof TIMERS)[number]> {
   inheritedFrom = 0
 
   constructor(me: number, peers: readonly Pid[], group: Pid, options: MemberOptions) {
-    super(TIMERS, me, peers, group, options.historySize)
+    super(TIMERS, me, peers, group, options)
     this.options = options
     this.members = peers.map((_, i) => i)
   }
@@ -103,7 +105,7 @@ export class Member extends Peer<(typeof TIMERS)[number]> {
   get others(): readonly number[] {
     return this.members.filter((member) => member !== this.sequencer)
   }
-  /** The r members that acknowledge a tentative message. */
+  /** The r members that acknowledge a tentative message, or all others in a smaller view. */
   get acknowledgers(): readonly number[] {
     return this.others.slice(0, this.options.resilience)
   }
@@ -127,6 +129,7 @@ export class Member extends Peer<(typeof TIMERS)[number]> {
   *store(sequence: number, message: GroupMessage): Step {
     if (!this.history.put(sequence, message)) return
     this.awaitingSequenceNumber.delete(messageKey(message))
+    if (this.isCatchingUp) return yield* this.completeHistory(this.view)
     yield* Emit('held', { sequence, message: message.text })
     const missing = this.history.lastInOrder + 1
     this.arrivals.set(

@@ -5,6 +5,7 @@ import { Because } from '../../../../kernel/api.ts'
 import { type GroupMessage, messageKey } from './history.ts'
 import type { Member } from './member.ts'
 import type { Packet } from './packet.ts'
+import { CATCHES_UP } from './peer.ts'
 import { suspect } from './reset.ts'
 import { onRequest } from './sequencer.ts'
 
@@ -58,6 +59,7 @@ export function* onAccept(member: Member, packet: Packet): Step {
 export function* onTentative(member: Member, packet: Packet): Step {
   yield* storeSequenced(member, packet)
   noteProgress(member, packet.sequenceNumber, packet.accepted)
+  if (member.hasLeft) return
   if (!member.history.hasGap && member.acknowledgers.includes(member.me))
     yield* member.send(member.sequencer, 'ACK', { answers: packet })
 }
@@ -77,7 +79,7 @@ export function onStable(member: Member, packet: Packet): void {
 /** Delivers the accepted messages in the order of their sequence numbers, as far as the first gap. */
 export function* deliverInOrder(member: Member): Step {
   const last = Math.min(member.history.lastInOrder, member.accepted)
-  while (member.isVerified && member.delivered < last) yield* member.deliverNext()
+  while (!member.isCatchingUp && member.delivered < last) yield* member.deliverNext()
 }
 
 /** A sequence number beyond the next one expected means that a message was lost. */
@@ -87,12 +89,10 @@ export function* checkForGap(member: Member): Step {
   if (timers.isRunning('gap') && timers.now - member.lastRequestNs < options.gapNs) return
   yield* member.traceGap()
   const { lastInOrder, highestSeen: last } = history
-  yield* Because(
-    `asks for #${lastInOrder + 1}`,
-    history.at(last)
-      ? `the arrival of #${last} reveals a gap in the numbers`
-      : `it learns that the sequencer has already reached #${last}`,
-  )
+  const gap = history.at(last)
+    ? `the arrival of #${last} reveals a gap in the numbers`
+    : `it learns that the sequencer has already reached #${last}`
+  yield* Because(`asks for #${lastInOrder + 1}`, member.isCatchingUp ? CATCHES_UP : gap)
   yield* requestRetransmission(member)
 }
 

@@ -2,6 +2,7 @@
 
 import {
   type About,
+  arg,
   Because,
   Emit,
   type Pid,
@@ -11,7 +12,7 @@ import {
 } from '../../../../kernel/api.ts'
 import type { DatagramType } from '../../../../trace/kinds.ts'
 import type { LeaveReason } from '../../records.ts'
-import { type GroupMessage, HistoryBuffer, messageKey } from './history.ts'
+import { type Entry, type GroupMessage, HistoryBuffer, messageKey } from './history.ts'
 
 /** The messages that a member sends, and when. */
 export interface Schedule {
@@ -20,6 +21,22 @@ export interface Schedule {
   readonly startNs: number
   readonly everyNs: number
 }
+
+export interface HistoryOptions {
+  /** Sequence numbers that a member keeps. */
+  readonly historySize: number
+  /** What a member does with its history until it has that of a new view; `erased` is a mutant. */
+  readonly oldHistory: 'kept' | 'erased'
+}
+
+export const OLD_HISTORY_ARG = arg.oneOf(
+  ['kept', 'erased'],
+  'what becomes of a history until that of a new view has arrived',
+  'kept',
+)
+
+export const CATCHES_UP =
+  'it has missed a change of the group, and needs the new history before it can replace its own'
 
 /** The local user hands a message over in a datagram without a header. */
 export const isSubmission = ({ words }: { readonly words: readonly number[] }): boolean =>
@@ -42,25 +59,37 @@ export class Peer<Timer extends string> {
   readonly me: number
   readonly peers: readonly Pid[]
   readonly group: Pid
-  readonly history: HistoryBuffer
-  /** The view whose sequence this history is a prefix of. */
+  /** While the member catches up with a missed view, this is only the part of the new history that has arrived. */
+  history: HistoryBuffer
+  /** The last view whose inherited history it has had in full. Its own history is a prefix of that view's. */
   historyOf = 0
   /** The last sequence number that the current view inherited. */
   base = 0
   delivered = 0
   hasLeft = false
-  /** Messages delivered in an older view that have yet to be found in the current history. */
-  private unverified: string[] = []
+  /** Its own history, which it keeps while it catches up. */
+  private oldHistory: HistoryBuffer | null = null
+  /** The number after which the new history is fetched, and the views whose histories begin with the fetched part. */
+  private fetchedAfter = 0
+  private fetchedViews: readonly number[] = []
+  /** Fetching resumes in the next view, or a long history might never arrive between two timeouts. */
+  private interrupted: {
+    readonly history: HistoryBuffer
+    readonly fetchedAfter: number
+    readonly views: readonly number[]
+  } | null = null
+  private readonly erasesOldHistory: boolean
 
   constructor(
     timers: readonly Timer[],
     me: number,
     peers: readonly Pid[],
     group: Pid,
-    historySize: number,
+    { historySize, oldHistory }: HistoryOptions,
   ) {
     this.timers = new Timers(timers)
     this.history = new HistoryBuffer(historySize)
+    this.erasesOldHistory = oldHistory === 'erased'
     this.me = me
     this.peers = peers
     this.group = group
@@ -72,38 +101,86 @@ export class Peer<Timer extends string> {
     yield* Because('leaves the group', why)
   }
 
+  get isCatchingUp(): boolean {
+    return this.oldHistory !== null
+  }
+
+  /** How much of its history a member takes into a view that continues that of `inheritedFrom` after `base`. */
+  lastKept(inheritedFrom: number, base: number): number {
+    const { lastInOrder } = this.history
+    return inheritedFrom === this.historyOf ? Math.min(lastInOrder, base) : lastInOrder
+  }
+
   /**
-   * Returns how much of the history a new view can keep. After a missed view the same numbers may denote other
-   * messages, so even delivered ones are fetched again, as far back as the others still have them.
+   * Begins to take over the history of `view`, which continues that of `inheritedFrom` after the number `base`.
+   * After a missed view the same numbers may denote other messages, so even delivered ones are fetched again, as far
+   * back as the others still have them. `history` must have been cut after `lastKept`.
    */
-  adopt(historyOf: number, base: number): number {
-    const { history } = this
-    if (historyOf === this.historyOf) return Math.min(history.lastInOrder, base)
-    this.historyOf = historyOf
-    const oldest = Math.max(0, Math.max(base, history.lastInOrder) - Math.floor(history.size / 2))
-    for (; this.delivered > oldest; this.delivered--) {
-      const message = history.at(this.delivered)
-      if (message && message.id > 0) this.unverified.unshift(messageKey(message))
+  adopt(view: number, inheritedFrom: number, base: number): void {
+    const { interrupted } = this
+    this.base = base
+    this.interrupted = null
+    if (inheritedFrom !== this.historyOf) {
+      const old = this.oldHistory ?? this.history
+      // The group may number a message for each member before it has to wait for this one.
+      const margin = Math.min(this.peers.length, Math.floor(old.size / 2))
+      const oldestKept = Math.max(0, base - old.size + margin)
+      this.fetchedAfter = Math.min(this.delivered, oldestKept)
+      this.oldHistory = old
+      this.history = old.upTo(this.fetchedAfter)
+      if (interrupted?.views.includes(inheritedFrom)) {
+        this.fetchedAfter = interrupted.fetchedAfter
+        this.history = interrupted.history.upTo(Math.min(interrupted.history.lastInOrder, base))
+      }
+      if (this.erasesOldHistory) this.historyOf = inheritedFrom
     }
-    return this.delivered
+    this.fetchedViews = [inheritedFrom, view]
+    this.history.highestSeen = base
   }
 
-  get isVerified(): boolean {
-    return this.unverified.length === 0
+  /**
+   * A vote must describe a whole history, because the voter may be the only one with a delivered message. So an
+   * election brings the old history back. Returns whether it did.
+   */
+  interruptCatchingUp(): boolean {
+    const { history, oldHistory, fetchedAfter, fetchedViews: views } = this
+    if (!oldHistory || this.erasesOldHistory) return false
+    this.interrupted = { history, fetchedAfter, views }
+    this.history = oldHistory
+    this.oldHistory = null
+    return true
   }
 
-  /** A delivery cannot be undone: a member whose log is no prefix of the view's history must stop. */
-  *verify(view: number): Step {
-    const { history, base, unverified } = this
+  /** Makes the history of `view` its own once that is complete. Call it before anyone is told of a stored message. */
+  *completeHistory(view: number): Step {
+    const { history, oldHistory, base } = this
+    if (this.hasLeft) return
     if (base - history.lastInOrder > history.size) return yield* this.leave('tooFarBehind')
     if (history.lastInOrder < base) return
     this.historyOf = view
-    while (unverified.length > 0) {
-      const message = ++this.delivered <= base ? history.at(this.delivered) : undefined
-      if (message?.id === 0) continue
-      if (!message || messageKey(message) !== unverified.shift())
-        return yield* this.leave('diverged')
+    if (oldHistory) yield* this.replace(oldHistory)
+  }
+
+  /** A delivery cannot be undone: a member whose log is no prefix of the view's history must stop. */
+  private *replace(old: HistoryBuffer): Step {
+    const first = this.fetchedAfter + 1
+    const [before, after] = [old.messagesFrom(first), this.history.messagesFrom(first)]
+    const delivered = before.filter(([sequence]) => sequence <= this.delivered)
+    const isKept = ([, message]: Entry, i: number): boolean => {
+      const [sequence = 0, other] = after[i] ?? []
+      return (
+        other !== undefined && sequence <= this.base && messageKey(other) === messageKey(message)
+      )
     }
+    if (!delivered.every(isKept)) return yield* this.leave('diverged')
+    this.oldHistory = null
+    this.delivered = after[delivered.length - 1]?.[0] ?? this.fetchedAfter
+    const changed = before.findIndex((entry, i) => !isKept(entry, i) || entry[0] !== after[i]?.[0])
+    const same = changed < 0 ? before.length : changed
+    const timestamp = before[same - 1]?.[0] ?? this.fetchedAfter
+    if (changed >= 0) yield* Emit('historyCut', { timestamp, discarded: before.length - same })
+    for (const [sequence, { text }] of after.slice(same))
+      yield* Emit('held', { sequence, message: text })
   }
 
   *traceGap(): Step {

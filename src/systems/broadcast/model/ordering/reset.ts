@@ -10,6 +10,7 @@ import { Because, Emit, machineOf, type Pid, type Step } from '../../../../kerne
 import type { Member } from './member.ts'
 import type { Packet } from './packet.ts'
 import { membersIn } from './peer.ts'
+import { proposeInherited, receivedByAll } from './sequencer.ts'
 
 /** A view number includes its sequencer's index, so two candidates never share one. */
 const MEMBERS_MAX = 64
@@ -36,11 +37,12 @@ export function* rejoin(member: Member): Step {
 
 /** The candidate does not wait for the vote of `suspected`. */
 function* callElection(candidate: Member, suspected: number, aboveView = 0): Step {
-  const { history } = candidate
   const round = Math.floor(Math.max(candidate.votedFor, aboveView) / MEMBERS_MAX) + 1
   if (++candidate.elections > ELECTIONS_MAX)
     return yield* candidate.leave('noMajority', whyNoMajority(candidate))
   if (round > ROUNDS_MAX) return yield* candidate.leave('unstable')
+  leaveView(candidate)
+  const { history } = candidate
   // What lies beyond a gap may belong to another view than the history that is about to be fetched.
   yield* truncateHistory(candidate, history.lastInOrder)
   candidate.accepted = Math.min(candidate.accepted, history.lastInOrder)
@@ -48,7 +50,6 @@ function* callElection(candidate: Member, suspected: number, aboveView = 0): Ste
   candidate.votes = new Map([[candidate.me, history.lastInOrder]])
   candidate.suspect = suspected
   candidate.retries = 0
-  candidate.timers.stopAllExcept('nextMessage')
   yield* invite(candidate)
 }
 
@@ -60,7 +61,7 @@ export function* onInvite(member: Member, from: number, { view, historyOf }: Pac
   if (view > member.votedFor) member.retries = 0
   member.votedFor = view
   member.votes = null
-  member.timers.stopAllExcept('nextMessage')
+  leaveView(member)
   yield* vote(member)
 }
 
@@ -111,13 +112,16 @@ function* becomeSequencer(member: Member, votes: ReadonlyMap<number, number>): S
     wasSequencer ? 'remains the sequencer' : 'becomes the new sequencer',
     `a majority, ${voters.length} of ${member.peers.length} members, has voted for it`,
   )
-  for (const [voter, length] of votes) member.acknowledged.set(voter, length)
-  // Inherited messages need r other holders too.
-  const resilient = Math.min(base, ...member.acknowledgers.map((i) => votes.get(i) ?? 0))
-  member.accepted = Math.max(member.delivered, resilient)
-  if (member.accepted < base) timers.start('ack', options.retryNs)
+  // A vote is no ACK. Until the voter has entered this view, its copy can lose to a history from another one.
+  for (const [voter, length] of votes)
+    if (!member.acknowledgers.includes(voter) || options.mutant.countsVotesAsAcks)
+      member.acknowledged.set(voter, length)
+  member.accepted = Math.max(member.delivered, receivedByAll(member, member.acknowledgers))
   timers.start('sync', options.syncNs)
+  yield* member.completeHistory(member.view)
+  if (member.hasLeft) return
   yield* sendResult(member, 'all')
+  yield* proposeInherited(member)
 }
 
 export function* onResult(member: Member, packet: Packet): Step {
@@ -135,6 +139,12 @@ export function* onResult(member: Member, packet: Packet): Step {
 // Helpers
 
 const sequencerOf = (view: number): number => view % MEMBERS_MAX
+
+function leaveView(member: Member): void {
+  member.timers.stopAllExcept('nextMessage')
+  // What the view has accepted says nothing about the numbers in the old history.
+  if (member.interruptCatchingUp()) member.accepted = member.delivered
+}
 
 function whyNoMajority({ votes, peers }: Member): string {
   const needed = Math.floor(peers.length / 2) + 1
@@ -183,9 +193,8 @@ function* installView(
   member.sequencer = sequencerOf(view)
   member.members = members
   member.inheritedFrom = historyOf
-  member.base = base
-  yield* truncateHistory(member, member.adopt(historyOf, base))
-  member.history.highestSeen = base
+  yield* truncateHistory(member, member.lastKept(historyOf, base))
+  member.adopt(view, historyOf, base)
   member.awaitingData.clear()
   member.acknowledged.clear()
   member.votes = null

@@ -67,9 +67,20 @@ export function* onAcknowledgement(
   const { acknowledged, acknowledgers } = sequencer
   acknowledged.set(member, Math.max(sequenceNumber, acknowledged.get(member) ?? 0))
   const resilient = receivedByAll(sequencer, acknowledgers)
-  if (acknowledgers.length > 0 && resilient > sequencer.accepted)
+  // A member that lacks part of the inherited history would still vote with its old one.
+  if (acknowledgers.length > 0 && resilient > sequencer.accepted && resilient >= sequencer.base)
     yield* accept(sequencer, resilient)
   if (sequencer.syncAttempts > 0 && laggard(sequencer) === undefined) yield* endSync(sequencer)
+}
+
+/** A new sequencer needs ACKs for the messages that it has inherited but not delivered. An ACK covers all earlier ones. */
+export function* proposeInherited(sequencer: Member): Step {
+  const { accepted, base, options } = sequencer
+  if (accepted >= base) return
+  sequencer.timers.start('ack', options.retryNs)
+  const last = Math.min(base, accepted + RETRANSMIT_MAX)
+  for (let sequenceNumber = accepted + 1; sequenceNumber <= last; sequenceNumber++)
+    yield* sequencer.sendFromHistory('all', 'TENTATIVE', sequenceNumber)
 }
 
 /** The oldest tentative message still lacks an acknowledgement. */
@@ -77,7 +88,7 @@ export function* onAckTimeout(sequencer: Member): Step {
   const { history, options, timers } = sequencer
   const oldest = sequencer.accepted + 1
   if (oldest > history.lastInOrder) return
-  const silent = laggard(sequencer, sequencer.acknowledgers, oldest)
+  const silent = laggard(sequencer, sequencer.acknowledgers, Math.max(oldest, sequencer.base))
   if (silent !== undefined && ++sequencer.retries > options.retriesMax)
     return yield* suspect(sequencer, silent)
   yield* Because(
@@ -144,7 +155,10 @@ const isHistoryFull = (sequencer: Member): boolean =>
   sequencer.history.lastInOrder - receivedByAll(sequencer, sequencer.others) >=
   sequencer.history.size
 
-const receivedByAll = ({ history, acknowledged }: Member, members: readonly number[]): number =>
+export const receivedByAll = (
+  { history, acknowledged }: Member,
+  members: readonly number[],
+): number =>
   Math.min(history.lastInOrder, ...members.map((member) => acknowledged.get(member) ?? 0))
 
 /** The first of `members` that has not acknowledged `sequenceNumber`. */

@@ -3,6 +3,7 @@
 import type { Step } from '../../../../kernel/api.ts'
 import { Because } from '../../../../kernel/api.ts'
 import { messageKey } from '../ordering/history.ts'
+import { CATCHES_UP } from '../ordering/peer.ts'
 import type { Fields } from './fields.ts'
 import { messageOf } from './fields.ts'
 import { suspect } from './reformation.ts'
@@ -35,7 +36,9 @@ export function* seeGap(site: Site): Step {
   yield* site.traceGap()
   yield* Because(
     `asks for #${history.lastInOrder + 1}`,
-    `it lacks that message, and the numbering has reached #${history.highestSeen}`,
+    site.isCatchingUp
+      ? CATCHES_UP
+      : `it lacks that message, and the numbering has reached #${history.highestSeen}`,
     'asks',
   )
   yield* site.ask(serverOf(site), 'gap')

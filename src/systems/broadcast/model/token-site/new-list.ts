@@ -16,15 +16,19 @@ export function* enter(site: Site, { list, sites, first, base, historyOf }: NewL
   site.timers.stopAllExcept('nextMessage')
   yield* site.setToken(false)
   yield* Emit('listBegins', { list, timestamp: base })
-  yield* truncateHistory(site, site.adopt(historyOf, base))
-  site.stable = Math.min(site.stable, site.history.lastInOrder)
+  yield* truncateHistory(site, site.lastKept(historyOf, base))
+  const undelivered = site.history.messagesFrom(site.delivered + 1)
+  site.adopt(list, historyOf, base)
+  // After a missed list, any of these may have lost its timestamp.
+  if (site.isCatchingUp)
+    for (const [, message] of undelivered) site.unnumbered.set(messageKey(message), message)
+  site.stable = site.isCatchingUp ? 0 : Math.min(site.stable, site.delivered)
+  site.lastMessage = site.history.messagesFrom(1).at(-1)?.[0] ?? 0
   site.list = list
   site.promised = list
   site.beganWith = historyOf
   site.sites = sites
   site.first = first
-  site.base = base
-  site.history.highestSeen = base
   site.confirmed = base - 1
   site.acceptedAt = base - 1
   site.passedAt = -1
@@ -47,10 +51,6 @@ function* truncateHistory(site: Site, stays: number): Step {
     site.unnumbered.set(messageKey(message), message)
     discarded++
   }
-  site.awaitingData.clear()
   if (history.highestSeen > stays) yield* Emit('historyCut', { timestamp: stays, discarded })
   history.truncate(stays)
-  site.lastMessage = 0
-  for (let stamp = stays; stamp > 0 && site.lastMessage === 0; stamp--)
-    if ((history.at(stamp)?.id ?? 0) > 0) site.lastMessage = stamp
 }

@@ -1,5 +1,7 @@
+import type { HistoryOptions } from '../ordering/peer.ts'
+
 /** What a document may set of the protocol. Times in ns; none of them is published (our choice). */
-export interface TokenOptions {
+export interface TokenOptions extends HistoryOptions {
   /** L: times that the token is passed on before a message is delivered. */
   readonly resilience: number
   /** Delivers what L + 1 sites hold, or whatever is acknowledged: a mutant. */
@@ -10,8 +12,6 @@ export interface TokenOptions {
   readonly majority: 'required' | 'not-required'
   /** Which site gets a new list's token; `caller` is a mutant. */
   readonly newTokenSite: 'longest-history' | 'caller'
-  /** Timestamps that a site keeps. */
-  readonly historySize: number
   /** The retransmission timeout and limit. */
   readonly retryNs: number
   readonly triesMax: number

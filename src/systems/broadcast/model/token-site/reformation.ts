@@ -39,6 +39,8 @@ function* promise(site: Site, list: number): Step {
   site.joined = null
   site.announcing = false
   site.calls = 0
+  site.awaitingData.clear()
+  site.interruptCatchingUp()
   site.timers.stopAllExcept('nextMessage')
   yield* site.setToken(false)
 }

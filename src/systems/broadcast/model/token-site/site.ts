@@ -84,7 +84,7 @@ export class Site extends Peer<SiteTimer> {
   readonly options: TokenOptions
 
   constructor(me: number, peers: readonly Pid[], group: Pid, options: TokenOptions) {
-    super(TIMERS, me, peers, group, options.historySize)
+    super(TIMERS, me, peers, group, options)
     this.options = options
     this.sites = peers.map((_, i) => i)
   }
@@ -147,7 +147,7 @@ export class Site extends Peer<SiteTimer> {
     if (message.id === 0) return
     this.unnumbered.delete(messageKey(message))
     this.lastMessage = Math.max(this.lastMessage, stamp)
-    yield* Emit('held', { sequence: stamp, message: message.text })
+    if (!this.isCatchingUp) yield* Emit('held', { sequence: stamp, message: message.text })
   }
   /** Acquires or releases the token. */
   *setToken(holds: boolean): Step {
@@ -160,7 +160,7 @@ export class Site extends Peer<SiteTimer> {
     const { options, history } = this
     this.stable = Math.max(this.stable, lastStable(this))
     const limit = options.delivery === 'resilient' ? this.stable : history.highestSeen
-    while (this.isVerified && this.delivered < Math.min(history.lastInOrder, limit)) {
+    while (!this.isCatchingUp && this.delivered < Math.min(history.lastInOrder, limit)) {
       const message = history.at(++this.delivered) as GroupMessage
       if (message.id === 0) continue
       yield* Log(++this.position, message.text)

@@ -30,6 +30,8 @@ export function* tokenSite(
     const { datagram, time } = yield* ReceiveDatagram(site.timers.untilNext())
     site.timers.now = time
     if (datagram) yield* take(site, datagram)
+    if (site.isListening) yield* site.completeHistory(site.list)
+    if (site.hasLeft) return
     for (const name of site.timers.takeExpired()) {
       if (name !== 'nextMessage') yield* overdue(site, name)
       else {
@@ -80,7 +82,7 @@ function* take(site: Site, { from, content }: Delivered): Step {
 /** After everything that happens: take the token, acknowledge, deliver, and ask for what is missing. */
 function* settle(site: Site): Step {
   if (site.hasLeft || !site.isListening) return
-  yield* site.verify(site.list)
+  yield* site.completeHistory(site.list)
   if (site.hasLeft) return
   yield* takeToken(site)
   yield* submit(site)

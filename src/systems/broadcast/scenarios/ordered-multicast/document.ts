@@ -39,7 +39,7 @@ const SEQUENCED = 'Amoeba’s group communication (flgroup.c), 1989 and later'
 
 export const orderedMulticast = scenarioDocument({
   id: 'ordered-multicast',
-  revision: 3,
+  revision: 4,
   title: 'Totally ordered multicast',
   subtitle: 'Same messages, same order',
   section: 'Process groups',

@@ -74,7 +74,7 @@ const member: Rule[] = [
   }),
   rule(
     'ask',
-    'Ask the sequencer for a missing message or an overdue **ACCEPT**: repeat **NACK** until it comes.',
+    'Ask the sequencer for a missing message or an overdue **ACCEPT**: repeat **NACK** until it comes. Otherwise confirm its polls.',
     {
       evidence: [{ message: 'NACK *' }],
       sends: ['NACK *'],
@@ -122,7 +122,7 @@ const member: Rule[] = [
   ),
   rule(
     'join-view',
-    'Otherwise enter a **NEW VIEW** that lists you, once. First replace all that you hold with its sequencer’s history. **TENTATIVE** messages still wait. Always ignore messages from other views, except those of an election.',
+    'Otherwise enter a **NEW VIEW** that lists you, once. First fetch all of its sequencer’s history, and only then replace yours. **TENTATIVE** messages still wait. Always ignore messages from other views, except those of an election.',
     {
       evidence: [{ kind: 'installed' }],
       ...IN_ELECTION,

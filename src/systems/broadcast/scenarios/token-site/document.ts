@@ -29,7 +29,7 @@ const ALL = [GUARDED, RESILIENT, MAJORITY]
 
 export const tokenSite = scenarioDocument({
   id: 'token-site',
-  revision: 4,
+  revision: 5,
   title: 'Reliable broadcast: Chang–Maxemchuk',
   subtitle: 'One acknowledgement for all',
   section: 'Process groups',

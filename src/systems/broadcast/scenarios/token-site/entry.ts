@@ -46,5 +46,16 @@ export const entry: LibraryEntry = {
     mutant('majority', 'majority-list', {
       parameters: { majority: 'not-required', happens: 'partition' },
     }),
+    mutant('keeping the old history', 'survivors-agree', {
+      parameters: { letters: 3, lossPercent: 0, sites: 3 },
+      args: { 'token-site': { oldHistory: 'erased' } },
+      faults: [
+        '21862035ns:isolate:R2',
+        '575506252ns:heal:cable',
+        '575506252ns:isolate:R1',
+        '575730436ns:heal:cable',
+        '581599428ns:pause:R1=800000',
+      ],
+    }),
   ],
 }

@@ -1,0 +1,76 @@
+/** A check excuses a run only for an event that it has observed, and names that event. */
+import { expect, test } from 'vitest'
+import { applyMutation, parseFault } from '../../../search/mutants.ts'
+import { trial } from '../../../testing/runs/trial.ts'
+import { orderedMulticast } from '../scenarios/ordered-multicast/document.ts'
+
+function verdicts(parameters, faults, args = {}) {
+  const inputs = {
+    parameters: { lossPercent: 0, replicas: 3, letters: 2, ...parameters },
+    interventions: faults.map(parseFault),
+  }
+  const mutate = (bound) => applyMutation(bound, { args: { 'ordered-member': args } })
+  const { violations, limits = [] } = trial(orderedMulticast, inputs, 'summaries', {
+    mutate,
+  }).summary
+  return {
+    violations: violations.map(({ says }) => says).join('\n'),
+    limits: limits.map(({ limit, says }) => `${limit}: ${says}`).join('\n'),
+  }
+}
+
+test.each([
+  [{}, ['30ms:isolate:R2'], {}, /no-majority: .*a partition cut it off from R1 and R3/],
+  [{}, ['30ms:crash:R1', '30ms:crash:R3'], {}, /no-majority: .*R1 has failed; R3 has failed/],
+  [{}, ['30ms:crash:R1', '30ms:pause:R3=60000000'], {}, /no-majority: .*R3 was paused/],
+  [{ happens: 'sequencer-crashes' }, [], {}, /resilience-exceeded: R1 held C1, and failed/],
+  [
+    { replicas: 5 },
+    ['30ms:cut:cable=115', '5s:heal:cable'],
+    {},
+    /resilience-exceeded: R1 left the group. R3 formed a view with 3 of the 5 members/,
+  ],
+  [{ replicas: 4 }, ['0ms:isolate:R4'], {}, /excluded-from-view: R1 formed a view without R4/],
+  [
+    { replicas: 4, letters: 50 },
+    ['30ms:isolate:R4', '15s:heal:cable'],
+    { historySize: 16 },
+    /history-overrun: R4 left the group. It was 98 numbers behind/,
+  ],
+])('%o with %o is excused by name', (parameters, faults, args, sentence) => {
+  expect(verdicts(parameters, faults, args)).toEqual({
+    violations: '',
+    limits: expect.stringMatching(sentence),
+  })
+})
+
+test('a member that leaves as diverged proves no failure', () => {
+  const faults = [
+    '23210134ns:pause:R1=1500000',
+    '574383955ns:lose:*',
+    '1546314295ns:pause:R2=800000',
+  ]
+  const { violations, limits } = verdicts({ resilience: 1 }, faults, { oldHistory: 'erased' })
+  expect(violations).toContain('R1.member left the group because a new view lacks a message')
+  expect(limits).not.toContain('resilience-exceeded')
+})
+
+test('a member that gives up on a healthy majority is a violation', () => {
+  const { violations } = verdicts({}, ['30ms:crash:R1'], { inviteMs: 0.001, tries: 0 })
+  expect(violations).toContain('for lack of a majority, although it could reach one')
+})
+
+test('views that keep changing are excused only by a fault that goes on', () => {
+  const hasty = { retryMs: 0.3, tries: 0 }
+  expect(verdicts({ letters: 50, resilience: 1 }, [], hasty).violations).toContain(
+    'although nothing disturbed it',
+  )
+  expect(verdicts({ letters: 50, resilience: 1 }, ['0ms:slow:R1=90'], hasty).limits).toMatch(
+    /unstable-view: .*R1 was slowed down/,
+  )
+})
+
+test('a message that is delivered twice is a violation', () => {
+  const { violations } = verdicts({ ordering: 'off', senders: 1 }, ['0ms:duplicate:*'])
+  expect(violations).toContain('delivered A1 twice')
+})
