@@ -185,7 +185,7 @@ export const lesson: Lesson = {
       at: ROUND,
       figures: ['protocol-rules'],
       show: { rules: 'normal' },
-      text: 'R1 is the sequencer, and r is the resilience degree. If no member crashes or is suspected, all deliver every message once, and in the same order. Nobody delivers a message before r\u00a0+\u00a01 members, or all in a smaller view, have it.',
+      text: 'R1 is the sequencer, and r is the resilience degree. If no member crashes or is suspected, all deliver every message once, and in the same order. Nobody delivers a message before r\u00a0+\u00a01 members have it, or all members of a smaller view.',
       try: '\n\nA machine’s name marks the last rule that it followed.',
     }),
     step.withoutButtons('rules-after-failure', 'The rules after a failure', {
