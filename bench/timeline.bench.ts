@@ -31,7 +31,7 @@ const SANDBOXES: readonly Sandbox[] = [
     call: (index) => `C:run ${index + 1}`,
   },
   {
-    scenario: 'ordered-multicast@3',
+    scenario: 'ordered-multicast@4',
     values: { rejoins: 'on' },
     button: /multicasts a message/,
     gapMs: 5,

@@ -189,7 +189,7 @@ test('the story’s parameters come first and say why, and no fold hides a chang
 
 test('a long result is not clipped by the buttons below it', async ({ app }) => {
   await app.open(
-    's=1p.token-site@4~lossPercent=0~sites=4!do=21.322433ms:lose:R2.site/letter1/TOKEN-ACK.1!do=73.894467ms:lose:R3.site/letter2/BROADCAST.1!t=76472749!step=one-packet!experiment=5!print=71ff.afc9.q7km59',
+    's=1p.token-site@5~lossPercent=0~sites=4!do=21.322433ms:lose:R2.site/letter1/TOKEN-ACK.1!do=73.894467ms:lose:R3.site/letter2/BROADCAST.1!t=76472749!step=one-packet!experiment=5!print=e4ec.afc9.po2259',
   )
   await expect(button(app, 'Undo')).toBeVisible()
   await app.settled()

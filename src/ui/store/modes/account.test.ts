@@ -157,7 +157,7 @@ test('a crash that prevents a late job is the headline, and other users’ jobs 
 
 test('a delivery that waits for a new ring keeps the reason for that ring', async () => {
   const link =
-    '#s=1p.token-site@4~lossPercent=0~sites=4!do=0ns:lose:R2.site/letter1/BROADCAST.1@R3!do=0ns:lose:R2.site/letter1/TOKEN-ACK.1@R3!do=31.9ms:crash:R2!t=566760575!step=gap!experiment=3!print=71ff.73a4.uuwb5c'
+    '#s=1p.token-site@5~lossPercent=0~sites=4!do=0ns:lose:R2.site/letter1/BROADCAST.1@R3!do=0ns:lose:R2.site/letter1/TOKEN-ACK.1@R3!do=31.9ms:crash:R2!t=566760575!step=gap!experiment=3!print=e4ec.73a4.fof65c'
   expect(await foldedResult(link)).toContain(
     'R3 calls for a new ring, because R2 has not answered its repeated attempts.',
   )
