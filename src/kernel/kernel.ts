@@ -16,13 +16,13 @@ import type { Socket } from './network/sockets.ts'
 import type { Endpoint, Transport, TransportOptions } from './network/transport.ts'
 import type { KernelOptions } from './options.ts'
 import { isGroup, logicalHostOf, type Pid, pidOf } from './process/pid.ts'
-import type { Process, ProcessSpec } from './process/process.ts'
+import type { Counts, Process, ProcessSpec } from './process/process.ts'
 import type { Scope } from './process/system-calls.ts'
 import type { TracedObjects } from './process/traced-objects.ts'
 import { AlienPool } from './v/aliens.ts'
 import type { Reassembly } from './v/datagrams.ts'
 
-const GUEST_BOOT = 1
+const FIRST_BOOT = 1
 
 export interface KernelConfig {
   readonly name: string
@@ -82,10 +82,14 @@ export class Kernel {
   /** The guest environments on this host, by logical host. */
   readonly environments = new Map<number, Environment>()
   environmentsMade = 0
-  /** Logical hosts that have migrated away, and may still be in use there. */
-  readonly emigrants = new Set<number>()
-  /** The last guest to use each process identifier. */
-  readonly formerGuests = new Map<Pid, Process>()
+  /** Logical hosts that have migrated away, and when each was last known to be in use, ns. */
+  readonly emigrants = new Map<number, number>()
+  /** How many have left since the kernel last asked which of them still exist. */
+  departures = 0
+  /** Guests' logical hosts → their boot numbers, which rise when the number of an emigrant is given out again. */
+  readonly guestBoots = new Map<number, number>()
+  /** How far the last owner of each reusable process identifier had numbered its requests. */
+  readonly formerCounts = new Map<Pid, Counts>()
   /** How many guests of each name have run here. It keeps their entity names unique. */
   readonly guestNames = new Map<string, number>()
   /** Only the groups that have a local member. */
@@ -140,7 +144,8 @@ export class Kernel {
     this.cpu = this.machine.scheduler
     this.nic = this.machine.devices[0] as NetDevice
     this.network = this.nic.channel
-    this.aliens = new AlienPool(sim, this.entity, config.options.aliens)
+    const { aliens, duplicateTable } = config.options
+    this.aliens = new AlienPool(sim, this.entity, aliens, duplicateTable !== 'off')
   }
 
   get on(): boolean {
@@ -205,9 +210,11 @@ export class Kernel {
     return this.processes.get(logicalHostOf(pid) === this.logicalHost ? pid % 0x10000 : pid)
   }
 
-  /** The boot number of a process's logical host. A guest's logical host never reboots. */
+  /** The boot number of a local process's logical host. A guest keeps its own when it migrates. */
   bootOf(pid: Pid): number {
-    return logicalHostOf(pid) === this.logicalHost || isGroup(pid) ? this.incarnation : GUEST_BOOT
+    const logicalHost = logicalHostOf(pid)
+    if (logicalHost === this.logicalHost || isGroup(pid)) return this.incarnation
+    return this.guestBoots.get(logicalHost) ?? FIRST_BOOT
   }
 
   private byEntity(entity: EntityId): Process | undefined {

@@ -23,6 +23,8 @@ export const KERNEL_PACKETS = {
   QUERY: 73,
   /** A logical host says where it is from now on. */
   HERE: 110,
+  /** A machine asks which of the guests that have left it still exist. */
+  WHERE: 111,
   /** To a packet of a move: whom it is for is frozen. */
   MOVE_PENDING: 118,
   /** Of another protocol, or relayed; the frame's name gives its type. */

@@ -211,7 +211,7 @@ class Division {
   private carriedBy(out: RecordIndex, fields: PacketFields): Message | undefined {
     const type = frameType(this.trace, this.trace.entity(out))
     if (type === 'FORWARD') return this.latest('Forward')
-    if (REQUESTS.includes(type)) return this.hops[fields.number('argument')] ?? this.hops.at(-1)
+    if (REQUESTS.includes(type)) return this.hops[fields.forwards] ?? this.hops.at(-1)
     if (!REPLIES.includes(type)) return undefined
     const [origin, replier] = [this.originOf(out), fields.number('from process')]
     if (origin?.call === 'Reply') this.byReplier.set(replier, origin.original ?? origin)

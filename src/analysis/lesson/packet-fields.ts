@@ -30,6 +30,11 @@ export class PacketFields {
     return this.bytes(name, word)?.reduce((sum, byte) => sum * 256 + byte, 0) ?? 0
   }
 
+  /** How many times the packet's request had been forwarded. The count is in the upper six bits of the flags. */
+  get forwards(): number {
+    return this.number('flags') >> 2
+  }
+
   get code(): CodeLabel {
     const labels = this.fields.find(({ name }) => name === 'code')?.values
     return (labels?.[this.number('code')] ?? '') as CodeLabel

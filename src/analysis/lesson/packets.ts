@@ -268,6 +268,7 @@ function framePackets(run: LessonRun): Packet[] {
       // A server that executes a request again sends a new reply.
       type === 'REPLY' && repliesBefore(trace, exchange, sender, queued),
       fields.number('argument'),
+      fields.forwards,
       envelope && fields.number('sequence'),
       // A gateway sends one broadcast or update on each of its networks.
       setup.networks && networkOfFrame(trace, setup, entity).name,

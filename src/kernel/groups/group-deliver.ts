@@ -2,14 +2,14 @@
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { IgnoreReason, Kind } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'
-import type { Message } from '../message.ts'
 import { deferForGroup, sendPending } from '../migration/deferral.ts'
 import type { Process } from '../process/process.ts'
 import { type Alien, findAlien } from '../v/aliens.ts'
+import { nack } from '../v/nack.ts'
 import { ignore, NackReason, type Packet } from '../v/packets.ts'
-import { deliver } from '../v/receive.ts'
+import { deliver, queuedFor } from '../v/receive.ts'
+import { allocateAlien } from '../v/reclaim.ts'
 import { sendReply } from '../v/reply.ts'
-import { transmit } from '../v/transmit.ts'
 import { isWorkingOn } from './slow-members.ts'
 
 export function onGroupSend(kernel: Kernel, packet: Packet, frame: Frame): void {
@@ -19,13 +19,11 @@ export function onGroupSend(kernel: Kernel, packet: Packet, frame: Frame): void 
   const known = findAlien(kernel, packet)
   if (known && packet.sequence < known.sequence)
     return ignore(kernel, frame, IgnoreReason.oldSequence)
-  if (known && packet.sequence === known.sequence)
-    return onDuplicate(kernel, packet, frame, known, awake)
+  if (known?.hasSeen(packet)) return onDuplicate(kernel, packet, frame, known, awake)
   if (awake.length === 0) return
-  const alien = known ?? kernel.aliens.allocate()
+  const alien = known ?? allocateAlien(kernel)
   if (!alien) return void sim.emit(Kind.aliensFull, frame.entity, kernel.host)
-  alien.take(packet.from, packet.boot, packet.sequence, packet.exchange, awake.length)
-  alien.addressee = packet.to
+  alien.take(packet, packet.to, awake.length)
   for (const member of frozen) alien.deferred.add(member)
   deliverTo(kernel, packet, alien, awake)
 }
@@ -40,36 +38,13 @@ function deliverTo(
   const { cause } = sim
   for (const member of members) {
     sim.cause = cause
-    const queuedRecord = sim.emit(Kind.queued, packet.exchange.entity, member.entity)
-    deliver(kernel, member, {
-      from: packet.from,
-      message: packet.message as Message,
-      sequence: packet.sequence,
-      exchange: packet.exchange,
-      firstPart: packet.carried?.data ?? null,
-      alien,
-      sender: null,
-      group: packet.to,
-      queuedRecord,
-      taken: false,
-      abandoned: false,
-    })
+    deliver(kernel, member, { ...queuedFor(kernel, member, alien, packet), group: packet.to })
   }
 }
 
 function noLocalMember(kernel: Kernel, packet: Packet, frame: Frame): void {
   ignore(kernel, frame, IgnoreReason.noMember)
-  if (kernel.options.groupNack === 'never') return
-  const { sequence, from, to, exchange } = packet
-  transmit(kernel, {
-    type: 'NACK',
-    sequence,
-    from: to,
-    to: from,
-    argument: NackReason.noSuchProcess,
-    message: null,
-    exchange,
-  })
+  if (kernel.options.groupNack === 'always') nack(kernel, packet, NackReason.noSuchProcess)
 }
 
 /**
@@ -86,9 +61,10 @@ function onDuplicate(
   const { sim } = kernel
   const { cause } = sim
   sim.emit(Kind.duplicate, frame.entity, kernel.host)
+  alien.heardNs = sim.now
   for (const reply of alien.replies) sendReply(kernel, alien, reply)
   if (alien.replies.length === 0 && kernel.options.liveness !== 'bare-timeout') {
-    const slow = awake.find((member) => isWorkingOn(member, packet.from, packet.sequence))
+    const slow = awake.find((member) => isWorkingOn(member, packet))
     const type = kernel.options.liveness === 'probe' ? 'ALIVE' : 'REPLY_PENDING'
     if (slow) sendPending(kernel, { ...packet, to: slow.pid }, type)
   }

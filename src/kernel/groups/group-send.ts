@@ -8,6 +8,7 @@ import type { Kernel } from '../kernel.ts'
 import type { Message } from '../message.ts'
 import { isLocalGroup } from '../process/pid.ts'
 import type { Awaiting, Process } from '../process/process.ts'
+import { ownAlien } from '../v/aliens.ts'
 import { finishSend, type Trapped } from '../v/awaiting.ts'
 import { firstPart } from '../v/grants.ts'
 import { deliver } from '../v/receive.ts'
@@ -44,8 +45,8 @@ export interface GroupDelivery extends Trapped {
 function deliverToLocalMembers(delivery: GroupDelivery): boolean {
   const { kernel, process, awaiting, delivered } = delivery
   const gid = awaiting.to
-  const known = kernel.aliens.of(process.pid, kernel.bootOf(process.pid))
-  if (known?.sequence === awaiting.sequence) {
+  const known = ownAlien(kernel, process, awaiting)
+  if (known && known.hops >= awaiting.hops) {
     // A member received it on another host and then migrated here.
     for (const reply of known.replies) sendReply(kernel, known, reply)
     return true
@@ -59,11 +60,13 @@ function deliverToLocalMembers(delivery: GroupDelivery): boolean {
     const queuedRecord = kernel.sim.emit(Kind.queued, awaiting.exchange.entity, member.entity)
     deliver(kernel, member, {
       from: process.pid,
+      boot: kernel.bootOf(process.pid),
       message: awaiting.message as Message,
       sequence: awaiting.sequence,
       exchange: awaiting.exchange,
       firstPart: firstPart(kernel, process, (awaiting.message as Message).grant),
-      alien: null,
+      hops: awaiting.hops,
+      copy: 0,
       sender: process,
       group: gid,
       queuedRecord,

@@ -11,6 +11,7 @@ import type { EntityId } from '../../trace/record.ts'
 import type { Kernel } from '../kernel.ts'
 import { isLocalGroup, logicalHostOf, type Pid } from '../process/pid.ts'
 import type { Pending, Process } from '../process/process.ts'
+import { alienOf } from '../v/aliens.ts'
 
 /** What one kernel knows of a group: its local members, and who may join. */
 export interface LocalGroup {
@@ -120,11 +121,10 @@ export function removeMember(
 function forget(kernel: Kernel, process: Process, gid: Pid): void {
   const before = process.queue.length
   for (let i = before - 1; i >= 0; i--) {
-    const { group, alien, sequence } = process.queue[i] as Pending
-    if (group !== gid) continue
+    const pending = process.queue[i] as Pending
+    if (pending.group !== gid) continue
     process.queue.splice(i, 1)
-    if (alien?.sequence === sequence)
-      alien.removeReceiver(kernel.options.alienRetentionNs, kernel.aliens.free)
+    alienOf(kernel, pending)?.removeReceiver(kernel.options.alienRetentionNs, kernel.aliens.free)
   }
   if (process.queue.length < before) process.queueChanged(before)
 }

@@ -181,6 +181,7 @@ export function onGroupQuery(kernel: Kernel, packet: Packet, frame: Frame): void
     from: packet.to,
     to: packet.from,
     argument: group.user,
+    boundTo: packet.boot,
     message: null,
     exchange: packet.exchange,
     address: frame.from,

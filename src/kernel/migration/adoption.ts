@@ -6,17 +6,12 @@ import type { Kernel } from '../kernel.ts'
 import { Memory } from '../process/memory.ts'
 import { isGroup, type Pid } from '../process/pid.ts'
 import type { Pending, Process } from '../process/process.ts'
-import type { Alien } from '../v/aliens.ts'
+import { type Alien, type ArrivedRequest, alienOf } from '../v/aliens.ts'
 import { finishSend } from '../v/awaiting.ts'
 import { register } from '../v/naming.ts'
+import { allocateAlien, makeRoom } from '../v/reclaim.ts'
 import { place } from './environments.ts'
-import {
-  type CapturedProcess,
-  type GuestState,
-  type Held,
-  type Sender,
-  stateNumber,
-} from './guest-state.ts'
+import { type CapturedProcess, type GuestState, type Held, stateNumber } from './guest-state.ts'
 import type { GuestCall } from './migration-calls.ts'
 import { replay } from './replay.ts'
 
@@ -25,13 +20,14 @@ export function adopt(kernel: Kernel, { image, state: number }: GuestCall['args'
   const state = stateNumber(kernel, number)
   const bytes = kernel.process(image.of)?.memory.view(image.start, image.count)
   if (!state || !bytes || kernel.environments.has(state.logicalHost)) return false
-  if (aliensWanted(state) > kernel.aliens.unused) return false
+  if (!makeRoom(kernel, aliensWanted(state))) return false
   const memory = new Memory()
   const { logicalHost } = state
   const processes = new Set<Process>()
   const here = { moved: true, elsewhere: false, deferred: [] }
   const environment = { logicalHost, memory, processes, ...here }
   kernel.environments.set(logicalHost, environment)
+  kernel.guestBoots.set(logicalHost, state.boot)
   const { cause } = kernel.sim
   for (const taken of state.processes) {
     kernel.sim.cause = cause
@@ -45,15 +41,19 @@ export function adopt(kernel: Kernel, { image, state: number }: GuestCall['args'
     kernel.sim.cause = cause
     restoreReply(kernel, answered)
   }
+  for (const forwarded of state.forwarded) {
+    kernel.sim.cause = cause
+    const { redirection } = forwarded
+    const alien = alienFor(kernel, forwarded, redirection.from)
+    alien?.forwardTo(redirection, kernel.options.alienRetentionNs, kernel.aliens.free)
+  }
   kernel.sim.cause = cause
   return true
 }
 
-function aliensWanted({ processes, answered }: GuestState): number {
-  return (
-    answered.length +
-    processes.reduce((sum, { received, queued }) => sum + received.length + queued.length, 0)
-  )
+function aliensWanted({ processes, answered, forwarded }: GuestState): number {
+  const held = processes.flatMap(({ received, queued }) => [...received, ...queued])
+  return answered.length + forwarded.length + held.filter((each) => !each.isOver).length
 }
 
 function restoreProcess(kernel: Kernel, process: Process, taken: CapturedProcess): void {
@@ -89,20 +89,23 @@ function restoreProcess(kernel: Kernel, process: Process, taken: CapturedProcess
 /** Restores a received request. Its sender is served through an alien, even if it is on this host. */
 function restoreReceived(kernel: Kernel, process: Process, held: Held): void {
   const pending = { ...pendingOf(kernel, process, held), taken: true }
-  pending.alien?.become('received')
+  alienOf(kernel, pending)?.become('received')
   process.received.set(held.from, pending)
   process.serves(held.exchange.entity)
 }
 
 function pendingOf(kernel: Kernel, { pid }: Process, held: Held): Pending {
-  const { from, sequence, exchange, message, firstPart, group } = held
+  const { from, boot, sequence, hops, exchange, message, firstPart, group } = held
+  const alien = held.isOver ? null : alienFor(kernel, held, group ?? pid)
   return {
     from,
+    boot,
+    hops,
     message,
     exchange,
     sequence,
     firstPart,
-    alien: alienFor(kernel, held, group ?? pid),
+    copy: alien?.copy ?? 0,
     sender: null,
     ...(group === undefined ? {} : { group }),
     queuedRecord: NONE,
@@ -113,25 +116,24 @@ function pendingOf(kernel: Kernel, { pid }: Process, held: Held): Pending {
 
 /** Restores a cached reply. It shares the alien of any local group member that has the same request. */
 function restoreReply(kernel: Kernel, answered: GuestState['answered'][number]): void {
-  const { from, boot, sequence, reply } = answered
+  const { from, boot, reply } = answered
   const { aliens, options } = kernel
-  const known = aliens.of(from, boot)
-  if (known?.sequence === sequence) return void known.replies.push(reply)
+  const known = aliens.ofSender(from, boot)
+  if (known?.hasSeen(answered)) return void known.replies.push(reply)
   const alien = alienFor(kernel, answered, reply.from)
   alien?.keepReply(reply, options.alienRetentionNs, aliens.free)
 }
 
-/** Returns null if the sender's alien already holds a later Send. Members of a group share one alien. */
-function alienFor(kernel: Kernel, sender: Sender, addressee: Pid): Alien | null {
-  const { from, boot, sequence, hops, exchange } = sender
-  const known = kernel.aliens.of(from, boot)
-  if (known && known.sequence === sequence && isGroup(addressee)) {
+/** Returns null if the sender's alien already holds this Send or a later one. Members of a group share one alien. */
+function alienFor(kernel: Kernel, request: ArrivedRequest, addressee: Pid): Alien | null {
+  const known = kernel.aliens.ofSender(request.from, request.boot)
+  if (known?.hasSeen(request)) {
+    if (!isGroup(addressee)) return null
     known.addReceivers(1)
     return known
   }
-  if (known && known.sequence >= sequence) return null
-  const alien = known ?? kernel.aliens.allocate()
-  alien?.take(from, boot, sequence, exchange)
-  if (alien) Object.assign(alien, { hops, addressee })
+  if (known && known.sequence > request.sequence) return null
+  const alien = known ?? allocateAlien(kernel)
+  alien?.take(request, addressee)
   return alien
 }

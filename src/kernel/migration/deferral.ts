@@ -39,6 +39,7 @@ export function sendPending(kernel: Kernel, packet: Packet, type: 'REPLY_PENDING
   transmit(kernel, {
     type,
     sequence: packet.sequence,
+    hops: packet.hops,
     from: packet.to,
     to: packet.from,
     boundTo: packet.boot,

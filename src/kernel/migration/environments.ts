@@ -10,13 +10,13 @@ import { destroyProcess } from '../process/destroy.ts'
 import { Memory } from '../process/memory.ts'
 import { logicalHostOf, NO_PROCESS, type Pid, pidOf } from '../process/pid.ts'
 import { Process } from '../process/process.ts'
-import { wake } from '../process/run-process.ts'
+import { blockOn, wake } from '../process/run-process.ts'
+import { askForEmigrants, firstGuestOf, GUESTS_EACH, manyHaveLeft } from './emigrants.ts'
 import type {
   ClearEnvironmentCall,
   GuestProcess,
   MakeEnvironmentCall,
 } from './environment-calls.ts'
-import { FIRST_OF_GUESTS } from './rebinding.ts'
 
 export interface Environment {
   readonly logicalHost: number
@@ -45,26 +45,13 @@ export function noteResumedElsewhere({ environments }: Kernel, logicalHost: numb
   if (first?.frozen) environment.elsewhere = true
 }
 
-/** How many guest logical hosts one machine can allocate. The numbers are reused in rotation. */
-const EACH = 32
-
-/** Each machine allocates from its own range. On the 3 Mb Ethernet, the upper byte must be the station's address. */
 function freeLogicalHost(kernel: Kernel): number | null {
-  const { logicalHost, environments, network } = kernel
-  const base =
-    network.preset.addressBytes === 1 ? logicalHost + 1 : FIRST_OF_GUESTS + logicalHost * EACH
-  for (let tries = 0; tries < EACH; tries++) {
-    const number = base + (kernel.environmentsMade++ % EACH)
-    if (!environments.has(number) && !kernel.emigrants.has(number)) return number
+  const { environments, emigrants } = kernel
+  for (let tries = 0; tries < GUESTS_EACH; tries++) {
+    const number = firstGuestOf(kernel) + (kernel.environmentsMade++ % GUESTS_EACH)
+    if (!environments.has(number) && !emigrants.has(number)) return number
   }
   return null
-}
-
-/** Keeps the numbers of the most recent emigrants from being given out again. */
-export function noteEmigrant({ emigrants }: Kernel, logicalHost: number): void {
-  emigrants.add(logicalHost)
-  const [oldest] = emigrants
-  if (oldest !== undefined && emigrants.size > EACH / 4) emigrants.delete(oldest)
 }
 
 export function makeEnvironment(
@@ -72,8 +59,21 @@ export function makeEnvironment(
   maker: Process,
   { processes }: MakeEnvironmentCall['args'],
 ): Outcome {
+  const result = start(kernel, maker, processes)
+  if (result === NO_PROCESS && kernel.emigrants.size > 0) {
+    askForEmigrants(kernel, maker, () => {
+      if (!maker.dead) wake(kernel, maker, start(kernel, maker, processes))
+    })
+    return blockOn(kernel, maker, 'a free logical host')
+  }
+  if (manyHaveLeft(kernel)) askForEmigrants(kernel, maker)
+  return { result }
+}
+
+/** Returns the first process, or NO_PROCESS if no logical host is free. */
+function start(kernel: Kernel, maker: Process, processes: readonly GuestProcess[]): Pid {
   const logicalHost = freeLogicalHost(kernel)
-  if (logicalHost === null) return { result: NO_PROCESS }
+  if (logicalHost === null) return NO_PROCESS
   const environment = {
     logicalHost,
     memory: new Memory(),
@@ -93,7 +93,7 @@ export function makeEnvironment(
     wake(kernel, made, undefined)
   })
   sim.cause = cause
-  return { result: first }
+  return first
 }
 
 /** Creates a guest process without starting it. */
@@ -115,9 +115,7 @@ function guest(
   }
   const made = place(kernel, environment, spec, pid)
   // Servers may still remember the previous owner of this identifier, and would discard lower numbers as duplicates.
-  made.sequence = kernel.formerGuests.get(pid)?.sequence ?? 0
-  kernel.formerGuests.set(pid, made)
-  return made
+  return Object.assign(made, kernel.formerCounts.get(pid))
 }
 
 /** Enters a guest process in this kernel's tables. A repeated name gets a suffix such as `#2`, as after a reboot. */

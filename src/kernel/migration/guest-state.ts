@@ -6,12 +6,27 @@ import { NO_EVENT, type Simulation } from '../../engine/simulation.ts'
 import type { GroupTransaction } from '../groups/group-transaction.ts'
 import type { Kernel } from '../kernel.ts'
 import type { Message } from '../message.ts'
-import { isGroup, logicalHostOf, NO_PROCESS, type Pid } from '../process/pid.ts'
-import type { Awaiting, KeptAnswer, Pending, Process, ProcessSpec } from '../process/process.ts'
+import { isGroup, logicalHostOf, NO_PROCESS, type Pid, pidOf } from '../process/pid.ts'
+import {
+  type Awaiting,
+  type Counts,
+  countsOf,
+  type KeptAnswer,
+  type Pending,
+  type Process,
+  type ProcessSpec,
+} from '../process/process.ts'
 import type { Scope } from '../process/system-calls.ts'
-import type { Alien, SavedReply } from '../v/aliens.ts'
+import {
+  type Alien,
+  type ArrivedRequest,
+  alienOf,
+  type Redirection,
+  type SavedReply,
+} from '../v/aliens.ts'
 import type { Queued } from '../v/datagrams.ts'
 import type { Exchange } from '../v/exchange.ts'
+import { allocateAlien } from '../v/reclaim.ts'
 import type { Environment } from './environments.ts'
 
 /** The wire sizes of a process descriptor and of each message or reply (design choices). */
@@ -26,7 +41,7 @@ export interface CapturedProcess {
   /** The remaining time of its Compute or Delay, ns. */
   readonly left: number
   readonly results: readonly unknown[]
-  readonly counts: Pick<Process, 'sequence' | 'queries' | 'destroys' | 'moves' | 'transmitted'>
+  readonly counts: Counts
   readonly inbox: Process['inbox']
   readonly awaiting: Awaiting | null
   readonly exchange: Exchange | null
@@ -44,26 +59,25 @@ export interface CapturedProcess {
   /** The logical ids that it is registered under. */
   readonly names: readonly (readonly [logicalId: number, scope: Scope])[]
 }
-/** Identifies a request and where its reply goes. */
-export interface Sender {
-  readonly from: Pid
-  readonly boot: number
-  readonly sequence: number
-  readonly hops: number
-  readonly exchange: Exchange
-}
-export interface Held extends Sender {
+export interface Held extends ArrivedRequest {
   readonly message: Message
   readonly firstPart: Uint8Array | null
   readonly group: Pid | undefined
+  /** Its alien is gone, because its sender has stopped waiting, so it needs none at the new host. */
+  readonly isOver: boolean
 }
-interface Answered extends Sender {
+interface Answered extends ArrivedRequest {
   readonly reply: SavedReply
+}
+interface Forwarded extends ArrivedRequest {
+  readonly redirection: Redirection
 }
 export interface GuestState {
   readonly logicalHost: number
+  readonly boot: number
   readonly processes: readonly CapturedProcess[]
   readonly answered: readonly Answered[]
+  readonly forwarded: readonly Forwarded[]
 }
 
 const taken = new WeakMap<Simulation, GuestState[]>()
@@ -78,9 +92,13 @@ export function captureState(kernel: Kernel, environment: Environment, answers: 
   const answered = answers ? answeredBy(kernel, environment.logicalHost) : []
   const all = taken.get(kernel.sim) ?? []
   taken.set(kernel.sim, all)
-  all.push({ logicalHost: environment.logicalHost, processes, answered })
+  const { logicalHost } = environment
+  const forwarded = answers ? forwardedBy(kernel, logicalHost) : []
+  const boot = kernel.bootOf(pidOf(logicalHost, 0))
+  all.push({ logicalHost, boot, processes, answered, forwarded })
   const messages =
     answered.length +
+    forwarded.length +
     processes.reduce((sum, { received, queued }) => sum + received.length + queued.length, 0)
   const bytes = processes.length * PROCESS_BYTES + messages * MESSAGE_BYTES
   return { number: all.length, bytes, messages }
@@ -88,7 +106,7 @@ export function captureState(kernel: Kernel, environment: Environment, answers: 
 
 function processOf(kernel: Kernel, process: Process): CapturedProcess {
   const { spec, pid, state, computing, inbox, awaiting, exchange, kept, arrival } = process
-  const { sequence, queries, destroys, moves, transmitted, transaction } = process
+  const { transaction } = process
   const left = computing ? kernel.cpu.left(process.entity) : process.leftNs
   return {
     spec,
@@ -97,16 +115,16 @@ function processOf(kernel: Kernel, process: Process): CapturedProcess {
     computing,
     left,
     results: [...process.results],
-    counts: { sequence, queries, destroys, moves, transmitted },
+    counts: countsOf(process),
     inbox,
     awaiting,
     exchange,
     kept,
     arrival,
-    received: [...process.received.values()].map((pending) => heldOf(kernel, process, pending)),
+    received: [...process.received.values()].map((pending) => heldOf(kernel, pending)),
     queued: process.queue
       .filter(({ group }) => group !== undefined)
-      .map((pending) => heldOf(kernel, process, pending)),
+      .map((pending) => heldOf(kernel, pending)),
     groups: groupsOf(kernel, process),
     datagrams: [...process.datagrams],
     transaction: transaction && openEnd(transaction),
@@ -125,22 +143,10 @@ function openEnd(of: GroupTransaction): GroupTransaction {
   return { ...of, repliers: new Set(of.repliers), replies: [...of.replies], timer: NO_EVENT }
 }
 
-function heldOf(kernel: Kernel, process: Process, pending: Pending): Held {
-  const { from, sequence, exchange, message, firstPart, alien, group } = pending
-  const boot = alien?.boot ?? kernel.bootOf(from)
-  const hops = hopsOf(process, pending)
-  return { from, boot, sequence, hops, exchange, message, firstPart, group }
-}
-
-/** The request's forwarding count at this process, so that the new host recognises a duplicate. */
-function hopsOf({ pid }: Process, { alien, sender, exchange, group }: Pending): number {
-  if (!alien) return sender?.awaiting?.exchange === exchange ? sender.awaiting.argument : 0
-  return alien.hops + (group === undefined && isForwarded(alien, pid) ? 1 : 0)
-}
-
-/** Whether the addressee forwarded the request locally, which its sender does not know. */
-export function isForwarded({ addressee }: Alien, to: Pid): boolean {
-  return addressee !== NO_PROCESS && addressee !== to
+function heldOf(kernel: Kernel, pending: Pending): Held {
+  const { from, boot, sequence, hops, exchange, message, firstPart, group } = pending
+  const isOver = !pending.sender && !pending.responder && !alienOf(kernel, pending)
+  return { from, boot, sequence, hops, exchange, message, firstPart, group, isOver }
 }
 
 /**
@@ -157,35 +163,38 @@ export function attachAliens(kernel: Kernel, environment: Environment): void {
 }
 
 function attachAlien(kernel: Kernel, { processes }: Environment, pending: Pending): void {
-  const { from, sender, sequence, exchange, taken: received } = pending
+  const { from, boot, sender, sequence, taken: received } = pending
   if (!sender || !processes.has(sender)) return
-  const boot = kernel.bootOf(from)
-  const known = kernel.aliens.of(from, boot)
+  const known = kernel.aliens.ofSender(from, boot)
   // Several group members may hold the same request.
-  const shared = pending.group !== undefined && known?.sequence === sequence
-  if (known && known.sequence >= sequence && !shared) return
-  const alien = known ?? kernel.aliens.allocate()
+  const shared = pending.group !== undefined && known?.hasSeen(pending)
+  if (known && (known.sequence > sequence || known.hasSeen(pending)) && !shared) return
+  const alien = known ?? allocateAlien(kernel)
   if (!alien) return
   if (shared) alien.addReceivers(1)
-  else {
-    alien.take(from, boot, sequence, exchange)
-    alien.addressee = sender.awaiting?.to ?? NO_PROCESS
-    alien.hops = sender.awaiting?.argument ?? 0
-  }
+  else alien.take(pending, pending.group ?? sender.awaiting?.to ?? NO_PROCESS)
   if (received) alien.become('received')
-  pending.alien = alien
+  pending.copy = alien.copy
   pending.sender = null
 }
 
 /** The cached replies of the environment's processes. */
 function answeredBy(kernel: Kernel, logicalHost: number): Answered[] {
   return kernel.aliens.aliens.flatMap((alien) => {
-    const { sender: from, boot, sequence, hops, exchange, addressee } = alien
+    const { from, boot, sequence, hops, exchange } = alien
     if (!exchange) return []
-    return repliesOf(alien, logicalHost).map((reply) => {
-      const forwarded = !isGroup(addressee) && isForwarded(alien, reply.from)
-      return { from, boot, sequence, hops: hops + (forwarded ? 1 : 0), exchange, reply }
-    })
+    const request = { from, boot, sequence, hops, exchange }
+    return repliesOf(alien, logicalHost).map((reply) => ({ ...request, reply }))
+  })
+}
+
+/** The requests that its processes have forwarded. A sender that has missed the FORWARD retransmits to the new host. */
+function forwardedBy(kernel: Kernel, logicalHost: number): Forwarded[] {
+  return kernel.aliens.aliens.flatMap((alien) => {
+    const { from, boot, sequence, exchange, redirection, addressee } = alien
+    if (!exchange || !redirection) return []
+    if (![addressee, redirection.from].map(logicalHostOf).includes(logicalHost)) return []
+    return [{ from, boot, sequence, hops: redirection.hops - 1, exchange, redirection }]
   })
 }
 

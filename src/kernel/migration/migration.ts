@@ -8,19 +8,22 @@ import type { Outcome } from '../../engine/program.ts'
 import { NO_EVENT } from '../../engine/simulation.ts'
 import { Field } from '../../trace/fields.ts'
 import { DestroyReason, Kind, LeaveReason } from '../../trace/kinds.ts'
+import { sendToGroup } from '../groups/group-send.ts'
 import { leaveAll } from '../groups/groups.ts'
 import type { Kernel } from '../kernel.ts'
 import { isGroup, logicalHostOf } from '../process/pid.ts'
 import type { Pending, Process } from '../process/process.ts'
 import { finishCompute, sleep } from '../process/run-process.ts'
+import { alienOf } from '../v/aliens.ts'
 import { finishSend } from '../v/awaiting.ts'
 import { sendForward } from '../v/forward.ts'
 import { placeSegment } from '../v/grants.ts'
 import { receive } from '../v/receive.ts'
 import { transmitRequest } from '../v/retransmit.ts'
 import { adopt } from './adoption.ts'
-import { type Environment, firstOf, noteEmigrant, retryDeferred } from './environments.ts'
-import { attachAliens, captureState, forgetAnswers, isForwarded } from './guest-state.ts'
+import { noteEmigrant } from './emigrants.ts'
+import { type Environment, firstOf, retryDeferred } from './environments.ts'
+import { attachAliens, captureState, forgetAnswers } from './guest-state.ts'
 import type { GuestCall, GuestOp } from './migration-calls.ts'
 import { announce } from './rebinding.ts'
 
@@ -101,6 +104,7 @@ function takeState({ kernel, environment, call }: Step): { number: number; bytes
   const { number, bytes, messages } = captureState(kernel, environment, call.state === 1)
   kernel.sim.emit(Kind.stateTaken, firstOf(environment), bytes, messages)
   attachAliens(kernel, environment)
+  noteEmigrant(kernel, environment.logicalHost)
   retryDeferred(kernel, environment)
   return { number, bytes }
 }
@@ -145,6 +149,8 @@ function resumeProcess(kernel: Kernel, process: Process, guest: number): void {
       placeSegment(kernel, process, awaiting.exchange.entity, kept.segment)
     return finishSend(kernel, process, kept.result, kept.message, kept.from)
   }
+  // It was forwarded to a group while it was frozen, so the local members do not have the request yet.
+  if (isGroup(awaiting.to)) return sendToGroup(kernel, process, awaiting)
   if (process.environment?.moved && guest > 0) transmitRequest(kernel, process, awaiting)
 }
 
@@ -195,22 +201,17 @@ function removeCopy(kernel: Kernel, process: Process): void {
 }
 
 /**
- * Releases the alien of a request that the old copy held. If the request was forwarded locally, its sender gets a
- * FORWARD, because it would otherwise keep retransmitting to this host.
+ * Releases the alien of a request that the old copy held. If a process here forwarded the request to it, the sender
+ * gets a FORWARD, because it would otherwise keep retransmitting to this host.
  */
-function leave(
-  kernel: Kernel,
-  { pid }: Process,
-  { alien, message, sequence, group }: Pending,
-): void {
+function leave(kernel: Kernel, { pid }: Process, pending: Pending): void {
   const { aliens, options } = kernel
-  if (!alien || alien.sequence !== sequence) return
+  const { message, hops, group } = pending
+  const alien = alienOf(kernel, pending)
+  if (!alien) return
   if (group !== undefined) return alien.removeReceiver(options.alienRetentionNs, aliens.free)
-  if (!isForwarded(alien, pid)) return aliens.free(alien)
-  alien.forwardTo(
-    { message, to: pid, from: alien.addressee },
-    options.alienRetentionNs,
-    aliens.free,
-  )
+  if (!alien.redirection) return aliens.free(alien)
+  const redirection = { message, from: alien.addressee, to: pid, hops }
+  alien.forwardTo(redirection, options.alienRetentionNs, aliens.free)
   sendForward(kernel, alien)
 }

@@ -19,6 +19,10 @@ const TIMEOUTS_MAX = 2
 /** Broadcasts a guest's new location. */
 export function announce(kernel: Kernel, process: Process, guest: Pid): void {
   const exchange = new Exchange(kernel.sim, process.entity, 'here', logicalHostOf(guest))
+  sendHere(kernel, guest, exchange, kernel.network.preset.broadcast)
+}
+
+export function sendHere(kernel: Kernel, guest: Pid, exchange: Exchange, address: number): void {
   transmit(kernel, {
     type: 'HERE',
     sequence: 0,
@@ -26,13 +30,15 @@ export function announce(kernel: Kernel, process: Process, guest: Pid): void {
     to: NO_PROCESS,
     message: null,
     exchange,
-    address: kernel.network.preset.broadcast,
+    address,
   })
 }
 
-/** The address has already been learned, as from any packet, so this only records the event. */
-export function onHere(kernel: Kernel, packet: Packet, _frame: Frame): void {
-  kernel.sim.emit(Kind.rebound, kernel.host, logicalHostOf(packet.from), 0)
+/** The address has already been learned, as from any packet. If the guest began here, its number stays reserved. */
+export function onHere({ sim, host, emigrants }: Kernel, packet: Packet, _frame: Frame): void {
+  const logicalHost = logicalHostOf(packet.from)
+  sim.emit(Kind.rebound, host, logicalHost, 0)
+  if (emigrants.has(logicalHost)) emigrants.set(logicalHost, sim.now)
 }
 
 /** Called before a retransmission. Only a guest's address can become stale. */

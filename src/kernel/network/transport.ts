@@ -8,6 +8,7 @@ import { Kind } from '../../trace/kinds.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 import type { SystemCallEntry } from '../extension.ts'
 import type { Kernel } from '../kernel.ts'
+import { logicalHostOf } from '../process/pid.ts'
 import type { Awaiting, Pending, Process } from '../process/process.ts'
 import type { SavedReply } from '../v/aliens.ts'
 import { deliver } from '../v/receive.ts'
@@ -54,8 +55,10 @@ export function acceptRequest(
   const queuedRecord = kernel.sim.emit(Kind.queued, request.exchange.entity, server.entity)
   deliver(kernel, server, {
     ...request,
+    boot: kernel.incarnations.get(logicalHostOf(request.from)) ?? kernel.bootOf(request.from),
+    hops: 0,
+    copy: 0,
     responder,
-    alien: null,
     sender: null,
     queuedRecord,
     taken: false,

@@ -7,9 +7,10 @@ import { type Alien, findAlien } from '../v/aliens.ts'
 import { nack } from '../v/nack.ts'
 import { isFromOldIncarnation } from '../v/orphans.ts'
 import { ignore, NackReason, type Packet } from '../v/packets.ts'
+import { allocateAlien } from '../v/reclaim.ts'
 import { sendReply } from '../v/reply.ts'
 import { carryOut, doneReply } from './control.ts'
-import { isGroup, logicalHostOf } from './pid.ts'
+import { isGroup, logicalHostOf, NO_PROCESS } from './pid.ts'
 
 const OPS = { SUSPEND: 'suspend', RESUME: 'resume', DESTROY: 'destroy', QUERY: 'query' } as const
 
@@ -30,9 +31,9 @@ export function onControl(kernel: Kernel, packet: Packet, frame: Frame): void {
     if (!isGroup(to)) return nack(kernel, packet, NackReason.noSuchProcess)
     return ignore(kernel, frame, IgnoreReason.noMember)
   }
-  const alien = known ?? aliens.allocate()
+  const alien = known ?? allocateAlien(kernel)
   if (!alien) return void sim.emit(Kind.aliensFull, frame.entity, host)
-  alien.take(from, boot, sequence, exchange)
+  alien.take(packet, NO_PROCESS)
   carryOut(kernel, OPS[packet.type as keyof typeof OPS], victims, exchange.entity)
   const { cause } = sim
   const answer = { message: doneReply(victims.length), from: kernel.server, segment: null }

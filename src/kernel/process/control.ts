@@ -12,6 +12,7 @@ import { closeTransaction } from '../groups/group-transaction.ts'
 import { frozenMembers, groupEntity, membersOf } from '../groups/groups.ts'
 import type { Kernel } from '../kernel.ts'
 import { type Message, message, Result } from '../message.ts'
+import { ownAlien } from '../v/aliens.ts'
 import { block, finishSend, newAwaiting, type Trapped } from '../v/awaiting.ts'
 import { Exchange } from '../v/exchange.ts'
 import { transmitRequest } from '../v/retransmit.ts'
@@ -95,8 +96,7 @@ function toGroup({ kernel, process, awaiting }: Trapped): void {
 function deliverToLocalMembers(delivery: GroupDelivery, op: ControlOp): void {
   const { kernel, process, awaiting } = delivery
   const { to: gid, sequence, exchange } = awaiting
-  const known = kernel.aliens.of(process.pid, kernel.bootOf(process.pid))
-  if (known?.sequence === sequence) return
+  if (ownAlien(kernel, process, awaiting)) return
   const frozen = frozenMembers(kernel, gid)
   const here = membersOf(kernel, gid).filter((member) => member !== process && !member.frozen)
   deferUntilResumed(delivery, frozen, () => deliverToLocalMembers(delivery, op))

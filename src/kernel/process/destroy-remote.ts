@@ -4,6 +4,7 @@ import { DestroyReason, IgnoreReason } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'
 import { deferRequest } from '../migration/deferral.ts'
 import { closeKernelRequest, sendKernelRequest } from '../v/kernel-request.ts'
+import { nack } from '../v/nack.ts'
 import { ignore, NackReason, type Packet } from '../v/packets.ts'
 import { transmit } from '../v/transmit.ts'
 import { ANSWERED_BY_REPLY } from './control.ts'
@@ -35,17 +36,24 @@ export function onDestroy(kernel: Kernel, packet: Packet, frame: Frame): void {
   if (packet.argument === ANSWERED_BY_REPLY) return onControl(kernel, packet, frame)
   const victim = kernel.process(packet.to)
   if (victim?.frozen) return deferRequest(kernel, packet, frame)
-  const there = victim !== undefined && !victim.dead
-  const answer = { sequence: packet.sequence, from: packet.to, to: packet.from }
+  if (!victim || victim.dead) return nack(kernel, packet, NackReason.nothingToDestroy)
   transmit(kernel, {
-    ...answer,
-    type: there ? 'DESTROYED' : 'NACK',
+    type: 'DESTROYED',
+    sequence: packet.sequence,
+    from: packet.to,
+    to: packet.from,
     argument: NackReason.nothingToDestroy,
     boundTo: packet.boot,
     message: null,
     exchange: packet.exchange,
   })
-  if (there) destroyProcess(kernel, victim, DestroyReason.destroyed)
+  destroyProcess(kernel, victim, DestroyReason.destroyed)
+}
+
+/** The process that the caller is bound to has ended in the reboot, and its successor is spared. */
+export function refuseDestroy(kernel: Kernel, packet: Packet): void {
+  const isControl = packet.argument === ANSWERED_BY_REPLY
+  nack(kernel, packet, isControl ? NackReason.staleBinding : NackReason.nothingToDestroy)
 }
 
 /** A NACK after a retransmission counts as success, because an earlier transmission may have destroyed the process. */

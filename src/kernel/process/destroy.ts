@@ -3,10 +3,12 @@
 import { DestroyReason, Kind, LeaveReason } from '../../trace/kinds.ts'
 import { leaveAll } from '../groups/groups.ts'
 import type { Kernel } from '../kernel.ts'
+import { alienOf } from '../v/aliens.ts'
 import { closeExchange, finishSend, unblock } from '../v/awaiting.ts'
 import { endMove } from '../v/moves.ts'
+import { promptLocalSender } from '../v/retransmit.ts'
 import { NO_PROCESS } from './pid.ts'
-import type { Pending, Process } from './process.ts'
+import { countsOf, type Pending, type Process } from './process.ts'
 
 /**
  * Destroy runs the program's `finally` blocks; a crash does not. Blocked local senders fail at once, and remote ones
@@ -36,6 +38,8 @@ export function destroyProcess(kernel: Kernel, process: Process, reason: number)
   if (!process.leader) process.spec.onExit?.()
   for (const cleanUp of process.onExit) cleanUp(reason, at)
   kernel.processes.delete(process.spec.local)
+  // A thread's identifier is never reused within one boot.
+  if (!process.leader) kernel.formerCounts.set(process.pid, countsOf(process))
   process.environment?.processes.delete(process)
   for (const [logicalId, entry] of kernel.names)
     if (entry.pid === process.pid) kernel.names.delete(logicalId)
@@ -50,19 +54,24 @@ export function destroyProcess(kernel: Kernel, process: Process, reason: number)
 
 /** A request that was never received was certainly not executed. For a received one, the outcome is unknown. */
 function leaveUnanswered(kernel: Kernel, pending: Pending): void {
-  const { alien, sender, taken, group } = pending
-  const { alienRetentionNs, duplicateTable } = kernel.options
-  if (pending.responder) pending.responder.serverEnded(taken)
-  else if (!alien) {
-    if (group === undefined && sender?.awaiting?.exchange === pending.exchange)
+  const { sender, taken, group, responder } = pending
+  if (responder) return responder.serverEnded(taken)
+  if (sender) {
+    if (group === undefined && sender.awaiting?.exchange === pending.exchange)
       finishSend(kernel, sender, taken ? 'serverLost' : 'noSuchProcess', null)
-  } else if (group !== undefined) {
-    // Other members may still reply, so the sender is not notified.
-    if (alien.sequence === pending.sequence)
-      alien.removeReceiver(alienRetentionNs, kernel.aliens.free)
-  } else if (taken && duplicateTable !== 'off' && alien.exchange === pending.exchange)
-    alien.orphan(alienRetentionNs, kernel.aliens.free)
-  else kernel.aliens.free(alien)
+    return
+  }
+  const alien = alienOf(kernel, pending)
+  if (!alien) return
+  const { aliens, options } = kernel
+  // Other members may still reply, so the sender is not notified.
+  if (group !== undefined) return alien.removeReceiver(options.alienRetentionNs, aliens.free)
+  // A forwarder on this host has received it too, and must not get a retransmission.
+  const wasReceived = taken || alien.redirection !== null
+  if (wasReceived && options.duplicateTable !== 'off')
+    alien.orphan(options.alienRetentionNs, aliens.free)
+  else aliens.free(alien)
+  promptLocalSender(kernel, pending)
 }
 
 /** Cancels the process's own Send or move. */

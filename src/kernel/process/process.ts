@@ -9,12 +9,12 @@ import type { Message } from '../message.ts'
 import type { Environment } from '../migration/environments.ts'
 import { recordResults } from '../migration/replay.ts'
 import type { Responder } from '../network/transport.ts'
-import type { Alien } from '../v/aliens.ts'
 import type { Arrival } from '../v/arrival.ts'
 import type { Queued } from '../v/datagrams.ts'
 import type { Exchange } from '../v/exchange.ts'
 import type { Move } from '../v/move.ts'
 import type { Carried } from '../v/packets.ts'
+import type { RequestId } from '../v/request-id.ts'
 import type { Timeout } from '../v/timeout.ts'
 import type { Train } from '../v/train.ts'
 import type { ControlOp } from './control-calls.ts'
@@ -38,14 +38,15 @@ export interface ProcessSpec {
   readonly onExit?: () => void
 }
 
-/** A request that awaits Receive or Reply. Under V it has an `alien` if it is remote and a `sender` if it is local. */
-export interface Pending {
-  readonly from: Pid
+/** A request that awaits Receive or Reply. If it is remote, `alienOf` finds its alien. */
+export interface Pending extends RequestId {
   readonly message: Message
   readonly exchange: Exchange
-  /** The Send's sequence number. */
-  readonly sequence: number
-  alien: Alien | null
+  /** How many times it has been forwarded. */
+  readonly hops: number
+  /** Which copy of the request it is, if duplicates are not filtered. Otherwise 0. */
+  copy: number
+  /** Set if the sender is on this host, and is answered without packets. */
   sender: Process | null
   /** Set if it came by a transport other than V. */
   readonly responder?: Responder
@@ -74,17 +75,20 @@ export interface Awaiting {
   /** Set for a process control request. `returns` selects the call's result: the whole answer or a boolean. */
   readonly control?: { readonly op: ControlOp; readonly returns: 'answer' | 'boolean' }
   readonly sequence: number
-  /** The receiver, the message and the packet's argument. A Forward changes all three. */
+  /** The receiver, the message and the number of Forwards so far. A Forward changes all three. */
   to: Pid
   message: Message | null
-  argument: number
+  hops: number
+  readonly argument: number
   readonly exchange: Exchange
   /** For a group request, delivers to the local members. It runs again at each retransmission. */
   deliverToMembers?: () => void
   /** Called when the last retransmission times out. */
   readonly giveUp: () => void
-  /** The server's boot number as known at the start, or 0 if unknown. */
-  readonly serverBoot: number
+  /** The server's boot number as known when the request was addressed to it, or 0 if unknown. */
+  serverBoot: number
+  /** The number of Forwards behind the latest receiver that has moved data into the segment. */
+  moverHops: number
   /** The number of transmissions and probes so far. */
   transmissions: number
   readonly beganNs: number
@@ -97,6 +101,13 @@ export interface Awaiting {
   retries: number
   /** Created at the first transmission. */
   timeout: Timeout | null
+}
+
+/** The last numbers that a process has given to its requests, moves and datagrams. */
+export type Counts = Pick<Process, 'sequence' | 'queries' | 'destroys' | 'moves' | 'transmitted'>
+
+export function countsOf({ sequence, queries, destroys, moves, transmitted }: Process): Counts {
+  return { sequence, queries, destroys, moves, transmitted }
 }
 
 export class Process {

@@ -90,7 +90,9 @@ function replaceProcess(
   const old = kernel.bootProcesses.find((each) => kernel.pidFor(each) === pid)
   if (!old) return fail(kernel, parent, `${kernel.name} has started no such process.`)
   if (kernel.process(pid)) return { result: false }
-  launchNamed(kernel, { ...old, name, create: body })
+  const successor = launchNamed(kernel, { ...old, name, create: body })
+  // Servers may still remember the old process's requests, and would take the same numbers for duplicates.
+  Object.assign(successor, kernel.formerCounts.get(pid))
   return { result: true }
 }
 

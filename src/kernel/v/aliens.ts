@@ -2,6 +2,9 @@
  * An alien descriptor represents a remote sender in the server's kernel (Cheriton and Zwaenepoel 1983). Aliens come
  * from a fixed pool. Each caches its reply for a while, so that a duplicate request is answered without being executed
  * again.
+ *
+ * A receiver may hold a request for longer than its alien lasts, and the alien then serves another request. So nothing
+ * keeps a reference to an alien: `alienOf` finds it by the request's identity whenever it is needed.
  */
 import { type EventHandle, NO_EVENT, type Simulation } from '../../engine/simulation.ts'
 import { EntityType } from '../../trace/entities.ts'
@@ -10,11 +13,13 @@ import type { EntityId } from '../../trace/record.ts'
 import type { Kernel } from '../kernel.ts'
 import type { Message } from '../message.ts'
 import { NO_PROCESS, type Pid } from '../process/pid.ts'
-import type { Process } from '../process/process.ts'
+import type { Awaiting, Pending, Process } from '../process/process.ts'
 import type { Exchange } from './exchange.ts'
 import type { Carried, Packet } from './packets.ts'
+import { isSameRequest, type RequestId } from './request-id.ts'
 
 type AlienState = (typeof ALIEN_STATES)[number]
+type Free = (alien: Alien) => void
 
 export interface SavedReply {
   readonly message: Message
@@ -23,19 +28,36 @@ export interface SavedReply {
   readonly segment: Carried | null
 }
 
+/** A Forward of the request. `hops` counts it and the earlier ones. */
+export interface Redirection {
+  readonly message: Message
+  readonly from: Pid
+  readonly to: Pid
+  readonly hops: number
+}
+
+/** A request as it reaches this host. */
+export interface ArrivedRequest extends RequestId {
+  readonly hops: number
+  readonly exchange: Exchange
+}
+
 /** Represents one sender until every local receiver has replied. */
-export class Alien {
+export class Alien implements RequestId {
   readonly entity: EntityId
   state: AlienState = 'free'
-  sender: Pid = NO_PROCESS
-  sequence = 0
-  /** The sender's boot number, needed because sequence numbers restart from 1 after a reboot. */
+  from: Pid = NO_PROCESS
   boot = 0
+  sequence = 0
+  /** Without a duplicate filter, each copy of a request takes an alien, and this number tells them apart. */
+  copy = 0
   exchange: Exchange | null = null
-  /** Set if the request was forwarded to another host. */
-  forwarded: { readonly message: Message; readonly to: Pid; readonly from: Pid } | null = null
-  /** How many times the request had been forwarded when it arrived. */
+  /** The latest Forward on this host, whether to a local process or to another host. */
+  redirection: Redirection | null = null
+  /** How many times the request had been forwarded when it reached its latest receiver on this host. */
   hops = 0
+  /** When the sender last showed that it waits for this request, ns. */
+  heardNs = 0
   /** Cached replies. Only a group Send can have more than one. */
   readonly replies: SavedReply[] = []
   /** The number of receivers that have not replied yet. */
@@ -54,20 +76,30 @@ export class Alien {
     this.entity = entity
   }
 
-  take(sender: Pid, boot: number, sequence: number, exchange: Exchange, receivers = 1): void {
-    this.sim.cancel(this.release)
+  /** Whether a timer will free it. */
+  get expires(): boolean {
+    return this.release !== NO_EVENT
+  }
+
+  /** Whether this is a duplicate. A request that a Forward brings back to this host is none, unless it has been answered. */
+  hasSeen(request: RequestId & { readonly hops: number }): boolean {
+    return isSameRequest(this, request) && (request.hops <= this.hops || this.replies.length > 0)
+  }
+
+  take(request: ArrivedRequest, addressee: Pid, receivers = 1): void {
     const before = this.exchange?.entity ?? -1
-    this.sender = sender
-    this.boot = boot
-    this.sequence = sequence
-    this.exchange = exchange
-    this.forwarded = null
-    this.replies.length = 0
+    // A request that comes back to this host has still been received here before.
+    if (!isSameRequest(this, request)) this.redirection = null
+    this.reset()
+    this.from = request.from
+    this.boot = request.boot
+    this.sequence = request.sequence
+    this.hops = request.hops
+    this.exchange = request.exchange
+    this.heardNs = this.sim.now
     this.receivers = receivers
-    this.addressee = NO_PROCESS
-    if (this.deferred.size > 0) this.deferred.clear()
-    this.orphaned = false
-    this.sim.change(this.entity, Field.alienFor, before, exchange.entity)
+    this.addressee = addressee
+    this.sim.change(this.entity, Field.alienFor, before, request.exchange.entity)
     this.become('queued')
   }
 
@@ -81,43 +113,47 @@ export class Alien {
     this.state = state
   }
 
-  keepReply(reply: SavedReply, retentionNs: number, free: (alien: Alien) => void): void {
+  keepReply(reply: SavedReply, retentionNs: number, free: Free): void {
     this.replies.push(reply)
     if (!this.countAnswer()) return
     this.become('replied')
-    this.release = this.sim.background(retentionNs, free, this)
+    this.retain(retentionNs, free)
+  }
+
+  forwardLocally(redirection: Redirection): void {
+    this.redirection = redirection
+    this.hops = redirection.hops
+    this.become('queued')
   }
 
   /** Remembers a Forward to another host for the retention time, in case a duplicate arrives here. */
-  forwardTo(
-    to: NonNullable<Alien['forwarded']>,
-    retentionNs: number,
-    free: (alien: Alien) => void,
-  ) {
-    this.forwarded = to
+  forwardTo(redirection: Redirection, retentionNs: number, free: Free): void {
+    this.redirection = redirection
+    // If the new receiver turns out to be here after all, its copy must not count as a duplicate.
+    this.hops = redirection.hops - 1
     this.become('forwarded')
-    this.release = this.sim.background(retentionNs, free, this)
+    this.retain(retentionNs, free)
   }
 
   /** Remembers for the retention time that the receiver died. */
-  orphan(retentionNs: number, free: (alien: Alien) => void): void {
+  orphan(retentionNs: number, free: Free): void {
     this.orphaned = true
-    this.release = this.sim.background(retentionNs, free, this)
+    this.retain(retentionNs, free)
   }
 
   /** Adds receivers of the same request. */
   addReceivers(receivers: number): void {
-    this.sim.cancel(this.release)
+    this.stopTimer()
     this.receivers += receivers
     this.become('queued')
   }
 
   /** Stops waiting for a receiver that is gone. Replies from the others stay cached. */
-  removeReceiver(retentionNs: number, free: (alien: Alien) => void): void {
+  removeReceiver(retentionNs: number, free: Free): void {
     if (!this.countAnswer()) return
     if (this.replies.length === 0) return free(this)
     this.become('replied')
-    this.release = this.sim.background(retentionNs, free, this)
+    this.retain(retentionNs, free)
   }
 
   /** Counts one receiver as finished. Returns true if it was the last. */
@@ -127,23 +163,49 @@ export class Alien {
   }
 
   clear(): void {
-    this.sim.cancel(this.release)
+    this.reset()
     this.sim.change(this.entity, Field.alienFor, this.exchange?.entity ?? -1, -1)
     this.exchange = null
-    this.forwarded = null
-    this.replies.length = 0
-    this.receivers = 0
-    this.addressee = NO_PROCESS
-    if (this.deferred.size > 0) this.deferred.clear()
-    this.sender = NO_PROCESS
-    this.orphaned = false
+    this.redirection = null
+    this.from = NO_PROCESS
     this.become('free')
+  }
+
+  private reset(): void {
+    this.stopTimer()
+    this.replies.length = 0
+    if (this.deferred.size > 0) this.deferred.clear()
+    this.orphaned = false
+  }
+
+  private retain(retentionNs: number, free: Free): void {
+    this.stopTimer()
+    this.release = this.sim.background(retentionNs, free, this)
+  }
+
+  private stopTimer(): void {
+    this.sim.cancel(this.release)
+    this.release = NO_EVENT
   }
 }
 
-/** The alien of a packet's sender, unless duplicate filtering is off. */
+/** The alien of a packet's sender, whichever request it holds, unless duplicate filtering is off. */
 export function findAlien({ aliens, options }: Kernel, { from, boot }: Packet): Alien | null {
-  return options.duplicateTable === 'off' ? null : aliens.of(from, boot)
+  return options.duplicateTable === 'off' ? null : aliens.ofSender(from, boot)
+}
+
+/** The alien of a request that a process holds. There is none if the sender is local, or has long stopped waiting. */
+export function alienOf({ aliens }: Kernel, pending: Pending): Alien | null {
+  if (pending.sender || pending.responder) return null
+  for (const alien of aliens.aliens)
+    if (isSameRequest(alien, pending) && alien.copy === pending.copy) return alien
+  return null
+}
+
+/** The alien of a local process's own request. It has one only if it or its receiver has migrated, or has tried to. */
+export function ownAlien(kernel: Kernel, { pid }: Process, { sequence }: Awaiting): Alien | null {
+  const alien = kernel.aliens.ofSender(pid, kernel.bootOf(pid))
+  return alien?.sequence === sequence ? alien : null
 }
 
 /** One kernel's fixed pool of aliens. */
@@ -154,11 +216,14 @@ export class AlienPool {
   private readonly kernel: EntityId
   /** One entity for each slot of the pool. */
   private readonly entities: readonly EntityId[]
+  private readonly filters: boolean
   private used = 0
+  private copies = 0
 
-  constructor(sim: Simulation, kernel: EntityId, size: number) {
+  constructor(sim: Simulation, kernel: EntityId, size: number, filters: boolean) {
     this.sim = sim
     this.kernel = kernel
+    this.filters = filters
     this.entities = Array.from({ length: size }, (_, i) =>
       sim.entity(EntityType.alien, kernel, 'alien', i + 1),
     )
@@ -169,14 +234,16 @@ export class AlienPool {
   }
 
   /** Finds the alien for a sender in one incarnation of its host. */
-  of(sender: Pid, boot: number): Alien | null {
-    const stands = (alien: Alien) => alien.sender === sender && alien.boot === boot
-    return this.aliens.find((alien) => alien.state !== 'free' && stands(alien)) ?? null
+  ofSender(from: Pid, boot: number): Alien | null {
+    for (const alien of this.aliens) if (alien.from === from && alien.boot === boot) return alien
+    return null
   }
 
   allocate(): Alien | null {
     const alien = this.aliens.find((candidate) => candidate.state === 'free') ?? this.next()
-    if (alien) this.count(1)
+    if (!alien) return null
+    if (!this.filters) alien.copy = ++this.copies
+    this.count(1)
     return alien
   }
 
@@ -199,8 +266,7 @@ export class AlienPool {
     for (const alien of this.aliens) {
       if (alien.state === 'free') continue
       if (!keep) this.free(alien)
-      else if (alien.state !== 'replied' && alien.state !== 'forwarded' && !alien.orphaned)
-        alien.orphan(retentionNs, this.free)
+      else if (!alien.expires) alien.orphan(retentionNs, this.free)
     }
   }
 

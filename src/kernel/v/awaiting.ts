@@ -53,10 +53,12 @@ export function newAwaiting(
     sequence: SEQUENCES[kind](process),
     to,
     message,
+    hops: 0,
     argument,
     exchange,
     giveUp,
     serverBoot: kernel.incarnations.get(logicalHostOf(to)) ?? 0,
+    moverHops: 0,
     transmissions: 0,
     beganNs: kernel.sim.now,
     heardNs: kernel.sim.now,
@@ -76,6 +78,7 @@ const SEQUENCES: Readonly<Record<Awaiting['kind'], (process: Process) => number>
 
 export function block(kernel: Kernel, process: Process, awaiting: Awaiting): void {
   process.awaiting = awaiting
+  process.arrival = null
   process.become('awaiting-reply')
   kernel.sim.change(process.entity, Field.awaits, -1, awaiting.exchange.entity)
 }

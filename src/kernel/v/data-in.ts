@@ -12,7 +12,7 @@ import { emitContent, outsideGrant } from './grants.ts'
 import type { Move } from './move.ts'
 import { finishMove, requestData } from './moves.ts'
 import { nack } from './nack.ts'
-import { isForOldIncarnation, isFromOldIncarnation } from './orphans.ts'
+import { isFromOldIncarnation } from './orphans.ts'
 import { type Carried, ignore, NackReason, NO_DATA, type Packet } from './packets.ts'
 import { extendTimeout } from './retransmit.ts'
 import { Train } from './train.ts'
@@ -22,24 +22,38 @@ export function onData(kernel: Kernel, packet: Packet, frame: Frame): void {
   const { carried } = packet
   if (!carried || isStale(kernel, packet, frame)) return
   const process = kernel.process(packet.to)
-  if (!process || process.dead) return reject(kernel, packet, frame, NackReason.noSuchProcess)
+  if (!process || process.dead) return reject(kernel, packet, frame)
   const { move } = process
-  if (move?.arrival?.is(packet.from, 0, carried.move)) {
+  if (carried.isFetch && move?.arrival?.is(packet.from, packet.boot, carried.move)) {
     if (!move.over) return dataForMove(kernel, process, move, packet, frame)
-    return reject(kernel, packet, frame, NackReason.notWaiting)
+    return reject(kernel, packet, frame)
   }
+  if (carried.isFetch) return refuseData(kernel, packet, frame)
   if (process.frozen) return deferMove(kernel, packet, carried, frame)
   dataForSegment(kernel, process, packet, frame)
   chargeOffPath(kernel, kernel.costs.afterMoved, carried.data.length)
 }
 
-/** Move numbers restart after a reboot, so packets from or for an earlier incarnation must be ignored. */
-function isStale(kernel: Kernel, packet: Packet, frame: Frame): boolean {
-  const other =
-    isForOldIncarnation(kernel, packet) ||
-    isFromOldIncarnation(kernel, logicalHostOf(packet.from), packet.boot)
-  if (other) ignore(kernel, frame, IgnoreReason.staleIncarnation)
-  return other
+/** Discards data that belongs to no open Send or move of its addressee. */
+export function refuseData(kernel: Kernel, packet: Packet, frame: Frame): void {
+  reject(kernel, packet, frame)
+  const bytes = packet.carried?.data.length ?? 0
+  if (kernel.process(packet.to)) chargeOffPath(kernel, kernel.costs.afterMoved, bytes)
+}
+
+/** The NACK names the move, because the Send's sequence number means nothing among the caller's own Sends. */
+export function refuseMove(kernel: Kernel, packet: Packet): void {
+  const { type, to, carried } = packet
+  const noSend = kernel.process(to) ? NackReason.notWaiting : NackReason.senderGone
+  const reason = type === 'DATA' && carried?.isFetch ? NackReason.moveOver : noSend
+  nack(kernel, packet, reason, carried?.move)
+}
+
+/** Move numbers restart after a reboot, so packets from an earlier incarnation must be ignored. */
+function isStale(kernel: Kernel, { from, boot }: Packet, frame: Frame): boolean {
+  const isOld = isFromOldIncarnation(kernel, logicalHostOf(from), boot)
+  if (isOld) ignore(kernel, frame, IgnoreReason.staleIncarnation)
+  return isOld
 }
 
 /** Ignores a late packet of a move that a newer one has superseded. */
@@ -67,7 +81,7 @@ function deferMove(kernel: Kernel, packet: Packet, carried: Carried, frame: Fram
 export function onMovePending(kernel: Kernel, packet: Packet, frame: Frame): void {
   if (isStale(kernel, packet, frame)) return
   const move = kernel.process(packet.to)?.move
-  const its = move?.number === packet.carried?.move && move?.other === packet.from
+  const its = move?.number === packet.carried?.move && move?.request.from === packet.from
   if (!move || move.over || !its) return ignore(kernel, frame, IgnoreReason.nobodyWaits)
   move.retries = 0
   if (move.train) move.train.keepWaiting()
@@ -79,16 +93,20 @@ function chargeOffPath(kernel: Kernel, stage: Stage, bytes: number): void {
   if (nanos > 0) kernel.cpu.kernel(nanos, stage.name, () => {}, undefined)
 }
 
-function reject(kernel: Kernel, packet: Packet, frame: Frame, reason: number): void {
-  const why = reason === NackReason.noSuchProcess ? 'noSuchProcess' : 'nobodyWaits'
-  ignore(kernel, frame, IgnoreReason[why])
-  if (packet.carried?.wantsAck) nack(kernel, packet, reason)
+function reject(kernel: Kernel, packet: Packet, frame: Frame): void {
+  ignore(kernel, frame, IgnoreReason[kernel.process(packet.to) ? 'nobodyWaits' : 'noSuchProcess'])
+  if (packet.carried?.wantsAck) refuseMove(kernel, packet)
 }
 
-/** The Send that granted the packet's segment, if the process is still blocked in it. */
+/**
+ * The Send that granted the packet's segment, if the process is still blocked in it. A Forward passes the grant on, so
+ * a former receiver's delayed packet finds none once this kernel has heard of a later receiver.
+ */
 function waitingFor(process: Process, packet: Packet): Awaiting | null {
   const { awaiting } = process
   if (awaiting?.kind !== 'send' || awaiting.sequence !== packet.sequence) return null
+  if (packet.hops < Math.max(awaiting.hops, awaiting.moverHops)) return null
+  awaiting.moverHops = packet.hops
   return awaiting
 }
 
@@ -100,7 +118,7 @@ function dataForSegment(kernel: Kernel, process: Process, packet: Packet, frame:
   const wanted = { right: 'write', start: carried.address, count: carried.total } as const
   const allowed = awaiting && !outsideGrant(awaiting.message?.grant ?? null, wanted)
   const place = process.memory.view(carried.address + carried.offset, carried.data.length)
-  if (!place || (checked && !allowed)) return reject(kernel, packet, frame, NackReason.notWaiting)
+  if (!place || (checked && !allowed)) return reject(kernel, packet, frame)
   if (process.arrival?.isAfter(packet.from, packet.boot, carried.move))
     return ignoreOld(kernel, frame)
   const arrival = arrivalOf(kernel, process, packet, carried)
@@ -150,6 +168,7 @@ function acknowledge(kernel: Kernel, packet: Packet, arrival: Arrival): void {
     message: null,
     carried: {
       move: carried.move,
+      isFetch: carried.isFetch,
       offset: arrival.next,
       total: carried.total,
       address: carried.address,
@@ -198,10 +217,9 @@ export function onMoveAck(kernel: Kernel, packet: Packet, frame: Frame): void {
   const { carried } = packet
   if (isStale(kernel, packet, frame)) return
   const process = kernel.process(packet.to)
-  const { move } = process ?? {}
-  const own = move && !move.over && move.number === carried?.move && move.other === packet.from
-  const train = own && move.train ? move.train : process?.awaiting?.train
-  if (!carried || !train || train.load.move !== carried.move)
+  const move = process?.move?.over ? null : process?.move
+  const train = carried?.isFetch ? process?.awaiting?.train : move?.train
+  if (!carried || train?.load.move !== carried.move || train.load.to !== packet.from)
     return ignore(kernel, frame, IgnoreReason.nobodyWaits)
   train.onAck(carried.offset, carried.bitmap)
 }
@@ -211,14 +229,14 @@ export function onMoveFrom(kernel: Kernel, packet: Packet, frame: Frame): void {
   const { carried } = packet
   if (!carried || isStale(kernel, packet, frame)) return
   const process = kernel.process(packet.to)
-  if (!process || process.dead) return nack(kernel, packet, NackReason.noSuchProcess)
+  if (!process || process.dead) return refuseMove(kernel, packet)
   if (process.frozen) return deferMove(kernel, packet, carried, frame)
   const awaiting = waitingFor(process, packet)
   const wanted = { right: 'read', start: carried.address, count: carried.total } as const
   const checked = kernel.options.grantCheck === 'on'
   const refused = checked && outsideGrant(awaiting?.message?.grant ?? null, wanted) !== null
   const bytes = process.memory.view(carried.address, carried.total)
-  if (!awaiting || refused || !bytes) return nack(kernel, packet, NackReason.notWaiting)
+  if (!awaiting || refused || !bytes) return refuseMove(kernel, packet)
   const { train } = awaiting
   const sameCaller = train?.load.to === packet.from && train.load.boundTo === packet.boot
   if (sameCaller && carried.move < train.load.move) return ignoreOld(kernel, frame)
@@ -243,7 +261,9 @@ function trainBack(kernel: Kernel, process: Process, packet: Packet, carried: Ca
     exchange: packet.exchange,
     entity: carried.entity,
     move: carried.move,
+    isFetch: true,
     sequence: packet.sequence,
+    hops: packet.hops,
     from: process.pid,
     to: packet.from,
     boundTo: packet.boot,

@@ -5,16 +5,16 @@
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { IgnoreReason, Kind } from '../../trace/kinds.ts'
 import { costOf } from '../costs/costs.ts'
+import { sendToGroup } from '../groups/group-send.ts'
 import type { Kernel } from '../kernel.ts'
-import type { Message } from '../message.ts'
-import { logicalHostOf, type Pid } from '../process/pid.ts'
+import { isGroup, logicalHostOf, type Pid } from '../process/pid.ts'
 import type { Awaiting, Pending, Process } from '../process/process.ts'
 import { fail, resume } from '../process/run-process.ts'
 import type { ForwardCall } from '../process/system-calls.ts'
-import type { Alien } from './aliens.ts'
+import { type Alien, alienOf, ownAlien, type Redirection } from './aliens.ts'
 import { ignore, type Packet } from './packets.ts'
 import { deliver, deliverLocally } from './receive.ts'
-import { transmitRequest } from './retransmit.ts'
+import { promptLocalSender, transmitRequest } from './retransmit.ts'
 import { transmit } from './transmit.ts'
 
 export function forward(
@@ -45,86 +45,86 @@ function trapped({ kernel, process, pending, call }: Forwarding): void {
   process.inHand = null
   if (pending.abandoned) return resume(kernel, process, false)
   const { sim } = kernel
-  const { exchange, alien, sender } = pending
+  const { exchange, sender } = pending
   const to = kernel.observer.get(call.to) ?? -1
   sim.emit(Kind.forwarded, exchange.entity, process.entity, to)
   process.isDoneWith(exchange.entity)
   if (exchange.open) exchange.see('send-blocked')
-  if (alien) forwardAlien(kernel, process, pending, alien, call)
-  else if (sender?.awaiting?.exchange === exchange)
-    redirect(kernel, sender, sender.awaiting, call.message, call.to)
+  const { message } = call
+  const redirection = { message, from: process.pid, to: call.to, hops: pending.hops + 1 }
+  if (!sender) forwardRemote(kernel, pending, redirection)
+  else if (sender.awaiting?.exchange === exchange)
+    redirect(kernel, sender, sender.awaiting, redirection)
   resume(kernel, process, true)
 }
 
-/** Forwards a request that came from a remote sender. */
-function forwardAlien(
-  kernel: Kernel,
-  process: Process,
-  pending: Pending,
-  alien: Alien,
-  { message, to }: ForwardCall['args'],
-): void {
-  // A frozen receiver is treated as remote, because it may migrate before it receives the request.
-  if (!kernel.isLocal(to) || kernel.process(to)?.frozen) {
-    const { alienRetentionNs } = kernel.options
-    alien.forwardTo({ message, to, from: process.pid }, alienRetentionNs, kernel.aliens.free)
+/** Forwards a request that came from a remote sender. If that has stopped waiting, no alien is left to tell it. */
+function forwardRemote(kernel: Kernel, pending: Pending, redirection: Redirection): void {
+  const { message, to, hops } = redirection
+  const { aliens, options } = kernel
+  const alien = alienOf(kernel, pending)
+  const target = kernel.process(to)
+  // The sender multicasts to a group itself. A frozen receiver may migrate before it receives the request.
+  if (isGroup(to) || !kernel.isLocal(to) || target?.frozen) {
+    if (!alien) return
+    alien.forwardTo(redirection, options.alienRetentionNs, aliens.free)
     return sendForward(kernel, alien)
   }
-  const target = kernel.process(to)
   if (!target || target.dead) {
-    alien.orphan(kernel.options.alienRetentionNs, kernel.aliens.free)
-    return
+    alien?.orphan(options.alienRetentionNs, aliens.free)
+    return promptLocalSender(kernel, pending)
   }
-  alien.become('queued')
+  alien?.forwardLocally(redirection)
   const queuedRecord = kernel.sim.emit(Kind.queued, pending.exchange.entity, target.entity)
-  deliver(kernel, target, { ...pending, message, queuedRecord, taken: false })
+  deliver(kernel, target, { ...pending, message, hops, queuedRecord, taken: false })
 }
 
 /** Sends FORWARD to the sender's kernel, either at the Forward or in answer to a duplicate request. */
 export function sendForward(kernel: Kernel, alien: Alien): void {
-  const { forwarded, exchange } = alien
-  if (!forwarded || !exchange) return
+  const { redirection, exchange } = alien
+  if (!redirection || !exchange) return
+  const { from, to, hops, message } = redirection
   transmit(kernel, {
     type: 'FORWARD',
     sequence: alien.sequence,
-    from: forwarded.from,
-    to: alien.sender,
+    hops,
+    // A packet tells where its source is, so it must not name a process that has migrated.
+    from: kernel.isLocal(from) ? from : kernel.server,
+    to: alien.from,
     boundTo: alien.boot,
-    argument: forwarded.to,
-    message: forwarded.message,
+    argument: to,
+    message,
     exchange,
   })
 }
 
-/** The sender's kernel redirects the Send to its new receiver. */
+/** The sender's kernel redirects the Send to its new receiver, unless it has followed this Forward already. */
 export function onForward(kernel: Kernel, packet: Packet, frame: Frame): void {
+  const { sequence, hops, message, from, argument } = packet
   const process = kernel.process(packet.to)
   const awaiting = process?.awaiting
-  const ours = awaiting?.kind === 'send' && awaiting.sequence === packet.sequence
-  // Compare hosts, not processes: the request may have been forwarded locally there first.
-  const fromServerHost = awaiting && logicalHostOf(awaiting.to) === logicalHostOf(packet.from)
-  if (!process || !awaiting || !ours || !packet.message || !fromServerHost) {
-    ignore(kernel, frame, IgnoreReason.nobodyWaits)
-    return
-  }
-  awaiting.timeout?.stop()
-  redirect(kernel, process, awaiting, packet.message, packet.argument as Pid)
+  const isNew = awaiting?.kind === 'send' && awaiting.sequence === sequence && awaiting.hops < hops
+  if (!process || !isNew || !message) return ignore(kernel, frame, IgnoreReason.nobodyWaits)
+  redirect(kernel, process, awaiting, { message, from, to: argument as Pid, hops })
 }
 
 function redirect(
   kernel: Kernel,
   sender: Process,
   awaiting: Awaiting,
-  message: Message,
-  to: Pid,
+  { message, to, hops }: Redirection,
 ): void {
+  awaiting.timeout?.stop()
   awaiting.to = to
   // The original grant stays, because only the sender can grant access to its memory.
   awaiting.message = Object.freeze({ ...message, grant: awaiting.message?.grant ?? null })
-  awaiting.argument++
+  awaiting.hops = hops
+  awaiting.serverBoot = kernel.incarnations.get(logicalHostOf(to)) ?? 0
+  // A frozen sender may resume on another host, so even a local receiver must serve it through an alien.
+  if (sender.frozen) return transmitRequest(kernel, sender, awaiting)
+  if (isGroup(to)) return sendToGroup(kernel, sender, awaiting)
   // The receiver may have migrated here with the request, so it must pass the duplicate filter.
-  const known = kernel.aliens.of(sender.pid, kernel.bootOf(sender.pid))
-  const hasMigratedHere = known?.sequence === awaiting.sequence
+  const hasMigratedHere = ownAlien(kernel, sender, awaiting) !== null
   if (kernel.isLocal(to) && !hasMigratedHere) deliverLocally(kernel, sender, awaiting)
   else transmitRequest(kernel, sender, awaiting)
 }

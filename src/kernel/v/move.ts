@@ -1,7 +1,7 @@
 /** The caller's state of a MoveTo or MoveFrom in progress. */
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import type { Memory } from '../process/memory.ts'
-import type { Pid } from '../process/pid.ts'
+import type { Pending } from '../process/process.ts'
 import type { Arrival } from './arrival.ts'
 import type { Exchange } from './exchange.ts'
 import type { Timeout } from './timeout.ts'
@@ -12,9 +12,8 @@ export interface Move {
   readonly openRecord: RecordIndex
   readonly number: number
   readonly exchange: Exchange
-  /** The sequence number of the Send that granted the segment. */
-  readonly sequence: number
-  readonly other: Pid
+  /** The Send that granted the segment. */
+  readonly request: Pending
   /** The caller's memory, or that of a guest that it is migrating. */
   readonly memory: Memory
   /** The start addresses in `memory` and in the other process's memory. */

@@ -1,7 +1,14 @@
 /** The caller's side of MoveTo and MoveFrom: check the grant, then copy locally or transfer a train of packets. */
 import type { Outcome } from '../../engine/program.ts'
+import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { EntityType } from '../../trace/entities.ts'
-import { ContentSide, Kind, MoveResult, type MoveResultName } from '../../trace/kinds.ts'
+import {
+  ContentSide,
+  IgnoreReason,
+  Kind,
+  MoveResult,
+  type MoveResultName,
+} from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
 import { costOf, SEGMENT_BYTES_MAX } from '../costs/costs.ts'
 import type { Kernel } from '../kernel.ts'
@@ -10,6 +17,7 @@ import { logicalHostOf } from '../process/pid.ts'
 import type { Pending, Process } from '../process/process.ts'
 import { fail, resume, switchTo } from '../process/run-process.ts'
 import type { MoveCall } from '../process/system-calls.ts'
+import { alienOf } from './aliens.ts'
 import { Arrival } from './arrival.ts'
 import {
   emitContent,
@@ -21,8 +29,7 @@ import {
   type Wanted,
 } from './grants.ts'
 import type { Move } from './move.ts'
-import { isForOldIncarnation } from './orphans.ts'
-import { NackReason, NO_DATA, type Packet } from './packets.ts'
+import { ignore, NackReason, NO_DATA, type Packet } from './packets.ts'
 import { Timeout } from './timeout.ts'
 import { Train } from './train.ts'
 import { transmit } from './transmit.ts'
@@ -81,8 +88,7 @@ function begin(
     openRecord,
     number: ++process.moves,
     exchange,
-    sequence: pending.sequence,
-    other: pending.from,
+    request: pending,
     memory,
     here,
     there: wanted.start,
@@ -176,15 +182,18 @@ function copied(moving: Moving, sender: Process): void {
 // Remote moves ------------------------------------------------------------------------------------
 function sendTrain(moving: Moving): void {
   const { kernel, process, move: transfer } = moving
+  const { request } = transfer
   transfer.train = new Train({
     kernel,
     exchange: transfer.exchange,
     entity: transfer.entity,
     move: transfer.number,
-    sequence: transfer.sequence,
+    isFetch: false,
+    sequence: request.sequence,
+    hops: request.hops,
     from: process.pid,
-    to: transfer.other,
-    boundTo: 0,
+    to: request.from,
+    boundTo: request.boot,
     total: transfer.count,
     address: transfer.there,
     bytes: (offset, count) => transfer.memory.view(transfer.here + offset, count) as Uint8Array,
@@ -197,10 +206,11 @@ function sendTrain(moving: Moving): void {
 
 /** Sends MOVE_FROM, to start the transfer or to request the missing packets. */
 export function requestData(kernel: Kernel, process: Process, transfer: Move): void {
+  const { request } = transfer
   const first = !transfer.arrival
   transfer.arrival ??= new Arrival(
-    transfer.other,
-    0,
+    request.from,
+    request.boot,
     transfer.number,
     transfer.count,
     kernel.options.onError,
@@ -208,12 +218,15 @@ export function requestData(kernel: Kernel, process: Process, transfer: Move): v
   const { arrival } = transfer
   transmit(kernel, {
     type: 'MOVE_FROM',
-    sequence: transfer.sequence,
+    sequence: request.sequence,
+    hops: request.hops,
     from: process.pid,
-    to: transfer.other,
+    to: request.from,
+    boundTo: request.boot,
     message: null,
     carried: {
       move: transfer.number,
+      isFetch: true,
       offset: arrival.next,
       total: transfer.count,
       address: transfer.there,
@@ -239,7 +252,7 @@ function onTimeout({ kernel, process, move: transfer }: Moving): void {
   if (transfer.over) return
   if (transfer.retries >= kernel.options.retriesMax) return finishMove(kernel, process, 'noAnswer')
   transfer.retries++
-  dropStaleHint(kernel, transfer.other, transfer.retries)
+  dropStaleHint(kernel, transfer.request.from, transfer.retries)
   requestData(kernel, process, transfer)
 }
 
@@ -271,28 +284,16 @@ function stopMove(transfer: Move): void {
   transfer.train?.stop()
 }
 
-/** A NACK that arrives before the move has sent anything belongs to an earlier move. */
-function hasStarted({ train, arrival }: Move): boolean {
-  return train !== null || arrival !== null
-}
-
-/** Fails the move that a NACK refers to. Returns false if there is no such move. */
-export function moveRefused(kernel: Kernel, packet: Packet): boolean {
-  const process = kernel.process(packet.to)
+/** Fails the move that a NACK names by its number. */
+export function onMoveRefused(kernel: Kernel, packet: Packet, frame: Frame): void {
+  const { to, from, sequence, argument: reason } = packet
+  const process = kernel.process(to)
   const transfer = process?.move
-  if (
-    !process ||
-    !transfer ||
-    transfer.over ||
-    !hasStarted(transfer) ||
-    isForOldIncarnation(kernel, packet) ||
-    transfer.other !== packet.from ||
-    transfer.sequence !== packet.sequence
-  )
-    return false
-  const waits = packet.argument === NackReason.notWaiting
-  finishMove(kernel, process, waits ? 'notBlocked' : 'noSuchProcess')
-  return true
+  const isOpen = transfer?.number === sequence && transfer.request.from === from && !transfer.over
+  // The kernel that serves a MoveFrom need not stop: its transfer ends with its retries or with the Send.
+  if (!process || !isOpen || reason === NackReason.moveOver)
+    return ignore(kernel, frame, IgnoreReason.nobodyWaits)
+  finishMove(kernel, process, reason === NackReason.notWaiting ? 'notBlocked' : 'noSuchProcess')
 }
 
 /** Closes the span of the process's open move, if any. */
@@ -301,6 +302,9 @@ export function endMove(kernel: Kernel, process: Process, result: MoveResultName
   if (!transfer) return
   process.move = null
   stopMove(transfer)
+  // A move extends the sender's timer, so its silence meanwhile does not mean that it has stopped waiting.
+  const alien = alienOf(kernel, transfer.request)
+  if (alien) alien.heardNs = kernel.sim.now
   const moved = result === 'done' ? transfer.count : 0
   kernel.sim.emit(
     Kind.moveClose,

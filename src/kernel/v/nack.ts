@@ -3,10 +3,17 @@ import type { Kernel } from '../kernel.ts'
 import type { Packet } from './packets.ts'
 import { transmit } from './transmit.ts'
 
-export function nack(kernel: Kernel, packet: Packet, reason: number): void {
+/** `sequence` is the number by which the packet's sender knows what is refused. */
+export function nack(
+  kernel: Kernel,
+  packet: Packet,
+  reason: number,
+  sequence = packet.sequence,
+): void {
   transmit(kernel, {
     type: 'NACK',
-    sequence: packet.sequence,
+    sequence,
+    hops: packet.hops,
     from: packet.to,
     to: packet.from,
     argument: reason,

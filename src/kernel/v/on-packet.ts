@@ -8,36 +8,41 @@ import {
 } from '../../trace/kinds.ts'
 import { onGroupHere, onGroupQuery } from '../groups/membership.ts'
 import type { Kernel } from '../kernel.ts'
+import { onWhere } from '../migration/emigrants.ts'
 import { noteResumedElsewhere } from '../migration/environments.ts'
 import { onHere } from '../migration/rebinding.ts'
 import { onControl } from '../process/control-remote.ts'
-import { onDestroy, onDestroyed } from '../process/destroy-remote.ts'
+import { onDestroy, onDestroyed, refuseDestroy } from '../process/destroy-remote.ts'
 import { isGroup, logicalHostOf } from '../process/pid.ts'
-import { onData, onMoveAck, onMoveFrom, onMovePending } from './data-in.ts'
+import { onData, onMoveAck, onMoveFrom, onMovePending, refuseData, refuseMove } from './data-in.ts'
 import { onDatagram } from './datagrams.ts'
 import { onForward } from './forward.ts'
+import { nack } from './nack.ts'
 import { answerGetPid, gotPid } from './naming.ts'
 import { noteIncarnation } from './orphans.ts'
-import { ignore, type Packet, packetOf } from './packets.ts'
-import { onEnquire, onNack, onReply, onReplyPending, onSend } from './send.ts'
+import { ignore, NackReason, type Packet, packetOf } from './packets.ts'
+import { onEnquire, onNack, onReply, onReplyPending, onSend, refuseEnquiry } from './send.ts'
 
 export function onPacket(kernel: Kernel, frame: Frame): void {
   const packet = packetOf(frame)
   learn(kernel, frame, packet)
-  if (
-    packet.type !== 'GETPID' &&
-    packet.type !== 'HERE' &&
-    !isGroup(packet.to) &&
-    !kernel.isLocal(packet.to)
-  )
-    return ignore(kernel, frame, IgnoreReason.notMine)
-  on[packet.type]?.(kernel, packet, frame)
+  const { to, type } = packet
+  if (isGroup(to) || kernel.isLocal(to) || TO_ALL.includes(type)) dispatch(kernel, packet, frame)
+  else ignore(kernel, frame, IgnoreReason.notMine)
 }
+
+const TO_ALL: readonly PacketTypeName[] = ['GETPID', 'HERE', 'WHERE']
 
 /** Handles a packet between two local processes, which reveals nothing about addresses. */
 export function loopedBack(kernel: Kernel, frame: Frame): void {
-  const packet = packetOf(frame)
-  on[packet.type]?.(kernel, packet, frame)
+  dispatch(kernel, packetOf(frame), frame)
+}
+
+/** A process has the same identifier after a reboot, so no handler in `on` may see a packet for an earlier boot. */
+function dispatch(kernel: Kernel, packet: Packet, frame: Frame): void {
+  const { type, to, boundTo } = packet
+  if (boundTo === 0 || boundTo === kernel.bootOf(to)) on[type]?.(kernel, packet, frame)
+  else (refuse[type] ?? ignoreStale)(kernel, packet, frame)
 }
 
 /** Every packet reveals its sender's address and incarnation. An existing binding is left unchanged. */
@@ -77,4 +82,21 @@ const on: Readonly<Partial<Record<PacketTypeName, Handler>>> = {
   RESUME: onControl,
   QUERY: onControl,
   HERE: onHere,
+  WHERE: onWhere,
+}
+
+const ignoreStale: Handler = (kernel, _, frame) =>
+  ignore(kernel, frame, IgnoreReason.staleIncarnation)
+const refuseRequest: Handler = (kernel, packet) => nack(kernel, packet, NackReason.staleBinding)
+
+/** The packets for an earlier boot whose senders wait for an answer. All others are ignored. */
+const refuse: Readonly<Partial<Record<PacketTypeName, Handler>>> = {
+  SEND: refuseRequest,
+  ENQUIRE: refuseEnquiry,
+  SUSPEND: refuseRequest,
+  RESUME: refuseRequest,
+  QUERY: refuseRequest,
+  DESTROY: refuseDestroy,
+  DATA: refuseData,
+  MOVE_FROM: refuseMove,
 }

@@ -7,17 +7,11 @@ import type { Kernel } from '../kernel.ts'
 import { logicalHostOf } from '../process/pid.ts'
 import type { Pending, Process } from '../process/process.ts'
 import { wake } from '../process/run-process.ts'
-import type { Alien } from './aliens.ts'
-import type { Packet } from './packets.ts'
+import { type Alien, alienOf } from './aliens.ts'
 
 /** Whether the boot number belongs to an earlier incarnation of the host. */
 export function isFromOldIncarnation(kernel: Kernel, logicalHost: number, boot: number): boolean {
   return boot < (kernel.incarnations.get(logicalHost) ?? 0)
-}
-
-/** Whether the packet is addressed to an earlier incarnation of this host. */
-export function isForOldIncarnation(kernel: Kernel, { boundTo, to }: Packet): boolean {
-  return boundTo !== 0 && boundTo !== kernel.bootOf(to)
 }
 
 /** Notes a host's boot number. A higher one than before may expose orphans. */
@@ -27,7 +21,7 @@ export function noteIncarnation(kernel: Kernel, logicalHost: number, boot: numbe
   kernel.incarnations.set(logicalHost, boot)
   if (known === 0 || kernel.options.orphans === 'left') return
   for (const alien of kernel.aliens.aliens) {
-    const stands = alien.state !== 'free' && logicalHostOf(alien.sender) === logicalHost
+    const stands = alien.state !== 'free' && logicalHostOf(alien.from) === logicalHost
     if (stands && alien.boot < boot) exterminate(kernel, alien)
   }
 }
@@ -44,18 +38,19 @@ function exterminate(kernel: Kernel, alien: Alien): void {
 
 /** Takes the request away from the process, whether it is queued, being copied or being served. */
 function drop(kernel: Kernel, process: Process, alien: Alien): boolean {
-  const at = process.queue.findIndex((pending) => pending.alien === alien)
+  const isOrphan = (pending: Pending): boolean => alienOf(kernel, pending) === alien
+  const at = process.queue.findIndex(isOrphan)
   if (at >= 0) {
     process.queue.splice(at, 1)
     process.queueChanged(process.queue.length + 1)
     return true
   }
-  if (process.inHand?.alien === alien) {
+  if (process.inHand && isOrphan(process.inHand)) {
     process.inHand.abandoned = true
     return true
   }
   for (const pending of process.received.values()) {
-    if (pending.alien !== alien) continue
+    if (!isOrphan(pending)) continue
     abortWork(kernel, process, pending)
     return true
   }

@@ -23,9 +23,11 @@ export interface Packet {
   /** The boot number that the sender expects the receiver to have, or 0 for any. */
   readonly boundTo: number
   readonly sequence: number
+  /** How many times the request had been forwarded. It tells a former receiver's packets from the present one's. */
+  readonly hops: number
   readonly from: Pid
   readonly to: Pid
-  /** Depends on the type: the logical id in GETPID, the reason in NACK, the forwarding count in SEND. */
+  /** Depends on the type: the logical id in GETPID, the reason in NACK, the new receiver in FORWARD. */
   readonly argument: number
   readonly message: Message | null
   readonly carried: Carried | null
@@ -52,12 +54,18 @@ export const NackReason = {
   serverLost: 4,
   /** The process exists, but is not blocked in a Send that allows this move. */
   notWaiting: 10,
+  /** The process whose segment a move names does not exist. */
+  senderGone: 11,
+  /** The data belongs to a MoveFrom that has ended. */
+  moveOver: 12,
 } as const
 
 /** Bulk data in a packet: a segment piggybacked on a Send or Reply, or part of a move. */
 export interface Carried {
   /** The caller's number for the move, or 0 for a piggybacked segment. */
   readonly move: number
+  /** Whether the move is a MoveFrom. The number alone does not say which end has made the call. */
+  readonly isFetch: boolean
   /** In DATA, the byte offset within the move. In MOVE_ACK and MOVE_FROM, the index of the first missing packet. */
   readonly offset: number
   /** The size of the whole move in bytes. */
@@ -76,6 +84,7 @@ export interface Carried {
 export function segmentCarried(entity: EntityId, address: number, data: Uint8Array): Carried {
   return {
     move: 0,
+    isFetch: false,
     offset: 0,
     total: data.length,
     address,
@@ -108,6 +117,7 @@ export function encodeFrame(
   putAddress(bytes, preamble + preset.addressBytes, from, preset.addressBytes)
   view.setUint16(preamble + 2 * preset.addressBytes, 0x805c)
   view.setUint8(head, PacketType[packet.type])
+  view.setUint8(head + 1, flagsOf(packet))
   view.setUint16(head + 2, packet.boot)
   view.setUint32(head + 4, packet.sequence)
   view.setUint32(head + 8, packet.from)
@@ -119,6 +129,11 @@ export function encodeFrame(
   if (packet.part) encodePart(packet.part, packet.argument, view, head + HEADER_BYTES)
   putCheck(bytes, preamble, head + padded, preset.checkBytes)
   return bytes
+}
+
+/** The upper six bits count the Forwards. */
+function flagsOf({ carried, hops }: Packet): number {
+  return (carried?.wantsAck ? 1 : 0) + (carried?.isFetch ? 2 : 0) + Math.min(hops, 63) * 4
 }
 
 /** Only a datagram's first fragment has readable content. */
@@ -144,7 +159,6 @@ function encodeCarried(
   payloadBytes: number,
 ): void {
   const view = new DataView(bytes.buffer)
-  view.setUint8(head + 1, carried.wantsAck ? 1 : 0)
   view.setUint16(head + 22, carried.move)
   view.setUint32(head + 24, carried.offset)
   view.setUint32(head + 28, carried.total)

@@ -6,7 +6,7 @@ import type { Message } from '../message.ts'
 import type { Awaiting, Pending, Process } from '../process/process.ts'
 import { resume, switchTo } from '../process/run-process.ts'
 import type { Received, ReceivedWithSegment } from '../process/system-calls.ts'
-import type { Alien } from './aliens.ts'
+import { type Alien, alienOf } from './aliens.ts'
 import { finishSend } from './awaiting.ts'
 import { emitContent, firstPart } from './grants.ts'
 import type { Packet } from './packets.ts'
@@ -50,11 +50,13 @@ export function deliverLocally(kernel: Kernel, process: Process, awaiting: Await
   const message = awaiting.message as Message
   const pending: Pending = {
     from: process.pid,
+    boot: kernel.bootOf(process.pid),
     message,
     exchange: awaiting.exchange,
     sequence: awaiting.sequence,
+    hops: awaiting.hops,
+    copy: 0,
     firstPart: firstPart(kernel, process, message.grant),
-    alien: null,
     sender: process,
     queuedRecord,
     taken: false,
@@ -70,23 +72,33 @@ export function deliverFromAlien(
   alien: Alien,
   packet: Packet,
 ): void {
-  const { from, boot, sequence, exchange } = packet
-  alien.take(from, boot, sequence, exchange)
-  alien.hops = packet.argument
-  alien.addressee = packet.to
-  const queuedRecord = kernel.sim.emit(Kind.queued, exchange.entity, server.entity)
-  deliver(kernel, server, {
+  alien.take(packet, packet.to)
+  deliver(kernel, server, queuedFor(kernel, server, alien, packet))
+}
+
+/** Records that a remote request is queued for a receiver, and returns it as that receiver holds it. */
+export function queuedFor(
+  kernel: Kernel,
+  receiver: Process,
+  alien: Alien,
+  packet: Packet,
+): Pending {
+  const { from, boot, sequence, hops, exchange } = packet
+  const queuedRecord = kernel.sim.emit(Kind.queued, exchange.entity, receiver.entity)
+  return {
     from,
+    boot,
     message: packet.message as Message,
     exchange,
     sequence,
+    hops,
+    copy: alien.copy,
     firstPart: packet.carried?.data ?? null,
-    alien,
     sender: null,
     queuedRecord,
     taken: false,
     abandoned: false,
-  })
+  }
 }
 
 function isReceiving({ state, takesDatagram, frozen }: Process): boolean {
@@ -107,9 +119,7 @@ function copyIn(kernel: Kernel, process: Process, pending: Pending): void {
   process.inHand = pending
   const { copyMessage } = kernel.costs
   const cost =
-    kernel.options.localTransfer === 'memory' || pending.alien || pending.responder
-      ? costOf(copyMessage)
-      : 0
+    kernel.options.localTransfer === 'memory' || !pending.sender ? costOf(copyMessage) : 0
   kernel.cpu.kernel(cost, copyMessage.name, copied, { kernel, process, pending })
 }
 
@@ -118,7 +128,7 @@ function copied({ kernel, process, pending }: Copy): void {
   const count = wantedOf(process, pending)
   if (count > 0) {
     const { segment, copyBytes } = kernel.costs
-    const copy = pending.alien || pending.responder ? 0 : costOf(copyBytes, count)
+    const copy = pending.sender ? costOf(copyBytes, count) : 0
     kernel.cpu.kernel(costOf(segment) + copy, segment.name, () => {}, undefined)
   }
   switchTo(kernel, process, () => {
@@ -138,10 +148,12 @@ function received(kernel: Kernel, process: Process, pending: Pending): void {
   process.inHand = null
   pending.taken = true
   const before = process.received.get(pending.from)
-  // The sender has given up on its previous request. Free that alien, unless the new request reuses it.
-  if (before?.alien && before.alien !== pending.alien) kernel.aliens.free(before.alien)
+  const alien = alienOf(kernel, pending)
+  // The process can no longer answer the sender's previous request, so that needs no alien.
+  const replaced = before && alienOf(kernel, before)
+  if (replaced && replaced !== alien) kernel.aliens.free(replaced)
   process.received.set(pending.from, pending)
-  pending.alien?.become('received')
+  alien?.become('received')
   if (pending.exchange.open) pending.exchange.see('reply-blocked')
   process.serves(pending.exchange.entity)
   const { from, message } = pending

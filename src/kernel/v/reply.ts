@@ -6,7 +6,7 @@ import type { Kernel } from '../kernel.ts'
 import type { Pending, Process } from '../process/process.ts'
 import { blockOn, resume } from '../process/run-process.ts'
 import type { ReplyCall, ReplyWithSegmentCall } from '../process/system-calls.ts'
-import type { Alien, SavedReply } from './aliens.ts'
+import { type Alien, alienOf, type SavedReply } from './aliens.ts'
 import { finishSend, keepAnswer } from './awaiting.ts'
 import { emitContent, emitRange, placeSegment, refusalOf, refuse } from './grants.ts'
 import { type Carried, segmentCarried } from './packets.ts'
@@ -26,7 +26,7 @@ export function reply(
   if (kernel.options.grantCheck === 'off') process.answered.set(call.to, pending)
   process.inHand = pending
   const data = dataOf(process, call)
-  const isLocal = data && !pending.alien && !pending.responder
+  const isLocal = data && pending.sender
   const copy = isLocal ? costOf(costs.segment) + costOf(costs.copyBytes, data.length) : 0
   if (copy > 0) cpu.kernel(copy, costs.segment.name, () => {}, undefined)
   const done = { kernel, process, pending, call, data }
@@ -83,15 +83,15 @@ function trapped({ kernel, process, pending, call, data }: Replying): void {
       process,
     )
     if (outcome === 'blocked') return blockOn(kernel, process, 'the acknowledgement of its reply')
-  } else if (pending.alien) {
+  } else if (!pending.sender) {
     const bytes = Math.max(segment?.data.length ?? 0, pending.firstPart?.length ?? 0)
     answerAlien(kernel, process, pending, { call, segment, bytes })
-  } else if (pending.sender && pending.group !== undefined) {
+  } else if (pending.group !== undefined) {
     const answer = { from: process.pid, message: call.message }
-    groupReply(kernel, pending.sender, answer, pending.sequence, exchange.entity)
-  } else if (pending.sender?.frozen && pending.sender.awaiting?.exchange === exchange) {
+    groupReply(kernel, pending.sender, answer, pending.sequence, exchange.entity, segment)
+  } else if (pending.sender.frozen && pending.sender.awaiting?.exchange === exchange) {
     keepAnswer(pending.sender, { message: call.message, from: process.pid, segment })
-  } else if (pending.sender && pending.sender.awaiting?.exchange === exchange) {
+  } else if (pending.sender.awaiting?.exchange === exchange) {
     if (segment) placeSegment(kernel, pending.sender, exchange.entity, segment)
     finishSend(kernel, pending.sender, 'replied', call.message, process.pid)
   }
@@ -112,14 +112,17 @@ function answerAlien(
   { call, segment, bytes }: Answering,
 ): void {
   const { aliens, costs, options } = kernel
-  const alien = pending.alien as Alien
-  // The client has moved on to its next Send, so this reply is stale.
-  if (alien.sequence !== pending.sequence && options.lateReplies === 'discarded') return
+  // In the faulty variant, a late reply passes for the answer to the client's next Send.
+  const acceptsLate = options.lateReplies === 'accepted'
+  const alien =
+    alienOf(kernel, pending) ?? (acceptsLate ? aliens.ofSender(pending.from, pending.boot) : null)
+  // The client has stopped waiting for this request.
+  if (!alien) return
   const saved = { message: call.message, from: process.pid, segment }
   const afterData = { stage: costs.afterSegmentReply, bytes }
   const after = { after: costs.afterReply, ...(bytes > 0 ? { afterData } : {}) }
-  const { sender, sequence, boot } = alien
-  const to = { sender, sequence, boot, exchange: pending.exchange }
+  const { from, sequence, boot } = alien
+  const to = { from, sequence, boot, exchange: pending.exchange }
   const jitter = pending.group === undefined ? 0 : options.replyJitterNs
   if (jitter === 0) sendReply(kernel, to, saved, after)
   else {
@@ -138,7 +141,7 @@ function answerAlien(
 }
 
 /** The destination of a REPLY: an alien, or a snapshot of one. */
-type Addressee = Pick<Alien, 'sender' | 'sequence' | 'boot' | 'exchange'>
+type Addressee = Pick<Alien, 'from' | 'sequence' | 'boot' | 'exchange'>
 type After = Pick<Outgoing, 'after' | 'afterData'>
 
 function replyAfterJitter({
@@ -170,7 +173,7 @@ export function sendReply(
     type: 'REPLY',
     sequence: alien.sequence,
     from,
-    to: alien.sender,
+    to: alien.from,
     boundTo: alien.boot,
     message,
     exchange,

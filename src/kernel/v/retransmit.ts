@@ -9,10 +9,11 @@ import { frozenMembers, groupAddress, membersOf } from '../groups/groups.ts'
 import { isWorkingOn } from '../groups/slow-members.ts'
 import type { Kernel } from '../kernel.ts'
 import { dropStaleHint } from '../migration/rebinding.ts'
-import { isGroup, logicalHostOf } from '../process/pid.ts'
+import { isGroup, logicalHostOf, NO_PROCESS } from '../process/pid.ts'
 import type { Awaiting, Process } from '../process/process.ts'
 import { firstPart } from './grants.ts'
 import { segmentCarried } from './packets.ts'
+import type { RequestId } from './request-id.ts'
 import { Timeout } from './timeout.ts'
 import { type Outgoing, transmit } from './transmit.ts'
 
@@ -38,20 +39,31 @@ export function extendTimeout(kernel: Kernel, awaiting: Awaiting): void {
   if (awaiting.timeout?.isSet) awaiting.timeout.start(timeoutNs(kernel, awaiting))
 }
 
+/**
+ * After a migration that failed, a sender can be on the host of its own alien without a timer. It would then never
+ * learn that the receiver has died, so its kernel asks at once.
+ */
+export function promptLocalSender(kernel: Kernel, { from, boot, sequence }: RequestId): void {
+  const sender = kernel.isLocal(from) ? kernel.process(from) : undefined
+  const awaiting = sender?.awaiting
+  if (!sender || awaiting?.kind !== 'send' || awaiting.timeout?.isSet || sender.kept) return
+  if (awaiting.sequence === sequence && kernel.bootOf(from) === boot)
+    transmitRequest(kernel, sender, awaiting)
+}
+
 // Packets -----------------------------------------------------------------------------------------
 
 /** Transmits a request, for the first time or again. */
 export function transmitRequest(kernel: Kernel, process: Process, awaiting: Awaiting): void {
-  const query = awaiting.kind !== 'send'
   const bound =
-    kernel.options.binding === 'checked' && !isGroup(awaiting.to)
+    kernel.options.binding === 'checked' && awaiting.to !== NO_PROCESS && !isGroup(awaiting.to)
       ? (kernel.bindings.get(logicalHostOf(awaiting.to)) ?? 0)
       : 0
   const first = awaiting.transmissions === 0
   transmitAndTime(kernel, process, awaiting, {
     type: awaiting.control ? CONTROLS[awaiting.control.op] : REQUESTS[awaiting.kind],
     argument: awaiting.argument,
-    boundTo: query ? 0 : bound,
+    boundTo: bound,
     message: awaiting.message,
     ...addressFor(kernel, awaiting),
     ...(first ? { after: kernel.costs.afterSend } : {}),
@@ -75,14 +87,17 @@ function transmitAndTime(
   awaiting: Awaiting,
   what: Pick<Outgoing, 'type' | 'message'> & Partial<Outgoing>,
 ): void {
+  const { sequence, hops } = awaiting
   awaiting.transmissions++
   transmit(kernel, {
-    sequence: awaiting.sequence,
+    sequence,
+    hops,
     from: process.pid,
     to: awaiting.to,
     exchange: awaiting.exchange,
     handedOver: () => {
-      if (process.awaiting !== awaiting) return
+      // A Forward may have brought the request to this host meanwhile, where it needs no timer.
+      if (process.awaiting !== awaiting || awaiting.hops !== hops) return
       if (awaiting.transmissions === 1) awaiting.heardNs = kernel.sim.now
       startTimer(kernel, process, awaiting)
     },
@@ -177,10 +192,8 @@ function isPendingLocally(
 ): boolean {
   if (kernel.options.liveness === 'bare-timeout' || !isGroup(to)) return false
   if (frozenMembers(kernel, to).length > 0) return true
-  return (
-    kind === 'send' &&
-    membersOf(kernel, to).some((member) => isWorkingOn(member, sender.pid, sequence))
-  )
+  const request = { from: sender.pid, boot: kernel.bootOf(sender.pid), sequence }
+  return kind === 'send' && membersOf(kernel, to).some((member) => isWorkingOn(member, request))
 }
 
 /** Delivers to the local members that lack the request. Returns true if that completes it. */

@@ -36,11 +36,12 @@ import {
   traceSendBlocked,
 } from './awaiting.ts'
 import { sendForward } from './forward.ts'
-import { moveRefused } from './moves.ts'
+import { onMoveRefused } from './moves.ts'
 import { nack } from './nack.ts'
-import { isForOldIncarnation, isFromOldIncarnation } from './orphans.ts'
+import { isFromOldIncarnation } from './orphans.ts'
 import { ignore, NackReason, type Packet } from './packets.ts'
 import { deliverFromAlien, deliverLocally } from './receive.ts'
+import { allocateAlien } from './reclaim.ts'
 import { sendReply } from './reply.ts'
 import { keepWaiting, transmitRequest } from './retransmit.ts'
 
@@ -82,17 +83,18 @@ export function onReplyPending(kernel: Kernel, packet: Packet, frame: Frame): vo
   // A Destroy of a frozen process is deferred with the same packet.
   if (client?.awaiting?.kind === 'destroy' && client.awaiting.sequence === packet.sequence)
     keepWaiting(kernel, client, client.awaiting)
-  else if (isAwaited(kernel, client, packet, frame)) keepWaiting(kernel, client, client.awaiting)
+  else if (isFromReceiver(kernel, client, packet, frame))
+    keepWaiting(kernel, client, client.awaiting)
 }
 
 export function onNack(kernel: Kernel, packet: Packet, frame: Frame): void {
   const reason = packet.argument
-  // Destroy, MoveTo and MoveFrom use NACK too.
+  // Destroy, MoveTo and MoveFrom use NACK too, with reasons and sequence numbers of their own.
   if (reason === NackReason.nothingToDestroy) return onDestroyed(kernel, packet, frame)
-  if (moveRefused(kernel, packet)) return
+  if (reason >= NackReason.notWaiting) return onMoveRefused(kernel, packet, frame)
 
   const client = kernel.process(packet.to)
-  if (!isAwaited(kernel, client, packet, frame)) return
+  if (!isFromReceiver(kernel, client, packet, frame)) return
   if (reason === NackReason.requestUnknown) return transmitRequest(kernel, client, client.awaiting)
   if (reason === NackReason.staleBinding) {
     kernel.bindings.delete(logicalHostOf(packet.from))
@@ -105,7 +107,6 @@ export function onNack(kernel: Kernel, packet: Packet, frame: Frame): void {
 // The server's kernel --------------------------------------------------------------------------------
 
 export function onSend(kernel: Kernel, packet: Packet, frame: Frame): void {
-  if (isForOldIncarnation(kernel, packet)) return nack(kernel, packet, NackReason.staleBinding)
   if (isFromOldIncarnation(kernel, logicalHostOf(packet.from), packet.boot))
     return ignore(kernel, frame, IgnoreReason.staleIncarnation)
   if (isGroup(packet.to)) return onGroupSend(kernel, packet, frame)
@@ -113,14 +114,14 @@ export function onSend(kernel: Kernel, packet: Packet, frame: Frame): void {
   const known = findAlien(kernel, packet)
   if (known && packet.sequence < known.sequence)
     return ignore(kernel, frame, IgnoreReason.oldSequence)
-  if (known && isDuplicate(packet, known)) return onDuplicate(kernel, packet, frame, known)
+  if (known?.hasSeen(packet)) return onDuplicate(kernel, packet, frame, known)
 
   const server = kernel.process(packet.to)
   if (!server || server.dead) return nack(kernel, packet, NackReason.noSuchProcess)
   if (server.frozen) return deferRequest(kernel, packet, frame)
 
   // A higher sequence number shows that the client's previous Send is over, so its alien is reused.
-  const alien = known ?? kernel.aliens.allocate()
+  const alien = known ?? allocateAlien(kernel)
   if (alien) deliverFromAlien(kernel, server, alien, packet)
   else onPoolEmpty(kernel, packet, frame)
 }
@@ -138,18 +139,27 @@ function onPoolEmpty(kernel: Kernel, packet: Packet, frame: Frame): void {
 
 /** Answers Amoeba's liveness probe. If the request never arrived, the NACK makes the client retransmit it. */
 export function onEnquire(kernel: Kernel, packet: Packet): void {
-  const alien = kernel.aliens.of(packet.from, packet.boot)
-  if (alien?.sequence === packet.sequence) {
-    if (!repeatAnswer(kernel, packet, alien)) sendPending(kernel, packet, 'ALIVE')
-    return
-  }
-  if (isForOldIncarnation(kernel, packet)) return nack(kernel, packet, NackReason.staleBinding)
+  if (answersEnquiry(kernel, packet)) return
   const server = kernel.process(packet.to)
   const isGone = !server || server.dead
   nack(kernel, packet, isGone ? NackReason.noSuchProcess : NackReason.requestUnknown)
 }
 
+/** A filter that has survived the reboot still knows what became of the request. */
+export function refuseEnquiry(kernel: Kernel, packet: Packet): void {
+  if (!answersEnquiry(kernel, packet)) nack(kernel, packet, NackReason.staleBinding)
+}
+
+function answersEnquiry(kernel: Kernel, packet: Packet): boolean {
+  const alien = kernel.aliens.ofSender(packet.from, packet.boot)
+  if (!alien?.hasSeen(packet)) return false
+  if (!repeatAnswer(kernel, packet, alien)) sendPending(kernel, packet, 'ALIVE')
+  return true
+}
+
 // Helpers --------------------------------------------------------------------------------------------
+
+type Client = Process & { awaiting: Awaiting }
 
 /** Whether the client is blocked in the Send that the packet answers. If not, the packet is recorded as ignored. */
 function isAwaited(
@@ -157,12 +167,25 @@ function isAwaited(
   client: Process | undefined,
   packet: Packet,
   frame: Frame,
-): client is Process & { awaiting: Awaiting } {
+): client is Client {
   const awaiting = client?.awaiting
-  if (isForOldIncarnation(kernel, packet)) ignore(kernel, frame, IgnoreReason.staleIncarnation)
-  else if (awaiting?.kind !== 'send') ignore(kernel, frame, IgnoreReason.nobodyWaits)
+  if (awaiting?.kind !== 'send') ignore(kernel, frame, IgnoreReason.nobodyWaits)
   else if (awaiting.sequence !== packet.sequence) ignore(kernel, frame, IgnoreReason.oldSequence)
   else return true
+  return false
+}
+
+/** Like `isAwaited`, but after a Forward only the new receiver's kernel can say how the request stands. */
+function isFromReceiver(
+  kernel: Kernel,
+  client: Process | undefined,
+  packet: Packet,
+  frame: Frame,
+): client is Client {
+  if (!isAwaited(kernel, client, packet, frame)) return false
+  const { hops, transmissions } = client.awaiting
+  if (packet.hops === hops && transmissions > 0) return true
+  ignore(kernel, frame, IgnoreReason.oldSequence)
   return false
 }
 
@@ -178,16 +201,12 @@ function provesNotExecuted({ options, sim }: Kernel, awaiting: Awaiting, packet:
   return remembers && (packet.boot === 1 || packet.boot === awaiting.serverBoot)
 }
 
-/** A request that a Forward brings back to this host keeps its sequence number, but has a higher forwarding count. */
-function isDuplicate(packet: Packet, alien: Alien): boolean {
-  return packet.sequence === alien.sequence && packet.argument <= alien.hops
-}
-
 /** Sends the request's outcome again. Returns false if there is none yet. */
 function repeatAnswer(kernel: Kernel, packet: Packet, alien: Alien): boolean {
   const [reply] = alien.replies
+  alien.heardNs = kernel.sim.now
   if (reply) sendReply(kernel, alien, reply)
-  else if (alien.forwarded) sendForward(kernel, alien)
+  else if (alien.state === 'forwarded') sendForward(kernel, alien)
   else if (alien.orphaned) nack(kernel, packet, NackReason.serverLost)
   else return false
   return true

@@ -21,11 +21,13 @@ export interface Load {
   /** The move's entity, and the caller's number for it. */
   readonly entity: EntityId
   readonly move: number
-  /** The sequence number of the Send that granted the segment. */
+  readonly isFetch: boolean
+  /** The sequence number of the Send that granted the segment, and its Forwards up to the move's caller. */
   readonly sequence: number
+  readonly hops: number
   readonly from: Pid
   readonly to: Pid
-  /** For a MoveFrom, the boot number of the caller's host; otherwise 0. */
+  /** The boot number of `to`. */
   readonly boundTo: number
   readonly total: number
   /** The start address in the granted segment. */
@@ -151,12 +153,14 @@ export class Train {
     transmit(kernel, {
       type: 'DATA',
       sequence: load.sequence,
+      hops: load.hops,
       from: load.from,
       to: load.to,
       boundTo: load.boundTo,
       message: null,
       carried: {
         move: load.move,
+        isFetch: load.isFetch,
         offset,
         total: load.total,
         address: load.address,

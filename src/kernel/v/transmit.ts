@@ -22,6 +22,7 @@ import {
 export interface Outgoing {
   readonly type: PacketTypeName
   readonly sequence: number
+  readonly hops?: number
   readonly from: Pid
   readonly to: Pid
   readonly argument?: number
@@ -76,6 +77,7 @@ function handOver({ kernel, out, bytes }: { kernel: Kernel; out: Outgoing; bytes
     boot: kernel.bootOf(out.from),
     boundTo: out.boundTo ?? 0,
     sequence: out.sequence,
+    hops: out.hops ?? 0,
     from: out.from,
     to: out.to,
     argument: out.argument ?? 0,

@@ -1,0 +1,51 @@
+/**
+ * A request that is never answered would keep its alien for ever: a group's member declines it, or a server holds it
+ * for a client that has since crashed. When the pool runs out, the kernel takes such an alien back.
+ */
+import type { Kernel } from '../kernel.ts'
+import { isGroup } from '../process/pid.ts'
+import type { Process } from '../process/process.ts'
+import type { Alien } from './aliens.ts'
+import { isSameRequest, type RequestId } from './request-id.ts'
+
+export function allocateAlien(kernel: Kernel): Alien | null {
+  return makeRoom(kernel, 1) ? kernel.aliens.allocate() : null
+}
+
+/** Returns whether so many aliens are free, after reclaiming as many as that needs. */
+export function makeRoom(kernel: Kernel, wanted: number): boolean {
+  const { aliens } = kernel
+  for (const alien of aliens.aliens) {
+    if (aliens.unused >= wanted) break
+    if (isReclaimable(kernel, alien)) aliens.free(alien)
+  }
+  return aliens.unused >= wanted
+}
+
+function isReclaimable(kernel: Kernel, alien: Alien): boolean {
+  if (alien.state === 'free' || alien.expires) return false
+  if (kernel.sim.now - alien.heardNs < silenceNs(kernel, alien)) return false
+  for (const process of kernel.processes.values()) if (attendsTo(process, alien)) return false
+  return true
+}
+
+/**
+ * A sender that still waits retransmits or probes within this time. With the default timers it gives up after 600 ms,
+ * so the retention time of 1 s applies.
+ */
+function silenceNs({ options }: Kernel, { addressee }: Alien): number {
+  const probes = options.liveness === 'probe' && !isGroup(addressee)
+  const givesUpNs = probes ? options.silenceNs : (options.retriesMax + 1) * options.retransmitNs
+  return Math.max(options.alienRetentionNs, givesUpNs)
+}
+
+/** Whether the process has yet to receive the request, or is at work on it. */
+function attendsTo(process: Process, request: RequestId): boolean {
+  const { queue, inHand, move, received } = process
+  const matches = (held: RequestId | null | undefined): boolean =>
+    !!held && isSameRequest(held, request)
+  if (matches(inHand) || matches(move?.request) || queue.some(matches)) return true
+  const held = received.get(request.from)
+  if (!held || !matches(held)) return false
+  return process.state !== 'receiving' && process.isServing(held.exchange.entity)
+}
