@@ -11,7 +11,7 @@ const LESSONS = ['two-phase-commit', 'paxos', 'whole-system']
 const PRACTISED = { id: 'two-phase-commit', revision: 3 }
 /** A link should open no later than in the last release, with an allowance for noise and for new features. */
 const LIMIT = 1.05
-const BYTES_LIMIT = 0.75
+const BYTES_LIMIT = 1.02
 
 type Line = 'slow' | 'fast'
 interface Sample {

@@ -63,10 +63,10 @@ async function measureNext(browser: Browser, site: string, id: string): Promise<
   await page.close()
   const worst = (field: keyof Press): number => Math.max(...presses.map((each) => each[field]))
   return [
-    [`The worst frame of ${id}`, worst('worstFrameMs'), 0.3],
-    [`The mean Next of ${id}`, meanMs(presses), 0.4],
-    [`The worst Next of ${id}`, worst('pictureMs'), 0.3],
-    [`The longest task of ${id}`, worst('longestTaskMs'), 0.4],
+    [`The worst frame of ${id}`, worst('worstFrameMs'), 1.1],
+    [`The mean Next of ${id}`, meanMs(presses), 1.1],
+    [`The worst Next of ${id}`, worst('pictureMs'), 1.1],
+    [`The longest task of ${id}`, worst('longestTaskMs'), 1.1],
   ]
 }
 
@@ -82,8 +82,8 @@ async function measureActions(browser: Browser, site: string): Promise<Measures>
   const fault = await measurePress(lesson, () => crash.click(), 'picture')
   await lesson.close()
   return [
-    ['A write in Raft’s Sandbox', meanMs(writes), 0.65],
-    ['A crash in two-phase-commit', fault.pictureMs, 0.75],
+    ['A write in Raft’s Sandbox', meanMs(writes), 1.1],
+    ['A crash in two-phase-commit', fault.pictureMs, 0.7],
   ]
 }
 

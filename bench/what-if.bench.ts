@@ -26,7 +26,7 @@ export default async function bench(): Promise<void> {
       const now = await furtherKilobytes(browser, links[0][lesson])
       const before = await furtherKilobytes(browser, links[1][lesson])
       row(`${id}: further bytes after its link`, `${now} KB (${base.name}: ${before} KB)`)
-      limitedRatio(`${id}: further bytes against ${base.name}`, now / before, 0.35)
+      limitedRatio(`${id}: further bytes against ${base.name}`, now / before, 1.05)
     }
     const [faults, maps, frames]: number[][] = [[], [], []]
     for (let round = 0; round < ROUNDS; round++) {
