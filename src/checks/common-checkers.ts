@@ -6,6 +6,7 @@ import { causeFirst } from './cause-first.ts'
 import { conservation } from './conservation.ts'
 import { deadIsSilent } from './dead-is-silent.ts'
 import { legalStates } from './legal-states.ts'
+import { ownPackets } from './own-packets.ts'
 import { quiesces } from './quiesces.ts'
 
 export const COMMON_CHECKERS: readonly Checker[] = [
@@ -16,4 +17,5 @@ export const COMMON_CHECKERS: readonly Checker[] = [
   deadIsSilent,
   barsSum,
   quiesces,
+  ownPackets,
 ]

@@ -1,6 +1,7 @@
 /** Builds the run of a scenario whose machines have kernels and processes. */
 
 import { assertionChecker } from '../checks/assertions.ts'
+import { ownPackets } from '../checks/own-packets.ts'
 import { scriptsRun } from '../checks/scripts-run.ts'
 import type { BoundScenario } from '../document/binding/bound.ts'
 import type { ScenarioDocument } from '../document/document.ts'
@@ -76,7 +77,10 @@ const hasScript = ({ processes }: BoundScenario): boolean =>
 
 function checkersOf({ checkers, common }: Registry, bound: BoundScenario): Checker[] {
   const { observed } = bound
-  const standard = hasScript(bound) ? [...common.checkers, scriptsRun] : common.checkers
+  // A kernel that is set to accept late replies confuses requests on purpose.
+  const confuses = bound.kernel.options.lateReplies === 'accepted'
+  const shared = common.checkers.filter((checker) => !(confuses && checker === ownPackets))
+  const standard = hasScript(bound) ? [...shared, scriptsRun] : shared
   const own = observed?.assertions.map((each) => assertionChecker(each, observed.names)) ?? []
   const clash = own.find(({ id }) => standard.some((each) => each.id === id))
   if (clash) throw new BadInput(`“${clash.id}” is the id of a standard check.`, 'assertions')

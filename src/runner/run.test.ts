@@ -228,6 +228,7 @@ describe('the instant of a fault', () => {
       'busy-within-elapsed',
       'dead-is-silent',
       'quiesces',
+      'own-packets',
     ]
     for (let time = 10_000; time < 3_000_000; time += 173_000) {
       for (const [action, target] of [
