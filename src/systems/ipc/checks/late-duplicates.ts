@@ -1,4 +1,5 @@
 import type { EntityId, FoldContext } from '../../../checks/api.ts'
+import { type FilterEntries, watchFilterEntries } from './filter-entries.ts'
 
 /** When each client's filter entry last expired. An entry erased by a crash, or freed on Reply, has not expired. */
 function watchExpiry(context: FoldContext): ReadonlyMap<EntityId, number> {
@@ -14,7 +15,10 @@ function watchExpiry(context: FoldContext): ReadonlyMap<EntityId, number> {
 }
 
 /** Exchanges with a copy that a timing fault held up, in transit or at its sender, until the entry had expired. */
-export function watchLateDuplicates(context: FoldContext): ReadonlySet<EntityId> {
+export function watchLateDuplicates(
+  context: FoldContext,
+  { dropped }: FilterEntries = watchFilterEntries(context),
+): ReadonlySet<EntityId> {
   const expiredAt = watchExpiry(context)
   const late = new Set<EntityId>()
   const sentAt = new Map<EntityId, number>()
@@ -35,7 +39,7 @@ export function watchLateDuplicates(context: FoldContext): ReadonlySet<EntityId>
     const exchange = context.parentOf(entity)
     const client = context.parentOf(exchange)
     const [sent, expired] = [sentAt.get(entity), expiredAt.get(client)]
-    if (sent === undefined || expired === undefined) return
+    if (sent === undefined || expired === undefined || dropped.has(exchange)) return
     if (sent < expired || stalledHosts.has(context.parentOf(client))) late.add(exchange)
   })
   return late

@@ -98,15 +98,22 @@ test('received-once counts, unless something was lost or duplicated', () => {
     const server = run.id('B.server')
     return run.emit(Kind.received, SEND1, server).emit(Kind.received, SEND1, server)
   }
+  const duplicate = (run: FakeRun, frame: string) =>
+    run
+      .emit(Kind.intervention, 'A', Action.duplicate)
+      .emit(Kind.packetIn, frame, run.id('B'))
+      .emit(Kind.packetIn, frame, run.id('B'))
   const again = 'B.server received A.client/send1 2 times.'
   expect(twice(() => {}).told).toEqual([again])
   expect(twice((run) => run.emit(Kind.lost, 'A.client/send2/SEND.1')).told).toEqual([again])
   expect(twice((run) => run.emit(Kind.frameDone, `${SEND1}/SEND.1`, 0)).told).toEqual([again])
+  expect(twice((run) => duplicate(run, 'A.client/send2/SEND.1')).told).toEqual([again])
+  expect(twice((run) => run.emit(Kind.crash, 'B').at(1)).told).toEqual([again])
   for (const excuse of [
     (run: FakeRun) => run.emit(Kind.lost, `${SEND1}/REPLY.1`),
     (run: FakeRun) => run.emit(Kind.frameDone, `${SEND1}/SEND.1`, 1),
-    (run: FakeRun) => run.emit(Kind.crash, 'B'),
-    (run: FakeRun) => run.emit(Kind.intervention, 'A', Action.duplicate),
+    (run: FakeRun) => run.emit(Kind.queued, SEND1, run.id('B.server')).emit(Kind.crash, 'B'),
+    (run: FakeRun) => duplicate(run, `${SEND1}/SEND.1`),
   ]) {
     expect(twice(excuse)).toMatchObject({ told: [], limits: [{ limit: 'duplicate-not-filtered' }] })
   }
@@ -182,12 +189,27 @@ test('reply-to-blocked rejects a reply after Forward', () => {
 })
 
 test('received-once excuses a copy only once its answered request is forgotten', () => {
-  const again = (forgotten: boolean) => {
+  const again = ({
+    isAnswered = true,
+    isForgotten = true,
+    hasTimedOut = true,
+    hasLoss = false,
+  }) => {
     const run = new FakeRun().check(receivedOnce)
     const [server, send] = [run.id('B.server'), run.id(SEND1)]
     run.emit(Kind.received, SEND1, server)
-    run.emit(CHANGE + Field.alienFor, 'B', send, forgotten ? -1 : run.id('A.client/send2'))
-    return run.emit(Kind.received, SEND1, server).told.length
+    if (isAnswered) run.emit(Kind.replied, SEND1, server)
+    if (hasTimedOut) run.emit(Kind.timerEnd, `${SEND1}/timer1`, 1)
+    if (hasLoss) run.emit(Kind.lost, `${SEND1}/SEND.2`)
+    run.emit(CHANGE + Field.alienFor, 'B', send, isForgotten ? -1 : run.id('A.client/send2'))
+    return run.emit(Kind.received, SEND1, server)
   }
-  expect([again(true), again(false)]).toEqual([0, 1])
+  expect(again({}).limits).toMatchObject([{ says: expect.stringContaining('A timeout caused') }])
+  for (const change of [
+    { isForgotten: false },
+    { hasTimedOut: false },
+    { isAnswered: false },
+    { isAnswered: false, hasLoss: true },
+  ])
+    expect(again(change)).toMatchObject({ told: [expect.stringContaining('2 times')], limits: [] })
 })
