@@ -100,3 +100,15 @@ test('a violation that an audit finds shows from the crash that caused it', () =
     invariantsAt(audited, prefix).find(({ id }) => id === 'atomic-outcome')?.state
   expect([crash, crash + 1].map(stateAt)).toEqual(['not yet exercised', 'violated'])
 })
+
+test('an added check has a status, although it leaves no record or entity', () => {
+  const whole = run({})
+  const [firstReply] = records(whole.trace, Kind.sendClose)
+  const stateAt = (prefix: number) => states([{ ...whole, prefix }], 'own-packets')?.[0]
+  expect([firstReply, firstReply + 2, whole.trace.length].map(stateAt)).toEqual([
+    'not yet exercised',
+    'not violated so far',
+    'holds',
+  ])
+  expect(whole.trace.find('own-packets')).toBe(-1)
+})

@@ -84,7 +84,9 @@ function statusAt(trace: Trace, check: CheckSetup, prefix: number, from: number)
   const reason = prefix >= trace.length && trace.notes?.checks.get(check.id)?.notJudged?.says
   if (reason)
     return { ...check, state: 'not judged', sentence: reason, limit: null, record: null, times: 0 }
-  const record = records.find((each) => trace.kind(each) === Kind.exercised) ?? null
+  const noted = trace.notes?.checks.get(check.id)?.exercisedBy ?? prefix
+  const written = records.find((each) => trace.kind(each) === Kind.exercised) ?? null
+  const record = noted >= from && noted < prefix ? noted : written
   const state = unfailedState(trace, check, prefix, record !== null)
   return { ...check, state, sentence: null, limit: null, record, times: 0 }
 }

@@ -79,3 +79,16 @@ test('it catches a kernel that accepts late replies, if the scenario asks for it
   expect(violated('accepted', [])).toEqual([])
   expect(violated('discarded', ['own-packets'])).toEqual([])
 })
+
+test('its violation is on record, and leaves the fingerprint as it is without checks', () => {
+  const { need } = firstReply.rules.roles
+    .flatMap(({ rules }) => rules)
+    .find(({ need }) => need?.without.lateReplies)
+  const document = { ...firstReply, checks: ['own-packets'] }
+  const { seed = 1, interventions } = need
+  const inputs = { seed, interventions, parameters: { ...need.overrides, ...need.without } }
+  const { trace, summary } = trial(document, inputs)
+  const kinds = trace.recordsOf(trace.find('own-packets')).map((record) => trace.kind(record))
+  expect(kinds).toContain(Kind.violation)
+  expect(summary.fingerprint).toBe(trial(document, inputs, 'nothing').summary.fingerprint)
+})

@@ -107,6 +107,7 @@ export const ownPackets: Checker = {
   id: 'own-packets',
   label: 'requests are not confused',
   says: 'A packet that completes a Send, redirects it or moves its data belongs to that exchange.',
+  added: true,
   start(context, verdict) {
     watchArrivals(context, verdict)
     watchOrigins(context, verdict)

@@ -6,6 +6,7 @@
  * what follows. A record that the level omits does not, so its effects link to the nearest recorded ancestor.
  */
 
+import { countBelow } from '../base/search.ts'
 import type { EntityType } from '../trace/entities.ts'
 import { CHANGE, fieldInfo } from '../trace/fields.ts'
 import type { Fold } from '../trace/fold.ts'
@@ -74,6 +75,8 @@ export class Emissions {
   private folds = NO_FOLDS
   /** The number of entities that belong to the run and its checkers. They are left out of the fingerprint. */
   private watchers = 0
+  /** The entities of checkers that were created during the run. */
+  private readonly lateWatchers: EntityId[] = []
   private readonly emission = new RecordView(this)
 
   constructor(level: RecordingLevel, writer: TraceWriter | null, keepNames: boolean) {
@@ -93,6 +96,13 @@ export class Emissions {
   entity(type: EntityType, parent: EntityId, base: string, number = 0): EntityId {
     const id = this.entities.add(type, parent, base, number)
     this.writer?.entity(type, parent, number > 0 ? base + number : base)
+    return id
+  }
+
+  /** Creates a checker's entity during the run, without changing the fingerprint. */
+  lateWatcher(type: EntityType, parent: EntityId, name: string): EntityId {
+    const id = this.entity(type, parent, name)
+    this.lateWatchers.push(id)
     return id
   }
 
@@ -174,7 +184,10 @@ export class Emissions {
 
   /** An entity's number as if there were no checkers, or 0 for the run and its checkers. */
   private unwatched(entity: EntityId): number {
-    return entity < this.watchers ? 0 : entity - this.watchers + 1
+    if (entity < this.watchers) return 0
+    const { lateWatchers } = this
+    const late = lateWatchers.length === 0 ? 0 : countBelow(lateWatchers, entity)
+    return entity - this.watchers - late + 1
   }
 
   /** The value to hash. Entity and string ids depend on the checkers, so that influence is removed. */

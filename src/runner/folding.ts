@@ -52,13 +52,13 @@ function limitReporter(
   sim: Simulation,
   limits: LimitReached[],
   check: string,
-  entity: EntityId,
+  entity: () => EntityId,
 ): Verdict['assumptionFailed'] {
   return ({ limit, says, because = NONE }) => {
     const earlier = limits.filter((each) => each.check === check && each.limit === limit)
     if (earlier.length >= SENTENCES_MAX || earlier.some((each) => each.says === says)) return
     limits.push({ check, limit, time: sim.now, says })
-    sim.report(Kind.limit, entity, sim.string(says), because, sim.string(limit))
+    sim.report(Kind.limit, entity(), sim.string(says), because, sim.string(limit))
   }
 }
 
@@ -67,7 +67,7 @@ export function watch(
   context: FoldContext,
   metrics: readonly Metric[],
   checkers: readonly Checker[],
-  checkEntities: ReadonlyMap<string, EntityId>,
+  checkEntities: CheckEntities,
 ): Watching {
   const violations: Violation[] = []
   const exercisedIds: string[] = []
@@ -76,7 +76,7 @@ export function watch(
   let count = 0
   const undos: (() => void)[] = []
   const ends = checkers.map((checker) => {
-    const entity = checkEntities.get(checker.id) ?? NONE
+    const entity = checkEntities.get(checker.id) ?? (() => NONE)
     let exercised = false
     let reported = 0
     const own: CheckNotes = { turns: [], since: new Map() }
@@ -88,8 +88,10 @@ export function watch(
         exercisedIds.push(checker.id)
         undos.push(() => {
           exercised = false
+          own.exercisedBy = undefined
         })
-        sim.report(Kind.exercised, entity, 0, NONE)
+        if (checker.added) own.exercisedBy = sim.records - 1
+        else sim.report(Kind.exercised, entity(), 0, NONE)
       },
       assumptionFailed: limitReporter(sim, limits, checker.id, entity),
       notJudged: (reason) => {
@@ -106,7 +108,7 @@ export function watch(
         if (reported++ >= SENTENCES_MAX) return
         violations.push({ check: checker.id, time: sim.now, says: sentence })
         if (earlier !== NONE) own.since.set(sim.records, earlier)
-        sim.report(Kind.violation, entity, sim.string(sentence), because)
+        sim.report(Kind.violation, entity(), sim.string(sentence), because)
       },
     })
   })
@@ -133,12 +135,18 @@ export function watch(
   }
 }
 
+export type CheckEntities = ReadonlyMap<string, () => EntityId>
+
+/** An added check gets its entity only with its first finding, because stored files may name later entities by number. */
 export function checkEntities(
   sim: Simulation,
   run: EntityId,
   checkers: readonly Checker[],
-): ReadonlyMap<string, EntityId> {
+): CheckEntities {
   return new Map(
-    checkers.map((checker) => [checker.id, sim.entity(EntityType.check, run, checker.id)]),
+    checkers.map(({ id, added }) => {
+      let entity = added ? null : sim.entity(EntityType.check, run, id)
+      return [id, () => (entity ??= sim.lateWatcher(EntityType.check, run, id))]
+    }),
   )
 }

@@ -3,17 +3,17 @@
 import type { DeliveryNote } from '../trace/deliveries.ts'
 import type { Dependencies } from '../trace/dependencies.ts'
 import type { Checker, FoldContext, Metric } from '../trace/fold.ts'
-import type { EntityId } from '../trace/record.ts'
 import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../trace/setup.ts'
 import type { StageState } from '../trace/stage-plan.ts'
 import type { TimerSpan } from '../trace/timers.ts'
+import type { CheckEntities } from './folding.ts'
 
 export interface SimulatedSystem {
   readonly setup: RunSetup
   readonly checkers: readonly Checker[]
   /** Of the checkers, by id. */
-  readonly entities: ReadonlyMap<string, EntityId>
+  readonly entities: CheckEntities
   readonly metrics: readonly Metric[]
   readonly interventions: {
     readonly all: readonly Intervention[]

@@ -9,6 +9,8 @@ export interface CheckNotes {
   readonly since: Map<RecordIndex, RecordIndex>
   /** What a protocol's invariant has returned at its first violation, if that has no words of its own. */
   bareResult?: 'False' | 'None' | undefined
+  /** For an `added` check, the record that first exercised it. */
+  exercisedBy?: RecordIndex | undefined
   /** Why the end of the run has given no verdict. */
   notJudged?: KnownLimit | undefined
 }

@@ -62,6 +62,11 @@ export interface Checker {
   readonly says: string
   /** Defaults to safety. */
   readonly kind?: CheckKind
+  /**
+   * Set this if the check joins a released scenario. It then adds no record or entity unless it finds something,
+   * because links and stored files count both.
+   */
+  readonly added?: true
   start(context: FoldContext, verdict: Verdict): AtEnd | undefined
 }
 
