@@ -34,7 +34,10 @@ export function DraftsDialog({ onClose }: { readonly onClose: () => void }): Rea
   }
   return (
     <Dialog title="Drafts" onClose={onClose}>
-      <p>Drafts are stored in this browser only. To keep one or send it, save it as a file.</p>
+      <p>
+        Drafts are stored only in this browser, which may delete them. To keep one safe or send it,
+        save it as a file.
+      </p>
       <ul className="acts editor-choices">
         {drafts.map((draft) => {
           const isDeleted = deleted.includes(draft)

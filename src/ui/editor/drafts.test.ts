@@ -126,3 +126,14 @@ test('corrupt entries are skipped and left in place', async () => {
   expect(texts(tab)).toEqual(['text'])
   expect(local.length).toBe(4)
 })
+
+test('the first edit asks for persistent storage, and a refusal loses nothing', async () => {
+  const persist = vi.fn(() => Promise.reject(new TypeError('Storage is disabled.')))
+  vi.stubGlobal('navigator', { storage: { persist } })
+  const tab = await openTab()
+  tab.startDraft('Mine', '{}')
+  expect(persist).not.toHaveBeenCalled()
+  for (const text of ['[', '[]']) tab.editDraft({ text })
+  expect(persist).toHaveBeenCalledOnce()
+  expect(texts(tab)).toEqual(['[]'])
+})

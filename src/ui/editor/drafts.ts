@@ -4,6 +4,7 @@ import { create } from 'zustand'
 import type { Exercise } from '../../document/document.ts'
 import { isProtocol, protocolFile } from '../../document/loading/input-file.ts'
 import type { Store } from '../store/app-state.ts'
+import { askForPersistentStorage } from '../store/persistent-storage.ts'
 
 export interface Draft {
   readonly id: string
@@ -151,6 +152,7 @@ export function editDraft(change: Partial<Pick<Draft, 'name' | 'text'>>): Draft 
   const copy = isChangedElsewhere(current.id) ? fresh(edited) : null
   save(copy ?? edited, current.id)
   select(copy ?? edited)
+  askForPersistentStorage()
   return copy
 }
 
