@@ -12,15 +12,25 @@ const GAP_MS = 500
 /** After this much silence the region is emptied, so that a reader who moves down the page does not meet old news. */
 const KEPT_MS = 30_000
 
+/** A screen reader follows only the window that has the focus, which may be the presenter's. */
+function heardRegion({ presenterWindow }: Store, own: HTMLElement): Element {
+  const other = presenterWindow?.document
+  return (other?.hasFocus() && other.querySelector('.announcements')) || own
+}
+
 /** Returns the function that stops it. A paragraph never changes, because it would be read again as a whole. */
 function startSpeaking(store: StoreApi<Store>, region: HTMLElement): () => void {
   const lines: string[] = []
   let timer: ReturnType<typeof setTimeout> | undefined
+  let lastHeard: Element = region
   const flush = (): void => {
     const textContent = lines.splice(0).join('\n')
-    region.append(Object.assign(document.createElement('p'), { textContent }))
+    const heard = heardRegion(store.getState(), region)
+    if (heard !== lastHeard) lastHeard.replaceChildren()
+    lastHeard = heard
+    heard.append(Object.assign(document.createElement('p'), { textContent }))
     region.dataset.pending = 'false'
-    timer = setTimeout(() => region.replaceChildren(), KEPT_MS)
+    timer = setTimeout(() => heard.replaceChildren(), KEPT_MS)
   }
   const say = (text: string | null): void => {
     if (!text?.trim()) return

@@ -74,6 +74,8 @@ function Page({ target }: { readonly target: Window }): ReactElement {
       <Notes cues={cues} key={cues.title} />
       {isOpen ? <Suggestions /> : null}
       {isOpen ? <Controls /> : null}
+      {/* The page's announcer speaks here while this window has the focus. */}
+      <div className="aside announcements" aria-live="polite" />
     </main>
   )
 }

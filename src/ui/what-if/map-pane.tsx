@@ -19,6 +19,7 @@ import { mapChoice, mapLines, otherRunNote } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { chooseWindow } from '../store/modes/map.ts'
 import { placeOf, runModeOf } from '../store/modes/mode.ts'
+import { AnnounceText } from '../story/announce.tsx'
 import { Prose } from '../story/prose.tsx'
 import { describeWindow, textOf } from './case-words.ts'
 import { KIND_QUESTIONS } from './kinds.ts'
@@ -161,9 +162,7 @@ export function MapPane(): ReactElement {
           />
         ))}
       </ol>
-      <p className="aside" aria-live="polite">
-        {spoken}
-      </p>
+      <AnnounceText text={spoken} />
     </div>
   )
 }
