@@ -176,6 +176,11 @@ export class AppPage {
     return chooseMore(this.page, name)
   }
 
+  /** Unfolds the exports of Share, which must be open. */
+  exports(): Promise<void> {
+    return this.page.locator('.share-exports > summary').press('Enter')
+  }
+
   /** A button of the switch between the Lesson, the Sandbox and “What if?”. */
   place(name: 'Lesson' | 'Run' | 'Sandbox' | 'What if?'): Locator {
     return this.page.getByRole('group', { name: 'Place' }).getByRole('button', { name })

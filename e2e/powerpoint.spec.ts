@@ -33,6 +33,7 @@ test('a deck has a slide for each page, whose link opens that page', async ({ ap
   await page.emulateMedia({ colorScheme: 'dark', forcedColors: 'active' })
   await app.openLesson(lesson.id)
   await page.keyboard.press('s')
+  await app.exports()
   const warning = page.getByText('The slides’ links need a public address.')
   await expect(warning).toBeVisible()
   await page.getByLabel('Public address').fill(SITE)
@@ -92,6 +93,7 @@ test('a teacher’s text stays text', async ({ app, page }) => {
   await app.open()
   await app.file({ name: 'own.json', mimeType: 'application/json', buffer })
   await page.keyboard.press('s')
+  await app.exports()
   await page.getByLabel('Public address').fill(`https://example.org/${'course/'.repeat(300)}`)
   const deck = await exportDeck(page, 'this lesson')
   await expect(page.getByRole('dialog')).toContainText('are in the speaker’s notes')
@@ -120,6 +122,7 @@ test('a teacher’s lecture is exported with its cases, after a cancelled attemp
   await app.open(encodeLink({ ...start, lecture: { title: 'Week 7', lessons, index: 0 } }).slice(1))
   await app.settled()
   await page.keyboard.press('s')
+  await app.exports()
   const button = page.getByRole('button', { name: 'Slides of the whole lecture' })
   let downloads = 0
   const countDownload = () => downloads++

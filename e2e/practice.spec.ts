@@ -42,6 +42,7 @@ test('a lecturer opens a round from the takeaway, goes through it with a remote,
     window.print = () => undefined
   })
   await page.keyboard.press('s')
+  await app.exports()
   const handout = page.locator('.handout')
   await click(page, 'Print without answers')
   await expect(handout.locator('h2')).toHaveText(titles)

@@ -100,6 +100,7 @@ test('an embedded demonstration has its struck words, and so have its saved pict
   }
   await button(page, 'Share').click()
   const link = await page.getByLabel('The link', { exact: true }).inputValue()
+  await app.exports()
   const picture = (await saved('Save as SVG')).toString()
   expect(picture).toMatch(/line-through[^>]*>force COMMIT/)
   expect(picture).not.toContain('>Why?<')
@@ -107,6 +108,7 @@ test('an embedded demonstration has its struck words, and so have its saved pict
 
   await app.more('Add to your lecture')
   await button(page, 'Share the lecture').click()
+  await app.exports()
   const deck = unzipSync(await saved('Slides of the whole lecture'))
   expect(strFromU8(deck['ppt/slides/slide2.xml'])).toMatch(
     /descr="[^"]*Rule 2: If all vote YES, log COMMIT only after[^"]*lacks “force COMMIT/,

@@ -41,7 +41,10 @@ test('a public address replaces localhost and is remembered, and a long one gets
   await expect(page.getByRole('dialog')).toBeVisible()
 })
 
-test('the picture and the run are saved as files', async ({ page }) => {
+test('the picture and the run are saved as files', async ({ app, page }) => {
+  await expect(page.getByRole('img', { name: 'The link as a QR code' })).toBeVisible()
+  await expect(page.getByRole('button', { name: /Save|Slides|Print|embed code/ })).toHaveCount(0)
+  await app.exports()
   const save = async (name) => {
     const [file] = await Promise.all([page.waitForEvent('download'), click(page, name)])
     return readFileSync(await file.path())
@@ -55,8 +58,6 @@ test('the picture and the run are saved as files', async ({ page }) => {
   const png = await save('as PNG')
   expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([2000, 1320])
   const { trace, setup } = trial(lesson, namedInputs(lesson, steps[3].run))
-  await expect(page.getByRole('button', { name: /Wireshark|Perfetto|embed code/ })).toHaveCount(0)
-  await page.getByText('Embed code, Wireshark and Perfetto').press('Enter')
   await expect(page.getByRole('button', { name: 'Copy embed code' })).toBeVisible()
   expect(await save('pcapng')).toEqual(Buffer.concat([...pcapng(trace, setup)]))
   expect(String(await save('Trace for Perfetto'))).toBe([...traceEvents(trace, setup)].join(''))
@@ -69,6 +70,7 @@ test('the handout has the steps, and answers and rules only on request', async (
     window.print = () => window.printed++
   })
   const handout = page.locator('.handout')
+  await app.exports()
   await click(page, 'Print without answers')
   // The last two steps state the rules, which give the answers away.
   const headings = steps.map(({ title }, i) => `${i + 1}. ${title}`)
@@ -96,11 +98,13 @@ test('the handout has the steps, and answers and rules only on request', async (
 })
 
 test('the Timeline, the Wire and the map are saved as they are on screen, and the map’s handout prints on white', async ({
+  app,
   page,
 }) => {
   test.slow()
   const save = async (name) => {
     await page.keyboard.press('s')
+    await app.exports()
     const [file] = await Promise.all([page.waitForEvent('download'), click(page, name)])
     await page.keyboard.press('Escape')
     return readFileSync(await file.path())
@@ -135,6 +139,7 @@ test('the Timeline, the Wire and the map are saved as they are on screen, and th
   })
   await page.keyboard.press('t')
   await page.keyboard.press('s')
+  await app.exports()
   await expect(
     page.getByRole('group', { name: 'Handout' }).getByLabel('“What if?” cases'),
   ).toBeChecked()

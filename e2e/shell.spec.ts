@@ -189,6 +189,7 @@ test('a saved session opens at its end and can be continued', async ({ app, page
   await type(app, 'echo one > a')
   await type(app, 'echo two >> a')
   await page.getByRole('button', { name: 'Share' }).click()
+  await app.exports()
   const download = page.waitForEvent('download')
   await page.getByRole('button', { name: /Save the session/ }).click()
   const file = info.outputPath('session.json')

@@ -105,9 +105,13 @@ for (const [id, names] of Object.entries(LESSONS))
       expect(await app.findings()).toEqual([])
     })
 
-    test('the stage is in a saved picture and in each step of the handout', async ({ page }) => {
+    test('the stage is in a saved picture and in each step of the handout', async ({
+      app,
+      page,
+    }) => {
       await page.evaluate('window.print = () => {}')
       await page.keyboard.press('s')
+      await app.exports()
       const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'SVG').click()])
       const svg = readFileSync(await file.path(), 'utf8')
       // The cards, which replace a stage that has no room, do not have this mark.

@@ -57,6 +57,7 @@ const FLOW = {
       }
     })
     await browser.press('s')
+    await click(browser, 'summary', 'Export or embed')
     await click(browser, 'button', 'Save as PNG')
     assert.equal(
       await until('the PNG', () => browser.evaluate(() => window.saved?.naturalWidth)),

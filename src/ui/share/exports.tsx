@@ -1,4 +1,4 @@
-/** The export buttons of Share. Those for other programs are folded. */
+/** The export buttons of Share, in a fold below the link. */
 import { type ReactElement, useState } from 'react'
 import { isTyped } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
@@ -26,9 +26,11 @@ interface Props {
   readonly page: string
   /** The link that is shared. */
   readonly url: string
+  /** Whether the fold is open at first. */
+  readonly isOpen: boolean
 }
 
-export function Exports({ page, url }: Props): ReactElement {
+export function Exports({ page, url, isOpen }: Props): ReactElement {
   const { getState } = useAppStore()
   const tasks = useTask()
   const { status, start } = tasks
@@ -68,7 +70,8 @@ export function Exports({ page, url }: Props): ReactElement {
   const { lecture } = getState()
   const subject = getState().inputs?.interventions.some(isTyped) ? 'session' : 'scenario'
   return (
-    <section className="share-exports" aria-label="Export">
+    <details className="drawer share-exports" open={isOpen}>
+      <summary>Export or embed</summary>
       <div className="row">
         <h3>Picture</h3>
         {button('Save as SVG', save('svg'))}
@@ -100,28 +103,25 @@ export function Exports({ page, url }: Props): ReactElement {
           {isStored ? <small>The download needs a connection.</small> : null}
         </div>
       ) : null}
-      <details className="drawer">
-        <summary>Embed code, Wireshark and Perfetto</summary>
-        <CopyField
-          label="The embed code"
-          action="Copy embed code"
-          text={iframeCode(url, getState().document?.title ?? '')}
-        />
-        {IS_FULL_SITE ? (
-          <p>
-            <a href="manual/docs/teachers.html#embedding" target="_blank" rel="noopener">
-              How to use a lesson in a slide deck
-            </a>
-          </p>
-        ) : null}
-        <div className="row">
-          <h3>Whole run</h3>
-          {button('Frames for Wireshark (pcapng)', save('pcapng'))}
-          {button('Wireshark dissector (Lua)', saveDissector)}
-          {button('Trace for Perfetto (JSON)', save('trace.json'))}
-        </div>
-      </details>
+      <div className="row">
+        <h3>Whole run</h3>
+        {button('Frames for Wireshark (pcapng)', save('pcapng'))}
+        {button('Wireshark dissector (Lua)', saveDissector)}
+        {button('Trace for Perfetto (JSON)', save('trace.json'))}
+      </div>
+      <CopyField
+        label="The embed code"
+        action="Copy embed code"
+        text={iframeCode(url, getState().document?.title ?? '')}
+      />
+      {IS_FULL_SITE ? (
+        <p>
+          <a href="manual/docs/teachers.html#embedding" target="_blank" rel="noopener">
+            How to use a lesson in a slide deck
+          </a>
+        </p>
+      ) : null}
       <p role="status">{status}</p>
-    </section>
+    </details>
   )
 }

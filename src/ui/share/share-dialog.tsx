@@ -105,7 +105,8 @@ export function ShareDialog(): ReactElement {
         </div>
         <ShareCode url={url} warning={WARNINGS[reachOf(page)]} />
       </div>
-      <Exports page={page} url={url} />
+      {/* In Present, the lecturer has already asked for the exports. */}
+      <Exports page={page} url={url} isOpen={state.presenting} />
     </Dialog>
   )
 }
