@@ -56,12 +56,42 @@ test('the picture and the run are saved as files', async ({ app, page }) => {
   expect(drawing.match(/not to scale/g)).toHaveLength(1)
   expect(svg).not.toMatch(/var\(|(fill|stroke)=""/)
   const png = await save('as PNG')
-  expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([2000, 1320])
+  const { width, height } = await app.picture.locator('.lesson-drawing svg').boundingBox()
+  expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([2 * width, 2 * height])
   const { trace, setup } = trial(lesson, namedInputs(lesson, steps[3].run))
   await expect(page.getByRole('button', { name: 'Copy embed code' })).toBeVisible()
   expect(await save('pcapng')).toEqual(Buffer.concat([...pcapng(trace, setup)]))
   expect(String(await save('Trace for Perfetto'))).toBe([...traceEvents(trace, setup)].join(''))
   expect(JSON.parse(await save('as a file')).id).toBe(lesson.id)
+})
+
+test('a saved picture of two runs has the labels of the screen, and on a phone it names its run', async ({
+  app,
+  page,
+}) => {
+  const savedLabels = async () => {
+    await page.keyboard.press('s')
+    await app.exports()
+    const [file] = await Promise.all([page.waitForEvent('download'), click(page, 'Save as SVG')])
+    await page.keyboard.press('Escape')
+    const svg = readFileSync(await file.path(), 'utf8')
+    return [...svg.matchAll(/>([^<]*)<\/text>/g)].map(([, text]) => text)
+  }
+  const shownLabels = () => app.picture.locator('.lesson-drawing text').allTextContents()
+  await page.keyboard.press('Escape')
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await app.openLink(
+    's=1p.two-phase-commit@3~fanOut=parallel~readOnly=1!t=112719320.8!step=forgotten!mainSeed=1!pane=parameters!card=readOnly!print=9cbd.6b38!main=readOnly=1!with=readOnly=1!vs!as=fanOut=parallel.hijb58',
+  )
+  await expect(app.picture).toContainText('Run 2')
+  // A file says in words what the screen's information sign lists.
+  const withoutNotes = (labels) => labels.filter((label) => !label.includes('not shown'))
+  expect(withoutNotes(await savedLabels())).toEqual(await shownLabels())
+  await page.setViewportSize({ width: 390, height: 664 })
+  const second = page.getByRole('group', { name: 'Run' }).getByRole('button').last()
+  await second.click()
+  const saved = withoutNotes(await savedLabels())
+  expect(saved).toEqual([...(await shownLabels()), await second.textContent()])
 })
 
 test('the handout has the steps, and answers and rules only on request', async ({ app, page }) => {

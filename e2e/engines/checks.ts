@@ -61,7 +61,9 @@ const FLOW = {
     await click(browser, 'button', 'Save as PNG')
     assert.equal(
       await until('the PNG', () => browser.evaluate(() => window.saved?.naturalWidth)),
-      2000,
+      await browser.evaluate(
+        () => 2 * document.querySelector('.lesson-drawing svg').getBoundingClientRect().width,
+      ),
     )
     await click(browser, 'button', 'Print with answers')
     await find(browser, '.handout h2', 'Answer to step')

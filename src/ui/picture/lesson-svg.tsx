@@ -1,6 +1,6 @@
 /** The picture at a given size. It can be rendered to a string. */
 
-import { memo, type ReactElement, type ReactNode, type RefObject, useState } from 'react'
+import { memo, type ReactElement, type ReactNode, type RefObject, useEffect, useState } from 'react'
 import { CauseMarks } from './cause-marks.tsx'
 import { type Enlargement, viewBoxOf } from './enlargement.ts'
 import { withoutSigns } from './footnote.ts'
@@ -29,6 +29,11 @@ export interface PictureProps {
 }
 
 const KeptShapes = memo(Shapes)
+
+const stills = new WeakMap<Element, ReactElement>()
+
+/** A picture on screen, laid out in the same way but without what can only be pressed. Undefined for any other drawing. */
+export const stillOf = (svg: Element): ReactElement | undefined => stills.get(svg)
 
 export function LessonSvg({
   runs,
@@ -60,6 +65,10 @@ export function LessonSvg({
   const panels = layOut(runs, step, inner, { ...(view ?? AT_REST), event })
   const ref = useSliding(runs, panels, JSON.stringify([size, view]))
   useShownPanels(ref, panels)
+  useEffect(() => {
+    const layout = { runs, step, event, size, enlargement, scale, ...(view && { view }) }
+    if (ref.current) stills.set(ref.current, <LessonSvg {...layout} />)
+  })
   const draw = (panel: Panel, key: number): ReactElement => (
     // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: an SVG group is not interactive
     <g

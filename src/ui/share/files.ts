@@ -30,12 +30,14 @@ async function collect(parts: Iterable<BlobPart>, type: string): Promise<Blob> {
 /** By file extension. */
 export const FILES = {
   async svg(state) {
-    const { pictureSvg } = await import('./picture-file.tsx').catch(failedToLoad)
-    return pictureSvg(state, finishedRun(state))
+    const { pictureSvg } = await import('./picture-file.ts').catch(failedToLoad)
+    finishedRun(state)
+    return pictureSvg(state)
   },
   async png(state) {
-    const { pictureSvg, toPng } = await import('./picture-file.tsx').catch(failedToLoad)
-    return toPng(await pictureSvg(state, finishedRun(state)))
+    const { pictureSvg, toPng } = await import('./picture-file.ts').catch(failedToLoad)
+    finishedRun(state)
+    return toPng(pictureSvg(state))
   },
   async pcapng(state) {
     const { trace, setup } = finishedRun(state)

@@ -1,7 +1,9 @@
-/** Copies the drawings on screen into one SVG. The Timeline, the Wire and the map keep their layout in the page, not in the store. */
+/** Copies the drawings on screen into one SVG. They keep their size, because at another size a drawing has room for other events. */
+import { stillOf } from '../picture/lesson-svg.tsx'
 import { panelsIn } from '../picture/shown-panels.ts'
 import { FONT, textWidth } from '../picture/text.ts'
 import { plainWords } from '../picture/words/words.ts'
+import { renderOffPage } from './render-off-page.ts'
 
 const SVG = 'http://www.w3.org/2000/svg'
 /** The Timeline's overview and the copy of its axis are controls, and are left out. */
@@ -34,6 +36,15 @@ function copyStyles(original: Element, copy: Element, inherited?: CSSStyleDeclar
     copyStyles(child, copy.children[i] as Element, style)
 }
 
+function withoutControls(drawing: Element): Element {
+  const still = stillOf(drawing)
+  if (still) return renderOffPage(still)
+  const copy = drawing.cloneNode(true) as Element
+  copyStyles(drawing, copy)
+  for (const control of copy.querySelectorAll(CONTROLS)) control.remove()
+  return copy
+}
+
 /** A drawing that scrolls is copied whole. */
 function boxOf(drawing: Element): DOMRect {
   const box = drawing.getBoundingClientRect()
@@ -48,7 +59,7 @@ export function copyOfScreen(heading?: string, key: readonly string[] = []): Ele
     box: boxOf(each),
   }))
   if (drawings.length === 0)
-    throw new Error('The picture is still being drawn. Try again when it is on screen.')
+    throw new Error('No picture is on screen. Try again when there is one.')
   const boxes = drawings.map(({ box }) => box)
   const left = Math.min(...boxes.map((box) => box.left))
   const top = Math.min(...boxes.map((box) => box.top)) - (heading ? LINE + MARGIN : 0)
@@ -56,7 +67,7 @@ export function copyOfScreen(heading?: string, key: readonly string[] = []): Ele
   const width = Math.ceil(
     Math.max(
       ...boxes.map((box) => box.right - left),
-      ...key.map((line) => textWidth(line, TYPE) + 2 * MARGIN),
+      ...[heading ?? '', ...key].map((line) => textWidth(line, TYPE) + 2 * MARGIN),
     ),
   )
   const height = Math.ceil(bottom + (key.length > 0 ? key.length * LINE + MARGIN : 0))
@@ -65,9 +76,7 @@ export function copyOfScreen(heading?: string, key: readonly string[] = []): Ele
   if (words) svg.append(Object.assign(element('desc', {}), { textContent: words }))
   svg.append(element('rect', { width, height, fill: 'var(--surface)' }))
   for (const { original, box } of drawings) {
-    const copy = original.cloneNode(true) as Element
-    copyStyles(original, copy)
-    for (const control of copy.querySelectorAll(CONTROLS)) control.remove()
+    const copy = withoutControls(original)
     copy.setAttribute('x', String(box.left - left))
     copy.setAttribute('y', String(box.top - top))
     svg.append(copy)

@@ -16,7 +16,7 @@ import { storyOf } from '../../store/story/steps.ts'
 import { describeWindow } from '../../what-if/case-words.ts'
 import { type MapPage, MapSvg, mapPages } from '../../what-if/map-pages.tsx'
 import { type LessonMap, lessonMaps, mappedRunSentence } from '../lesson-maps.ts'
-import { renderOffPage } from '../picture-file.tsx'
+import { renderOffPage } from '../render-off-page.ts'
 import { shownValues, visitRun, type WalkedLesson } from '../walk-lesson.ts'
 import {
   markedParagraph,

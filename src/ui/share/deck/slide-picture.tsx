@@ -8,7 +8,8 @@ import type { AppState } from '../../store/app-state.ts'
 import { withCauses } from '../../store/pictures/experiment-focus.ts'
 import { loadPlotsHere, pictureRuns } from '../../store/pictures/step-focus.ts'
 import { withCharts } from '../../timeline/page-charts.ts'
-import { renderOffPage, svgFile, toPng } from '../picture-file.tsx'
+import { svgFile, toPng } from '../picture-file.ts'
+import { renderOffPage } from '../render-off-page.ts'
 import type { SlidePicture } from './slide.ts'
 
 /** The picture's size in Present on a screen of 1280 × 720 pixels, for which the lessons are laid out. */

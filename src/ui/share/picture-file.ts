@@ -1,47 +1,11 @@
 /** The picture on screen as a file that needs no style sheet. */
-import type { ReactElement } from 'react'
-import { flushSync } from 'react-dom'
-import { createRoot } from 'react-dom/client'
 import { instantsNote, lineText, RESULT_WORDS } from '../../what-if/results/window-list.ts'
-import { LessonSvg } from '../picture/lesson-svg.tsx'
-import { loadLessonModel } from '../picture/load-model.ts'
-import { plainWords } from '../picture/words/words.ts'
-import type { AppState, RunView } from '../store/app-state.ts'
+import type { AppState } from '../store/app-state.ts'
 import { isMapping, mapLines, showsMap } from '../store/changes/what-if.ts'
-import { withCauses } from '../store/pictures/experiment-focus.ts'
-import { loadPlotsHere, pictureRuns, secondRunOf } from '../store/pictures/step-focus.ts'
-import { tabHere } from '../store/pictures/tab.ts'
 import { KIND_QUESTIONS } from '../what-if/kinds.ts'
 import { copyOfScreen } from './screen-copy.ts'
 
-const SIZE = { width: 1000, height: 660 }
 const PNG_SCALE = 2
-
-/** Draws a picture outside the page. */
-export function renderOffPage(picture: ReactElement): Element {
-  const holder = document.createElement('div')
-  const root = createRoot(holder)
-  flushSync(() => root.render(picture))
-  const svg = holder.firstElementChild?.cloneNode(true) as Element
-  root.unmount()
-  return svg
-}
-
-/** The Diagram is drawn again, so that its file has the same size on every screen. */
-async function diagramOf(state: AppState, run: RunView): Promise<Element> {
-  for (const each of [run, secondRunOf(state)]) if (each) await loadLessonModel(each)
-  await loadPlotsHere(state)
-  const runs = withCauses(state, pictureRuns(state))
-  const size = { ...SIZE, height: SIZE.height * (state.other ? runs.length : 1) }
-  return renderOffPage(
-    <LessonSvg
-      runs={runs}
-      size={size}
-      event={state.chosenEvent ?? undefined}
-      describe={plainWords}
-    />,
-  )
-}
 
 /** The list beside the map explains its numbers, so the file needs it too. */
 function mapOf(state: AppState): Element {
@@ -55,16 +19,13 @@ function mapOf(state: AppState): Element {
   return copyOfScreen(KIND_QUESTIONS[state.whatIf.kind], key)
 }
 
-async function pictureOf(state: AppState, run: RunView): Promise<Element> {
-  if (showsMap(state)) return mapOf(state)
-  const showsDetails = state.pane === 'run' && state.figure === null
-  const isZoomed = !!(state.diagramZoom ?? state.enlargement)
-  const isTimed = ['timeline', 'wire'].includes(tabHere(state))
-  return isTimed || showsDetails || isZoomed ? copyOfScreen() : diagramOf(state, run)
-}
+/** A phone draws one run of Show both at a time, and names it only on the pressed button. */
+const shownRunTitle = (): string | undefined =>
+  document.querySelector('.run-switch [aria-pressed="true"]')?.textContent
 
-export async function pictureSvg(state: AppState, run: RunView): Promise<Blob> {
-  return svgFile(await pictureOf(state, run), document.documentElement)
+export function pictureSvg(state: AppState): Blob {
+  const picture = showsMap(state) ? mapOf(state) : copyOfScreen(shownRunTitle())
+  return svgFile(picture, document.documentElement)
 }
 
 /** The file has the colours that apply to the element `themed`. */
