@@ -6,6 +6,7 @@ import { decodeLink, encodeLink } from '../../share/link.ts'
 import { Dialog } from '../dialogs/dialog.tsx'
 import { ShareNote } from '../protocol/share-note.tsx'
 import type { AppState } from '../store/app-state.ts'
+import { userFaults } from '../store/changes/faults.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { forHandingIn, linkOf, linkStateOf } from '../store/links/link.ts'
 import { readPreference, writePreference } from '../store/memory.ts'
@@ -38,11 +39,26 @@ function lengthNote({ length }: string, opens: boolean, inLecture: boolean): str
   return length > LARGE_QR_MAX_LENGTH ? 'This link is too long for a QR code.' : ''
 }
 
-function startLink(state: AppState): string {
+export function startLink(state: AppState): string {
   const { document, inputs } = state
   if (!document || !inputs) return ''
   const here = linkStateOf({ ...state, document, inputs })
   return encodeLink(fromStart(here, document, mainInputs(state, document)))
+}
+
+const OWN_LESSON = 'your lesson, with its steps, parameters and faults'
+
+const isOwnLesson = ({ annotation, challenge }: AppState): boolean =>
+  annotation !== null && challenge === null
+
+/** A teacher's lesson or a saved session has faults of its own, which the link keeps. */
+function startContents(state: AppState): string {
+  const held = isOwnLesson(state) ? OWN_LESSON : 'the scenario, with its parameters'
+  const omitted =
+    userFaults(state).length > 0
+      ? ' It leaves out the faults and operations that you have added to the run on screen.'
+      : ''
+  return `The link holds ${held}, and opens it at its start.${omitted}`
 }
 
 export function linkContents(state: AppState, isFromStart: boolean, isPage: boolean): string {
@@ -51,10 +67,10 @@ export function linkContents(state: AppState, isFromStart: boolean, isPage: bool
   const problem = fits ? '' : `${tooManyFaults(faults)} `
   const contents =
     isFromStart || !fits
-      ? 'The link holds the scenario and its parameters, but not your faults.'
+      ? startContents(state)
       : isPage
         ? 'The link opens this page of the lesson, also after the lesson has been revised.'
-        : 'The link holds the scenario, its parameters and faults, and the instant.'
+        : `The link holds ${isOwnLesson(state) ? OWN_LESSON : 'the scenario, its parameters and faults'}, and the instant.`
   return `${problem}${contents}${state.lecture ? ' It also holds the whole lecture.' : ''}`
 }
 
