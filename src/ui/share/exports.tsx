@@ -11,6 +11,7 @@ import { iframeCode } from './addresses.ts'
 import { CopyField } from './copy-field.tsx'
 import { DeckRow } from './deck/deck-row.tsx'
 import { FILES, failedToLoad, fileStem } from './files.ts'
+import { omittedFromFile, omittedFromPages } from './omitted-work.ts'
 import { type Task, useTask } from './use-task.ts'
 
 const saveDissector: Task = async () => {
@@ -77,6 +78,7 @@ export function Exports({ page, url, isOpen }: Props): ReactElement {
         {button('Save as SVG', save('svg'))}
         {button('Save as PNG', save('png'))}
       </div>
+      <p className="share-warning">{omittedFromPages(getState())}</p>
       <DeckRow page={page} tasks={tasks} />
       <div className="row" role="group" aria-label="Handout">
         <h3>Handout</h3>
@@ -85,6 +87,7 @@ export function Exports({ page, url, isOpen }: Props): ReactElement {
         {tickbox('Notes', 'notes')}
         {canMap(getState()) ? tickbox('“What if?” cases', 'map') : null}
       </div>
+      <p className="share-warning">{omittedFromFile(getState())}</p>
       <div className="row">
         <h3>Scenario</h3>
         {button(`Save the ${subject} as a file`, save('json'))}

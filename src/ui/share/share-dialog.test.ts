@@ -1,18 +1,22 @@
 // What Share says about its link and its exports must be what they hold.
 import { expect, test } from 'vitest'
+import { ownInterventions } from '../../document/binding/placed-faults.ts'
 import { pageUser, userOf } from '../../testing/page/page-user.ts'
 import { linkOf } from '../store/links/link.ts'
 import { finishDraft } from '../store/story/annotating.ts'
 import '../store/links/own-document.ts'
+import { Exports } from './exports.tsx'
+import { FILES } from './files.ts'
 import { linkContents, startLink } from './share-dialog.tsx'
 
+const SITE = 'https://example.org/'
 const CRASH = { time: 60_000_000, action: 'crash', target: 'P2' }
 
 async function crashesAfter(link) {
   const student = pageUser()
   await student.follow(link)
   const { document, inputs } = student.state()
-  const faults = [...(document.interventions ?? []), ...inputs.interventions]
+  const faults = [...ownInterventions(document, inputs.parameters), ...inputs.interventions]
   return faults.filter(({ action }) => action === 'crash').map(({ target }) => target)
 }
 
@@ -35,4 +39,32 @@ test('the link to a teacher’s lesson holds its faults, and from the start it l
     'The link holds your lesson, with its steps, parameters and faults, and the instant.',
   )
   expect(await crashesAfter(linkOf(state()))).toEqual(['P2', 'P3'])
+})
+
+test.each([
+  ['two-phase-commit', 'nothing', () => undefined, []],
+  ['two-phase-commit', 'a value', (s) => s.setParameter('readOnly', 1), ['file: your values']],
+  [
+    'two-phase-commit',
+    'a fault',
+    (s) => s.intervene(CRASH),
+    ['handout: this experiment', 'file: this experiment'],
+  ],
+  [
+    'two-phase-commit',
+    'the Sandbox',
+    (s) => s.visit('sandbox'),
+    ['handout: your Sandbox', 'file: your Sandbox'],
+  ],
+  ['whole-system', 'a command', (s) => s.typeLine('W1', 'echo one'), ['handout: your Sandbox']],
+])('in %s, Share says what its exports leave out of %s', async (lesson, _, work, expected) => {
+  const { state, act, text } = await userOf(lesson)
+  const savedFile = async () => (await FILES.json(state())).text()
+  const [before, { inputs }] = [await savedFile(), state()]
+  await act(work)
+  const said = text(Exports, { page: SITE, url: SITE + linkOf(state()), isOpen: true })
+  const omitted = [...said.matchAll(/(\w+) do(?:es)? not contain ([^.]+)/g)]
+  expect(omitted.map(([, where, what]) => `${where}: ${what}`)).toEqual(expected)
+  const isLost = state().inputs !== inputs && (await savedFile()) === before
+  expect(said.includes('file does not contain')).toBe(isLost)
 })
