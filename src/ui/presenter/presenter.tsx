@@ -11,6 +11,7 @@ import { Button } from '../controls/button.tsx'
 import { useCanFillScreen } from '../controls/full-screen.ts'
 import { Paragraphs } from '../controls/paragraphs.tsx'
 import { listenToWindow } from '../keyboard/keyboard.ts'
+import { hasPassingValues } from '../store/changes/passing-values.ts'
 import { isMapping } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { answerHere, isOnPage, placeOf } from '../store/modes/mode.ts'
@@ -197,7 +198,9 @@ function Suggestions(): ReactElement | null {
 function Controls(): ReactElement {
   const store = useAppStore()
   const isSharing = useApp((s) => s.dialog === 'share')
-  const isExperiment = useApp((s) => s.mode.kind === 'experiment')
+  const canReturn = useApp(
+    (s) => s.mode.kind === 'experiment' || (isOnPage(s) && hasPassingValues(s)),
+  )
   const { storyStep, show, resume } = store.getState()
   return (
     <footer className="presenter-buttons">
@@ -208,7 +211,7 @@ function Controls(): ReactElement {
         Next
       </Button>
       <PlaceSwitch />
-      {isExperiment ? (
+      {canReturn ? (
         <Button look="line" onClick={() => resume()}>
           Back to the lesson
         </Button>

@@ -166,6 +166,12 @@ export interface AppState {
   readonly held: AppState | null
   /** The user's values, which every step takes if its events exist with them. */
   readonly changes: Values
+  /** The lesson's `changes`, its main run's parameters and its page, before a value was set during Present. */
+  readonly earlierValues: {
+    readonly changes: Values
+    readonly parameters: Values
+    readonly page: string | undefined
+  } | null
   readonly caption: Caption | null
   /** The answer of the "Why" pane: undefined until it is known, and null if nothing has happened yet. */
   readonly whyAnswer: Explanation | null | undefined

@@ -59,6 +59,7 @@ const FIELDS = {
   named: { initial: null, ...OF_SCENARIO, ...POSITION },
   main: { initial: null, ...OF_SCENARIO, ...POSITION },
   changes: { initial: {}, ...OF_SCENARIO, ...POSITION },
+  earlierValues: { initial: null, ...OF_SCENARIO, bookmark: 'position' },
   run: { initial: null, ...OF_SCENARIO, link: 'source' },
   other: { initial: null, ...OF_SCENARIO, link: 'source' },
   pendingOther: { initial: null, ...OF_SCENARIO },

@@ -3,21 +3,28 @@
 import type { ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
-import { placeOf } from '../store/modes/mode.ts'
+import { isOnPage, placeOf } from '../store/modes/mode.ts'
 import { stepWithNote } from '../store/story/notes.ts'
 import { isAsking } from '../store/story/questions.ts'
 import { returnLabel } from './return-label.ts'
 import { SuggestionsButton } from './suggestions.tsx'
 
 export function PaneButtons(): ReactElement | null {
-  const { setPane } = useAppStore().getState()
+  const store = useAppStore()
+  const { setPane } = store.getState()
   const pane = useApp((s) => s.pane)
   const place = useApp(placeOf)
   const exit = useApp(returnLabel)
+  const leavePane = (): void => {
+    setPane('story')
+    // A value that was set during Present ends here.
+    const state = store.getState()
+    if (isOnPage(state) && state.earlierValues) state.resume()
+  }
   if (pane !== 'story')
     return (
       <div className="foot pane-buttons">
-        <Button look="solid" onClick={() => setPane('story')}>
+        <Button look="solid" onClick={leavePane}>
           {exit}
         </Button>
       </div>

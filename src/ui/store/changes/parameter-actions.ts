@@ -30,6 +30,7 @@ import { beforeValue } from './before.ts'
 import { isByHandHere } from './by-hand.ts'
 import { watchOrder } from './entry-order.ts'
 import { hasTyped } from './faults.ts'
+import { earlierValuesOf } from './passing-values.ts'
 import {
   differingValues,
   parameterIn,
@@ -124,6 +125,7 @@ export function setParameters(store: StoreApi<Store>, values: Values): void {
   const keepOrder = isByHandHere(state) ? watchOrder(store) : undefined
   changeRun(store, withValues(inputs, values), {
     ...keptAfter(state, values),
+    earlierValues: earlierValuesOf(state),
     comparison: comparisonAfter(state, values),
     ...(explainsKeptValues(state) && { mode: STORY }),
     ...(notice?.sentence.endsWith(NOTHING_CHANGED) && { notice: null }),
@@ -186,6 +188,7 @@ export function keepTriedValues(store: StoreApi<Store>): void {
   const experiment = experimentHere(store.getState())
   if (!document || !inputs || !experiment) return
   store.setState((state) => withKept(state, differingValues(document, inputs, experiment.baseline)))
+  store.setState({ earlierValues: null })
   resumeStory(store)
 }
 
@@ -208,7 +211,10 @@ export function tryParameters(store: StoreApi<Store>, values: Values): void {
     jump(store, BEGIN)
     if (index < 0) return playTo(store, endOf(now))
     go(store, { mode: modeWith(now, varied, null), back: null })
-    store.setState((later) => withKept(later, values))
+    store.setState((later) => ({
+      ...withKept(later, values),
+      earlierValues: earlierValuesOf(state),
+    }))
     showStep(store, index, 1)
   })
 }

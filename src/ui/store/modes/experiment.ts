@@ -7,6 +7,7 @@ import type { AppState, Store } from '../app-state.ts'
 import { demonstrate } from '../changes/demonstration.ts'
 import { explanationHere } from '../changes/experiment.ts'
 import { isChangedHere } from '../changes/faults.ts'
+import { endPassingValues } from '../changes/passing-values.ts'
 import { differingValues, withoutValues, withValues } from '../changes/values.ts'
 import { unfoldedInStory } from '../pictures/history-fold.ts'
 import {
@@ -136,5 +137,5 @@ export const EXPERIMENT: Behaviour = {
     else if (!playOperation(store, at)) playExperiment(store, at)
   },
   undo: (store) => offeringReturn(store, () => undoExperiment(store)),
-  resume: (store) => offeringReturn(store, () => resumeStory(store)),
+  resume: (store) => offeringReturn(store, () => endPassingValues(store) || resumeStory(store)),
 }

@@ -5,10 +5,11 @@ import { BEGIN } from '../../../analysis/cursors.ts'
 import { isComposed } from '../../../document/story/pictures.ts'
 import type { Store } from '../app-state.ts'
 import { userFaults } from '../changes/faults.ts'
+import { endPassingValues, pageToReturnTo, staysInAddedSteps } from '../changes/passing-values.ts'
 import { endOf, finishApproach, jump, playTo } from '../playback/lesson-playback.ts'
 import { playRun } from '../playback/run-playback.ts'
 import { playStory } from '../playback/story-playback.ts'
-import { afterThisMove } from '../runs/when-ready.ts'
+import { afterRun, afterThisMove, whenReady } from '../runs/when-ready.ts'
 import { isRound } from '../scenario.ts'
 import { awaitsChoice, isAnswerShown, questionHere } from '../story/questions.ts'
 import {
@@ -18,12 +19,12 @@ import {
   nextOpenQuestion,
 } from '../story/review.ts'
 import { showStep, showTakeaway, stepAhead } from '../story/step-runs.ts'
-import { adjacentStep, currentStep, sideOfStep, stepOrder } from '../story/steps.ts'
+import { adjacentStep, currentStep, pageHere, sideOfStep, stepOrder } from '../story/steps.ts'
 import { leaveAnswer, showAnswer } from './answer.ts'
 import type { Behaviour, Turn } from './behaviour.ts'
 import { go } from './go.ts'
 import { leaveLesson } from './left-pages.ts'
-import { answerHere, STORY } from './mode.ts'
+import { answerHere, isAtTakeaway, STORY } from './mode.ts'
 
 /** The rules take the place of the history, which the next question or answer needs. */
 export function closeRulesOfRound(store: StoreApi<Store>): void {
@@ -90,18 +91,43 @@ function back(store: StoreApi<Store>, turn: Turn): void {
   else if (!isComposed(state.document)) jump(store, BEGIN)
 }
 
-/** An action always starts another mode, so a page has nothing of the user's to show or to take back. */
+/**
+ * Ends the values that were set during Present. Back then stays on the page, and Next goes on from it, unless it is
+ * another page that returns. False if the turn is an ordinary one.
+ */
+function turnEndsValues(store: StoreApi<Store>, turn: Turn): boolean {
+  const state = store.getState()
+  if (!state.earlierValues || staysInAddedSteps(state, turn.direction)) return false
+  const goesOn = turn.direction > 0 && pageToReturnTo(state) === pageHere(state)
+  if (!endPassingValues(store)) return false
+  if (goesOn)
+    whenReady(store, () => (isAtTakeaway(store.getState()) ? TAKEAWAY_PAGE : STEPS).turn(store, turn))
+  return true
+}
+
+/** Play leads into the next steps, so it ends those values too, unless it only plays the run on screen. */
+function play(store: StoreApi<Store>): void {
+  const state = store.getState()
+  const goesOn = sideOfStep(state) !== 'after' && !state.other && !staysInAddedSteps(state, 1)
+  if (goesOn && endPassingValues(store)) whenReady(store, () => play(store))
+  else if (!playStory(store)) playRun(store)
+}
+
+/** An action always starts another mode, so a page has no fault of the user's to show or to take back. */
 const PAGE: Omit<Behaviour, 'turn' | 'isAtEdge'> = {
-  play: (store) => playStory(store) || playRun(store),
+  play,
   showAction: (store, { at }) => jump(store, at),
   undo: () => undefined,
-  resume: () => undefined,
+  resume(store) {
+    if (store.getState().earlierValues) afterRun(store, () => endPassingValues(store))
+  },
 }
 
 export const STEPS: Behaviour = {
   ...PAGE,
   turn(store, turn) {
     showText(store)
+    if (turnEndsValues(store, turn)) return
     if (turn.direction > 0) next(store, turn)
     else back(store, turn)
   },
@@ -113,10 +139,11 @@ export const STEPS: Behaviour = {
 
 export const ANSWER: Behaviour = {
   ...PAGE,
-  turn(store, { direction }) {
+  turn(store, turn) {
     showText(store)
+    if (turnEndsValues(store, turn)) return
     leaveAnswer(store)
-    if (direction > 0)
+    if (turn.direction > 0)
       showNextStep(store, isReviewing(store.getState()) ? nextOpenQuestion : stepAhead)
   },
   isAtEdge: () => false,
@@ -134,6 +161,7 @@ export const TAKEAWAY_PAGE: Behaviour = {
   ...PAGE,
   turn(store, turn) {
     showText(store)
+    if (turnEndsValues(store, turn)) return
     if (turn.direction > 0) return leaveTakeaway(store)
     returnToAnswer(store, turn)
     const state = store.getState()
