@@ -1,14 +1,12 @@
 /** The keyboard map: one table, by which the page works and which the help dialog shows. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { NONE } from '../../trace/record.ts'
 import { fillScreen, leaveFullScreen } from '../controls/full-screen.ts'
-import type { Mark, RunView, Store } from '../store/app-state.ts'
+import type { Store } from '../store/app-state.ts'
 import { showsMap } from '../store/changes/what-if.ts'
 import type { Theme } from '../store/first-theme.ts'
 import { offersToLeave } from '../store/modes/edge.ts'
 import { isAtTakeaway } from '../store/modes/mode.ts'
-import { runOf } from '../store/pictures/selected-run.ts'
 import { RATES } from '../store/playback/lesson-playback.ts'
 import { hasWire } from '../store/runs/on-screen.ts'
 import { awaitsChoice, isAtOpenQuestion } from '../store/story/questions.ts'
@@ -16,7 +14,17 @@ import { pressToEnlarge, toggleEnlargement } from './enlarging-keys.ts'
 import { noteEndOfMotion, notePress } from './hurried-keys.ts'
 import { characterOf, digitUnderSign, isBrowserShortcut } from './key-character.ts'
 import { pressInMap } from './map-keys.ts'
-import { bypassesField, passToMenu, pressInShare, REMOTE_ARROWS, releaseFocus } from './remote.ts'
+import {
+  bypassesField,
+  leaveControl,
+  noteInput,
+  outranksControl,
+  passToMenu,
+  pressInDialog,
+  REMOTE_ARROWS,
+  releaseFocus,
+} from './remote.ts'
+import { moveSelection, selectIn } from './selection-keys.ts'
 
 interface Key {
   /** As `KeyboardEvent.key` gives them, `Shift+` before where it matters; letters small. */
@@ -31,38 +39,6 @@ interface Key {
 
 const THEMES: readonly Theme[] = ['light', 'dark', 'projector']
 const after = <T>(list: readonly T[], at: T): T => list[(list.indexOf(at) + 1) % list.length] as T
-
-/** Walks through the machines of the first run, then through those of the second. */
-function moveSelection({ run, other, selection, select }: Store, by: 1 | -1): void {
-  const machinesOf = (its: RunView | null): Mark[] =>
-    (its?.setup.hosts ?? [])
-      .toSorted((a, b) => a.metre - b.metre)
-      .map(({ name }) => ({ entity: name }))
-  const order = [
-    ...machinesOf(run),
-    ...machinesOf(other).map((mark) => ({ ...mark, comparedRun: 2 as const })),
-  ]
-  const at = order.findIndex(
-    ({ entity, comparedRun = 1 }) =>
-      entity === selection?.entity && comparedRun === (selection.comparedRun ?? 1),
-  )
-  const to = at < 0 ? (by > 0 ? 0 : order.length - 1) : at + by
-  const mark = order[Math.max(0, Math.min(order.length - 1, to))]
-  if (mark) select(mark)
-}
-
-/** Selects the same entity in the other run. */
-function selectIn(state: Store, comparedRun: 1 | 2): boolean {
-  const { other, selection } = state
-  if (!other || !selection) return false
-  const { entity } = selection
-  const run = runOf(state, { entity, comparedRun })
-  if (run?.trace.find(entity) === NONE)
-    state.notify({ sentence: `What is selected does not exist in run ${comparedRun}.` })
-  else if ((selection.comparedRun ?? 1) !== comparedRun)
-    state.select(comparedRun === 2 ? { entity, comparedRun } : { entity })
-  return true
-}
 
 /** Escape closes one thing. In Present it first ends a comparison, which would otherwise outlast the presentation. */
 function closeOne(state: Store): void {
@@ -315,7 +291,8 @@ export function press(store: StoreApi<Store>, event: KeyboardEvent): void {
     return event.preventDefault()
   }
   const target = event.target as Element | null
-  if (isTaken(target, key) && !bypassesField(state, key, event)) return
+  const isKept = isTaken(target, key) && !bypassesField(state, key, event)
+  if (isKept && !outranksControl(state, key, event)) return
   if (!entry.always && !state.singleKeys) return
   const isPage = ['t', '?'].includes(key)
   if (state.screen !== 'scenario' && !isPage) return
@@ -354,12 +331,17 @@ function pressAnywhere(store: StoreApi<Store>, event: KeyboardEvent): void {
     event.stopPropagation()
     return press(store, event)
   }
+  if (outranksControl(state, keyOf(event), event)) {
+    event.stopPropagation()
+    leaveControl()
+    return press(store, event)
+  }
   // Full screen outlasts a presentation that was ended in the presenter's window.
   if (event.key === 'Escape' && !state.presenting && event.view === window) leaveFullScreen()
   if (event.key === 'F5' && hasPresented && state.screen === 'scenario') {
     if (state.presenting) void fillScreen()
     state.present(true)
-  } else if (!pressInShare(state, keyOf(event), event.target as Element | null)) return
+  } else if (!pressInDialog(state, keyOf(event), event)) return
   event.preventDefault()
 }
 
@@ -384,6 +366,8 @@ export function listenToWindow(store: StoreApi<Store>, target: Window): () => vo
   // A dialog keeps its keys from bubbling, so this listener captures them.
   listen(pressAnywhere, true)
   listen(press, false)
+  for (const type of ['pointerdown', 'keyup'] as const)
+    target.addEventListener(type, noteInput, { capture: true, signal: stop.signal })
   return () => stop.abort()
 }
 

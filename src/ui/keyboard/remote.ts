@@ -14,6 +14,62 @@ const BLANKING: readonly string[] = ['b', '.']
 const SIDEWAYS: readonly string[] = ['ArrowLeft', 'ArrowRight']
 const TEXT_FIELD = 'input:not([readonly], [type="checkbox"]), select, textarea'
 
+/** The controls in which the user types. The code editor's text is in a shadow root. */
+const isForTyping = (control: Element): boolean =>
+  control.matches(
+    'input:not([readonly], [type="checkbox"], [type="radio"], [type="range"]), textarea, [contenteditable]',
+  ) || Boolean(control.shadowRoot?.activeElement)
+
+/** The last key that was released, or `pointer` after a click or a tap. */
+let lastInput = ''
+
+export function noteInput(event: KeyboardEvent | PointerEvent): void {
+  lastInput = 'key' in event ? event.key : 'pointer'
+}
+
+/**
+ * Whether a key of the remote is still meant for the control that has the focus. A slider that was reached with Tab
+ * needs the arrows, but one that was dragged does not. A field needs its keys until Enter has submitted it.
+ */
+function isInUse(control: Element, key: string): boolean {
+  if (key.startsWith('Page')) return false
+  // A prompt awaits the next command after Enter, and its ↑ and ↓ recall earlier ones.
+  if (control.matches('.terminal input'))
+    return !SIDEWAYS.includes(key) || (control as HTMLInputElement).value !== ''
+  if (isForTyping(control)) return !control.matches('input') || lastInput !== 'Enter'
+  if (BLANKING.includes(key)) return false
+  const movesInMenu =
+    !SIDEWAYS.includes(key) && control.closest('.more:has([aria-expanded="true"])')
+  return Boolean(movesInMenu) || lastInput !== 'pointer'
+}
+
+/** Whether the key is one that a remote sends, and no control is waiting for it. */
+function isFromRemote(
+  { presenting, singleKeys }: Store,
+  key: string,
+  event: KeyboardEvent,
+): boolean {
+  const isRemoteKey =
+    key.startsWith('Page') || key in REMOTE_ARROWS || (BLANKING.includes(key) && singleKeys)
+  const control = event.target as Element | null
+  // The target may be the window or its document.
+  return presenting && isRemoteKey && Boolean(control?.matches) && !isInUse(control as Element, key)
+}
+
+/** In Present, a control that the lecturer has used does not even see the remote's keys. A machine's menu and a dialog have their own rules. */
+export const outranksControl = (state: Store, key: string, event: KeyboardEvent): boolean =>
+  state.screen === 'scenario' &&
+  !state.menu &&
+  state.dialog === null &&
+  isFromRemote(state, key, event) &&
+  !document.querySelector('dialog[open]')
+
+/** A list that a control has opened closes when the focus moves to another part of the page. */
+export function leaveControl(): void {
+  if (document.activeElement?.closest('.popup, .more'))
+    document.querySelector<HTMLElement>('.story-panel')?.focus({ preventScroll: true })
+}
+
 /** In Present, a checkbox gives up the remote's keys, and a menu's field an arrow that cannot move its caret. */
 export function bypassesField({ presenting }: Store, key: string, event: KeyboardEvent): boolean {
   const field = event.target as HTMLInputElement
@@ -26,17 +82,23 @@ export function bypassesField({ presenting }: Store, key: string, event: Keyboar
   return !event.repeat && field.selectionStart === end && field.selectionEnd === end
 }
 
-/** After the class has scanned the QR code, the remote closes Share. Its next press turns the page. False for other keys. */
-export function pressInShare(state: Store, key: string, target: Element | null): boolean {
-  if (!state.presenting || state.dialog !== 'share') return false
-  const isTyping = Boolean(target?.closest?.(TEXT_FIELD))
-  const blanks = BLANKING.includes(key) && state.singleKeys && !isTyping
-  const turns = key.startsWith('Page') || (key in REMOTE_ARROWS && !isTyping)
+/** The remote closes a dialog, such as Share after the class has scanned its QR code. Its next press turns the page. False for other keys. */
+export function pressInDialog(state: Store, key: string, event: KeyboardEvent): boolean {
+  if (!state.presenting) return false
+  const dialog = document.querySelector<HTMLDialogElement>('dialog[open]')
+  const target = event.target as Element | null
+  // Closing a dialog would discard a longer text that is being written in it.
+  const isWriting = target?.matches?.('textarea') || target?.shadowRoot?.activeElement
+  if ((!dialog && state.dialog === null) || isWriting) return false
+  // Share is often opened with a key, and only its fields have a use for the arrows.
+  const isArrowInShare =
+    state.dialog === 'share' && key in REMOTE_ARROWS && !target?.closest?.(TEXT_FIELD)
   // In the dialog's own window the browser handles Escape, and closes the large QR code first.
   const escapes = key === 'Escape' && target?.ownerDocument !== document
-  if (!blanks && !turns && !escapes) return false
-  state.show(null)
-  if (blanks) state.setBlank(true)
+  if (!isFromRemote(state, key, event) && !isArrowInShare && !escapes) return false
+  if (state.dialog === null) dialog?.close()
+  else state.show(null)
+  if (BLANKING.includes(key)) state.setBlank(true)
   return true
 }
 

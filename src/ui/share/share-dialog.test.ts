@@ -23,7 +23,11 @@ async function crashesAfter(link) {
 test('the link to a teacher’s lesson holds its faults, and from the start it leaves out only later ones', async () => {
   const { store, state, act } = await userOf('two-phase-commit')
   const { document, inputs } = state()
-  const annotation = { title: 'Mine', steps: [{ time: 70_000_000, title: '', text: 'P2 is down.' }], takeaway: '' }
+  const annotation = {
+    title: 'Mine',
+    steps: [{ time: 70_000_000, title: '', text: 'P2 is down.' }],
+    takeaway: '',
+  }
   const prepared = { ...inputs, interventions: [CRASH] }
   await act((s) => s.openRun({ document, authored: false, annotation, inputs: prepared }))
   await act(() => expect(finishDraft(store), state().notice?.sentence).toBe(true))

@@ -54,7 +54,8 @@ export function staysInAddedSteps(state: AppState, direction: 1 | -1): boolean {
 export function pageToReturnTo(state: AppState): string | undefined {
   const here = isAtTakeaway(state) ? TAKEAWAY : pageHere(state)
   const earlier = state.earlierValues?.page
-  const isLeftOut = earlier && earlier !== TAKEAWAY && !storyOf(state).some(({ id }) => id === earlier)
+  const isLeftOut =
+    earlier && earlier !== TAKEAWAY && !storyOf(state).some(({ id }) => id === earlier)
   return isLeftOut || isAddedStep(state, here) ? earlier : here
 }
 

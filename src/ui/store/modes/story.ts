@@ -101,7 +101,9 @@ function turnEndsValues(store: StoreApi<Store>, turn: Turn): boolean {
   const goesOn = turn.direction > 0 && pageToReturnTo(state) === pageHere(state)
   if (!endPassingValues(store)) return false
   if (goesOn)
-    whenReady(store, () => (isAtTakeaway(store.getState()) ? TAKEAWAY_PAGE : STEPS).turn(store, turn))
+    whenReady(store, () =>
+      (isAtTakeaway(store.getState()) ? TAKEAWAY_PAGE : STEPS).turn(store, turn),
+    )
   return true
 }
 
