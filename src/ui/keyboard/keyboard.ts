@@ -14,6 +14,7 @@ import { pressToEnlarge, toggleEnlargement } from './enlarging-keys.ts'
 import { noteEndOfMotion, notePress } from './hurried-keys.ts'
 import { characterOf, digitUnderSign, isBrowserShortcut } from './key-character.ts'
 import { pressInMap } from './map-keys.ts'
+import { readOn } from './read-on.ts'
 import {
   bypassesField,
   leaveControl,
@@ -72,7 +73,8 @@ export const KEYS: readonly Key[] = [
     shown: ['PageUp', 'PageDown'],
     does: 'Go to the previous or the next step. In Present, the arrow keys do this too.',
     always: true,
-    act: (s, key, isHurried) => s.storyStep(key === 'PageUp' ? -1 : 1, false, isHurried),
+    act: (s, key, isHurried) =>
+      (key === 'PageDown' && readOn(s)) || s.storyStep(key === 'PageUp' ? -1 : 1, false, isHurried),
   },
   {
     keys: ['Shift+ArrowLeft', 'Shift+ArrowRight', ',', '.'],

@@ -4,10 +4,11 @@ import { filledText } from '../../analysis/story/placeholders.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { TAKEAWAY } from '../../document/story/pictures.ts'
 import { withLineNumber } from '../../what-if/results/window-list.ts'
+import { harmSentence } from '../experiment/harms.tsx'
 import { placeInPath } from '../gallery/path.ts'
 import { gallery } from '../loading/library.ts'
 import type { AppState } from '../store/app-state.ts'
-import { experimentIndex, explanationHere } from '../store/changes/experiment.ts'
+import { experimentIndex, explanationHere, isAtResult } from '../store/changes/experiment.ts'
 import { mapChoice, mapLines } from '../store/changes/what-if.ts'
 import { type Bookmark, lastBookmark } from '../store/modes/bookmark.ts'
 import {
@@ -18,6 +19,7 @@ import {
   type Place,
   placeOf,
 } from '../store/modes/mode.ts'
+import { shownLines } from '../store/pictures/experiment-focus.ts'
 import {
   allFeedback,
   figuresOfRun,
@@ -123,12 +125,27 @@ function returnTitle(state: OpenLesson): string {
     : titleOfPage(state.document, experimentHere(state)?.page)
 }
 
+/** The harms and the numbered events, of which the projector may have room for only a part. */
+function resultLines(state: AppState, headline: string): string[] {
+  if (!isAtResult(state)) return []
+  return [
+    ...(explanationHere(state)?.harms ?? []).map((harm) => harmSentence(harm, headline)),
+    ...shownLines(state).map(({ number, sentence }) => `${number}. ${sentence}`),
+  ]
+}
+
 /** The lecturer reads the page of an experiment, and learns its result before the class does. */
 function experimentCues(state: OpenLesson): Partial<Cues> {
   const [step, next] = explanationHere(state)?.steps.slice(experimentIndex(state)) ?? []
   const figures = figuresOfRun(state)
   return {
-    caption: step ? `**${step.title}**\n\n${filledText(step.text, figures)}` : '',
+    caption: step
+      ? [
+          `**${step.title}**`,
+          filledText(step.text, figures),
+          ...resultLines(state, step.title),
+        ].join('\n\n')
+      : '',
     nextTitle: next?.title ?? '',
     nextCaption: filledText(next?.text, figures),
   }

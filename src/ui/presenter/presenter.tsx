@@ -11,6 +11,7 @@ import { Button } from '../controls/button.tsx'
 import { useCanFillScreen } from '../controls/full-screen.ts'
 import { Paragraphs } from '../controls/paragraphs.tsx'
 import { listenToWindow } from '../keyboard/keyboard.ts'
+import { readOn } from '../keyboard/read-on.ts'
 import { hasPassingValues } from '../store/changes/passing-values.ts'
 import { isMapping } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -207,7 +208,7 @@ function Controls(): ReactElement {
       <Button look="line" onClick={() => storyStep(-1)}>
         Back
       </Button>
-      <Button look="solid" onClick={() => storyStep(1)}>
+      <Button look="solid" onClick={() => readOn(store.getState()) || storyStep(1)}>
         Next
       </Button>
       <PlaceSwitch />
