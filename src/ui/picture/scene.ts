@@ -3,6 +3,7 @@
 import { clamp, sum } from '../../base/arithmetic.ts'
 import { type Content, contentOf } from './content.ts'
 import { onSharedAxes } from './figures/shared-axes.ts'
+import { highlightLabels } from './label-highlights.ts'
 import { heightOf } from './machines/sections.ts'
 import { cardsOf, DIAGRAM_CHROME } from './machines-room.ts'
 import type { PictureRun, PictureStep } from './moment.ts'
@@ -92,12 +93,19 @@ export function sceneOf(
       onSharedAxes(each, contents[1 - i]?.figures[n]),
     )
     const twin = runs[1]?.isReadOnly ? undefined : contents[1 - i]
-    return panelsOf(
+    const panels = panelsOf(
       { ...content, moment, figures, twin },
       contents[1 - i],
       box,
       i === 0 ? 1 : 2,
       view,
     )
+    const run = runs[i] as PictureRun
+    highlightLabels(
+      panels.map(({ sketch }) => sketch),
+      run,
+      run.step ?? step,
+    )
+    return panels
   })
 }

@@ -10,6 +10,7 @@ import { spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
 import { clamp } from '../../base/arithmetic.ts'
 import type { ChosenRange } from '../../share/state.ts'
 import { hasMainCable } from '../../trace/networks.ts'
+import { highlightLabels } from '../picture/label-highlights.ts'
 import { keepLast } from '../picture/last-scene.ts'
 import { forLayout, momentOf, type PictureRun } from '../picture/moment.ts'
 import type { Panel, Size } from '../picture/scene.ts'
@@ -281,6 +282,13 @@ function joined({ sketch: whole }: Plot, layers: TimelinePanel['layers'], { pref
   return sketch
 }
 
+/** Adds the outlines of labels to the sketch, and returns them as its last layer. */
+function labelHighlights(sketch: Sketch, run: PictureRun): Drawing {
+  const before = sketch.shapes.length
+  highlightLabels([sketch], run, run.step)
+  return { width: sketch.width, shapes: sketch.shapes.slice(before), highlights: [], targets: [] }
+}
+
 /** How much the picture is magnified in a box. It leaves room for many machines, or for two runs. */
 export function timelineScale(runs: readonly PictureRun[], { width, height }: Size): number {
   // A session's machines share rows before its type shrinks.
@@ -316,6 +324,7 @@ export function timelineScenes(): (
       const plot = plotAt(now)
       const layers = plot.layers.reveal(now)
       const sketch = joined(plot, layers, now)
+      layers.push(labelHighlights(sketch, runs[i] as PictureRun))
       sketch.rows = rows.flatMap(({ type, node, y }) =>
         node && type !== 'track' && node.host < model.trace.entityCount
           ? { machine: model.trace.nameOf(node.host), y }

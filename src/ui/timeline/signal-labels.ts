@@ -62,7 +62,7 @@ function labelBurst(
   { y, above, below }: TapRoom,
 ): Box | undefined {
   const { x, past } = plot
-  const [{ host, label, tone, matches, from }] = burst
+  const [{ host, label, tone, matches: ofName, from }] = burst
   const start = x(Math.max(from, past.from))
   const end = x(Math.min(past.to, Math.max(...burst.map(({ to }) => to))))
   const short = formsOf({ label })
@@ -76,6 +76,10 @@ function labelBurst(
     .map((line) => line * (LABEL_HEIGHT + 1))
     .filter((offset) => -above < offset && offset < below)
   const forms = receivers.length > 0 ? [...named, ...short] : short
+  // A label that is typed with its machines also matches where there is room for only its name.
+  const matches = [
+    ...new Set([...ofName, ...named.flatMap((form) => plot.moment.highlights.of(form))]),
+  ]
   return placeLabel(plot, { label, forms, tone, matches }, (width) => {
     const beside = [end + width / 2 + 3, start - width / 2 - 3]
     const on = (offset: number, places: number[]): Point[] =>
