@@ -141,8 +141,12 @@ export const callbacksProgram = defineProgram({
   args: {
     group: arg.process('the group of callback handlers'),
     acknowledge: arg.flag('whether invalidations are acknowledged', 'on'),
+    checkNotices: arg.flag(
+      'whether it refuses a callback that was asked for before the latest RESTARTED',
+      'on',
+    ),
   },
-  create: (args) => receiveCallbacks(args.group, args.acknowledge),
+  create: (args) => receiveCallbacks(args.group, args.acknowledge, args.checkNotices),
 })
 
 export const cacheServerProgram = defineProgram({

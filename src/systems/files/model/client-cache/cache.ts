@@ -9,10 +9,11 @@ import {
   message,
   Result,
   Send,
+  SharedMemory,
   whyNoReply,
 } from '../../../../kernel/api.ts'
 import { Request } from '../protocol.ts'
-import { INVALIDATED } from './callbacks.ts'
+import { INVALIDATED, restartNotices } from './callbacks.ts'
 import { fileAndVersion, HEADER_BYTES, versionIn, versionOf } from './versions.ts'
 
 export const POLICIES = ['none', 'time-out', 'check-on-open', 'callback'] as const
@@ -32,6 +33,17 @@ export interface Copy {
   version: number
   /** Time of the last validation, ns. */
   asOf: number
+}
+
+/** When a request to the server began, and how many RESTARTED notices had come by then. */
+interface Begun {
+  readonly asOf: number
+  readonly notices: number
+}
+
+function* beginRequest(): Step<Begun> {
+  const asOf = yield* GetTime()
+  return { asOf, notices: (yield* SharedMemory(restartNotices)).count }
 }
 
 function* use({ version }: Copy, reason: string): Step<true> {
@@ -98,7 +110,7 @@ export class ClientCache {
   private *isCurrent(file: number, copy: Copy, why: string): Step<boolean> {
     yield* Emit('fileChecking', { file, version: copy.version })
     yield* Because(`validates its v${copy.version}`, why)
-    const asOf = yield* GetTime()
+    const { asOf, notices } = yield* beginRequest()
     const request = message(
       Request.checkFile,
       fileAndVersion(file, copy.version),
@@ -117,14 +129,14 @@ export class ClientCache {
       return false
     }
     copy.asOf = asOf
-    yield* this.noteCallback(file, copy.version)
+    yield* this.noteCallback(file, copy.version, notices)
     return yield* use(copy, `${server} confirms that the copy is current`)
   }
 
   private *fetch(file: number): Step<Copy | null> {
     const { buffer } = this
     const before = this.copies.get(file)
-    const asOf = yield* GetTime()
+    const { asOf, notices } = yield* beginRequest()
     const grant = { rights: 'write', start: buffer.start, length: buffer.length } as const
     const request = message(Request.fetchFile, fileAndVersion(file, 0), this.callbackAddress, grant)
     const answer = yield* Send(this.caching.server, request)
@@ -136,7 +148,7 @@ export class ClientCache {
       return null
     }
     const copy = { bytes: buffer.bytes.slice(), version: versionIn(buffer.bytes), asOf }
-    yield* this.keep(file, copy, before)
+    yield* this.keep(file, copy, before, notices)
     return copy
   }
 
@@ -146,7 +158,7 @@ export class ClientCache {
     const before = this.copies.get(file)
     buffer.bytes.set(bytes)
     yield* Emit('fileSaving', { file, digest: contentHash(bytes.subarray(HEADER_BYTES)) })
-    const asOf = yield* GetTime()
+    const { asOf, notices } = yield* beginRequest()
     const grant = { rights: 'read', start: buffer.start, length: buffer.length } as const
     const request = message(Request.storeFile, fileAndVersion(file, 0), this.callbackAddress, grant)
     const answer = yield* Send(this.caching.server, request)
@@ -159,7 +171,7 @@ export class ClientCache {
       return false
     }
     const version = versionOf(answer.message.value)
-    yield* this.keep(file, { bytes: bytes.slice(), version, asOf }, before)
+    yield* this.keep(file, { bytes: bytes.slice(), version, asOf }, before, notices)
     yield* Emit('fileSaved', { file, version })
     if (before && before.version < version - 1)
       yield* Because(
@@ -175,11 +187,11 @@ export class ClientCache {
   }
 
   /** Another process of this machine may have cached a newer version during the request. */
-  private *keep(file: number, copy: Copy, before: Copy | undefined): Step<void> {
+  private *keep(file: number, copy: Copy, before: Copy | undefined, notices: number): Step<void> {
     const present = this.copies.get(file)
     if (present && present !== before && present.version > copy.version) return
     this.copies.set(file, copy)
-    yield* this.noteCallback(file, copy.version)
+    yield* this.noteCallback(file, copy.version, notices)
   }
 
   private get callbackAddress(): string {
@@ -187,11 +199,11 @@ export class ClientCache {
     return policy === 'callback' ? String(callbacks) : ''
   }
 
-  private *noteCallback(file: number, version: number): Step<void> {
+  private *noteCallback(file: number, version: number, notices: number): Step<void> {
     if (this.caching.policy !== 'callback') return
     yield* Send(
       this.caching.callbacks,
-      message(Request.noteCallback, fileAndVersion(file, version)),
+      message(Request.noteCallback, fileAndVersion(file, version), String(notices)),
     )
   }
 }

@@ -9,6 +9,7 @@ import {
   Receive,
   Reply,
   Result,
+  SharedMemory,
   Show,
 } from '../../../../kernel/api.ts'
 import { Request } from '../protocol.ts'
@@ -17,12 +18,26 @@ import { fileOf, versionOf } from './versions.ts'
 /** The value of a reply about a version for which INVALIDATE has come. */
 export const INVALIDATED = 1
 
+/** How many RESTARTED notices a workstation has handled. Its users read this as they begin a request. */
+export interface Notices {
+  count: number
+}
+export const restartNotices = (): Notices => ({ count: 0 })
+
 class Callbacks {
   /** The cached version of each file that has a callback. */
   private readonly held = new Map<number, number>()
 
   /** An invalidation can overtake the reply that grants a callback for an older version. */
   private readonly announced = new Map<number, number>()
+
+  private readonly notices: Notices
+  private readonly checksNotices: boolean
+
+  constructor(notices: Notices, checksNotices: boolean) {
+    this.notices = notices
+    this.checksNotices = checksNotices
+  }
 
   get count(): number {
     return this.held.size
@@ -32,11 +47,12 @@ class Callbacks {
     return versionOf(value) < (this.announced.get(fileOf(value)) ?? 0)
   }
 
-  *handle(from: Pid, { code, value }: Message): Step<boolean> {
+  *handle(from: Pid, { code, value, text }: Message): Step<boolean> {
     const file = fileOf(value)
     const version = versionOf(value)
     if (code === Request.askCallback) return this.held.get(file) === version
     if (code === Request.serverRestarted) {
+      this.notices.count++
       for (const each of [...this.held.keys()])
         yield* this.giveUp(
           each,
@@ -55,6 +71,8 @@ class Callbacks {
       return true
     }
     if (code !== Request.noteCallback || this.isOld(value)) return false
+    // RESTARTED can overtake the user's note of a callback that the server granted before it crashed.
+    if (this.checksNotices && Number(text) < this.notices.count) return false
     const had = this.held.has(file)
     this.held.set(file, version)
     if (!had) yield* Emit('believes', { file, hasCallback: true })
@@ -68,8 +86,12 @@ class Callbacks {
   }
 }
 
-export function* receiveCallbacks(group: Pid, acknowledges: boolean): Program {
-  const callbacks = new Callbacks()
+export function* receiveCallbacks(
+  group: Pid,
+  acknowledges: boolean,
+  checksNotices: boolean,
+): Program {
+  const callbacks = new Callbacks(yield* SharedMemory(restartNotices), checksNotices)
   yield* JoinGroup(group)
   for (;;) {
     const { from, message: request } = yield* Receive()

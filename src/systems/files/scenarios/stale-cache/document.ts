@@ -23,7 +23,7 @@ const ALONE = { workstations: 1, sharedPercent: 100, savePercent: 0 }
 
 export const staleCache = scenarioDocument({
   id: 'stale-cache',
-  revision: 3,
+  revision: 4,
   title: 'Client cache consistency',
   subtitle: 'My copy is old; who tells me?',
   section: 'Structure',

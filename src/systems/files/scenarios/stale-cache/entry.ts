@@ -47,6 +47,19 @@ export const entry: LibraryEntry = {
     mutant.withoutFaults('the restart notice', 'table-covers-belief', {
       parameters: { restart: 'silent' },
     }),
+    mutant('refusing a callback that RESTARTED has overtaken', 'current-at-open', {
+      parameters: { byHand: 'on', restart: 'announced', workstations: 2 },
+      args: { promises: { checkNotices: 'off' } },
+      faults: [
+        '1s:call:W2:open',
+        '1018.3ms:pause:W2=450000',
+        '1100ms:reboot:F',
+        '2s:call:W2:close',
+        '3s:call:W1:write new',
+        '3500ms:call:W1:close',
+        '5s:call:W2:open',
+      ],
+    }),
     mutant.withoutFaults('expiry of copies', 'stale-within-timeout', {
       parameters: { policy: 'time-out', timeoutSeconds: 1 },
       args: { 'cache-user': { timeoutSeconds: 600 } },

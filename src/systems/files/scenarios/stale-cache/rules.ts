@@ -229,6 +229,10 @@ export const rules: ProtocolRules = {
       text: 'The server cannot tell who must hear **RESTARTED**, so it multicasts it three times. Only a workstation with callbacks needs it.',
       when: [is('restart', 'announced')],
     },
+    {
+      text: 'A request that began before **RESTARTED** earns no callback.',
+      when: [is('policy', 'callback'), is('restart', 'announced')],
+    },
   ],
   tones: {
     FETCH: 'request',

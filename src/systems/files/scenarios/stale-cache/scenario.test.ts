@@ -7,6 +7,7 @@ import { records, type Trial, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { staleCache } from './document.ts'
+import { entry } from './entry.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>
 const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
@@ -75,6 +76,25 @@ describe('the server’s table', () => {
     expect(told.summary.metrics.staleReads).toBe(0)
     expect(broken(told)).toEqual([])
     expect(Number(told.summary.metrics.validationFrames)).toBeGreaterThan(0)
+  })
+  test('gives no callback to a reply that RESTARTED has overtaken', () => {
+    const { parameters, faults } = entry.mutants.find(({ args }) => args?.promises?.checkNotices)
+    const { metrics, violations, limits } = runVariant(staleCache, { parameters, faults })
+    expect([metrics.filesOpened, metrics.staleReads, violations, limits]).toEqual([
+      3,
+      0,
+      [],
+      undefined,
+    ])
+  })
+  test('excuses a stale read only for a workstation that has missed RESTARTED', () => {
+    const faults = ['3900ms:isolate:W2', '4600ms:heal:cable']
+    const parameters = { restart: 'announced', opens: 0 }
+    const { violations, limits } = runVariant(staleCache, { parameters, faults })
+    expect(violations).toEqual([])
+    expect(limits.filter(({ check }) => check === 'current-at-open')).toMatchObject([
+      { limit: 'callback-table-lost', says: expect.stringContaining('W2 did not get RESTARTED') },
+    ])
   })
   test('matters to no other policy', () => {
     expect(metrics({ restart: 'silent', policy: 'check-on-open' }).staleReads).toBe(0)
