@@ -3,7 +3,7 @@ import { type Checker, Faults, Migrants } from '../../../checks/api.ts'
 export const programKept: Checker = {
   id: 'program-kept',
   label: 'the program survives the migration',
-  says: 'After a migration one copy of the program runs, unless the source crashes before the handover or the destination crashes during or after it.',
+  says: 'After a migration one copy of the program runs, unless the source crashes before the handover or the destination fails during or after it.',
   start(context, verdict) {
     const migrants = new Migrants(context)
     const faults = new Faults(context)
@@ -24,12 +24,17 @@ export const programKept: Checker = {
       const program = migrants.of(entity)
       if (!program?.frozen) return
       judged.add(entity)
-      if (faults.isDown(program.taker, program.frozenNs))
+      const discards = (limit: string, event: string): void =>
         verdict.assumptionFailed({
-          limit: 'destination-crashed',
-          says: 'The destination crashed during the handover. The program may have run there, so the source discards its copy.',
+          limit,
+          says: `${event} during the handover. The program may have run there, so the source discards its copy.`,
           because: index,
         })
+      const { taker, frozenNs } = program
+      if (faults.isDown(taker, frozenNs))
+        discards('destination-crashed', `${context.nameOf(faults.hostOf(taker))} crashed`)
+      else if (faults.terminated.has(taker))
+        discards('process-gone', `${context.nameOf(taker)} was terminated`)
       else verdict.broken(`${context.nameOf(entity)} ended the migration, and no copy runs.`, index)
     })
     return () => {

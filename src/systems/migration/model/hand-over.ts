@@ -1,6 +1,6 @@
 /**
  * The handover. The destination issues a ticket whose outcome the source can query; a ticket reported unused is
- * never accepted later. Only a rebooted destination cannot answer.
+ * never accepted later. Only a destination that has lost its tickets cannot answer.
  */
 
 import type { Answer, Message, Pid, Program, Step } from '../../../kernel/api.ts'
@@ -44,14 +44,20 @@ export interface Given {
   readonly state: number
 }
 
+export interface Handing {
+  readonly taker: Pid
+  readonly inDoubt: (typeof IN_DOUBT)[number]
+  /** True is a mutant, which takes "no such process" for a refusal. */
+  readonly resumesIfGone?: boolean
+}
+
 /** From here on the program may be running at the destination. */
 export function* handOver(
-  taker: Pid,
-  inDoubt: string,
+  { taker, inDoubt, resumesIfGone = false }: Handing,
   { guest, ticket, state }: Given,
 ): Step<MigrationEnd> {
   const taken = yield* Send(taker, message(Request.takeOver, ticket, `${guest} ${state}`))
-  const end = endOf(taken)
+  const end = endOf(taken, resumesIfGone)
   if (end !== null) return end
   if (inDoubt === 'goes-on') return MigrationEnd.stayed
   if (inDoubt === 'gives-up') return MigrationEnd.lost
@@ -61,16 +67,17 @@ export function* handOver(
       'keeps the program frozen',
       'it cannot tell whether the destination has taken over',
     )
-    const known = endOf(yield* Send(taker, message(Request.isItThere, ticket)))
+    const known = endOf(yield* Send(taker, message(Request.isItThere, ticket)), resumesIfGone)
     if (known !== null) return known
     yield* Delay(pause)
     pause = Math.min(2 * pause, PAUSE_MAX_NS)
   }
 }
 
-/** Null if unknown. "No such process" proves that the request was not executed. */
-function endOf({ message: told, result }: Answer): MigrationEnd | null {
-  if (result === 'noSuchProcess') return MigrationEnd.stayed
+/** Null if there is no answer. */
+function endOf({ message: told, result }: Answer, resumesIfGone: boolean): MigrationEnd | null {
+  // The taker may have resumed the program on an earlier copy of the request, before it was terminated.
+  if (result === 'noSuchProcess') return resumesIfGone ? MigrationEnd.stayed : MigrationEnd.lost
   if (told?.code === Result.ok) return MigrationEnd.moved
   if (told?.code === Result.refused) return MigrationEnd.stayed
   return told ? MigrationEnd.lost : null

@@ -31,6 +31,10 @@ const MOVING_ARGS = {
   rest: arg.oneOf(['copied', 'left'], 'whether the final dirty pages are copied', 'copied'),
   oldCopy: arg.oneOf(['deleted', 'kept'], 'whether the source copy is deleted', 'deleted'),
   inDoubt: arg.oneOf(IN_DOUBT, 'policy when the handover times out', 'asks'),
+  resumesIfGone: arg.flag(
+    'for mutation tests: whether “no such process” counts as NOT TAKEN',
+    'off',
+  ),
   answers: arg.oneOf(['move', 'stay'], 'whether the duplicate filter migrates', 'move'),
   stateMs: arg.number('processor time for the kernel’s state, ms', 14),
   eachMs: arg.number('CPU time per process and address space, ms', 9),

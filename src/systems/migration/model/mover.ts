@@ -33,13 +33,12 @@ import {
   TakeState,
 } from '../../../kernel/api.ts'
 import { MigrationEnd } from '../records.ts'
-import { handOver, ticketOf } from './hand-over.ts'
+import { type Handing, handOver, ticketOf } from './hand-over.ts'
 import { countRequests, dirtyWorkingSet, SERVER_READ_BYTES, type Working } from './moving-guest.ts'
 import { Request } from './protocol.ts'
 import { findProgram, moverState } from './user-calls.ts'
 
-export interface Moving {
-  readonly taker: Pid
+export interface Moving extends Handing {
   readonly room: Pid
   readonly kilobytes: number
   readonly method: 'pre-copy' | 'freeze-and-copy'
@@ -47,8 +46,6 @@ export interface Moving {
   /** Copying has kernel priority and would starve the program without pauses. */
   readonly pauseNs: number
   readonly oldCopy: 'deleted' | 'kept'
-  /** One of IN_DOUBT. */
-  readonly inDoubt: 'asks' | 'goes-on' | 'gives-up'
   /** Whether the pages that are left are copied while it is frozen. */
   readonly rest: boolean
   readonly answers: boolean
@@ -142,8 +139,7 @@ export function* moveTo(moving: Moving, guest: Pid, state: number): Step<Migrati
   yield* Show(TO_COPY, 0)
   const number = copied ? yield* handState(moving, guest, into, state) : 0
   const given = { guest, ticket, state: number }
-  const end =
-    number > 0 ? yield* handOver(moving.taker, moving.inDoubt, given) : MigrationEnd.stayed
+  const end = number > 0 ? yield* handOver(moving, given) : MigrationEnd.stayed
   if (end === MigrationEnd.stayed || moving.oldCopy === 'kept') yield* Guest('thaw', guest)
   else if (end === MigrationEnd.moved) yield* Guest('remove', guest)
   else yield* ClearEnvironment(guest)

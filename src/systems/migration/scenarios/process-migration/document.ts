@@ -105,7 +105,7 @@ const asks = is('inDoubt', 'asks')
 
 export const processMigration = scenarioDocument({
   id: 'process-migration',
-  revision: 8,
+  revision: 9,
   title: 'Process migration',
   subtitle: 'Move without a blink',
   section: 'Parallelism',

@@ -55,6 +55,11 @@ export const entry: LibraryEntry = {
     mutant('status query while in doubt', 'one-copy-runs', {
       parameters: { inDoubt: 'goes-on', happens: 'word-lost' },
     }),
+    mutant('treating “no such process” as UNKNOWN', 'one-copy-runs', {
+      parameters: { happens: 'word-lost' },
+      args: { mover: { resumesIfGone: 'on' } },
+      faults: ['1s:destroy:New.taker'],
+    }),
     mutant('keeping the source copy while in doubt', 'program-kept', {
       parameters: { inDoubt: 'gives-up', happens: 'call-lost' },
     }),

@@ -32,3 +32,17 @@ test('a destination that reboots after issuing its ticket aborts the migration',
   const { summary } = run({ addressSpaceKB: 64 }, '308.217733ms:reboot:New')
   expect([summary.metrics.runningCopyState, summary.violations]).toEqual(['Old', []])
 })
+
+test('the source discards its copy if the taker is terminated after it has taken over', () => {
+  const { summary } = run({ happens: 'word-lost' }, '5800ms:destroy:New.taker')
+  expect([summary.metrics.runningCopyState, summary.violations]).toEqual(['New', []])
+})
+
+test('a taker that is terminated before TAKE OVER arrives loses the program, and is named', () => {
+  const { summary } = run({ happens: 'call-lost' }, '5800ms:destroy:New.taker')
+  expect([summary.metrics.runningCopyState, summary.violations]).toEqual(['nowhere', []])
+  expect(summary.limits.find(({ check }) => check === 'program-kept')).toMatchObject({
+    limit: 'process-gone',
+    says: expect.stringContaining('New.taker was terminated'),
+  })
+})

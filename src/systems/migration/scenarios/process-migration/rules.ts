@@ -235,6 +235,7 @@ export const rules: ProtocolRules = {
     {
       text: 'A request fails after six tries in a row get no answer. The client broadcasts from its third try on.',
     },
+    { text: 'The answer “no such process” counts as **UNKNOWN**.' },
   ],
   tones: {
     'ALLOCATE MEMORY': 'request',
