@@ -12,6 +12,10 @@ export const directoryProgram = defineProgram({
       'whether a name is swapped only if it still refers to the version that its editor read',
       'on',
     ),
+    keepsPending: arg.flag(
+      'for mutation tests: whether a swap is not compared again after catching up',
+      'off',
+    ),
     partnerTimeoutSeconds: arg.number('how long a partner may be silent', 30),
     intentions: arg.oneOf(
       ['absolute', 'relative'],
@@ -28,6 +32,7 @@ export const directoryProgram = defineProgram({
       copies: hasPartner ? 2 : 1,
       names: args.names,
       compares: args.compares,
+      keepsPending: args.keepsPending,
       timeoutNs: Math.round(args.partnerTimeoutSeconds * 1e9),
       intentions: args.intentions,
     })

@@ -33,6 +33,8 @@ export interface DirectoryServing extends Keeping {
   readonly place: number
   readonly hasPartner: boolean
   readonly compares: boolean
+  /** True is a mutant: a pending swap is not compared again with the partner's newer directory. */
+  readonly keepsPending?: boolean
   /** How long a partner may be silent, ns. */
   readonly timeoutNs: number
 }
@@ -302,6 +304,7 @@ export class Directory {
     }
     this.silentSince = null
     if (how === Outcome.done && why === AHEAD) {
+      if (!this.serving.keepsPending) this.withdraw()
       yield* MoveFrom(courier, this.room.start, room, ROOM_BYTES)
       const isCaughtUp = yield* this.file.replaceBy(rowsIn(this.room.bytes), updates)
       if (!isCaughtUp) return yield* Note('The partner’s state could not be written to disk')

@@ -35,7 +35,7 @@ const station = { processor: 'amoeba', buffers: 32 }
 
 export const swapTheName = scenarioDocument({
   id: 'swap-the-name',
-  revision: 6,
+  revision: 7,
   title: 'Atomic update by renaming',
   subtitle: 'Compare-and-swap on a directory entry',
   section: 'Fault tolerance',

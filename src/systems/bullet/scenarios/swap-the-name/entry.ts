@@ -45,5 +45,17 @@ export const entry: LibraryEntry = {
       args: { editor: { order: 'name-first' } },
     }),
     mutant('comparison', 'no-lost-update', { parameters: { comparison: 'off' } }),
+    // D1 accepts a swap while it asks D2 for news, and is then paused for so long that D2 commits another alone.
+    mutant('comparing a pending swap again after catching up', 'no-lost-update', {
+      parameters: { partnerTimeoutSeconds: 5 },
+      args: { directory: { keepsPending: 'on' } },
+      faults: [
+        '3300ms:reboot:D1',
+        '3300ms:hold:D1.courier*/SEND.*=520000',
+        '3300ms:lose:D1.courier*/send4/SEND.1',
+        '3300ms:lose:D1.courier*/send4/SEND.2',
+        '4116ms:pause:D1=8000000',
+      ],
+    }),
   ],
 }

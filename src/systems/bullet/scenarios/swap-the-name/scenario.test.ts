@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { defaultInputs } from '../../../../runner/run.ts'
 import { crashPointAt, enumerate } from '../../../../search/crash-points.ts'
+import { runVariant } from '../../../../testing/library/variant.ts'
 import { records, type Trial, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'
 import { DirectoryMode } from '../../records.ts'
 import { swapTheName } from './document.ts'
+import { entry } from './entry.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>
 const run = (
@@ -133,4 +135,10 @@ test.each([
   const { summary } = run({}, [at(ms, 'wreck', `${host}/disk`)])
   expect(summary).toMatchObject({ endReason: 'quiescent', violations: [] })
   expect(summary.metrics.oneCopySeconds).toBeGreaterThanOrEqual(30)
+})
+
+test('a swap that was pending while its server caught up is compared again, and needs no excuse', () => {
+  const { parameters, faults } = entry.mutants.find(({ args }) => args?.directory?.keepsPending)
+  const { violations, limits, didNotApply } = runVariant(swapTheName, { parameters, faults })
+  expect([violations, limits, didNotApply]).toEqual([[], undefined, []])
 })
