@@ -10,6 +10,7 @@ import { lostIsUnheard } from './lost-is-unheard.ts'
 import { memberAtMostOnce } from './member-at-most-once.ts'
 import { membersOnly } from './members-only.ts'
 import { noNackToGroup } from './no-nack-to-group.ts'
+import { okMeansApplied } from './ok-means-applied.ts'
 import { queriesFinish } from './queries-finish.ts'
 import { quietAfterFirstReply } from './quiet-after-first-reply.ts'
 import { sameOptimum } from './same-optimum.ts'
@@ -22,6 +23,7 @@ export const checkers: readonly Checker[] = [
   memberAtMostOnce,
   lateReplyDiscarded,
   quietAfterFirstReply,
+  okMeansApplied,
   noNackToGroup,
   sameUser,
   bufferBound,

@@ -36,7 +36,7 @@ export const memberAtMostOnce: Checker = {
       if (expiredAt(receiver, entity) < earlier) return verdict.broken(says, index)
       verdict.assumptionFailed({
         limit: 'filter-entry-expired',
-        says: `${says} The duplicate arrived after its filter entry had expired.`,
+        says: `${says} The duplicate arrived after ${context.nameOf(context.parentOf(receiver))}’s filter entry had expired.`,
         because: index,
       })
     })

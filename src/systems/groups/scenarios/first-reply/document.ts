@@ -78,9 +78,11 @@ export const firstReply = scenarioDocument({
     'members-only',
     'one-outstanding',
     'queries-finish',
+    'ok-means-applied',
   ],
   promisedWhen: {
     'late-reply-discarded': [is('lateReplies', 'discarded')],
+    'ok-means-applied': [is('lateReplies', 'discarded')],
     'member-at-most-once': [is('duplicates', 'volatile')],
   },
   tolerates: [

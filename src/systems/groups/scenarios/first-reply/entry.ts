@@ -39,6 +39,9 @@ export const entry: LibraryEntry = {
     mutant('discarding of late replies', 'late-reply-discarded', {
       parameters: { lateReplies: 'accepted' },
     }),
+    mutant('matching a reply to its update', 'ok-means-applied', {
+      parameters: { lateReplies: 'accepted' },
+    }),
     mutant('duplicate table of the members', 'member-at-most-once', {
       parameters: { duplicates: 'off' },
     }),

@@ -109,7 +109,7 @@ export const lesson: Lesson = {
       from: START,
       at: { ms: 25 },
       figures: ['protocol-rules'],
-      text: 'OK means that at least one replica has applied the update. Others may miss it for good, but none applies it twice. We assume one client, no restarts, and no message that is delayed for seconds.',
+      text: 'OK means that at least one replica has applied the update. Others may miss it for good, but none applies it twice. We assume one client, no restarts, and that no copy arrives after a replica has forgotten its number.',
       try: '\n\nA machine’s name marks the last rule that it followed.',
     }),
   ],

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { parseFault } from '../../../../search/mutants.ts'
 import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
@@ -89,4 +90,13 @@ test('a member that joins during a Send is not counted as a recipient', () => {
     interventions: [{ time: 18_000, action: 'slow', target: 'S1', amount: 1 }],
   })
   expect(summary.metrics.membersMissedPercent).toBeGreaterThanOrEqual(0)
+})
+
+test('a client that is paused until the replicas have forgotten its update breaks a printed assumption', () => {
+  const faults = ['5ms:isolate:A', '50ms:pause:A=6000000', '60ms:heal:cable']
+  const { summary } = run({ members: 3, lossPercent: 0 }, { interventions: faults.map(parseFault) })
+  expect(summary.violations).toEqual([])
+  expect(
+    summary.limits.map(({ limit, says }) => [limit, says.match(/after (S\d)/)?.[1]]).sort(),
+  ).toEqual(['S1', 'S2', 'S3'].map((host) => ['filter-entry-expired', host]))
 })
