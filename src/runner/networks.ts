@@ -26,6 +26,7 @@ export type Networks = ReadonlyMap<string, Channel>
 const OPTIONS = [
   'access',
   'randomBackoff',
+  'collisionDetection',
   'bitErrorRate',
   'hardwareMicros',
   'kbps',
@@ -89,12 +90,20 @@ function buildBus({ sim, run, network, given, common }: Plan, hosts: number): Ca
       `An Ethernet is at most ${ETHERNET_METRES} m long, not ${network.metres}.`,
       given.place,
     )
-  const { randomBackoff = true } = network.options
+  const flag = (name: string): boolean => {
+    const value = network.options[name] ?? true
+    if (typeof value === 'boolean') return value
+    throw new BadInput(`The option “${name}” must be true or false.`, given.place)
+  }
   const hardwareMicros = numberOr(given, 'hardwareMicros', Number.POSITIVE_INFINITY)
-  if (typeof randomBackoff !== 'boolean')
-    throw new BadInput('The option “randomBackoff” must be true or false.', given.place)
   const access = wordOr(given, 'access', 'backoff', ['backoff', 'oracle'])
-  const options = { ...common, access, randomBackoff, repeaters: network.repeaters ?? [] }
+  const options = {
+    ...common,
+    access,
+    randomBackoff: flag('randomBackoff'),
+    collisionDetection: flag('collisionDetection'),
+    repeaters: network.repeaters ?? [],
+  }
   return new Cable(sim, run, withinBudget(preset, hardwareMicros), network.metres, options)
 }
 

@@ -6,7 +6,7 @@ test.each<[Partial<Room>, string]>([
   [{ options: { aliens: 5000 } }, 'The option “aliens” must be a number from 0 to 1024.'],
   [
     { network: { options: { bitErorRate: 0.1 } } },
-    'The network has no option “bitErorRate”: access, randomBackoff, bitErrorRate, hardwareMicros, kbps, delayMs, ttrtMs, synchronousMs, tokenHolding, lossless.',
+    'The network has no option “bitErorRate”: access, randomBackoff, collisionDetection, bitErrorRate, hardwareMicros, kbps, delayMs, ttrtMs, synchronousMs, tokenHolding, lossless.',
   ],
   [
     { hosts: [{ name: 'A', metre: 0, options: { speedup: 'high' } }] },

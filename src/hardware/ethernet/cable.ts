@@ -33,6 +33,8 @@ export interface CableOptions extends ChannelOptions {
   readonly access?: 'backoff' | 'oracle'
   /** If false, every backoff is exactly one slot. */
   readonly randomBackoff?: boolean
+  /** False is a mutant, whose senders do not listen while they send. */
+  readonly collisionDetection?: boolean
 }
 
 export class Cable extends Channel {

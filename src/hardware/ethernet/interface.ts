@@ -115,6 +115,7 @@ export class NetworkInterface extends NetDevice {
   collided(own: Wave, other: Wave): void {
     if (this.wave !== own || this.state !== 'sending') return
     const { cable, sim } = this
+    if (cable.options.collisionDetection === false) return
     sim.cancel(this.next)
     // The cause is this station's own attempt, whichever of the two began later.
     sim.follow(own.openRecord)

@@ -54,6 +54,7 @@ export const ethernetCollision = scenarioDocument({
     'every-collision-seen',
     'attempts-within-limit',
     'goodput-within-rate',
+    'long-frames-detect',
   ],
   promisedWhen: {
     'every-collision-seen': [

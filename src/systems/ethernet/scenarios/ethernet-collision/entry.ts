@@ -45,5 +45,8 @@ export const entry: LibraryEntry = {
     mutant('minimum frame size', 'every-collision-seen', {
       parameters: { padding: 'off', frameBytes: 8 },
     }),
+    mutant.withoutFaults('collision detection', 'long-frames-detect', {
+      network: { collisionDetection: false },
+    }),
   ],
 }
