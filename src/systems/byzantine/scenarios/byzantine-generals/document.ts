@@ -1,8 +1,7 @@
 import { process } from '../../../../document/authoring/machine-parts.ts'
 import {
-  atLeast,
-  atMost,
   bound,
+  isNot,
   metric,
   parameter,
   referenceValue,
@@ -60,8 +59,13 @@ export const document = scenarioDocument({
   ],
   until: { quiescent: true },
   checks: ['interactive-consistency', 'generals-decide'],
-  // Conditions cannot express n > 3m. The unit tests cover the other values of n and m.
-  promisedWhen: { 'interactive-consistency': [atLeast('n', 4), atMost('m', 1)] },
+  // The bound is that of oral messages. The unit tests cover signatures with fewer generals.
+  promisedWhen: {
+    'interactive-consistency': [
+      { left: parameter('n'), is: '>', right: { product: [3, parameter('m')] } },
+      isNot('tie', 'commander'),
+    ],
+  },
   tolerates: [{ fault: 'duplicate', highestRatePercent: 20 }],
   metrics: [
     metric('messagesSent', 'Messages sent'),

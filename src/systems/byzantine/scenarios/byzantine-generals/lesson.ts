@@ -296,7 +296,7 @@ export const lesson: Lesson = {
         { never: { kind: 'intervention' } },
       ],
       ...DECISIONS,
-      text: 'The loyal lieutenants decide alike. With oral messages, that is guaranteed for up to m traitors among more than 3m generals.',
+      text: 'The loyal lieutenants decide alike. With oral messages and one fixed order for ties, that is guaranteed for up to m traitors among more than 3m generals.',
     }),
   ],
   notes,
