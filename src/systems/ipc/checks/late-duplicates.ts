@@ -25,7 +25,7 @@ export function watchLateDuplicates(
   const stalledHosts = new Set<EntityId>()
   let hasTimingFault = false
   context.on('intervention', ({ action }) => {
-    hasTimingFault ||= action === 'delay' || action === 'pause' || action === 'slow'
+    hasTimingFault ||= ['delay', 'hold', 'pause', 'slow'].includes(action)
   })
   context.on('slow', ({ entity }) => stalledHosts.add(entity))
   context.on('burstOpen', ({ entity, stage }) => {

@@ -21,6 +21,17 @@ test.each([
   expect(run(id, fault)).toMatchObject({ violations: [], limits: [{ limit }] })
 })
 
+test.each(['delay', 'hold'])('a request that a %s keeps for 7 s is a known limit', (action) => {
+  const { violations, limits } = trial(
+    documents.find(({ id }) => id === 'lost-reply'),
+    {
+      parameters: { storage: 'disk' },
+      interventions: ['1790367ns:lose:*', `202896056ns:${action}:*=7000000`].map(parseFault),
+    },
+  ).summary
+  expect([violations, limits[0].limit]).toEqual([[], 'duplicate-after-expiry'])
+})
+
 test.each([{ duplicateTable: 'off' }, { alienRetentionMs: 20 }])(
   'a short delay does not excuse %j',
   (parameters) => {

@@ -6,6 +6,8 @@ interface Server {
   starts: number
   /** The latest version that was committed while it was down. */
   committed: number
+  /** It has restarted with a disk that had lost its copy. */
+  hasForgotten?: boolean
 }
 
 /**
@@ -44,8 +46,9 @@ export const servesOnlyWhenCurrent: Checker = {
     context.on('crash', ({ entity }) => {
       atCrash.set(entity, committed)
     })
-    context.on('copyFound', ({ entity }) => {
+    context.on('copyFound', ({ entity, state }) => {
       const server = serverOf(entity)
+      server.hasForgotten ||= state === 'forgotten'
       server.starts++
       if (committed !== atCrash.get(context.parentOf(entity))) server.committed = committed
     })
@@ -58,10 +61,13 @@ export const servesOnlyWhenCurrent: Checker = {
       if (version >= least) return
       const why = version < server.highest ? 'lost' : 'missed'
       const host = context.parentOf(entity)
-      verdict.broken(
-        `${context.nameOf(host)} restarted and serves version ${version}: it ${why} version ${least}.`,
-        index,
-      )
+      const says = `${context.nameOf(host)} restarted and serves version ${version}: it ${why} version ${least}.`
+      if (!server.hasForgotten || version < committed) return verdict.broken(says, index)
+      verdict.assumptionFailed({
+        limit: 'uncommitted-version-lost',
+        says: `${says} Its disk lost that version, and recovery restores only committed ones.`,
+        because: index,
+      })
     })
   },
 }

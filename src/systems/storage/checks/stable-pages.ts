@@ -9,7 +9,12 @@ interface Copy {
   content: number
   /** Decayed or replaced since its last access, so no program can know yet. */
   unseen: boolean
+  /** Writes in a row that its disk has torn. */
+  tears: number
 }
+
+/** The rules give up on a copy after this many writes, as on a disk that has failed. */
+const WRITES_MAX = 16
 
 export class StablePage {
   readonly name: string
@@ -32,10 +37,13 @@ export class StablePage {
     return this.puts.slice(this.done)
   }
 
-  /** Both copies are bad, and not only because of torn writes. */
+  /** Both copies are bad, and not only because of torn writes that could still be repeated. */
   get isUnrecoverable(): boolean {
     const bad = this.copies.filter(({ state }) => state !== 'good')
-    return bad.length === this.copies.length && bad.some(({ state }) => state !== 'torn')
+    return (
+      bad.length === this.copies.length &&
+      bad.some(({ state, tears }) => state !== 'torn' || tears >= WRITES_MAX)
+    )
   }
 }
 
@@ -72,6 +80,10 @@ function watchAccesses(
     const known = byPlace.get(`${entity} ${block}`)
     if (known) known.copy.unseen = true
   })
+  context.on('blockTorn', ({ entity, block }) => {
+    const known = byPlace.get(`${entity} ${block}`)
+    if (known) known.copy.tears++
+  })
   context.on('diskReplaced', ({ entity }) => {
     for (const [block, { copy }] of copies)
       if (context.parentOf(block) === entity) copy.unseen = true
@@ -95,7 +107,7 @@ export function watchStablePages(context: FoldContext, watch: StableWatch): void
     if (copies.has(entity)) return
     const disk = context.parentOf(entity)
     const page = pageAt(context.parentOf(disk), block)
-    const copy: Copy = { state: 'good', content: 0, unseen: false }
+    const copy: Copy = { state: 'good', content: 0, unseen: false, tears: 0 }
     page.copies.push(copy)
     copies.set(entity, { copy, page })
     byPlace.set(`${disk} ${block}`, { copy, page })
@@ -105,6 +117,7 @@ export function watchStablePages(context: FoldContext, watch: StableWatch): void
     if (!known) return
     const { copy, page } = known
     copy.state = state
+    if (state === 'good') copy.tears = 0
     const isLost = page.copies.every((each) => each.state !== 'good')
     page.lostAt = isLost ? Math.min(page.lostAt, index) : NONE
   })

@@ -1,5 +1,26 @@
-import type { BranchState, Checker, EntityId } from '../../../checks/api.ts'
+import type { BranchState, Checker, EntityId, FoldContext } from '../../../checks/api.ts'
 import { LogFailures } from './log-failures.ts'
+
+/**
+ * Whether the holder of an exclusive lock has written its item. A site with a buffer pool takes such a lock for a read
+ * too, and rightly does not take it again after a crash. Elsewhere only a write takes one.
+ */
+function watchWrites(context: FoldContext): (lock: EntityId, branch: EntityId) => boolean {
+  const poolHosts = new Set<EntityId>()
+  const holders = new Map<string, EntityId>()
+  const written = new Set<string>()
+  const itemOf = (lock: EntityId): string => `${context.parentOf(lock)} ${context.localName(lock)}`
+  context.on('processCreated', ({ entity, program }) => {
+    if (program === 'variant-participant') poolHosts.add(context.parentOf(entity))
+  })
+  context.on('change:lockHolder', ({ entity, after }) => holders.set(itemOf(entity), after))
+  context.on('pageUpdated', ({ entity, page }) => {
+    const item = `${context.parentOf(entity)} page${page}`
+    written.add(`${item} ${holders.get(item)}`)
+  })
+  return (lock, branch) =>
+    !poolHosts.has(context.parentOf(lock)) || written.has(`${itemOf(lock)} ${branch}`)
+}
 
 export const inDoubtHoldsLocks: Checker = {
   id: 'in-doubt-holds-locks',
@@ -7,6 +28,7 @@ export const inDoubtHoldsLocks: Checker = {
   says: 'No other transaction reads or locks an item that an in-doubt transaction has written.',
   start(context, verdict) {
     const logs = new LogFailures(context)
+    const hasWritten = watchWrites(context)
     const states = new Map<EntityId, BranchState>()
     /** The last exclusive holder of each lock. */
     const holders = new Map<EntityId, EntityId>()
@@ -23,7 +45,8 @@ export const inDoubtHoldsLocks: Checker = {
         before !== undefined &&
         after >= 0 &&
         after !== before &&
-        states.get(before) === 'prepared'
+        states.get(before) === 'prepared' &&
+        hasWritten(entity, before)
       )
         logs.report(
           verdict,
@@ -36,7 +59,8 @@ export const inDoubtHoldsLocks: Checker = {
     })
     context.on('itemSeen', ({ entity, reader, index }) => {
       const holder = holders.get(entity)
-      if (holder === undefined || states.get(holder) !== 'prepared') return
+      if (holder === undefined || states.get(holder) !== 'prepared' || !hasWritten(entity, holder))
+        return
       logs.report(
         verdict,
         holder,

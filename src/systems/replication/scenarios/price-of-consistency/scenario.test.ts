@@ -129,3 +129,21 @@ test('the next read’s page outlines both quorums, and has three replies before
   expect(texts.match(/1\. v\d/g).toSorted()).toEqual(['1. v0', '1. v0', '1. v1'])
   expect(texts).toContain('2. WRITE-BACK v1')
 })
+
+test('a replaced disk that loses only an uncommitted version is a known limit', () => {
+  const { violations, limits } = trial(priceOfConsistency, {
+    parameters: { replicas: 3, r: 2, w: 2, writeBack: 'on', writers: 'each', readPercent: 50 },
+    interventions: [
+      '793781151ns:interrupt:S2/disk',
+      '800068194ns:pause:S1=1500000',
+      '1224464227ns:replace:S3/disk',
+      '1234464227ns:reboot:S3',
+      '1293781151ns:reboot:S2',
+    ].map(parseFault),
+  }).summary
+  expect(violations).toEqual([])
+  expect(limits[0]).toMatchObject({
+    check: 'serves-only-when-current',
+    limit: 'uncommitted-version-lost',
+  })
+})

@@ -120,3 +120,23 @@ test('concurrent writes lose the balance only if the crash finds the blocks half
   expect(states).toEqual(['old', 'lost'])
   expect(stableStorage.predictions[0].question).toContain('half written')
 })
+
+test('a copy that tears sixteen writes is given up, and the other is then the only good one', () => {
+  const parameters = { cutAfter: 0 }
+  const lastMs = ({ trace }, kind) => trace.time(records(trace, kind).at(-1)) / 1e6
+  const tears = []
+  let ms = lastMs(run(parameters), Kind.stablePutOpen)
+  while (tears.length < 16) {
+    tears.push(at(Math.floor(ms), 'tear', 'S/disk1'))
+    ms = lastMs(run(parameters, tears), Kind.blockTorn) + 1
+  }
+  expect(run(parameters, tears).summary).toMatchObject({
+    metrics: { recoveredState: 'new' },
+    violations: [],
+  })
+  const { violations, limits } = run(parameters, [
+    ...tears,
+    at(Math.floor(ms) + 48, 'reboot', 'S'),
+  ]).summary
+  expect([violations, limits[0].limit]).toEqual([[], 'both-copies-lost'])
+})

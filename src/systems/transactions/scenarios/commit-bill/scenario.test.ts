@@ -103,3 +103,20 @@ test('a commit that a participant never learns has no throughput', () => {
   })
   expect(summary.metrics).toMatchObject({ participantState: 'in-doubt', commitsPerSecond: null })
 })
+
+test('a restarted participant in doubt need not lock a page that it has only read', () => {
+  const { trace, limits } = run(
+    {
+      variant: 'presumed-commit',
+      participants: 2,
+      readOnlyPercent: 50,
+      transactions: 2,
+      fanOut: 'parallel',
+    },
+    at(820, 'crash', 'P2'),
+    at(1000, 'reboot', 'P2'),
+    at(1050, 'delay', '*', 1_500_000),
+  )
+  expect(records(trace, Kind.recovered, /^P2/)).toHaveLength(1)
+  expect(limits).toEqual([])
+})
