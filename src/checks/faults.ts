@@ -24,8 +24,6 @@ const ONGOING = Number.POSITIVE_INFINITY
 export class Faults {
   /** Time of the latest fault or repair; in the future during a pause or a delay. */
   stableSinceNs = 0
-  /** When the latest pause or delay ends. */
-  stalledUntilNs = -1
   /** Processes destroyed by an injected fault. */
   readonly terminated = new Set<EntityId>()
   private readonly context: FoldContext
@@ -33,6 +31,7 @@ export class Faults {
   private readonly partitions: Partition[] = []
   private readonly isolations: Isolation[] = []
   private readonly killed = new Set<EntityId>()
+  private readonly crashed = new Set<EntityId>()
   private readonly latest = new Map<string, EntityId>()
   private readonly lostDisks = new Set<EntityId>()
   private readonly speeds = new Map<EntityId, number>()
@@ -67,12 +66,12 @@ export class Faults {
     let destroyNs = -1
     context.on('processDestroyed', ({ entity, reason, time }) => {
       if (reason === 'destroyed' && time === destroyNs) this.terminated.add(entity)
+      if (reason === 'crash') this.crashed.add(entity)
       if (reason === 'crash' || reason === 'destroyed') this.killed.add(entity)
     })
     context.on('intervention', ({ time, action, amount }) => {
       const lastsNs = ['pause', 'delay', 'hold'].includes(action) ? amount * 1000 : 0
       if (action === 'destroy') destroyNs = time
-      if (lastsNs > 0) this.stalledUntilNs = Math.max(this.stalledUntilNs, time + lastsNs)
       this.stableSinceNs = Math.max(this.stableSinceNs, time + lastsNs)
     })
   }
@@ -113,6 +112,13 @@ export class Faults {
   /** Crashed or destroyed, as opposed to having exited, migrated or thrown. */
   wasKilled(process: EntityId): boolean {
     return this.killed.has(process)
+  }
+
+  /** A clause that says how a process was killed. */
+  deathOf(process: EntityId): string {
+    return this.crashed.has(process)
+      ? `${this.context.nameOf(this.hostOf(process))} crashed`
+      : `${this.context.nameOf(process)} was terminated`
   }
 
   speedPercent(entity: EntityId): number {

@@ -5,6 +5,7 @@ import { programOf } from '../../../checks/api.ts'
 import { diskDamage, hostOf, report, serverOf } from '../../files/checks/limits.ts'
 
 interface Write {
+  readonly writer: EntityId
   readonly digest: number
   readonly begun: number
   /** Infinite while in progress, and after a failure. */
@@ -18,10 +19,10 @@ function observeReads(
   const history = new Map<string, Write[]>()
   const begun = new Map<EntityId, number>()
   context.on('fileCallBegun', ({ entity, time }) => begun.set(entity, time))
-  context.on('contentsWriting', ({ digest, path, time }) =>
+  context.on('contentsWriting', ({ entity, digest, path, time }) =>
     history.set(path, [
       ...(history.get(path) ?? []),
-      { digest, begun: time, ended: Number.POSITIVE_INFINITY },
+      { writer: entity, digest, begun: time, ended: Number.POSITIVE_INFINITY },
     ]),
   )
   context.on('contentsWritten', ({ digest, path, time }) => {
@@ -50,19 +51,19 @@ function voidCallbacks(context: FoldContext): ReadonlyMap<EntityId, KnownLimit> 
   )
   context.on('fileCallBegun', ({ entity, path }) => {
     limits.delete(entity)
+    const [client, server] = [
+      hostOf(context, entity),
+      serverOf(context, entity).replace(/\..*/, ''),
+    ]
     if (delayed.has(`${entity} ${path}`))
       limits.set(entity, {
         limit: 'callback-break-delayed',
-        says: 'The server could not reach the client, whose callback had not yet expired.',
+        says: `${server} could not reach ${client}, whose callback had not yet expired.`,
       })
-    else if (
-      epochs.size > 0 &&
-      (epochs.get(hostOf(context, entity)) ?? 0) <
-        (epochs.get(serverOf(context, entity).replace(/\..*/, '')) ?? 0)
-    )
+    else if ((epochs.get(client) ?? 0) < (epochs.get(server) ?? 0))
       limits.set(entity, {
         limit: 'callback-table-lost',
-        says: 'The server had rebooted, and its notice had not reached the client.',
+        says: `${server} had rebooted, and its notice had not reached ${client}.`,
       })
   })
   return limits
@@ -74,7 +75,7 @@ export const closeToOpen: Checker = {
   says: 'An open returns the contents of the last completed close, or of a concurrent one.',
   start(context, verdict) {
     const limits = voidCallbacks(context)
-    const damage = diskDamage(context, ['blockDecayed', 'diskReplaced'])
+    const damage = diskDamage(context, ['decayed', 'torn', 'replaced'])
     observeReads(context, ({ entity, digest, path, index }, begun, writes) => {
       const source = writes.findLast((each) => each.digest === digest)
       if (!source) return
@@ -99,17 +100,17 @@ export const wholeContents: Checker = {
   label: 'contents come from one close',
   says: 'A read never returns a partly written file or a mixture of several writes.',
   start(context, verdict) {
-    const damage = diskDamage(context, ['blockDecayed', 'diskReplaced'])
+    const damage = diskDamage(context, ['decayed', 'torn', 'replaced'])
     observeReads(context, ({ entity, digest, path, index }, begun, writes) => {
       verdict.exercised()
       if (writes.some((each) => each.digest === digest)) return
       const inPlace =
         programOf(context, entity)?.args.design === 'nfs' &&
-        writes.some(({ ended }, i) => ended >= Math.min(begun, writes[i + 1]?.begun ?? begun))
+        writes.findLast(({ ended }, i) => ended >= Math.min(begun, writes[i + 1]?.begun ?? begun))
       const known = inPlace
         ? {
             limit: 'write-in-place',
-            says: 'NFS writes block by block, and a write had not completed or had overlapped another.',
+            says: `NFS writes block by block, and ${hostOf(context, inPlace.writer)}’s write ${inPlace.ended >= begun ? 'had not completed' : 'had overlapped another'}.`,
           }
         : damage(serverOf(context, entity))
       report(

@@ -21,7 +21,7 @@ export const noLostUpdate: Checker = {
       if (!holders.delete(context.parentOf(entity)) || holders.size > 0) return
       verdict.assumptionFailed({
         limit: 'disk-data-lost',
-        says: 'Every disk that held the directory is lost, and its updates with it.',
+        says: `${context.nameOf(entity)} is lost, and it was the last disk that held the directory.`,
         because: index,
       })
     })

@@ -7,7 +7,7 @@ export const rollForwardIdempotent: Checker = {
   label: 'redo is idempotent',
   says: 'Applying an intention gives the same blocks, however often and on whichever server.',
   start(context, verdict) {
-    const diskDamage = watchDiskDamage(context)
+    const diskDamage = watchDiskDamage(context, 'present')
     const blocksOf = watchNameBlocks(context)
     /** By update, what the blocks were after it, preferably on an undamaged disk. */
     const after = new Map<

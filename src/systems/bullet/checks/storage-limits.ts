@@ -1,21 +1,23 @@
 /** Evidence for the cases in which the file and directory servers guarantee nothing. */
-import { type EntityId, Faults, type FoldContext, type KnownLimit } from '../../../checks/api.ts'
+import {
+  DiskDamage,
+  type EntityId,
+  type FoldContext,
+  type KnownLimit,
+} from '../../../checks/api.ts'
 
-/** Whether a server runs on a disk that has decayed, been replaced, or torn a write and reported success. */
-export function watchDiskDamage(context: FoldContext): (server: EntityId) => KnownLimit | null {
-  const hosts = new Set<EntityId>()
-  context.on(['blockDecayed', 'diskReplaced'], ({ entity }) => hosts.add(context.parentOf(entity)))
-  // A block torn by a crash is no excuse: recovery must cope with it.
-  const faults = new Faults(context)
-  context.on('blockTorn', ({ entity }) => {
-    if (!faults.isDown(entity)) hosts.add(context.parentOf(entity))
-  })
+/** The data that a server's disk has lost. A block torn by a crash is no excuse: recovery must cope with it. */
+export function watchDiskDamage(
+  context: FoldContext,
+  which: 'found' | 'present' = 'found',
+): (server: EntityId) => KnownLimit | null {
+  const damage = new DiskDamage(context, ['decayed', 'torn', 'replaced'])
   return (server) => {
-    const host = context.parentOf(server)
-    if (!hosts.has(host)) return null
+    const last = damage[which](server).at(-1)
+    if (!last) return null
     return {
       limit: 'disk-data-lost',
-      says: `The disk of ${context.nameOf(host)} lost data. The server assumes that a written block stays readable.`,
+      says: `${last.says}. The server assumes that a written block stays readable.`,
     }
   }
 }
@@ -30,7 +32,7 @@ export function watchSplitBrain(context: FoldContext): () => KnownLimit | null {
     if (alone.size > 1)
       limit = {
         limit: 'split-brain',
-        says: 'Both directory servers accepted updates alone, and one side’s updates are lost. The protocol assumes that a silent partner has crashed.',
+        says: `${[...alone].map((host) => context.nameOf(host)).join(' and ')} each accepted updates alone, and one side’s updates are lost. The protocol assumes that a silent partner has crashed.`,
         because: index,
       }
   })

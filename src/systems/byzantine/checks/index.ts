@@ -52,15 +52,21 @@ const interactiveConsistency: Checker = {
         if (deciders.some(({ number }) => key.startsWith(`${number} `))) sender.missed++
       const correct = deciders.filter(({ missed }) => missed === 0)
       const says = `Loyal generals differ: ${deciders.map(({ entity, decision }) => `${context.nameOf(context.parentOf(entity))} ${decision}s`).join(', ')}.`
-      if (processes.size - deciders.length > m)
+      const hosts = (all: readonly EntityId[]): string =>
+        all.map((each) => context.nameOf(context.parentOf(each))).join(', ')
+      const faulty = [...processes].filter(
+        (each) => !deciders.some(({ entity }) => entity === each),
+      )
+      const unheard = deciders.filter(({ missed }) => missed > 0).map(({ entity }) => entity)
+      if (faulty.length > m)
         verdict.assumptionFailed({
           limit: 'too-many-faulty',
-          says: `${says} More than m = ${m} generals lied or crashed.`,
+          says: `${says} More than m = ${m} generals lied or crashed: ${hosts(faulty)}.`,
         })
       else if (processes.size - correct.length > m || !differ(correct))
         verdict.assumptionFailed({
           limit: 'message-missed-round',
-          says: `${says} A loyal general’s message did not arrive within its round.`,
+          says: `${says} A loyal general’s message did not arrive within its round (sent by ${hosts(unheard)}).`,
         })
       else verdict.broken(says)
     }

@@ -53,7 +53,7 @@ const addressingMode: Checker = {
       if (faults.wasKilled(earlier))
         verdict.assumptionFailed({
           limit: 'filter-lost',
-          says: `${says} The first site lost its duplicate filter in a crash.`,
+          says: `${says} ${faults.deathOf(earlier)}, and lost its duplicate filter.`,
         })
       else verdict.broken(says, index)
     })
@@ -66,13 +66,18 @@ const queueMigrates: Checker = {
   says: 'Messages queued at a port move with it.',
   start(context, verdict) {
     context.on('portDetached', () => verdict.exercised())
-    context.on('portDropped', ({ message, reason, index }) => {
+    const destinations = new Map<EntityId, EntityId>()
+    context.on('sendOpen', ({ entity, destination }) =>
+      destinations.set(context.parentOf(entity), destination),
+    )
+    context.on('portDropped', ({ entity, message, reason, index }) => {
       if (reason === 'discarded')
         verdict.broken(`Message ${message} is discarded when its port migrates.`, index)
+      const target = destinations.get(entity) ?? -1
       if (reason === 'move failed')
         verdict.assumptionFailed({
           limit: 'target-unreachable',
-          says: 'The target did not acknowledge the migration, so the port and its queue may be lost.',
+          says: `${target < 0 ? 'The target' : context.nameOf(target)} did not acknowledge the migration from ${context.nameOf(entity)}, so the port and its queue may be lost.`,
         })
     })
   },

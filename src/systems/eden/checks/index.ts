@@ -1,19 +1,18 @@
 import type { Checker, EntityId, FoldContext, KnownLimit } from '../../../checks/api.ts'
-import { checkPerInstance, livenessCheck } from '../../../checks/api.ts'
+import { checkPerInstance, DiskDamage, livenessCheck, NONE } from '../../../checks/api.ts'
 
-/** The checksite reads its disk only at boot, so damage matters only after a restart. */
 function damagedStore(context: FoldContext): () => KnownLimit | null {
-  let [isDamaged, wasRead] = [false, false]
-  context.on(['blockDecayed', 'diskLost', 'diskReplaced', 'intervention'], (record) => {
-    isDamaged ||= record.type !== 'intervention' || record.action === 'tear'
+  const damage = new DiskDamage(context)
+  let checksite = NONE
+  context.on('processCreated', ({ entity, program }) => {
+    if (program === 'eden-checksite') checksite = entity
   })
-  context.on('diskOpen', ({ access }) => {
-    wasRead ||= isDamaged && access === 'read'
-  })
-  return () =>
-    wasRead
-      ? { limit: 'checkpoint-damaged', says: 'The checksite restarted from a damaged disk.' }
+  return () => {
+    const last = damage.found(checksite).at(-1)
+    return last
+      ? { limit: 'checkpoint-damaged', says: `${last.says}, and the checksite has no other disk.` }
       : null
+  }
 }
 
 const lastCheckpoint: Checker = {
@@ -64,10 +63,11 @@ const oneIncarnation: Checker = {
       verdict.exercised()
       for (const [other, otherEpoch] of active) {
         const says = `The object is active on both ${context.nameOf(other)} and ${context.nameOf(entity)}.`
-        const limit = suspected.has(otherEpoch < epoch ? other : entity)
+        const older = otherEpoch < epoch ? other : entity
+        const limit = suspected.has(older)
           ? {
               limit: 'false-suspicion',
-              says: `${says} A live node was taken for crashed; only the newer copy can checkpoint.`,
+              says: `${says} ${context.nameOf(older)} was taken for crashed; only the newer copy can checkpoint.`,
             }
           : damaged()
         if (limit) verdict.assumptionFailed(limit)
@@ -78,30 +78,58 @@ const oneIncarnation: Checker = {
   },
 }
 
+interface Call {
+  readonly number: number
+  readonly begunNs: number
+  failures: number
+  /** The Send or the disk that had failed when its client gave up. */
+  why?: string | undefined
+}
+
 const capabilityWorks = livenessCheck({
   id: 'capability-works',
   label: 'invocations reach the object',
   says: 'Every invocation reaches the object, even after a move or a crash.',
   deadlineMs: 60_000,
   track(context, operations) {
-    const latest = new Map<EntityId, { number: number; failures: number }>()
+    const damaged = damagedStore(context)
+    const latest = new Map<EntityId, Call>()
+    const destinations = new Map<EntityId, EntityId>()
+    let failedSend = { time: -1, says: '' }
+    context.on('sendOpen', ({ entity, destination }) => destinations.set(entity, destination))
+    context.on('sendClose', ({ entity, result, time }) => {
+      const destination = destinations.get(entity) ?? -1
+      destinations.delete(entity)
+      if (result === 'replied') return
+      const from = destination < 0 ? '' : ` from ${context.nameOf(destination)}`
+      failedSend = {
+        time,
+        says: `${context.nameOf(context.parentOf(entity))} got no answer${from}.`,
+      }
+    })
     context.on('ejectInvoked', (at) => {
-      const call = { number: (latest.get(at.entity)?.number ?? 0) + 1, failures: 0 }
+      const call: Call = {
+        number: (latest.get(at.entity)?.number ?? 0) + 1,
+        begunNs: at.time,
+        failures: 0,
+      }
       latest.set(at.entity, call)
       operations.begin([at.entity, call.number], at, {
         what: `invocation ${call.number}`,
         limit: () =>
-          call.failures >= 3
+          call.failures >= 3 && call.why
             ? {
                 limit: 'object-unreachable',
-                says: `The client gave up: ${call.failures} attempts could not reach a node or the checksite’s disk.`,
+                says: `It gave up after ${call.failures} failed attempts. ${call.why}`,
               }
             : null,
       })
     })
     context.on('ejectUnavailable', ({ entity, attempts }) => {
       const call = latest.get(entity)
-      if (call) call.failures = attempts
+      if (!call) return
+      call.failures = attempts
+      call.why = failedSend.time >= call.begunNs ? failedSend.says : damaged()?.says
     })
     context.on('ejectReturned', ({ entity }) =>
       operations.finish([entity, latest.get(entity)?.number ?? 0]),

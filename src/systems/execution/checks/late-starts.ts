@@ -5,17 +5,17 @@ import { watchLateDuplicates } from '../../ipc/checks/late-duplicates.ts'
 export function watchLateStarts(context: FoldContext): (job: number) => KnownLimit | null {
   const late = watchLateDuplicates(context)
   const serving = new Map<EntityId, EntityId>()
-  const jobs = new Set<number>()
+  const jobs = new Map<number, string>()
   context.on('received', ({ entity, receiver }) => serving.set(receiver, entity))
   context.on(['programStarted', 'jobQueued'], (record) => {
-    if (late.has(serving.get(record.entity) ?? NONE))
-      jobs.add(record.type === 'jobQueued' ? record.job : record.program)
+    const why = late.get(serving.get(record.entity) ?? NONE)
+    if (why) jobs.set(record.type === 'jobQueued' ? record.job : record.program, why)
   })
   return (job) =>
     jobs.has(job)
       ? {
           limit: 'duplicate-after-expiry',
-          says: 'A job started twice: a copy of its request was delayed until the duplicate-filter entry had expired.',
+          says: `A job started twice. ${jobs.get(job)}`,
         }
       : null
 }

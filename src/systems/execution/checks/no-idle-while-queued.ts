@@ -1,23 +1,28 @@
 import type { Checker, EntityId, FoldContext, RecordIndex } from '../../../checks/api.ts'
-import { Faults, IDLE_KINDS, IdleProcessors, NONE } from '../../../checks/api.ts'
+import { Faults, IDLE_KINDS, IdleProcessors, NONE, stalls } from '../../../checks/api.ts'
 
 /** Allows for a few retransmissions. */
 const GRACE_NS = 2_000_000_000
 
-/** Whether a worker was partitioned from the queue, stalled, or backing off after a timeout, at any time since. */
+/** Why a worker could not ask the queue at some time since: a partition, a timing fault, or its backoff after a timeout. */
 function trackContact(
   context: FoldContext,
-): (worker: EntityId, queue: EntityId, sinceNs: number) => boolean {
+): (worker: EntityId, queue: EntityId, sinceNs: number, nowNs: number) => string | null {
   const faults = new Faults(context)
+  const stallOf = stalls(context, faults)
   const retryNs = new Map<EntityId, number>()
   const backoffNs = Number(context.parameters.pollSeconds ?? 0) * 1e9
   context.on('sendClose', ({ entity, result, time }) => {
     if (result !== 'replied') retryNs.set(context.parentOf(entity), time + backoffNs)
   })
 
-  return (worker, queue, sinceNs) =>
-    faults.arePartitioned(worker, queue, sinceNs) ||
-    Math.max(retryNs.get(worker) ?? -1, faults.stalledUntilNs) >= sinceNs
+  return (worker, queue, sinceNs, nowNs) => {
+    const host = context.nameOf(faults.hostOf(worker))
+    if (faults.arePartitioned(worker, queue, sinceNs))
+      return `A partition separated ${host} from the queue`
+    if ((retryNs.get(worker) ?? -1) >= sinceNs) return `${host}’s request to the queue had failed`
+    return stallOf([worker, queue], sinceNs, nowNs)
+  }
 }
 
 export const noIdleWhileQueued: Checker = {
@@ -28,7 +33,7 @@ export const noIdleWhileQueued: Checker = {
     const { processors, compute } = context.parameters
     if (processors !== 'one-queue' || compute !== 'pool') return undefined
     const state = new IdleProcessors(context)
-    const wasCutOff = trackContact(context)
+    const whyCutOff = trackContact(context)
     let last: RecordIndex = NONE
     const judge = (now: number, record: RecordIndex) => {
       const sinceNs = state.wastedSinceNs
@@ -37,10 +42,11 @@ export const noIdleWhileQueued: Checker = {
       const seconds = Math.round((now - sinceNs) / 1e8) / 10
       const says = `For ${seconds} s a processor was idle while a job waited.`
       const [queue = NONE] = state.waiting.values()
-      if ([...state.free].every((worker) => wasCutOff(worker, queue, sinceNs)))
+      const reasons = [...state.free].map((worker) => whyCutOff(worker, queue, sinceNs, now))
+      if (!reasons.includes(null))
         verdict.assumptionFailed({
           limit: 'queue-unreachable',
-          says: `${says} It had lost contact with the queue.`,
+          says: `${says} ${reasons[0]}.`,
           because: record,
         })
       else verdict.broken(says, record)

@@ -1,11 +1,11 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId, KnownLimit } from '../../../checks/api.ts'
 import { livenessCheck, pauses, programOf, ServerLoad } from '../../../checks/api.ts'
 import { report } from '../../files/checks/limits.ts'
 
-const PAUSED = {
+const pausedClient = (host: string): KnownLimit => ({
   limit: 'client-paused',
-  says: 'A paused workstation neither thinks nor waits for the server.',
-}
+  says: `${host} was paused, and so neither thought nor waited for the server.`,
+})
 
 /**
  * Uses the X and R that the metrics show. N is the workstations' time from one reply to the next, which leaves out
@@ -19,7 +19,8 @@ const responseTimeLaw: Checker = {
     const wasPaused = pauses(context)
     const load = new ServerLoad(context.setup, context.warmUpNs)
     const cycles = new Map<EntityId, { begun: number; think: number }>()
-    let [elapsed, thought, anyPaused] = [0, 0, false]
+    let [elapsed, thought] = [0, 0]
+    let limit: KnownLimit | null = null
     context.on('thinkBegun', ({ entity, time, durationUs }) =>
       cycles.set(entity, { begun: cycles.get(entity)?.begun ?? time, think: durationUs * 1000 }),
     )
@@ -29,7 +30,8 @@ const responseTimeLaw: Checker = {
       const cycle = cycles.get(entity)
       if (!cycle) return
       if (type === 'loadRequested') {
-        anyPaused ||= wasPaused(context.parentOf(entity), cycle.begun, time)
+        const host = context.parentOf(entity)
+        if (wasPaused(host, cycle.begun, time)) limit = pausedClient(context.nameOf(host))
         return
       }
       verdict.exercised()
@@ -42,11 +44,7 @@ const responseTimeLaw: Checker = {
     return () => {
       const explained = load.totals.response + thought
       if (Math.abs(explained - elapsed) > 0.02 * elapsed)
-        report(
-          verdict,
-          anyPaused ? PAUSED : null,
-          `X (R + Z) is ${Math.round((100 * explained) / elapsed)}% of N.`,
-        )
+        report(verdict, limit, `X (R + Z) is ${Math.round((100 * explained) / elapsed)}% of N.`)
     }
   },
 }

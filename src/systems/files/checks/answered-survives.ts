@@ -15,7 +15,7 @@ export const answeredSurvives: Checker = {
   says: 'Every acknowledged write is on disk when the server crashes.',
   start(context, verdict) {
     const isOnDisk = platters(context)
-    const damage = diskDamage(context)
+    const damage = diskDamage(context, undefined, 'present')
     const last = new Map<string, Answered>()
     const requests = pageRequests(context, ({ server, page, bytes }) => {
       // During an overwrite the disk may hold either value.

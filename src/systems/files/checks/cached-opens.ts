@@ -19,8 +19,8 @@ export function cachedOpens(context: FoldContext, opened: (open: Opened) => void
   /** For each file and version, when a later version was first acknowledged. */
   const superseded = new Map<number, number[]>()
   const begun = new Map<EntityId, { time: number; newest: number }>()
-  const damage = diskDamage(context, ['blockDecayed', 'blockTorn'])
-  const replaced = diskDamage(context, ['diskReplaced'])
+  const damage = diskDamage(context, ['decayed', 'torn', 'interrupted'])
+  const replaced = diskDamage(context, ['replaced'])
   // A store over an unreadable file restarts its version numbers.
   const restarted = new Set<number>()
   context.on('fileCommitted', ({ file, version }) => {

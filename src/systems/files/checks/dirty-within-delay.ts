@@ -9,7 +9,7 @@ function flushLimits(
   const ended = new Map<EntityId | undefined, number>()
   context.on('processDestroyed', ({ entity, time }) => ended.set(entity, time))
   const wasPaused = pauses(context)
-  const damage = diskDamage(context, ['diskLost', 'diskReplaced'])
+  const damage = diskDamage(context, ['failed', 'replaced'], 'present')
   const flushes = new Map<EntityId, { daemon: EntityId; from: number; to: number }>()
   const daemons = new Map<EntityId, EntityId>()
   context.on('processCreated', ({ entity, program }) => {
@@ -27,13 +27,17 @@ function flushLimits(
     const isQueued = [...flushes.values()].some(
       (flush) => flush.daemon === daemon && flush.from <= deadlineNs && flush.to >= deadlineNs,
     )
-    if (isQueued || wasPaused(host, sinceNs, deadlineNs))
+    const isPaused = wasPaused(host, sinceNs, deadlineNs)
+    if (isQueued || isPaused)
       return {
         limit: 'flush-held-up',
-        says: 'The server was busy or paused when the flush was due.',
+        says: `${context.nameOf(host)} was ${isPaused ? 'paused before' : 'still busy with a flush when'} the block was due.`,
       }
-    if ((ended.get(daemon) ?? deadlineNs) < deadlineNs)
-      return { limit: 'process-gone', says: 'The flush daemon was terminated.' }
+    if (daemon !== undefined && (ended.get(daemon) ?? deadlineNs) < deadlineNs)
+      return {
+        limit: 'process-gone',
+        says: `The flush daemon ${context.nameOf(daemon)} was terminated.`,
+      }
     return damage(context.nameOf(server))
   }
 }

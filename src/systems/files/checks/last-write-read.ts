@@ -54,7 +54,7 @@ export const lastWriteRead: Checker = {
   label: 'reads return the latest write',
   says: 'A read returns the last acknowledged write of its page, or a concurrent one.',
   start(context, verdict) {
-    const damage = diskDamage(context, ['diskReplaced'])
+    const damage = diskDamage(context, ['replaced'])
     const pages = new Map<string, Page>()
     /** The page that first had these bytes. */
     const owners = new Map<string, string>()

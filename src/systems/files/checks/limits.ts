@@ -1,7 +1,7 @@
 /** Known limits that the file systems share. */
 
-import type { EntityId, FoldContext, KnownLimit, RecordName, Verdict } from '../../../checks/api.ts'
-import { programOf } from '../../../checks/api.ts'
+import type { DamageKind, EntityId, FoldContext, KnownLimit, Verdict } from '../../../checks/api.ts'
+import { DiskDamage, NONE, programOf } from '../../../checks/api.ts'
 
 export const hostOf = (context: FoldContext, entity: EntityId): string =>
   context.nameOf(entity).replace(/[./].*/, '')
@@ -21,33 +21,19 @@ export function report(
   else verdict.broken(sentence, because, since)
 }
 
-/** A torn write that the disk reports as successful counts as decay. One torn by a crash does not. */
-export function observeDamage(
-  context: FoldContext,
-  kinds: readonly RecordName[],
-  damaged: (disk: EntityId) => void,
-): void {
-  context.on(kinds, ({ entity }) => damaged(entity))
-  if (!kinds.includes('blockDecayed')) return
-  let isInjected = false
-  context.on('intervention', ({ action }) => {
-    isInjected ||= action === 'tear'
-  })
-  context.on('blockTorn', ({ entity }) => isInjected && damaged(entity))
-}
+export const hostNamed = (context: FoldContext, name: string): EntityId =>
+  context.setup.hosts.find((host) => host.name === name.replace(/\..*/, ''))?.entity ?? NONE
 
-/** Whether the disk of a host, or of a process's host, has lost data. */
+/** The data that the disk of a named host, or of a named process's host, has lost. */
 export function diskDamage(
   context: FoldContext,
-  kinds: readonly RecordName[] = ['blockDecayed', 'diskLost', 'diskReplaced'],
+  kinds?: readonly DamageKind[],
+  which: 'found' | 'present' = 'found',
 ): (name: string) => KnownLimit | null {
-  const damaged = new Set<string>()
-  observeDamage(context, kinds, (disk) => damaged.add(hostOf(context, disk)))
+  const damage = new DiskDamage(context, kinds)
   return (name) => {
-    const host = name.replace(/\..*/, '')
-    return damaged.has(host)
-      ? { limit: 'only-copy-lost', says: `The disk of ${host} lost data, and there is no replica.` }
-      : null
+    const last = damage[which](hostNamed(context, name)).at(-1)
+    return last ? { limit: 'only-copy-lost', says: `${last.says}, and there is no replica.` } : null
   }
 }
 

@@ -8,7 +8,7 @@ export const oneClose: Checker = {
   says: 'A file’s contents come from a single close, never from a mixture.',
   start(context, verdict) {
     const contents = new Map<number, Set<number>>()
-    const damage = diskDamage(context, ['diskReplaced'])
+    const damage = diskDamage(context, ['replaced'])
     const original = new Map<number, number>()
     context.on('fileSaving', ({ file, digest }) => {
       const closes = contents.get(file) ?? new Set<number>()

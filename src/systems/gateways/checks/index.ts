@@ -109,10 +109,15 @@ const callsFinish = livenessCheck({
   deadlineMs: 20_000,
   track(context, operations, faults) {
     const open = new Set<EntityId>()
+    /** The terminated threads that a reboot has since replaced. */
+    const replaced = new Set<EntityId>()
+    context.on('reboot', ({ entity }) => {
+      for (const each of faults.terminated) if (faults.hostOf(each) === entity) replaced.add(each)
+    })
     // A process that has lost only a thread still answers probes.
     const limit = (): KnownLimit | null => {
-      const thread = [...faults.terminated].find((each) =>
-        /-(worker|timer)/.test(context.localName(each)),
+      const thread = [...faults.terminated].find(
+        (each) => !replaced.has(each) && /-(worker|timer)/.test(context.localName(each)),
       )
       return thread === undefined
         ? null

@@ -9,8 +9,8 @@ import {
 import { controlAttempts } from './control-attempts.ts'
 import { trackUserCalls, workloadOf } from './user-calls.ts'
 
-/** Members that stay suspended because RESUME timed out, or was overtaken by a delayed SUSPEND. */
-function leftSuspended(context: FoldContext): (member: EntityId, job: EntityId) => boolean {
+/** Why a member stays suspended: RESUME timed out, or was overtaken by a delayed SUSPEND. */
+function leftSuspended(context: FoldContext): (member: EntityId, job: EntityId) => string | null {
   const resumes = controlAttempts(context, 'resume')
   const suspendedAt = new Map<EntityId, number>()
   context.on('controlled', ({ time, target, operation }) => {
@@ -20,7 +20,9 @@ function leftSuspended(context: FoldContext): (member: EntityId, job: EntityId) 
   return (member, job) => {
     const since = suspendedAt.get(member)
     const resume = resumes.get(member) ?? resumes.get(job)
-    return since !== undefined && resume !== undefined && (resume.timedOut || since > resume.time)
+    if (since === undefined || resume === undefined) return null
+    if (since > resume.time) return 'SUSPEND arrived after RESUME'
+    return resume.timedOut ? 'RESUME timed out' : null
   }
 }
 
@@ -31,25 +33,36 @@ export const jobFinishes: Checker = checkPerInstance(
     label: 'the job finishes',
     says: 'A surviving operator gets the result or an error, and then destroys the job.',
     deadlineMs: 5000,
-    track(context, operations) {
+    track(context, operations, faults) {
       const groups = memberships(context)
-      const isLeftSuspended = leftSuspended(context)
+      const whySuspended = leftSuspended(context)
       const suspension = trackUserCalls(context, operations)
       let operator: EntityId = NONE
       let job: EntityId = NONE
       const runs = (process: EntityId, program: string): boolean =>
         programOf(context, process)?.program === program
       const members = (): EntityId[] => [...(groups.get(job) ?? [])]
+      /** What took the last worker away. */
+      let loss: string | undefined
+      context.on(['processDestroyed', 'left'], (record) => {
+        const worker = record.type === 'left' ? record.member : record.entity
+        if (!runs(worker, 'search-worker')) return
+        if (faults.wasKilled(worker)) loss = faults.deathOf(worker)
+        else if (record.type === 'left' && record.reason === 'left')
+          loss = `${context.nameOf(worker)} left the job`
+      })
       const limit = (): KnownLimit | null => {
-        const stuck = members().find((member) => isLeftSuspended(member, job))
+        const stuck = members().find((member) => whySuspended(member, job))
         if (stuck !== undefined)
           return {
             limit: 'left-suspended',
-            says: `${context.nameOf(stuck)} is still suspended: RESUME timed out, or SUSPEND arrived after it.`,
+            says: `${context.nameOf(stuck)} is still suspended: ${whySuspended(stuck, job)}.`,
           }
         if (members().length === 0 || members().some((member) => runs(member, 'search-worker')))
           return null
-        return { limit: 'no-workers', says: 'The master has no worker left.' }
+        return loss
+          ? { limit: 'no-workers', says: `${loss}, and the master has no worker left.` }
+          : null
       }
       context.on('joined', ({ entity, member }) => {
         if (runs(member, 'search-master')) job = entity

@@ -10,13 +10,25 @@ export const sameUser: Checker = {
     context.on('processCreated', ({ entity, user }) => users.set(entity, user))
     const reused = new Set<EntityId>()
     const members = memberships(context)
-    context.on('groupCreated', ({ entity, user }) => {
+    /** The group that each process has last probed, unless its kernel has had an answer. */
+    const unanswered = new Map<EntityId, EntityId>()
+    context.on('sendOpen', ({ entity, destination }) =>
+      unanswered.set(context.parentOf(entity), destination),
+    )
+    context.on(
+      'sendClose',
+      ({ entity, result }) => result === 'replied' && unanswered.delete(context.parentOf(entity)),
+    )
+    context.on('groupCreated', ({ entity, creator, user, index }) => {
       if (members.get(entity)?.size) {
         reused.add(entity)
-        verdict.assumptionFailed({
-          limit: 'duplicate-group-id',
-          says: `Two groups share the identifier of ${context.nameOf(entity)}: the second creator’s probes went unanswered.`,
-        })
+        const says = `Two groups share the identifier of ${context.nameOf(entity)}`
+        if (unanswered.get(creator) !== entity) verdict.broken(`${says}.`, index)
+        else
+          verdict.assumptionFailed({
+            limit: 'duplicate-group-id',
+            says: `${says}: the probes of ${context.nameOf(creator)} went unanswered.`,
+          })
       }
       owners.set(entity, user)
     })

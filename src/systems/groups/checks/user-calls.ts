@@ -16,7 +16,10 @@ export function trackUserCalls(
   const suspended = new Set<EntityId>()
   const limit = (): KnownLimit | null =>
     suspended.size > 0
-      ? { limit: 'left-suspended', says: 'The user has suspended the group.' }
+      ? {
+          limit: 'left-suspended',
+          says: `The user has suspended ${[...suspended].map((each) => context.nameOf(each)).join(', ')}.`,
+        }
       : null
   context.on('controlled', ({ entity, target, operation }) => {
     if (operation === 'suspend' && servesCalls(context.nameOf(entity))) suspended.add(target)

@@ -18,7 +18,7 @@ export const executedAtMostOnce: Checker = {
       if (!late.has(entity)) return verdict.broken(says, index)
       verdict.assumptionFailed({
         limit: 'duplicate-after-expiry',
-        says: `${says} A copy was delayed until its duplicate-filter entry had expired.`,
+        says: `${says} ${late.get(entity)}`,
         because: index,
       })
     })

@@ -1,4 +1,5 @@
 import type { Checker, EntityId } from '../../../checks/api.ts'
+import { packetMishaps } from './packet-mishaps.ts'
 
 const PACKET_BYTES = 1024
 
@@ -17,20 +18,22 @@ export const framesPerPageExact: Checker = {
     if (pageBytes === undefined) return undefined
     const minimum = expected(segments !== 'off', Number(pageBytes))
     const frames = new Map<EntityId, number>()
-    const excused = new Set<EntityId>()
-    const excuse = (frame: EntityId) => void excused.add(context.parentOf(frame))
-    context.on(['lost', 'damaged', 'overrun', 'aliensFull'], ({ entity }) => excuse(entity))
-    context.on(['duplicate', 'ignored'], ({ entity }) => excuse(entity))
-    context.on('frameDone', ({ entity, outcome }) => {
-      if (outcome !== 'sent') excuse(entity)
+    const mishaps = packetMishaps(context)
+    const note = (part: EntityId, clause: string): void =>
+      mishaps.note(context.parentOf(part), clause)
+    context.on('aliensFull', ({ entity, receiver }) =>
+      note(entity, `${context.nameOf(receiver)} had no room for the request`),
+    )
+    context.on(
+      'timerEnd',
+      ({ entity, outcome }) =>
+        outcome === 'fired' && note(entity, 'An answer did not come in time'),
+    )
+    context.on('resumed', ({ entity }) => note(entity, 'The transfer was resumed after a gap'))
+    context.on('crash', ({ entity }) => {
+      for (const exchange of frames.keys())
+        mishaps.note(exchange, `${context.nameOf(entity)} crashed`)
     })
-    context.on('timerEnd', ({ entity, outcome }) => {
-      if (outcome === 'fired') excuse(entity)
-    })
-    context.on('crash', () => {
-      for (const exchange of frames.keys()) excused.add(exchange)
-    })
-    context.on('resumed', ({ entity }) => excuse(entity))
     context.on('granted', ({ entity }) => frames.set(entity, 0))
     context.on('packetOut', ({ entity }) => {
       const exchange = context.parentOf(entity)
@@ -44,12 +47,12 @@ export const framesPerPageExact: Checker = {
       verdict.exercised()
       if (count === minimum) return
       const says = `${context.nameOf(entity)} took ${count} frames for its page, not ${minimum}.`
-      if (!excused.has(entity)) return verdict.broken(says, index)
+      if (!mishaps.of(entity)) return verdict.broken(says, index)
       // A sandbox lists the packets of each call, and recovery from the user's own fault is no failure.
       if (byHand === 'on') return
       verdict.assumptionFailed({
         limit: 'recovery-traffic',
-        says: `${says} One of its packets was lost, late or duplicated.`,
+        says: `${says} ${mishaps.of(entity)}.`,
         because: index,
       })
     })

@@ -1,4 +1,4 @@
-import type { EntityId, FoldContext } from '../../../checks/api.ts'
+import { type EntityId, type FoldContext, hostStalls } from '../../../checks/api.ts'
 import { type FilterEntries, watchFilterEntries } from './filter-entries.ts'
 
 /** When each client's filter entry last expired. An entry erased by a crash, or freed on Reply, has not expired. */
@@ -14,33 +14,42 @@ function watchExpiry(context: FoldContext): ReadonlyMap<EntityId, number> {
   return expiredAt
 }
 
-/** Exchanges with a copy that a timing fault held up, in transit or at its sender, until the entry had expired. */
+/** Exchanges with a copy that a timing fault held up, in transit or at its sender, until the entry had expired. Each has a sentence that says so. */
 export function watchLateDuplicates(
   context: FoldContext,
   { dropped }: FilterEntries = watchFilterEntries(context),
-): ReadonlySet<EntityId> {
+): ReadonlyMap<EntityId, string> {
   const expiredAt = watchExpiry(context)
-  const late = new Set<EntityId>()
+  const stallOf = hostStalls(context, (process) => context.parentOf(process))
+  const late = new Map<EntityId, string>()
+  /** Of each Send, and of each copy of its request. */
   const sentAt = new Map<EntityId, number>()
-  const stalledHosts = new Set<EntityId>()
   let hasTimingFault = false
   context.on('intervention', ({ action }) => {
     hasTimingFault ||= ['delay', 'hold', 'pause', 'slow'].includes(action)
   })
-  context.on('slow', ({ entity }) => stalledHosts.add(entity))
-  context.on('burstOpen', ({ entity, stage }) => {
-    if (hasTimingFault && stage === 'paused') stalledHosts.add(context.parentOf(entity))
-  })
+  context.on('sendOpen', ({ entity, time }) => sentAt.set(entity, time))
   context.on('packetOut', ({ entity, time, packetType }) => {
     if (packetType === 'SEND') sentAt.set(entity, time)
   })
-  context.on('packetIn', ({ entity }) => {
+  context.on('packetIn', ({ entity, receiver }) => {
     if (!hasTimingFault) return
     const exchange = context.parentOf(entity)
     const client = context.parentOf(exchange)
-    const [sent, expired] = [sentAt.get(entity), expiredAt.get(client)]
-    if (sent === undefined || expired === undefined || dropped.has(exchange)) return
-    if (sent < expired || stalledHosts.has(context.parentOf(client))) late.add(exchange)
+    const [opened, sent, expired] = [
+      sentAt.get(exchange) ?? 0,
+      sentAt.get(entity),
+      expiredAt.get(client),
+    ]
+    if (sent === undefined || expired === undefined || expired < opened) return
+    if (dropped.has(exchange)) return
+    const cause =
+      sent < expired ? `${context.nameOf(entity)} was held up` : stallOf([client], opened, sent)
+    if (cause)
+      late.set(
+        exchange,
+        `${cause}, and the copy came after ${context.nameOf(receiver)}’s duplicate-filter entry had expired.`,
+      )
   })
   return late
 }

@@ -1,4 +1,5 @@
 import type { Checker, EntityId } from '../../../checks/api.ts'
+import { packetMishaps } from './packet-mishaps.ts'
 
 interface Train {
   readonly move: EntityId
@@ -15,16 +16,9 @@ export const oneAcknowledgement: Checker = {
   start(context, verdict) {
     if ((context.parameters.protocol ?? 'blast') !== 'blast') return undefined
     const trains = new Map<EntityId, Train>()
-    const excused = new Set<EntityId>()
+    const mishaps = packetMishaps(context)
     /** Data packets sent but not yet received. */
     const inTransit = new Map<EntityId, Set<EntityId>>()
-    const excuse = (frame: EntityId) => void excused.add(context.parentOf(frame))
-    context.on(['lost', 'damaged', 'overrun', 'duplicate', 'ignored'], ({ entity }) =>
-      excuse(entity),
-    )
-    context.on('frameDone', ({ entity, outcome }) => {
-      if (outcome !== 'sent') excuse(entity)
-    })
     context.on('moveOpen', ({ entity }) => {
       trains.set(context.parentOf(entity), { move: entity, writes: false, data: 0, acks: 0 })
     })
@@ -49,15 +43,16 @@ export const oneAcknowledgement: Checker = {
       const exchange = context.parentOf(entity)
       const train = trains.get(exchange)
       trains.delete(exchange)
-      if (inTransit.get(exchange)?.size) excused.add(exchange)
+      for (const frame of inTransit.get(exchange) ?? [])
+        mishaps.note(exchange, `${context.localName(frame)} was late`)
       if (!train || train.data === 0 || result !== 'done') return
       verdict.exercised()
       if (train.acks === (train.writes ? 1 : 0)) return
       const says = `${context.nameOf(entity)} was acknowledged ${train.acks} times for ${train.data} packets.`
-      if (!excused.has(exchange)) return verdict.broken(says, index)
+      if (!mishaps.of(exchange)) return verdict.broken(says, index)
       verdict.assumptionFailed({
         limit: 'recovery-traffic',
-        says: `${says} One of its packets was lost, late or duplicated.`,
+        says: `${says} ${mishaps.of(exchange)}.`,
         because: index,
       })
     })

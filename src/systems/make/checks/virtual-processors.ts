@@ -27,12 +27,12 @@ export const virtualProcessors: Checker = {
     context.on(['jobLost', 'hostSuspected'], ({ file }) => {
       for (const [job, target] of running) if (target === file) orphans.add(job)
     })
-    const report = (says: string, byOrphan: boolean, because: number): void => {
-      if (!byOrphan) verdict.broken(says, because)
+    const report = (says: string, orphan: EntityId | undefined, because: number): void => {
+      if (orphan === undefined) verdict.broken(says, because)
       else
         verdict.assumptionFailed({
           limit: 'orphaned-job',
-          says: `${says} Make had lost contact with a running job and assumed that it had failed.`,
+          says: `${says} Make had lost contact with a running job on ${context.nameOf(hostOf(orphan))} and assumed that it had failed.`,
           because,
         })
     }
@@ -41,17 +41,18 @@ export const virtualProcessors: Checker = {
       verdict.exercised()
       const other = [...running].find(([, target]) => target === file)?.[0]
       running.set(entity, file)
+      const lost = [...running.keys()].filter((job) => orphans.has(job))
       if (other !== undefined) {
         const [one, two] = [hostOf(other), hostOf(entity)].map((each) => context.nameOf(each))
         report(
           `${two} started ${files.name(file)} while ${one} was building it.`,
-          orphans.has(other),
+          orphans.has(other) ? other : undefined,
           index,
         )
       } else if (most > 0 && running.size > most)
         report(
           `${running.size} jobs run on ${most} virtual processors.`,
-          [...running.keys()].filter((job) => !orphans.has(job)).length <= most,
+          running.size - lost.length <= most ? lost[0] : undefined,
           index,
         )
     })

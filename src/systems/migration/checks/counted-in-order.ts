@@ -1,21 +1,25 @@
 import type { Checker, EntityId, FoldContext, KnownLimit } from '../../../checks/api.ts'
-import { Faults, Migrants, NONE } from '../../../checks/api.ts'
+import { Faults, Migrants, NONE, stalls } from '../../../checks/api.ts'
+import { watchLateDuplicates } from '../../ipc/checks/late-duplicates.ts'
 
-const LATE_DUPLICATE: KnownLimit = {
-  limit: 'duplicate-after-expiry',
-  says: 'A delayed copy of an earlier request outlived its duplicate-filter entry.',
-}
-
-/** By client: executions of a Send that it had already completed. */
-function countLateDuplicates(context: FoldContext): ReadonlyMap<EntityId, number> {
+/** The limit that explains a client's count being too high by `excess`: so many late copies of its completed Sends have run. */
+function lateExecutions(
+  context: FoldContext,
+): (client: EntityId, excess: number) => KnownLimit | null {
+  const late = watchLateDuplicates(context)
   const closed = new Set<EntityId>()
-  const counts = new Map<EntityId, number>()
+  const sentences = new Map<EntityId, string[]>()
   context.on('sendClose', ({ entity }) => closed.add(entity))
   context.on('executed', ({ entity }) => {
-    const client = context.parentOf(entity)
-    if (closed.has(entity)) counts.set(client, (counts.get(client) ?? 0) + 1)
+    const [client, says] = [context.parentOf(entity), late.get(entity)]
+    if (says && closed.has(entity)) sentences.set(client, [...(sentences.get(client) ?? []), says])
   })
-  return counts
+  return (client, excess) => {
+    const its = sentences.get(client)
+    return its?.length === excess
+      ? { limit: 'duplicate-after-expiry', says: its.at(-1) ?? '' }
+      : null
+  }
 }
 
 export const countedInOrder: Checker = {
@@ -29,8 +33,10 @@ export const countedInOrder: Checker = {
     const homes = new Map<EntityId, EntityId>()
     const copiesOf = new Map<EntityId, readonly EntityId[] | undefined>()
     const answeredNs = new Map<EntityId, number>()
-    const lateDuplicates = countLateDuplicates(context)
-    const killed = new Set<EntityId>()
+    const lateLimit = lateExecutions(context)
+    const stallOf = stalls(context, faults)
+    /** What has ended each process. */
+    const deaths = new Map<EntityId, string>()
     context.on('sendOpen', ({ entity, destination }) => {
       const client = context.parentOf(entity)
       if (!homes.has(client)) homes.set(client, destination)
@@ -39,38 +45,39 @@ export const countedInOrder: Checker = {
     })
 
     context.on('processDestroyed', ({ entity, reason }) => {
-      if (reason === 'crash' || faults.terminated.has(entity)) killed.add(entity)
+      if (reason === 'crash' || faults.terminated.has(entity))
+        deaths.set(entity, faults.deathOf(entity))
     })
     context.on('migrationEnded', ({ entity, outcome }) => {
       const program = migrants.of(entity)
-      if (outcome === 'lost' && program && faults.isDown(program.taker, program.frozenNs))
-        killed.add(program.copies.at(-1) ?? NONE)
+      if (outcome !== 'lost' || !program) return
+      const { taker, frozen, frozenNs, copies } = program
+      if (faults.isDown(taker, frozenNs))
+        deaths.set(copies.at(-1) ?? NONE, `${context.nameOf(faults.hostOf(taker))} crashed`)
+      else if (frozen && faults.terminated.has(taker))
+        deaths.set(copies.at(-1) ?? NONE, faults.deathOf(taker))
     })
-    const limitOf = (client: EntityId): KnownLimit | null => {
+    const limitOf = (client: EntityId, nowNs: number): KnownLimit | null => {
       const home = homes.get(client) ?? NONE
       const copies = copiesOf.get(client) ?? [home]
       const sinceNs = answeredNs.get(client) ?? 0
-      if (
-        killed.has(copies.at(-1) ?? NONE) ||
-        (sinceNs === 0 && (home === NONE || killed.has(home)))
-      )
-        return { limit: 'program-lost', says: 'The program crashed or was terminated.' }
-      if (copies.some((copy) => faults.arePartitioned(client, copy, sinceNs)))
-        return { limit: 'partitioned', says: 'A partition separated it from the program.' }
-      if (faults.stalledUntilNs > sinceNs)
-        return { limit: 'host-paused', says: 'The request timed out during a pause or delay.' }
-      return null
+      const death =
+        deaths.get(copies.at(-1) ?? NONE) ?? (sinceNs === 0 ? deaths.get(home) : undefined)
+      if (death) return { limit: 'program-lost', says: `${death}, and the program was lost.` }
+      const apart = copies.find((copy) => faults.arePartitioned(client, copy, sinceNs))
+      if (apart !== undefined)
+        return {
+          limit: 'partitioned',
+          says: `A partition separated it from ${context.nameOf(faults.hostOf(apart))}.`,
+        }
+      const stall = stallOf([client, ...copies], sinceNs, nowNs)
+      return stall ? { limit: 'host-paused', says: `${stall}, and the request timed out.` } : null
     }
     context.on('countHeard', ({ entity, sent, count, index, time }) => {
       verdict.exercised()
       if (sent === count) return void answeredNs.set(entity, time)
       const says = `${context.nameOf(entity)} got ${count < 0 ? 'no reply' : `the reply ${count}`} to request ${sent}.`
-      const known =
-        count < 0
-          ? limitOf(entity)
-          : count - sent === lateDuplicates.get(entity)
-            ? LATE_DUPLICATE
-            : null
+      const known = count < 0 ? limitOf(entity, time) : lateLimit(entity, count - sent)
       if (known)
         verdict.assumptionFailed({ ...known, says: `${says} ${known.says}`, because: index })
       else verdict.broken(says, index)

@@ -13,13 +13,17 @@ export const migrationFinishes = livenessCheck({
     })
     context.on('migrationRequested', (at) => {
       const { entity, allocator, time } = at
+      const why = (): string =>
+        faults.wasKilled(allocator)
+          ? faults.deathOf(allocator)
+          : `${context.nameOf(allocator)}’s Send failed`
       operations.begin([entity], at, {
         what,
         limit: () =>
           faults.wasKilled(allocator) || (failedNs.get(allocator) ?? -1) > time
             ? {
                 limit: 'grant-lost',
-                says: 'The destination’s memory grant never arrived, and Receive has no timeout. The program keeps running at the source.',
+                says: `${why()}, so its memory grant never arrived, and Receive has no timeout. The program keeps running at the source.`,
               }
             : null,
       })

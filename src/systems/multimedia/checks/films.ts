@@ -1,6 +1,6 @@
 import type { Checker, EntityId, KnownLimit } from '../../../checks/api.ts'
-import { Faults, livenessCheck, NONE } from '../../../checks/api.ts'
-import { timingFaults } from './disturbances.ts'
+import { Faults, livenessCheck, NONE, stalls } from '../../../checks/api.ts'
+import { timingFault } from './disturbances.ts'
 
 export const neverStarves: Checker = {
   id: 'admitted-never-starves',
@@ -9,9 +9,12 @@ export const neverStarves: Checker = {
   start(context, verdict) {
     const faults = new Faults(context)
     const streams = new Map<EntityId, { server: EntityId; period: number }>()
-    /** By viewer: its packets in both directions are named after it. */
+    const stallOf = stalls(context, faults)
+    /** When each server last finished a bulk read. */
+    const bulkReadNs = new Map<EntityId, number>()
     /** A run reports only its first interruption, and each further sentence would be another report. */
     let interruption: string | undefined
+    /** By viewer: its packets in both directions are named after it. */
     const lostAt = new Map<EntityId, number>()
     const reading = new Map<EntityId, EntityId>()
     const unreadable = new Set<EntityId | undefined>()
@@ -22,31 +25,38 @@ export const neverStarves: Checker = {
       lostAt.set(context.parentOf(context.parentOf(entity)), time),
     )
     context.on('filmReadBegan', ({ entity, viewer }) => reading.set(entity, viewer))
-    context.on(
-      'filmReadEnded',
-      ({ entity, isSuccess }) => isSuccess || unreadable.add(reading.get(entity)),
-    )
+    context.on('filmReadEnded', ({ entity, isSuccess, time }) => {
+      if (reading.get(entity) === entity) bulkReadNs.set(entity, time)
+      else if (!isSuccess) unreadable.add(reading.get(entity))
+    })
     context.on('filmPlaying', () => verdict.exercised())
     const explain = (viewer: EntityId, time: number): KnownLimit | null => {
       const { server = NONE, period = 0 } = streams.get(viewer) ?? {}
       // The backlog after an outage takes up to one more period to clear.
       const since = Math.max(0, time - 2 * period)
-      const { bulk, scheduler = 'edf' } =
-        context.setup.programs?.[context.nameOf(server)]?.args ?? {}
-      if (bulk === 'on' && scheduler !== 'edf')
+      const host =
+        server === NONE || server < 0 ? 'The server' : context.nameOf(faults.hostOf(server))
+      const { scheduler = 'edf' } = context.setup.programs?.[context.nameOf(server)]?.args ?? {}
+      if (bulkReadNs.has(server) && scheduler !== 'edf')
         return {
           limit: 'unreserved-load',
-          says: 'This scheduler lets bulk reads use the time reserved for streams.',
+          says: `${host} has served bulk reads, and its scheduler lets them use the time reserved for streams.`,
         }
       if (unreadable.has(viewer))
-        return { limit: 'block-unreadable', says: 'The disk could not read the block.' }
+        return {
+          limit: 'block-unreadable',
+          says: `${host}’s disk could not read a block of ${context.nameOf(faults.hostOf(viewer))}’s film.`,
+        }
       if ((lostAt.get(viewer) ?? -1) >= since || faults.arePartitioned(viewer, server, since)) {
         interruption ??= faults.isDown(server, since)
-          ? `${context.nameOf(faults.hostOf(server))} crashed during the film. Admission control assumes that the server keeps running.`
-          : 'The network lost or held up this stream’s packets. No time is reserved for that.'
+          ? `${host} crashed during the film. Admission control assumes that the server keeps running.`
+          : `The network lost or held up packets between ${host} and ${context.nameOf(faults.hostOf(viewer))}. No time is reserved for that.`
         return { limit: 'stream-interrupted', says: interruption }
       }
-      return faults.obstacle(viewer, server) ?? timingFaults(faults, [], since)
+      return (
+        faults.obstacle(viewer, server) ??
+        timingFault(stallOf([...streams.keys(), server], since, time))
+      )
     }
     context.on('filmStarved', ({ entity, block, time, index }) => {
       const limit = explain(entity, time)

@@ -1,6 +1,6 @@
-import { type Checker, type EntityId, Faults, livenessCheck } from '../../../checks/api.ts'
+import { type Checker, type EntityId, Faults, livenessCheck, stalls } from '../../../checks/api.ts'
 import { VIDEO_FRAME_NS } from '../records.ts'
-import { timingFaults } from './disturbances.ts'
+import { timingFault } from './disturbances.ts'
 
 const TOLERANCE_NS = 2e6
 
@@ -35,7 +35,7 @@ export const realTimeFirst: Checker = {
   label: 'real-time work preempts batch work',
   says: 'An idle decoder in the real-time class starts on a frame within 2 ms.',
   start(context, verdict) {
-    const faults = new Faults(context)
+    const stallOf = stalls(context, new Faults(context))
     const delivered = new Map<string, number>()
     const idleSince = new Map<EntityId, number>()
     context.on('videoDelivered', ({ entity, frame, time }) => {
@@ -49,7 +49,7 @@ export const realTimeFirst: Checker = {
       const ready = Math.max(arrival, idleSince.get(entity) ?? 0)
       verdict.exercised()
       if (time - ready <= TOLERANCE_NS) return
-      const limit = timingFaults(faults, [entity], ready - VIDEO_FRAME_NS)
+      const limit = timingFault(stallOf([entity], ready - VIDEO_FRAME_NS, time))
       if (limit) verdict.assumptionFailed(limit)
       else
         verdict.broken(

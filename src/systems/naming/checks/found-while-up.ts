@@ -1,16 +1,19 @@
 import type { Checker, EntityId, FoldContext } from '../../../checks/api.ts'
-import { EntityType, Faults } from '../../../checks/api.ts'
+import { EntityType, Faults, stalls } from '../../../checks/api.ts'
 import { namesHeld } from './names-held.ts'
 
-/** Whether a client's latest Send timed out on a running server, through repeated loss or a stalled host. */
+/** Why a client's latest Send timed out on a running server, if that was through repeated loss or a timing fault. */
 function falseTimeouts(
   context: FoldContext,
   faults: Faults,
-): (client: EntityId, server: EntityId) => boolean {
-  const sends = new Map<EntityId, { time: number; losses: number; timedOut: boolean }>()
-  let pausedUntil = -1
-  context.on('sendOpen', ({ entity, time }) =>
-    sends.set(context.parentOf(entity), { time, losses: 0, timedOut: false }),
+): (client: EntityId, server: EntityId, nowNs: number) => string | null {
+  const sends = new Map<
+    EntityId,
+    { destination: EntityId; time: number; losses: number; timedOut: boolean }
+  >()
+  const stallOf = stalls(context, faults)
+  context.on('sendOpen', ({ entity, destination, time }) =>
+    sends.set(context.parentOf(entity), { destination, time, losses: 0, timedOut: false }),
   )
   context.on(['lost', 'overrun'], (loss) => {
     const exchange = context.parentOf(loss.entity)
@@ -22,14 +25,15 @@ function falseTimeouts(
     const send = sends.get(context.parentOf(entity))
     if (send) send.timedOut = result === 'noAnswer'
   })
-  context.on('intervention', ({ time, action, amount }) => {
-    if (action === 'pause') pausedUntil = Math.max(pausedUntil, time + amount * 1000)
-  })
-  return (client, server) => {
+  return (client, server, nowNs) => {
     const send = sends.get(client)
-    if (!send?.timedOut) return false
-    const isSlow = Math.min(faults.speedPercent(client), faults.speedPercent(server)) < 100
-    return send.losses > 2 || isSlow || pausedUntil > send.time
+    if (!send?.timedOut) return null
+    if (send.losses > 2) return `${send.losses} of its frames were lost`
+    return stallOf(
+      [client, server, send.destination].filter((each) => each >= 0),
+      send.time,
+      nowNs,
+    )
   }
 }
 
@@ -42,17 +46,20 @@ export const foundWhileUp: Checker = {
   start(context, verdict) {
     const held = namesHeld(context)
     const faults = new Faults(context)
-    const timedOutFalsely = falseTimeouts(context, faults)
+    const whyTimedOut = falseTimeouts(context, faults)
     const since = new Map<EntityId, number>()
     const lastAttempt = new Map<EntityId, number>()
-    const inTransit = new Map<number, boolean>()
-    context.on('nameHeld', ({ entry, isManager }) => inTransit.set(entry, !isManager))
+    /** The server that has released each name, until another takes it. */
+    const inTransit = new Map<number, string | null>()
+    context.on('nameHeld', ({ entity, entry, isManager }) =>
+      inTransit.set(entry, isManager ? null : context.nameOf(entity)),
+    )
     context.on('nameSought', ({ entity, time }) => {
       lastAttempt.set(entity, time)
       if (!since.has(entity)) since.set(entity, time)
       verdict.met(false)
     })
-    context.on('nameOpened', ({ entity, entry, outcome, index }) => {
+    context.on('nameOpened', ({ entity, entry, outcome, time, index }) => {
       if (outcome === 'hintFailed') return
       const begun = since.get(entity) ?? 0
       since.delete(entity)
@@ -63,13 +70,16 @@ export const foundWhileUp: Checker = {
       const known = (limit: string, why: string): void =>
         verdict.assumptionFailed({ limit, says: `${failed}: ${why}.`, because: index })
       if (inTransit.get(entry))
-        known('move-incomplete', 'its old server released it, and the new one had not received it')
+        known(
+          'move-incomplete',
+          `${inTransit.get(entry)} had released it, and no other server had received it`,
+        )
       for (const [server, from] of held.get(entry) ?? []) {
         const name = context.nameOf(server)
+        const why = whyTimedOut(entity, server, time)
         if (faults.arePartitioned(entity, server, begun))
           known('partitioned', `a partition separated it from ${name}`)
-        else if (timedOutFalsely(entity, server))
-          known('retries-exhausted', 'every try of its last request was lost or answered too late')
+        else if (why) known('retries-exhausted', `its last request timed out after ${why}`)
         else if (from > (lastAttempt.get(entity) ?? begun))
           known('owner-changed', `${name} acquired it only during the last attempt`)
         else verdict.broken(`${failed}, although ${name} was running and owned it.`, index)

@@ -29,24 +29,31 @@ const channelsProgress = livenessCheck({
   deadlineMs: 1000,
   track(context, operations, faults) {
     const graph = new WaitForGraph()
-    const missedData = new Set<EntityId>()
+    /** The last frame that each host has missed. */
+    const missed = new Map<EntityId, EntityId>()
     context.on(CHANNEL_KINDS, (at) => graph.apply(at))
-    context.on(['lost', 'damaged', 'overrun', 'ignored'], ({ receiver }) =>
-      missedData.add(receiver),
+    context.on(['lost', 'damaged', 'overrun', 'ignored'], ({ entity, receiver }) =>
+      missed.set(receiver, entity),
     )
+    const deathOf = (process: EntityId): string | null => {
+      if (process === NONE) return 'its partner never started'
+      if (faults.isDown(process, 0)) return `${context.nameOf(faults.hostOf(process))} crashed`
+      return faults.wasKilled(process) ? faults.deathOf(process) : null
+    }
     const explain = (process: EntityId): KnownLimit | null => {
       const chain = [process, ...graph.awaitedBy(process)]
-      if (chain.some((each) => each === NONE || faults.wasKilled(each) || faults.isDown(each, 0)))
+      const death = chain.map(deathOf).find((each) => each !== null)
+      if (death)
         return {
           limit: 'process-gone',
-          says: 'It waits, directly or not, for a process that has stopped.',
+          says: `It waits, directly or not, for a process that has stopped: ${death}.`,
         }
-      return chain.some((each) => missedData.has(faults.hostOf(each)))
-        ? {
-            limit: 'link-error',
-            says: 'A link that it depends on lost a message or an ACK, and links do not retransmit.',
-          }
-        : null
+      const host = chain.map((each) => faults.hostOf(each)).find((each) => missed.has(each))
+      if (host === undefined) return null
+      return {
+        limit: 'link-error',
+        says: `It depends on ${context.nameOf(host)}, which missed ${context.nameOf(missed.get(host) ?? NONE)}, and links do not retransmit.`,
+      }
     }
     context.on('occamWaits', (at) => {
       const { entity, direction } = at

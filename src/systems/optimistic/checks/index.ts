@@ -7,17 +7,29 @@ import type {
   RecordIndex,
   Transaction,
 } from '../../../checks/api.ts'
-import { bisect, checkPerInstance, livenessCheck, serialize } from '../../../checks/api.ts'
-import { hostOf, observeDamage, report, serverOf } from '../../files/checks/limits.ts'
+import {
+  bisect,
+  checkPerInstance,
+  DiskDamage,
+  livenessCheck,
+  serialize,
+} from '../../../checks/api.ts'
+import { hostNamed, hostOf, report, serverOf } from '../../files/checks/limits.ts'
 import { BY_HAND } from '../records.ts'
 
 function mirrorLoss(context: FoldContext): (host: string) => KnownLimit | null {
-  const damaged = new Set<EntityId>()
-  observeDamage(context, ['blockDecayed', 'diskLost', 'diskReplaced'], (disk) => damaged.add(disk))
-  return (host) =>
-    [...damaged].filter((disk) => hostOf(context, disk) === host).length > 1
-      ? { limit: 'both-disks-damaged', says: `Both disks of ${host} lost data.` }
-      : null
+  const damage = new DiskDamage(context)
+  return (host) => {
+    const found = damage.found(hostNamed(context, host))
+    for (const one of found) {
+      const other = found.find(
+        ({ disk, block }) =>
+          disk !== one.disk && (block === null || one.block === null || block === one.block),
+      )
+      if (other) return { limit: 'both-disks-damaged', says: `${one.says}, and ${other.says}.` }
+    }
+    return null
+  }
 }
 
 const serializable = checkPerInstance(

@@ -2,12 +2,18 @@ import type { Checker, EntityId, FoldContext } from '../../../checks/api.ts'
 
 /** The records between two adjacent stages. */
 interface Link {
-  readonly records: { readonly number: number; readonly sum: number; crashed?: boolean }[]
+  readonly records: { readonly number: number; readonly sum: number; crashed?: EntityId }[]
   lastTaken: number
   /** The last record taken before the reader crashed; its writer may retransmit up to here. */
   replayUpTo: number
+  /** The reader's host, once it has crashed. */
+  crashed?: EntityId
   ended: boolean
 }
+
+/** The host that crashed with the first of these records, if each of them was in a crash. */
+const crashThatLost = (records: Link['records']): EntityId | undefined =>
+  records.every(({ crashed }) => crashed !== undefined) ? records[0]?.crashed : undefined
 
 /** By induction over the stages, the output is what a sequential program would produce. */
 export const streamWhole: Checker = {
@@ -22,12 +28,12 @@ export const streamWhole: Checker = {
       links[index] ??= { records: [], lastTaken: 0, replayUpTo: 0, ended: index === 0 }
       return links[index]
     }
-    const report = (says: string, byCrash: boolean, because: number): void => {
-      if (!byCrash) verdict.broken(says, because)
+    const report = (says: string, crashed: EntityId | undefined, because: number): void => {
+      if (crashed === undefined) verdict.broken(says, because)
       else
         verdict.assumptionFailed({
           limit: 'stage-restarted',
-          says: `${says} A stage crashed with records in memory.`,
+          says: `${says} ${context.nameOf(crashed)} crashed with records in memory.`,
           because,
         })
     }
@@ -40,11 +46,12 @@ export const streamWhole: Checker = {
         if (context.parentOf(stage) !== entity) continue
         const input = linkOf(stage, 'input')
         input.replayUpTo = input.lastTaken
+        input.crashed = entity
         for (const record of [...input.records, ...linkOf(stage, 'output').records])
-          record.crashed = true
+          record.crashed = entity
       }
     })
-    watchRestarts(context, stages, (says, index) => report(says, true, index))
+    watchRestarts(context, stages, report)
     context.on('recordTaken', ({ entity, item, digest, index }) => {
       verdict.exercised()
 
@@ -54,11 +61,10 @@ export const streamWhole: Checker = {
       const skipped = input.records.splice(0, at + 1).slice(0, -1)
       input.lastTaken = item
       if (at === 0 && due?.sum === digest) return
-      const byCrash =
-        at < 0 ? item <= input.replayUpTo : at > 0 && skipped.every(({ crashed }) => crashed)
+      const replayedBy = item <= input.replayUpTo ? input.crashed : undefined
       report(
         `${context.nameOf(entity)} took record ${item}; ${due ? `record ${due.number}` : 'nothing'} was next.`,
-        byCrash,
+        at < 0 ? replayedBy : crashThatLost(skipped),
         index,
       )
     })
@@ -67,11 +73,7 @@ export const streamWhole: Checker = {
       linkOf(entity, 'output').ended = true
       const name = context.nameOf(entity)
       if (records.length > 0)
-        report(
-          `${name} ended, and ${records.length} were left.`,
-          records.every(({ crashed }) => crashed),
-          index,
-        )
+        report(`${name} ended, and ${records.length} were left.`, crashThatLost(records), index)
       else if (!ended) verdict.broken(`${name} ended before the stage that it reads from.`, index)
     })
   },
@@ -81,7 +83,7 @@ export const streamWhole: Checker = {
 function watchRestarts(
   context: FoldContext,
   stages: ReadonlyMap<EntityId, number>,
-  report: (says: string, index: number) => void,
+  report: (says: string, crashed: EntityId, index: number) => void,
 ): void {
   const held = new Map<EntityId, number>()
   context.on('recordTaken', ({ entity, item }) => held.set(entity, item))
@@ -89,6 +91,10 @@ function watchRestarts(
   context.on('stageKnown', ({ position, index }) => {
     for (const [stage, record] of held)
       if (stages.get(stage) === position && held.delete(stage))
-        report(`${context.nameOf(stage)} never passed on record ${record}.`, index)
+        report(
+          `${context.nameOf(stage)} never passed on record ${record}.`,
+          context.parentOf(stage),
+          index,
+        )
   })
 }

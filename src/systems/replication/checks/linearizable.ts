@@ -17,7 +17,8 @@ export const linearizable: Checker = {
     const reads: Operation[] = []
     const reading = new Map<EntityId, { start: number; newest: number }>()
     const stored = new Map<EntityId, number>()
-    const forgotten = new Set<number | undefined>()
+    /** The host that has lost each version. */
+    const forgotten = new Map<number | undefined, string>()
     let clock = 0
     /** By writer: when its latest write began. */
     const writeStarts = new Map<EntityId, number>()
@@ -28,7 +29,7 @@ export const linearizable: Checker = {
     context.on(['copyStored', 'copyFound'], (record) => {
       const { entity, version } = record
       if (record.type === 'copyFound' && record.state === 'forgotten')
-        forgotten.add(stored.get(entity))
+        forgotten.set(stored.get(entity), context.nameOf(context.parentOf(entity)))
       stored.set(entity, version)
       if (version === 0 || writes.has(version)) return
       // Only the commit tells whose version this is. Until then, the earliest start allows the most orders.
@@ -56,7 +57,7 @@ export const linearizable: Checker = {
         return verdict.broken(says, index)
       verdict.assumptionFailed({
         limit: 'uncommitted-version-lost',
-        says: `${says} A disk lost that version, and recovery restores only committed ones.`,
+        says: `${says} ${forgotten.get(begun.newest)}’s disk lost that version, and recovery restores only committed ones.`,
         because: index,
       })
     })

@@ -4,8 +4,6 @@ import type { Checker, EntityId, Faults, FoldContext, RecordHead } from '../../.
 import { livenessCheck, networksOf, partitionMetre } from '../../../checks/api.ts'
 import { Losses } from './losses.ts'
 
-const NO_PATH = { limit: 'no-path', says: 'No working path led to its destination.' }
-
 /** Whether working lines and gateways connect two processes now. */
 function watchPaths(
   context: FoldContext,
@@ -54,13 +52,19 @@ export function deliveryCheck(
       context.on('pupSent', (at) => {
         const { entity, recipient } = at
         receivers.set(entity, [...(receivers.get(entity) ?? []), faults.hostOf(recipient)])
-        const hasPath = isConnected(entity, recipient)
+        const [from, to] = [entity, recipient].map((each) => context.nameOf(faults.hostOf(each)))
+        const noPath = isConnected(entity, recipient)
+          ? null
+          : {
+              limit: 'no-path',
+              says: `No working path led from ${from} to ${to} when it was sent.`,
+            }
         const packet = context.localName(entity).replace(/^data/, 'packet').replace(/\d+$/, ' $&')
         operations.begin([entity, faults.hostOf(recipient)], at, {
           client: context.parentOf(entity),
           what: packet,
-          unfinished: `${context.nameOf(context.parentOf(entity))}’s ${packet} has not reached ${context.nameOf(faults.hostOf(recipient))}.`,
-          limit: () => (hasPath ? losses.explain(entity, recipient) : NO_PATH),
+          unfinished: `${context.nameOf(context.parentOf(entity))}’s ${packet} has not reached ${to}.`,
+          limit: () => noPath ?? losses.explain(entity, recipient),
         })
       })
       const seen = (entity: EntityId, at: RecordHead): void => {

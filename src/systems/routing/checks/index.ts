@@ -67,31 +67,35 @@ const onceEach: Checker = {
     const sentNs = new Map<EntityId, number>()
     const delivered = new Set<string>()
     const accepted = new Set<EntityId>()
-    const duplicated = new Set<EntityId>()
+    /** The host that got two copies of one of a packet's frames. */
+    const duplicated = new Map<EntityId, string>()
     /** By destination network. */
-    const changedNs = new Map<unknown, number>()
+    const changes = new Map<unknown, { readonly gateway: string; readonly time: number }>()
     context.on('pupSent', ({ entity, time }) => sentNs.set(entity, time))
-    context.on('routeChanged', ({ network, time }) => changedNs.set(network, time))
+    context.on('routeChanged', ({ entity, network, time }) =>
+      changes.set(network, { gateway: context.nameOf(context.parentOf(entity)), time }),
+    )
     const originOf = (packet: EntityId): unknown =>
       programOf(context, context.parentOf(packet))?.args.network
-    context.on('accepted', ({ entity }) => {
-      if (accepted.has(entity)) duplicated.add(context.parentOf(entity))
+    context.on('accepted', ({ entity, receiver }) => {
+      if (accepted.has(entity)) duplicated.set(context.parentOf(entity), context.nameOf(receiver))
       accepted.add(entity)
     })
     context.on('pupDelivered', ({ entity, recipient, index }) => {
       verdict.exercised()
       const key = `${entity} ${recipient}`
       const says = `${context.nameOf(context.parentOf(recipient))} delivered ${context.localName(entity)} again.`
+      const change = changes.get(originOf(entity))
       if (!delivered.has(key)) delivered.add(key)
       else if (duplicated.has(entity))
         verdict.assumptionFailed({
           limit: 'line-duplicates',
-          says: `${says} A line duplicated it, and gateways do not remember broadcasts.`,
+          says: `${says} The line to ${duplicated.get(entity)} duplicated it, and gateways do not remember broadcasts.`,
         })
-      else if ((changedNs.get(originOf(entity)) ?? -1) > (sentNs.get(entity) ?? 0))
+      else if (change && change.time > (sentNs.get(entity) ?? 0))
         verdict.assumptionFailed({
           limit: 'route-changed',
-          says: `${says} A route to its source changed while it travelled.`,
+          says: `${says} ${change.gateway}’s route to its source changed while it travelled.`,
         })
       else verdict.broken(says, index)
     })

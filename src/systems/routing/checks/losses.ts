@@ -10,16 +10,22 @@ const ANNOUNCEMENT_NS = 2.5e9
 /** A packet can be inside a gateway for this long after its last record. */
 const PROCESSING_NS = 1e8
 
-const CONGESTION = { limit: 'congestion', says: 'A full queue dropped it.' }
-const DISCARDS: Readonly<Record<string, KnownLimit>> = {
-  'queue full': CONGESTION,
-  'receive queue full': CONGESTION,
-  'hop limit': { limit: 'hop-limit', says: 'It reached the hop limit.' },
-  'no circuit': { limit: 'circuit-broken', says: 'Its circuit no longer existed.' },
-  'out of order': {
+const congestion = (host: string): KnownLimit => ({
+  limit: 'congestion',
+  says: `A full queue at ${host} dropped it.`,
+})
+const DISCARDS: Readonly<Record<string, (host: string) => KnownLimit>> = {
+  'queue full': congestion,
+  'receive queue full': congestion,
+  'hop limit': (host) => ({ limit: 'hop-limit', says: `It reached the hop limit at ${host}.` }),
+  'no circuit': (host) => ({
     limit: 'circuit-broken',
-    says: 'An earlier packet of its circuit was missing.',
-  },
+    says: `Its circuit no longer existed at ${host}.`,
+  }),
+  'out of order': (host) => ({
+    limit: 'circuit-broken',
+    says: `An earlier packet of its circuit was missing at ${host}.`,
+  }),
 }
 
 const FRAME_EVENTS = [
@@ -69,16 +75,16 @@ export class Losses {
     journey.seenNs = at.time
     if (at.type === 'frameAddressed') journey.links.set(at.entity, [at.sender, at.receiver])
     if (at.type === 'pupForwarded' || at.type === 'frameDone') return
-    const limit = this.limitOf(at)
-    if (!limit) return
     const host = this.faults.hostOf(at.type === 'pupDiscarded' ? at.node : at.receiver)
-    journey.losses.push({ host, link: journey.links.get(at.entity), limit })
+    const limit = this.limitOf(at, host)
+    if (limit) journey.losses.push({ host, link: journey.links.get(at.entity), limit })
   }
 
   /** A loss at a cut or a dead gateway is no excuse in itself: routing must find a way round. */
-  private limitOf(at: Step): KnownLimit | undefined {
-    if (at.type === 'pupDiscarded' || at.type === 'frameDropped') return DISCARDS[at.reason]
-    if (at.type === 'overrun') return CONGESTION
+  private limitOf(at: Step, host: EntityId): KnownLimit | undefined {
+    if (at.type === 'pupDiscarded' || at.type === 'frameDropped')
+      return DISCARDS[at.reason]?.(this.context.nameOf(host))
+    if (at.type === 'overrun') return congestion(this.context.nameOf(host))
     const isLost = at.type === 'lost' && (at.reason === 'intervention' || at.reason === 'rate')
     if (!isLost && at.type !== 'damaged') return undefined
     return {

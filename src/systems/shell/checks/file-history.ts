@@ -8,7 +8,7 @@ import type {
   RecordIndex,
   Verdict,
 } from '../../../checks/api.ts'
-import { Faults, NONE, programOf } from '../../../checks/api.ts'
+import { DiskDamage, Faults, programOf } from '../../../checks/api.ts'
 
 type Versions = [path: string, version: number][]
 
@@ -25,14 +25,14 @@ export class FileHistory {
   private readonly systems = new Map<number, string>()
   private readonly commands = new Map<EntityId, number>()
   private readonly latest = new Map<string, { version: number; hosts: Set<EntityId> }>()
-  private readonly damaged: ReadonlySet<EntityId>
+  private readonly isDamaged: (host: EntityId) => boolean
   /** After a replica has moved, the servers that voted are no longer the ones that hold the files. */
   private hasMoved = false
 
   constructor(context: FoldContext, onCommit?: (proposal: Proposal, at: RecordHead) => void) {
     this.context = context
     this.faults = new Faults(context)
-    this.damaged = damagedHosts(context)
+    this.isDamaged = damagedHosts(context)
     this.followProcesses()
     const proposals = new Map<string, Proposal>()
     let current: Proposal | undefined
@@ -105,23 +105,21 @@ export class FileHistory {
     because: RecordIndex,
   ): void {
     const hosts = [...(this.latest.get(this.key(client, path))?.hosts ?? [])]
-    const lost = hosts.filter((host) => this.damaged.has(host))
+    const lost = hosts.filter(this.isDamaged)
+    const damaged = this.context.setup.hosts.map(({ entity }) => entity).filter(this.isDamaged)
     const isCoordinatorLost = lost.length > 0 && lost[0] === hosts[0]
     if (lost.length >= (isCoordinatorLost ? 2 : Math.max(1, hosts.length - 1)))
       verdict.assumptionFailed(logLost(this.context, says, lost, because))
-    else if (this.hasMoved && this.damaged.size > 0)
-      verdict.assumptionFailed(logLost(this.context, says, [...this.damaged], because))
+    else if (this.hasMoved && damaged.length > 0)
+      verdict.assumptionFailed(logLost(this.context, says, damaged, because))
     else verdict.broken(says, because)
   }
 }
 
-/** Hosts whose disks have lost data that was written successfully, which a power failure never causes. */
-export function damagedHosts(context: FoldContext): ReadonlySet<EntityId> {
-  const hosts = new Set<EntityId>()
-  context.on(['diskLost', 'blockDecayed', 'blockTorn'], ({ type, entity, because }) => {
-    if (type !== 'blockTorn' || because !== NONE) hosts.add(context.parentOf(entity))
-  })
-  return hosts
+/** Whether a host has found that its disk lost data that was written successfully, which a power failure never causes. */
+export function damagedHosts(context: FoldContext): (host: EntityId) => boolean {
+  const damage = new DiskDamage(context)
+  return (host) => damage.found(host).length > 0
 }
 
 export const logLost = (

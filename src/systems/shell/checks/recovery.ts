@@ -27,7 +27,7 @@ export const serversAgree: Checker = {
   start(context, verdict) {
     const servers = argumentByHost(context, 'file-replica', 'servers')
     const coordinators = argumentByHost(context, 'file-coordinator', 'servers')
-    const damaged = damagedHosts(context)
+    const isDamaged = damagedHosts(context)
     const transactions = new Map<string, Transaction>()
     const transactionOf = (branch: EntityId): Transaction => {
       const host = context.parentOf(branch)
@@ -51,8 +51,8 @@ export const serversAgree: Checker = {
       if (first.host !== host) verdict.exercised()
       if (first.decision === decision) return
       const says = `${context.nameOf(host)} ${decision}s ${context.localName(entity)}, but ${context.nameOf(first.host)} decided to ${first.decision} it.`
-      const lost = voters.filter((each) => damaged.has(each))
-      if (damaged.has(coordinator) && lost.length > 0)
+      const lost = voters.filter(isDamaged)
+      if (isDamaged(coordinator) && lost.length > 0)
         verdict.assumptionFailed(logLost(context, says, [coordinator, ...lost], index))
       else verdict.broken(says, index)
     })
@@ -65,7 +65,7 @@ export const votersAreCurrent: Checker = {
   says: 'A file server votes, or rejoins, only when it again has every version that it stored before a crash.',
   start(context, verdict) {
     const groups = argumentByHost(context, 'file-replica', 'group')
-    const damaged = damagedHosts(context)
+    const isDamaged = damagedHosts(context)
     /** By host, the newest version of each file that it has ever stored, and those that it lacks now. */
     const stored = new Map<EntityId, Map<string, number>>()
     const missing = new Map<EntityId, Map<string, number>>()
@@ -90,7 +90,7 @@ export const votersAreCurrent: Checker = {
           (each) =>
             groups.get(each) === groups.get(host) && (stored.get(each)?.get(path) ?? 0) >= version,
         )
-        if (holders.every((each) => damaged.has(each)))
+        if (holders.every(isDamaged))
           verdict.assumptionFailed(logLost(context, says, holders, index))
         else verdict.broken(says, index)
       }

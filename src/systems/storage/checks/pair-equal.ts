@@ -31,6 +31,7 @@ export const pairEqual: Checker = {
 
 function limitOf(page: StablePage): KnownLimit | null {
   if (page.isUnrecoverable) return bothCopiesLost(page)
-  if (page.copies.every(({ state }) => state !== 'lost')) return null
-  return { limit: 'disk-lost', says: `A disk has failed, so ${page.name} has only one copy.` }
+  const lost = page.copies.find(({ state }) => state === 'lost')
+  if (!lost) return null
+  return { limit: 'disk-lost', says: `${lost.disk} has failed, so ${page.name} has only one copy.` }
 }

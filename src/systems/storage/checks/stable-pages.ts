@@ -5,6 +5,8 @@ import { NONE } from '../../../checks/api.ts'
 import { watchBlockStates } from './block-states.ts'
 
 interface Copy {
+  /** The name of its disk. */
+  readonly disk: string
   state: BlockState
   content: number
   /** Decayed or replaced since its last access, so no program can know yet. */
@@ -107,7 +109,13 @@ export function watchStablePages(context: FoldContext, watch: StableWatch): void
     if (copies.has(entity)) return
     const disk = context.parentOf(entity)
     const page = pageAt(context.parentOf(disk), block)
-    const copy: Copy = { state: 'good', content: 0, unseen: false, tears: 0 }
+    const copy: Copy = {
+      disk: context.nameOf(disk),
+      state: 'good',
+      content: 0,
+      unseen: false,
+      tears: 0,
+    }
     page.copies.push(copy)
     copies.set(entity, { copy, page })
     byPlace.set(`${disk} ${block}`, { copy, page })
@@ -153,6 +161,6 @@ export function watchStablePages(context: FoldContext, watch: StableWatch): void
 export function bothCopiesLost({ name, copies }: StablePage): KnownLimit {
   return {
     limit: 'both-copies-lost',
-    says: `Both copies of ${name} are bad (${copies.map(({ state }) => state).join(' and ')}). Stable storage assumes that a bad copy is repaired before the other fails.`,
+    says: `Both copies of ${name} are bad (${copies.map(({ disk, state }) => `${state} on ${disk}`).join(' and ')}). Stable storage assumes that a bad copy is repaired before the other fails.`,
   }
 }

@@ -58,6 +58,7 @@ const finishes = livenessCheck({
   says: 'Every file transfer completes or reports an error.',
   deadlineMs: 60_000,
   track(context, operations, faults) {
+    const hostName = (entity: EntityId): string => context.nameOf(faults.hostOf(entity))
     context.on('bulkStarted', (at) => {
       const { entity, recipient } = at
       // A cut ring has no token, so the sender blocks in its interface.
@@ -65,7 +66,10 @@ const finishes = livenessCheck({
         what: 'the transfer',
         limit: () =>
           faults.arePartitioned(entity, recipient)
-            ? { limit: 'partitioned', says: 'The network is still cut.' }
+            ? {
+                limit: 'partitioned',
+                says: `A partition still separates ${hostName(entity)} from ${hostName(recipient)}.`,
+              }
             : null,
       })
     })

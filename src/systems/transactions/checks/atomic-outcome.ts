@@ -1,12 +1,5 @@
-import type {
-  Checker,
-  EntityId,
-  FieldsOf,
-  FoldContext,
-  KnownLimit,
-  Verdict,
-} from '../../../checks/api.ts'
-import { instanceContexts, NONE } from '../../../checks/api.ts'
+import type { Checker, EntityId, FieldsOf, FoldContext, Verdict } from '../../../checks/api.ts'
+import { DiskDamage, instanceContexts, NONE } from '../../../checks/api.ts'
 
 import { watchTransactionOutcomes } from './transaction-outcome.ts'
 
@@ -27,7 +20,7 @@ function watchAudits(context: FoldContext, verdict: Verdict): void {
   let planned: number[] = []
   let found: (number | undefined)[] = []
   let end: Seen['end'] = 'interrupted'
-  let damage: KnownLimit | null = null
+  const disks = new DiskDamage(context, ['failed', 'replaced', 'decayed', 'torn', 'interrupted'])
   const unanswered = new Set<EntityId>()
   /** The audit only finds what this crash has left. */
   let interruption = NONE
@@ -48,13 +41,11 @@ function watchAudits(context: FoldContext, verdict: Verdict): void {
   context.on('workEnded', ({ outcome }) => {
     end = outcome
   })
-  context.on(['diskLost', 'diskReplaced', 'blockDecayed', 'blockTorn'], (record) => {
-    const isBlock = record.type === 'blockDecayed' || record.type === 'blockTorn'
-    damage = {
-      limit: 'media-failure',
-      says: `${context.nameOf(record.entity)} lost ${isBlock ? `block ${record.block}` : 'its contents'}. With one disk, a transaction survives crashes but not media failures.`,
-    }
-  })
+  const servers = new Set<EntityId>()
+  context.on(
+    'processCreated',
+    ({ entity, program }) => program === 'number-server' && servers.add(entity),
+  )
   context.on('processCreated', ({ entity }) => unanswered.add(entity))
   context.on('sendClose', ({ entity, result }) => {
     if (result === 'replied') unanswered.delete(context.parentOf(entity))
@@ -63,11 +54,16 @@ function watchAudits(context: FoldContext, verdict: Verdict): void {
   context.on('audited', ({ entity, index }) => {
     const says = violationIn({ before, planned, found, end, accounts })
     found = []
+    const damage = [...servers].flatMap((server) => disks.found(server)).at(-1)
     // An auditor that could not reach the server has learned nothing about an intact disk.
     if (planned.length === 0 || (unanswered.has(entity) && !damage)) return
     verdict.exercised()
     if (says === null) return
-    if (damage) verdict.assumptionFailed(damage)
+    if (damage)
+      verdict.assumptionFailed({
+        limit: 'media-failure',
+        says: `${damage.says}. With one disk, a transaction cannot survive the loss of a block.`,
+      })
     else verdict.broken(says, index, interruption)
   })
 }

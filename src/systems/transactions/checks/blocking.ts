@@ -91,9 +91,16 @@ export class Blocking {
     const isSplit = new Set(available.flatMap((site) => this.leanings.get(site) ?? [])).size > 1
     if (available.length === sites.length || (available.length * 2 > sites.length && !isSplit))
       return null
+    const missing = sites.flatMap(
+      (site) => this.unavailable(from, this.context.parentOf(site))?.says ?? [],
+    )
+    const why =
+      available.length * 2 > sites.length
+        ? 'and they are split between precommit and preabort'
+        : 'too few for a quorum'
     return {
       limit: 'no-quorum',
-      says: `Only ${available.length} of ${sites.length} participants are available, too few for a quorum.`,
+      says: `${missing.join(' ')} Only ${available.length} of ${sites.length} participants are available, ${why}.`,
     }
   }
 
@@ -112,7 +119,7 @@ export class Blocking {
     if (limit || !this.stopped.has(branch)) return limit
     return {
       limit: 'inquiries-stopped',
-      says: 'It stopped asking for the decision at its retry limit, and now needs an operator.',
+      says: `${this.context.nameOf(this.context.parentOf(branch))} stopped asking for the decision at its retry limit, and now needs an operator.`,
     }
   }
 }

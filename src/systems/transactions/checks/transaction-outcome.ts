@@ -4,10 +4,10 @@ import { watchTransactions } from './transactions.ts'
 /** Compares the pages on disk whenever a transaction ends or is recovered. */
 export function watchTransactionOutcomes(context: FoldContext, verdict: Verdict): void {
   watchTransactions(context, {
-    lost: ({ name }) =>
+    lost: ({ host }, page) =>
       verdict.assumptionFailed({
         limit: 'both-copies-lost',
-        says: `The server of ${name} lost both copies of a page. An intentions list assumes that stable storage survives.`,
+        says: `${context.nameOf(host)} lost both copies of block ${page}. An intentions list assumes that stable storage survives.`,
       }),
     settled: ({ name, operations, reported }, pages, index) => {
       if (operations.length === 0) return

@@ -44,7 +44,7 @@ export interface TransactionWatch {
     index: number,
   ): void
   /** Replaces `settled` once the server has lost both copies of a page. */
-  lost?(of: Transaction): void
+  lost?(of: Transaction, page: number): void
   /** The transaction has ended, or recovery has dealt with it. */
   settled?(of: Transaction, pages: (page: number) => number | null, index: number): void
 }
@@ -64,7 +64,8 @@ export function watchTransactions(context: FoldContext, watch: TransactionWatch)
   }
   const settle = (transaction: Transaction, index: number): void => {
     const { host } = transaction
-    if (pages.hasLost(host)) watch.lost?.(transaction)
+    const lost = pages.lostOn(host)
+    if (lost !== undefined) watch.lost?.(transaction, lost)
     else watch.settled?.(transaction, (page) => pages.of(host, page), index)
   }
   context.on('transactionOpen', ({ entity }) => void of(entity))
@@ -133,15 +134,18 @@ interface Platters {
   /** The hash of the first good copy, or null. */
   of(host: EntityId, page: number): number | null
   /** Whether both copies of a page were ever bad, other than by torn writes. */
-  hasLost(host: EntityId): boolean
+  lostOn(host: EntityId): number | undefined
 }
 
 function platters(context: FoldContext): Platters {
   const pages = new Map<string, EntityId[]>()
-  const pageOf = new Map<EntityId, { readonly host: EntityId; readonly copies: EntityId[] }>()
+  const pageOf = new Map<
+    EntityId,
+    { readonly host: EntityId; readonly number: number; readonly copies: EntityId[] }
+  >()
   const states = new Map<EntityId, BlockState>()
   const contents = new Map<EntityId, number>()
-  const lost = new Set<EntityId>()
+  const lost = new Map<EntityId, number>()
   const stateOf = (block: EntityId): BlockState => states.get(block) ?? 'good'
   context.on('blockNamed', ({ entity, block }) => {
     const host = context.parentOf(context.parentOf(entity))
@@ -149,7 +153,7 @@ function platters(context: FoldContext): Platters {
     const copies = pages.get(key) ?? []
     pages.set(key, copies)
     if (!copies.includes(entity)) copies.push(entity)
-    pageOf.set(entity, { host, copies })
+    pageOf.set(entity, { host, number: block, copies })
   })
   watchBlockStates(context, (block, state) => {
     states.set(block, state)
@@ -158,7 +162,7 @@ function platters(context: FoldContext): Platters {
     if (!page || page.copies.length < 2) return
     const bad = page.copies.map(stateOf)
     if (bad.every((each) => each !== 'good') && bad.some((each) => each !== 'torn'))
-      lost.add(page.host)
+      lost.set(page.host, page.number)
   })
   context.on('change:blockContent', ({ entity, after }) => void contents.set(entity, after))
   return {
@@ -166,6 +170,6 @@ function platters(context: FoldContext): Platters {
       const good = pages.get(`${host} ${page}`)?.find((each) => stateOf(each) === 'good')
       return good === undefined ? null : (contents.get(good) ?? null)
     },
-    hasLost: (host) => lost.has(host),
+    lostOn: (host) => lost.get(host),
   }
 }

@@ -6,7 +6,7 @@ import { diskDamage, report } from '../../files/checks/limits.ts'
 function serviceDamage(
   context: FoldContext,
 ): (at: RecordOf<'sampleRead' | 'sampleFound'>) => KnownLimit | null {
-  const damage = diskDamage(context, ['blockDecayed', 'diskReplaced'])
+  const damage = diskDamage(context, ['decayed', 'torn', 'replaced'])
   return ({ entity, path }) =>
     damage(
       String(

@@ -58,7 +58,7 @@ export const entry: LibraryEntry = {
     mutant('treating “no such process” as UNKNOWN', 'one-copy-runs', {
       parameters: { happens: 'word-lost' },
       args: { mover: { resumesIfGone: 'on' } },
-      faults: ['5800ms:destroy:New.taker'],
+      faults: ['1s:destroy:New.taker'],
     }),
     mutant('keeping the source copy while in doubt', 'program-kept', {
       parameters: { inDoubt: 'gives-up', happens: 'call-lost' },

@@ -40,7 +40,7 @@ test('the source discards its copy if the taker is terminated after it has taken
 
 test('a taker that is terminated before TAKE OVER arrives loses the program, and is named', () => {
   const { summary } = run({ happens: 'call-lost' }, '5800ms:destroy:New.taker')
-  expect([summary.metrics.runningCopyState, summary.violations]).toEqual(['nowhere', []])
+  expect([summary.metrics.runningCopyState, summary.violations]).toEqual(['given up', []])
   expect(summary.limits.find(({ check }) => check === 'program-kept')).toMatchObject({
     limit: 'process-gone',
     says: expect.stringContaining('New.taker was terminated'),

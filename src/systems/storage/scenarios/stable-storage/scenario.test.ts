@@ -136,7 +136,8 @@ test('a copy that tears sixteen writes is given up, and the other is then the on
   })
   const { violations, limits } = run(parameters, [
     ...tears,
-    at(Math.floor(ms) + 48, 'reboot', 'S'),
+    at(Math.floor(ms), 'interrupt', 'S/disk2'),
+    at(Math.floor(ms) + 200, 'reboot', 'S'),
   ]).summary
   expect([violations, limits[0].limit]).toEqual([[], 'both-copies-lost'])
 })
