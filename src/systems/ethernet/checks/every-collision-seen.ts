@@ -82,6 +82,7 @@ export const longFramesDetect: Checker = {
   id: 'long-frames-detect',
   label: 'long frames miss no collision',
   says: 'A sender detects every collision of a frame that outlasts a round trip on the cable.',
+  added: true,
   start(context, verdict) {
     const { metres, nsPerMetre, bitNs, repeaters = [], repeaterNs = 0 } = context.setup.cable
     const roundTripNs = 2 * (metres * nsPerMetre + repeaters.length * repeaterNs)

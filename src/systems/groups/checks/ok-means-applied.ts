@@ -4,6 +4,7 @@ export const okMeansApplied: Checker = {
   id: 'ok-means-applied',
   label: 'OK means that a replica has applied it',
   says: 'A group Send of an update succeeds only after at least one replica has applied that update.',
+  added: true,
   start(context, verdict) {
     const sends = groupSends(context)
     const serving = new Map<EntityId, EntityId>()
