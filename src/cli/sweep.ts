@@ -21,10 +21,17 @@ import { runSeed } from '../search/swarm.ts'
 import { type Slice, sweepSeeds } from '../search/sweep-seeds.ts'
 import { decodeLink } from '../share/link.ts'
 import { parseArguments, wholeNumber } from './arguments.ts'
-import { sweepTimed, type TimedReport, type WideRequest, wideText } from './sweep-wide.ts'
+import {
+  GUIDED_OPTIONS,
+  guidedRequest,
+  guidedText,
+  searchTimed,
+  type TimedReport,
+  type TimedRequest,
+} from './sweep-guided.ts'
 
 const USAGE =
-  'npm run sweep -- [scenario…] [--wide [--cpu-seconds N]] [--seeds N] [--from N] [--workers N] [--trials N] [--failed FILE] [--json]'
+  'npm run sweep -- [scenario…] [--guided [--cpu-seconds N] [--set KEY=VALUE]… [--at ACTION]… [--users N] [--excuses N]] [--seeds N] [--from N] [--workers N] [--trials N] [--failed FILE] [--json]'
 /** From this many seeds on, a coverage gap is a failure. */
 const ENOUGH_SEEDS = 1000
 
@@ -37,21 +44,22 @@ interface Options {
   readonly trials: number
   readonly failed: string
   readonly json: boolean
-  readonly wide: boolean
-  readonly cpuSeconds: number
+  /** With `--guided`, the request for each scenario. */
+  readonly guided: readonly TimedRequest[] | null
 }
 
 type Task =
-  | { readonly scenario: string; readonly wide: WideRequest }
+  | { readonly guided: TimedRequest }
   | { readonly scenario: string; readonly slice: Slice }
   | { readonly mutant: number; readonly first: number }
 type Done =
-  | { readonly wide: TimedReport }
+  | { readonly report: TimedReport }
   | { readonly tally: Tally }
   | { readonly mutant: number; readonly seeds: number | null }
 
 function perform(task: Task): Done {
-  if ('wide' in task) return { wide: sweepTimed(documentOf(task.scenario), task.wide) }
+  if ('guided' in task)
+    return { report: searchTimed(documentOf(task.guided.scenario), task.guided) }
   if ('slice' in task) return { tally: sweepSeeds(documentOf(task.scenario), task.slice) }
   const mutant = MUTANTS[task.mutant] as Mutant
   const seeds = seedsToCatch(documentOf(mutant.scenario), mutant, task.first, SEEDS_TO_CATCH)
@@ -105,29 +113,22 @@ function performAll(
 export async function main(argv: readonly string[], root: string): Promise<number> {
   try {
     const options = parseOptions(argv, root)
-    return await (options.wide ? wideSweep(options) : sweep(options))
+    return await (options.guided ? guidedSweep(options.guided, options) : sweep(options))
   } catch (error) {
     process.stderr.write(`${error instanceof Error ? error.message : 'The sweep failed.'}\n`)
     return 2
   }
 }
 
-async function wideSweep({
-  scenarios,
-  from,
-  seeds,
-  cpuSeconds,
-  workers,
-  json,
-}: Options): Promise<number> {
-  const tasks = scenarios.map(({ id }) => ({
-    scenario: id,
-    wide: { from, count: seeds, cpuSeconds },
-  }))
+async function guidedSweep(
+  requests: readonly TimedRequest[],
+  { workers, json }: Options,
+): Promise<number> {
+  const tasks = requests.map((guided) => ({ guided }))
   const done = await performAll(tasks, workers, (each) => {
-    if (!json && 'wide' in each) process.stdout.write(wideText(each.wide))
+    if (!json && 'report' in each) process.stdout.write(guidedText(each.report))
   })
-  const reports = done.flatMap((each) => ('wide' in each ? [each.wide] : []))
+  const reports = done.flatMap((each) => ('report' in each ? [each.report] : []))
   reports.sort((a, b) => (a.scenario < b.scenario ? -1 : 1))
   if (json) process.stdout.write(`${JSON.stringify({ reports })}\n`)
   return reports.some(({ unexplained }) => unexplained.length > 0) ? 1 : 0
@@ -280,8 +281,10 @@ function parseOptions(argv: readonly string[], root: string): Options {
   const { values, positionals } = parseArguments(
     argv,
     {
+      guided: { type: 'boolean', default: false },
+      // An older name of --guided.
       wide: { type: 'boolean', default: false },
-      'cpu-seconds': { type: 'string' },
+      ...GUIDED_OPTIONS,
       seeds: { type: 'string' },
       from: { type: 'string', default: '1' },
       workers: { type: 'string', default: String(availableParallelism()) },
@@ -291,15 +294,18 @@ function parseOptions(argv: readonly string[], root: string): Options {
     },
     USAGE,
   )
-  const { wide, 'cpu-seconds': cap } = values
-  if (cap !== undefined && !wide) throw new BadInput('--cpu-seconds needs --wide.')
-  const all = wide ? library.filter(({ protocol }) => protocol === undefined) : swept()
+  const isGuided = values.guided || values.wide
+  const misplaced = !isGuided && Object.keys(GUIDED_OPTIONS).find((name) => name in values)
+  if (misplaced) throw new BadInput(`--${misplaced} needs --guided.`)
+  const all = isGuided ? library : swept()
+  const scenarios = positionals.length > 0 ? positionals.map(documentOf) : all
+  const seeds = wholeNumber('--seeds', values.seeds ?? (isGuided ? '3000' : '10000'))
+  const from = wholeNumber('--from', values.from)
   return {
-    wide,
-    cpuSeconds: wholeNumber('--cpu-seconds', cap ?? '0'),
-    scenarios: positionals.length > 0 ? positionals.map(documentOf) : all,
-    seeds: wholeNumber('--seeds', values.seeds ?? (wide ? '1000' : '10000')),
-    from: wholeNumber('--from', values.from),
+    guided: isGuided ? scenarios.map((each) => guidedRequest(each, from, seeds, values)) : null,
+    scenarios,
+    seeds,
+    from,
     workers: wholeNumber('--workers', values.workers),
     trials: wholeNumber('--trials', values.trials),
     failed: values.failed,

@@ -78,7 +78,7 @@ function placesOf({ hosts, cable }: RunSetup): Pick<Baseline, 'hosts' | 'metres'
   return { hosts: hosts.map(({ name, metre }) => ({ name, metre })), metres: cable.metres }
 }
 
-function hostOf(context: FoldContext, entity: EntityId): string {
+export function hostOf(context: FoldContext, entity: EntityId): string {
   let at = entity
   while (at !== NONE && context.typeOf(at) !== EntityType.host) at = context.parentOf(at)
   return at === NONE ? '' : context.localName(at)

@@ -1,4 +1,4 @@
-/** Draws one or two of the faults that the page offers, on any target, whatever the scenario tolerates. */
+/** The faults that the page offers, on any target, whatever the scenario tolerates. Show me draws one or two of them. */
 import { RandomStream } from '../../engine/random.ts'
 import { ACTION_TABLE, type ActionWith } from '../../trace/actions.ts'
 import type { ActionName } from '../../trace/kinds.ts'
@@ -7,12 +7,12 @@ import type { Episode } from '../../trace/run-inputs.ts'
 import { pick, within } from './sampling.ts'
 import type { Targets } from './targets.ts'
 
-interface Draw {
+export interface Draw {
   readonly random: RandomStream
   readonly targets: Targets
 }
 
-interface FaultKind {
+export interface FaultKind {
   readonly weight: number
   readonly on: (targets: Targets) => readonly string[]
   readonly amount?: (draw: Draw, target: string) => number
@@ -31,8 +31,8 @@ const frames: FaultKind['on'] = (targets) =>
 const micros = ({ random }: Draw): number =>
   within(random, 1, pick(random, [1e3, 1e4, 1e5, 1e6, 1e7]) ?? 1)
 
-/** Keyed by action, so that a new action does not compile until the sweep covers it. */
-const KINDS: Readonly<
+/** Keyed by action, so that a new action does not compile until the searches cover it. */
+export const KINDS: Readonly<
   Record<
     Exclude<ActionName, 'heal' | 'type' | 'call' | ActionWith<{ needsProtocol: true }>>,
     FaultKind
@@ -117,7 +117,7 @@ function busyTime({ random, targets: { instants } }: Draw): number {
   return within(random, instants[i] ?? 0, instants[i + 1] ?? 0)
 }
 
-function later({ random, targets }: Draw, time: number, bounds: readonly number[]): number {
+export function later({ random, targets }: Draw, time: number, bounds: readonly number[]): number {
   const latest = time + (pick(random, bounds) ?? 0)
   return within(random, time + 1, Math.min(latest, targets.setup.until ?? latest))
 }

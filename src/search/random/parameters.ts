@@ -39,14 +39,15 @@ export function drawParameters(document: ScenarioDocument, seed: number): Parame
   return bindDocument(document, drawn).ok ? drawn : fixed
 }
 
-/** For the wide sweep: up to three parameters changed, faulty variants included. Batch 0 changes none. */
-export function drawWideParameters(document: ScenarioDocument, batch: number): ParameterValues {
-  const random = new RandomStream(batch, 'wide parameters')
+/** Changes up to three more than `drawParameters`, faulty variants included. Seed 1 changes none at all. */
+export function drawWideParameters(document: ScenarioDocument, seed: number): ParameterValues {
+  if (seed === 1) return fixesOn(document)
+  const random = new RandomStream(seed, 'wide parameters')
   const weighted = drawableIn(document).flatMap((each): Parameter[] =>
     each.kind === 'choice' ? each.values.map(() => each) : [each],
   )
-  let drawn = fixesOn(document)
-  for (let n = batch === 0 ? 0 : 1 + random.below(3); n > 0; n--) {
+  let drawn = drawParameters(document, seed)
+  for (let n = random.below(4); n > 0; n--) {
     const parameter = pick(random, weighted)
     if (!parameter) break
     const current = drawn[parameter.key] ?? parameter.default

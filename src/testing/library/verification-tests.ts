@@ -3,14 +3,14 @@ import { expect, test } from 'vitest'
 import { SEEDS_TO_CATCH } from '../../registry/mutants.ts'
 import { defaultInputs } from '../../runner/run.ts'
 import { Check } from '../../search/check.ts'
+import { searchGuided } from '../../search/guided-search.ts'
 import { seedsToCatch } from '../../search/mutants.ts'
 import { sweepSeeds } from '../../search/sweep-seeds.ts'
-import { sweepWide } from '../../search/wide-sweep.ts'
 import { sweepSize } from '../harness/sweep-size.ts'
 import { cachedTrial } from './cached-runs.ts'
 
 /** Two batches, of which the second changes parameters. The first run of each has no faults. */
-const WIDE_SEEDS = 20
+const GUIDED_RUNS = 20
 
 export function testVerification(document, { mutants }) {
   test('has an application-level liveness check with a mutant', () => {
@@ -50,8 +50,8 @@ export function testVerification(document, { mutants }) {
     })
 
   test('has no unexplained violation under arbitrary faults', () => {
-    const { unexplained, faultyRuns } = sweepWide(document, { from: 1, count: WIDE_SEEDS })
+    const { unexplained, faultyRuns } = searchGuided(document, { from: 1, count: GUIDED_RUNS })
     expect(unexplained).toEqual([])
-    expect(faultyRuns).toBeGreaterThanOrEqual(WIDE_SEEDS / 2)
+    expect(faultyRuns).toBeGreaterThanOrEqual(GUIDED_RUNS / 2)
   })
 }

@@ -1,0 +1,110 @@
+import { describe, expect, test } from 'vitest'
+import { libraryDocument } from '../registry/catalogue.ts'
+import { formatIntervention } from '../share/interventions.ts'
+import { exchange, trial } from '../testing/runs/trial.ts'
+import { ACTION_TABLE } from '../trace/actions.ts'
+import { Action } from '../trace/kinds.ts'
+import { searchGuided } from './guided-search.ts'
+import { Setting } from './guided-setting.ts'
+import { parseFault } from './mutants.ts'
+import { drawWideParameters, fixesOn } from './random/parameters.ts'
+import { drawTyping } from './random/typists.ts'
+
+const check = 'executed-at-most-once'
+const faulty = exchange(2, { checks: [check], options: { duplicateTable: 'off' } })
+
+function replay(document, command) {
+  const all = (pattern) => [...command.matchAll(pattern)].map(([, text]) => text)
+  const parameters = all(/--set (\S+)/g)
+    .map((each) => each.split('='))
+    .map(([key, value]) => [key, Number.isNaN(Number(value)) ? value : Number(value)])
+  return trial(document, {
+    seed: Number(all(/--seed (\d+)/g)[0]),
+    parameters: Object.fromEntries(parameters),
+    interventions: all(/--at "(.*?)"/g).map(parseFault),
+  }).summary
+}
+
+function runsOf(id, count) {
+  const document = libraryDocument(id)
+  const start = { parameters: fixesOn(document), work: [], episodes: [] }
+  const setting = new Setting(document, 1, start, { favoursSilences: false })
+  return Array.from({ length: count }, () => setting.next())
+}
+
+describe('the report', () => {
+  test('groups violations, and its command reproduces them with the one fault that matters', () => {
+    const { unexplained } = searchGuided(faulty, { from: 1, count: 60 })
+    expect(unexplained.map((each) => each.check)).toEqual([check])
+    const [{ command, says, seeds }] = unexplained
+    expect(seeds.length).toBeGreaterThan(1)
+    expect(replay(faulty, command).violations[0].says).toBe(says)
+    expect(command.match(/--at "[^:]*:(?!heal|reboot|slow:.*=100")/g)).toHaveLength(1)
+  })
+
+  test('depends only on the request', () => {
+    const search = (from) => searchGuided(faulty, { from, count: 40, excuses: 1 })
+    expect(search(1)).toEqual(search(1))
+    expect(search(2)).not.toEqual(search(1))
+  })
+
+  test('counts the runs that a stopped search has made', () => {
+    const shouldStop = ({ seeds }) => seeds === 3
+    expect(searchGuided(faulty, { from: 1, count: 60, shouldStop }).seeds).toBe(3)
+  })
+
+  test('has an excused run for each limit, whose command gives the same sentence', () => {
+    const document = libraryDocument('two-phase-commit')
+    const { limits, excused } = searchGuided(document, { from: 1, count: 40, excuses: 1 })
+    expect(excused).not.toEqual([])
+    expect(excused.map((each) => `${each.check}: ${each.limit}`)).toEqual(Object.keys(limits))
+    for (const { command, ...limit } of excused)
+      expect(replay(document, command).limits).toContainEqual(expect.objectContaining(limit))
+  })
+})
+
+describe('the faults', () => {
+  test('include every action and long outages, in a form that the command line accepts', () => {
+    const episodes = [
+      ...runsOf('stable-storage', 200),
+      ...runsOf('ethernet-collision', 30),
+    ].flatMap(([schedule]) => schedule.episodes)
+    const faults = episodes.flat()
+    expect(new Set(faults.map(({ action }) => action))).toEqual(
+      new Set(
+        Object.keys(Action).filter(
+          (action) => action !== 'type' && action !== 'call' && !ACTION_TABLE[action].needsProtocol,
+        ),
+      ),
+    )
+    expect(episodes.some(([fault, repair]) => repair?.time - fault.time > 300e9)).toBe(true)
+    expect(faults.map(formatIntervention).map(parseFault)).toEqual(faults)
+  })
+
+  test('of a Python protocol are those that it claims, and they take effect', () => {
+    const actionsIn = (id) =>
+      new Set(runsOf(id, 60).flatMap(([, { hits }]) => hits.map(({ fault }) => fault)))
+    expect(actionsIn('causal-multicast')).toEqual(new Set(['delay']))
+    expect([...actionsIn('paxos')]).toEqual(expect.arrayContaining(['isolate', 'heal', 'lose']))
+  })
+})
+
+test('three users type for twenty seconds, and nearly all their commands succeed', () => {
+  const interventions = drawTyping(1, 3).sort((a, b) => a.time - b.time)
+  expect(new Set(interventions.map(({ target }) => target))).toEqual(new Set(['W1', 'W2', 'W3']))
+  expect(interventions.at(-1).time).toBeGreaterThan(15e9)
+  expect(interventions.at(-1).time).toBeLessThan(20e9)
+  const inputs = { parameters: { workstations: 3 }, interventions }
+  const { metrics } = trial(libraryDocument('whole-system'), inputs, 'nothing').summary
+  expect(metrics.commandsRun).toBe(interventions.length)
+  expect(metrics.commandsFailed).toBeLessThan(interventions.length / 5)
+})
+
+test('100 settings visit every value of every choice, but never leave a run without work', () => {
+  const document = libraryDocument('ordered-multicast')
+  const drawn = Array.from({ length: 100 }, (_, i) => drawWideParameters(document, 30 * i + 11))
+  for (const parameter of document.switches.filter(({ kind }) => kind === 'choice'))
+    expect(new Set(drawn.map((each) => each[parameter.key] ?? parameter.default)).size).toBe(
+      parameter.key === 'byHand' ? 1 : parameter.values.length,
+    )
+})
