@@ -24,6 +24,7 @@ test.each([
   expect(affect(arrival(frame), OLD).told).toEqual([])
   expect(affect(arrival(frame).at(1), NEW).told).toEqual([])
   expect(affect(arrival(frame).emit(Kind.ignored, frame), NEW).told).toEqual([])
+  expect(affect(arrival(frame).emit(Kind.burstClose, 'A/cpu'), NEW).told).toEqual([])
 })
 
 test('a reply or a FORWARD needs a process that has replied to this request, or forwarded it', () => {

@@ -12,6 +12,7 @@ const BOUNDARIES = [
   'replied',
   'forwarded',
   'packetOut',
+  'burstClose',
   'processDestroyed',
   'guestThawed',
   'intervention',
