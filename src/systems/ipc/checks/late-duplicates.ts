@@ -8,8 +8,14 @@ function watchExpiry(context: FoldContext): ReadonlyMap<EntityId, number> {
   context.on(['crash', 'replied'], ({ time }) => {
     erasedAt = time
   })
-  context.on('change:alienFor', ({ time, before, after }) => {
-    if (before >= 0 && after < 0 && time !== erasedAt) expiredAt.set(context.parentOf(before), time)
+  // A client that migrates keeps its entry, but is another entity afterwards.
+  const clientsOf = new Map<EntityId, Set<EntityId>>()
+  context.on('change:alienFor', ({ entity, time, before, after }) => {
+    if (before < 0) return
+    const clients = (clientsOf.get(entity) ?? new Set<EntityId>()).add(context.parentOf(before))
+    if (after >= 0) return void clientsOf.set(entity, clients)
+    clientsOf.delete(entity)
+    if (time !== erasedAt) for (const client of clients) expiredAt.set(client, time)
   })
   return expiredAt
 }

@@ -46,3 +46,18 @@ test('a taker that is terminated before TAKE OVER arrives loses the program, and
     says: expect.stringContaining('New.taker was terminated'),
   })
 })
+
+test('a copy of a migrated program’s request that outlives its filter entry is a known limit', () => {
+  const { summary } = trial(processMigration, {
+    seed: 11,
+    parameters: { addressSpaceKB: 64, leans: 'yes' },
+    interventions: [parseFault('897ms:delay:*=29140000')],
+  })
+  expect(summary.violations).toEqual([])
+  expect(summary.limits).toContainEqual(
+    expect.objectContaining({
+      limit: 'duplicate-after-expiry',
+      says: expect.stringContaining('Old.worker/send9/SEND.1 was held up'),
+    }),
+  )
+})
