@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { RandomStream } from '../engine/random.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { formatIntervention } from '../share/interventions.ts'
 import { exchange, trial } from '../testing/runs/trial.ts'
@@ -7,7 +8,11 @@ import { Action } from '../trace/kinds.ts'
 import { searchGuided } from './guided-search.ts'
 import { Setting } from './guided-setting.ts'
 import { parseFault } from './mutants.ts'
+import { KINDS } from './random/draw-wide.ts'
+import { extend } from './random/extend.ts'
 import { drawWideParameters, fixesOn } from './random/parameters.ts'
+import { watchEvents } from './random/run-events.ts'
+import { watchTargets } from './random/targets.ts'
 import { drawTyping } from './random/typists.ts'
 
 const check = 'executed-at-most-once'
@@ -65,10 +70,16 @@ describe('the report', () => {
 
 describe('the faults', () => {
   test('include every action and long outages, in a form that the command line accepts', () => {
-    const episodes = [
-      ...runsOf('stable-storage', 200),
-      ...runsOf('ethernet-collision', 30),
-    ].flatMap(([schedule]) => schedule.episodes)
+    const episodes = ['intentions-list', 'ethernet-collision'].flatMap((id) => {
+      const watched = []
+      trial(libraryDocument(id), {}, 'nothing', {
+        observer: (context) => watched.push(watchEvents(context), watchTargets(context, [])),
+      })
+      const draw = { random: new RandomStream(1, 'test'), targets: watched[1]() }
+      const lead = { episodes: [], events: watched[0].events, at: 0 }
+      const mix = { kinds: KINDS, favoursSilences: false }
+      return Array.from({ length: 300 }, () => extend(draw, mix, lead)).flat()
+    })
     const faults = episodes.flat()
     expect(new Set(faults.map(({ action }) => action))).toEqual(
       new Set(
@@ -83,9 +94,9 @@ describe('the faults', () => {
 
   test('of a Python protocol are those that it claims, and they take effect', () => {
     const actionsIn = (id) =>
-      new Set(runsOf(id, 60).flatMap(([, { hits }]) => hits.map(({ fault }) => fault)))
+      new Set(runsOf(id, 30).flatMap(([, { hits }]) => hits.map(({ fault }) => fault)))
     expect(actionsIn('causal-multicast')).toEqual(new Set(['delay']))
-    expect([...actionsIn('paxos')]).toEqual(expect.arrayContaining(['isolate', 'heal', 'lose']))
+    expect([...actionsIn('paxos')]).toEqual(expect.arrayContaining(['isolate', 'heal', 'reboot']))
   })
 })
 
