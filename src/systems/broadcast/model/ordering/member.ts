@@ -44,6 +44,9 @@ type Contents = Partial<
   readonly answers?: Packet
 }
 
+/** Messages that are sent again in one go. */
+export const RETRANSMIT_MAX = 8
+
 const TIMERS = ['nextMessage', 'request', 'gap', 'probe', 'ack', 'sync', 'reset'] as const
 
 /** Members are identified by their index in `peers`. */
@@ -108,6 +111,11 @@ export class Member extends Peer<(typeof TIMERS)[number]> {
   /** The r members that acknowledge a tentative message, or all others in a smaller view. */
   get acknowledgers(): readonly number[] {
     return this.others.slice(0, this.options.resilience)
+  }
+  /** As the sequencer: how far all of `members` are known to have received. */
+  receivedByAll(members: readonly number[]): number {
+    const received = members.map((member) => this.acknowledged.get(member) ?? 0)
+    return Math.min(this.history.lastInOrder, ...received)
   }
   usesBB({ bytes }: GroupMessage): boolean {
     return bytes >= this.options.bbFromBytes

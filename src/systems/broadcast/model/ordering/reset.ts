@@ -7,10 +7,9 @@
  */
 
 import { Because, Emit, machineOf, type Pid, type Step } from '../../../../kernel/api.ts'
-import type { Member } from './member.ts'
+import { type Member, RETRANSMIT_MAX } from './member.ts'
 import type { Packet } from './packet.ts'
 import { membersIn } from './peer.ts'
-import { proposeInherited, receivedByAll } from './sequencer.ts'
 
 /** A view number includes its sequencer's index, so two candidates never share one. */
 const MEMBERS_MAX = 64
@@ -116,12 +115,22 @@ function* becomeSequencer(member: Member, votes: ReadonlyMap<number, number>): S
   for (const [voter, length] of votes)
     if (!member.acknowledgers.includes(voter) || options.mutant.countsVotesAsAcks)
       member.acknowledged.set(voter, length)
-  member.accepted = Math.max(member.delivered, receivedByAll(member, member.acknowledgers))
+  member.accepted = Math.max(member.delivered, member.receivedByAll(member.acknowledgers))
   timers.start('sync', options.syncNs)
   yield* member.completeHistory(member.view)
   if (member.hasLeft) return
   yield* sendResult(member, 'all')
   yield* proposeInherited(member)
+}
+
+/** A new sequencer needs ACKs for the messages that it has inherited but not delivered. An ACK covers all earlier ones. */
+function* proposeInherited(sequencer: Member): Step {
+  const { accepted, base, options } = sequencer
+  if (accepted >= base) return
+  sequencer.timers.start('ack', options.retryNs)
+  const last = Math.min(base, accepted + RETRANSMIT_MAX)
+  for (let sequenceNumber = accepted + 1; sequenceNumber <= last; sequenceNumber++)
+    yield* sequencer.sendFromHistory('all', 'TENTATIVE', sequenceNumber)
 }
 
 export function* onResult(member: Member, packet: Packet): Step {

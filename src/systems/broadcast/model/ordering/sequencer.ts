@@ -17,11 +17,8 @@
 import type { Step } from '../../../../kernel/api.ts'
 import { Because } from '../../../../kernel/api.ts'
 import type { GroupMessage } from './history.ts'
-import type { Member } from './member.ts'
+import { type Member, RETRANSMIT_MAX } from './member.ts'
 import { suspect } from './reset.ts'
-
-/** Messages sent in answer to one retransmission request. */
-const RETRANSMIT_MAX = 8
 
 /** A member asks for its message to be ordered, by PB or BB. */
 export function* onRequest(sequencer: Member, message: GroupMessage): Step {
@@ -66,21 +63,11 @@ export function* onAcknowledgement(
 ): Step {
   const { acknowledged, acknowledgers } = sequencer
   acknowledged.set(member, Math.max(sequenceNumber, acknowledged.get(member) ?? 0))
-  const resilient = receivedByAll(sequencer, acknowledgers)
+  const resilient = sequencer.receivedByAll(acknowledgers)
   // A member that lacks part of the inherited history would still vote with its old one.
   if (acknowledgers.length > 0 && resilient > sequencer.accepted && resilient >= sequencer.base)
     yield* accept(sequencer, resilient)
   if (sequencer.syncAttempts > 0 && laggard(sequencer) === undefined) yield* endSync(sequencer)
-}
-
-/** A new sequencer needs ACKs for the messages that it has inherited but not delivered. An ACK covers all earlier ones. */
-export function* proposeInherited(sequencer: Member): Step {
-  const { accepted, base, options } = sequencer
-  if (accepted >= base) return
-  sequencer.timers.start('ack', options.retryNs)
-  const last = Math.min(base, accepted + RETRANSMIT_MAX)
-  for (let sequenceNumber = accepted + 1; sequenceNumber <= last; sequenceNumber++)
-    yield* sequencer.sendFromHistory('all', 'TENTATIVE', sequenceNumber)
 }
 
 /** The oldest tentative message still lacks an acknowledgement. */
@@ -152,14 +139,8 @@ function* endSync(sequencer: Member): Step {
 
 /** An entry may be overwritten only when every member has received it. */
 const isHistoryFull = (sequencer: Member): boolean =>
-  sequencer.history.lastInOrder - receivedByAll(sequencer, sequencer.others) >=
+  sequencer.history.lastInOrder - sequencer.receivedByAll(sequencer.others) >=
   sequencer.history.size
-
-export const receivedByAll = (
-  { history, acknowledged }: Member,
-  members: readonly number[],
-): number =>
-  Math.min(history.lastInOrder, ...members.map((member) => acknowledged.get(member) ?? 0))
 
 /** The first of `members` that has not acknowledged `sequenceNumber`. */
 const laggard = (
