@@ -48,5 +48,6 @@ export const storedBeforeDelivery: Checker = {
   id: 'stored-before-delivery',
   label: 'r + 1 copies before delivery',
   says: 'Nobody delivers a message before r + 1 members have it, or all members of a smaller view.',
+  added: true,
   start: countCopies('member'),
 }
