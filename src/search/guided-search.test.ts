@@ -68,6 +68,13 @@ describe('the report', () => {
   })
 })
 
+test('a Python lesson’s planted bug is found only if it is asked for', () => {
+  const search = (request) =>
+    searchGuided(libraryDocument('snapshots'), { from: 1, count: 60, ...request }).unexplained
+  expect(search({})).toEqual([])
+  expect(search({ parameters: { channels: 'unordered' } })[0].check).toBe('conserved')
+})
+
 describe('the faults', () => {
   test('include every action and long outages, in a form that the command line accepts', () => {
     const episodes = ['intentions-list', 'ethernet-collision'].flatMap((id) => {

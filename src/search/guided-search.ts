@@ -139,8 +139,10 @@ function settingOf(
       { ...options.run, favoursSilences },
     )
   }
+  // A Python lesson does not say which of its parameters plant a bug.
+  const isFixed = given !== undefined || document.protocol !== undefined
   try {
-    return start(given ? fixesOn(document) : drawWideParameters(document, seed))
+    return start(isFixed ? fixesOn(document) : drawWideParameters(document, seed))
   } catch (error) {
     // A program may reject a combination of parameters that the document allows.
     if (error instanceof BadInput) return start(fixesOn(document))
