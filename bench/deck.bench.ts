@@ -8,7 +8,7 @@ import type { Browser } from '@playwright/test'
 import { exportDeck, slidesOf } from '../e2e/decks/powerpoint.ts'
 import { defaultInputs } from '../src/document/default-inputs.ts'
 import { libraryDocument } from '../src/registry/catalogue.ts'
-import { LESSONS_MAX, lectureLesson } from '../src/share/lecture.ts'
+import { lecturePart } from '../src/share/lecture.ts'
 import { encodeLink } from '../src/share/link.ts'
 import { type LinkState, USUAL_VIEW } from '../src/share/state.ts'
 import { withBrowser } from './browser.ts'
@@ -25,6 +25,7 @@ const LESSONS = [
   'causal-multicast',
   'raft-log',
 ]
+const LONG_LENGTH = 4 * LESSONS.length
 const SAMPLE_MS = 250
 
 interface Export {
@@ -40,12 +41,12 @@ export default async function bench(): Promise<void> {
     const [short, long]: Export[][] = [[], []]
     for (let round = 0; round < ROUNDS; round++) {
       short.push(await exportLecture(browser, site, LESSONS.length))
-      long.push(await exportLecture(browser, site, LESSONS_MAX))
+      long.push(await exportLecture(browser, site, LONG_LENGTH))
     }
     const usual = (all: Export[], key: keyof Export): number => median(all.map((each) => each[key]))
     for (const [length, all] of [
       [LESSONS.length, short],
-      [LESSONS_MAX, long],
+      [LONG_LENGTH, long],
     ] as const) {
       const figure = (key: keyof Export): string => usual(all, key).toFixed(0)
       detail(`${length} lessons, elapsed`, `${figure('seconds')} s`)
@@ -79,7 +80,7 @@ async function memoryGauge(browser: Browser): Promise<() => number> {
 
 async function exportLecture(browser: Browser, site: string, length: number): Promise<Export> {
   const ids = Array.from({ length }, (_, i) => LESSONS[i % LESSONS.length])
-  const lessons = ids.map((id) => lectureLesson(id, encodeLink(startOf(id))))
+  const lessons = ids.map((id) => lecturePart(id, encodeLink(startOf(id))))
   const page = await browser.newPage({ reducedMotion: 'reduce', serviceWorkers: 'block' })
   page.setDefaultTimeout(120_000)
   await page.goto(

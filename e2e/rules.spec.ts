@@ -107,7 +107,8 @@ test('an embedded demonstration has its struck words, and so have its saved pict
   await page.keyboard.press('Escape')
 
   await app.more('Add to your lecture')
-  await button(page, 'Share the lecture').click()
+  await expect(page.getByLabel('Your lecture')).toBeVisible()
+  await button(page, 'Share').click()
   await app.exports()
   const deck = unzipSync(await saved('Slides of the whole lecture'))
   expect(strFromU8(deck['ppt/slides/slide2.xml'])).toMatch(

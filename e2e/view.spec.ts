@@ -19,6 +19,7 @@ async function next(app) {
 test('the header has few controls, and the rest is under More', async ({ app, page }) => {
   await openStep(app, 'two-phase-commit', 'yes')
   await expect(page.locator('header.top').getByRole('button')).toHaveText([
+    'Outline',
     'Share',
     'Present',
     /^More/,

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { defaultInputs, runScenario } from '../../runner/run.ts'
-import { lectureLesson } from '../../share/lecture.ts'
+import { lecturePart } from '../../share/lecture.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
 import { USUAL_VIEW } from '../../share/state.ts'
 import { command } from '../../testing/runs/command.ts'
@@ -117,7 +117,7 @@ test('any annotation and lecture survive their link', () => {
     fc.property(text(20), steps, fc.boolean(), fc.boolean(), (title, its, isDraft, inLecture) => {
       const annotation = { title, steps: its, takeaway: '', ...(isDraft ? {} : { run }) }
       const own = encodeLink(stateOf({ annotation }))
-      const lecture = { title, lessons: [lectureLesson('One', own)], index: 0 }
+      const lecture = { title, lessons: [lecturePart('One', own)], index: 0 }
       const state = stateOf({ annotation, ...(inLecture ? { lecture, challenge: 'a-1' } : {}) })
       expect(decodeLink(encodeLink(state))).toEqual({ ok: true, state })
     }),
@@ -127,7 +127,7 @@ test('any annotation and lecture survive their link', () => {
 
 test('a lecture holds a link that is longer than one text may be', () => {
   const link = Array.from({ length: 2500 }, (_, i) => (i * 7919).toString(36)).join('')
-  const lecture = { title: '', lessons: [lectureLesson('Long', link)], index: 0 }
+  const lecture = { title: '', lessons: [lecturePart('Long', link)], index: 0 }
   const decoded = decodeLink(encodeLink(stateOf({ lecture })))
   expect(decoded.state.lecture.lessons[0].link.join('')).toBe(link)
   expect(decodeLink(encodeLink(stateOf({ lecture: { ...lecture, index: 1 } }))).ok).toBe(false)

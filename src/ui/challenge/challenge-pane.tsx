@@ -29,6 +29,7 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { hasSuccessor, openSuccessor, successorLabel } from '../store/modes/left-pages.ts'
 import { challengeHere, draftOf } from '../store/scenario.ts'
 import { isGiven } from '../store/story/annotating.ts'
+import { partBeside } from '../store/story/lecture-part.ts'
 import { AnnounceText } from '../story/announce.tsx'
 import { Done } from '../story/done.tsx'
 import { InvariantList } from '../story/invariant-list.tsx'
@@ -75,9 +76,7 @@ export function ChallengePane(): ReactElement | null {
 function OpenChallenge({ document, challenge }: ChallengeProps): ReactElement {
   const { getState } = useAppStore()
   const seed = useApp((s) => s.inputs?.seed ?? 1)
-  const hasNext = useApp(({ lecture, nextCoursePage }) =>
-    Boolean(nextCoursePage ?? lecture?.lessons[lecture.index + 1]),
-  )
+  const hasNext = useApp((s) => Boolean(s.nextCoursePage ?? partBeside(s, 1)))
   const nextLabel = useApp(successorLabel)
   const isExplained = useApp((s) => explanationHere(s) !== null)
   const isWithheld = useApp(withholdsVerdict)

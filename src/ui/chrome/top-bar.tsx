@@ -4,12 +4,14 @@ import type { MouseEvent, PropsWithChildren, ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
 import { useHeadingFocus } from '../controls/focus.ts'
 import { useIsNarrow } from '../controls/use-narrow.ts'
+import { offersOutline, useOutlineForm, useRoomForOutline } from '../lecture/outline-form.ts'
 import { More } from '../more/more.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { linkOf } from '../store/links/link.ts'
 import { placeOf } from '../store/modes/mode.ts'
 import { draftOf, isOnlyCode, showsCode } from '../store/scenario.ts'
 import { finishDraft } from '../store/story/annotating.ts'
+import { lessonPlace } from '../store/story/lecture-part.ts'
 import { PlaceMenu, PlaceSwitch } from '../story/place-switch.tsx'
 import { SuggestionsButton } from '../story/suggestions.tsx'
 import { useSideTerminals } from '../story/system-panels.tsx'
@@ -25,7 +27,7 @@ export function TopBar({ children }: PropsWithChildren): ReactElement {
   const isNarrow = useIsNarrow()
   const hasTabsInPicture = useSideTerminals() || isNarrow
   const heading = useHeadingFocus(
-    useApp((s) => `${s.document?.id ?? 'protocol'} ${s.lecture?.index}`),
+    useApp((s) => `${s.document?.id ?? 'protocol'} ${lessonPlace(s)?.index}`),
   )
   return (
     <header className="top scenario-top">
@@ -85,6 +87,7 @@ function Actions(): ReactElement {
       ) : (
         <>
           <Preview />
+          <OutlineButton />
           <Button look="line" className="compact" aria-label="Share" onClick={() => show('share')}>
             <Glyph name="i-share" />
             <span>Share</span>
@@ -97,6 +100,22 @@ function Actions(): ReactElement {
       <More />
     </>
   )
+}
+
+function OutlineButton(): ReactElement | null {
+  const { setState } = useAppStore()
+  const isOpen = useOutlineForm() !== 'closed'
+  const isOffered = useApp(offersOutline)
+  return useRoomForOutline() && isOffered ? (
+    <Button
+      look="line"
+      className="outline-button"
+      aria-expanded={isOpen}
+      onClick={() => setState({ showsOutline: !isOpen })}
+    >
+      Outline
+    </Button>
+  ) : null
 }
 
 function CodeSwitch(): ReactElement | null {

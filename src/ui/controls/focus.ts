@@ -8,7 +8,9 @@ export function useHeadingFocus(subject: string): RefObject<HTMLHeadingElement |
   const heading = useRef<HTMLHeadingElement>(null)
   const shown = useRef(subject)
   useEffect(() => {
-    if (document.hasFocus() && (subject !== shown.current || isFocusLost()))
+    // Whoever goes through the outline keeps their place in it.
+    const isNew = subject !== shown.current && !document.activeElement?.closest('.outline')
+    if (document.hasFocus() && (isNew || isFocusLost()))
       heading.current?.focus({ preventScroll: true })
     shown.current = subject
   }, [subject])

@@ -16,8 +16,8 @@ const Makefile = part(
   null,
   <DialogFailure />,
 )
-const Lecture = part(
-  () => import('../lecture/lecture-dialog.tsx').then((module) => module.LectureDialog),
+const AddLesson = part(
+  () => import('../lecture/add-lesson.tsx').then((module) => module.AddLesson),
   null,
   <DialogFailure />,
 )
@@ -28,7 +28,7 @@ export function Dialogs(): ReactElement | null {
   const dialog = useApp((s) => s.dialog)
   const isScenario = useApp((s) => s.screen === 'scenario')
   if (dialog === 'keys') return <HelpDialog />
-  if (dialog === 'lecture') return <Lecture />
+  if (dialog === 'lecture') return <AddLesson />
   if (!isScenario || dialog === null) return null
   if (dialog === 'makefile') return <Makefile />
   if (dialog.startsWith('plot:')) return <PlotDialog id={dialog.slice('plot:'.length)} />

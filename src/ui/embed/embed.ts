@@ -71,11 +71,13 @@ function goTo(store: StoreApi<Store>, step: unknown, isUndone = false): void {
 function report(store: StoreApi<Store>): () => void {
   let announced: Store['document'] = null
   let shown: string | undefined
+  let part: number | undefined
   const update = (): void => {
     const state = store.getState()
     if (state.screen !== 'scenario' || !isReady(state) || state.awaitedPage) return
-    if (state.document !== announced) {
+    if (state.document !== announced || state.lecture?.index !== part) {
       announced = state.document
+      part = state.lecture?.index
       shown = undefined
       post('ready', { scenario: announced?.id, steps: stepsOf(state) })
     }

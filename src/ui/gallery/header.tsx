@@ -1,9 +1,11 @@
 /** The gallery's header: the search, and the menus of lectures and tools. */
+
 import { lectures } from 'virtual:library'
-import { type ReactElement, useRef } from 'react'
+import { type ReactElement, type RefObject, useRef } from 'react'
 import { Home } from '../chrome/home.tsx'
 import { Button } from '../controls/button.tsx'
 import { IS_FULL_SITE } from '../loading/offline.ts'
+import { part } from '../loading/part.tsx'
 import { Menu } from '../more/menu.tsx'
 import { useApp } from '../store/context.ts'
 import {
@@ -19,8 +21,11 @@ import { shortCourse } from './path.ts'
 import { SearchBox } from './search-box.tsx'
 import { useGallery } from './state.ts'
 
+const OwnLectures = part(() => import('../lecture/own-lectures.tsx').then((its) => its.OwnLectures))
+
 export function Header(): ReactElement {
   const show = useApp((s) => s.show)
+  const fileField = useRef<HTMLInputElement>(null)
   const query = useGallery((state) => state.query)
   const search = (typed: string): void => {
     useGallery.setState({ query: typed, opensFirst: false })
@@ -35,7 +40,7 @@ export function Header(): ReactElement {
         onChange={search}
         onEnter={() => useGallery.setState({ opensFirst: true })}
       />
-      <Lectures />
+      <Lectures fileField={fileField} />
       {IS_FULL_SITE ? (
         <a className="btn" href="manual/docs/teachers.html" target="_blank" rel="noopener">
           Teachers
@@ -46,7 +51,7 @@ export function Header(): ReactElement {
           Teachers
         </a>
       )}
-      <Tools />
+      <Tools fileField={fileField} />
       <Button look="icon" aria-label="Keys and help" onClick={() => show('keys')}>
         <b>?</b>
       </Button>
@@ -54,7 +59,12 @@ export function Header(): ReactElement {
   )
 }
 
-function Lectures(): ReactElement {
+interface MenuProps {
+  /** The hidden field that opens a scenario's or a lecture's file. */
+  readonly fileField: RefObject<HTMLInputElement | null>
+}
+
+function Lectures({ fileField }: MenuProps): ReactElement {
   const show = useApp((s) => s.show)
   const entries = (close: () => void): ReactElement => {
     const choose = (act: () => void) => (): void => {
@@ -74,7 +84,9 @@ function Lectures(): ReactElement {
           ))}
         </div>
         <div>
-          <Button onClick={choose(() => show('lecture'))}>Your own lecture…</Button>
+          <OwnLectures onChoose={close} />
+          <Button onClick={choose(() => show('lecture'))}>New lecture…</Button>
+          <Button onClick={choose(() => fileField.current?.click())}>Open a lecture file</Button>
           <a className="btn" href={SYLLABUS_LINK}>
             Syllabus topics
           </a>
@@ -89,8 +101,7 @@ function Lectures(): ReactElement {
   )
 }
 
-function Tools(): ReactElement {
-  const fileField = useRef<HTMLInputElement>(null)
+function Tools({ fileField }: MenuProps): ReactElement {
   return (
     <>
       <Menu label="Tools" look="quiet">

@@ -1,15 +1,16 @@
-/** A lecture as a file: its title, and the title and link of each lesson. */
+/** A lecture as a file: what the browser stores, with each link in one piece. */
 
 import { withoutFence } from '../../document/loading/input-file.ts'
 import { orRefused, Refusal, type Refused } from '../../document/refusal.ts'
 import { list, objectOf, oneOf, text } from '../../document/schema/base-schemas.ts'
 import { parseWithSchema } from '../../document/schema/parse-with-schema.ts'
 import {
-  LESSON_LINK_MAX,
-  LESSONS_MAX,
   type LectureContents,
   lectureContents,
-  lectureLesson,
+  lecturePart,
+  PART_LINK_MAX,
+  PARTS_MAX,
+  partFields,
 } from '../../share/lecture.ts'
 import { download } from '../controls/download.ts'
 import { slugOf } from '../share/files.ts'
@@ -17,13 +18,13 @@ import { slugOf } from '../share/files.ts'
 const FORMAT = 'one-machine-lecture-1'
 const schema = objectOf({
   format: oneOf([FORMAT]),
-  title: lectureContents.title,
-  lessons: list(objectOf({ title: text(80), link: text(LESSON_LINK_MAX) }), LESSONS_MAX),
+  ...lectureContents,
+  lessons: list(objectOf({ ...partFields, link: text(PART_LINK_MAX) }), PARTS_MAX),
 })
 
-export function lectureText({ title, lessons }: LectureContents): string {
+export function lectureText({ id, title, lessons }: LectureContents): string {
   const whole = lessons.map((lesson) => ({ ...lesson, link: lesson.link.join('') }))
-  return JSON.stringify({ format: FORMAT, title, lessons: whole }, null, 2)
+  return JSON.stringify({ format: FORMAT, id, title, lessons: whole }, null, 2)
 }
 
 /** Returns the file's name. */
@@ -47,11 +48,14 @@ export function readLecture(
   return orRefused(() => {
     const json = parseJson(content)
     if (!content.includes('one-machine-lecture')) throw new Refusal('', 'it is not a lecture file')
-    const { title, lessons } = parseWithSchema(schema, json)
-    const pieces = lessons.map((lesson) => lectureLesson(lesson.title, lesson.link))
+    const { format: _, lessons, ...named } = parseWithSchema(schema, json)
+    const pieces = lessons.map((lesson) => ({
+      ...lesson,
+      ...lecturePart(lesson.title, lesson.link),
+    }))
     return {
       ok: true,
-      lecture: parseWithSchema(objectOf(lectureContents), { title, lessons: pieces }),
+      lecture: parseWithSchema(objectOf(lectureContents), { ...named, lessons: pieces }),
     } as const
   })
 }

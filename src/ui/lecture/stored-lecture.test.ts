@@ -4,18 +4,16 @@ import { libraryDocument } from '../../registry/catalogue.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
 import { USUAL_VIEW } from '../../share/state.ts'
 import { corpus } from '../../testing/release/corpus.ts'
+import { lectureOfLinks } from './adding.ts'
 import { lectureText, readLecture } from './lecture-file.ts'
 import { pastedLinks } from './pasted-links.ts'
+import { deleteLecture, keepLecture, storedLectures } from './stored-lecture.ts'
 
-vi.mock('../loading/library.ts', () => ({ findScenario: libraryDocument }))
 afterEach(() => vi.unstubAllGlobals())
 
-/** Loads the module as a new page would. */
-function load(items) {
+function stubStorage(items) {
   const setItem = (key, value) => Object.assign(items, { [key]: value })
   vi.stubGlobal('localStorage', { getItem: (key) => items[key] ?? null, setItem })
-  vi.resetModules()
-  return import('./stored-lecture.ts')
 }
 
 const released = corpus('work').find(({ lecture }) => lecture.lessons.length > 0)
@@ -24,40 +22,35 @@ const cursor = { time: 5e6, ordinal: -1 }
 const place = { inputs: defaultInputs(document), cursor, selection: null, view: USUAL_VIEW }
 const link = encodeLink(place)
 
-test('the single lecture of a release is taken over once, and stays deleted', async () => {
+test('the single lecture of a release is taken over once, and stays deleted', () => {
   const items = { ...released.localStorage }
-  const first = await load(items)
-  first.addLecture({ title: 'Week 2', lessons: [] })
-  const second = await load(items)
-  expect(second.useLecture.getState().lectures).toEqual([
-    released.lecture,
-    { title: 'Week 2', lessons: [] },
-  ])
-  second.selectLecture(0)
-  second.deleteLecture()
-  expect((await load(items)).useLecture.getState().lectures).toMatchObject([{ title: 'Week 2' }])
+  stubStorage(items)
+  const added = keepLecture({ title: 'Week 2', lessons: [] })
+  expect(storedLectures()).toEqual([released.lecture, added])
+  deleteLecture(keepLecture(released.lecture).id)
+  expect(storedLectures()).toMatchObject([{ title: 'Week 2' }])
   expect(items).toMatchObject(released.localStorage)
 })
 
-test('an entry that cannot be read is kept', async () => {
+test('an entry that cannot be read is kept', () => {
   const items = { 'one-machine.lectures': '{"lectures":[{"newer":1}]}' }
-  ;(await load(items)).editLecture({ title: 'Mine' })
+  stubStorage(items)
+  keepLecture({ id: 'a', title: 'Mine', lessons: [] })
   expect(JSON.parse(items['one-machine.lectures']).lectures).toEqual([
-    { title: 'Mine', lessons: [] },
+    { id: 'a', title: 'Mine', lessons: [] },
     { newer: 1 },
   ])
 })
 
 test('a lesson is added from its start, a run with faults at its instant, and a challenge by its goal', async () => {
-  const { addLinks, useLecture } = await load({})
   const inputs = { ...place.inputs, interventions: [{ time: 1e6, action: 'crash', target: 'C' }] }
   const [{ id: challenge }] = document.challenges
-  await addLinks([
+  const { lessons } = await lectureOfLinks([
     link,
     encodeLink({ ...place, inputs }),
     encodeLink({ ...place, inputs, challenge }),
   ])
-  const added = useLecture.getState().contents.lessons.map(({ title, link }) => {
+  const added = lessons.map(({ title, link }) => {
     const { state } = decodeLink(link.join(''))
     return [title.startsWith('Challenge: '), state.cursor.time, state.inputs.interventions.length]
   })

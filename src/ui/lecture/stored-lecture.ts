@@ -1,35 +1,27 @@
-/** The lectures that a teacher is putting together, kept in this browser. */
+/** The lectures that a teacher keeps in this browser. */
 
 import { create } from 'zustand'
 import { orRefused } from '../../document/refusal.ts'
-import { TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
 import { objectOf } from '../../document/schema/base-schemas.ts'
 import { parseWithSchema } from '../../document/schema/parse-with-schema.ts'
 import { checksum } from '../../share/encoding.ts'
-import {
-  type LectureContents as Contents,
-  LESSONS_MAX,
-  type LectureLesson,
-  lectureContents,
-  lectureLesson,
-} from '../../share/lecture.ts'
-import { decodeLink, encodeLink } from '../../share/link.ts'
-import { findScenario } from '../loading/library.ts'
-import type { Input } from '../loading/read-files.ts'
-import { forLecture } from '../share/from-start.ts'
-import { readLink } from '../store/links/link.ts'
+import { type LectureContents as Contents, lectureContents } from '../../share/lecture.ts'
+import { isSame } from '../picture/is-same.ts'
 import { readPreference, writePreference } from '../store/memory.ts'
-import { readLecture } from './lecture-file.ts'
-import '../store/links/own-document.ts'
 
 const KEY = 'lectures'
 /** Where earlier versions keep their only lecture. It is read, but never changed. */
 const SINGLE_KEY = 'own-lecture'
-const EMPTY: Contents = { title: '', lessons: [] }
+
+export const NOT_STORED =
+  'This browser’s storage is full or turned off, so the lecture is not saved. Save it as a file.'
+
+/** A lecture of an earlier version gets its id when it is first opened. */
+export type KeptLecture = Contents & { readonly id: string }
 
 interface Stored {
   readonly lectures: readonly Contents[]
-  /** The index of the lecture that is being edited. */
+  /** The index of the lecture that was opened or edited last. */
   readonly current: number
   /** Entries that this version cannot read; they are written back as they are. */
   readonly unread: readonly unknown[]
@@ -38,8 +30,9 @@ interface Stored {
 }
 
 interface State extends Stored {
-  readonly contents: Contents
-  readonly problem: string | null
+  /** The lecture at `current`. */
+  readonly contents: Contents | undefined
+  readonly isSaved: boolean
 }
 
 function parsed(text: string | null): Partial<Record<keyof Stored, unknown>> {
@@ -65,103 +58,53 @@ function stored(): Stored {
   return { lectures, current: Number(current) | 0, unread, migrated: sum }
 }
 
-/** There is always a lecture to edit. */
-function withContents(its: Stored): Omit<State, 'problem'> {
-  const lectures = its.lectures.length > 0 ? its.lectures : [EMPTY]
-  const current = Math.max(0, Math.min(its.current, lectures.length - 1))
-  return { ...its, lectures, current, contents: lectures[current] ?? EMPTY }
+type Change = (before: Stored) => Stored
+
+/** The changes that the storage has refused, by the id of their lecture. They hold in this tab, and are tried again with the next. */
+const refused = new Map<string, Change>()
+
+/** Reads the storage each time, because another tab may have changed it. */
+function latest(): State {
+  const its = [...refused.values()].reduce((before, change) => change(before), stored())
+  const current = Math.max(0, Math.min(its.current, its.lectures.length - 1))
+  return { ...its, current, contents: its.lectures[current], isSaved: refused.size === 0 }
 }
 
-export const useLecture = create<State>(() => ({ ...withContents(stored()), problem: null }))
-// A teacher may add lessons from several tabs.
+export const useLecture = create<State>(latest)
 globalThis.addEventListener?.('storage', ({ key }) => {
-  if (key?.endsWith(KEY) || key?.endsWith(SINGLE_KEY)) useLecture.setState(withContents(stored()))
+  if (key?.endsWith(KEY) || key?.endsWith(SINGLE_KEY)) useLecture.setState(latest())
 })
 
-function keep(changes: Partial<Stored>): void {
-  const state = withContents({ ...useLecture.getState(), ...changes })
-  const { lectures, unread, current, migrated } = state
+function write(id: string, change: Change): void {
+  const earlier = refused.get(id)
+  refused.set(id, (before) => change(earlier ? earlier(before) : before))
+  const { lectures, unread, current, migrated } = latest()
   const text = JSON.stringify({ lectures: [...lectures, ...unread], current, migrated })
   writePreference(KEY, text)
-  const problem =
-    readPreference(KEY) === text
-      ? null
-      : 'This browser cannot store the lecture. Save it as a file.'
-  useLecture.setState({ ...state, problem })
+  if (readPreference(KEY) === text) refused.clear()
+  useLecture.setState(latest())
 }
 
-export function editLecture(changes: Partial<Contents>): void {
-  const { lectures, current, contents } = useLecture.getState()
-  keep({ lectures: lectures.with(current, { ...contents, ...changes }) })
+export const storedLectures = (): readonly Contents[] => latest().lectures
+
+export const currentLecture = (): Contents | undefined => latest().contents
+
+export const storedLecture = (id: string | undefined): KeptLecture | undefined =>
+  storedLectures().find((each): each is KeptLecture => id !== undefined && each.id === id)
+
+export const newLectureId = (): string => Math.random().toString(36).slice(2, 10) || 'lecture'
+
+/** Stores a lecture in place of its earlier version, and makes it the current one. `former` is that version, if it had no id. */
+export function keepLecture(lecture: Contents, former: Contents = lecture): KeptLecture {
+  const kept = { id: lecture.id ?? newLectureId(), title: lecture.title, lessons: lecture.lessons }
+  write(kept.id, (before) => {
+    const known = before.lectures.findIndex((each) => each.id === kept.id || isSame(each, former))
+    const current = known < 0 ? before.lectures.length : known
+    return { ...before, lectures: before.lectures.toSpliced(current, 1, kept), current }
+  })
+  return kept
 }
 
-export const selectLecture = (current: number): void => keep({ current })
-
-/** Adds and selects a lecture, unless an equal one is there to select. A blank one makes way. */
-export function addLecture(lecture = EMPTY): void {
-  const kept = useLecture
-    .getState()
-    .lectures.filter(({ title, lessons }) => title || lessons.length > 0)
-  const known = kept.findIndex((each) => JSON.stringify(each) === JSON.stringify(lecture))
-  keep(
-    known < 0
-      ? { lectures: [...kept, lecture], current: kept.length }
-      : { lectures: kept, current: known },
-  )
-}
-
-export function deleteLecture(): void {
-  const { lectures, current } = useLecture.getState()
-  keep({ lectures: lectures.toSpliced(current, 1) })
-}
-
-/** Returns why the file cannot be opened, or null. */
-export function openLectureFile({ name, text }: Input): string | null {
-  const read = readLecture(text)
-  if (!read.ok) return `${name} cannot be opened: ${read.sentence.replace(/\.$/, '')}.`
-  addLecture(read.lecture)
-  return null
-}
-
-/** The lessons that a link stands for, or why it cannot be used. */
-async function lessonsOf(text: string): Promise<Contents | string> {
-  const decoded = decodeLink(text)
-  if (!decoded.ok) return decoded.sentence
-  const { lecture, annotation } = decoded.state
-  if (lecture) return lecture
-  if (annotation && !annotation.run)
-    return 'This link is a draft. Open it, and copy the link from Share.'
-  const read = await readLink(encodeLink(decoded.state), findScenario)
-  if (!read.ok) return read.sentence
-  const { document, challenge } = read.opening
-  const goal = document.challenges?.find(({ id }) => id === challenge)?.goal
-  const title = goal === undefined ? document.title : `Challenge: ${goal}`
-  const short =
-    title.length > TEXT_LIMITS.title ? `${title.slice(0, TEXT_LIMITS.title - 1)}…` : title
-  const link = encodeLink(forLecture(decoded.state, read.opening))
-  return { title: '', lessons: [lectureLesson(short, link)] }
-}
-
-/** Adds all or none; returns whether it did. */
-export async function addLinks(links: readonly string[]): Promise<boolean> {
-  const refuse = (problem: string): false => {
-    useLecture.setState({ problem })
-    return false
-  }
-  const tooMany = `A lecture has at most ${LESSONS_MAX} lessons.`
-  if (links.length > LESSONS_MAX) return refuse(tooMany)
-  const added: LectureLesson[] = []
-  let title = ''
-  for (const [i, link] of links.entries()) {
-    const found = await lessonsOf(link)
-    if (typeof found === 'string')
-      return refuse(links.length > 1 ? `Link ${i + 1}: ${found}` : found)
-    added.push(...found.lessons)
-    title ||= found.title
-  }
-  const { contents } = useLecture.getState()
-  const lessons = [...contents.lessons, ...added]
-  if (lessons.length > LESSONS_MAX) return refuse(tooMany)
-  editLecture({ title: contents.title || title, lessons })
-  return true
+export function deleteLecture(id: string): void {
+  write(id, (before) => ({ ...before, lectures: before.lectures.filter((each) => each.id !== id) }))
 }

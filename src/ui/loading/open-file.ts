@@ -36,12 +36,9 @@ export async function openFile(
 }
 
 async function openLectureFile(store: StoreApi<Store>, input: Input): Promise<void> {
-  const { notify, show } = store.getState()
-  const lectures = await import('../lecture/stored-lecture.ts').catch(() => null)
-  if (!lectures) return notify(loadFailure('The lecture reader'))
-  const sentence = lectures.openLectureFile(input)
-  if (sentence === null) show('lecture')
-  else notify({ sentence })
+  const lectures = await import('../lecture/adding.ts').catch(() => null)
+  if (lectures) await lectures.openLectureFile(store, input)
+  else store.getState().notify(loadFailure('The lecture reader'))
 }
 
 async function openScenario(store: StoreApi<Store>, name: string, text: string): Promise<void> {

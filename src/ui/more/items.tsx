@@ -4,7 +4,10 @@ import type { StoreApi } from 'zustand/vanilla'
 import { Button } from '../controls/button.tsx'
 import { isNarrowWindow } from '../controls/use-narrow.ts'
 import { offersSweep, sweepQuery } from '../lab/sweep-entry.ts'
-import { addLinks } from '../lecture/stored-lecture.ts'
+import { addToCurrentLecture } from '../lecture/adding.ts'
+import { editLecture } from '../lecture/editing.ts'
+import { hasRoomForOutline, offersOutline } from '../lecture/outline-form.ts'
+import { useLecture } from '../lecture/stored-lecture.ts'
 import { editText } from '../loading/edit-text.ts'
 import { FILES, fileStem } from '../share/files.ts'
 import type { Store } from '../store/app-state.ts'
@@ -62,21 +65,24 @@ function teachingItems(store: StoreApi<Store>): Item[] {
   if (state.embed) return []
   if (state.presenting) return [['Share, with a QR code', () => state.show('share')]]
   const link = (): string => linkOf({ ...state, lecture: null })
-  const addToLecture = async (): Promise<void> => {
-    await addLinks([link()])
-    state.show('lecture')
-  }
+  const showOutline = (): void => store.setState({ showsOutline: true })
+  const editCopy = (): Promise<void> => editLecture(store, { says: '' }).then(showOutline)
+  const isOwnLecture = useLecture
+    .getState()
+    .lectures.some(({ id }) => id !== undefined && id === state.lecture?.id)
   const edit = async (): Promise<void> =>
     editText(state, `${fileStem(state)}.json`, await (await FILES.json(state)).text())
   const isAssignment = state.challenge !== null || state.document?.exercise !== undefined
   const isFinished = !draftOf(state)
   return [
+    offersOutline(state) && !hasRoomForOutline() && ['Outline', showOutline],
+    isFinished && state.lecture !== null && !isOwnLecture && ['Edit a copy', editCopy],
     isFinished &&
       !isRound(state) && [
         state.base ? 'Edit your steps' : 'Annotate',
         () => startAnnotating(store),
       ],
-    isFinished && ['Add to your lecture', addToLecture],
+    isFinished && !isOwnLecture && ['Add to your lecture', () => addToCurrentLecture(store)],
     isFinished && ['Open in the editor', edit],
     isAssignment && ['Mark a class', () => state.openMarking(link())],
   ]

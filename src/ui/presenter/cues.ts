@@ -3,6 +3,7 @@
 import { filledText } from '../../analysis/story/placeholders.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { TAKEAWAY } from '../../document/story/pictures.ts'
+import { shownPagesOf } from '../../share/lecture-pages.ts'
 import { withLineNumber } from '../../what-if/results/window-list.ts'
 import { harmSentence } from '../experiment/harms.tsx'
 import { placeInPath } from '../gallery/path.ts'
@@ -11,6 +12,7 @@ import type { AppState } from '../store/app-state.ts'
 import { experimentIndex, explanationHere, isAtResult } from '../store/changes/experiment.ts'
 import { mapChoice, mapLines } from '../store/changes/what-if.ts'
 import { type Bookmark, lastBookmark } from '../store/modes/bookmark.ts'
+import { staysInLesson, successorLabel } from '../store/modes/left-pages.ts'
 import {
   answerHere,
   experimentHere,
@@ -19,7 +21,9 @@ import {
   type Place,
   placeOf,
 } from '../store/modes/mode.ts'
+import { leavesPart } from '../store/modes/story.ts'
 import { shownLines } from '../store/pictures/experiment-focus.ts'
+import { decodedPart, isOnOwnPage, partBeside } from '../store/story/lecture-part.ts'
 import {
   allFeedback,
   figuresOfRun,
@@ -81,8 +85,14 @@ function answerCues(state: AppState): Partial<Cues> {
   }
 }
 
-function nextLessonCues({ lecture, successor }: AppState): Partial<Cues> {
-  const lesson = lecture?.lessons[lecture.index + 1] ?? gallery.find(({ id }) => id === successor)
+function nextLessonCues(state: OpenLesson): Partial<Cues> {
+  const { lecture, successor, document } = state
+  const part = partBeside(state, 1)
+  const isOfThisLesson = part?.from && decodedPart(part)?.inputs.scenario === document.id
+  if (part && (isOfThisLesson || staysInLesson(state, 1)))
+    return { nextTitle: titleOfPage(document, shownPagesOf(document, part)[0]) }
+  if (part && successorLabel(state) === 'Next') return { nextTitle: part.title }
+  const lesson = part ?? gallery.find(({ id }) => id === successor)
   if (!lesson) return { nextTitle: 'The lecture ends here.' }
   const isHomework = !lecture && placeInPath(successor ?? '')?.isAfterClass
   return {
@@ -176,11 +186,23 @@ function detourCues(state: OpenLesson): Partial<Cues> {
     : cues
 }
 
+/** An own page of a lecture leads on to the next part, and not back to a lesson. */
+function ownPageCues(state: OpenLesson): Cues {
+  const detour = detourCues(state)
+  const cues = {
+    ...NO_CUES,
+    title: ELSEWHERE[placeOf(state)],
+    ...(detour !== SANDBOX_CUES && detour),
+  }
+  return cues.nextTitle ? cues : { ...cues, ...nextLessonCues(state) }
+}
+
 /** `next` is the state of the lesson's next page, once that is known. */
 export function cuesOf(appState: AppState, next: AppState | null = null): Cues {
   const { document, screen } = appState
   if (!document || screen !== 'scenario') return { ...NO_CUES, title: 'No lesson is open' }
   const state = { ...appState, document }
+  if (!isOnPage(state) && isOnOwnPage(state)) return ownPageCues(state)
   if (!isOnPage(state))
     return {
       ...NO_CUES,
@@ -196,6 +218,6 @@ export function cuesOf(appState: AppState, next: AppState | null = null): Cues {
     caption: joinTexts(...notices, caption),
     note,
     ...answerCues(appState),
-    ...(isAtTakeaway(state) ? nextLessonCues(state) : nextCues(next)),
+    ...(isAtTakeaway(state) || leavesPart(state) ? nextLessonCues(state) : nextCues(next)),
   }
 }

@@ -1,4 +1,5 @@
 /** Finds the next page by pressing Next in a copy of the store, so that it has the run and the words that the class will see. */
+
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { shallow } from 'zustand/vanilla/shallow'
 import { lessonModelOf } from '../picture/load-model.ts'
@@ -7,6 +8,7 @@ import { experimentIndex, explanationHere, isExplaining } from '../store/changes
 import { initialState } from '../store/initial-state.ts'
 import { behaviourOf } from '../store/modes/behaviours.ts'
 import { isAtTakeaway, isOnPage, placeOf } from '../store/modes/mode.ts'
+import { leavesPart } from '../store/modes/story.ts'
 import { secondRunOf } from '../store/pictures/step-focus.ts'
 import { showExperimentStep } from '../store/playback/experiment-playback.ts'
 import { finishApproach } from '../store/playback/lesson-playback.ts'
@@ -23,7 +25,7 @@ const copy = createAppStore(() => undefined)
 
 export function hasNextPage(state: AppState): boolean {
   if (!state.document || state.screen !== 'scenario' || state.refused !== null) return false
-  if (isOnPage(state)) return !isAtTakeaway(state)
+  if (isOnPage(state)) return !isAtTakeaway(state) && !leavesPart(state)
   if (state.mode.kind === 'map') return false
   if (placeOf(state) === 'sandbox' && state.mode.kind !== 'account') return false
   return explanationHere(state)?.steps[experimentIndex(state) + 1] !== undefined
@@ -35,6 +37,7 @@ function positionOf(state: AppState): readonly unknown[] {
   const page = isOnPage(state) ? pageHere(state) : experimentIndex(state)
   return [
     state.document,
+    state.lecture,
     state.inputs,
     state.changes,
     state.mode.kind,

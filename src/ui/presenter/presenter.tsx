@@ -26,6 +26,7 @@ import { useFittedText } from '../story/use-fitted-text.ts'
 import { type Cues, cuesOf } from './cues.ts'
 import { followNextPage, hasNextPage, nextPage } from './next-page.ts'
 import { NextPicture } from './next-picture.tsx'
+import { PresenterOutline } from './presenter-outline.tsx'
 import './presenter.css'
 
 /** The rules are copied and not requested again, so the window also works offline and in the single file. */
@@ -72,8 +73,11 @@ function Page({ target }: { readonly target: Window }): ReactElement {
         <ClassScreen />
         {hasNotices ? <NoticeBar /> : null}
       </div>
-      {/* The key starts each page at its top. */}
-      <Notes cues={cues} key={cues.title} />
+      <div className="presenter-body">
+        {isOpen ? <PresenterOutline /> : null}
+        {/* The key starts each page at its top. */}
+        <Notes cues={cues} key={cues.title} />
+      </div>
       {isOpen ? <Suggestions /> : null}
       {isOpen ? <Controls /> : null}
       {/* The page's announcer speaks here while this window has the focus. */}

@@ -6,6 +6,7 @@ import { TopBar } from '../chrome/top-bar.tsx'
 import { Button } from '../controls/button.tsx'
 import { useIsNarrow } from '../controls/use-narrow.ts'
 import { Inspector } from '../inspector/lazy.ts'
+import { useOutlineForm } from '../lecture/outline-form.ts'
 import { part } from '../loading/part.tsx'
 import { loadWhatIf } from '../loading/parts.ts'
 import { showsMap } from '../store/changes/what-if.ts'
@@ -40,11 +41,14 @@ import './shell-phone.css'
 
 const CodePanel = part(() => import('../protocol/code-panel.tsx').then((its) => its.CodePanel))
 const Variables = part(() => import('../protocol/variables.tsx').then((its) => its.Variables))
+const OutlinePane = part(() => import('../lecture/outline-pane.tsx').then((its) => its.OutlinePane))
 
 export const MapPicture = part(() => loadWhatIf().then((its) => its.MapPicture))
 
 export function Lesson(): ReactElement {
   const mode = useApp((s) => (s.presenting ? 'presentation' : s.embed ? 'embed' : 'page'))
+  const outline = useOutlineForm()
+  const mayBeStored = useApp((s) => s.lecture?.id !== undefined && mode === 'page')
   const isMap = useApp(showsMap)
   const kind = useApp((s) => s.mode.kind)
   const isReview = useApp((s) => isAtReview(s) && s.pane === 'story' && !s.menu && !s.selection)
@@ -84,6 +88,7 @@ export function Lesson(): ReactElement {
     <main
       className="lesson-screen"
       data-mode={mode}
+      data-outline={outline}
       data-activity={kind}
       data-pointing={isPointing}
       data-controls={hasControls}
@@ -108,6 +113,7 @@ export function Lesson(): ReactElement {
           </Button>
         ) : null}
       </TopBar>
+      {outline !== 'closed' || mayBeStored ? <OutlinePane form={outline} /> : null}
       {isCode ? <CodePanel /> : null}
       <div className="picture-place">
         {isNarrow && kind === 'challenge' && !isShellPhone ? <ChallengeGoal /> : null}

@@ -1,4 +1,5 @@
 /** The export buttons of Share, in a fold below the link. */
+
 import { type ReactElement, useState } from 'react'
 import { isTyped } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
@@ -9,6 +10,7 @@ import { canMap, showsMap } from '../store/changes/what-if.ts'
 import { useAppStore } from '../store/context.ts'
 import { iframeCode } from './addresses.ts'
 import { CopyField } from './copy-field.tsx'
+import { lectureHere } from './deck/deck-contents.ts'
 import { DeckRow } from './deck/deck-row.tsx'
 import { FILES, failedToLoad, fileStem } from './files.ts'
 import { omittedFromFile, omittedFromPages } from './omitted-work.ts'
@@ -36,7 +38,11 @@ export function Exports({ page, url, isOpen }: Props): ReactElement {
   const tasks = useTask()
   const { status, start } = tasks
   const isStored = useOffline((state) => state.status === 'stored')
-  const [parts, setParts] = useState(() => ({ notes: true, map: showsMap(getState()) }))
+  const [parts, setParts] = useState(() => ({
+    notes: true,
+    map: showsMap(getState()),
+    lecture: getState().lecture !== null,
+  }))
   const tickbox = (label: string, part: keyof typeof parts): ReactElement => (
     <label className="tickbox">
       <input
@@ -62,8 +68,9 @@ export function Exports({ page, url, isOpen }: Props): ReactElement {
   const print =
     (answers: boolean): Task =>
     async (signal) => {
-      const { printHandout } = await import('./handout.tsx').catch(failedToLoad)
-      await printHandout(getState(), { page, answers, ...parts }, signal)
+      const { printHandout } = await import('./print-handout.tsx').catch(failedToLoad)
+      const whole = parts.lecture ? lectureHere(getState()) : null
+      await printHandout(whole ?? getState(), { page, answers, ...parts }, signal)
       const lacksMap = parts.map && !answers && getState().document?.story.some(({ ask }) => ask)
       const reason = lacksMap ? ' It has no cases, because they would answer its questions.' : ''
       return `The handout is ready.${reason} The print dialog can also save it as a PDF.`
@@ -84,6 +91,7 @@ export function Exports({ page, url, isOpen }: Props): ReactElement {
         <h3>Handout</h3>
         {button('Print without answers', print(false))}
         {button('Print with answers', print(true))}
+        {lectureHere(getState()) ? tickbox('The whole lecture', 'lecture') : null}
         {tickbox('Notes', 'notes')}
         {canMap(getState()) ? tickbox('“What if?” cases', 'map') : null}
       </div>

@@ -40,10 +40,10 @@ export function fromStart(
     : { ...start, inputs: { ...inputs, ...settings.main } }
 }
 
-/** In a lecture a lesson is shown from its start. A rule's demonstration, or a run that the user has changed, is worth showing at its instant. */
+/** In a lecture a lesson is shown from its start. A rule's demonstration, two runs, a map or a run that the user has changed, is worth showing at its instant. */
 export function forLecture(link: LinkState, opening: Opening): LinkState {
   const { document, inputs, step, answer, main } = opening
-  if (opening.demonstration && !opening.challenge) return link
+  if ((opening.demonstration || opening.compare || opening.isMap) && !opening.challenge) return link
   if (opening.challenge || answer || openedPage(opening)) return fromStart(link, document, main)
   const page =
     step === TAKEAWAY ? takeawayPicture(document) : document.story.find(({ id }) => id === step)

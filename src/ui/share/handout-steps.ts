@@ -1,4 +1,4 @@
-/** Decides what a handout prints of each step. On paper a student can read ahead, so later steps must not answer a question. */
+/** Decides what a handout or a deck has of each step. There a student can read ahead, so later steps must not answer a question. */
 
 import type { Prediction, ScenarioDocument } from '../../document/document.ts'
 import { answeringInputs } from '../../document/story/pages.ts'
@@ -53,7 +53,22 @@ function tellsAnswer(later: AppState, asking: AppState): boolean {
   return isQuoted || plots(later.document, figuresHere(later), metric)
 }
 
-export function handoutSteps({ steps }: WalkedLesson, hasAnswers: boolean): HandoutStep[] {
+/** Without the answers, the takeaway, the map and most notes must go too, because they discuss the whole lesson. */
+export const keepsAnswers = (
+  { steps, allSteps = steps }: WalkedLesson,
+  hasAnswers: boolean,
+): boolean => !hasAnswers && allSteps.some(({ state }) => questionHere(state))
+
+export function handoutSteps(
+  { steps, allSteps = steps }: WalkedLesson,
+  hasAnswers: boolean,
+): HandoutStep[] {
+  return judgedSteps(allSteps, hasAnswers).filter(({ number }) =>
+    steps.some((step) => step.number === number),
+  )
+}
+
+function judgedSteps(steps: readonly WalkedStep[], hasAnswers: boolean): HandoutStep[] {
   const asks = ({ state }: WalkedStep): boolean => questionHere(state) !== null
   if (hasAnswers)
     return steps.map((step) => ({

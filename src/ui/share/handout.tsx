@@ -1,32 +1,27 @@
 /** A lesson on paper: each step with its picture and question, and optionally the answers, the notes and the map. */
 
-import type { ReactElement } from 'react'
-import { flushSync } from 'react-dom'
-import { createRoot } from 'react-dom/client'
+import type { PropsWithChildren, ReactElement } from 'react'
 import { panelText } from '../../registry/handout.ts'
 import { Paragraphs } from '../controls/paragraphs.tsx'
 import { drawsRules } from '../picture/draws-rules.ts'
 import { legibleSize } from '../picture/legible-height.ts'
 import { LessonSvg } from '../picture/lesson-svg.tsx'
 import { plainWords } from '../picture/words/words.ts'
-import type { AppState } from '../store/app-state.ts'
-import { linkOf } from '../store/links/link.ts'
-import { loadPlotsHere, pictureRuns } from '../store/pictures/step-focus.ts'
+import { withCauses } from '../store/pictures/experiment-focus.ts'
+import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { isRound } from '../store/scenario.ts'
 import { allFeedback, joinTexts, pageText } from '../store/story/page-text.ts'
 import { questionHere } from '../store/story/questions.ts'
-import { mainInputs } from '../store/story/step-runs.ts'
 import { withCharts } from '../timeline/page-charts.ts'
 import { reachOf } from './addresses.ts'
-import { forStudents } from './for-students.ts'
 import { HandoutMap } from './handout-map.tsx'
 import { NotesAfter, NotesBefore } from './handout-notes.tsx'
 import { RemainingRules } from './handout-rules.tsx'
-import { type HandoutStep, handoutSteps } from './handout-steps.ts'
+import { type HandoutStep, handoutSteps, keepsAnswers } from './handout-steps.ts'
 import { type At, Text } from './handout-text.tsx'
-import { type LessonMap, lessonMaps } from './lesson-maps.ts'
+import type { LessonMap } from './lesson-maps.ts'
 import { LARGE_QR_MAX_LENGTH, QR_MAX_LENGTH, QrCode } from './qr-code.tsx'
-import { lessonOpening, shownValues, type WalkedLesson, walkLesson } from './walk-lesson.ts'
+import { shownValues, showsTakeaway, type WalkedLesson } from './walk-lesson.ts'
 import './handout.css'
 
 const PICTURE = { width: 840, height: 600 }
@@ -39,43 +34,8 @@ export interface HandoutParts {
   readonly map: boolean
 }
 
-/** The handout replaces the page in print until `signal` fires; some browsers print after print() returns. */
-export async function printHandout(
-  state: AppState,
-  { page, ...parts }: HandoutParts & { readonly page: string },
-  signal: AbortSignal,
-): Promise<void> {
-  if (!state.document) return
-  const inputs = mainInputs(state, state.document)
-  const opening = lessonOpening({ ...state, document: state.document }, inputs)
-  const lesson = await walkLesson(opening, parts.answers, signal)
-  const shown = [
-    lesson.end,
-    ...lesson.steps.flatMap(({ state, answer }) => [state, answer ?? state]),
-  ]
-  await Promise.all(shown.map(loadPlotsHere))
-  const hasMap = parts.map && !keepsAnswers(lesson, parts)
-  const maps = hasMap ? await lessonMaps(state.document, state.whatIf.kind, signal) : []
-  signal.throwIfAborted()
-  const holder = document.body.appendChild(document.createElement('article'))
-  holder.className = 'handout'
-  holder.dataset.theme = 'light'
-  const root = createRoot(holder)
-  signal.addEventListener('abort', () => {
-    holder.remove()
-    queueMicrotask(() => root.unmount())
-  })
-  const url = page + linkOf(forStudents(lesson.start))
-  flushSync(() => root.render(<Handout lesson={lesson} parts={parts} maps={maps} url={url} />))
-  print()
-}
-
 const heading = (number: number, title: string): string =>
   title === `Step ${number}` ? title : `${number}. ${title || 'The end of the run'}`
-
-/** The takeaway, the map and most notes discuss the whole lesson, and so would answer its questions. */
-const keepsAnswers = ({ steps }: WalkedLesson, { answers }: HandoutParts): boolean =>
-  !answers && steps.some(({ state }) => questionHere(state))
 
 interface Props {
   readonly lesson: WalkedLesson
@@ -85,19 +45,20 @@ interface Props {
 }
 
 export function Handout({ lesson, parts, maps, url }: Props): ReactElement {
-  const { start, end } = lesson
-  const isWhole = !keepsAnswers(lesson, parts)
+  const { start, end, continues, isContinued } = lesson
+  const isWhole = !keepsAnswers(lesson, parts.answers)
+  const hasEnding = isWhole && !isContinued
   const steps = handoutSteps(lesson, parts.answers)
   return (
     <>
-      <Header lesson={lesson} url={url} />
-      {parts.notes ? <NotesBefore state={start} isWhole={isWhole} /> : null}
+      {continues ? null : <LessonHeader lesson={lesson} url={url} />}
+      {parts.notes && !continues ? <NotesBefore state={start} isWhole={isWhole} /> : null}
       {steps.map((step) => (
         <Step key={step.number} step={step} hasNotes={parts.notes} />
       ))}
-      {isWhole ? <RemainingRules steps={lesson.steps} /> : null}
-      {isWhole && !isRound(end) ? <Takeaway state={end} /> : null}
-      {isWhole && parts.notes ? <NotesAfter state={start} /> : null}
+      {hasEnding ? <RemainingRules steps={lesson.allSteps ?? lesson.steps} /> : null}
+      {isWhole && showsTakeaway(lesson) && !isRound(end) ? <Takeaway state={end} /> : null}
+      {hasEnding && parts.notes ? <NotesAfter state={start} /> : null}
       {steps.some(({ answer }) => answer) ? (
         <div className="handout-answers">
           {steps.map(
@@ -115,18 +76,30 @@ export function Handout({ lesson, parts, maps, url }: Props): ReactElement {
   )
 }
 
-function Header({ lesson, url }: Pick<Props, 'lesson' | 'url'>): ReactElement {
+function LessonHeader({ lesson, url }: Pick<Props, 'lesson' | 'url'>): ReactElement {
   const { start } = lesson
-  const { title, asks } = start.document ?? {}
+  const { title = '', asks } = start.document ?? {}
+  return (
+    <Header title={title} url={url}>
+      {asks === title ? null : <p>{asks}</p>}
+      <Text state={start} lead="Changed parameters" text={shownValues(lesson)} />
+    </Header>
+  )
+}
+
+export function Header({
+  title,
+  url,
+  children,
+}: PropsWithChildren<{ readonly title: string; readonly url: string }>): ReactElement {
   return (
     <header data-long={url.length > QR_MAX_LENGTH}>
       <div>
         <h1>{title}</h1>
-        {asks === title ? null : <p>{asks}</p>}
-        <Text state={start} lead="Changed parameters" text={shownValues(lesson)} />
+        {children}
         <a href={url}>
           {url.length > LARGE_QR_MAX_LENGTH
-            ? 'Open this lesson in One Machine (the link is too long to print)'
+            ? 'Open this in One Machine (the link is too long to print)'
             : url}
         </a>
         {reachOf(url) === 'computer' ? <p>This link opens only on the author’s computer.</p> : null}
@@ -211,8 +184,8 @@ function Panel({ state: { run, cursor } }: At): ReactElement | null {
   return text ? <pre>{text}</pre> : null
 }
 
-function Picture({ state }: At): ReactElement | null {
-  const runs = pictureRuns(state)
+export function Picture({ state }: At): ReactElement | null {
+  const runs = withCauses(state, pictureRuns(state))
   if (runs.length === 0) return null
   const isNarrow = isRound(state) && runs[0]?.model.stage?.figure !== undefined
   const size = isNarrow ? legibleSize(runs, NARROW_PICTURE) : PICTURE

@@ -17,6 +17,7 @@ import { CopyField } from './copy-field.tsx'
 import { Exports } from './exports.tsx'
 import { forStudents } from './for-students.ts'
 import { fromStart } from './from-start.ts'
+import { linkToStart } from './lecture-link.ts'
 import { ProjectedCode } from './projected-code.tsx'
 import { LARGE_QR_MAX_LENGTH, ShareCode } from './qr-code.tsx'
 import '../controls/fields.css'
@@ -43,9 +44,13 @@ export function startLink(state: AppState): string {
   const { document, inputs } = state
   if (!document || !inputs) return ''
   const here = linkStateOf({ ...state, document, inputs })
-  return encodeLink(fromStart(here, document, mainInputs(state, document)))
+  const ofLecture = state.lecture && linkToStart(state.lecture)
+  return ofLecture ?? encodeLink(fromStart(here, document, mainInputs(state, document)))
 }
 
+const LATER_EDITS = 'A later edit needs a new link.'
+const ONLY_THIS_PAGE =
+  'The lecture is too long for a QR code, so this one opens only the page on screen, as its lesson has it.'
 const OWN_LESSON = 'your lesson, with its steps, parameters and faults'
 
 const isOwnLesson = ({ annotation, challenge }: AppState): boolean =>
@@ -62,6 +67,8 @@ function startContents(state: AppState): string {
 }
 
 export function linkContents(state: AppState, isFromStart: boolean, isPage: boolean): string {
+  if (state.lecture && isFromStart)
+    return `The link holds the whole lecture, and opens it at its first page. ${LATER_EDITS}`
   const faults = state.inputs?.interventions ?? []
   const fits = fitsLink(faults)
   const problem = fits ? '' : `${tooManyFaults(faults)} `
@@ -71,7 +78,7 @@ export function linkContents(state: AppState, isFromStart: boolean, isPage: bool
       : isPage
         ? 'The link opens this page of the lesson, also after the lesson has been revised.'
         : `The link holds ${isOwnLesson(state) ? OWN_LESSON : 'the scenario, its parameters and faults'}, and the instant.`
-  return `${problem}${contents}${state.lecture ? ' It also holds the whole lecture.' : ''}`
+  return `${problem}${contents}${state.lecture ? ` It also holds the whole lecture. ${LATER_EDITS}` : ''}`
 }
 
 export function ShareDialog(): ReactElement {
@@ -79,8 +86,11 @@ export function ShareDialog(): ReactElement {
   const document = useApp((s) => s.document)
   // biome-ignore lint/correctness/useExhaustiveDependencies: an edit may load after the dialog has opened
   const state = useMemo(() => forStudents(forHandingIn(getState())), [getState, document])
-  // A teacher who has previewed a lesson to its end wants students to begin it.
-  const [isFromStart, setFromStart] = useState(isAtTakeaway(state) && state.base !== null)
+  // A teacher who has previewed a lesson to its end, or edited a lecture, wants students to begin it.
+  const [isFromStart, setFromStart] = useState(
+    (isAtTakeaway(state) && state.base !== null) ||
+      (state.lecture !== null && getState().lecture?.id !== undefined && !state.presenting),
+  )
   const link = useMemo(() => (isFromStart ? startLink(state) : linkOf(state)), [isFromStart, state])
   const decoded = useMemo(() => decodeLink(link), [link])
   const isPage = decoded.ok && decoded.state.page !== undefined
@@ -89,12 +99,14 @@ export function ShareDialog(): ReactElement {
   const url = page + link
   const fits = fitsLink(state.inputs?.interventions ?? [])
   const [isForClass, setForClass] = useState(state.presenting)
+  const isOnePage = state.lecture !== null && url.length > LARGE_QR_MAX_LENGTH
+  const projected = isOnePage && isForClass ? page + linkOf({ ...state, lecture: null }) : url
   // If no code can open this run, the whole dialog says why.
-  if (isForClass && fits && decoded.ok && url.length <= LARGE_QR_MAX_LENGTH)
+  if (isForClass && fits && (decoded.ok || isOnePage) && projected.length <= LARGE_QR_MAX_LENGTH)
     return (
       <ProjectedCode
-        url={url}
-        warning={WARNINGS[reachOf(page)]}
+        url={projected}
+        warning={`${WARNINGS[reachOf(page)]} ${isOnePage ? ONLY_THIS_PAGE : ''}`.trim()}
         onMore={() => setForClass(false)}
       />
     )

@@ -1,34 +1,50 @@
 /** Turns a lesson's pages in a store of its own, so that an export has the runs and the words of the screen. */
+
 import { bindDocument } from '../../document/binding/bind.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { StudentQuestion } from '../../document/document.ts'
 import { changedParameters } from '../../document/parameters.ts'
-import { isComposed } from '../../document/story/pictures.ts'
+import { isComposed, TAKEAWAY } from '../../document/story/pictures.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { loadLessonModel } from '../picture/load-model.ts'
 import type { AppState, Opening, Store } from '../store/app-state.ts'
 import { explanationHere, isExplaining } from '../store/changes/experiment.ts'
 import { appliedChanges, describeValues, withValues } from '../store/changes/values.ts'
+import { linkOf } from '../store/links/link.ts'
 import { leaveAnswer } from '../store/modes/answer.ts'
 import { secondRunOf } from '../store/pictures/step-focus.ts'
 import { showExperimentStep } from '../store/playback/experiment-playback.ts'
 import { endOf, finishApproach } from '../store/playback/lesson-playback.ts'
 import { isReady } from '../store/runs/when-ready.ts'
 import { createAppStore } from '../store/store.ts'
+import { showsPage } from '../store/story/lecture-part.ts'
 import { showAnsweringRun } from '../store/story/notes.ts'
 import { questionHere } from '../store/story/questions.ts'
 import { runToPrepare, showStep, showTakeaway } from '../store/story/step-runs.ts'
-import { stepOrder } from '../store/story/steps.ts'
+import { occurringSteps, stepOrder } from '../store/story/steps.ts'
+import { forStudents } from './for-students.ts'
+
+interface WalkedStep {
+  readonly number: number
+  readonly state: AppState
+  readonly answer: AppState | null
+}
 
 export interface WalkedLesson {
   readonly start: AppState
   readonly end: AppState
-  readonly steps: readonly {
-    readonly number: number
-    readonly state: AppState
-    readonly answer: AppState | null
-  }[]
+  readonly steps: readonly WalkedStep[]
+  /** If a lecture has divided the lesson: whether an earlier or a later part belongs to it, and the steps of all. */
+  readonly continues?: boolean
+  readonly isContinued?: boolean
+  readonly allSteps?: readonly WalkedStep[]
 }
+
+export const showsTakeaway = ({ end }: WalkedLesson): boolean => showsPage(end, TAKEAWAY)
+
+/** The link to a page by itself. With its lecture, it would be too long for a slide or a QR code. */
+export const linkToPageOf = (state: AppState): string =>
+  linkOf({ ...forStudents(state), lecture: null })
 
 // One for all handouts, because a store keeps its workers.
 const store = createAppStore(() => undefined)
@@ -97,7 +113,7 @@ export async function walkLesson(
   // The store would otherwise keep the tab of the previous export.
   store.getState().openRun({ ...opening, tab: 'diagram' })
   const start = await settle(signal)
-  const steps: WalkedLesson['steps'][number][] = []
+  const steps: WalkedStep[] = []
   for (const index of stepOrder(start)) {
     showStep(store, index)
     const state = await settle(signal)
@@ -110,7 +126,7 @@ export async function walkLesson(
     }
     steps.push({ number: steps.length + 1, state, answer })
   }
-  if (steps.length === 0)
+  if (steps.length === 0 && occurringSteps(start).length === 0)
     steps.push({ number: 1, state: { ...start, cursor: endOf(start) }, answer: null })
   showTakeaway(store)
   return { start, steps, end: await settle(signal) }

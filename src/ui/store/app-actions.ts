@@ -9,6 +9,9 @@ import type { AppState, Comparison, Mark, Notice, Opening, Pane, Tab } from './a
 import type { Theme } from './first-theme.ts'
 import type { Place } from './modes/mode.ts'
 
+/** The page at which a part of a lecture opens: the first or last that it shows, or the one with this id. */
+export type PartEntry = 'first' | 'last' | { readonly page: string }
+
 export interface AppActions {
   open(id: string): void
   /** In the gallery, begins to simulate a lesson, so that it opens sooner. */
@@ -23,7 +26,7 @@ export interface AppActions {
   openSyllabus(): void
   openCourse(page: string): void
   openMarking(link: string): void
-  openLecture(lecture: OwnLecture): Promise<void>
+  openLecture(lecture: OwnLecture, entry?: PartEntry): Promise<void>
   /** Opens a new round of practice on the lesson that is open. */
   practise(): Promise<void>
   /** Runs the scenario again with several changes at once. */

@@ -141,6 +141,8 @@ export interface AppState {
   readonly challenge: string | null
   /** A teacher's own lecture, which decides what comes next. */
   readonly lecture: OwnLecture | null
+  /** Whether the user has opened or closed the outline; null if they have done neither. */
+  readonly showsOutline: boolean | null
   /** The requested run. The previous run stays on screen until this one starts to arrive. */
   readonly inputs: RunInputs | null
   /** Why `inputs` cannot be run. */

@@ -128,6 +128,7 @@ const FIELDS = {
   presenting: { initial: false },
   presenterWindow: { initial: null },
   announcer: { initial: null },
+  showsOutline: { initial: null },
   blank: { initial: false },
   embed: { initial: false },
 } as const satisfies Record<keyof AppState, Field<unknown>>

@@ -54,7 +54,7 @@ export function screenActions(store: StoreApi<Store>, find: FindScenario): Scree
     openSyllabus: () => leave(store, { screen: 'syllabus' }),
     openCourse: (coursePage) => leave(store, { screen: 'course', coursePage }),
     openMarking: (markedLink) => leave(store, { screen: 'marking', markedLink }),
-    openLecture: (lecture) => openLecture(store, find, lecture),
+    openLecture: (lecture, entry) => openLecture(store, find, lecture, entry),
     practise: () => practise(store, find),
   }
 }

@@ -20,6 +20,7 @@ import { isRound } from '../store/scenario.ts'
 import { awaitsOtherRun, runToPrepare } from '../store/story/step-runs.ts'
 import { currentStep, hasBegun } from '../store/story/steps.ts'
 import { CurrentSentence } from './current-sentence.tsx'
+import { OwnPageButtons } from './own-page-buttons.tsx'
 import { usePageScrolling } from './page-scrolling.ts'
 import { PaneButtons } from './pane-buttons.tsx'
 import { ModePanel } from './panels.tsx'
@@ -105,6 +106,7 @@ export function LessonPanel(): ReactElement {
     >
       {isPresented || isNarrow || awaitsSandbox ? null : <PlaceSwitch />}
       {pane === 'story' ? !awaitsSandbox && <ModePanel /> : <OtherPane pane={pane} />}
+      <OwnPageButtons />
       <SuggestionList />
       <ReadingTime />
       {isNarrow ? <CurrentSentence /> : null}

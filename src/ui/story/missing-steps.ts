@@ -1,6 +1,6 @@
 /** The notice about steps that do not occur in this run. */
 import type { AppState } from '../store/app-state.ts'
-import { stepOrder, storyOf } from '../store/story/steps.ts'
+import { occurringSteps, storyOf } from '../store/story/steps.ts'
 
 /** So many are named. */
 const NAMED = 3
@@ -8,7 +8,7 @@ const NAMED = 3
 /** A title could give an answer away, so only the author sees titles while a question is open. */
 export function missingWords(state: AppState): string | null {
   const { storySteps, stepsLocated, authored, hiddenFrom } = state
-  const order = stepOrder(state)
+  const order = occurringSteps(state)
   const missing = storyOf(state).filter((_, i) => storySteps[i] === null && !order.includes(i))
   if (!stepsLocated || missing.length === 0) return null
   const what =

@@ -1,32 +1,50 @@
 /** The place in the lesson, as a dot for each step, and the lesson's place in its lecture. */
 
 import type { ReactElement } from 'react'
+import type { StoreApi } from 'zustand/vanilla'
 import { placeInPath } from '../gallery/path.ts'
-import type { AppState } from '../store/app-state.ts'
-import { useApp } from '../store/context.ts'
+import type { AppState, Store } from '../store/app-state.ts'
+import { useApp, useAppStore } from '../store/context.ts'
+import { turnToPage } from '../store/links/lecture.ts'
 import { courseLink } from '../store/links/plain-links.ts'
 import { inStory } from '../store/modes/bookmark.ts'
 import { isAtTakeaway } from '../store/modes/mode.ts'
 import { isRound } from '../store/scenario.ts'
-import { currentStep, hasBegun, stepOrder } from '../store/story/steps.ts'
+import { lessonPlace } from '../store/story/lecture-part.ts'
+import { lessonSteps, stepNumber } from '../store/story/lesson-steps.ts'
+import { hasBegun, storyOf } from '../store/story/steps.ts'
 import { progressLabel } from './step.tsx'
 
 function stepsReached(state: AppState): number {
-  const order = stepOrder(inStory(state))
-  if (isAtTakeaway(state)) return order.length
-  return hasBegun(state) ? order.indexOf(currentStep(inStory(state))) + 1 : 0
+  if (isAtTakeaway(state)) return lessonSteps(inStory(state)).length
+  return hasBegun(state) ? stepNumber(inStory(state)) : 0
+}
+
+function showNumberedStep(store: StoreApi<Store>, number: number): void {
+  const state = inStory(store.getState())
+  const { step = -1, part = 0 } = lessonSteps(state)[number - 1] ?? {}
+  const page = storyOf(state)[step]?.id
+  if (page === undefined) return
+  if (state.lecture) store.setState({ lecture: { ...state.lecture, index: part } })
+  turnToPage(store, page)
 }
 
 export function Progress(): ReactElement {
+  const store = useAppStore()
   const label = useApp(progressLabel)
-  const length = useApp((s) => (label ? stepOrder(inStory(s)).length : 0))
+  const length = useApp((s) => (label ? lessonSteps(inStory(s)).length : 0))
   const reached = useApp(stepsReached)
   const steps = Array.from({ length }, (_, i) => i + 1)
   return (
     <p className="step-count step-progress">
       <span className="step-dots" title={label} aria-hidden="true">
         {steps.map((step) => (
-          <i key={step} data-reached={step <= reached} />
+          // biome-ignore lint/a11y: the outline does the same by keyboard
+          <i
+            key={step}
+            data-reached={step <= reached}
+            onClick={() => showNumberedStep(store, step)}
+          />
         ))}
       </span>
       <span className="aside">{label}</span> <LecturePlace />
@@ -39,7 +57,7 @@ export function LecturePlace(): ReactElement | null {
   const listed = placeInPath(
     useApp((s) => (s.authored && !isRound(s) ? '' : (s.document?.id ?? ''))),
   )
-  const path = lecture ? { index: lecture.index, length: lecture.lessons.length } : listed
+  const path = lecture ? lessonPlace({ lecture }) : listed
   const href = useApp((s) => (s.nextCoursePage === null ? undefined : courseLink()))
   const Place = href ? 'a' : 'span'
   return path ? (

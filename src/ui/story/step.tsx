@@ -12,11 +12,12 @@ import { inStory } from '../store/modes/bookmark.ts'
 import { changeRun } from '../store/modes/change-run.ts'
 import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
 import { hasStory, isRound } from '../store/scenario.ts'
+import { lessonSteps, stepNumber } from '../store/story/lesson-steps.ts'
 import { annotationNotice } from '../store/story/page-notices.ts'
 import { pageText } from '../store/story/page-text.ts'
 import { isAnswerShown, questionHere } from '../store/story/questions.ts'
 import { isAtReview } from '../store/story/review.ts'
-import { currentStep, hasBegun, sideOfStep, stepHere, stepOrder } from '../store/story/steps.ts'
+import { currentStep, hasBegun, sideOfStep, stepHere } from '../store/story/steps.ts'
 import { isAnswerTied } from '../store/story/voice.ts'
 import { Caption } from './caption.tsx'
 import { missingWords } from './missing-steps.ts'
@@ -38,13 +39,15 @@ export function progressLabel(state: AppState): string {
   if (isAtReview(state)) return 'Practice'
   if (isAtTakeaway(state)) return state.document?.takeaway?.title ? 'Takeaway' : 'End of the lesson'
   const place = inStory(state)
-  const order = stepOrder(place)
+  const order = lessonSteps(place)
   if (order.length === 0 || state.awaitsLinkCursor) return ''
   // Until the run has finished, the order lacks the steps that it has not reached.
   if (!hasBegun(state) && !state.stepsLocated) return ''
   if (!hasBegun(state)) return order.length === 1 ? '1 step' : `${order.length} steps`
   const name = isRound(state) ? 'Practice: question' : 'Step'
-  return `${name} ${order.indexOf(currentStep(place)) + 1} of ${order.length}`
+  const number = stepNumber(place)
+  if (number === 0 && state.lecture) return 'An extra step'
+  return `${name} ${number} of ${order.length}`
 }
 
 const WITHOUT_STEPS =

@@ -9,6 +9,7 @@ import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { hasSuccessor, successorLabel } from '../store/modes/left-pages.ts'
 import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
+import { leavesPart } from '../store/modes/story.ts'
 import { isAnswerShown, questionHere } from '../store/story/questions.ts'
 import { hasBegun, sideOfStep } from '../store/story/steps.ts'
 import { Done } from './done.tsx'
@@ -25,8 +26,12 @@ import { TakeawayOffers } from './takeaway-offers.tsx'
 import { useHold } from './use-hold.ts'
 import { useReadOn } from './use-read-on.ts'
 
+const isAtRest = (state: AppState): boolean =>
+  answerHere(state) ? isAnswerShown(state) : sideOfStep(state) !== 'before'
+
 const isAtEnd = (state: AppState): boolean =>
-  isAtTakeaway(state) && !reviewLabel(state) && !hasSuccessor(state)
+  (isAtTakeaway(state) ? !reviewLabel(state) : isAtRest(state) && leavesPart(state)) &&
+  !hasSuccessor(state)
 
 /** A frame, a presentation and a teacher's own lesson stay on their last page. */
 const leadsToGallery = (state: AppState): boolean =>
@@ -36,8 +41,7 @@ function nextLabel(state: AppState): string {
   if (leadsToGallery(state)) return 'All lessons'
   if (isAtTakeaway(state)) return successorLabel(state)
   if (!hasBegun(state)) return 'Start'
-  const isOnWay = answerHere(state) ? !isAnswerShown(state) : sideOfStep(state) === 'before'
-  if (isOnWay) return state.playing ? 'Skip' : 'Next'
+  if (!isAtRest(state)) return state.playing ? 'Skip' : 'Next'
   return questionHere(state) && !answerHere(state) ? 'Reveal' : 'Next'
 }
 

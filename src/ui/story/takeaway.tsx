@@ -4,6 +4,8 @@ import type { ReactElement } from 'react'
 import { gallery } from '../loading/library.ts'
 import { useApp } from '../store/context.ts'
 import { courseLink, linkTo, linkToSandbox } from '../store/links/plain-links.ts'
+import { successorLabel } from '../store/modes/left-pages.ts'
+import { partBeside } from '../store/story/lecture-part.ts'
 import { pageText } from '../store/story/page-text.ts'
 import { Prose } from './prose.tsx'
 import { Results } from './results.tsx'
@@ -15,7 +17,7 @@ export function Takeaway(): ReactElement {
   const successor = useApp((s) => s.successor)
   const opening = useApp((s) => s.nextCoursePage)
   const sandbox = useApp((s) => (s.presenting || s.embed ? null : s.document?.takeaway?.sandbox))
-  const inLecture = useApp(({ lecture }) => lecture?.lessons[lecture.index + 1])
+  const inLecture = useApp((s) => (successorLabel(s) === 'Next' ? undefined : partBeside(s, 1)))
   return (
     <>
       <h2>{title}</h2>

@@ -172,12 +172,14 @@ async function* lectureLinks(): AsyncGenerator<string> {
 export async function recordLectures(): Promise<object[]> {
   const [localStorage, sessionStorage] = ['localStorage', 'sessionStorage'].map(stubStorage)
   // This module reads the storage as it loads.
-  const { addLecture, addLinks, useLecture } = await import('../../../ui/lecture/stored-lecture.ts')
+  const { keepLecture, useLecture } = await import('../../../ui/lecture/stored-lecture.ts')
+  const { lectureOfLinks } = await import('../../../ui/lecture/adding.ts')
   const title = 'Week 3: “failures” & <b>recovery</b>'
-  addLecture({ title, lessons: [] })
   const links = []
   for await (const link of lectureLinks()) links.push(link)
-  if (!(await addLinks(links))) throw new Error(useLecture.getState().problem)
+  const added = await lectureOfLinks(links)
+  if (typeof added === 'string') throw new Error(added)
+  keepLecture({ ...added, id: 'every-kind', title })
   const { contents, lectures } = useLecture.getState()
   const stored = structuredClone({ localStorage, sessionStorage })
   const parts = []

@@ -26,7 +26,8 @@ export async function recordWork() {
   const [localStorage, sessionStorage] = ['localStorage', 'sessionStorage'].map(stubStorage)
   // These modules read the storage as they load.
   const { listDrafts, startDraft, useDrafts } = await import('../../../ui/editor/drafts.ts')
-  const { addLinks, useLecture } = await import('../../../ui/lecture/stored-lecture.ts')
+  const { keepLecture } = await import('../../../ui/lecture/stored-lecture.ts')
+  const { lectureOfLinks } = await import('../../../ui/lecture/adding.ts')
   const [lesson, exercise] = [libraryDocument('paxos'), exercises[0]]
   startDraft('My protocol', newProtocol, {})
   startDraft('Unfinished “protocol”', 'class Server(Node:\n', {})
@@ -37,11 +38,15 @@ export async function recordWork() {
   const links = [lesson, exercise].map((each) =>
     encodeLink({ inputs: defaultInputs(each), ...place }),
   )
-  if (!(await addLinks(links))) throw new Error(useLecture.getState().problem)
+  const added = await lectureOfLinks(links)
+  if (typeof added === 'string') throw new Error(added)
+  const [whole, last] = added.lessons
+  const [, second, third] = lesson.story.map(({ id }) => id)
+  const divided = [{ ...whole, from: third }, last, { ...whole, before: third, skips: [second] }]
+  const lecture = keepLecture({ id: 'recorded', title: 'Week 7', lessons: divided })
   const drafts = listDrafts()
   const loadable = drafts.filter(({ name }) => !name.startsWith('Unfinished')).map(({ id }) => id)
   const current = useDrafts.getState().current.id
-  const lecture = useLecture.getState().contents
   rememberStep('lost-reply', null)
   rememberStep(lesson.id, lesson.story[2].id)
   const progress = readProgress()

@@ -17,6 +17,7 @@ export function DeckRow({ page, tasks }: Props): ReactElement {
   const { getState } = useAppStore()
   const [progress, setProgress] = useState<{ message: string; share: number } | null>(null)
   const [hasCases, setCases] = useState(() => showsMap(getState()))
+  const [hasAnswers, setAnswers] = useState(true)
   const pressed = useRef<HTMLElement>(null)
   const bar = useRef<HTMLDivElement>(null)
   const isExporting = progress !== null
@@ -38,7 +39,7 @@ export function DeckRow({ page, tasks }: Props): ReactElement {
       report('Loading the exporter…', 0)
       try {
         const { exportLecture, exportLesson } = await import('./export-deck.ts').catch(failedToLoad)
-        const request = { page, hasCases, signal, report }
+        const request = { page, hasCases, hasAnswers, signal, report }
         return await (lecture ? exportLecture(lecture, request) : exportLesson(getState(), request))
       } finally {
         if (!signal.aborted) end()
@@ -61,6 +62,14 @@ export function DeckRow({ page, tasks }: Props): ReactElement {
             Slides of the whole lecture
           </Button>
         ) : null}
+        <label className="tickbox">
+          <input
+            type="checkbox"
+            checked={hasAnswers}
+            onChange={({ target }) => setAnswers(target.checked)}
+          />
+          Answers
+        </label>
         {lecture || getState().document?.whatIf ? (
           <label className="tickbox">
             <input

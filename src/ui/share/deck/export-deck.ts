@@ -1,17 +1,21 @@
 /** Walks a lesson, or each lesson of a lecture, and saves its pages as a PowerPoint deck. */
+
 import { count } from '../../../analysis/wording/numbers.ts'
-import { decodeLink, encodeLink } from '../../../share/link.ts'
+import type { LectureContents, LecturePart } from '../../../share/lecture.ts'
+import { linkOfPart } from '../../../share/lecture-pages.ts'
 import { download } from '../../controls/download.ts'
-import { findScenario } from '../../loading/library.ts'
-import type { AppState, Opening } from '../../store/app-state.ts'
-import { readLink } from '../../store/links/link.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { lessonStarts } from '../../store/story/lecture-part.ts'
 import { mainInputs } from '../../store/story/step-runs.ts'
 import { reachOf } from '../addresses.ts'
 import { fileStem, slugOf } from '../files.ts'
-import { lessonOpening, walkLesson } from '../walk-lesson.ts'
-import type { DeckLecture } from './deck-contents.ts'
+import { keepsAnswers } from '../handout-steps.ts'
+import { linkToStart } from '../lecture-link.ts'
+import { walkLecture } from '../walk-lecture.ts'
+import { lessonOpening, type WalkedLesson, walkLesson } from '../walk-lesson.ts'
+import { type DeckLecture, editedLessonHere } from './deck-contents.ts'
 import { lessonSlides } from './lesson-slides.ts'
-import { mainInputsOf, singleSlide } from './linked-slides.ts'
+import { singleSlide } from './linked-slides.ts'
 import { mapSlides } from './map-slides.tsx'
 import { Deck } from './powerpoint.ts'
 import { plainParagraph, type Slide } from './slide.ts'
@@ -22,27 +26,17 @@ export interface DeckRequest {
   readonly page: string
   /** Whether the written cases of each lesson's “What if?” map follow its takeaway. */
   readonly hasCases: boolean
+  readonly hasAnswers: boolean
   readonly signal: AbortSignal
   /** `share` is the part of the work that is done, from 0 to 1. */
   readonly report: (message: string, share: number) => void
 }
 
-async function slidesOfLesson(
-  source: Opening | AppState,
-  main: Opening['inputs'],
-  { page, hasCases, signal }: DeckRequest,
-): Promise<Slide[]> {
-  const { document } = source
-  if (!document) return []
-  const lesson = await walkLesson(lessonOpening({ ...source, document }, main), true, signal)
-  return [...lessonSlides(lesson, page), ...(hasCases ? await mapSlides(lesson, page, signal) : [])]
-}
-
-async function slidesOfLink(link: string, request: DeckRequest): Promise<Slide[]> {
-  const read = await readLink(link, findScenario)
-  if (!read.ok) throw new Error(read.sentence)
-  const single = await singleSlide(read.opening, request.page + link, request.signal)
-  return single ? [single] : slidesOfLesson(read.opening, mainInputsOf(read.opening), request)
+async function slidesOfLesson(lesson: WalkedLesson, request: DeckRequest): Promise<Slide[]> {
+  const { page, hasCases, hasAnswers, signal } = request
+  const hasMap = hasCases && !lesson.isContinued && !keepsAnswers(lesson, hasAnswers)
+  const cases = hasMap ? await mapSlides(lesson, page, signal) : []
+  return [...lessonSlides(lesson, page, hasAnswers), ...cases]
 }
 
 async function addSlides(
@@ -77,15 +71,36 @@ async function save(deck: Deck, stem: string, request: DeckRequest): Promise<str
     .join(' ')
 }
 
+async function addParts(deck: Deck, lecture: LectureContents, request: DeckRequest): Promise<void> {
+  const { page, signal } = request
+  const length = lecture.lessons.filter(({ isSkipped }) => !isSkipped).length
+  let done = 0
+  const report = ({ title }: LecturePart, share = 0): void =>
+    request.report(`Making the slides of “${title}”…`, (done + share) / length)
+  for await (const { part, opening, lesson } of walkLecture(lecture, { ...request, report })) {
+    const slides = lesson
+      ? await slidesOfLesson(lesson, request)
+      : [await singleSlide(opening, page + linkOfPart(part), signal)]
+    if (!lesson?.continues) deck.beginSection(part.title)
+    await addSlides(deck, slides, signal, (share) => report(part, share))
+    done++
+  }
+}
+
 export async function exportLesson(state: AppState, request: DeckRequest): Promise<string> {
   const { document } = state
   if (!document) throw new Error('No lesson is open.')
-  const report = (share: number): void => request.report('Making the slides…', share)
   const deck = new Deck(document.title, colourOf)
-  report(0)
-  const slides = await slidesOfLesson(state, mainInputs(state, document), request)
-  deck.beginSection(document.title)
-  await addSlides(deck, slides, request.signal, report)
+  const edited = editedLessonHere(state)
+  if (edited) await addParts(deck, edited, request)
+  else {
+    const report = (share: number): void => request.report('Making the slides…', share)
+    report(0)
+    const opening = lessonOpening({ ...state, document }, mainInputs(state, document))
+    const lesson = await walkLesson(opening, request.hasAnswers, request.signal)
+    deck.beginSection(document.title)
+    await addSlides(deck, await slidesOfLesson(lesson, request), request.signal, report)
+  }
   return save(deck, fileStem(state), request)
 }
 
@@ -98,29 +113,19 @@ function pageOf({ path }: DeckLecture, page: string): string {
 }
 
 /** Its link starts the lecture. */
-function contentsSlide({ title, lessons, own }: DeckLecture, page: string): Slide {
-  const caption = lessons.map((lesson, i) => ({ ...plainParagraph(lesson.title), number: i + 1 }))
-  const first = lessons[0]?.link ?? ''
-  const read = decodeLink(first)
-  const link = own && read.ok ? encodeLink({ ...read.state, lecture: { ...own, index: 0 } }) : first
-  return { title, caption, isTitle: true, notes: [], url: page + link }
+function contentsSlide(lecture: DeckLecture, page: string): Slide {
+  const starts = lessonStarts(lecture.lessons)
+  const caption = starts.map((part, i) => ({ ...plainParagraph(part.title), number: i + 1 }))
+  const link = (lecture.path === null && linkToStart(lecture)) || starts[0]?.link.join('')
+  return { title: lecture.title, caption, isTitle: true, notes: [], url: page + (link ?? '') }
 }
 
 export async function exportLecture(lecture: DeckLecture, request: DeckRequest): Promise<string> {
-  const { title, lessons } = lecture
+  const { path: _, ...contents } = lecture
   const page = pageOf(lecture, request.page)
-  const deck = new Deck(title, colourOf)
-  deck.beginSection(title)
+  const deck = new Deck(lecture.title, colourOf)
+  deck.beginSection(lecture.title)
   deck.add(contentsSlide(lecture, page), null)
-  for (const [i, lesson] of lessons.entries()) {
-    const name = `Lesson ${i + 1} of ${lessons.length}, “${lesson.title}”`
-    const report = (share: number): void => request.report(name, (i + share) / lessons.length)
-    report(0)
-    const slides = await slidesOfLink(lesson.link, { ...request, page }).catch((error: Error) => {
-      throw new Error(`${name}: ${error.message}`)
-    })
-    deck.beginSection(lesson.title)
-    await addSlides(deck, slides, request.signal, report)
-  }
-  return save(deck, slugOf(title), request)
+  await addParts(deck, contents, { ...request, page })
+  return save(deck, slugOf(lecture.title), request)
 }

@@ -8,7 +8,6 @@ import { readingAddress } from '../../../document/story/reading-address.ts'
 import { panelText } from '../../../registry/handout.ts'
 import { drawsRules } from '../../picture/draws-rules.ts'
 import type { AppState } from '../../store/app-state.ts'
-import { linkOf } from '../../store/links/link.ts'
 import { pictureRuns } from '../../store/pictures/step-focus.ts'
 import {
   allFeedback,
@@ -18,8 +17,8 @@ import {
   type QuestionText,
 } from '../../store/story/page-text.ts'
 import { inksHere } from '../../story/caption.tsx'
-import { forStudents } from '../for-students.ts'
-import { shownValues, type WalkedLesson } from '../walk-lesson.ts'
+import { type HandoutStep, handoutSteps, keepsAnswers } from '../handout-steps.ts'
+import { linkToPageOf, shownValues, showsTakeaway, type WalkedLesson } from '../walk-lesson.ts'
 import {
   markedParagraphs,
   noticeParagraph,
@@ -83,7 +82,7 @@ const questionOf = ({ lead, text, choices }: QuestionText): Paragraph[] => [
   ...choices.map((choice, i) => ({ ...plainParagraph(choice), number: i + 1 })),
 ]
 
-function stepSlide(state: AppState): Content {
+export function stepSlide(state: AppState): Content {
   const { title, caption, note, question } = pageText(state)
   return {
     title: title || 'The end of the run',
@@ -134,16 +133,21 @@ function takeawaySlide(state: AppState): Content | null {
 }
 
 /** `page` is the address of the site, to which each slide's link is added. */
-export function lessonSlides(lesson: WalkedLesson, page: string): Slide[] {
-  const { start, steps, end } = lesson
+export function lessonSlides(lesson: WalkedLesson, page: string, hasAnswers = true): Slide[] {
+  const { start, end, continues } = lesson
+  const isWhole = !keepsAnswers(lesson, hasAnswers)
   const at = (state: AppState, content: Content | null): Slide[] =>
-    content ? [{ ...content, url: page + linkOf(forStudents(state)) }] : []
+    content ? [{ ...content, ...(!isWhole && { notes: [] }), url: page + linkToPageOf(state) }] : []
+  const slidesOf = ({ state, answer, answersStep }: HandoutStep): Slide[] => {
+    if (answersStep === null)
+      return [...at(state, stepSlide(state)), ...(answer ? at(answer, answerSlide(answer)) : [])]
+    // Its picture could give an earlier answer away, so only its own question stays.
+    const { draw: _, ...words } = stepSlide(state)
+    return at(state, pageText(state).question && words)
+  }
   return [
-    ...at(start, titleSlide(lesson)),
-    ...steps.flatMap(({ state, answer }) => [
-      ...at(state, stepSlide(state)),
-      ...(answer ? at(answer, answerSlide(answer)) : []),
-    ]),
-    ...at(end, takeawaySlide(end)),
+    ...(continues ? [] : at(start, titleSlide(lesson))),
+    ...handoutSteps(lesson, hasAnswers).flatMap(slidesOf),
+    ...(isWhole && showsTakeaway(lesson) ? at(end, takeawaySlide(end)) : []),
   ]
 }

@@ -1,5 +1,4 @@
-/** The slides of one link in a lecture, which may lead to a lesson, a challenge, an experiment, a rule's demonstration or a Sandbox. */
-import { defaultInputs } from '../../../document/default-inputs.ts'
+/** The one slide of a lecture's challenge or own page, such as an experiment, a rule's demonstration or a Sandbox. */
 import { isByHand } from '../../../trace/calls.ts'
 import { experimentProgress } from '../../experiment/experiment-text.tsx'
 import { harmSentence } from '../../experiment/harms.tsx'
@@ -11,15 +10,9 @@ import { demonstrationHere } from '../../store/modes/mode.ts'
 import { ALL_EVENTS } from '../../store/pictures/experiment-focus.ts'
 import { challengeHere } from '../../store/scenario.ts'
 import { visitRun } from '../walk-lesson.ts'
-import { captionOf, noticesOf, rulesInNotes, terminalOf } from './lesson-slides.ts'
+import { captionOf, noticesOf, rulesInNotes, stepSlide, terminalOf } from './lesson-slides.ts'
 import { markedParagraph, plainParagraph, type Slide } from './slide.ts'
 import { drawDiagram } from './slide-picture.tsx'
-
-/** The parameters and the seed of the main run, whichever run the link shows. */
-export function mainInputsOf(opening: Opening): Opening['inputs'] {
-  const { document, inputs, main } = opening
-  return openedRun(opening) === null && !main ? inputs : { ...defaultInputs(document), ...main }
-}
 
 function experimentSlide(state: AppState, url: string): Slide {
   const explanation = explanationHere(state)
@@ -46,28 +39,32 @@ function experimentSlide(state: AppState, url: string): Slide {
   }
 }
 
-/** Null if the link leads to a lesson, which has a slide for each page. */
-export async function singleSlide(
-  opening: Opening,
-  url: string,
-  signal: AbortSignal,
-): Promise<Slide | null> {
-  const { document, inputs, challenge, entersSandbox, demonstration } = opening
-  const hasOperations = !demonstration && openedRun(opening) === null && isByHand(inputs.parameters)
-  // A Sandbox keeps running, so no picture stands for it.
-  if (entersSandbox || (hasOperations && !opening.showsAccount)) {
-    const caption = [plainParagraph('The link on this slide opens the Sandbox.')]
-    return { title: document.title, isTitle: true, caption, notes: [], url }
-  }
-  if (!challenge && !demonstration && inputs.interventions.length === 0) return null
-  const state = await visitRun(opening, signal)
+function slideOf(state: AppState, url: string): Slide {
   const task = challengeHere(state)
-  if (!task) return isChangedHere(state) ? experimentSlide(state, url) : null
+  if (!task)
+    return isChangedHere(state) ? experimentSlide(state, url) : { ...stepSlide(state), url }
   return {
-    title: `Challenge: ${document.title}`,
+    title: `Challenge: ${state.document?.title}`,
     caption: captionOf(state, task.goal),
     notes: task.hint ? [`Hint. ${task.hint}`] : [],
     url,
     draw: () => drawDiagram(state),
   }
+}
+
+/** The slide, and the state that its picture shows if it has one. */
+export async function singleSlide(
+  opening: Opening,
+  url: string,
+  signal: AbortSignal,
+): Promise<Slide & { readonly state?: AppState }> {
+  const { document, inputs, entersSandbox, demonstration, isMap } = opening
+  const hasOperations = !demonstration && openedRun(opening) === null && isByHand(inputs.parameters)
+  // A Sandbox keeps running, and a map is there to choose from, so no picture stands for either.
+  if (entersSandbox || isMap || (hasOperations && !opening.showsAccount)) {
+    const caption = [plainParagraph(`The link opens the ${isMap ? '“What if?” map' : 'Sandbox'}.`)]
+    return { title: document.title, isTitle: true, caption, notes: [], url }
+  }
+  const state = await visitRun(opening, signal)
+  return { ...slideOf(state, url), state }
 }

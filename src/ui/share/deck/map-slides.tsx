@@ -82,7 +82,15 @@ function slidesOfMap(
   const { kind, heading, lines, cases } = map
   const urlOf = (line?: MapLine): string => {
     const window = line?.windows[0] ? windowName(line.windows[0]) : null
-    return site + linkOf({ ...origin, mode: { kind: 'map', of: STORY }, whatIf: { kind, window } })
+    return (
+      site +
+      linkOf({
+        ...origin,
+        lecture: null,
+        mode: { kind: 'map', of: STORY },
+        whatIf: { kind, window },
+      })
+    )
   }
   const run = mappedRunSentence(map, values)
   const notices = values

@@ -19,7 +19,8 @@ import type { Store } from '../app-state.ts'
 import { createAppStore } from '../store.ts'
 import { stepHere } from '../story/steps.ts'
 import { Address } from './address.ts'
-import { linkOf, setCarrier } from './link.ts'
+import { setCarrier } from './carrier.ts'
+import { linkOf } from './link.ts'
 
 // As the page does when it is there.
 setCarrier(CARRIER)

@@ -1,31 +1,130 @@
-/** Follows a teacher's own lecture. */
+/** Opens a page of a teacher's own lecture. */
+
 import type { StoreApi } from 'zustand/vanilla'
-import type { OwnLecture } from '../../../share/lecture.ts'
-import type { FindScenario, Store } from '../app-state.ts'
+import { defaultInputs } from '../../../document/default-inputs.ts'
+import { activeSteps } from '../../../document/story/active-steps.ts'
+import { TAKEAWAY } from '../../../document/story/pictures.ts'
+import type { LecturePart, OwnLecture } from '../../../share/lecture.ts'
+import {
+  adjacentPart,
+  linkOfPart,
+  missingPagesNotice,
+  pagesOfPart,
+  shownPagesOf,
+} from '../../../share/lecture-pages.ts'
+import type { PartEntry } from '../app-actions.ts'
+import type { AppState, FindScenario, Opening, Store } from '../app-state.ts'
+import { endPassingValues } from '../changes/passing-values.ts'
+import { leaveAnswer } from '../modes/answer.ts'
+import { isOnPage } from '../modes/mode.ts'
+import { showText } from '../modes/story.ts'
+import { whenReady } from '../runs/when-ready.ts'
+import { decodedPart, isOwnPage, partHere } from '../story/lecture-part.ts'
+import { showPage } from '../story/pages.ts'
+import { showStep } from '../story/step-runs.ts'
+import { storyOf } from '../story/steps.ts'
 import { readLink } from './link.ts'
+import { openedRun } from './opening.ts'
+
+/** The parameters and the seed of the main run, whichever run the link shows. */
+export function mainInputsOf(opening: Opening): Opening['inputs'] {
+  const { document, inputs, main } = opening
+  return openedRun(opening) === null && !main ? inputs : { ...defaultInputs(document), ...main }
+}
+
+/** The pages of the lesson that a part's link opens. None if the outline lists the part as a whole. */
+export function lessonPages(part: LecturePart, opening: Opening): string[] {
+  const { document, challenge } = opening
+  if (challenge || isOwnPage(part) || decodedPart(part)?.practice) return []
+  const steps = activeSteps(document, mainInputsOf(opening).parameters).map(({ id }) => id)
+  return steps.length === 0 ? [] : [...steps, TAKEAWAY]
+}
+
+/** The page at which a part is entered, among those that its lesson has with its parameters. */
+function entryPage(
+  { document }: Pick<Opening, 'document'>,
+  part: LecturePart,
+  pages: readonly string[],
+  entry: PartEntry,
+): string | undefined {
+  if (typeof entry === 'object') return entry.page
+  const [shown, all] = [shownPagesOf(document, part), pagesOfPart(document, part)].map((ids) =>
+    ids.filter((id) => pages.includes(id)),
+  )
+  return (shown?.length ? shown : all)?.at(entry === 'last' ? -1 : 0)
+}
+
+/** The same lesson with the same values, at one of its pages. */
+export function openingAtPage(opening: Opening, page: string): Opening {
+  const { document, authored, annotation = null, base = null, changes } = opening
+  const { parameters, seed } = mainInputsOf(opening)
+  const isUsual = Object.keys(parameters).length === 0 && seed === defaultInputs(document).seed
+  const lesson = { document, authored, annotation, base, changes, inputs: defaultInputs(document) }
+  return {
+    ...lesson,
+    ...(!isUsual && { main: { parameters, seed } }),
+    page: { step: page },
+    tab: 'diagram',
+  }
+}
+
+/** Goes to a page of the lesson on screen, and plays its motion if Next has led there. */
+export function turnToPage(store: StoreApi<Store>, page: string, plays = false): void {
+  if (endPassingValues(store)) return whenReady(store, () => turnToPage(store, page, plays))
+  showText(store)
+  if (!plays || page === TAKEAWAY) return showPage(store, { step: page }, () => undefined)
+  whenReady(store, () => {
+    leaveAnswer(store)
+    const index = storyOf(store.getState()).findIndex(({ id }) => id === page)
+    showStep(store, index, 1)
+  })
+}
+
+/** Whether a part's pages belong to the lesson on screen, so that nothing has to be loaded or simulated again. */
+function isAtHand(state: AppState, part: LecturePart): boolean {
+  const here = partHere(state)
+  const isLesson = state.screen === 'scenario' && isOnPage(state) && storyOf(state).length > 0
+  return isLesson && here !== undefined && !isOwnPage(here) && linkOfPart(here) === linkOfPart(part)
+}
+
+/** Counts the requests, because a later one overtakes an earlier one whose lesson is still loading. */
+let requests = 0
 
 export async function openLecture(
   store: StoreApi<Store>,
   find: FindScenario,
   lecture: OwnLecture,
+  entry: PartEntry = 'first',
 ): Promise<void> {
-  const { lessons, index } = lecture
   const before = store.getState()
-  const read = await readLink(lessons[index]?.link.join('') ?? '', find)
+  const part = lecture.lessons[lecture.index]
+  const request = ++requests
+  if (!part) return
+  if (before.document && isAtHand(before, part)) {
+    const pages = [...storyOf(before).map(({ id }) => id), TAKEAWAY]
+    const page = entryPage({ document: before.document }, part, pages, entry)
+    store.setState({ lecture })
+    return turnToPage(store, page ?? TAKEAWAY, entry === 'first')
+  }
+  const read = await readLink(linkOfPart(part), find)
   const { screen, document, openRun, notify } = store.getState()
   // The user may have navigated away meanwhile.
-  if (screen !== before.screen || document !== before.document) return
-  if (read.ok) {
-    openRun({ ...read.opening, lecture })
-    if (read.note !== null) notify({ sentence: read.note })
-    return
+  if (request !== requests || screen !== before.screen || document !== before.document) return
+  if (!read.ok) {
+    const index = adjacentPart(lecture, entry === 'last' ? -1 : 1)
+    const run = (): Promise<void> =>
+      openLecture(store, find, { ...lecture, index }, entry === 'last' ? entry : 'first')
+    return notify({
+      sentence: `“${part.title}” in this lecture: ${read.sentence}`,
+      ...(index >= 0 && { action: { label: 'Skip it', run } }),
+    })
   }
-  const skip = {
-    label: 'Skip it',
-    run: () => openLecture(store, find, { ...lecture, index: index + 1 }),
-  }
-  notify({
-    sentence: `Lesson ${index + 1} of the lecture: ${read.sentence}`,
-    ...(index + 1 < lessons.length ? { action: skip } : {}),
-  })
+  const { opening, note } = read
+  const pages = lessonPages(part, opening)
+  const page = pages.length > 0 ? entryPage(opening, part, pages, entry) : undefined
+  // A lesson that begins at its beginning opens as its link says, which may be on a page before its first step.
+  const isAsLinked = page === undefined || (entry === 'first' && page === pages[0])
+  openRun({ ...(isAsLinked ? opening : openingAtPage(opening, page)), lecture })
+  const sentence = `${note ?? ''} ${missingPagesNotice(opening.document, part)}`.trim()
+  if (sentence) notify({ sentence })
 }

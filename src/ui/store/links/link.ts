@@ -31,6 +31,7 @@ import { demonstrationBehind, experimentHere, runModeOf, STORY } from '../modes/
 import { isOnlyCode, isRound } from '../scenario.ts'
 import { restingPage } from '../story/pages.ts'
 import { currentStep, outside, storyOf } from '../story/steps.ts'
+import { loadedCarrier, setCarrier } from './carrier.ts'
 import { withFormerRun } from './former-opening.ts'
 import { missingPartNotice } from './missing-part.ts'
 import {
@@ -43,12 +44,6 @@ import {
 } from './plain-links.ts'
 import { linkedViewpoint, viewpointOf } from './viewpoint.ts'
 
-/** Loaded with the user's first own document. */
-let carrier: Carrier | null = null
-export function setCarrier(its: Carrier): void {
-  carrier = its
-}
-
 /** The hash of the page's address; empty for the gallery. */
 export function linkOf(state: AppState): string {
   const { document, inputs, screen } = state
@@ -59,7 +54,7 @@ export function linkOf(state: AppState): string {
   if (screen === 'protocol') return PROTOCOL_LINK
   if (screen === 'syllabus') return SYLLABUS_LINK
   if (screen !== 'scenario' || !document || !inputs) return ''
-  return encodeWith(carrier, linkStateOf({ ...state, document, inputs }))
+  return encodeWith(loadedCarrier(), linkStateOf({ ...state, document, inputs }))
 }
 
 /** An answer is handed in by itself, because the lecture would make its link ten times as long. */
@@ -104,7 +99,7 @@ function linkToInstant(state: ScenarioState): LinkState {
   const own = (!annotation &&
     challenge === null &&
     source.authored &&
-    carrier?.carried(source.document)) || { document: source.document }
+    loadedCarrier()?.carried(source.document)) || { document: source.document }
   return {
     inputs: { ...inputs, parameters: changedParameters(document, inputs.parameters) },
     ...(source.authored ? own : {}),
@@ -222,6 +217,7 @@ export function readLink(
   find: FindScenario,
   author: Author = 'anybody',
 ): LinkResult | Promise<LinkResult> {
+  const carrier = loadedCarrier()
   const decoded = decodeWith(carrier, hash, author)
   if (!decoded)
     return import('../../../share/payloads.ts').then(
@@ -292,7 +288,7 @@ function editedOpening(
   state: LinkState,
   lesson: ScenarioDocument | undefined,
 ): LinkResult | Promise<LinkResult> {
-  const { editsCurrent, withLesson } = carrier as Carrier
+  const { editsCurrent, withLesson } = loadedCarrier() as Carrier
   const open = (editions: readonly ScenarioDocument[]): LinkResult => {
     const edited = withLesson(state, lesson, editions)
     if (!edited.ok) return { ...edited, ...offerToSave(edited.ownLines) }
@@ -314,6 +310,7 @@ export function withAnnotation(
   base: Source,
   annotation: Annotation | null,
 ): { readonly ok: true; readonly source: Annotated } | Refused {
+  const carrier = loadedCarrier()
   if (!annotation?.run || !carrier) return { ok: true, source: { ...base, annotation, base: null } }
   const load = carrier.annotated(base.document, annotation)
   if (!load.ok) return load

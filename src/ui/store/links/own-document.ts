@@ -3,7 +3,7 @@
  * idle or when a file is opened.
  */
 import { CARRIER } from '../../../share/payloads.ts'
-import { setCarrier } from './link.ts'
+import { setCarrier } from './carrier.ts'
 
 export { DOCUMENT_BYTES_MAX, HOST_LIMITS, loadDocument } from '../../../document/loading/load.ts'
 

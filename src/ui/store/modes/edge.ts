@@ -3,6 +3,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { AppState, Store } from '../app-state.ts'
 import type { Turn } from './behaviour.ts'
+import { leaveOwnPage } from './left-pages.ts'
 import { placeOf } from './mode.ts'
 
 const offerToLeave = (direction: 1 | -1): string =>
@@ -37,6 +38,7 @@ function offer(store: StoreApi<Store>, direction: 1 | -1): void {
  */
 export function reachEdge(store: StoreApi<Store>, { direction, isConfirmed }: Turn): void {
   const state = store.getState()
+  if (leaveOwnPage(store, direction)) return
   if (!state.presenting || state.embed)
     store.setState({
       announcement: direction > 0 ? 'The end of your experiment.' : 'There is no earlier step.',

@@ -21,6 +21,7 @@ import {
 import { jump } from '../playback/lesson-playback.ts'
 import { playRun } from '../playback/run-playback.ts'
 import { afterRun, whenReady } from '../runs/when-ready.ts'
+import { isOnOwnPage } from '../story/lecture-part.ts'
 import { returnToPage } from '../story/step-runs.ts'
 import type { Behaviour, Turn } from './behaviour.ts'
 import { type Bookmark, lastBookmark } from './bookmark.ts'
@@ -121,7 +122,7 @@ export const EXPERIMENT: Behaviour = {
     if (pageExperiment(store, turn.direction)) return
     const next = nextDemonstration(state, turn)
     if (next) demonstrate(store, next)
-    else if (holdsKeys(state, turn)) reachEdge(store, turn)
+    else if (holdsKeys(state, turn) || isOnOwnPage(state)) reachEdge(store, turn)
     else if (turn.direction > 0) leavePage(store, state.resume)
     else state.undo()
   },

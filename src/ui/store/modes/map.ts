@@ -26,6 +26,7 @@ import { bookmarkOf, lastBookmark } from './bookmark.ts'
 import { changeRun, undoBookmark } from './change-run.ts'
 import { EXPERIMENT, resumeStory } from './experiment.ts'
 import { go, returnTo } from './go.ts'
+import { leaveOwnPage } from './left-pages.ts'
 import { experimentHere, runModeOf, STORY, watchMode } from './mode.ts'
 import { modeAfter, sessionExperiment } from './recognise.ts'
 import { resumeSession, resumeTour } from './shell.ts'
@@ -132,6 +133,7 @@ export const MAP: Behaviour = {
     const line = mapLines(state)[number - 1]
     if (line || number === 0) return chooseWindow(store, line?.windows[0])
     if (number > 0 && state.faultMap?.expected !== null) return
+    if (leaveOwnPage(store, direction)) return
     // A slide remote that opens the map again must find the whole list ahead.
     chooseWindow(store, undefined)
     closeMap(store)
@@ -148,7 +150,8 @@ export const MAP: Behaviour = {
 
 export const WATCH: Behaviour = {
   // Beyond either end is the map, so that a slide remote can go on through its list.
-  turn: (store, { direction }) => pageExperiment(store, direction) || openMap(store),
+  turn: (store, { direction }) =>
+    pageExperiment(store, direction) || leaveOwnPage(store, direction) || openMap(store),
   isAtEdge: () => false,
   play: EXPERIMENT.play,
   showAction(store, action) {

@@ -27,7 +27,7 @@ import { changeRun } from './change-run.ts'
 import { reachEdge } from './edge.ts'
 import { holdsKeys, resumeStory } from './experiment.ts'
 import { returnTo } from './go.ts'
-import { leavePage } from './left-pages.ts'
+import { leaveOwnPage, leavePage } from './left-pages.ts'
 import { newExperiment, operationsMode, sandboxAnswerHere } from './mode.ts'
 import { showText } from './story.ts'
 
@@ -132,6 +132,7 @@ export const OPERATIONS: Behaviour = {
     if (leavesEmptySandbox(store, turn)) return
     showText(store)
     if (turn.direction < 0) return turn.isDirect ? state.undo() : goBack(store, turn)
+    if (hasShownAll(state) && leaveOwnPage(store, 1)) return
     if (hasShownAll(state) && !holdsKeys(state, turn)) leavePage(store, state.resume)
     else if (isAtEnd(state)) reachEdge(store, turn)
     else skipToResult(store)

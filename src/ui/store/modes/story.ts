@@ -2,8 +2,8 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../../analysis/cursors.ts'
-import { isComposed } from '../../../document/story/pictures.ts'
-import type { Store } from '../app-state.ts'
+import { isComposed, TAKEAWAY } from '../../../document/story/pictures.ts'
+import type { AppState, Store } from '../app-state.ts'
 import { userFaults } from '../changes/faults.ts'
 import { endPassingValues, pageToReturnTo, staysInAddedSteps } from '../changes/passing-values.ts'
 import { endOf, finishApproach, jump, playTo } from '../playback/lesson-playback.ts'
@@ -11,6 +11,7 @@ import { playRun } from '../playback/run-playback.ts'
 import { playStory } from '../playback/story-playback.ts'
 import { afterRun, afterThisMove, whenReady } from '../runs/when-ready.ts'
 import { isRound } from '../scenario.ts'
+import { partBeside, partHere, showsPage } from '../story/lecture-part.ts'
 import { awaitsChoice, isAnswerShown, questionHere } from '../story/questions.ts'
 import {
   answersForSecondTry,
@@ -22,8 +23,9 @@ import { showStep, showTakeaway, stepAhead } from '../story/step-runs.ts'
 import { adjacentStep, currentStep, pageHere, sideOfStep, stepOrder } from '../story/steps.ts'
 import { leaveAnswer, showAnswer } from './answer.ts'
 import type { Behaviour, Turn } from './behaviour.ts'
+import { inStory } from './bookmark.ts'
 import { go } from './go.ts'
-import { leaveLesson } from './left-pages.ts'
+import { hasSuccessor, leaveLesson, openPartBeside, staysInLesson } from './left-pages.ts'
 import { answerHere, isAtTakeaway, STORY } from './mode.ts'
 
 /** The rules take the place of the history, which the next question or answer needs. */
@@ -51,10 +53,19 @@ export function skipMotion(store: StoreApi<Store>): boolean {
   return true
 }
 
+/** Whether the step on screen is the last page of a lecture's part, which leaves its takeaway out. */
+export const endsPart = (state: AppState): boolean =>
+  !showsPage(state, TAKEAWAY) && stepAhead(inStory(state)) === null
+
+/** Whether Next leaves the part, and does not first reveal an answer. */
+export const leavesPart = (state: AppState): boolean =>
+  endsPart(state) && (answerHere(state) !== null || !questionHere(state))
+
 function showNextStep(store: StoreApi<Store>, find = stepAhead): void {
   const state = store.getState()
   const index = find(state)
   if (index !== null) showStep(store, index, 1)
+  else if (!showsPage(state, TAKEAWAY)) leaveLesson(store)
   else if (userFaults(state).length > 0) playTo(store, endOf(state))
   else showTakeaway(store)
 }
@@ -85,6 +96,7 @@ function back(store: StoreApi<Store>, turn: Turn): void {
   const index = sideOfStep(state) === 'after' ? currentStep(state) : adjacentStep(state, -1)
   if (index !== null && index !== currentStep(state)) returnToAnswer(store, turn)
   if (index !== null) showStep(store, index, -1)
+  else if (partBeside(state, -1)) openPartBeside(state, -1)
   // Next came here from the course's page before the lesson.
   else if (state.document && state.nextCoursePage !== null && !isRound(state))
     state.openCourse(state.document.id)
@@ -134,9 +146,11 @@ export const STEPS: Behaviour = {
     else back(store, turn)
   },
   isAtEdge: (state, { direction }) =>
-    direction < 0 &&
-    adjacentStep(state, -1) === null &&
-    (state.cursor.time === 0 || isComposed(state.document)),
+    !staysInLesson(state, direction) &&
+    (direction > 0
+      ? leavesPart(state)
+      : adjacentStep(state, -1) === null &&
+        (state.cursor.time === 0 || isComposed(state.document))),
 }
 
 export const ANSWER: Behaviour = {
@@ -144,11 +158,13 @@ export const ANSWER: Behaviour = {
   turn(store, turn) {
     showText(store)
     if (turnEndsValues(store, turn)) return
+    // The lecture ends with this answer.
+    if (turn.direction > 0 && endsPart(store.getState()) && !hasSuccessor(store.getState())) return
     leaveAnswer(store)
     if (turn.direction > 0)
       showNextStep(store, isReviewing(store.getState()) ? nextOpenQuestion : stepAhead)
   },
-  isAtEdge: () => false,
+  isAtEdge: (state, { direction }) => direction > 0 && endsPart(state) && !staysInLesson(state, 1),
 }
 
 function leaveTakeaway(store: StoreApi<Store>): void {
@@ -165,10 +181,14 @@ export const TAKEAWAY_PAGE: Behaviour = {
     showText(store)
     if (turnEndsValues(store, turn)) return
     if (turn.direction > 0) return leaveTakeaway(store)
-    returnToAnswer(store, turn)
     const state = store.getState()
-    if (state.document?.takeaway?.picture) showStep(store, stepOrder(state).at(-1) ?? 0, -1)
+    const last = stepOrder(state).at(-1)
+    if (last === undefined && partHere(state)) return void openPartBeside(state, -1)
+    returnToAnswer(store, turn)
+    // A takeaway without a picture stands on the lesson's last step, which a lecture may skip.
+    if (state.document?.takeaway?.picture || partHere(state)) showStep(store, last ?? 0, -1)
     else go(store, { mode: STORY })
   },
-  isAtEdge: (state, { direction }) => direction > 0 && missedQuestions(state).length === 0,
+  isAtEdge: (state, { direction }) =>
+    direction > 0 && missedQuestions(state).length === 0 && !staysInLesson(state, 1),
 }

@@ -11,7 +11,7 @@ import { draftOf } from '../scenario.ts'
 import type { Behaviour } from './behaviour.ts'
 import { changeRun } from './change-run.ts'
 import { EXPERIMENT, undoExperiment, undoToBookmark } from './experiment.ts'
-import { leaveLesson } from './left-pages.ts'
+import { leaveLesson, openPartBeside } from './left-pages.ts'
 import { experimentHere } from './mode.ts'
 import { removeLastEntry } from './operations.ts'
 import { SHELL } from './shell.ts'
@@ -34,7 +34,9 @@ export const WITHOUT_STORY: Behaviour = {
     const state = store.getState()
     if (pageExperiment(store, direction)) return
     // Neither a challenge nor a counterexample holds up a lecture.
-    if (direction > 0 && state.lecture && !draftOf(state) && isAtEnd(state)) leaveLesson(store)
+    const isInLecture = state.lecture && !draftOf(state)
+    if (isInLecture && direction > 0 && isAtEnd(state)) leaveLesson(store)
+    else if (isInLecture && direction < 0 && state.cursor.time === 0) openPartBeside(state, -1)
     else moveAlong(store, direction)
   },
   isAtEdge: (state, { direction }) => (direction > 0 ? isAtEnd(state) : state.cursor.time === 0),

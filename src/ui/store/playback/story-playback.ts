@@ -3,7 +3,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { compareCursors } from '../../../analysis/cursors.ts'
 import type { StoryStep } from '../../../document/document.ts'
-import { isComposed } from '../../../document/story/pictures.ts'
+import { isComposed, TAKEAWAY } from '../../../document/story/pictures.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import type { Approach, AppState, Store } from '../app-state.ts'
 import { explanationHere } from '../changes/experiment.ts'
@@ -11,6 +11,7 @@ import { userFaults } from '../changes/faults.ts'
 import { answerStart, leaveAnswer } from '../modes/answer.ts'
 import { answerHere, experimentHere, isAtTakeaway } from '../modes/mode.ts'
 import { hasStory, showsCode } from '../scenario.ts'
+import { showsPage } from '../story/lecture-part.ts'
 import { isAnswerShown, questionHere } from '../story/questions.ts'
 import { motionStart, showStep, showTakeaway, stepAhead } from '../story/step-runs.ts'
 import { adjacentStep, currentStep, sideOfStep, stepOrder } from '../story/steps.ts'
@@ -29,6 +30,7 @@ function playAhead(store: StoreApi<Store>): void {
   leaveAnswer(store)
   const state = store.getState()
   const index = stepAhead(state)
+  if (index === null && !showsPage(state, TAKEAWAY)) return
   if (index === null)
     return isComposed(state.document) ? showTakeaway(store) : playTo(store, endOf(state))
   playStep(store, index)

@@ -6,6 +6,7 @@ import {
   playsNothing,
   runKey,
   runOfStep,
+  TAKEAWAY,
   takeawayPicture,
 } from '../../../document/story/pictures.ts'
 import type { AppState } from '../app-state.ts'
@@ -14,6 +15,7 @@ import { resetFor } from '../fields.ts'
 import { cursorOf } from '../modes/answer.ts'
 import { answerHere, isAtTakeaway, isOnPage, STORY } from '../modes/mode.ts'
 import { endOf } from '../playback/lesson-playback.ts'
+import { showsPage } from './lecture-part.ts'
 import { isOfThisRun, questionHere } from './questions.ts'
 import { inputsOfStep, mainInputs } from './step-runs.ts'
 import { adjacentStep, stepHere, storyOf } from './steps.ts'
@@ -31,7 +33,7 @@ function stepOrTakeawayAhead(state: AppState, document: ScenarioDocument): AppSt
   const index = adjacentStep(state, 1, here)
   const step = story[index ?? -1]
   const picture = step ?? takeawayPicture(document)
-  if (!picture) return null
+  if (!picture || !(step || showsPage(state, TAKEAWAY))) return null
   const named = step ? runOfStep(document, step) : (picture.run ?? null)
   const main = mainInputs(state, document)
   const key = runKey(document, named === null ? main : inputsOfStep(state, document, named, step))

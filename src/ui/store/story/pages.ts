@@ -13,6 +13,7 @@ import { storyInputs } from '../modes/bookmark.ts'
 import { answerHere, experimentHere, isAtTakeaway } from '../modes/mode.ts'
 import { finishApproach } from '../playback/lesson-playback.ts'
 import { hasStory } from '../scenario.ts'
+import { showsPage } from './lecture-part.ts'
 import { mainInputs, showStep, showTakeaway } from './step-runs.ts'
 import { currentStep, storyOf } from './steps.ts'
 
@@ -54,7 +55,8 @@ export function openedPage(opening: Opening): LessonPage | null {
   const isPlain = isAtStep && !compare && !selection && tab === 'diagram'
   const isDefault = isSameRun(document, inputs, defaultInputs(document))
   if (!(isPlain && isDefault && hasStory(opening) && isComposed(document))) return null
-  const name = step ?? activeSteps(document, opening.main?.parameters)[0]?.id
+  const pages = [...activeSteps(document, opening.main?.parameters).map(({ id }) => id), TAKEAWAY]
+  const name = step ?? pages.find((id) => showsPage(opening, id)) ?? pages[0]
   return name === undefined ? null : { step: name }
 }
 

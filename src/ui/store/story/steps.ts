@@ -19,6 +19,7 @@ import { isChangedHere } from '../changes/faults.ts'
 import { isVaried } from '../changes/values.ts'
 import { answerHere, experimentHere, isAtTakeaway } from '../modes/mode.ts'
 import { hasStory } from '../scenario.ts'
+import { type InLecture, showsPage } from './lecture-part.ts'
 
 type StoryPosition = Pick<AppState, 'storySteps' | 'cursor'> &
   Partial<
@@ -26,10 +27,11 @@ type StoryPosition = Pick<AppState, 'storySteps' | 'cursor'> &
       AppState,
       'pinned' | 'approach' | 'document' | 'named' | 'main' | 'run' | 'inputs' | 'changes'
     >
-  >
+  > &
+  InLecture
 
-/** The steps that occur in this run, in the order in which they are shown. */
-export function stepOrder(position: StoryPosition): readonly number[] {
+/** The steps that occur in this run, in the lesson's order, including those that a lecture leaves out. */
+export function occurringSteps(position: StoryPosition): readonly number[] {
   const { storySteps, document, named = null, run = null, inputs = null } = position
   // A step that a varied run lacks is shown with the lesson's own values.
   const hasAll = isVaried(position)
@@ -42,6 +44,15 @@ export function stepOrder(position: StoryPosition): readonly number[] {
     .sort((a, b) => (document?.storyOrder === 'listed' ? 0 : compareCursors(a.begin, b.begin)))
     .map(({ i }) => i)
 }
+
+function isShown(position: StoryPosition, index: number): boolean {
+  const { lecture, document = null, run = null, inputs = null } = position
+  return !lecture || showsPage(position, storyOf({ ...position, document, run, inputs })[index]?.id)
+}
+
+/** The steps at which Next stops, in their order. */
+export const stepOrder = (position: StoryPosition): readonly number[] =>
+  occurringSteps(position).filter((index) => isShown(position, index))
 
 /** The pinned step stays until the cursor reaches a later step of the same run, or goes back to the step before it. */
 function composedStep(position: StoryPosition): number {
@@ -62,7 +73,9 @@ function composedStep(position: StoryPosition): number {
       : composedStep({ ...position, pinned: next })
   const isPassed = (begin: Cursor | null, i: number): boolean =>
     !!begin && i > pinned && compareCursors(begin, here) > 0 && compareCursors(cursor, begin) >= 0
-  const passed = storySteps.map((begin, i) => (isPassed(begin, i) ? begin : null))
+  const passed = storySteps.map((begin, i) =>
+    isPassed(begin, i) && isShown(position, i) ? begin : null,
+  )
   return passed.some(Boolean) ? storyStepAt(passed, cursor, true) : pinned
 }
 
@@ -88,8 +101,9 @@ function stepAfter(position: StoryPosition, index: number): number | null {
   const { storySteps } = position
   const offset = (i: number): number =>
     storySteps[i] ? compareCursors(storySteps[i], storySteps[index] as Cursor) : -1
-  const order = stepOrder(position)
-  const next = order.slice(order.indexOf(index) + 1).find((i) => offset(i) !== 0) ?? -1
+  const order = occurringSteps(position)
+  const later = order.slice(order.indexOf(index) + 1)
+  const next = later.find((i) => offset(i) !== 0 && isShown(position, i)) ?? -1
   return offset(next) > 0 ? next : null
 }
 
@@ -118,10 +132,13 @@ export function adjacentStep(
   direction: 1 | -1,
   from = currentStep(position),
 ): number | null {
-  const order = stepOrder(position)
-  if (order.includes(from) || !isComposed(position.document))
-    return order[order.indexOf(from) + direction] ?? null
-  return (direction > 0 ? order.find((i) => i > from) : order.findLast((i) => i < from)) ?? null
+  const order = occurringSteps(position)
+  const place = order.indexOf(from)
+  const isPlaced = place >= 0 || !isComposed(position.document)
+  const beyond = order.filter(
+    (index, i) => (isPlaced ? i - place : index - from) * direction > 0 && isShown(position, index),
+  )
+  return beyond.at(direction > 0 ? 0 : -1) ?? null
 }
 
 /** Whether the first step has been reached. */

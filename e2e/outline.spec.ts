@@ -1,0 +1,121 @@
+// A lecturer trims, saves, presents and hands out a lecture.
+import { readFileSync } from 'node:fs'
+import type { Page } from '@playwright/test'
+import { exportDeck, slidesOf } from './decks/powerpoint.ts'
+import { linkToLecture } from './lesson-links.ts'
+import { expect, test } from './page.ts'
+import { activeSteps, libraryDocument } from './product.ts'
+
+const titles = activeSteps(libraryDocument('two-phase-commit')).map(({ title }) => title)
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const outlineIn = (page: Page) => page.getByRole('navigation', { name: 'Outline' })
+const row = (page: Page, title: string) =>
+  outlineIn(page).locator('.outline-page > button', { hasText: title })
+
+test.beforeEach(async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await page.setViewportSize({ width: 1366, height: 768 })
+})
+
+test('a lecturer edits a library lesson by keyboard, finds it again, and hands it out', async ({
+  app,
+  page,
+}) => {
+  const heading = app.story.getByRole('heading', { level: 2 })
+  await app.openLesson('two-phase-commit')
+  await button(page, 'Outline').press('Enter')
+  await row(page, titles[0]).focus()
+  await app.press('ArrowDown', 'Enter', 'Delete')
+  await expect(row(page, titles[1])).toContainText('Skipped')
+  await expect(page.getByText('This is now your own copy')).toBeVisible()
+  await app.press('ArrowDown', 'Enter', 'Alt+ArrowDown')
+  await expect(row(page, titles[2])).toContainText(/^3/)
+  await expect(row(page, titles[2])).toBeFocused()
+  await page.getByLabel('Your lecture').fill('Week <7>')
+  await button(page, 'Add a lesson').press('Enter')
+  await page.getByLabel('A lesson of the library').selectOption('lost-reply')
+  await button(page, 'Add the lesson').press('Enter')
+  await expect(app.story).toContainText('Lesson 1 of 2 in Week <7>')
+  await button(page, 'Undo the last edit').press('Enter')
+  await expect(app.story).toContainText('Lesson 1 of 1 in Week <7>')
+  expect(await app.findings()).toEqual([])
+
+  await app.open()
+  await button(page, 'Lectures').click()
+  await button(page, 'Your lecture: Week <7>').click()
+  await app.settled()
+  await app.press('PageDown')
+  await expect(heading).toHaveText(titles[3])
+  await app.story.locator('.step-dots i').nth(2).click()
+  await expect(heading).toHaveText(titles[2])
+
+  const saving = page.waitForEvent('download')
+  await button(page, 'Save as a file').click()
+  const file = await saving
+  expect(file.suggestedFilename()).toBe('week-7.lecture.json')
+  await button(page, 'Share').click()
+  const link = await page.getByLabel('The link', { exact: true }).inputValue()
+  await app.exports()
+  const order = [titles[0], titles[3], titles[2], titles[4]]
+  await page.evaluate('window.print = () => {}')
+  await button(page, 'Print with answers').click()
+  await expect(page.locator('.handout h1').first()).toHaveText('Week <7>')
+  await expect(page.locator('.handout > section h2')).toContainText(
+    order.map((title, i) => `${i + 1}. ${title}`),
+  )
+  const slides = slidesOf(await exportDeck(page, 'the whole lecture'))
+  expect(slides.slice(0, 6).map(({ title }) => title)).toEqual([
+    'Week <7>',
+    'Two-phase commit',
+    ...order,
+  ])
+
+  await app.receive(link)
+  await expect(heading).toHaveText(titles[0])
+  await button(page, 'Outline').click()
+  await expect(button(page, 'Edit a copy')).toBeVisible()
+  await expect(button(page, 'Move up')).toBeHidden()
+  expect(await page.evaluate('localStorage.getItem("one-machine.lectures")')).toBeNull()
+
+  await app.open()
+  await app.file({
+    name: 'a.json',
+    mimeType: 'application/json',
+    buffer: readFileSync(await file.path()),
+  })
+  await expect(page.getByLabel('Your lecture')).toHaveValue('Week <7>')
+  await expect(row(page, titles[1])).toContainText('Skipped')
+  await button(page, 'Delete the lecture').click()
+  await button(page, 'Undo').click()
+  await expect(page.getByLabel('Your lecture')).toHaveValue('Week <7>')
+})
+
+test('the presenter’s window jumps, which the class does not see, and the remote goes back from there', async ({
+  app,
+  page,
+}) => {
+  await app.openLink(linkToLecture('Week 7', ['lost-reply', 'two-phase-commit']))
+  await button(page, 'Outline').click()
+  await app.press('p')
+  await expect(outlineIn(page)).toBeHidden()
+  const opening = page.waitForEvent('popup')
+  await page.keyboard.press('n')
+  const presenter = await opening
+  await outlineIn(presenter).locator('.outline-lesson > button').last().click()
+  await row(presenter, titles[0]).click()
+  await expect(app.story).toContainText(titles[0])
+  await presenter.keyboard.press('PageUp')
+  await expect(app.story).toContainText(libraryDocument('lost-reply').takeaway.title)
+  await presenter.close()
+})
+
+test('on a phone, the outline is a list for jumping', async ({ app, page }) => {
+  await page.setViewportSize({ width: 390, height: 664 })
+  await app.openLesson('two-phase-commit')
+  await app.more('Outline')
+  await expect(row(page, titles[3])).toBeVisible()
+  expect(await app.findings()).toEqual([])
+  await row(page, titles[3]).click()
+  await expect(outlineIn(page)).toBeHidden()
+  await expect(app.story).toContainText(titles[3])
+})

@@ -1,0 +1,59 @@
+/** Edits and gives a lecture without a browser. */
+import { defaultInputs } from '../../document/default-inputs.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { encodeLink } from '../../share/link.ts'
+import { USUAL_VIEW } from '../../share/state.ts'
+import { addLinks } from '../../ui/lecture/adding.ts'
+import { editLecture } from '../../ui/lecture/editing.ts'
+import { readRows } from '../../ui/lecture/outline.ts'
+import { outlineHere, rowHere, showRow } from '../../ui/lecture/outline-here.ts'
+import { walkLecture } from '../../ui/share/walk-lecture.ts'
+import { pageUser } from './page-user.ts'
+
+export function startLink(id: string, more = {}, inputs = {}): string {
+  const place = { cursor: { time: 0, ordinal: -1 }, selection: null, view: USUAL_VIEW }
+  return encodeLink({
+    inputs: { ...defaultInputs(libraryDocument(id)), ...inputs },
+    ...place,
+    ...more,
+  })
+}
+
+export function lecturer() {
+  const user = pageUser()
+  const { store, state, act } = user
+  /** Serves the runs that `work` asks for, until it has ended. */
+  async function finish<Result>(work: Promise<Result>): Promise<Result> {
+    let isOver = false
+    const ending = work.finally(() => {
+      isOver = true
+    })
+    ending.catch(() => undefined)
+    do await act(() => undefined)
+    while (!isOver)
+    await act(() => undefined)
+    return ending
+  }
+  const rows = () => readRows(outlineHere(state()))
+  return {
+    ...user,
+    finish,
+    rows,
+    here: async () => rowHere(state(), await rows()),
+    add: (...links: string[]) => finish(addLinks(store, links)),
+    edit: (edit) => finish(editLecture(store, { says: '', rows: edit })),
+    jump: (row) => finish(showRow(store, row)),
+    /** Presses Next or Back, which may have to load another lesson. */
+    turn: (direction: 1 | -1) => finish(act((s) => s.storyStep(direction))),
+    async walk(hasAnswers = true) {
+      const all = async () => {
+        const parts = []
+        const { signal } = new AbortController()
+        for await (const part of walkLecture(state().lecture, { hasAnswers, signal }))
+          parts.push(part)
+        return parts
+      }
+      return finish(all())
+    },
+  }
+}

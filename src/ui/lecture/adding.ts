@@ -1,0 +1,165 @@
+/** Adds lessons, links, files and what is on screen to a lecture. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import { type LectureContents, lecturePart, PARTS_MAX } from '../../share/lecture.ts'
+import { isOwnPageLink } from '../../share/lecture-pages.ts'
+import { decodeLink, encodeLink } from '../../share/link.ts'
+import type { LinkState } from '../../share/state.ts'
+import { isByHand } from '../../trace/calls.ts'
+import { isTyped } from '../../trace/run-inputs.ts'
+import { findScenario } from '../loading/library.ts'
+import type { Input } from '../loading/read-files.ts'
+import { isSame } from '../picture/is-same.ts'
+import { forLecture } from '../share/from-start.ts'
+import type { Opening, Store } from '../store/app-state.ts'
+import { linkOf, readLink } from '../store/links/link.ts'
+import { isOnPage } from '../store/modes/mode.ts'
+import { editLecture, openOwnLecture, shortened, TOO_MANY_PARTS, tryEdit } from './editing.ts'
+import { readLecture } from './lecture-file.ts'
+import { type Row, readRows } from './outline.ts'
+import { lessonOnScreen, outlineHere, pageOnScreen, rowHere } from './outline-here.ts'
+import { insertRows } from './row-edits.ts'
+import {
+  currentLecture,
+  deleteLecture,
+  newLectureId,
+  storedLecture,
+  storedLectures,
+} from './stored-lecture.ts'
+
+function titleOf(link: LinkState, { document, challenge }: Opening): string {
+  const { inputs, view, entersSandbox, practice } = link
+  const goal = document.challenges?.find(({ id }) => id === challenge)?.goal
+  if (goal !== undefined) return `Challenge: ${goal}`
+  if (practice || !isOwnPageLink(link)) return document.title
+  if (view.whatIf || link.watch) return `What if? ${document.title}`
+  if (view.compare) return `Two runs: ${document.title}`
+  const isSandbox =
+    entersSandbox || isByHand(inputs.parameters) || inputs.interventions.some(isTyped)
+  return `${isSandbox ? 'Sandbox' : 'Experiment'}: ${document.title}`
+}
+
+/** The parts that a link stands for, or why it cannot be used. */
+async function partsOfLink(text: string): Promise<LectureContents | string> {
+  const decoded = decodeLink(text)
+  if (!decoded.ok) return decoded.sentence
+  const { lecture, annotation } = decoded.state
+  if (lecture) return lecture
+  if (annotation && !annotation.run)
+    return 'This link is a draft. Open it, and copy the link from Share.'
+  const read = await readLink(encodeLink(decoded.state), findScenario)
+  if (!read.ok) return read.sentence
+  const link = forLecture(decoded.state, read.opening)
+  const title = shortened(titleOf(link, read.opening))
+  return { title: '', lessons: [lecturePart(title, encodeLink(link))] }
+}
+
+/** All the links as a lecture, or why one of them cannot be used. */
+export async function lectureOfLinks(links: readonly string[]): Promise<LectureContents | string> {
+  if (links.length > PARTS_MAX) return TOO_MANY_PARTS
+  let all: LectureContents = { title: '', lessons: [] }
+  for (const [i, link] of links.entries()) {
+    const found = await partsOfLink(link)
+    if (typeof found === 'string') return links.length > 1 ? `Link ${i + 1}: ${found}` : found
+    all = { title: all.title || found.title, lessons: [...all.lessons, ...found.lessons] }
+  }
+  return all
+}
+
+/** Their keys must differ from those of the outline, which may have the same pages already. */
+const asNew = (rows: readonly Row[]): Row[] =>
+  rows.map((row) => ({ ...row, key: `new ${row.key}` }))
+
+/** Appends to a stored lecture, or else makes a new one, and opens it at what was added. */
+async function openWith(
+  store: StoreApi<Store>,
+  lecture: LectureContents | undefined,
+  added: LectureContents,
+): Promise<string | null> {
+  const { id = newLectureId(), title = '', lessons = [] } = lecture ?? {}
+  const all = { id, title: title || added.title, lessons: [...lessons, ...added.lessons] }
+  if (all.lessons.length > PARTS_MAX) return TOO_MANY_PARTS
+  await openOwnLecture(store, all, lecture, lessons.length || undefined)
+  return null
+}
+
+/** Adds all links or none, to the outline on screen or else to a new lecture. Returns why it could not, or null. */
+export async function addLinks(
+  store: StoreApi<Store>,
+  links: readonly string[],
+): Promise<string | null> {
+  const added = await lectureOfLinks(links)
+  if (typeof added === 'string') return added
+  if (store.getState().screen === 'scenario') {
+    const rows = insertRows(asNew(await readRows(added)))
+    return tryEdit(store, { rows, says: 'Added at the end of the outline.' })
+  }
+  // An earlier version could store a lecture that has only a title.
+  const current = currentLecture()
+  return openWith(store, current?.lessons.length === 0 ? current : undefined, added)
+}
+
+/** Adds the lesson on screen, or the user's run, to the lecture that was edited last. */
+export async function addToCurrentLecture(store: StoreApi<Store>): Promise<void> {
+  const state = store.getState()
+  const added = await lectureOfLinks([linkOf({ ...state, lecture: null })])
+  const sentence =
+    typeof added === 'string' ? added : await openWith(store, currentLecture(), added)
+  if (sentence !== null) state.notify({ sentence })
+}
+
+async function rowsOnScreen(state: Store, here: Row | undefined): Promise<Row[] | string> {
+  const [lesson, page] = [lessonOnScreen(state), pageOnScreen(state)]
+  if (lesson && isOnPage(state) && !state.comparison) {
+    if (here && here.page === page && Object.keys(state.changes).length === 0)
+      return [{ ...here, isSkipped: false }]
+    const rows = await readRows({ lessons: [lesson] })
+    return [rows.find((row) => row.page === page) ?? rows.slice(0, 1)].flat()
+  }
+  const added = await lectureOfLinks([linkOf({ ...state, lecture: null })])
+  return typeof added === 'string' ? added : readRows(added)
+}
+
+/** Inserts the page on screen after the selected row. */
+export async function addWhatIsOnScreen(store: StoreApi<Store>): Promise<void> {
+  const state = store.getState()
+  const here = rowHere(state, await readRows(outlineHere(state)))
+  const found = await rowsOnScreen(state, here)
+  if (typeof found === 'string') return state.notify({ sentence: found })
+  const [first, ...others] = asNew(found)
+  if (!first) return
+  const rows = insertRows([first, ...others], here?.key)
+  await editLecture(store, { rows, shows: first.key, says: `Added “${first.title}”.` })
+}
+
+/** A file never overwrites a lecture that differs from it, unless the user then asks for that. */
+export async function openLectureFile(
+  store: StoreApi<Store>,
+  { name, text }: Input,
+): Promise<void> {
+  const { notify } = store.getState()
+  const read = readLecture(text)
+  if (!read.ok)
+    return notify({ sentence: `${name} cannot be opened: ${read.sentence.replace(/\.$/, '')}.` })
+  const { id, title, lessons } = read.lecture
+  if (lessons.length === 0) return notify({ sentence: `${name} is a lecture without any page.` })
+  const equal = storedLectures().find(
+    (each) => each.title === title && isSame(each.lessons, lessons),
+  )
+  const known = storedLecture(id)
+  if (equal || !known) return openOwnLecture(store, equal ?? read.lecture)
+  const copy = {
+    id: newLectureId(),
+    title: shortened(`${title || 'Untitled'} (from the file)`),
+    lessons,
+  }
+  await openOwnLecture(store, copy)
+  const replace = (): Promise<void> => {
+    deleteLecture(copy.id)
+    return openOwnLecture(store, read.lecture)
+  }
+  notify({
+    sentence: `This browser has another version of “${known.title || 'Untitled'}”. Both are kept.`,
+    action: { label: 'Replace it with the file’s', run: replace },
+  })
+}

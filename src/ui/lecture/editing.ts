@@ -1,0 +1,192 @@
+/** Applies an edit to the stored lecture, and keeps the screen on its page. Every edit can be undone. */
+
+import { create } from 'zustand'
+import type { StoreApi } from 'zustand/vanilla'
+import { TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
+import { type LectureContents, PARTS_MAX } from '../../share/lecture.ts'
+import { atFirstPart } from '../../share/lecture-pages.ts'
+import { isSame } from '../picture/is-same.ts'
+import type { Store } from '../store/app-state.ts'
+import { isLeftPage } from '../store/modes/bookmark.ts'
+import { askForPersistentStorage } from '../store/persistent-storage.ts'
+import { partOfRun, type Row, readRows, runsOfRows, shownRows } from './outline.ts'
+import { outlineHere, rowHere } from './outline-here.ts'
+import type { RowEdit } from './row-edits.ts'
+import {
+  deleteLecture,
+  type KeptLecture,
+  keepLecture,
+  NOT_STORED,
+  newLectureId,
+  storedLecture,
+  useLecture,
+} from './stored-lecture.ts'
+
+export const TOO_MANY_PARTS = `A lecture has at most ${PARTS_MAX} parts. Each lesson is one, and moving or inserting a page divides it.`
+
+export interface Edit {
+  /** What was done, as a sentence for a screen reader. Empty for typing. */
+  readonly says: string
+  readonly rows?: RowEdit
+  readonly title?: string
+  /** The key of the row that is on screen afterwards, if that is a new one. */
+  readonly shows?: string
+  /** Names the field that is being typed in. One Undo takes back all that was typed there. */
+  readonly field?: string
+}
+
+interface Undoable {
+  readonly before: LectureContents
+  readonly after: KeptLecture
+  readonly field: string | undefined
+}
+
+export const useEdits = create<{ readonly done: readonly Undoable[] }>(() => ({ done: [] }))
+
+/** An edit waits for the one before it, which may be loading a lesson. */
+let queue: Promise<unknown> = Promise.resolve()
+
+function inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
+  const result = queue.then(work)
+  queue = result.catch(() => undefined)
+  return result
+}
+
+export const shortened = (title: string): string =>
+  title.length > TEXT_LIMITS.title ? `${title.slice(0, TEXT_LIMITS.title - 1)}…` : title
+
+/** Stores a lecture, and tells the user if the browser refuses. */
+export function save(
+  store: StoreApi<Store>,
+  lecture: LectureContents,
+  former?: LectureContents,
+): KeptLecture {
+  const kept = keepLecture(lecture, former)
+  if (useLecture.getState().isSaved) askForPersistentStorage()
+  else store.getState().notify({ sentence: NOT_STORED })
+  return kept
+}
+
+/** Puts another version of the lecture on screen. `rows` are its own. If the page on screen has gone, the nearest opens. */
+async function follow(
+  store: StoreApi<Store>,
+  lecture: LectureContents,
+  rows: readonly Row[],
+  shows?: string,
+): Promise<void> {
+  const former = await readRows(outlineHere(store.getState()))
+  const here = rowHere(store.getState(), former)
+  const same = rows.find(({ key }) => key === (shows ?? here?.key))
+  const row = same ?? rows[Math.min(here ? former.indexOf(here) : 0, rows.length - 1)]
+  const index = row?.index ?? 0
+  // Such a bookmark would bring the earlier version back.
+  store.setState(({ bookmarks }) => ({ bookmarks: bookmarks.filter((each) => !isLeftPage(each)) }))
+  if (same) return store.setState({ lecture: { ...lecture, index } })
+  await store
+    .getState()
+    .openLecture({ ...lecture, index }, row?.page ? { page: row.page } : 'first')
+  // A part that cannot be opened leaves the removed page on screen, but must not keep it in the outline.
+  if (store.getState().lecture?.lessons !== lecture.lessons)
+    store.setState({ lecture: { ...lecture, index } })
+}
+
+function remember(before: LectureContents, after: KeptLecture, field: string | undefined): void {
+  const { done } = useEdits.getState()
+  const last = done.at(-1)
+  // Undo must not take back what another tab has done since.
+  const earlier = last && isSame(last.after, before) ? done : []
+  const isTyping = field !== undefined && earlier.at(-1)?.field === field
+  useEdits.setState({
+    done: isTyping
+      ? earlier.with(-1, { before: last?.before ?? before, after, field })
+      : [...earlier, { before, after, field }],
+  })
+}
+
+async function apply(store: StoreApi<Store>, edit: Edit): Promise<string | null> {
+  const shown = outlineHere(store.getState())
+  const stored = storedLecture(shown.id)
+  const before = stored ?? {
+    id: newLectureId(),
+    title: shortened(`${shown.title || 'Untitled'} (copy)`),
+    lessons: shown.lessons,
+  }
+  const read = await readRows(before)
+  const runs = runsOfRows(edit.rows?.(read) ?? read)
+  if (runs.length > PARTS_MAX) return TOO_MANY_PARTS
+  if (shownRows(runs.flat()).length === 0) return 'A lecture needs one page that is not skipped.'
+  const edited = { ...before, title: edit.title ?? before.title, lessons: runs.map(partOfRun) }
+  if (stored && isSame(edited, stored)) return null
+  const kept = save(store, edited)
+  const rows = runs.flatMap((run, index) => run.map((row) => ({ ...row, index })))
+  remember(before, kept, edit.field)
+  await follow(store, kept, rows, edit.shows)
+  store.setState({ announcement: edit.says })
+  if (!stored && useLecture.getState().isSaved)
+    store.getState().notify({
+      sentence: 'This is now your own copy. You will find it under Lectures in the gallery.',
+    })
+  return null
+}
+
+/** The first edit of the library's outline, or of somebody else's, makes a copy. Returns why the edit was refused, or null. */
+export const tryEdit = (store: StoreApi<Store>, edit: Edit): Promise<string | null> =>
+  inTurn(() => apply(store, edit))
+
+export async function editLecture(store: StoreApi<Store>, edit: Edit): Promise<void> {
+  const sentence = await tryEdit(store, edit)
+  if (sentence !== null) store.getState().notify({ sentence })
+}
+
+export const undoEdit = (store: StoreApi<Store>): Promise<void> =>
+  inTurn(async () => {
+    const { done } = useEdits.getState()
+    const last = done.at(-1)
+    if (!last || !isSame(last.after, storedLecture(store.getState().lecture?.id))) return
+    const kept = save(store, last.before)
+    useEdits.setState({ done: done.slice(0, -1) })
+    await follow(store, kept, await readRows(kept))
+    store.setState({ announcement: 'The last edit is undone.' })
+  })
+
+/** Shows the stored version, if another tab has changed it, or if the browser has gone back to an earlier address. */
+export const followStorage = (store: StoreApi<Store>): Promise<void> =>
+  inTurn(async () => {
+    const { lecture, presenting, screen } = store.getState()
+    const stored = storedLecture(lecture?.id)
+    if (!lecture || !stored || presenting || screen !== 'scenario') return
+    if (!isSame({ ...stored, index: lecture.index }, lecture))
+      await follow(store, stored, await readRows(stored))
+  })
+
+/** Opens a lecture with its outline, and stores it unless it is stored already. */
+export async function openOwnLecture(
+  store: StoreApi<Store>,
+  lecture: LectureContents,
+  former?: LectureContents,
+  index?: number,
+): Promise<void> {
+  const kept = save(store, lecture, former)
+  const rows = await readRows(kept)
+  // The outline needs a page beside it, so a part that cannot be opened is passed over.
+  const first =
+    shownRows(rows).find(({ opening }) => opening) ?? rows.find(({ opening }) => opening)
+  store.setState({ showsOutline: true, dialog: null })
+  await store
+    .getState()
+    .openLecture({ ...kept, index: index ?? first?.index ?? atFirstPart(kept).index })
+  if (!useLecture.getState().isSaved) store.getState().notify({ sentence: NOT_STORED })
+}
+
+export function deleteLectureHere(store: StoreApi<Store>): void {
+  const { lecture, gallery, notify } = store.getState()
+  const stored = storedLecture(lecture?.id)
+  if (!stored) return
+  deleteLecture(stored.id)
+  store.setState({ showsOutline: null })
+  gallery()
+  notify({
+    sentence: `The lecture “${stored.title || 'Untitled'}” is deleted.`,
+    action: { label: 'Undo', run: () => openOwnLecture(store, stored) },
+  })
+}

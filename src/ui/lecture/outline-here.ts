@@ -1,0 +1,69 @@
+/** The outline of what is on screen, the row that is on screen, and the jump to another. */
+import type { StoreApi } from 'zustand/vanilla'
+import { shallow } from 'zustand/vanilla/shallow'
+import { TAKEAWAY } from '../../document/story/pictures.ts'
+import { type LecturePart, lecturePart, type OwnLecture } from '../../share/lecture.ts'
+import { encodeLink } from '../../share/link.ts'
+import { lessonsOf, placeInPath, usePath } from '../gallery/path.ts'
+import { cardsOf } from '../loading/library.ts'
+import { fromStart } from '../share/from-start.ts'
+import type { AppState, Store } from '../store/app-state.ts'
+import { openingAtPage, turnToPage } from '../store/links/lecture.ts'
+import { linkStateOf } from '../store/links/link.ts'
+import { linkTo } from '../store/links/plain-links.ts'
+import { isAtTakeaway, isOnPage } from '../store/modes/mode.ts'
+import { mainInputs } from '../store/story/step-runs.ts'
+import { pageHere } from '../store/story/steps.ts'
+import type { Row } from './outline.ts'
+
+/** The lesson on screen from its start, with the user's values. */
+export function lessonOnScreen(state: AppState): LecturePart | undefined {
+  const { document, inputs } = state
+  if (!document || !inputs) return undefined
+  const here = linkStateOf({ ...state, document, inputs, lecture: null })
+  const { showsAccount, watch, isRevealed, ...link } = here
+  const start = fromStart(link, document, mainInputs(state, document))
+  return lecturePart(document.title, encodeLink(start))
+}
+
+/** The library's lecture that is being followed, or else the lesson by itself. */
+function libraryOutline(state: AppState): OwnLecture {
+  const [own, path] = [lessonOnScreen(state), usePath.getState()]
+  const place = state.authored ? null : placeInPath(state.document?.id ?? '')
+  if (!own || !path || !place)
+    return { title: own?.title ?? '', lessons: own ? [own] : [], index: 0 }
+  const lessons = cardsOf(lessonsOf(path)).map((card) => lecturePart(card.title, linkTo(card)))
+  return { title: path.title, lessons: lessons.with(place.index, own), index: place.index }
+}
+
+/** The outline is asked for in every frame, and making a link takes too long for that. */
+let last: { readonly from: readonly unknown[]; readonly lecture: OwnLecture } | undefined
+
+export function outlineHere(state: AppState): OwnLecture {
+  if (state.lecture) return state.lecture
+  const from = [state.document, state.challenge, state.changes, usePath.getState()]
+  if (!last || !shallow(last.from, from)) last = { from, lecture: libraryOutline(state) }
+  return last.lecture
+}
+
+export const pageOnScreen = (state: AppState): string | undefined =>
+  state.awaitedPage?.step ?? (isAtTakeaway(state) ? TAKEAWAY : pageHere(state))
+
+/** In the Sandbox or an experiment, it is the page from which the user came. */
+export function rowHere(state: AppState, rows: readonly Row[]): Row | undefined {
+  const [{ index }, page] = [outlineHere(state), pageOnScreen(state)]
+  const ofPart = rows.filter((row) => row.index === index)
+  return ofPart.find((row) => row.page === page) ?? ofPart[0]
+}
+
+export async function showRow(
+  store: StoreApi<Store>,
+  { index, page, opening }: Row,
+): Promise<void> {
+  const state = store.getState()
+  const { lecture, openLecture, openRun } = state
+  if (lecture) return openLecture({ ...lecture, index }, page === null ? 'first' : { page })
+  if (page !== null && index === outlineHere(state).index && isOnPage(state))
+    turnToPage(store, page)
+  else if (opening) openRun(page === null ? opening : openingAtPage(opening, page))
+}

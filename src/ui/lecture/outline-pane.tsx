@@ -1,0 +1,160 @@
+/** The outline beside the page, or in a dialog if the window has no room for that. */
+import { type KeyboardEvent, type ReactElement, useEffect, useRef, useState } from 'react'
+import { count } from '../../analysis/wording/numbers.ts'
+import { TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
+import { Button } from '../controls/button.tsx'
+import { TextField } from '../controls/fields.tsx'
+import { useKeptFocus } from '../controls/focus.ts'
+import { Dialog } from '../dialogs/dialog.tsx'
+import { useApp, useAppStore } from '../store/context.ts'
+import { addWhatIsOnScreen } from './adding.ts'
+import { deleteLectureHere, editLecture, followStorage, undoEdit, useEdits } from './editing.ts'
+import { saveLecture } from './lecture-file.ts'
+import { minutesOf, type Row, shownRows } from './outline.ts'
+import type { OutlineForm } from './outline-form.ts'
+import { outlineHere } from './outline-here.ts'
+import { PageList } from './page-list.tsx'
+import { NOT_STORED, useLecture } from './stored-lecture.ts'
+import { useRows } from './use-rows.ts'
+
+const lengthOf = (rows: readonly Row[]): string =>
+  `${count(shownRows(rows).length, 'page')}, about ${count(minutesOf(rows), 'minute')}`
+
+export function useIsOwnLecture(): boolean {
+  const id = useApp((s) => s.lecture?.id)
+  return useLecture(({ lectures }) => id !== undefined && lectures.some((each) => each.id === id))
+}
+
+/** It is also mounted while it is closed, to keep a stored lecture up to date. */
+export function OutlinePane({ form }: { readonly form: OutlineForm }): ReactElement | null {
+  const store = useAppStore()
+  const lecture = useApp((s) => s.lecture)
+  const lectures = useLecture((state) => state.lectures)
+  useEffect(() => {
+    if (lecture && lectures.length > 0) followStorage(store)
+  }, [store, lecture, lectures])
+  const close = (): void => store.setState({ showsOutline: false })
+  if (form === 'closed') return null
+  if (form === 'column') return <Outline onClose={close} />
+  return (
+    <Dialog title="Outline" focusesClose onClose={close}>
+      <Outline onJump={close} />
+    </Dialog>
+  )
+}
+
+/** ↑ and ↓ go from row to row. */
+function moveFocus(event: KeyboardEvent<HTMLElement>): void {
+  const by = { ArrowDown: 1, ArrowUp: -1 }[event.key]
+  const row = (event.target as HTMLElement).closest('li')?.querySelector('.outline-row')
+  if (by === undefined || event.altKey || !row) return
+  event.preventDefault()
+  const all = [...event.currentTarget.querySelectorAll<HTMLElement>('.outline-row')]
+  all[all.indexOf(row as HTMLElement) + by]?.focus()
+}
+
+function Outline({
+  onClose,
+  onJump,
+}: {
+  readonly onClose?: () => void
+  readonly onJump?: () => void
+}): ReactElement {
+  const store = useAppStore()
+  const { rows, here } = useRows()
+  const isOwn = useIsOwnLecture()
+  const isShared = useApp((s) => s.lecture !== null) && !isOwn
+  const title = useApp((s) => outlineHere(s).title)
+  // On a phone, the library's outline is only a list for jumping.
+  const isEditable = isOwn || (!isShared && onClose !== undefined)
+  const pane = useRef<HTMLElement>(null)
+  useKeptFocus(pane)
+  const close = (): void => {
+    document.querySelector<HTMLElement>('.outline-button')?.focus()
+    onClose?.()
+  }
+  return (
+    <nav className="outline" aria-label="Outline" ref={pane} tabIndex={-1} onKeyDown={moveFocus}>
+      <div className="outline-head">
+        {isOwn ? <Name /> : <b>{title}</b>}
+        <p>{rows.length > 0 ? lengthOf(rows) : 'Loading…'}</p>
+        {isOwn ? <Undo /> : null}
+        {onClose ? <Button onClick={close}>Close</Button> : null}
+      </div>
+      <PageList rows={rows} here={here} isEditable={isEditable} onJump={onJump} />
+      <div className="outline-foot">
+        {isEditable ? (
+          <>
+            <Button look="line" onClick={() => store.getState().show('lecture')}>
+              Add a lesson
+            </Button>
+            <Button look="line" onClick={() => addWhatIsOnScreen(store)}>
+              Add what is on screen
+            </Button>
+          </>
+        ) : (
+          <Button look="line" onClick={() => editLecture(store, { says: '' })}>
+            Edit a copy
+          </Button>
+        )}
+        {isOwn ? <Keeping /> : null}
+      </div>
+    </nav>
+  )
+}
+
+function Name(): ReactElement {
+  const store = useAppStore()
+  const stored = useApp((s) => s.lecture?.title ?? '')
+  // The stored title follows a moment later, which would move the caret to the end.
+  const [typed, setTyped] = useState<string | null>(null)
+  const rename = (title: string): void => {
+    setTyped(title)
+    editLecture(store, { title, field: 'title', says: '' })
+  }
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: it notices when its field is left
+    <div className="outline-name" onBlur={() => setTyped(null)}>
+      <TextField
+        label="Your lecture"
+        placeholder="Untitled"
+        value={typed ?? stored}
+        maxLength={TEXT_LIMITS.title}
+        onChange={rename}
+      />
+    </div>
+  )
+}
+
+function Undo(): ReactElement {
+  const store = useAppStore()
+  const id = useApp((s) => s.lecture?.id)
+  const canUndo = useEdits(({ done }) => done.at(-1)?.after.id === id)
+  return (
+    <Button
+      aria-label="Undo the last edit"
+      aria-disabled={!canUndo}
+      onClick={() => undoEdit(store)}
+    >
+      Undo
+    </Button>
+  )
+}
+
+function Keeping(): ReactElement {
+  const store = useAppStore()
+  const isSaved = useLecture((state) => state.isSaved)
+  const saveFile = (): void => {
+    const announcement = `${saveLecture(outlineHere(store.getState()))} was sent to your downloads.`
+    store.setState({ announcement })
+  }
+  return (
+    <>
+      <p className={isSaved ? undefined : 'outline-problem'}>
+        {isSaved ? 'Saved in this browser. A file or the link is the safe copy.' : NOT_STORED}
+      </p>
+      <Button onClick={saveFile}>Save as a file</Button>
+      <Button onClick={() => deleteLectureHere(store)}>Delete the lecture</Button>
+    </>
+  )
+}

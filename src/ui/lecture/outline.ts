@@ -1,0 +1,155 @@
+/** A lecture as a list of pages. It is stored as parts, so each edit reads the parts as rows and joins the rows again. */
+
+import { LruCache } from '../../base/lru-cache.ts'
+import { TAKEAWAY } from '../../document/story/pictures.ts'
+import { checksum } from '../../share/encoding.ts'
+import type { LectureContents, LecturePart } from '../../share/lecture.ts'
+import {
+  isSkippedIn,
+  linkOfPart,
+  missingPagesNotice,
+  pagesOfPart,
+} from '../../share/lecture-pages.ts'
+import { findScenario } from '../loading/library.ts'
+import type { Opening } from '../store/app-state.ts'
+import { lessonPages } from '../store/links/lecture.ts'
+import { readLink } from '../store/links/link.ts'
+import { isOwnPage } from '../store/story/lecture-part.ts'
+import { takeawayTitle } from '../store/story/page-text.ts'
+import '../store/links/own-document.ts'
+
+export interface Row {
+  /** Names the row in every version of its lecture. */
+  readonly key: string
+  /** The part from which it was read, and that part's index. */
+  readonly part: LecturePart
+  readonly index: number
+  /** The id of its step, or `TAKEAWAY`. Null if the row is its whole part, such as a Sandbox or a challenge. */
+  readonly page: string | null
+  /** All pages of its lesson. */
+  readonly lesson: readonly string[]
+  /** Null if the link cannot be opened. */
+  readonly opening: Opening | null
+  readonly title: string
+  readonly isQuestion: boolean
+  readonly isSkipped: boolean
+  readonly minutes: number
+  /** What is wrong with its part; empty if nothing is. */
+  readonly problem: string
+}
+
+/** Reading a link loads its scenario, and simulates nothing. */
+const openings = new LruCache<string, Opening>(200)
+
+async function openingOf(link: string): Promise<Opening | string> {
+  const known = openings.get(link)
+  if (known) return known
+  const read = await readLink(link, findScenario)
+  if (read.ok) openings.set(link, read.opening)
+  return read.ok ? read.opening : read.sentence
+}
+
+async function rowsOfPart(part: LecturePart, index: number): Promise<Omit<Row, 'key'>[]> {
+  const opening = await openingOf(linkOfPart(part))
+  const { title, isSkipped = false } = part
+  const whole = { part, index, page: null, lesson: [], title, isQuestion: false, isSkipped }
+  if (typeof opening === 'string')
+    return [{ ...whole, opening: null, minutes: 0, problem: opening }]
+  const { document, challenge } = opening
+  const lesson = lessonPages(part, opening)
+  const minutes = isOwnPage(part) || challenge ? 1 : document.minutes
+  if (lesson.length === 0) return [{ ...whole, opening, minutes, problem: '' }]
+  const pages = pagesOfPart(document, part).filter((page) => lesson.includes(page))
+  return pages.map((page, i) => {
+    const step = document.story.find(({ id }) => id === page)
+    return {
+      ...{ part, index, page, lesson, opening },
+      title: page === TAKEAWAY ? takeawayTitle(document) : (step?.title ?? ''),
+      isQuestion: step?.ask !== undefined,
+      isSkipped: isSkippedIn(part, page),
+      minutes: minutes / lesson.length,
+      problem: i === 0 ? missingPagesNotice(document, part) : '',
+    }
+  })
+}
+
+export async function readRows({ lessons }: Pick<LectureContents, 'lessons'>): Promise<Row[]> {
+  const seen = new Map<string, number>()
+  return (await Promise.all(lessons.map(rowsOfPart))).flat().map((row) => {
+    const name = `${checksum(linkOfPart(row.part))} ${row.page}`
+    seen.set(name, (seen.get(name) ?? 0) + 1)
+    return { ...row, key: `${name} ${seen.get(name)}` }
+  })
+}
+
+const haveSameLesson = (a: Row, b: Row): boolean =>
+  a.page !== null && b.page !== null && linkOfPart(a.part) === linkOfPart(b.part)
+
+const pageAfter = ({ lesson, page }: Row): string | undefined =>
+  lesson[lesson.indexOf(page ?? '') + 1]
+
+/** The rows in runs, each of which keeps its lesson's order and so can be one part. */
+export function runsOfRows(rows: readonly Row[]): Row[][] {
+  const runs: Row[][] = []
+  for (const row of rows) {
+    const last = runs.at(-1)?.at(-1)
+    if (last && haveSameLesson(last, row) && pageAfter(last) === row.page) runs.at(-1)?.push(row)
+    else runs.push([row])
+  }
+  return runs
+}
+
+export function partOfRun(run: readonly Row[]): LecturePart {
+  const [first, last] = [run[0] as Row, run.at(-1) as Row]
+  const { isSkipped: _, ...part } = first.part
+  const skips = run.flatMap(({ page, isSkipped }) => (isSkipped ? (page ?? '') : []))
+  const skipping =
+    skips.length === run.length ? { isSkipped: true as const } : skips[0] && { skips }
+  if (first.page === null) return { ...part, ...skipping }
+  const before = pageAfter(last)
+  return {
+    title: part.title,
+    link: part.link,
+    ...(first.page !== first.lesson[0] && { from: first.page }),
+    ...(before && { before }),
+    ...skipping,
+  }
+}
+
+/** The rows under each heading of the outline. Single pages that stand within a lesson stay under its heading. */
+export function groupsOf(rows: readonly Row[]): Row[][] {
+  const runs = runsOfRows(rows)
+  const groups: Row[][] = []
+  for (let i = 0; i < runs.length; ) {
+    const [head] = runs[i] as [Row]
+    const isNew = (row: Row, end: number): boolean =>
+      !runs
+        .slice(i, end)
+        .flat()
+        .some((each) => haveSameLesson(each, row) && each.page === row.page)
+    let end = i + 1
+    for (const [j, run] of [...runs.entries()].slice(end)) {
+      // A second copy of the whole lesson gets a heading of its own.
+      const continues =
+        haveSameLesson(head, run[0] as Row) &&
+        (run.length === 1 || run.some((row) => isNew(row, j)))
+      if (continues) end = j + 1
+      else if (run.length > 1) break
+    }
+    groups.push(runs.slice(i, end).flat())
+    i = end
+  }
+  return groups
+}
+
+/** A page of a lesson that is wholly in the outline can only be skipped, so that it can be found again. */
+export function isRemovable(row: Row, rows: readonly Row[]): boolean {
+  const others = rows.filter((each) => each !== row && haveSameLesson(each, row))
+  const pages = new Set(others.map(({ page }) => page))
+  return row.page === null || pages.has(row.page) || pages.size < row.lesson.length - 1
+}
+
+export const shownRows = (rows: readonly Row[]): Row[] => rows.filter((row) => !row.isSkipped)
+
+export const minutesOf = (rows: readonly Row[]): number =>
+  Math.ceil(shownRows(rows).reduce((sum, { minutes }) => sum + minutes, -1e-9))

@@ -1,0 +1,189 @@
+/** The pages of an outline under the headings of their lessons. A click on one shows it. */
+import { type KeyboardEvent, type ReactElement, useEffect, useRef, useState } from 'react'
+import { Button } from '../controls/button.tsx'
+import { useAppStore } from '../store/context.ts'
+import { editLecture } from './editing.ts'
+import { groupsOf, isRemovable, minutesOf, type Row, shownRows } from './outline.ts'
+import { showRow } from './outline-here.ts'
+import { moveGroup, moveRow, type RowEdit, removeGroup, removeRow, skipRow } from './row-edits.ts'
+import './outline.css'
+
+interface Props {
+  readonly rows: readonly Row[]
+  readonly here: Row | undefined
+  readonly isEditable?: boolean
+  readonly onJump?: (() => void) | undefined
+}
+
+interface Command {
+  readonly label: string
+  readonly sign?: string
+  /** As `aria-keyshortcuts` names it. */
+  readonly key?: string
+  readonly says: string
+  readonly rows: RowEdit
+}
+
+function moves(title: string, move: (direction: 1 | -1) => RowEdit): Command[] {
+  return [
+    {
+      label: 'Move up',
+      sign: '↑',
+      key: 'Alt+ArrowUp',
+      says: `Moved “${title}” up.`,
+      rows: move(-1),
+    },
+    {
+      label: 'Move down',
+      sign: '↓',
+      key: 'Alt+ArrowDown',
+      says: `Moved “${title}” down.`,
+      rows: move(1),
+    },
+  ]
+}
+
+function rowCommands(row: Row, rows: readonly Row[]): Command[] {
+  const { key, title, isSkipped } = row
+  const [label, done] = isSkipped ? ['Include', 'Included'] : ['Skip', 'Skipped']
+  const remove = { label: 'Remove', says: `Removed “${title}”.`, rows: removeRow(key) }
+  return [
+    ...moves(title, (direction) => moveRow(key, direction)),
+    { label, key: 'Delete', says: `${done} “${title}”.`, rows: skipRow(key, !isSkipped) },
+    ...(isRemovable(row, rows) ? [remove] : []),
+  ]
+}
+
+const groupCommands = ({ key, part: { title } }: Row): Command[] => [
+  ...moves(title, (direction) => moveGroup(key, direction)),
+  { label: 'Remove', says: `Removed the lesson “${title}”.`, rows: removeGroup(key) },
+]
+
+function useCommandKeys(commands: readonly Command[]): (event: KeyboardEvent) => void {
+  const store = useAppStore()
+  return (event) => {
+    const command = commands.find(({ key }) => key === `${event.altKey ? 'Alt+' : ''}${event.key}`)
+    if (!command) return
+    event.preventDefault()
+    editLecture(store, command)
+  }
+}
+
+function Commands({
+  of,
+  commands,
+}: {
+  readonly of: string
+  readonly commands: readonly Command[]
+}): ReactElement {
+  const store = useAppStore()
+  return (
+    <span className="outline-commands" role="group" aria-label={of}>
+      {commands.map((command) => (
+        <Button
+          key={command.key ?? command.label}
+          look="line"
+          aria-label={command.label}
+          aria-keyshortcuts={command.key}
+          title={command.key && `${command.label} (${command.key.replace('Arrow', '')})`}
+          onClick={() => editLecture(store, command)}
+        >
+          {command.sign ?? command.label}
+        </Button>
+      ))}
+    </span>
+  )
+}
+
+function remarksOn({ isSkipped, isQuestion }: Row): string {
+  if (isSkipped) return 'Skipped'
+  return isQuestion ? 'Question' : ''
+}
+
+function PageRow({
+  row,
+  rows,
+  here,
+  isEditable,
+  onJump,
+}: Props & { readonly row: Row }): ReactElement {
+  const store = useAppStore()
+  const item = useRef<HTMLLIElement>(null)
+  const commands = isEditable ? rowCommands(row, rows) : []
+  const isHere = row === here
+  const place = rows.indexOf(row)
+  useEffect(() => {
+    if (isHere && place >= 0) item.current?.scrollIntoView({ block: 'nearest' })
+  }, [isHere, place])
+  const jump = (): void => {
+    onJump?.()
+    showRow(store, row)
+  }
+  return (
+    <li
+      ref={item}
+      className="outline-page"
+      data-here={isHere}
+      data-skipped={row.isSkipped}
+      onKeyDown={useCommandKeys(commands)}
+    >
+      <button type="button" className="outline-row" aria-current={isHere && 'page'} onClick={jump}>
+        <span className="num">{shownRows(rows).indexOf(row) + 1 || ''}</span>{' '}
+        <span className="outline-title">{row.title}</span> <small>{remarksOn(row)}</small>
+      </button>
+      {row.problem ? <p className="outline-problem">{row.problem}</p> : null}
+      {/* A page that cannot be opened can never be the selected one. */}
+      {isEditable && (isHere || !row.opening) ? (
+        <Commands of={`The page “${row.title}”`} commands={commands} />
+      ) : null}
+    </li>
+  )
+}
+
+interface HeadingProps {
+  readonly group: readonly Row[]
+  readonly isOpen: boolean
+  readonly isEditable: boolean
+  readonly onToggle: () => void
+}
+
+function Heading({ group, isOpen, isEditable, onToggle }: HeadingProps): ReactElement {
+  const first = group[0] as Row
+  const commands = isEditable ? groupCommands(first) : []
+  const minutes = minutesOf(group)
+  return (
+    <li className="outline-lesson" onKeyDown={useCommandKeys(commands)}>
+      <button type="button" className="outline-row" aria-expanded={isOpen} onClick={onToggle}>
+        <span aria-hidden="true">{isOpen ? '▾' : '▸'}</span> <b>{first.part.title}</b>{' '}
+        <small>{shownRows(group).length > 0 ? `${minutes} min` : 'Skipped'}</small>
+      </button>
+      {isEditable && isOpen ? (
+        <Commands of={`The lesson “${first.part.title}”`} commands={commands} />
+      ) : null}
+    </li>
+  )
+}
+
+export function PageList(props: Props): ReactElement {
+  const { rows, here, isEditable = false } = props
+  /** The headings that the user has opened or closed. Otherwise only the lesson on screen is open. */
+  const [chosen, setChosen] = useState<Readonly<Record<string, boolean>>>({})
+  const groups = groupsOf(rows)
+  // The list is flat, so that a row keeps the focus when it moves into another lesson.
+  const items = groups.flatMap((group) => {
+    const pages = group.map((row) => <PageRow key={row.key} {...props} row={row} />)
+    const [first] = group as [Row]
+    if (first.page === null) return pages
+    const name = `heading ${first.key}`
+    const hasPage = here !== undefined && group.includes(here)
+    const isOpen = chosen[`${name} ${hasPage}`] ?? (hasPage || group.some((row) => row.problem))
+    const onToggle = (): void => setChosen({ ...chosen, [`${name} ${hasPage}`]: !isOpen })
+    const heading = { group, isOpen, isEditable: isEditable && groups.length > 1, onToggle }
+    return [<Heading key={name} {...heading} />, ...(isOpen ? pages : [])]
+  })
+  return (
+    <ul className="outline-list" aria-label="Pages">
+      {items}
+    </ul>
+  )
+}

@@ -1,0 +1,70 @@
+/** Goes through the parts of a lecture that are not skipped, for a deck or a handout. */
+import type { LectureContents, LecturePart } from '../../share/lecture.ts'
+import { isSameLesson, linkOfPart } from '../../share/lecture-pages.ts'
+import { findScenario } from '../loading/library.ts'
+import type { Opening } from '../store/app-state.ts'
+import { mainInputsOf } from '../store/links/lecture.ts'
+import { readLink } from '../store/links/link.ts'
+import { isOwnPage } from '../store/story/lecture-part.ts'
+import { lessonOpening, type WalkedLesson, walkLesson } from './walk-lesson.ts'
+import '../store/links/own-document.ts'
+
+export interface WalkedPart {
+  readonly part: LecturePart
+  readonly opening: Opening
+  /** Null for a challenge or an own page. */
+  readonly lesson: WalkedLesson | null
+}
+
+export interface Walk {
+  readonly hasAnswers: boolean
+  readonly signal: AbortSignal
+  /** Called before each part. */
+  readonly report?: (part: LecturePart) => void
+}
+
+/** Walks all parts of a lesson together, because its steps are numbered through, and one may answer another's question. */
+async function walkParts(
+  lecture: LectureContents,
+  parts: readonly LecturePart[],
+  { hasAnswers, signal }: Walk,
+): Promise<WalkedPart[]> {
+  const [first] = parts as [LecturePart]
+  const read = await readLink(linkOfPart(first), findScenario)
+  if (!read.ok) throw new Error(read.sentence)
+  const { opening } = read
+  if (opening.challenge || isOwnPage(first))
+    return parts.map((part) => ({ part, opening, lesson: null }))
+  const start = lessonOpening(opening, mainInputsOf(opening))
+  const allSteps: WalkedLesson['steps'][number][] = []
+  const walked: WalkedPart[] = []
+  for (const part of parts) {
+    const inLecture = { ...start, lecture: { ...lecture, index: lecture.lessons.indexOf(part) } }
+    const lesson = await walkLesson(inLecture, hasAnswers, signal)
+    const steps = lesson.steps.map((step) => ({ ...step, number: allSteps.length + step.number }))
+    allSteps.push(...steps)
+    const place = { continues: part !== first, isContinued: part !== parts.at(-1), allSteps }
+    walked.push({ part, opening, lesson: { ...lesson, steps, ...place } })
+  }
+  return walked
+}
+
+export async function* walkLecture(
+  lecture: LectureContents,
+  walk: Walk,
+): AsyncGenerator<WalkedPart> {
+  const shown = lecture.lessons.filter(({ isSkipped }) => !isSkipped)
+  const ahead = new Map<LecturePart, WalkedPart>()
+  for (const part of shown) {
+    walk.report?.(part)
+    if (!ahead.has(part)) {
+      const parts = shown.filter((each) => isSameLesson(each, part))
+      const walked = await walkParts(lecture, parts, walk).catch((error: Error) => {
+        throw new Error(`“${part.title}”: ${error.message}`)
+      })
+      for (const each of walked) ahead.set(each.part, each)
+    }
+    yield ahead.get(part) as WalkedPart
+    ahead.delete(part)
+  }
+}
