@@ -45,9 +45,9 @@ test('a lecturer edits a library lesson by keyboard, finds it again, and hands i
   await button(page, 'Your lecture: Week <7>').click()
   await app.settled()
   await app.press('PageDown')
-  await expect(heading).toHaveText(titles[3])
+  await expect(page.getByLabel('Heading')).toHaveValue(titles[3])
   await app.story.locator('.step-dots i').nth(2).click()
-  await expect(heading).toHaveText(titles[2])
+  await expect(page.getByLabel('Heading')).toHaveValue(titles[2])
 
   const saving = page.waitForEvent('download')
   await button(page, 'Save as a file').click()
@@ -107,6 +107,36 @@ test('the presenter’s window jumps, which the class does not see, and the remo
   await presenter.keyboard.press('PageUp')
   await expect(app.story).toContainText(libraryDocument('lost-reply').takeaway.title)
   await presenter.close()
+})
+
+test('a lecturer rewords a page and adds a question, which students then get as text', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson('two-phase-commit')
+  await button(page, 'Outline').click()
+  await row(page, titles[3]).click()
+  await button(page, 'Reword').click()
+  const caption = page.getByLabel('Caption')
+  await caption.fill('C decides.')
+  await caption.press('Home')
+  await page.keyboard.type('<b>Now</b> ')
+  await expect(caption).toHaveValue('<b>Now</b> C decides.')
+  await expect(row(page, titles[3])).toContainText('Reworded')
+  await button(page, 'Add a question').click()
+  await expect(page.getByLabel('Question', { exact: true })).toBeFocused()
+  await page.keyboard.type('Who forgets T1?')
+  await page.getByLabel('Text', { exact: true }).first().fill('P1')
+  await page.getByLabel('Text', { exact: true }).last().fill('C')
+  await expect(app.story).toContainText('not asked until it has a correct choice')
+  await page.getByLabel('Choice 2 is correct').check()
+  await expect(row(page, titles[3])).toContainText('Your question')
+  expect(await app.findings()).toEqual([])
+  await button(page, 'Share').click()
+  await page.getByLabel('Open from the start').uncheck()
+  await app.receive(await page.getByLabel('The link', { exact: true }).inputValue())
+  await expect(app.story).toContainText(/<b>Now<\/b> C decides\..*Who forgets T1\?/)
+  await app.answer(2)
 })
 
 test('on a phone, the outline is a list for jumping', async ({ app, page }) => {

@@ -18,10 +18,12 @@ interface Props {
   readonly question: AnnotatedQuestion
   /** The step's instant, ns. */
   readonly time: number
+  /** The teacher must mark the correct choice, and cannot leave it to the run. */
+  readonly isMarked?: boolean
   readonly onChange: (question: AnnotatedQuestion) => void
 }
 
-export function QuestionForm({ question, time, onChange }: Props): ReactElement {
+export function QuestionForm({ question, time, isMarked, onChange }: Props): ReactElement {
   const deciders = useDeciders(question)
   const { text, choices, because, until } = question
   const key = keyOf(question)
@@ -50,16 +52,18 @@ export function QuestionForm({ question, time, onChange }: Props): ReactElement 
         maxLength={TEXT_LIMITS.sentence}
         onChange={(value) => edit({ text: value })}
       />
-      <SelectField
-        label="Result that decides the answer"
-        value={key}
-        options={[
-          ['', 'None: I mark the correct choice'],
-          ...deciders.options,
-          ...(isListed ? [] : [[key, `Not in this run: ${key}`] as const]),
-        ]}
-        onChange={(next) => decide(next, until)}
-      />
+      {isMarked ? null : (
+        <SelectField
+          label="Result that decides the answer"
+          value={key}
+          options={[
+            ['', 'None: I mark the correct choice'],
+            ...deciders.options,
+            ...(isListed ? [] : [[key, `Not in this run: ${key}`] as const]),
+          ]}
+          onChange={(next) => decide(next, until)}
+        />
+      )}
       {key && !question.metric ? (
         <ReadAt {...{ time, until }} value={valueWords(result, '')} set={(at) => decide(key, at)} />
       ) : null}

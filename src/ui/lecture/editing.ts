@@ -7,8 +7,10 @@ import { type LectureContents, PARTS_MAX } from '../../share/lecture.ts'
 import { atFirstPart } from '../../share/lecture-pages.ts'
 import { isSame } from '../picture/is-same.ts'
 import type { Store } from '../store/app-state.ts'
+import { leaveAnswer } from '../store/modes/answer.ts'
 import { isLeftPage } from '../store/modes/bookmark.ts'
 import { askForPersistentStorage } from '../store/persistent-storage.ts'
+import { syncQuestion } from '../store/story/questions.ts'
 import { partOfRun, type Row, readRows, runsOfRows, shownRows } from './outline.ts'
 import { outlineHere, rowHere } from './outline-here.ts'
 import type { RowEdit } from './row-edits.ts'
@@ -81,7 +83,13 @@ async function follow(
   const index = row?.index ?? 0
   // Such a bookmark would bring the earlier version back.
   store.setState(({ bookmarks }) => ({ bookmarks: bookmarks.filter((each) => !isLeftPage(each)) }))
-  if (same) return store.setState({ lecture: { ...lecture, index } })
+  if (same) {
+    // The page may have gained or lost its question, and an answer belongs to the wording that was asked.
+    const isReworded = !isSame(here?.words, same.words)
+    if (isReworded) leaveAnswer(store)
+    store.setState({ lecture: { ...lecture, index }, ...(isReworded && { openQuestion: null }) })
+    return syncQuestion(store)
+  }
   await store
     .getState()
     .openLecture({ ...lecture, index }, row?.page ? { page: row.page } : 'first')

@@ -1,9 +1,9 @@
 /** The outline beside the page, or in a dialog if the window has no room for that. */
-import { type KeyboardEvent, type ReactElement, useEffect, useRef, useState } from 'react'
+
+import { type KeyboardEvent, type ReactElement, useEffect, useRef } from 'react'
 import { count } from '../../analysis/wording/numbers.ts'
 import { TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
 import { Button } from '../controls/button.tsx'
-import { TextField } from '../controls/fields.tsx'
 import { useKeptFocus } from '../controls/focus.ts'
 import { Dialog } from '../dialogs/dialog.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -15,15 +15,11 @@ import type { OutlineForm } from './outline-form.ts'
 import { outlineHere } from './outline-here.ts'
 import { PageList } from './page-list.tsx'
 import { NOT_STORED, useLecture } from './stored-lecture.ts'
-import { useRows } from './use-rows.ts'
+import { TypedField } from './typed-field.tsx'
+import { useIsOwnLecture, useRows } from './use-rows.ts'
 
 const lengthOf = (rows: readonly Row[]): string =>
   `${count(shownRows(rows).length, 'page')}, about ${count(minutesOf(rows), 'minute')}`
-
-export function useIsOwnLecture(): boolean {
-  const id = useApp((s) => s.lecture?.id)
-  return useLecture(({ lectures }) => id !== undefined && lectures.some((each) => each.id === id))
-}
 
 /** It is also mounted while it is closed, to keep a stored lecture up to date. */
 export function OutlinePane({ form }: { readonly form: OutlineForm }): ReactElement | null {
@@ -47,7 +43,8 @@ export function OutlinePane({ form }: { readonly form: OutlineForm }): ReactElem
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const by = { ArrowDown: 1, ArrowUp: -1 }[event.key]
   const row = (event.target as HTMLElement).closest('li')?.querySelector('.outline-row')
-  if (by === undefined || event.altKey || !row) return
+  const isTyping = (event.target as HTMLElement).matches('input, textarea')
+  if (by === undefined || event.altKey || isTyping || !row) return
   event.preventDefault()
   const all = [...event.currentTarget.querySelectorAll<HTMLElement>('.outline-row')]
   all[all.indexOf(row as HTMLElement) + by]?.focus()
@@ -81,7 +78,7 @@ function Outline({
         {isOwn ? <Undo /> : null}
         {onClose ? <Button onClick={close}>Close</Button> : null}
       </div>
-      <PageList rows={rows} here={here} isEditable={isEditable} onJump={onJump} />
+      <PageList rows={rows} here={here} isEditable={isEditable} isOwn={isOwn} onJump={onJump} />
       <div className="outline-foot">
         {isEditable ? (
           <>
@@ -105,24 +102,14 @@ function Outline({
 
 function Name(): ReactElement {
   const store = useAppStore()
-  const stored = useApp((s) => s.lecture?.title ?? '')
-  // The stored title follows a moment later, which would move the caret to the end.
-  const [typed, setTyped] = useState<string | null>(null)
-  const rename = (title: string): void => {
-    setTyped(title)
-    editLecture(store, { title, field: 'title', says: '' })
-  }
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: it notices when its field is left
-    <div className="outline-name" onBlur={() => setTyped(null)}>
-      <TextField
-        label="Your lecture"
-        placeholder="Untitled"
-        value={typed ?? stored}
-        maxLength={TEXT_LIMITS.title}
-        onChange={rename}
-      />
-    </div>
+    <TypedField
+      label="Your lecture"
+      placeholder="Untitled"
+      value={useApp((s) => s.lecture?.title ?? '')}
+      maxLength={TEXT_LIMITS.title}
+      onChange={(title) => editLecture(store, { title, field: 'title', says: '' })}
+    />
   )
 }
 

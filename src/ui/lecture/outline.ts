@@ -1,15 +1,17 @@
 /** A lecture as a list of pages. It is stored as parts, so each edit reads the parts as rows and joins the rows again. */
 
 import { LruCache } from '../../base/lru-cache.ts'
+import type { ScenarioDocument, StoryStep } from '../../document/document.ts'
 import { TAKEAWAY } from '../../document/story/pictures.ts'
 import { checksum } from '../../share/encoding.ts'
-import type { LectureContents, LecturePart } from '../../share/lecture.ts'
+import type { LectureContents, LecturePart, PageWords } from '../../share/lecture.ts'
 import {
   isSkippedIn,
   linkOfPart,
   missingPagesNotice,
   pagesOfPart,
 } from '../../share/lecture-pages.ts'
+import { lackOf, needsCheck, pageOfWords, wordsOf } from '../../share/lecture-words.ts'
 import { findScenario } from '../loading/library.ts'
 import type { Opening } from '../store/app-state.ts'
 import { lessonPages } from '../store/links/lecture.ts'
@@ -17,6 +19,9 @@ import { readLink } from '../store/links/link.ts'
 import { isOwnPage } from '../store/story/lecture-part.ts'
 import { takeawayTitle } from '../store/story/page-text.ts'
 import '../store/links/own-document.ts'
+
+/** The remark on a page that the library has changed since the lecturer did. */
+export const CHECK = 'Check'
 
 export interface Row {
   /** Names the row in every version of its lecture. */
@@ -31,7 +36,9 @@ export interface Row {
   /** Null if the link cannot be opened. */
   readonly opening: Opening | null
   readonly title: string
-  readonly isQuestion: boolean
+  /** What the lecturer has written for it, and for steps that have been merged into it. */
+  readonly words: readonly PageWords[]
+  readonly remark: string
   readonly isSkipped: boolean
   readonly minutes: number
   /** What is wrong with its part; empty if nothing is. */
@@ -49,10 +56,21 @@ async function openingOf(link: string): Promise<Opening | string> {
   return read.ok ? read.opening : read.sentence
 }
 
+function remarkOn(
+  document: ScenarioDocument,
+  step: StoryStep | undefined,
+  own: PageWords | undefined,
+): string {
+  if (needsCheck(document, own)) return CHECK
+  if (own?.question) return lackOf(own.question) === null ? 'Your question' : 'Unfinished question'
+  if ((own?.title ?? own?.passages) !== undefined) return 'Reworded'
+  return step?.ask === undefined ? '' : 'Question'
+}
+
 async function rowsOfPart(part: LecturePart, index: number): Promise<Omit<Row, 'key'>[]> {
   const opening = await openingOf(linkOfPart(part))
   const { title, isSkipped = false } = part
-  const whole = { part, index, page: null, lesson: [], title, isQuestion: false, isSkipped }
+  const whole = { part, index, page: null, lesson: [], title, words: [], remark: '', isSkipped }
   if (typeof opening === 'string')
     return [{ ...whole, opening: null, minutes: 0, problem: opening }]
   const { document, challenge } = opening
@@ -60,12 +78,17 @@ async function rowsOfPart(part: LecturePart, index: number): Promise<Omit<Row, '
   const minutes = isOwnPage(part) || challenge ? 1 : document.minutes
   if (lesson.length === 0) return [{ ...whole, opening, minutes, problem: '' }]
   const pages = pagesOfPart(document, part).filter((page) => lesson.includes(page))
+  const pageOf = (words: PageWords): string | undefined =>
+    pages.find((page) => page === pageOfWords(document, part, words)) ?? pages[0]
   return pages.map((page, i) => {
+    const own = wordsOf(part, page)
     const step = document.story.find(({ id }) => id === page)
     return {
       ...{ part, index, page, lesson, opening },
-      title: page === TAKEAWAY ? takeawayTitle(document) : (step?.title ?? ''),
-      isQuestion: step?.ask !== undefined,
+      title:
+        own?.title?.trim() || (page === TAKEAWAY ? takeawayTitle(document) : (step?.title ?? '')),
+      words: (part.words ?? []).filter((words) => pageOf(words) === page),
+      remark: remarkOn(document, step, own),
       isSkipped: isSkippedIn(part, page),
       minutes: minutes / lesson.length,
       problem: i === 0 ? missingPagesNotice(document, part) : '',
@@ -107,12 +130,14 @@ export function partOfRun(run: readonly Row[]): LecturePart {
     skips.length === run.length ? { isSkipped: true as const } : skips[0] && { skips }
   if (first.page === null) return { ...part, ...skipping }
   const before = pageAfter(last)
+  const words = run.flatMap((row) => row.words)
   return {
     title: part.title,
     link: part.link,
     ...(first.page !== first.lesson[0] && { from: first.page }),
     ...(before && { before }),
     ...skipping,
+    ...(words.length > 0 && { words }),
   }
 }
 

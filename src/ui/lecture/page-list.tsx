@@ -1,17 +1,23 @@
 /** The pages of an outline under the headings of their lessons. A click on one shows it. */
+
 import { type KeyboardEvent, type ReactElement, useEffect, useRef, useState } from 'react'
+import { TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
 import { Button } from '../controls/button.tsx'
 import { useAppStore } from '../store/context.ts'
 import { editLecture } from './editing.ts'
-import { groupsOf, isRemovable, minutesOf, type Row, shownRows } from './outline.ts'
+import { CHECK, groupsOf, isRemovable, minutesOf, type Row, shownRows } from './outline.ts'
 import { showRow } from './outline-here.ts'
+import { describeOwnPage } from './rewording.ts'
 import { moveGroup, moveRow, type RowEdit, removeGroup, removeRow, skipRow } from './row-edits.ts'
+import { TypedField } from './typed-field.tsx'
 import './outline.css'
 
 interface Props {
   readonly rows: readonly Row[]
   readonly here: Row | undefined
   readonly isEditable?: boolean
+  /** Whether it is a lecture that this browser keeps. */
+  readonly isOwn?: boolean
   readonly onJump?: (() => void) | undefined
 }
 
@@ -22,6 +28,13 @@ interface Command {
   readonly key?: string
   readonly says: string
   readonly rows: RowEdit
+}
+
+/** In a lecturer's own outline the page's words are fields, so making the copy is all that this has to do. */
+const REWORD: Command = {
+  label: 'Reword',
+  says: 'The side column now has the page’s words as fields.',
+  rows: (rows) => rows,
 }
 
 function moves(title: string, move: (direction: 1 | -1) => RowEdit): Command[] {
@@ -63,7 +76,7 @@ function useCommandKeys(commands: readonly Command[]): (event: KeyboardEvent) =>
   const store = useAppStore()
   return (event) => {
     const command = commands.find(({ key }) => key === `${event.altKey ? 'Alt+' : ''}${event.key}`)
-    if (!command) return
+    if (!command || (event.target as HTMLElement).matches('input, textarea')) return
     event.preventDefault()
     editLecture(store, command)
   }
@@ -95,9 +108,33 @@ function Commands({
   )
 }
 
-function remarksOn({ isSkipped, isQuestion }: Row): string {
+/** Students are not told what their lecturer has changed or must check. */
+function remarkOn({ isSkipped, remark }: Row, isOwn: boolean | undefined): string {
   if (isSkipped) return 'Skipped'
-  return isQuestion ? 'Question' : ''
+  return isOwn || remark === 'Question' ? remark : ''
+}
+
+function OwnPageFields({ row: { key, part } }: { readonly row: Row }): ReactElement {
+  const store = useAppStore()
+  const describe = (field: string, change: Parameters<typeof describeOwnPage>[1]): Promise<void> =>
+    editLecture(store, { rows: describeOwnPage(key, change), field: `${key} ${field}`, says: '' })
+  return (
+    <div className="form outline-fields">
+      <TypedField
+        label="Name"
+        value={part.title}
+        maxLength={TEXT_LIMITS.title}
+        onChange={(title) => describe('title', { title })}
+      />
+      <TypedField
+        label="Note for the presenter"
+        rows={2}
+        value={part.note ?? ''}
+        maxLength={TEXT_LIMITS.note}
+        onChange={(note) => describe('note', { note })}
+      />
+    </div>
+  )
 }
 
 function PageRow({
@@ -105,11 +142,14 @@ function PageRow({
   rows,
   here,
   isEditable,
+  isOwn,
   onJump,
 }: Props & { readonly row: Row }): ReactElement {
   const store = useAppStore()
   const item = useRef<HTMLLIElement>(null)
-  const commands = isEditable ? rowCommands(row, rows) : []
+  const commands = isEditable
+    ? [...(isOwn || !row.page ? [] : [REWORD]), ...rowCommands(row, rows)]
+    : []
   const isHere = row === here
   const place = rows.indexOf(row)
   useEffect(() => {
@@ -129,13 +169,14 @@ function PageRow({
     >
       <button type="button" className="outline-row" aria-current={isHere && 'page'} onClick={jump}>
         <span className="num">{shownRows(rows).indexOf(row) + 1 || ''}</span>{' '}
-        <span className="outline-title">{row.title}</span> <small>{remarksOn(row)}</small>
+        <span className="outline-title">{row.title}</span> <small>{remarkOn(row, isOwn)}</small>
       </button>
       {row.problem ? <p className="outline-problem">{row.problem}</p> : null}
       {/* A page that cannot be opened can never be the selected one. */}
       {isEditable && (isHere || !row.opening) ? (
         <Commands of={`The page “${row.title}”`} commands={commands} />
       ) : null}
+      {isEditable && isOwn && isHere && row.page === null ? <OwnPageFields row={row} /> : null}
     </li>
   )
 }
@@ -165,7 +206,7 @@ function Heading({ group, isOpen, isEditable, onToggle }: HeadingProps): ReactEl
 }
 
 export function PageList(props: Props): ReactElement {
-  const { rows, here, isEditable = false } = props
+  const { rows, here, isOwn, isEditable = false } = props
   /** The headings that the user has opened or closed. Otherwise only the lesson on screen is open. */
   const [chosen, setChosen] = useState<Readonly<Record<string, boolean>>>({})
   const groups = groupsOf(rows)
@@ -176,7 +217,9 @@ export function PageList(props: Props): ReactElement {
     if (first.page === null) return pages
     const name = `heading ${first.key}`
     const hasPage = here !== undefined && group.includes(here)
-    const isOpen = chosen[`${name} ${hasPage}`] ?? (hasPage || group.some((row) => row.problem))
+    const isOpen =
+      chosen[`${name} ${hasPage}`] ??
+      (hasPage || group.some((row) => row.problem || (isOwn && row.remark === CHECK)))
     const onToggle = (): void => setChosen({ ...chosen, [`${name} ${hasPage}`]: !isOpen })
     const heading = { group, isOpen, isEditable: isEditable && groups.length > 1, onToggle }
     return [<Heading key={name} {...heading} />, ...(isOpen ? pages : [])]

@@ -3,6 +3,7 @@ import type { LectureContents } from '../../share/lecture.ts'
 import { useApp } from '../store/context.ts'
 import { type Row, readRows } from './outline.ts'
 import { outlineHere, rowHere } from './outline-here.ts'
+import { useLecture } from './stored-lecture.ts'
 
 interface Read {
   readonly lessons: LectureContents['lessons']
@@ -25,4 +26,9 @@ export function useRows(): { readonly rows: readonly Row[]; readonly here: Row |
   const [here, setHere] = useState(now)
   if (read.lessons === lessons && here !== now) setHere(now)
   return { rows: read.rows, here: read.lessons === lessons ? now : here }
+}
+
+export function useIsOwnLecture(): boolean {
+  const id = useApp((s) => s.lecture?.id)
+  return useLecture(({ lectures }) => id !== undefined && lectures.some((each) => each.id === id))
 }

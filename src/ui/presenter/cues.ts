@@ -4,6 +4,7 @@ import { filledText } from '../../analysis/story/placeholders.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { TAKEAWAY } from '../../document/story/pictures.ts'
 import { shownPagesOf } from '../../share/lecture-pages.ts'
+import { wordsOf } from '../../share/lecture-words.ts'
 import { withLineNumber } from '../../what-if/results/window-list.ts'
 import { harmSentence } from '../experiment/harms.tsx'
 import { placeInPath } from '../gallery/path.ts'
@@ -23,7 +24,7 @@ import {
 } from '../store/modes/mode.ts'
 import { leavesPart } from '../store/modes/story.ts'
 import { shownLines } from '../store/pictures/experiment-focus.ts'
-import { decodedPart, isOnOwnPage, partBeside } from '../store/story/lecture-part.ts'
+import { decodedPart, isOnOwnPage, partBeside, partHere } from '../store/story/lecture-part.ts'
 import {
   allFeedback,
   figuresOfRun,
@@ -89,8 +90,10 @@ function nextLessonCues(state: OpenLesson): Partial<Cues> {
   const { lecture, successor, document } = state
   const part = partBeside(state, 1)
   const isOfThisLesson = part?.from && decodedPart(part)?.inputs.scenario === document.id
-  if (part && (isOfThisLesson || staysInLesson(state, 1)))
-    return { nextTitle: titleOfPage(document, shownPagesOf(document, part)[0]) }
+  if (part && (isOfThisLesson || staysInLesson(state, 1))) {
+    const [page] = shownPagesOf(document, part)
+    return { nextTitle: wordsOf(part, page)?.title || titleOfPage(document, page) }
+  }
   if (part && successorLabel(state) === 'Next') return { nextTitle: part.title }
   const lesson = part ?? gallery.find(({ id }) => id === successor)
   if (!lesson) return { nextTitle: 'The lecture ends here.' }
@@ -194,7 +197,11 @@ function ownPageCues(state: OpenLesson): Cues {
     title: ELSEWHERE[placeOf(state)],
     ...(detour !== SANDBOX_CUES && detour),
   }
-  return cues.nextTitle ? cues : { ...cues, ...nextLessonCues(state) }
+  return {
+    ...cues,
+    note: partHere(state)?.note ?? '',
+    ...(!cues.nextTitle && nextLessonCues(state)),
+  }
 }
 
 /** `next` is the state of the lesson's next page, once that is known. */

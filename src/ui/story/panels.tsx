@@ -4,6 +4,7 @@ import type { ComponentType, ReactElement } from 'react'
 import { DemonstrationPane } from '../experiment/demonstration-pane.tsx'
 import { ExperimentPane, WatchPane } from '../experiment/experiment-pane.tsx'
 import { LevelPanel } from '../inside/level-panel.tsx'
+import { useOutlineForm } from '../lecture/outline-form.ts'
 import { part } from '../loading/part.tsx'
 import { loadWhatIf } from '../loading/parts.ts'
 import { AccountPanel } from '../sandbox/account-panel.tsx'
@@ -17,6 +18,17 @@ import { StoryPane } from './story-pane.tsx'
 
 export const MapPane = part(() => loadWhatIf().then((module) => module.MapPane))
 
+const WordsPane = part(
+  () => import('../lecture/words-pane.tsx').then((its) => its.WordsPane),
+  <StoryPane />,
+)
+
+/** Beside a lecturer's own outline, the words of a page can be typed over. */
+function StoryOrWords(): ReactElement {
+  const mayBeOwn = useApp((s) => s.lecture?.id !== undefined && s.mode.kind !== 'answer')
+  return useOutlineForm() === 'column' && mayBeOwn ? <WordsPane /> : <StoryPane />
+}
+
 /** If the run cannot be explained, the story stays. */
 function ExplanationOrStory(): ReactElement {
   const Pane = useApp(demonstrationHere) ? DemonstrationPane : ExperimentPane
@@ -24,9 +36,9 @@ function ExplanationOrStory(): ReactElement {
 }
 
 const PANELS: Readonly<Record<Mode['kind'], ComponentType>> = {
-  story: StoryPane,
-  answer: StoryPane,
-  takeaway: StoryPane,
+  story: StoryOrWords,
+  answer: StoryOrWords,
+  takeaway: StoryOrWords,
   experiment: ExplanationOrStory,
   operations: OperationsPanel,
   account: AccountPanel,

@@ -42,7 +42,25 @@ export async function recordWork() {
   if (typeof added === 'string') throw new Error(added)
   const [whole, last] = added.lessons
   const [, second, third] = lesson.story.map(({ id }) => id)
-  const divided = [{ ...whole, from: third }, last, { ...whole, before: third, skips: [second] }]
+  const question = {
+    text: 'Why?',
+    choices: [{ text: 'So' }, { text: 'No', feedback: 'It is so.' }],
+    correct: 0,
+    because: '',
+  }
+  const words = {
+    page: lesson.story[0].id,
+    title: 'Mine',
+    passages: ['My caption.'],
+    note: 'My note.',
+    question,
+    checksum: 'abc123',
+  }
+  const divided = [
+    { ...whole, from: third },
+    last,
+    { ...whole, before: third, skips: [second], words: [words] },
+  ]
   const lecture = keepLecture({ id: 'recorded', title: 'Week 7', lessons: divided })
   const drafts = listDrafts()
   const loadable = drafts.filter(({ name }) => !name.startsWith('Unfinished')).map(({ id }) => id)

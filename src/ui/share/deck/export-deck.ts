@@ -1,6 +1,8 @@
 /** Walks a lesson, or each lesson of a lecture, and saves its pages as a PowerPoint deck. */
 
+import { withoutMarks } from '../../../analysis/wording/marks.ts'
 import { count } from '../../../analysis/wording/numbers.ts'
+import { paragraphsOf } from '../../../base/marked-text.ts'
 import type { LectureContents, LecturePart } from '../../../share/lecture.ts'
 import { linkOfPart } from '../../../share/lecture-pages.ts'
 import { download } from '../../controls/download.ts'
@@ -71,6 +73,11 @@ async function save(deck: Deck, stem: string, request: DeckRequest): Promise<str
     .join(' ')
 }
 
+const withNote = (slide: Slide, note = ''): Slide => ({
+  ...slide,
+  notes: [...paragraphsOf(note).map(withoutMarks), ...slide.notes],
+})
+
 async function addParts(deck: Deck, lecture: LectureContents, request: DeckRequest): Promise<void> {
   const { page, signal } = request
   const length = lecture.lessons.filter(({ isSkipped }) => !isSkipped).length
@@ -80,7 +87,12 @@ async function addParts(deck: Deck, lecture: LectureContents, request: DeckReque
   for await (const { part, opening, lesson } of walkLecture(lecture, { ...request, report })) {
     const slides = lesson
       ? await slidesOfLesson(lesson, request)
-      : [await singleSlide(opening, page + linkOfPart(part), signal)]
+      : [
+          withNote(
+            await singleSlide(opening, page + linkOfPart(part), signal),
+            request.hasAnswers ? part.note : undefined,
+          ),
+        ]
     if (!lesson?.continues) deck.beginSection(part.title)
     await addSlides(deck, slides, signal, (share) => report(part, share))
     done++

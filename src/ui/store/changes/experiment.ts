@@ -3,7 +3,8 @@
 import { compareCursors } from '../../../analysis/cursors.ts'
 import type { Explanation, ExplanationStep } from '../../../experiment/explanation.ts'
 import type { AppState } from '../app-state.ts'
-import { experimentHere } from '../modes/mode.ts'
+import { answerHere, experimentHere } from '../modes/mode.ts'
+import { hasValuesOfPart, ownWordsOn } from '../story/own-words.ts'
 import { captionHere, stepHere } from '../story/steps.ts'
 import { doubtsCaption } from './values.ts'
 
@@ -59,7 +60,12 @@ export function awaitsExplanation(state: AppState): boolean {
 }
 
 /** Whether the step on screen needs a caption for the user's values. */
-export const needsCaption = (state: AppState): boolean => doubtsCaption(state, stepHere(state))
+export function needsCaption(state: AppState): boolean {
+  const step = stepHere(state)
+  // A lecturer's caption has its numbers as they were typed, so it too may be false with other values.
+  const isReworded = ownWordsOn(state, step?.id)?.passages !== undefined && !answerHere(state)
+  return doubtsCaption(state, step) || (isReworded && !hasValuesOfPart(state))
+}
 
 /** Whether something on screen is still to be explained, or may yet be explained better. */
 export function isExplaining(state: AppState): boolean {

@@ -32,6 +32,7 @@ import { runOf, selectedPicture } from '../pictures/selected-run.ts'
 import { showExperimentStep } from '../playback/experiment-playback.ts'
 import { isRunComplete } from '../runs/on-screen.ts'
 import { challengeHere, showsCode } from '../scenario.ts'
+import { keepingOwnWords } from '../story/own-words.ts'
 import { preparedRun } from '../story/step-runs.ts'
 import { captionHere, stepHere } from '../story/steps.ts'
 import { captionOf } from './caption.ts'
@@ -161,7 +162,13 @@ class Explainer {
     const run = this.withModel(shown)
     const own = named === null ? run : this.withModel(preparedRun(state, named))
     if (run && own)
-      this.store.setState({ caption: { run: shown, step, ...captionOf(document, step, run, own) } })
+      this.store.setState({
+        caption: {
+          run: shown,
+          step,
+          ...keepingOwnWords(state, step, captionOf(document, step, run, own)),
+        },
+      })
   }
 
   private answerWhy(state: Store, document: ScenarioDocument): void {

@@ -7,12 +7,14 @@ import { valueWords } from '../../../analysis/wording/numbers.ts'
 import { cached } from '../../../base/cached.ts'
 import type { Prediction, ScenarioDocument, StoryStep } from '../../../document/document.ts'
 import { changedParameters } from '../../../document/parameters.ts'
-import { isPlain, runKey } from '../../../document/story/pictures.ts'
+import { isPlain, runKey, TAKEAWAY } from '../../../document/story/pictures.ts'
+import { captionOfPassages, noteOfPage, wordsOf } from '../../../share/lecture-words.ts'
 import type { AppState } from '../app-state.ts'
 import { needsCaption } from '../changes/experiment.ts'
 import { storyInputs } from '../modes/bookmark.ts'
 import { answerHere, isAtTakeaway } from '../modes/mode.ts'
 import { isRound } from '../scenario.ts'
+import { partHere } from './lecture-part.ts'
 import { annotationNotice, valuesNotice } from './page-notices.ts'
 import { isLessonRun } from './pages.ts'
 import { questionHere, runAnswer } from './questions.ts'
@@ -169,13 +171,19 @@ function takeawayText(state: OpenLesson): Partial<PageText> {
   const asked = (notes?.questions ?? []).map(({ question, answer }) =>
     filledHere(state, `${question} ${answer}`, 'Students ask:'),
   )
+  const part = partHere(state)
+  const own = wordsOf(part, TAKEAWAY)
   return {
-    title: takeawayTitle(state.document),
+    title: own?.title?.trim() || takeawayTitle(state.document),
     caption: joinTexts(
-      filledHere(state, takeaway?.text),
+      filledHere(state, own?.passages ? captionOfPassages(own.passages) : takeaway?.text),
       filledHere(state, takeaway?.today, 'In use today.'),
     ),
-    note: joinTexts(filledHere(state, takeaway?.omits, 'Not modelled.'), ...asked),
+    note: joinTexts(
+      part && filledHere(state, noteOfPage(state.document, part, TAKEAWAY)),
+      filledHere(state, takeaway?.omits, 'Not modelled.'),
+      ...asked,
+    ),
     ...(isRound(state) && reviewText(state)),
   }
 }

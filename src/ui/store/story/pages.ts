@@ -14,6 +14,7 @@ import { answerHere, experimentHere, isAtTakeaway } from '../modes/mode.ts'
 import { finishApproach } from '../playback/lesson-playback.ts'
 import { hasStory } from '../scenario.ts'
 import { showsPage } from './lecture-part.ts'
+import { ownQuestionsHere } from './own-words.ts'
 import { mainInputs, showStep, showTakeaway } from './step-runs.ts'
 import { currentStep, storyOf } from './steps.ts'
 
@@ -36,9 +37,10 @@ export function restingPage(state: AppState): LessonPage | null {
   const step = answer?.storyStep ?? storyOf(state)[index]
   const rest = answer ? answer.to : storySteps[index]
   if (!step || !rest || compareCursors(cursor, rest) !== 0) return null
+  const isOwnQuestion = ownQuestionsHere(state).some(({ id }) => id === step.ask)
   return {
     step: step.id,
-    ...(step.ask && { question: step.ask }),
+    ...(step.ask && !isOwnQuestion && { question: step.ask }),
     ...(answer && { isAnswer: true }),
   }
 }

@@ -20,6 +20,7 @@ import { isVaried } from '../changes/values.ts'
 import { answerHere, experimentHere, isAtTakeaway } from '../modes/mode.ts'
 import { hasStory } from '../scenario.ts'
 import { type InLecture, showsPage } from './lecture-part.ts'
+import { ownQuestionsHere, withOwnWords } from './own-words.ts'
 
 type StoryPosition = Pick<AppState, 'storySteps' | 'cursor'> &
   Partial<
@@ -198,18 +199,23 @@ const storyCache = new WeakMap<
 
 /** The steps of the run on screen, indexed like `storySteps`. */
 export function storyOf(
-  state: Pick<AppState, 'document' | 'run' | 'inputs'> & Partial<Pick<AppState, 'named' | 'main'>>,
+  state: Pick<AppState, 'document' | 'run' | 'inputs'> &
+    Partial<Pick<AppState, 'named' | 'main'>> &
+    InLecture,
 ): readonly StoryStep[] {
   const { document, run, inputs } = state
   if (!document || !hasStory(state)) return NO_STEPS
   const parameters = (state.named ? state.main : (run?.inputs ?? inputs))?.parameters ?? null
   const known = storyCache.get(document)
-  if (known && known.parameters === parameters) return known.story
+  if (known && known.parameters === parameters) return withOwnWords(state, known.story)
   const story = activeSteps(document, parameters ?? {})
   storyCache.set(document, { parameters, story })
-  return story
+  return withOwnWords(state, story)
 }
 
 export function predictionOf(state: AppState, id: string | undefined | null): Prediction | null {
-  return state.document?.predictions.find((each) => each.id === id) ?? null
+  const isWanted = (each: Prediction): boolean => each.id === id
+  return (
+    state.document?.predictions.find(isWanted) ?? ownQuestionsHere(state).find(isWanted) ?? null
+  )
 }
