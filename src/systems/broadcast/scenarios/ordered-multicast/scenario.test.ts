@@ -45,8 +45,8 @@ describe('a sequencer that crashes when it alone has delivered', () => {
   })
   test('violates the guarantee of r = 1 where it did not wait', () => {
     const { violations } = run({ ...CRASHES, resilience: 1, acks: 'not-awaited' })
-    expect(violations.map(({ check }) => check)).toEqual(violations.map(() => 'survivors-agree'))
-    expect(violations.length).toBeGreaterThan(0)
+    const checks = new Set(violations.map(({ check }) => check))
+    expect([...checks]).toEqual(['stored-before-delivery', 'survivors-agree'])
   })
 })
 
