@@ -56,7 +56,7 @@ const threeWay: Transport = {
         acceptRequest(
           kernel,
           process,
-          { ...packet, message: packet.message!, firstPart: null },
+          { ...packet, boot: 1, message: packet.message!, firstPart: null },
           {
             reply({ message }) {
               send({ ...back, type: 'RETURN', message })

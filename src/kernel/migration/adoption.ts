@@ -4,7 +4,7 @@ import { NONE } from '../../trace/record.ts'
 import { addMember } from '../groups/groups.ts'
 import type { Kernel } from '../kernel.ts'
 import { Memory } from '../process/memory.ts'
-import { isGroup, type Pid } from '../process/pid.ts'
+import { isGroup, type Pid, pidOf } from '../process/pid.ts'
 import type { Pending, Process } from '../process/process.ts'
 import { type Alien, type ArrivedRequest, alienOf } from '../v/aliens.ts'
 import { finishSend } from '../v/awaiting.ts'
@@ -47,13 +47,19 @@ export function adopt(kernel: Kernel, { image, state: number }: GuestCall['args'
     const alien = alienFor(kernel, forwarded, redirection.from)
     alien?.forwardTo(redirection, kernel.options.alienRetentionNs, kernel.aliens.free)
   }
+  for (const orphaned of state.orphaned) {
+    kernel.sim.cause = cause
+    const alien = alienFor(kernel, orphaned, pidOf(logicalHost, 0))
+    alien?.orphan(kernel.options.alienRetentionNs, kernel.aliens.free)
+  }
   kernel.sim.cause = cause
   return true
 }
 
-function aliensWanted({ processes, answered, forwarded }: GuestState): number {
+function aliensWanted({ processes, answered, forwarded, orphaned }: GuestState): number {
   const held = processes.flatMap(({ received, queued }) => [...received, ...queued])
-  return answered.length + forwarded.length + held.filter((each) => !each.isOver).length
+  const remembered = answered.length + forwarded.length + orphaned.length
+  return remembered + held.filter((each) => !each.isOver).length
 }
 
 function restoreProcess(kernel: Kernel, process: Process, taken: CapturedProcess): void {

@@ -23,8 +23,8 @@ export interface Environment {
   readonly memory: Memory
   /** The processes that are still alive. */
   readonly processes: Set<Process>
-  /** It migrated here from another host. */
-  readonly moved: boolean
+  /** It has migrated here from another host, and has yet to resume. */
+  moved: boolean
   /** This copy is frozen, and a packet has shown that the new copy is running on another host. */
   elsewhere: boolean
   /** Local moves and group requests that are deferred while it is frozen. */

@@ -78,6 +78,7 @@ export interface GuestState {
   readonly processes: readonly CapturedProcess[]
   readonly answered: readonly Answered[]
   readonly forwarded: readonly Forwarded[]
+  readonly orphaned: readonly ArrivedRequest[]
 }
 
 const taken = new WeakMap<Simulation, GuestState[]>()
@@ -94,11 +95,13 @@ export function captureState(kernel: Kernel, environment: Environment, answers: 
   taken.set(kernel.sim, all)
   const { logicalHost } = environment
   const forwarded = answers ? forwardedBy(kernel, logicalHost) : []
+  const orphaned = answers ? orphanedAt(kernel, logicalHost) : []
   const boot = kernel.bootOf(pidOf(logicalHost, 0))
-  all.push({ logicalHost, boot, processes, answered, forwarded })
+  all.push({ logicalHost, boot, processes, answered, forwarded, orphaned })
   const messages =
     answered.length +
     forwarded.length +
+    orphaned.length +
     processes.reduce((sum, { received, queued }) => sum + received.length + queued.length, 0)
   const bytes = processes.length * PROCESS_BYTES + messages * MESSAGE_BYTES
   return { number: all.length, bytes, messages }
@@ -151,31 +154,33 @@ function heldOf(kernel: Kernel, pending: Pending): Held {
 
 /**
  * Gives aliens to the migrating processes' requests at local servers. Otherwise a reply would go to the old copy, and a
- * retransmission from the new host would be taken for a new request.
+ * retransmission from the new host would be taken for a new request. Returns false if there are too few.
  */
-export function attachAliens(kernel: Kernel, environment: Environment): void {
+export function attachAliens(kernel: Kernel, environment: Environment): boolean {
   for (const server of kernel.processes.values()) {
     if (server.environment === environment) continue
     const inHand = server.inHand ? [server.inHand] : []
     for (const pending of [...inHand, ...server.queue, ...server.received.values()])
-      attachAlien(kernel, environment, pending)
+      if (!attachAlien(kernel, environment, pending)) return false
   }
+  return true
 }
 
-function attachAlien(kernel: Kernel, { processes }: Environment, pending: Pending): void {
+function attachAlien(kernel: Kernel, { processes }: Environment, pending: Pending): boolean {
   const { from, boot, sender, sequence, taken: received } = pending
-  if (!sender || !processes.has(sender)) return
+  if (!sender || !processes.has(sender)) return true
   const known = kernel.aliens.ofSender(from, boot)
   // Several group members may hold the same request.
   const shared = pending.group !== undefined && known?.hasSeen(pending)
-  if (known && (known.sequence > sequence || known.hasSeen(pending)) && !shared) return
+  if (known && (known.sequence > sequence || known.hasSeen(pending)) && !shared) return true
   const alien = known ?? allocateAlien(kernel)
-  if (!alien) return
+  if (!alien) return false
   if (shared) alien.addReceivers(1)
   else alien.take(pending, pending.group ?? sender.awaiting?.to ?? NO_PROCESS)
   if (received) alien.become('received')
   pending.copy = alien.copy
   pending.sender = null
+  return true
 }
 
 /** The cached replies of the environment's processes. */
@@ -196,6 +201,15 @@ function forwardedBy(kernel: Kernel, logicalHost: number): Forwarded[] {
     if (![addressee, redirection.from].map(logicalHostOf).includes(logicalHost)) return []
     return [{ from, boot, sequence, hops: redirection.hops - 1, exchange, redirection }]
   })
+}
+
+/** The requests to its processes whose receiver has died. The new host must not take a retransmission for a new request. */
+function orphanedAt({ aliens }: Kernel, logicalHost: number): ArrivedRequest[] {
+  return aliens.aliens.flatMap(({ from, boot, sequence, hops, exchange, orphaned, addressee }) =>
+    exchange && orphaned && !isGroup(addressee) && logicalHostOf(addressee) === logicalHost
+      ? [{ from, boot, sequence, hops, exchange }]
+      : [],
+  )
 }
 
 function repliesOf({ state, replies }: Alien, logicalHost: number): SavedReply[] {

@@ -11,7 +11,7 @@ export interface Run {
   readonly start: number
   readonly count: number
 }
-/** A handle on captured kernel state, and its size on the wire. */
+/** A handle on captured kernel state, and its size on the wire. Both are 0 if the kernel lacks the aliens for the guest's local Sends. */
 export interface TakenState {
   readonly number: number
   readonly bytes: number

@@ -103,7 +103,7 @@ function freeze({ kernel, environment, call }: Step): boolean {
 function takeState({ kernel, environment, call }: Step): { number: number; bytes: number } {
   const { number, bytes, messages } = captureState(kernel, environment, call.state === 1)
   kernel.sim.emit(Kind.stateTaken, firstOf(environment), bytes, messages)
-  attachAliens(kernel, environment)
+  if (!attachAliens(kernel, environment)) return { number: 0, bytes: 0 }
   noteEmigrant(kernel, environment.logicalHost)
   retryDeferred(kernel, environment)
   return { number, bytes }
@@ -121,6 +121,7 @@ export function thaw(kernel: Kernel, environment: Environment, guest: number): v
     sim.cause = cause
     if (each.frozen) resumeProcess(kernel, each, guest)
   }
+  environment.moved = false
   sim.cause = cause
   retryDeferred(kernel, environment)
 }

@@ -8,7 +8,6 @@ import { Kind } from '../../trace/kinds.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 import type { SystemCallEntry } from '../extension.ts'
 import type { Kernel } from '../kernel.ts'
-import { logicalHostOf } from '../process/pid.ts'
 import type { Awaiting, Pending, Process } from '../process/process.ts'
 import type { SavedReply } from '../v/aliens.ts'
 import { deliver } from '../v/receive.ts'
@@ -42,7 +41,7 @@ export interface Responder {
 
 export type IncomingRequest = Pick<
   Pending,
-  'from' | 'message' | 'exchange' | 'sequence' | 'firstPart'
+  'from' | 'boot' | 'message' | 'exchange' | 'sequence' | 'firstPart'
 >
 
 /** Queues a request for the server's Receive. Duplicate filtering is up to the transport. */
@@ -55,7 +54,6 @@ export function acceptRequest(
   const queuedRecord = kernel.sim.emit(Kind.queued, request.exchange.entity, server.entity)
   deliver(kernel, server, {
     ...request,
-    boot: kernel.incarnations.get(logicalHostOf(request.from)) ?? kernel.bootOf(request.from),
     hops: 0,
     copy: 0,
     responder,

@@ -10,6 +10,7 @@ import { type Alien, alienOf } from './aliens.ts'
 import { finishSend } from './awaiting.ts'
 import { emitContent, firstPart } from './grants.ts'
 import type { Packet } from './packets.ts'
+import { isEarlier } from './request-id.ts'
 
 export function receive(
   kernel: Kernel,
@@ -47,6 +48,8 @@ export function deliverLocally(kernel: Kernel, process: Process, awaiting: Await
   const target = kernel.process(awaiting.to)
   if (!target || target.dead) return finishSend(kernel, process, 'noSuchProcess', null)
   const queuedRecord = kernel.sim.emit(Kind.queued, awaiting.exchange.entity, target.entity)
+  // A local receiver is never silent. The silence begins if the request is transmitted after all.
+  awaiting.heardNs = Number.POSITIVE_INFINITY
   const message = awaiting.message as Message
   const pending: Pending = {
     from: process.pid,
@@ -140,14 +143,17 @@ function copied({ kernel, process, pending }: Copy): void {
 /** The program now has the message, so the sender is reply-blocked. */
 function received(kernel: Kernel, process: Process, pending: Pending): void {
   const { sim } = kernel
-  if (pending.abandoned) {
+  const before = process.received.get(pending.from)
+  // A Reply names only the sender, so a request that was overtaken by its next must not take that one's place.
+  const isOvertaken = before !== undefined && isEarlier(pending, before)
+  if (isOvertaken) releaseAlien(kernel, pending)
+  if (pending.abandoned || isOvertaken) {
     process.inHand = null
     return receive(kernel, process, process.inbox)
   }
   sim.emit(Kind.received, pending.exchange.entity, process.entity, 0, pending.queuedRecord)
   process.inHand = null
   pending.taken = true
-  const before = process.received.get(pending.from)
   const alien = alienOf(kernel, pending)
   // The process can no longer answer the sender's previous request, so that needs no alien.
   const replaced = before && alienOf(kernel, before)
@@ -162,6 +168,10 @@ function received(kernel: Kernel, process: Process, pending: Pending): void {
     : { from, message }
   process.inbox = null
   resume(kernel, process, Object.freeze(result))
+}
+
+function releaseAlien(kernel: Kernel, pending: Pending): void {
+  alienOf(kernel, pending)?.removeReceiver(kernel.options.alienRetentionNs, kernel.aliens.free)
 }
 
 /** How many piggybacked bytes the receiver has asked for. */

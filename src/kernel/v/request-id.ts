@@ -15,3 +15,8 @@ export interface RequestId {
 export function isSameRequest(one: RequestId, other: RequestId): boolean {
   return one.sequence === other.sequence && one.from === other.from && one.boot === other.boot
 }
+
+/** Compares two requests of one sender. */
+export function isEarlier(one: RequestId, other: RequestId): boolean {
+  return one.boot === other.boot ? one.sequence < other.sequence : one.boot < other.boot
+}

@@ -98,7 +98,8 @@ function transmitAndTime(
     handedOver: () => {
       // A Forward may have brought the request to this host meanwhile, where it needs no timer.
       if (process.awaiting !== awaiting || awaiting.hops !== hops) return
-      if (awaiting.transmissions === 1) awaiting.heardNs = kernel.sim.now
+      const { now } = kernel.sim
+      if (awaiting.transmissions === 1 || awaiting.heardNs > now) awaiting.heardNs = now
       startTimer(kernel, process, awaiting)
     },
     ...what,
@@ -157,9 +158,10 @@ function probes(kernel: Kernel, awaiting: Awaiting): boolean {
 
 function timeoutNs(kernel: Kernel, awaiting: Awaiting): number {
   const { sim, options } = kernel
-  return probes(kernel, awaiting)
-    ? Math.min(awaiting.intervalNs, awaiting.heardNs + options.silenceNs - sim.now)
-    : options.retransmitNs
+  if (!probes(kernel, awaiting)) return options.retransmitNs
+  // The silence may have run out while the probe waited for the processor.
+  const leftNs = Math.max(0, awaiting.heardNs + options.silenceNs - sim.now)
+  return Math.min(awaiting.intervalNs, leftNs)
 }
 
 function isExhausted(kernel: Kernel, awaiting: Awaiting): boolean {

@@ -109,6 +109,7 @@ export function onNack(kernel: Kernel, packet: Packet, frame: Frame): void {
 export function onSend(kernel: Kernel, packet: Packet, frame: Frame): void {
   if (isFromOldIncarnation(kernel, logicalHostOf(packet.from), packet.boot))
     return ignore(kernel, frame, IgnoreReason.staleIncarnation)
+  if (isFromOldCopy(kernel, packet, frame)) return ignore(kernel, frame, IgnoreReason.notMine)
   if (isGroup(packet.to)) return onGroupSend(kernel, packet, frame)
 
   const known = findAlien(kernel, packet)
@@ -124,6 +125,15 @@ export function onSend(kernel: Kernel, packet: Packet, frame: Frame): void {
   const alien = known ?? allocateAlien(kernel)
   if (alien) deliverFromAlien(kernel, server, alien, packet)
   else onPoolEmpty(kernel, packet, frame)
+}
+
+/**
+ * The sender has migrated here, and its old copy still retransmits. The request must not pass for a new one, because
+ * the sender may have delivered it locally, without an alien.
+ */
+function isFromOldCopy(kernel: Kernel, packet: Packet, frame: Frame): boolean {
+  if (frame.from === kernel.nic.address || !kernel.isLocal(packet.from)) return false
+  return !findAlien(kernel, packet)?.hasSeen(packet)
 }
 
 function onDuplicate(kernel: Kernel, packet: Packet, frame: Frame, alien: Alien): void {

@@ -119,7 +119,7 @@ export class ServerSide {
 
   private collect(entry: Entry, packet: RpcPacket): void {
     const { kernel } = this
-    const { client, exchange, sequence, port } = entry.id
+    const { client, clientBoot, exchange, sequence, port } = entry.id
     const server = kernel.process(entry.id.server)
     if (!server || (port !== 0 && listenerOn(kernel, port) !== server))
       return this.serverEnded(entry, false)
@@ -133,6 +133,7 @@ export class ServerSide {
       })
     const request = {
       from: client,
+      boot: clientBoot,
       exchange,
       sequence,
       message: body.message,
