@@ -46,6 +46,9 @@ test.each([Kind.segmentWritten, Kind.segmentRead])(
   (kind) => {
     expect(afterCrash().emit(kind, OLD).told).toHaveLength(1)
     expect(afterCrash().emit(kind, NEW).told).toEqual([])
+    const migrated = afterCrash()
+    migrated.emit(CHANGE + Field.awaits, 'B.client', -1, migrated.id(OLD))
+    expect(migrated.emit(kind, OLD).told).toEqual([])
   },
 )
 

@@ -77,6 +77,10 @@ function watchDeadSenders(context: FoldContext, verdict: Verdict): void {
   context.observe([Kind.sendClose], ({ entity, a: result }) => {
     if (result === SendResult.crashed || result === SendResult.destroyed) abandoned.add(entity)
   })
+  // A migrating sender whose old copy dies may still resume, from the state that is on its way.
+  context.on('change:awaits', (record) => {
+    if (abandoned.size > 0) abandoned.delete(record.after)
+  })
   context.on(['segmentWritten', 'segmentRead'], ({ entity, index }) => {
     if (!abandoned.has(entity)) return
     const exchange = context.nameOf(entity)
