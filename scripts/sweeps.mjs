@@ -14,6 +14,8 @@ const SWEEPS = {
   cases: 'src/testing/case-sweep/sweep-cases.ts',
   // An audit of the screens of seeded experiments on every lesson.
   experiments: 'src/testing/experiment-sweep/sweep-experiments.ts',
+  // Numbered requests from several senders, under faults.
+  kernel: 'src/testing/kernel-search/sweep-kernel.ts',
   // Check in full, on planted bugs and on the library’s protocols.
   protocols: 'src/testing/protocols/sweep-protocols.ts',
   // Generated Python programs, compared with python3.

@@ -50,6 +50,7 @@ export const SLOW = [
   'testing/curve-sheet/',
   'testing/fixtures/lessons/',
   'testing/groups/',
+  'testing/kernel-search/',
   'testing/library/bounds.',
   'testing/library/challenge-explanations.',
   'testing/library/indistinguishable-runs.',
