@@ -8,7 +8,7 @@ import { type Alien, findAlien } from '../v/aliens.ts'
 import { nack } from '../v/nack.ts'
 import { ignore, NackReason, type Packet } from '../v/packets.ts'
 import { deliver, queuedFor } from '../v/receive.ts'
-import { allocateAlien } from '../v/reclaim.ts'
+import { allocateAlien, holds } from '../v/reclaim.ts'
 import { sendReply } from '../v/reply.ts'
 import { isWorkingOn } from './slow-members.ts'
 
@@ -21,6 +21,10 @@ export function onGroupSend(kernel: Kernel, packet: Packet, frame: Frame): void 
     return ignore(kernel, frame, IgnoreReason.oldSequence)
   if (known?.hasSeen(packet)) return onDuplicate(kernel, packet, frame, known, awake)
   if (awake.length === 0) return
+  // The alien of a declined request may have been reclaimed.
+  const filters = kernel.options.duplicateTable !== 'off'
+  if (filters && [...awake, ...frozen].some((member) => holds(member, packet)))
+    return void sim.emit(Kind.duplicate, frame.entity, kernel.host)
   const alien = known ?? allocateAlien(kernel)
   if (!alien) return void sim.emit(Kind.aliensFull, frame.entity, kernel.host)
   alien.take(packet, packet.to, awake.length)

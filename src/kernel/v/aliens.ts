@@ -56,6 +56,8 @@ export class Alien implements RequestId {
   redirection: Redirection | null = null
   /** How many times the request had been forwarded when it reached its latest receiver on this host. */
   hops = 0
+  /** When the request arrived, ns. */
+  takenNs = 0
   /** When the sender last showed that it waits for this request, ns. */
   heardNs = 0
   /** Cached replies. Only a group Send can have more than one. */
@@ -96,6 +98,7 @@ export class Alien implements RequestId {
     this.sequence = request.sequence
     this.hops = request.hops
     this.exchange = request.exchange
+    this.takenNs = this.sim.now
     this.heardNs = this.sim.now
     this.receivers = receivers
     this.addressee = addressee
@@ -194,11 +197,15 @@ export function findAlien({ aliens, options }: Kernel, { from, boot }: Packet): 
   return options.duplicateTable === 'off' ? null : aliens.ofSender(from, boot)
 }
 
-/** The alien of a request that a process holds. There is none if the sender is local, or has long stopped waiting. */
+/**
+ * The alien of a request that a process holds. There is none if the sender is local or has long stopped waiting, or if
+ * the process is the old copy of a guest that has since forwarded the request back to this host.
+ */
 export function alienOf({ aliens }: Kernel, pending: Pending): Alien | null {
   if (pending.sender || pending.responder) return null
   for (const alien of aliens.aliens)
-    if (isSameRequest(alien, pending) && alien.copy === pending.copy) return alien
+    if (isSameRequest(alien, pending) && alien.copy === pending.copy)
+      return alien.hops > pending.hops ? null : alien
   return null
 }
 

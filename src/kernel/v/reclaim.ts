@@ -24,9 +24,25 @@ export function makeRoom(kernel: Kernel, wanted: number): boolean {
 
 function isReclaimable(kernel: Kernel, alien: Alien): boolean {
   if (alien.state === 'free' || alien.expires) return false
-  if (kernel.sim.now - alien.heardNs < silenceNs(kernel, alien)) return false
+  const sinceNs = needsNoFilter(alien) ? alien.takenNs : alien.heardNs
+  if (kernel.sim.now - sinceNs < silenceNs(kernel, alien)) return false
   for (const process of kernel.processes.values()) if (attendsTo(process, alien)) return false
   return true
+}
+
+/**
+ * Members that decline a request still hold it, and that filters its duplicates. The sender may wait for a member
+ * elsewhere, which may itself be waiting for an alien here.
+ */
+function needsNoFilter({ addressee, replies, deferred }: Alien): boolean {
+  return isGroup(addressee) && replies.length === 0 && deferred.size === 0
+}
+
+/** Whether the process or one of its threads has received this request, and has not answered it. */
+export function holds(process: Process, request: RequestId & { readonly hops: number }): boolean {
+  for (const thread of process.threads) if (holds(thread, request)) return true
+  const held = process.received.get(request.from)
+  return held !== undefined && isSameRequest(held, request) && held.hops >= request.hops
 }
 
 /**
