@@ -233,6 +233,19 @@ test.each(REQUIREMENTS)('$name rejects its flaw', async (requirement) => {
   expect(audit(await FLAWS[requirement.name](), [requirement])).toHaveLength(1)
 })
 
+test.for([
+  'Everything fails, and all data is lost',
+  'The transaction does not take place',
+  'P2 crashes',
+])('over a fate that the fault leaves alone, the headline “%s” is rejected', async (headline) => {
+  const given = await examined('two-phase-commit', '900ms:crash:P2')
+  expect(given.screen.headline).toBe('No operation’s result changes')
+  expect(audit(given)).toEqual([])
+  expect(audit(screen({ headline }, given)).map(({ requirement }) => requirement)).toEqual([
+    'headline-is-quoted',
+  ])
+})
+
 test('removing any line from the list is rejected', () => {
   const { lines } = truth.screen
   expect(new Set(lines.map(({ kind }) => kind))).toEqual(new Set(['change', 'effect', 'decision']))

@@ -2,7 +2,7 @@
 import type { ExplainedRun, Verdict } from '../../experiment/explanation.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
-import { hasSameFate, isGood, type Timed } from './comparison.ts'
+import { hasSameFate, isGood, type Pair, type Timed } from './comparison.ts'
 import { type Given, NS_PER_UNIT, type Requirement } from './evidence.ts'
 
 /** Three significant digits differ from the true value by at most this share. */
@@ -50,6 +50,24 @@ const keepsItsFate = ({ entries, pairs, screen }: Given): boolean =>
   entries.every(({ action }) => action !== 'call') &&
   pairs.some((each) => each.after?.index === screen.subject && hasSameFate(each))
 
+const NO_CHANGE = 'No operation’s result changes'
+const MISSING = / crashes before its | takes place .+ instead of | do(es)? not take place$/
+
+/**
+ * Whether a headline is one that may stand over a fate which the fault has left alone. Usually it says that no result
+ * changes. If other operations differ, it names one that only the baseline has, or else it is the fault's own line.
+ */
+function tellsWhatChanges({ screen: { headline, lines }, pairs }: Given): boolean {
+  if (headline === NO_CHANGE) return true
+  const isNamed = ({ before, after }: Pair): boolean =>
+    !!before && !after && headline.toLowerCase().includes(before.label.toLowerCase())
+  if (MISSING.test(headline)) return pairs.some(isNamed)
+  const faults = lines.filter(({ isFault }) => isFault)
+  if (faults.length === 0) return headline === 'The fault has nothing to act on'
+  const isQuoted = faults.some(({ sentence }) => sentence.startsWith(`${headline}.`))
+  return isQuoted && !pairs.every(hasSameFate)
+}
+
 function showsDuration(cell: string, operation: Timed | undefined): boolean {
   const [amount = '', unit = ''] = cell.replaceAll(',', '').split(/\s/)
   const shown = Number(amount) * (NS_PER_UNIT[unit] ?? 0)
@@ -67,12 +85,12 @@ export const HEADLINE_REQUIREMENTS: readonly Requirement[] = [
   },
   {
     name: 'headline-is-quoted',
-    says: 'The headline about an operation is its system’s sentence, unchanged, or else has its label and result. A fate that a fault leaves as it was may open the text instead.',
+    says: 'The headline about an operation is its system’s sentence, unchanged, or else has its label and result. A fate that a fault leaves as it was may open the text instead, under a headline that says what does change.',
     check: (given) => {
       const [subject, { headline, text }] = [subjectOf(given), given.screen]
       if (!subject || !isSubjects(given)) return []
       const isInText = keepsItsFate(given) && quotes(text.split(/\. This /)[0] ?? '', subject)
-      return isInText || quotes(headline, subject)
+      return (isInText && tellsWhatChanges(given)) || quotes(headline, subject)
         ? []
         : [`“${headline}” is not the fate of ${subject.name}.`]
     },
@@ -82,7 +100,7 @@ export const HEADLINE_REQUIREMENTS: readonly Requirement[] = [
     says: 'A fault’s headline is no harm that the baseline has too, and no fate from before the fault. It says that nothing changes only if that is so.',
     check: (given) => {
       const { screen, changed, newViolations, changeNs } = given
-      if (/^No operation.s result changes$/.test(screen.headline))
+      if (screen.headline === NO_CHANGE)
         return changed[0] || newViolations[0] ? ['A result does change.'] : []
       const subject = subjectOf(given)
       if (!subject || newViolations[0] || !isSubjects(given) || !keepsItsFate(given)) return []
