@@ -159,6 +159,7 @@ export class LiveShapes {
       const text = `${entity}${isCount ? more : ` ${failure}`}`
       const width = textWidth(text, size) + 12
       const box = { x: x - width, y: y - size / 2 - 4, width, height: size + 8 }
+      this.sketch.say(text)
       this.sketch.rect(box, TONES.loss, box.height / 2)
       this.sketch.text(centreOf(box), text, { size, bold: true, anchor: 'middle', ink: 'loss-ink' })
       this.sketch.targets.push({ type: 'machine', entity, label: entity, description: text, box })
