@@ -83,13 +83,14 @@ function fateClauses(model: LessonModel, hop: Hop, { isToGroup }: Journey): Clau
       `${form(`${who}’s`, `On ${who}, each`)} kernel ${words}.`
     return arrival ? [{ at: arrival.at, host: machineName(model, arrival.to), say }] : []
   })
-  const losses = arrivals.flatMap(({ to, at, lost }): Clause[] =>
+  const losses = arrivals.flatMap(({ to, at, lost, isLostAtSender }): Clause[] =>
     lost
       ? [
           {
             at,
             host: machineName(model, to),
-            say: (who, form) => `${subject} ${lossWords(lost, who, form)}.`,
+            say: (who, form) =>
+              `${subject} ${isLostAtSender ? `for ${who} is lost in its sender’s crash` : lossWords(lost, who, form)}.`,
           },
         ]
       : [],

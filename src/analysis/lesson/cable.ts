@@ -52,9 +52,10 @@ export type Fate = 'lost' | 'refused' | 'cut off'
 export function fateOf(
   model: LessonModel,
   { node }: Item,
-  { to, at, lost }: Arrival<LessonNode>,
+  { to, at, lost, isLostAtSender }: Arrival<LessonNode>,
 ): Fate | undefined {
   if (!lost) return undefined
+  if (isLostAtSender) return 'lost'
   if (['ignored', 'overrun', 'refused', 'discarded'].includes(lost)) return 'refused'
   const { trace } = model
   const cuts = model.setup.networks ? [] : partitionsAt(model, at)
@@ -64,6 +65,10 @@ export function fateOf(
     sideOf(cuts, node) !== sideOf(cuts, to)
   return isCut ? 'cut off' : 'lost'
 }
+
+/** The arrivals that a picture marks. A multicast that is lost at its sender is one frame, and so gets one sign. */
+export const signedArrivals = ({ arrivals }: Item): Item['arrivals'] =>
+  arrivals[0]?.isLostAtSender ? arrivals.slice(0, 1) : arrivals
 
 export const hasFailed = ({ arrivals }: Item, prefix: number): boolean =>
   arrivals.length > 0 && arrivals.every(({ at, lost }) => lost && at < prefix)
@@ -110,28 +115,21 @@ export function trafficAt(
   const begun = countBelow(transmissions, prefix)
   // The sides of an isolation still share the cable.
   const cuts = partitionsAt(model, prefix).filter(({ isolated }) => !isolated)
-  // A crash erases the frames that its machine has not sent yet.
-  const isKept = (item: Item): boolean =>
-    item.end !== NONE ||
-    !model.outages.some(({ host, at }) => host === item.node.host && item.at < at && at < prefix)
-  const messages = model.traffic
-    .overlapping(from, prefix, MESSAGES_SEARCHED)
-    .filter(isKept)
-    .map((item) => {
-      const own = transmissionsOf(trace, item)
-      const current = own.findLast((open) => open < prefix)
-      const isSending = current !== undefined && trace.closeOf(current) >= prefix
-      const isSent = !isSending && current === own.at(-1) && (own.length > 0 || item.end < prefix)
-      const isOver = hasFailed(item, prefix)
-      const claims = [
-        isSending,
-        isSent && current === transmissions[begun - 1] && item.end >= prefix,
-        current === undefined && (own.length === 0 || own[0] === transmissions[begun]) && !isSent,
-        isSent && current === transmissions[begun - 1],
-      ]
-      const rank = isOver ? -1 : claims.slice(0, isExact ? 1 : undefined).indexOf(true)
-      return { item, isSent: isSent || isOver, rank }
-    })
+  const messages = model.traffic.overlapping(from, prefix, MESSAGES_SEARCHED).map((item) => {
+    const own = transmissionsOf(trace, item)
+    const current = own.findLast((open) => open < prefix)
+    const isSending = current !== undefined && trace.closeOf(current) >= prefix
+    const isSent = !isSending && current === own.at(-1) && (own.length > 0 || item.end < prefix)
+    const isOver = hasFailed(item, prefix)
+    const claims = [
+      isSending,
+      isSent && current === transmissions[begun - 1] && item.end >= prefix,
+      current === undefined && (own.length === 0 || own[0] === transmissions[begun]) && !isSent,
+      isSent && current === transmissions[begun - 1],
+    ]
+    const rank = isOver ? -1 : claims.slice(0, isExact ? 1 : undefined).indexOf(true)
+    return { item, isSent: isSent || isOver, rank }
+  })
   const owners = new Map<string, Item>()
   for (const { item } of messages.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank))
     if (!owners.has(sideOf(cuts, item.node))) owners.set(sideOf(cuts, item.node), item)
@@ -139,10 +137,11 @@ export function trafficAt(
   const atMachines = messages.flatMap(({ item, isSent }): Waiting[] => {
     const isCarried = onCable.includes(item)
     if (!isSent && !isCarried) return [{ item, node: item.node, state: 'waiting' }]
-    return item.arrivals.flatMap((arrival): Waiting[] => {
+    return signedArrivals(item).flatMap((arrival): Waiting[] => {
       const fate = fateOf(model, item, arrival)
       if (arrival.at < from || (fate ? arrival.at >= prefix : isCarried)) return []
-      return [{ item, node: arrival.to, state: fate ?? 'arrived' }]
+      const node = arrival.isLostAtSender ? item.node : arrival.to
+      return [{ item, node, state: fate ?? 'arrived' }]
     })
   })
   return { onCable, atMachines }

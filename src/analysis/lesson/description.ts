@@ -68,6 +68,8 @@ export interface Arrival<Place> {
   readonly at: RecordIndex
   /** Why it was not delivered: `lost`, `overrun`, … */
   readonly lost?: string | undefined
+  /** Its sender has crashed before sending all of it, so the pictures end it beside the sender. */
+  readonly isLostAtSender?: boolean
   /** In a summary, when the request to this receiver is sent. */
   readonly sent?: RecordIndex
   /** The receiving process. Among the bars of its machine, the arrow ends at this one's. */

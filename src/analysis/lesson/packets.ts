@@ -9,6 +9,7 @@ import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { sentTo } from '../sent-to.ts'
 import { isAnswer } from '../wording/names.ts'
+import { lostWithSender } from './crashed-frames.ts'
 import type { Arrival, LessonRun, Packet } from './description.ts'
 import { PacketFields } from './packet-fields.ts'
 import { indexesOf, indexesSince, programsOf } from './records.ts'
@@ -254,9 +255,12 @@ function framePackets(run: LessonRun): Packet[] {
     const wasReceived = ofKind(trace, entity, Kind.ignored).some(
       (i) => trace.field(i, 'ignored', 'receiver') === hop,
     )
-    const meant = to === NONE && !isMulticast ? atHomeOf(pid, all, byAddress) : all
+    const destroyed =
+      all.length === 0 ? lostWithSender(run, queued, sender, isMulticast ? NONE : to) : []
+    const known = [...all, ...destroyed]
+    const meant = to === NONE && !isMulticast ? atHomeOf(pid, known, byAddress) : known
     const arrivals = isMulticast
-      ? all
+      ? known
       : unicastOutcomes(trace, meant, hop, trace.closeOf(queued), wasReceived)
     const identity = [
       trace.parentOf(entity),

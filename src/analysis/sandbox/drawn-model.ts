@@ -26,7 +26,7 @@ const crashAfter = ({ outages }: LessonModel, { host }: LessonNode, record: numb
 function withTrueEnd(model: LessonModel, item: Item, arrival: Arrival): Arrival {
   const { trace } = model
   const { to, at } = arrival
-  if (at === NONE) return { ...arrival, at: crashAfter(model, item.node, item.at), lost: 'lost' }
+  if (at === NONE) return arrival
   if (trace.kind(at) !== Kind.accepted || trace.typeOf(item.entity) !== EntityType.frame)
     return arrival
   const isTaken = (record: RecordIndex): boolean =>

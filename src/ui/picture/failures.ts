@@ -1,10 +1,20 @@
 /** How every picture shows a message that fails: how far it gets, and the sign of its fate. */
 import type { Fate } from '../../analysis/lesson/cable.ts'
+import type { Arrival } from '../../analysis/lesson/description.ts'
 import { boxAround, type Point, pathThrough, type Sketch } from './sketch.ts'
 
-/** A message that reaches a machine which is down or refuses it gets nearly there. Any other failure is halfway. */
-export const reachOf = (lost: string | undefined, fate: Fate | undefined): number =>
-  !fate ? 1 : fate === 'refused' || lost === 'host down' ? 0.92 : 0.5
+/**
+ * A message that reaches a machine which is down or refuses it gets nearly there, and one that its sender's crash destroys
+ * hardly leaves. Any other failure is halfway.
+ */
+export function reachOf(
+  { lost, isLostAtSender }: Pick<Arrival<unknown>, 'lost' | 'isLostAtSender'>,
+  fate: Fate | undefined,
+): number {
+  if (!fate) return 1
+  if (isLostAtSender) return 0.2
+  return fate === 'refused' || lost === 'host down' ? 0.92 : 0.5
+}
 
 /** Two bars across the way from `from` to `at`. */
 function barsAcross(from: Point, [x, y]: Point): string {

@@ -65,8 +65,9 @@ export function raysOf(plot: Plot, item: Item, rows: readonly Row[], { prefix, t
     const [sent, arrives] = [trace.time(item.at), trace.time(arrival.at)]
     const destiny = fateOf(model, item, arrival)
     const from: Point = [plot.x(sent), sender.y + side * edgeAt(sender, item.at, side)]
-    const boundary =
+    const cut =
       destiny === 'cut off' ? boundaryOf(plot, rows, sender, receiver, arrival.at) : undefined
+    const boundary = arrival.isLostAtSender ? sender.y + (side * sender.height) / 2 : cut
     const edge = edgeAt(receiver, arrival.at, -side)
     // Among narrow rows, the sign must stay nearer to its receiver than to the next row.
     const short = destiny ? Math.min(edge + SHORT, receiver.height * 0.4) : edge

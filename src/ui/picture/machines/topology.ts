@@ -108,13 +108,13 @@ function drawArrows(
   const carrier = carrierOf(moment, item)
   let middle: Point | undefined
   for (const arrival of item.arrivals) {
-    const { to, at, lost } = arrival
+    const { to, at } = arrival
     const fate = fateOf(moment.model, item, arrival)
     const route = networks
       .filter(({ network }) => !carrier || network?.entity === carrier.entity)
       .map((placed) => routeOn(placed, item.node.host, to.host))
       .find(({ length }) => length > 0)
-    const points = travelled(route ?? [], progressOf(moment, item.at, at) * reachOf(lost, fate))
+    const points = travelled(route ?? [], progressOf(moment, item.at, at) * reachOf(arrival, fate))
     const [tip, base] = [points.pop(), points.at(-1)]
     if (!tip || !base) continue
     const isLost = fate !== undefined && at < moment.prefix

@@ -85,7 +85,7 @@ export function endOf(
   const beyond =
     fate === 'cut off'
       ? laneBeyondPartition(moment, grid, item, arrival.to, arrival.at)
-      : fate === 'lost' && isCutShort(moment.model.trace, item)
+      : fate === 'lost' && (arrival.isLostAtSender || isCutShort(moment.model.trace, item))
         ? own + Math.sign(grid.laneOf(arrival.to) - own)
         : undefined
   const lane = beyond ?? grid.laneOf(arrival.to)

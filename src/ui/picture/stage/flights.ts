@@ -5,6 +5,7 @@ import {
   fateOf,
   partitionsAt,
   sideOf,
+  signedArrivals,
   trafficAt,
 } from '../../../analysis/lesson/cable.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
@@ -88,8 +89,8 @@ export function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flig
   const { model, prefix, time } = moment
   const { trace } = model
   const from = layout.machines.get(item.node)
-  const held = (item.underWayTo ?? []).map((to) => ({ to, at: NONE, lost: undefined }))
-  const copies = [...item.arrivals, ...held]
+  const held = (item.underWayTo ?? []).map((to) => ({ to, at: NONE }))
+  const copies = [...signedArrivals(item), ...held]
   // A protocol's broadcast is a separate message to each node, and so it does not fork.
   const forks = model.setup.protocol ? [] : copies
   const receivers = forks.flatMap(({ to }) => layout.machines.get(to) ?? [])
@@ -98,7 +99,7 @@ export function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flig
     ? acrossNs(model.setup.cable)
     : undefined
   return copies.flatMap((arrival) => {
-    const { at, lost } = arrival
+    const { at } = arrival
     const to = layout.machines.get(arrival.to)
     if (!from || !to) return []
     const fate = fateOf(model, item, arrival)
@@ -113,7 +114,7 @@ export function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flig
       fate === 'cut off' &&
       (routeToEnd(layout, from, to) ?? untilBreak(moment, layout, from, to, at))
     const route = stopped || forkOf(layout, from, to, receivers)
-    const reach = stopped ? 1 : reachOf(lost, fate)
+    const reach = stopped ? 1 : reachOf(arrival, fate)
     const limit =
       fate === 'cut off' && !stopped
         ? partBeforeOutline(moment, layout, [from, to], route, at)

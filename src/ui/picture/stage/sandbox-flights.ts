@@ -1,5 +1,5 @@
 /** Where each message is on the stage of a sandbox. Nothing of a message's fate shows before it has happened. */
-import { fateOf, partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
+import { fateOf, partitionsAt, sideOf, signedArrivals } from '../../../analysis/lesson/cable.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import {
   doomedAt,
@@ -26,8 +26,8 @@ function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flight[] {
   const from = layout.machines.get(item.node)
   const forks = model.setup.protocol ? [] : item.arrivals
   const receivers = forks.flatMap(({ to }) => layout.machines.get(to) ?? [])
-  return item.arrivals.flatMap((arrival): Flight[] => {
-    const { at, lost } = arrival
+  return signedArrivals(item).flatMap((arrival): Flight[] => {
+    const { at } = arrival
     const to = layout.machines.get(arrival.to)
     const fate = at < prefix ? fateOf(model, item, arrival) : undefined
     if (!from || !to || (at < prefix && !fate)) return []
@@ -48,7 +48,10 @@ function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flight[] {
     // A frame that has left the cable is in its receiver's interface, beyond any new partition.
     if (!fate) return [obstacle?.isPassed ? { ...flight, part: 1, isWaiting: true } : flight]
     const reached = model.setup.protocol ? part : 0
-    const reach = Math.min(Math.max(reachOf(lost, fate), reached), reachOf('host down', fate))
+    const reach = Math.min(
+      Math.max(reachOf(arrival, fate), reached),
+      reachOf({ lost: 'host down' }, fate),
+    )
     const stop = fate === 'cut off' && (model.setup.protocol ? limit : barrier)
     return [{ ...flight, part: stop || reach, fate, opacity: opacityOf(moment, flight) }]
   })

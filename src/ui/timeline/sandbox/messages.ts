@@ -59,9 +59,9 @@ function raysSoFar(
     ]
     // A failed arrow reaches its receiver's row, or it would seem to be meant for a machine in between.
     const toRow = (receiver.y - (side * receiver.height) / 2 - top) / (end - top)
-    const part = hasEnded
-      ? Math.max(toRow, reachOf(arrival.lost, fate))
-      : progressAt(model, item, arrival, now)
+    const pastSender = (sender.y + (side * sender.height) / 2 - top) / (end - top)
+    const reach = arrival.isLostAtSender ? pastSender : Math.max(toRow, reachOf(arrival, fate))
+    const part = hasEnded ? reach : progressAt(model, item, arrival, now)
     const from: Point = [x(sent), top]
     const tip: Point = [x(until), top + part * (end - top)]
     const within = (edge: number): Point =>
