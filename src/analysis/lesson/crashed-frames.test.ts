@@ -36,6 +36,20 @@ describe.for([
     expect(inSandbox.arrivals).toEqual(item.arrivals)
   })
 
+  test('is lost on the stage', async () => {
+    const { model, time, item } = await afterCrash(id, label)
+    const cursor = { time: time + 1000, ordinal: -1 }
+    const picture = {
+      from: { ms: (time - 1000) / 1e6 },
+      at: { ms: cursor.time / 1e6 },
+      figures: ['topology'],
+    }
+    const step = stepOfPicture(libraryDocument(id), picture, model, cursor)
+    const [{ sketch }] = panelsOf({ runs: [{ model, cursor, step }] })
+    const flights = sketch.drawn.flatMap((each) => each.flights ?? [])
+    expect(flights.filter((each) => each.item.at === item.at)).toMatchObject([{ fate: 'lost' }])
+  })
+
   test.for(['diagram', 'timeline'])('ends beside its sender in the %s', async (tab) => {
     const { model, time, item } = await afterCrash(id, label)
     const cursor = { time: time + 1000, ordinal: -1 }

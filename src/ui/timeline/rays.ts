@@ -82,5 +82,7 @@ export function raysOf(plot: Plot, item: Item, rows: readonly Row[], { prefix, t
     const lost = fate === 'cut off' ? fate : fate && arrival.lost
     return [{ line, tip: along(from, to, reach), at: arrival.at, fate, lost, wait: [] }]
   })
+  // A multicast that is lost at its sender is one frame.
+  if (item.arrivals[0]?.isLostAtSender) return rays.slice(0, 1)
   return model.overview && item.tone === 'group' ? stoppedOnce(rays) : rays
 }

@@ -10,6 +10,7 @@ import {
 } from '../../../analysis/lesson/cable.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { byRecord } from '../../../analysis/lesson/sorted.ts'
+import { transitNs } from '../../../analysis/sandbox/progress.ts'
 import { acrossNs } from '../../../analysis/wire/signal.ts'
 import { clamp } from '../../../base/arithmetic.ts'
 import { NONE } from '../../../trace/record.ts'
@@ -196,7 +197,12 @@ export function opacityOf(moment: Moment, { item, arrival, to }: Flight): number
   )
   if (isRepaired) return 0
   const failed = model.trace.time(arrival)
-  const flights = (time - failed) / (failed - model.trace.time(item.at) || 1)
+  const [first] = item.arrivals
+  // A frame that is lost at its sender has hardly flown, so its cross would be gone at once.
+  const flightNs = first?.isLostAtSender
+    ? transitNs(model, item, first)
+    : failed - model.trace.time(item.at)
+  const flights = (time - failed) / (flightNs || 1)
   return clamp((FADE.to - flights) / (FADE.to - FADE.from), 0, 1)
 }
 

@@ -1,5 +1,5 @@
 /** The arrows of a sandbox's Timeline. Repeats, such as heartbeats, are faint lines behind those that bring something new. */
-import { fateOf } from '../../../analysis/lesson/cable.ts'
+import { fateOf, signedArrivals } from '../../../analysis/lesson/cable.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { progressAt } from '../../../analysis/sandbox/progress.ts'
 import { routineOf } from '../../../analysis/sandbox/routine.ts'
@@ -45,7 +45,7 @@ function raysSoFar(
 ): Ray[] {
   const { prefix, time } = now
   const sender = rows.find(({ node }) => node === item.node)
-  return item.arrivals.flatMap((arrival): Ray[] => {
+  return signedArrivals(item).flatMap((arrival): Ray[] => {
     const { at } = arrival
     const receiver = rows.find(({ node }) => node === arrival.to)
     const [sent, hasEnded] = [model.trace.time(item.at), at < prefix]
