@@ -36,18 +36,19 @@ describe.for([
     expect(inSandbox.arrivals).toEqual(item.arrivals)
   })
 
-  test('is lost on the stage', async () => {
-    const { model, time, item } = await afterCrash(id, label)
-    const cursor = { time: time + 1000, ordinal: -1 }
+  test('is lost on the stage, or among the cards', async () => {
+    const { model, time } = await afterCrash(id, label)
+    // The cards show a loss only at its instant.
+    const cursor = { time, ordinal: -1 }
     const picture = {
       from: { ms: (time - 1000) / 1e6 },
       at: { ms: cursor.time / 1e6 },
       figures: ['topology'],
     }
     const step = stepOfPicture(libraryDocument(id), picture, model, cursor)
-    const [{ sketch }] = panelsOf({ runs: [{ model, cursor, step }] })
-    const flights = sketch.drawn.flatMap((each) => each.flights ?? [])
-    expect(flights.filter((each) => each.item.at === item.at)).toMatchObject([{ fate: 'lost' }])
+    const words = plainWords(panelsOf({ runs: [{ model, cursor, step }] }))
+    expect(words).toMatch(new RegExp(`${label}[^.]*\\blost`))
+    expect(words).not.toContain('is on its way')
   })
 
   test.for(['diagram', 'timeline'])('ends beside its sender in the %s', async (tab) => {

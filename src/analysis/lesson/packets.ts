@@ -134,18 +134,24 @@ export function outcomes(
 
 /** A unicast is broadcast while its destination's address is unknown: losses elsewhere do not count. */
 function unicastOutcomes(
-  trace: Trace,
+  run: LessonRun,
+  queued: RecordIndex,
   all: Arrival<EntityId>[],
-  to: EntityId,
-  done: RecordIndex,
-  wasReceived: boolean,
+  addressee: EntityId,
 ): Arrival<EntityId>[] {
+  const { trace } = run
+  const frame = trace.entity(queued)
+  const to = nextHop(run, frame, addressee)
   // A bystander that crashes never gets as far as ignoring the frame that its interface has accepted.
   const isBystander = (each: Arrival<EntityId>): boolean =>
     to !== NONE && each.to !== to && trace.kind(each.at) === Kind.accepted
   const delivered = all.filter((each) => !each.lost && !isBystander(each))
   if (delivered.length > 0) return delivered
   if (to === NONE) return all
+  const done = trace.closeOf(queued)
+  const wasReceived = ofKind(trace, frame, Kind.ignored).some(
+    (i) => trace.field(i, 'ignored', 'receiver') === to,
+  )
   return [
     all.find((each) => each.to === to) ?? { to, at: done, lost: wasReceived ? 'ignored' : 'lost' },
   ]
@@ -251,17 +257,10 @@ function framePackets(run: LessonRun): Packet[] {
       ({ to }) => to === (envelope?.to ?? (local === NONE ? to : local)),
     )
     const to = addressee ?? byPid.get(pid) ?? hostOf(trace, sentTo(trace, exchange))
-    const hop = nextHop(run, entity, to)
-    const wasReceived = ofKind(trace, entity, Kind.ignored).some(
-      (i) => trace.field(i, 'ignored', 'receiver') === hop,
-    )
-    const destroyed =
-      all.length === 0 ? lostWithSender(run, queued, sender, isMulticast ? NONE : to) : []
-    const known = [...all, ...destroyed]
+    const known =
+      all.length > 0 ? all : lostWithSender(run, queued, sender, isMulticast ? NONE : to)
     const meant = to === NONE && !isMulticast ? atHomeOf(pid, known, byAddress) : known
-    const arrivals = isMulticast
-      ? known
-      : unicastOutcomes(trace, meant, hop, trace.closeOf(queued), wasReceived)
+    const arrivals = isMulticast ? known : unicastOutcomes(run, queued, meant, to)
     const identity = [
       trace.parentOf(entity),
       type,

@@ -90,7 +90,7 @@ export function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flig
   const { model, prefix, time } = moment
   const { trace } = model
   const from = layout.machines.get(item.node)
-  const held = (item.underWayTo ?? []).map((to) => ({ to, at: NONE }))
+  const held = (item.underWayTo ?? []).map((to) => ({ to, at: NONE, lost: undefined }))
   const copies = [...signedArrivals(item), ...held]
   // A protocol's broadcast is a separate message to each node, and so it does not fork.
   const forks = model.setup.protocol ? [] : copies
