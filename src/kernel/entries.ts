@@ -52,6 +52,5 @@ function memoryLost(kernel: Kernel): void {
   kernel.bindings.clear()
   kernel.incarnations.clear()
   kernel.extensionState.clear()
-  const { duplicateTable, alienRetentionNs } = kernel.options
-  kernel.aliens.crash(duplicateTable === 'kept', alienRetentionNs)
+  kernel.aliens.crash()
 }

@@ -15,11 +15,11 @@ import type { Environment } from './migration/environments.ts'
 import type { Socket } from './network/sockets.ts'
 import type { Endpoint, Transport, TransportOptions } from './network/transport.ts'
 import type { KernelOptions } from './options.ts'
-import { isGroup, logicalHostOf, type Pid, pidOf } from './process/pid.ts'
+import { isGroup, isLocalGroup, logicalHostOf, type Pid, pidOf } from './process/pid.ts'
 import type { Counts, Process, ProcessSpec } from './process/process.ts'
 import type { Scope } from './process/system-calls.ts'
 import type { TracedObjects } from './process/traced-objects.ts'
-import { AlienPool } from './v/aliens.ts'
+import { AlienPool } from './v/alien-pool.ts'
 import type { Reassembly } from './v/datagrams.ts'
 
 const FIRST_BOOT = 1
@@ -144,8 +144,7 @@ export class Kernel {
     this.cpu = this.machine.scheduler
     this.nic = this.machine.devices[0] as NetDevice
     this.network = this.nic.channel
-    const { aliens, duplicateTable } = config.options
-    this.aliens = new AlienPool(sim, this.entity, aliens, duplicateTable !== 'off')
+    this.aliens = new AlienPool(sim, this.entity, config.options)
   }
 
   get on(): boolean {
@@ -213,7 +212,8 @@ export class Kernel {
   /** The boot number of a local process's logical host. A guest keeps its own when it migrates. */
   bootOf(pid: Pid): number {
     const logicalHost = logicalHostOf(pid)
-    if (logicalHost === this.logicalHost || isGroup(pid)) return this.incarnation
+    const isGlobalGroup = isGroup(pid) && !isLocalGroup(pid)
+    if (logicalHost === this.logicalHost || isGlobalGroup) return this.incarnation
     return this.guestBoots.get(logicalHost) ?? FIRST_BOOT
   }
 

@@ -4,7 +4,7 @@ import { IgnoreReason, Kind } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'
 import { deferForGroup, sendPending } from '../migration/deferral.ts'
 import type { Process } from '../process/process.ts'
-import { type Alien, findAlien } from '../v/aliens.ts'
+import { type Alien, findAlien, isOutdated } from '../v/aliens.ts'
 import { nack } from '../v/nack.ts'
 import { ignore, NackReason, type Packet } from '../v/packets.ts'
 import { deliver, queuedFor } from '../v/receive.ts'
@@ -17,8 +17,7 @@ export function onGroupSend(kernel: Kernel, packet: Packet, frame: Frame): void 
   const { awake, frozen } = deferForGroup(kernel, packet, frame)
   if (awake.length + frozen.length === 0) return noLocalMember(kernel, packet, frame)
   const known = findAlien(kernel, packet)
-  if (known && packet.sequence < known.sequence)
-    return ignore(kernel, frame, IgnoreReason.oldSequence)
+  if (isOutdated(kernel, packet, known)) return ignore(kernel, frame, IgnoreReason.oldSequence)
   if (known?.hasSeen(packet)) return onDuplicate(kernel, packet, frame, known, awake)
   if (awake.length === 0) return
   // The alien of a declined request may have been reclaimed.

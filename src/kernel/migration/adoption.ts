@@ -34,6 +34,8 @@ export function adopt(kernel: Kernel, { image, state: number }: GuestCall['args'
     const made = place(kernel, environment, taken.spec, taken.pid)
     replay(made.program, taken.results, memory)
     restoreProcess(kernel, made, taken)
+    // From then on, an answer may have reached only the old copy.
+    if (made.awaiting) made.awaiting.doubtfulNs ??= state.takenNs
   }
   // The transferred pages overwrite whatever the replay wrote.
   memory.restore(bytes)
@@ -63,7 +65,7 @@ function aliensWanted({ processes, answered, forwarded, orphaned }: GuestState):
 }
 
 function restoreProcess(kernel: Kernel, process: Process, taken: CapturedProcess): void {
-  const { state, computing, left, counts, inbox, awaiting, exchange, kept, arrival } = taken
+  const { state, computing, left, counts, inbox, awaiting, exchange, kept, arrivals } = taken
   process.freeze()
   process.state = state
   process.computing = computing
@@ -71,7 +73,7 @@ function restoreProcess(kernel: Kernel, process: Process, taken: CapturedProcess
   Object.assign(process, counts)
   process.inbox = inbox
   process.kept = kept
-  process.arrival = arrival
+  process.arrivals = arrivals
   for (const { gid, user } of taken.groups) addMember(kernel, process, gid, user, 0)
   for (const [logicalId, scope] of taken.names) register(kernel, process, logicalId, scope)
   for (const held of taken.received) restoreReceived(kernel, process, held)

@@ -9,12 +9,13 @@ import type { Kernel } from '../kernel.ts'
 import type { Process } from '../process/process.ts'
 import type { Packet } from '../v/packets.ts'
 import { transmit } from '../v/transmit.ts'
+import { PUT_OFF } from './overdue.ts'
 
 export function deferRequest(kernel: Kernel, packet: Packet, frame: Frame): void {
   kernel.sim.emit(Kind.putOffFrozen, frame.entity, kernel.host)
   const { liveness } = kernel.options
-  if (liveness === 'reply-pending') sendPending(kernel, packet, 'REPLY_PENDING')
-  else if (liveness === 'probe') sendPending(kernel, packet, 'ALIVE')
+  if (liveness === 'reply-pending') sendPending(kernel, packet, 'REPLY_PENDING', PUT_OFF)
+  else if (liveness === 'probe') sendPending(kernel, packet, 'ALIVE', PUT_OFF)
 }
 
 /**
@@ -35,13 +36,19 @@ export function deferForGroup(
 }
 
 /** Tells the client's kernel that the server is alive but has not replied yet. */
-export function sendPending(kernel: Kernel, packet: Packet, type: 'REPLY_PENDING' | 'ALIVE'): void {
+export function sendPending(
+  kernel: Kernel,
+  packet: Packet,
+  type: 'REPLY_PENDING' | 'ALIVE',
+  argument = 0,
+): void {
   transmit(kernel, {
     type,
     sequence: packet.sequence,
     hops: packet.hops,
     from: packet.to,
     to: packet.from,
+    argument,
     boundTo: packet.boot,
     message: null,
     exchange: packet.exchange,

@@ -27,6 +27,9 @@ export interface Environment {
   moved: boolean
   /** This copy is frozen, and a packet has shown that the new copy is running on another host. */
   elsewhere: boolean
+  /** When its state was last taken for a migration, and when it last resumed here, ns. */
+  takenNs?: number
+  resumedNs?: number
   /** Local moves and group requests that are deferred while it is frozen. */
   readonly deferred: (() => void)[]
 }

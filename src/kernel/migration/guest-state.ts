@@ -46,8 +46,8 @@ export interface CapturedProcess {
   readonly awaiting: Awaiting | null
   readonly exchange: Exchange | null
   readonly kept: KeptAnswer | null
-  /** The progress of a MoveTo into its segment. */
-  readonly arrival: Process['arrival']
+  /** The progress of each MoveTo into its segment. */
+  readonly arrivals: Process['arrivals']
   /** Requests that it has received and not answered. */
   readonly received: readonly Held[]
   readonly groups: readonly { readonly gid: Pid; readonly user: number }[]
@@ -75,6 +75,7 @@ interface Forwarded extends ArrivedRequest {
 export interface GuestState {
   readonly logicalHost: number
   readonly boot: number
+  readonly takenNs: number
   readonly processes: readonly CapturedProcess[]
   readonly answered: readonly Answered[]
   readonly forwarded: readonly Forwarded[]
@@ -97,7 +98,7 @@ export function captureState(kernel: Kernel, environment: Environment, answers: 
   const forwarded = answers ? forwardedBy(kernel, logicalHost) : []
   const orphaned = answers ? orphanedAt(kernel, logicalHost) : []
   const boot = kernel.bootOf(pidOf(logicalHost, 0))
-  all.push({ logicalHost, boot, processes, answered, forwarded, orphaned })
+  all.push({ logicalHost, boot, takenNs: kernel.sim.now, processes, answered, forwarded, orphaned })
   const messages =
     answered.length +
     forwarded.length +
@@ -108,7 +109,7 @@ export function captureState(kernel: Kernel, environment: Environment, answers: 
 }
 
 function processOf(kernel: Kernel, process: Process): CapturedProcess {
-  const { spec, pid, state, computing, inbox, awaiting, exchange, kept, arrival } = process
+  const { spec, pid, state, computing, inbox, awaiting, exchange, kept, arrivals } = process
   const { transaction } = process
   const left = computing ? kernel.cpu.left(process.entity) : process.leftNs
   return {
@@ -123,7 +124,7 @@ function processOf(kernel: Kernel, process: Process): CapturedProcess {
     awaiting,
     exchange,
     kept,
-    arrival,
+    arrivals: arrivals && new Map(arrivals),
     received: [...process.received.values()].map((pending) => heldOf(kernel, pending)),
     queued: process.queue
       .filter(({ group }) => group !== undefined)

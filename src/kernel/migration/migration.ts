@@ -14,7 +14,7 @@ import type { Kernel } from '../kernel.ts'
 import { isGroup, logicalHostOf } from '../process/pid.ts'
 import type { Pending, Process } from '../process/process.ts'
 import { finishCompute, sleep } from '../process/run-process.ts'
-import { alienOf } from '../v/aliens.ts'
+import { alienOf, localSender } from '../v/aliens.ts'
 import { finishSend } from '../v/awaiting.ts'
 import { sendForward } from '../v/forward.ts'
 import { placeSegment } from '../v/grants.ts'
@@ -104,6 +104,7 @@ function takeState({ kernel, environment, call }: Step): { number: number; bytes
   const { number, bytes, messages } = captureState(kernel, environment, call.state === 1)
   kernel.sim.emit(Kind.stateTaken, firstOf(environment), bytes, messages)
   if (!attachAliens(kernel, environment)) return { number: 0, bytes: 0 }
+  environment.takenNs = kernel.sim.now
   noteEmigrant(kernel, environment.logicalHost)
   retryDeferred(kernel, environment)
   return { number, bytes }
@@ -115,6 +116,7 @@ export function thaw(kernel: Kernel, environment: Environment, guest: number): v
   const { memory, moved } = environment
   const first = firstOf(environment)
   environment.elsewhere = false
+  environment.resumedNs = sim.now
   sim.emit(Kind.guestThawed, first, moved ? 1 : 0, contentHash(memory.all()))
   const { cause } = sim
   for (const each of [...environment.processes]) {
@@ -205,9 +207,12 @@ function removeCopy(kernel: Kernel, process: Process): void {
  * Releases the alien of a request that the old copy held. If a process here forwarded the request to it, the sender
  * gets a FORWARD, because it would otherwise keep retransmitting to this host.
  */
-function leave(kernel: Kernel, { pid }: Process, pending: Pending): void {
+function leave(kernel: Kernel, { pid, environment }: Process, pending: Pending): void {
   const { aliens, options } = kernel
-  const { message, hops, group } = pending
+  const { message, hops, group, taken } = pending
+  // A local sender has had no timer, so it has not asked while the new copy may have replied.
+  const awaiting = localSender(kernel, pending)?.awaiting
+  if (awaiting && taken) awaiting.doubtfulNs ??= environment?.takenNs ?? null
   const alien = alienOf(kernel, pending)
   if (!alien) return
   if (group !== undefined) return alien.removeReceiver(options.alienRetentionNs, aliens.free)

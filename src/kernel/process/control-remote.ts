@@ -3,7 +3,7 @@ import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { IgnoreReason, Kind } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'
 import { deferForGroup, deferRequest } from '../migration/deferral.ts'
-import { type Alien, findAlien } from '../v/aliens.ts'
+import { type Alien, findAlien, isOutdated } from '../v/aliens.ts'
 import { nack } from '../v/nack.ts'
 import { isFromOldIncarnation } from '../v/orphans.ts'
 import { ignore, NackReason, type Packet } from '../v/packets.ts'
@@ -21,7 +21,7 @@ export function onControl(kernel: Kernel, packet: Packet, frame: Frame): void {
   if (isFromOldIncarnation(kernel, logicalHostOf(from), boot))
     return ignore(kernel, frame, IgnoreReason.staleIncarnation)
   const known = findAlien(kernel, packet)
-  if (known && sequence < known.sequence) return ignore(kernel, frame, IgnoreReason.oldSequence)
+  if (isOutdated(kernel, packet, known)) return ignore(kernel, frame, IgnoreReason.oldSequence)
   if (known?.sequence === sequence) return resendReplies(kernel, frame, known)
   if (!isGroup(to) && kernel.process(to)?.frozen) return deferRequest(kernel, packet, frame)
   const members = isGroup(to) ? deferForGroup(kernel, packet, frame) : null

@@ -13,7 +13,7 @@ import type { Arrival } from '../v/arrival.ts'
 import type { Queued } from '../v/datagrams.ts'
 import type { Exchange } from '../v/exchange.ts'
 import type { Move } from '../v/move.ts'
-import type { Carried } from '../v/packets.ts'
+import type { Carried, Packet } from '../v/packets.ts'
 import type { RequestId } from '../v/request-id.ts'
 import type { Timeout } from '../v/timeout.ts'
 import type { Train } from '../v/train.ts'
@@ -87,8 +87,10 @@ export interface Awaiting {
   readonly giveUp: () => void
   /** The server's boot number as known when the request was addressed to it, or 0 if unknown. */
   serverBoot: number
-  /** The number of Forwards behind the latest receiver that has moved data into the segment. */
-  moverHops: number
+  /** The latest receiver that has moved data, and the number of Forwards behind it. */
+  mover: Pick<Packet, 'from' | 'boot' | 'hops'> | null
+  /** During a migration, the time from which an answer may have been missed, ns. See migration/overdue.ts. */
+  doubtfulNs: number | null
   /** The number of transmissions and probes so far. */
   transmissions: number
   readonly beganNs: number
@@ -168,8 +170,8 @@ export class Process {
   /** Its MoveTo or MoveFrom in progress. */
   move: Move | null = null
   moves = 0
-  /** The state of the latest remote MoveTo into its segment. */
-  arrival: Arrival | null = null
+  /** Each receiver's latest remote MoveTo into its segment. The members of a group may move data at the same time. */
+  arrivals: Map<Pid, Arrival> | null = null
   /** The last answered request of each sender. It is kept only when grant checks are off. */
   readonly answered = new Map<Pid, Pending>()
   readonly queue: Pending[] = []

@@ -7,7 +7,6 @@
  * keeps a reference to an alien: `alienOf` finds it by the request's identity whenever it is needed.
  */
 import { type EventHandle, NO_EVENT, type Simulation } from '../../engine/simulation.ts'
-import { EntityType } from '../../trace/entities.ts'
 import { ALIEN_STATES, Field } from '../../trace/fields.ts'
 import type { EntityId } from '../../trace/record.ts'
 import type { Kernel } from '../kernel.ts'
@@ -70,6 +69,8 @@ export class Alien implements RequestId {
   readonly deferred = new Set<Process>()
   /** The receiver died holding the request, so it is unknown whether it was executed. */
   orphaned = false
+  /** When a timer will free it, ns. */
+  expiresNs = Number.POSITIVE_INFINITY
   private readonly sim: Simulation
   private release: EventHandle = NO_EVENT
 
@@ -184,17 +185,24 @@ export class Alien implements RequestId {
   private retain(retentionNs: number, free: Free): void {
     this.stopTimer()
     this.release = this.sim.background(retentionNs, free, this)
+    this.expiresNs = this.sim.now + retentionNs
   }
 
   private stopTimer(): void {
     this.sim.cancel(this.release)
     this.release = NO_EVENT
+    this.expiresNs = Number.POSITIVE_INFINITY
   }
 }
 
 /** The alien of a packet's sender, whichever request it holds, unless duplicate filtering is off. */
 export function findAlien({ aliens, options }: Kernel, { from, boot }: Packet): Alien | null {
   return options.duplicateTable === 'off' ? null : aliens.ofSender(from, boot)
+}
+
+/** Whether the sender has made a later request here. `known` is its alien. */
+export function isOutdated({ aliens }: Kernel, packet: Packet, known: Alien | null): boolean {
+  return known ? packet.sequence < known.sequence : aliens.hasPassed(packet)
 }
 
 /**
@@ -215,70 +223,9 @@ export function ownAlien(kernel: Kernel, { pid }: Process, { sequence }: Awaitin
   return alien?.sequence === sequence ? alien : null
 }
 
-/** One kernel's fixed pool of aliens. */
-export class AlienPool {
-  /** Created on demand, because a run with hundreds of kernels uses few of them. */
-  readonly aliens: Alien[] = []
-  private readonly sim: Simulation
-  private readonly kernel: EntityId
-  /** One entity for each slot of the pool. */
-  private readonly entities: readonly EntityId[]
-  private readonly filters: boolean
-  private used = 0
-  private copies = 0
-
-  constructor(sim: Simulation, kernel: EntityId, size: number, filters: boolean) {
-    this.sim = sim
-    this.kernel = kernel
-    this.filters = filters
-    this.entities = Array.from({ length: size }, (_, i) =>
-      sim.entity(EntityType.alien, kernel, 'alien', i + 1),
-    )
-  }
-
-  get unused(): number {
-    return this.entities.length - this.used
-  }
-
-  /** Finds the alien for a sender in one incarnation of its host. */
-  ofSender(from: Pid, boot: number): Alien | null {
-    for (const alien of this.aliens) if (alien.from === from && alien.boot === boot) return alien
-    return null
-  }
-
-  allocate(): Alien | null {
-    const alien = this.aliens.find((candidate) => candidate.state === 'free') ?? this.next()
-    if (!alien) return null
-    if (!this.filters) alien.copy = ++this.copies
-    this.count(1)
-    return alien
-  }
-
-  private next(): Alien | null {
-    const entity = this.entities[this.aliens.length]
-    if (entity === undefined) return null
-    const alien = new Alien(this.sim, entity)
-    this.aliens.push(alien)
-    return alien
-  }
-
-  readonly free = (alien: Alien): void => {
-    if (alien.state === 'free') return
-    alien.clear()
-    this.count(-1)
-  }
-
-  /** A crash frees every alien. With `keep`, cached replies survive and open requests become orphaned. */
-  crash(keep: boolean, retentionNs: number): void {
-    for (const alien of this.aliens) {
-      if (alien.state === 'free') continue
-      if (!keep) this.free(alien)
-      else if (!alien.expires) alien.orphan(retentionNs, this.free)
-    }
-  }
-
-  private count(by: number): void {
-    this.sim.change(this.kernel, Field.aliensUsed, this.used, this.used + by)
-    this.used += by
-  }
+/** The request's sender, if it is on this host and still waits. */
+export function localSender(kernel: Kernel, { from, boot, sequence }: RequestId): Process | null {
+  const sender = kernel.isLocal(from) ? kernel.process(from) : undefined
+  const waits = sender?.awaiting?.kind === 'send' && sender.awaiting.sequence === sequence
+  return waits && kernel.bootOf(from) === boot ? sender : null
 }

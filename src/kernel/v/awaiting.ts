@@ -58,7 +58,8 @@ export function newAwaiting(
     exchange,
     giveUp,
     serverBoot: kernel.incarnations.get(logicalHostOf(to)) ?? 0,
-    moverHops: 0,
+    mover: null,
+    doubtfulNs: null,
     transmissions: 0,
     beganNs: kernel.sim.now,
     heardNs: kernel.sim.now,
@@ -78,7 +79,7 @@ const SEQUENCES: Readonly<Record<Awaiting['kind'], (process: Process) => number>
 
 export function block(kernel: Kernel, process: Process, awaiting: Awaiting): void {
   process.awaiting = awaiting
-  process.arrival = null
+  process.arrivals = null
   process.become('awaiting-reply')
   kernel.sim.change(process.entity, Field.awaits, -1, awaiting.exchange.entity)
 }

@@ -105,9 +105,15 @@ function reject(kernel: Kernel, packet: Packet, frame: Frame): void {
 function waitingFor(process: Process, packet: Packet): Awaiting | null {
   const { awaiting } = process
   if (awaiting?.kind !== 'send' || awaiting.sequence !== packet.sequence) return null
-  if (packet.hops < Math.max(awaiting.hops, awaiting.moverHops)) return null
-  awaiting.moverHops = packet.hops
+  if (packet.hops < awaiting.hops || isFormerMover(packet, awaiting)) return null
+  awaiting.mover = packet
   return awaiting
+}
+
+/** A host that has rebooted has forgotten its local Forwards, so its first receiver has the request again. */
+function isFormerMover({ from, boot, hops }: Packet, { mover }: Awaiting): boolean {
+  if (!mover || hops >= mover.hops) return false
+  return logicalHostOf(from) !== logicalHostOf(mover.from) || boot <= mover.boot
 }
 
 // MoveTo, at the host of the blocked sender -------------------------------------------------------
@@ -119,7 +125,7 @@ function dataForSegment(kernel: Kernel, process: Process, packet: Packet, frame:
   const allowed = awaiting && !outsideGrant(awaiting.message?.grant ?? null, wanted)
   const place = process.memory.view(carried.address + carried.offset, carried.data.length)
   if (!place || (checked && !allowed)) return reject(kernel, packet, frame)
-  if (process.arrival?.isAfter(packet.from, packet.boot, carried.move))
+  if (process.arrivals?.get(packet.from)?.isAfter(packet.from, packet.boot, carried.move))
     return ignoreOld(kernel, frame)
   const arrival = arrivalOf(kernel, process, packet, carried)
   const took = arrival.take(carried.offset / SEGMENT_BYTES_MAX)
@@ -137,11 +143,13 @@ function dataForSegment(kernel: Kernel, process: Process, packet: Packet, frame:
 }
 
 function arrivalOf(kernel: Kernel, process: Process, packet: Packet, carried: Carried): Arrival {
-  const known = process.arrival
+  process.arrivals ??= new Map()
+  const known = process.arrivals.get(packet.from)
   if (known?.is(packet.from, packet.boot, carried.move)) return known
   const { onError } = kernel.options
-  process.arrival = new Arrival(packet.from, packet.boot, carried.move, carried.total, onError)
-  return process.arrival
+  const arrival = new Arrival(packet.from, packet.boot, carried.move, carried.total, onError)
+  process.arrivals.set(packet.from, arrival)
+  return arrival
 }
 
 function arrived(kernel: Kernel, process: Process, { entity, address, total }: Carried): void {

@@ -7,14 +7,14 @@ import { IgnoreReason, Kind } from '../../trace/kinds.ts'
 import { costOf } from '../costs/costs.ts'
 import { sendToGroup } from '../groups/group-send.ts'
 import type { Kernel } from '../kernel.ts'
-import { isGroup, logicalHostOf, type Pid } from '../process/pid.ts'
+import { isGroup, type Pid } from '../process/pid.ts'
 import type { Awaiting, Pending, Process } from '../process/process.ts'
 import { fail, resume } from '../process/run-process.ts'
 import type { ForwardCall } from '../process/system-calls.ts'
 import { type Alien, alienOf, ownAlien, type Redirection } from './aliens.ts'
 import { ignore, type Packet } from './packets.ts'
 import { deliver, deliverLocally } from './receive.ts'
-import { promptLocalSender, transmitRequest } from './retransmit.ts'
+import { beginAnew, promptLocalSender, transmitRequest } from './retransmit.ts'
 import { transmit } from './transmit.ts'
 
 export function forward(
@@ -119,7 +119,7 @@ function redirect(
   // The original grant stays, because only the sender can grant access to its memory.
   awaiting.message = Object.freeze({ ...message, grant: awaiting.message?.grant ?? null })
   awaiting.hops = hops
-  awaiting.serverBoot = kernel.incarnations.get(logicalHostOf(to)) ?? 0
+  beginAnew(kernel, awaiting)
   // A frozen sender may resume on another host, so even a local receiver must serve it through an alien.
   if (sender.frozen) return transmitRequest(kernel, sender, awaiting)
   if (isGroup(to)) return sendToGroup(kernel, sender, awaiting)

@@ -64,7 +64,7 @@ function abortWork(kernel: Kernel, process: Process, pending: Pending): void {
   pending.abandoned = true
   if (latest !== pending) return
   process.isDoneWith(pending.exchange.entity)
-  if (!process.computing) return
+  if (!process.computing || process.frozen) return
   process.computing = false
   kernel.cpu.drop(process.entity)
   wake(kernel, process, false)

@@ -5,7 +5,7 @@
 import type { Kernel } from '../kernel.ts'
 import { isGroup } from '../process/pid.ts'
 import type { Process } from '../process/process.ts'
-import type { Alien } from './aliens.ts'
+import { type Alien, localSender } from './aliens.ts'
 import { isSameRequest, type RequestId } from './request-id.ts'
 
 export function allocateAlien(kernel: Kernel): Alien | null {
@@ -26,6 +26,8 @@ function isReclaimable(kernel: Kernel, alien: Alien): boolean {
   if (alien.state === 'free' || alien.expires) return false
   const sinceNs = needsNoFilter(alien) ? alien.takenNs : alien.heardNs
   if (kernel.sim.now - sinceNs < silenceNs(kernel, alien)) return false
+  // After a migration that failed, a sender on this host waits without retransmitting.
+  if (localSender(kernel, alien)) return false
   for (const process of kernel.processes.values()) if (attendsTo(process, alien)) return false
   return true
 }

@@ -75,6 +75,18 @@ describe('an old request whose alien now serves another', () => {
   })
 })
 
+test('a delayed copy is not received again after a later request’s receiver has exited', () => {
+  const logs = logsOf(
+    {
+      'A.client': [...ask('bank', 1), ...ask('brief', 2)],
+      'S.bank': [serve(ECHO)],
+      'S.brief': [sleep(150)],
+    },
+    { faults: ['0ms:delay:A.client/send1/SEND.1=300000'] },
+  )
+  expect(logs).toEqual({ bank: ['1'], client: ['1: replied 1', '2: noSuchProcess'] })
+})
+
 describe('a full pool', () => {
   const eight = (operations) =>
     Object.fromEntries(
@@ -228,6 +240,16 @@ describe('Forward delivers a request once to each receiver', () => {
     expect(logsOf(THERE_AND_BACK, { options, faults: ['0ms:lose:*SEND.3'] })).toEqual(ONCE_EACH)
   })
 
+  test('and gives each as many tries as the first', () => {
+    const scripts = {
+      'A.client': ask('front', 1),
+      'S.front': [serve(forwardTo('worker'))],
+      'T.worker': [serve(sleep(150), ECHO)],
+    }
+    const logs = logsOf(scripts, { faults: ['0ms:isolate:S', '450ms:heal:cable'] })
+    expect(logs).toEqual({ front: ['1'], worker: ['1'], client: ['1: replied 1'] })
+  })
+
   test('when the new receiver is destroyed before it has received it', () => {
     const logs = logsOf(
       {
@@ -256,6 +278,32 @@ describe('Forward delivers a request once to each receiver', () => {
       far: once,
       client: ['1: replied 1'],
     })
+  })
+})
+
+describe('several receivers move data for one request', () => {
+  const buffer = { allocate: { as: 'buffer', bytes: 4096 } }
+  const grant = { grant: { segment: 'buffer', rights: 'write' } }
+  const MOVE = [{ moveTo: { segment: 'buffer' }, as: 'moved' }, { log: '{value:moved}' }]
+
+  test('as members of a group, at the same time', () => {
+    const member = [JOIN, buffer, serve(...MOVE, sleep(3000), ECHO)]
+    const client = [buffer, sleep(5), ...ask('team', 1, grant)]
+    const logs = logsOf({ 'A.client': client, 'S.one': member, 'T.other': member })
+    expect([logs.one, logs.other].flat()).toEqual(['1', 'done', '1', 'done'])
+  })
+
+  test('before and after a local Forward, and again after their host has rebooted', () => {
+    const logs = logsOf(
+      {
+        'A.client': [buffer, ...ask('front', 1, grant)],
+        'S.front': [buffer, serve(...MOVE, forwardTo('worker'))],
+        'S.worker': [buffer, serve(...MOVE, sleep(200), ECHO)],
+      },
+      { faults: ['80ms:reboot:S'] },
+    )
+    const twice = ['1', 'done', '1', 'done']
+    expect([logs.front, logs.worker]).toEqual([twice, twice])
   })
 })
 

@@ -8,9 +8,11 @@ import { SEGMENT_BYTES_MAX } from '../costs/costs.ts'
 import { frozenMembers, groupAddress, membersOf } from '../groups/groups.ts'
 import { isWorkingOn } from '../groups/slow-members.ts'
 import type { Kernel } from '../kernel.ts'
+import { isOverdue, OVERDUE } from '../migration/overdue.ts'
 import { dropStaleHint } from '../migration/rebinding.ts'
 import { isGroup, logicalHostOf, NO_PROCESS } from '../process/pid.ts'
 import type { Awaiting, Process } from '../process/process.ts'
+import { localSender } from './aliens.ts'
 import { firstPart } from './grants.ts'
 import { segmentCarried } from './packets.ts'
 import type { RequestId } from './request-id.ts'
@@ -33,6 +35,14 @@ export function keepWaiting(kernel: Kernel, process: Process, awaiting: Awaiting
   startTimer(kernel, process, awaiting)
 }
 
+/** After a Forward, the new receiver gets as many tries as the first one. */
+export function beginAnew(kernel: Kernel, awaiting: Awaiting): void {
+  countRetries(kernel, awaiting, 0)
+  awaiting.heardNs = kernel.sim.now
+  awaiting.doubtfulNs = null
+  awaiting.serverBoot = kernel.incarnations.get(logicalHostOf(awaiting.to)) ?? 0
+}
+
 /** A move of the client's segment also shows that the server is at work. The running timer is extended. */
 export function extendTimeout(kernel: Kernel, awaiting: Awaiting): void {
   acknowledged(kernel, awaiting)
@@ -43,12 +53,10 @@ export function extendTimeout(kernel: Kernel, awaiting: Awaiting): void {
  * After a migration that failed, a sender can be on the host of its own alien without a timer. It would then never
  * learn that the receiver has died, so its kernel asks at once.
  */
-export function promptLocalSender(kernel: Kernel, { from, boot, sequence }: RequestId): void {
-  const sender = kernel.isLocal(from) ? kernel.process(from) : undefined
-  const awaiting = sender?.awaiting
-  if (!sender || awaiting?.kind !== 'send' || awaiting.timeout?.isSet || sender.kept) return
-  if (awaiting.sequence === sequence && kernel.bootOf(from) === boot)
-    transmitRequest(kernel, sender, awaiting)
+export function promptLocalSender(kernel: Kernel, request: RequestId): void {
+  const sender = localSender(kernel, request)
+  if (sender?.awaiting && !sender.awaiting.timeout?.isSet && !sender.kept)
+    transmitRequest(kernel, sender, sender.awaiting)
 }
 
 // Packets -----------------------------------------------------------------------------------------
@@ -62,7 +70,7 @@ export function transmitRequest(kernel: Kernel, process: Process, awaiting: Awai
   const first = awaiting.transmissions === 0
   transmitAndTime(kernel, process, awaiting, {
     type: awaiting.control ? CONTROLS[awaiting.control.op] : REQUESTS[awaiting.kind],
-    argument: awaiting.argument,
+    argument: isOverdue(kernel, awaiting) ? OVERDUE : awaiting.argument,
     boundTo: bound,
     message: awaiting.message,
     ...addressFor(kernel, awaiting),

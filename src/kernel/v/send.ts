@@ -21,11 +21,12 @@ import { sendToGroup } from '../groups/group-send.ts'
 import { closeTransaction } from '../groups/group-transaction.ts'
 import type { Kernel } from '../kernel.ts'
 import { deferRequest, sendPending } from '../migration/deferral.ts'
+import { mayHaveForgotten, notePending } from '../migration/overdue.ts'
 import { onDestroyed } from '../process/destroy-remote.ts'
 import { isGroup, logicalHostOf } from '../process/pid.ts'
 import type { Awaiting, Process } from '../process/process.ts'
 import type { SendCall } from '../process/system-calls.ts'
-import { type Alien, findAlien } from './aliens.ts'
+import { type Alien, findAlien, isOutdated } from './aliens.ts'
 import {
   block,
   finishSend,
@@ -83,8 +84,10 @@ export function onReplyPending(kernel: Kernel, packet: Packet, frame: Frame): vo
   // A Destroy of a frozen process is deferred with the same packet.
   if (client?.awaiting?.kind === 'destroy' && client.awaiting.sequence === packet.sequence)
     keepWaiting(kernel, client, client.awaiting)
-  else if (isFromReceiver(kernel, client, packet, frame))
+  else if (isFromReceiver(kernel, client, packet, frame)) {
+    notePending(client.awaiting, packet)
     keepWaiting(kernel, client, client.awaiting)
+  }
 }
 
 export function onNack(kernel: Kernel, packet: Packet, frame: Frame): void {
@@ -113,13 +116,13 @@ export function onSend(kernel: Kernel, packet: Packet, frame: Frame): void {
   if (isGroup(packet.to)) return onGroupSend(kernel, packet, frame)
 
   const known = findAlien(kernel, packet)
-  if (known && packet.sequence < known.sequence)
-    return ignore(kernel, frame, IgnoreReason.oldSequence)
+  if (isOutdated(kernel, packet, known)) return ignore(kernel, frame, IgnoreReason.oldSequence)
   if (known?.hasSeen(packet)) return onDuplicate(kernel, packet, frame, known)
 
   const server = kernel.process(packet.to)
   if (!server || server.dead) return nack(kernel, packet, NackReason.noSuchProcess)
   if (server.frozen) return deferRequest(kernel, packet, frame)
+  if (mayHaveForgotten(kernel, server, packet)) return nack(kernel, packet, NackReason.serverLost)
 
   // A higher sequence number shows that the client's previous Send is over, so its alien is reused.
   const alien = known ?? allocateAlien(kernel)
