@@ -106,6 +106,23 @@ describe('a full pool', () => {
     expect(logsOf(scripts, { faults: ['1s:crash:C'] }).other).toEqual(['3: replied 3'])
   })
 
+  test('forgets a declined request during a long partition, which counts as an expiry', () => {
+    const logs = logsOf(
+      {
+        'A.client': [sleep(5), ...ask('team', 1)],
+        'B.other': [sleep(1500), ...ask('picky', 2)],
+        'S.picky': [JOIN, serve({ when: 'n == 2', do: [ECHO] })],
+        'T.slow': [JOIN, serve(sleep(4000), ECHO)],
+      },
+      {
+        options: { aliens: 1 },
+        checks: ['member-at-most-once'],
+        faults: ['50ms:isolate:S,B', '3s:heal:cable'],
+      },
+    )
+    expect(logs.picky).toEqual(['1', '2', '1'])
+  })
+
   test('keeps the aliens of senders that still wait', () => {
     const holder = [
       { let: 'all = []' },

@@ -9,6 +9,7 @@ type Operations = readonly object[]
 interface Setting {
   readonly faults?: readonly string[]
   readonly options?: object
+  readonly checks?: readonly string[]
 }
 
 /**
@@ -17,7 +18,7 @@ interface Setting {
  */
 export function logsOf(
   scripts: Readonly<Record<string, Operations>>,
-  { faults = [], options = {} }: Setting = {},
+  { faults = [], options = {}, checks = [] }: Setting = {},
 ): Record<string, string[]> {
   const processes = Object.entries(scripts).map(([identity, operations]) => {
     const [host, name] = identity.split('.')
@@ -31,6 +32,7 @@ export function logsOf(
       kernel: { options },
       until: { quiescent: true, atMostMs: 20_000 },
       processes,
+      checks,
     },
     { hosts: HOST_LIMITS.file },
   )

@@ -10,9 +10,16 @@ function filterExpiries(context: FoldContext): (member: EntityId, exchange: Enti
     if (after === 'replied') repliedAt.set(entity, time)
     else repliedAt.delete(entity)
   })
+  // The entry of a declined request has no timer. It expires when a full pool frees it for another sender.
+  const freed = new Map<EntityId, { time: number; exchange: EntityId }>()
   context.on('change:alienFor', ({ entity, time, before, after }) => {
-    if (after < 0 && time > (repliedAt.get(entity) ?? time))
-      expiredAt.set(key(context.parentOf(entity), before), time)
+    const [kernel, last] = [context.parentOf(entity), freed.get(entity)]
+    if (after >= 0) {
+      if (last?.time === time) expiredAt.set(key(kernel, last.exchange), time)
+      return
+    }
+    freed.set(entity, { time, exchange: before })
+    if (time > (repliedAt.get(entity) ?? time)) expiredAt.set(key(kernel, before), time)
   })
   return (member, exchange) => expiredAt.get(key(member, exchange)) ?? -1
 }
