@@ -4,7 +4,7 @@ export interface KernelOptions {
   readonly retransmitNs: number
   /** Retransmissions before a Send fails, N (X: 5). */
   readonly retriesMax: number
-  /** How long an alien caches its reply, ns (X: 1,000 ms). Below (N + 1) · T, a late duplicate is executed again. */
+  /** How long an alien caches its reply, ns (X: 1,000 ms). Below (N + 1) · T, or the interval of the probes, a request whose reply was lost is executed again. */
   readonly alienRetentionNs: number
   /** Alien descriptors in the fixed pool (X: 8). */
   readonly aliens: number

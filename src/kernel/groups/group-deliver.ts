@@ -3,6 +3,7 @@ import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { IgnoreReason, Kind } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'
 import { deferForGroup, sendPending } from '../migration/deferral.ts'
+import { mayHaveForgotten } from '../migration/overdue.ts'
 import type { Process } from '../process/process.ts'
 import { type Alien, findAlien, isOutdated } from '../v/aliens.ts'
 import { nack } from '../v/nack.ts'
@@ -24,6 +25,8 @@ export function onGroupSend(kernel: Kernel, packet: Packet, frame: Frame): void 
   const filters = kernel.options.duplicateTable !== 'off'
   if (filters && [...awake, ...frozen].some((member) => holds(member, packet)))
     return void sim.emit(Kind.duplicate, frame.entity, kernel.host)
+  if (awake.some((member) => mayHaveForgotten(kernel, member, packet)))
+    return ignore(kernel, frame, IgnoreReason.oldSequence)
   const alien = known ?? allocateAlien(kernel)
   if (!alien) return void sim.emit(Kind.aliensFull, frame.entity, kernel.host)
   alien.take(packet, packet.to, awake.length)

@@ -13,6 +13,7 @@ import { allocateAlien, makeRoom } from '../v/reclaim.ts'
 import { place } from './environments.ts'
 import { type CapturedProcess, type GuestState, type Held, stateNumber } from './guest-state.ts'
 import type { GuestCall } from './migration-calls.ts'
+import { SENDER_MOVED } from './overdue.ts'
 import { replay } from './replay.ts'
 
 /** Returns false if the state is missing, the logical host is already here, or there are too few free aliens. */
@@ -22,12 +23,13 @@ export function adopt(kernel: Kernel, { image, state: number }: GuestCall['args'
   if (!state || !bytes || kernel.environments.has(state.logicalHost)) return false
   if (!makeRoom(kernel, aliensWanted(state))) return false
   const memory = new Memory()
-  const { logicalHost } = state
+  const { logicalHost, freezes, station: cameFrom } = state
   const processes = new Set<Process>()
   const here = { moved: true, elsewhere: false, deferred: [] }
-  const environment = { logicalHost, memory, processes, ...here }
+  const environment = { logicalHost, memory, processes, freezes, cameFrom, ...here }
   kernel.environments.set(logicalHost, environment)
   kernel.guestBoots.set(logicalHost, state.boot)
+  for (const last of state.lastRequests) kernel.aliens.remember(last)
   const { cause } = kernel.sim
   for (const taken of state.processes) {
     kernel.sim.cause = cause
@@ -35,7 +37,11 @@ export function adopt(kernel: Kernel, { image, state: number }: GuestCall['args'
     replay(made.program, taken.results, memory)
     restoreProcess(kernel, made, taken)
     // From then on, an answer may have reached only the old copy.
-    if (made.awaiting) made.awaiting.doubtfulNs ??= state.takenNs
+    if (made.awaiting)
+      made.awaiting.doubt = {
+        sinceNs: made.awaiting.doubt?.sinceNs ?? state.takenNs,
+        freeze: SENDER_MOVED,
+      }
   }
   // The transferred pages overwrite whatever the replay wrote.
   memory.restore(bytes)

@@ -9,13 +9,13 @@ import type { Kernel } from '../kernel.ts'
 import type { Process } from '../process/process.ts'
 import type { Packet } from '../v/packets.ts'
 import { transmit } from '../v/transmit.ts'
-import { PUT_OFF } from './overdue.ts'
 
 export function deferRequest(kernel: Kernel, packet: Packet, frame: Frame): void {
   kernel.sim.emit(Kind.putOffFrozen, frame.entity, kernel.host)
   const { liveness } = kernel.options
-  if (liveness === 'reply-pending') sendPending(kernel, packet, 'REPLY_PENDING', PUT_OFF)
-  else if (liveness === 'probe') sendPending(kernel, packet, 'ALIVE', PUT_OFF)
+  const freeze = kernel.process(packet.to)?.environment?.freezes
+  if (liveness === 'reply-pending') sendPending(kernel, packet, 'REPLY_PENDING', freeze)
+  else if (liveness === 'probe') sendPending(kernel, packet, 'ALIVE', freeze)
 }
 
 /**
@@ -33,6 +33,10 @@ export function deferForGroup(
   const [first] = frozen
   if (first) deferRequest(kernel, { ...packet, to: first.pid }, frame)
   return { awake, frozen }
+}
+
+export function replyPending(kernel: Kernel, packet: Packet): void {
+  if (kernel.options.liveness === 'reply-pending') sendPending(kernel, packet, 'REPLY_PENDING')
 }
 
 /** Tells the client's kernel that the server is alive but has not replied yet. */

@@ -44,7 +44,16 @@ export function manyHaveLeft({ departures }: Kernel): boolean {
 /** While the kernel asks, `waiting` holds what to do when it has finished. */
 const search = (): { waiting: (() => void)[] | null } => ({ waiting: null })
 
-/** Sends WHERE as often as an unanswered request would be sent, because nobody knows how many answers should come. */
+/** One bit for each number of the machine's range whose emigrant has not answered. */
+function unheardSince(kernel: Kernel, sinceNs: number): number {
+  const unheard = [...kernel.emigrants].filter(([, heardNs]) => heardNs < sinceNs)
+  return unheard.reduce((bits, [number]) => bits | (1 << (number - firstGuestOf(kernel))), 0) >>> 0
+}
+
+/**
+ * Many answers at once overflow the receive buffers, so each WHERE asks only for the missing ones. The search ends when
+ * as many have brought nothing new as would end a Send.
+ */
 export function askForEmigrants(kernel: Kernel, asker: Process, then: () => void = () => {}): void {
   const state = kernel.volatile(search)
   if (state.waiting) return void state.waiting.push(then)
@@ -55,6 +64,7 @@ export function askForEmigrants(kernel: Kernel, asker: Process, then: () => void
   const beganNs = sim.now
   const exchange = new Exchange(sim, asker.entity, 'where', ++asker.queries)
   const ask = (retries: number): void => {
+    const unheard = unheardSince(kernel, beganNs)
     if (retries > options.retriesMax) {
       state.waiting = null
       releaseSilent(kernel, beganNs)
@@ -63,14 +73,17 @@ export function askForEmigrants(kernel: Kernel, asker: Process, then: () => void
     }
     transmit(kernel, {
       type: 'WHERE',
-      sequence: 0,
+      sequence: unheard,
       from: kernel.server,
       to: NO_PROCESS,
       argument: firstGuestOf(kernel),
       message: null,
       exchange,
       address: network.preset.broadcast,
-      handedOver: () => void kernel.after(options.retransmitNs, () => ask(retries + 1)),
+      handedOver: () =>
+        void kernel.after(options.retransmitNs, () =>
+          ask(unheardSince(kernel, beganNs) === unheard ? retries + 1 : 0),
+        ),
     })
   }
   ask(0)
@@ -91,7 +104,10 @@ function releaseSilent(kernel: Kernel, sinceNs: number): void {
 
 export function onWhere(kernel: Kernel, packet: Packet, frame: Frame): void {
   const guests = [...kernel.environments.values()].filter(
-    ({ logicalHost, elsewhere }) => !elsewhere && isInRange(packet.argument, logicalHost),
+    ({ logicalHost, elsewhere }) =>
+      !elsewhere &&
+      isInRange(packet.argument, logicalHost) &&
+      (packet.sequence >>> (logicalHost - packet.argument)) & 1,
   )
   if (guests.length === 0) return ignore(kernel, frame, IgnoreReason.notMine)
   for (const { logicalHost } of guests)

@@ -11,6 +11,7 @@ import { Memory } from '../process/memory.ts'
 import { logicalHostOf, NO_PROCESS, type Pid, pidOf } from '../process/pid.ts'
 import { Process } from '../process/process.ts'
 import { blockOn, wake } from '../process/run-process.ts'
+import type { Packet } from '../v/packets.ts'
 import { askForEmigrants, firstGuestOf, GUESTS_EACH, manyHaveLeft } from './emigrants.ts'
 import type {
   ClearEnvironmentCall,
@@ -27,6 +28,10 @@ export interface Environment {
   moved: boolean
   /** This copy is frozen, and a packet has shown that the new copy is running on another host. */
   elsewhere: boolean
+  /** How often it has been frozen, on any host. */
+  freezes: number
+  /** The station that it has migrated from. */
+  readonly cameFrom?: number
   /** When its state was last taken for a migration, and when it last resumed here, ns. */
   takenNs?: number
   resumedNs?: number
@@ -40,10 +45,17 @@ export function firstOf({ processes }: Environment): EntityId {
   return first ? first.entity : -1
 }
 
-/** A packet from a logical host that is frozen here shows that it has resumed elsewhere. */
-export function noteResumedElsewhere({ environments }: Kernel, logicalHost: number): void {
-  const environment = environments.get(logicalHost)
-  if (!environment) return
+/**
+ * A packet from a logical host that is frozen here shows that it has resumed elsewhere. One from its former host may
+ * merely be late, so there only its announcement counts.
+ */
+export function noteResumedElsewhere(
+  { environments }: Kernel,
+  packet: Packet,
+  station: number,
+): void {
+  const environment = environments.get(logicalHostOf(packet.from))
+  if (!environment || (environment.cameFrom === station && packet.type !== 'HERE')) return
   const [first] = environment.processes
   if (first?.frozen) environment.elsewhere = true
 }
@@ -82,6 +94,7 @@ function start(kernel: Kernel, maker: Process, processes: readonly GuestProcess[
     memory: new Memory(),
     processes: new Set<Process>(),
     moved: false,
+    freezes: 0,
     elsewhere: false,
     deferred: [],
   }

@@ -17,6 +17,7 @@ import {
   type ProcessSpec,
 } from '../process/process.ts'
 import type { Scope } from '../process/system-calls.ts'
+import type { LastRequest } from '../v/alien-pool.ts'
 import {
   type Alien,
   type ArrivedRequest,
@@ -76,6 +77,10 @@ export interface GuestState {
   readonly logicalHost: number
   readonly boot: number
   readonly takenNs: number
+  readonly freezes: number
+  readonly station: number
+  /** The new host must not take a late copy of these senders' earlier requests for a new one. */
+  readonly lastRequests: readonly LastRequest[]
   readonly processes: readonly CapturedProcess[]
   readonly answered: readonly Answered[]
   readonly forwarded: readonly Forwarded[]
@@ -98,7 +103,18 @@ export function captureState(kernel: Kernel, environment: Environment, answers: 
   const forwarded = answers ? forwardedBy(kernel, logicalHost) : []
   const orphaned = answers ? orphanedAt(kernel, logicalHost) : []
   const boot = kernel.bootOf(pidOf(logicalHost, 0))
-  all.push({ logicalHost, boot, takenNs: kernel.sim.now, processes, answered, forwarded, orphaned })
+  all.push({
+    logicalHost,
+    boot,
+    takenNs: kernel.sim.now,
+    freezes: environment.freezes,
+    station: kernel.nic.address,
+    lastRequests: answers ? kernel.aliens.latest() : [],
+    processes,
+    answered,
+    forwarded,
+    orphaned,
+  })
   const messages =
     answered.length +
     forwarded.length +

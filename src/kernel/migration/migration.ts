@@ -85,6 +85,7 @@ function isSettled({
 function freeze({ kernel, environment, call }: Step): boolean {
   const all = [...environment.processes]
   if (!all.every(isSettled)) return false
+  environment.freezes++
   const { sim } = kernel
   const { cause } = sim
   const { memory } = environment
@@ -212,7 +213,8 @@ function leave(kernel: Kernel, { pid, environment }: Process, pending: Pending):
   const { message, hops, group, taken } = pending
   // A local sender has had no timer, so it has not asked while the new copy may have replied.
   const awaiting = localSender(kernel, pending)?.awaiting
-  if (awaiting && taken) awaiting.doubtfulNs ??= environment?.takenNs ?? null
+  if (awaiting && taken && environment)
+    awaiting.doubt ??= { sinceNs: environment.takenNs ?? 0, freeze: environment.freezes }
   const alien = alienOf(kernel, pending)
   if (!alien) return
   if (group !== undefined) return alien.removeReceiver(options.alienRetentionNs, aliens.free)

@@ -8,25 +8,37 @@ import type { Kernel } from '../kernel.ts'
 import type { Awaiting, Process } from '../process/process.ts'
 import type { Packet } from '../v/packets.ts'
 
-/** As the argument of REPLY-PENDING or ALIVE, says that the receiver is frozen and does not have the request. */
-export const PUT_OFF = 1
-/** As the argument of SEND. */
-export const OVERDUE = 1
-
-/** A running receiver's kernel ends the doubt, because it has the request or has never had it. */
-export function notePending(awaiting: Awaiting, { argument }: Packet): void {
-  if (argument === PUT_OFF) awaiting.doubtfulNs ??= awaiting.heardNs
-  else awaiting.doubtfulNs = null
+export interface Doubt {
+  /** From this time on, an answer may have been missed, ns. */
+  readonly sinceNs: number
+  /** The number of the receiver's freeze that began the doubt, or `SENDER_MOVED`. */
+  readonly freeze: number
 }
 
-export function isOverdue({ sim, options }: Kernel, { doubtfulNs }: Awaiting): boolean {
-  return doubtfulNs !== null && sim.now - doubtfulNs >= options.alienRetentionNs
+export const SENDER_MOVED = 0xffffffff
+
+/**
+ * The argument of a REPLY-PENDING or ALIVE is the number of the receiver's freeze, or 0 if it is running. A running
+ * receiver's kernel ends the doubt, because it has the request or has never had it.
+ */
+export function notePending(awaiting: Awaiting, { argument: freeze }: Packet): void {
+  if (freeze === 0) awaiting.doubt = null
+  else awaiting.doubt ??= { sinceNs: awaiting.heardNs, freeze }
 }
 
-/** A receiver that has only just resumed cannot have answered so long ago. */
-export function mayHaveForgotten(kernel: Kernel, receiver: Process, packet: Packet): boolean {
+/** The argument of a SEND: the doubt's freeze if it is overdue, and otherwise 0. */
+export function overdueArgument({ sim, options }: Kernel, { doubt }: Awaiting): number {
+  return doubt && sim.now - doubt.sinceNs >= options.alienRetentionNs ? doubt.freeze : 0
+}
+
+/** A receiver that has only just resumed from that very freeze cannot have answered so long ago. */
+export function mayHaveForgotten(
+  kernel: Kernel,
+  { environment }: Process,
+  packet: Packet,
+): boolean {
   const { sim, options } = kernel
-  if (packet.argument !== OVERDUE || options.duplicateTable === 'off') return false
-  const resumedNs = receiver.environment?.resumedNs ?? Number.NEGATIVE_INFINITY
-  return sim.now - resumedNs >= options.alienRetentionNs
+  if (packet.argument === 0 || options.duplicateTable === 'off') return false
+  if (environment?.freezes !== packet.argument) return true
+  return sim.now - (environment.resumedNs ?? 0) >= options.alienRetentionNs
 }

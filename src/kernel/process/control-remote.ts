@@ -2,7 +2,7 @@
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { IgnoreReason, Kind } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'
-import { deferForGroup, deferRequest } from '../migration/deferral.ts'
+import { deferForGroup, deferRequest, replyPending } from '../migration/deferral.ts'
 import { type Alien, findAlien, isOutdated } from '../v/aliens.ts'
 import { nack } from '../v/nack.ts'
 import { isFromOldIncarnation } from '../v/orphans.ts'
@@ -32,7 +32,10 @@ export function onControl(kernel: Kernel, packet: Packet, frame: Frame): void {
     return ignore(kernel, frame, IgnoreReason.noMember)
   }
   const alien = known ?? allocateAlien(kernel)
-  if (!alien) return void sim.emit(Kind.aliensFull, frame.entity, host)
+  if (!alien) {
+    sim.emit(Kind.aliensFull, frame.entity, host)
+    return replyPending(kernel, { ...packet, to: isGroup(to) ? kernel.server : to })
+  }
   alien.take(packet, NO_PROCESS)
   carryOut(kernel, OPS[packet.type as keyof typeof OPS], victims, exchange.entity)
   const { cause } = sim

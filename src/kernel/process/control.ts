@@ -15,6 +15,7 @@ import { type Message, message, Result } from '../message.ts'
 import { ownAlien } from '../v/aliens.ts'
 import { block, finishSend, newAwaiting, type Trapped } from '../v/awaiting.ts'
 import { Exchange } from '../v/exchange.ts'
+import { isReceiving, receive } from '../v/receive.ts'
 import { transmitRequest } from '../v/retransmit.ts'
 import type { ControlCall, ControlOp } from './control-calls.ts'
 import { destroyProcess } from './destroy.ts'
@@ -157,5 +158,7 @@ function resume(kernel: Kernel, process: Process): void {
   if (held) process.state = 'ready'
   process.resume()
   kernel.cpu.release(process.entity)
-  if (held) switchTo(kernel, process, held)
+  if (held) return switchTo(kernel, process, held)
+  // Requests pass a suspended thread by, and wait in its leader's queue.
+  if (isReceiving(process) && process.leader?.queue.length) receive(kernel, process, process.inbox)
 }

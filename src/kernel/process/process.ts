@@ -7,6 +7,7 @@ import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { GroupTransaction } from '../groups/group-transaction.ts'
 import type { Message } from '../message.ts'
 import type { Environment } from '../migration/environments.ts'
+import type { Doubt } from '../migration/overdue.ts'
 import { recordResults } from '../migration/replay.ts'
 import type { Responder } from '../network/transport.ts'
 import type { Arrival } from '../v/arrival.ts'
@@ -89,8 +90,8 @@ export interface Awaiting {
   serverBoot: number
   /** The latest receiver that has moved data, and the number of Forwards behind it. */
   mover: Pick<Packet, 'from' | 'boot' | 'hops'> | null
-  /** During a migration, the time from which an answer may have been missed, ns. See migration/overdue.ts. */
-  doubtfulNs: number | null
+  /** Set while a migration may have kept an answer from it. */
+  doubt: Doubt | null
   /** The number of transmissions and probes so far. */
   transmissions: number
   readonly beganNs: number

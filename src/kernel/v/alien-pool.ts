@@ -6,9 +6,11 @@ import type { EntityId } from '../../trace/record.ts'
 import type { KernelOptions } from '../options.ts'
 import type { Pid } from '../process/pid.ts'
 import { Alien, type ArrivedRequest } from './aliens.ts'
+import { isEarlier, type RequestId } from './request-id.ts'
 
-/** The request that an alien held when it was freed before its time. */
-interface LastRequest extends Pick<Alien, 'boot' | 'sequence' | 'hops'> {
+/** The request of an alien that was freed before its time, or has stayed behind in a migration. */
+export interface LastRequest extends RequestId {
+  readonly hops: number
   readonly untilNs: number
 }
 
@@ -47,7 +49,7 @@ export class AlienPool {
     return null
   }
 
-  /** Whether a sender that has no alien has recently made a later request, or had this one forwarded further. */
+  /** Whether the sender has recently made a later request, or had this one forwarded further. */
   hasPassed({ from, boot, sequence, hops }: ArrivedRequest): boolean {
     const last = this.lastRequests.get(from)
     if (last?.boot !== boot || last.untilNs <= this.sim.now) return false
@@ -72,18 +74,29 @@ export class AlienPool {
 
   readonly free = (alien: Alien): void => {
     if (alien.state === 'free') return
-    if (this.sim.now < alien.expiresNs) this.remember(alien)
+    if (this.sim.now < alien.expiresNs) this.remember(this.lastRequestOf(alien))
     alien.clear()
     this.count(-1)
   }
 
-  private remember({ from, boot, sequence, hops, expiresNs }: Alien): void {
+  /** Each sender's latest request, as far as this kernel still knows it. */
+  latest(): readonly LastRequest[] {
+    const inUse = this.aliens.filter(({ state }) => state !== 'free')
+    return [...this.lastRequests.values(), ...inUse.map((alien) => this.lastRequestOf(alien))]
+  }
+
+  remember(request: LastRequest): void {
     const { lastRequests, options, sim } = this
     if (options.duplicateTable === 'off') return
     for (const [sender, { untilNs }] of lastRequests)
       if (untilNs <= sim.now) lastRequests.delete(sender)
-    const untilNs = Math.min(expiresNs, sim.now + options.alienRetentionNs)
-    lastRequests.set(from, { boot, sequence, hops, untilNs })
+    const known = lastRequests.get(request.from)
+    if (!known || !isEarlier(request, known)) lastRequests.set(request.from, request)
+  }
+
+  private lastRequestOf({ from, boot, sequence, hops, expiresNs }: Alien): LastRequest {
+    const untilNs = Math.min(expiresNs, this.sim.now + this.options.alienRetentionNs)
+    return { from, boot, sequence, hops, untilNs }
   }
 
   /** A crash frees every alien. If the filter is kept, cached replies survive and open requests become orphaned. */

@@ -202,7 +202,8 @@ export function findAlien({ aliens, options }: Kernel, { from, boot }: Packet): 
 
 /** Whether the sender has made a later request here. `known` is its alien. */
 export function isOutdated({ aliens }: Kernel, packet: Packet, known: Alien | null): boolean {
-  return known ? packet.sequence < known.sequence : aliens.hasPassed(packet)
+  if (known && packet.sequence <= known.sequence) return packet.sequence < known.sequence
+  return aliens.hasPassed(packet)
 }
 
 /**

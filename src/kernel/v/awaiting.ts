@@ -59,7 +59,7 @@ export function newAwaiting(
     giveUp,
     serverBoot: kernel.incarnations.get(logicalHostOf(to)) ?? 0,
     mover: null,
-    doubtfulNs: null,
+    doubt: null,
     transmissions: 0,
     beganNs: kernel.sim.now,
     heardNs: kernel.sim.now,

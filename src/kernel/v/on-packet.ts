@@ -49,7 +49,7 @@ function dispatch(kernel: Kernel, packet: Packet, frame: Frame): void {
 function learn(kernel: Kernel, frame: Frame, packet: Packet): void {
   const logicalHost = logicalHostOf(packet.from)
   kernel.addresses.set(logicalHost, frame.from)
-  noteResumedElsewhere(kernel, logicalHost)
+  noteResumedElsewhere(kernel, packet, frame.from)
   if (!kernel.bindings.has(logicalHost)) kernel.bindings.set(logicalHost, packet.boot)
   noteIncarnation(kernel, logicalHost, packet.boot)
 }

@@ -19,10 +19,10 @@ export function noteIncarnation(kernel: Kernel, logicalHost: number, boot: numbe
   const known = kernel.incarnations.get(logicalHost) ?? 0
   if (boot <= known) return
   kernel.incarnations.set(logicalHost, boot)
-  if (known === 0 || kernel.options.orphans === 'left') return
+  if (kernel.options.orphans === 'left') return
   for (const alien of kernel.aliens.aliens) {
     const stands = alien.state !== 'free' && logicalHostOf(alien.from) === logicalHost
-    if (stands && alien.boot < boot) exterminate(kernel, alien)
+    if (stands && alien.boot < boot && !(known === 0 && alien.expires)) exterminate(kernel, alien)
   }
 }
 
@@ -33,7 +33,10 @@ function exterminate(kernel: Kernel, alien: Alien): void {
   if (alien.exchange && alien.state !== 'replied')
     sim.emit(Kind.orphanEnded, alien.exchange.entity, holder?.entity ?? -1)
   sim.cause = cause
-  kernel.aliens.free(alien)
+  const { aliens, options } = kernel
+  // A reboot makes this kernel forget the client's boot number, so a filter that survives it must keep the entry.
+  if (options.duplicateTable !== 'kept') aliens.free(alien)
+  else if (!alien.expires) alien.orphan(options.alienRetentionNs, aliens.free)
 }
 
 /** Takes the request away from the process, whether it is queued, being copied or being served. */
@@ -59,7 +62,8 @@ function drop(kernel: Kernel, process: Process, alien: Alien): boolean {
 
 /** Interrupts a Compute for the request, which then returns false. Other blocking calls are unaffected. */
 function abortWork(kernel: Kernel, process: Process, pending: Pending): void {
-  const latest = [...process.received.values()].at(-1)
+  const held = [...process.received.values()]
+  const latest = held.find(({ exchange }) => process.isServing(exchange.entity)) ?? held.at(-1)
   process.received.delete(pending.from)
   pending.abandoned = true
   if (latest !== pending) return

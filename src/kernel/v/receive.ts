@@ -104,7 +104,7 @@ export function queuedFor(
   }
 }
 
-function isReceiving({ state, takesDatagram, frozen }: Process): boolean {
+export function isReceiving({ state, takesDatagram, frozen }: Process): boolean {
   return state === 'receiving' && !takesDatagram && !frozen
 }
 

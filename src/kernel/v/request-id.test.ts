@@ -106,21 +106,22 @@ describe('a full pool', () => {
     expect(logsOf(scripts, { faults: ['1s:crash:C'] }).other).toEqual(['3: replied 3'])
   })
 
-  test('forgets a declined request during a long partition, which counts as an expiry', () => {
+  test('forgets a partly declined request during a long partition, which counts as an expiry', () => {
     const logs = logsOf(
       {
         'A.client': [sleep(5), ...ask('team', 1)],
         'B.other': [sleep(1500), ...ask('picky', 2)],
         'S.picky': [JOIN, serve({ when: 'n == 2', do: [ECHO] })],
+        'S.eager': [JOIN, serve(ECHO)],
         'T.slow': [JOIN, serve(sleep(4000), ECHO)],
       },
       {
         options: { aliens: 1 },
         checks: ['member-at-most-once'],
-        faults: ['50ms:isolate:S,B', '3s:heal:cable'],
+        faults: ['0ms:lose:*REPLY.1', '50ms:isolate:S,B', '3s:heal:cable'],
       },
     )
-    expect(logs.picky).toEqual(['1', '2', '1'])
+    expect([logs.other, logs.eager]).toEqual([['2: replied 2'], ['1']])
   })
 
   test('keeps the aliens of senders that still wait', () => {

@@ -8,7 +8,7 @@ import { SEGMENT_BYTES_MAX } from '../costs/costs.ts'
 import { frozenMembers, groupAddress, membersOf } from '../groups/groups.ts'
 import { isWorkingOn } from '../groups/slow-members.ts'
 import type { Kernel } from '../kernel.ts'
-import { isOverdue, OVERDUE } from '../migration/overdue.ts'
+import { overdueArgument, SENDER_MOVED } from '../migration/overdue.ts'
 import { dropStaleHint } from '../migration/rebinding.ts'
 import { isGroup, logicalHostOf, NO_PROCESS } from '../process/pid.ts'
 import type { Awaiting, Process } from '../process/process.ts'
@@ -39,7 +39,8 @@ export function keepWaiting(kernel: Kernel, process: Process, awaiting: Awaiting
 export function beginAnew(kernel: Kernel, awaiting: Awaiting): void {
   countRetries(kernel, awaiting, 0)
   awaiting.heardNs = kernel.sim.now
-  awaiting.doubtfulNs = null
+  // The sender's old copy may have followed this Forward long ago.
+  if (awaiting.doubt?.freeze !== SENDER_MOVED) awaiting.doubt = null
   awaiting.serverBoot = kernel.incarnations.get(logicalHostOf(awaiting.to)) ?? 0
 }
 
@@ -70,7 +71,7 @@ export function transmitRequest(kernel: Kernel, process: Process, awaiting: Awai
   const first = awaiting.transmissions === 0
   transmitAndTime(kernel, process, awaiting, {
     type: awaiting.control ? CONTROLS[awaiting.control.op] : REQUESTS[awaiting.kind],
-    argument: isOverdue(kernel, awaiting) ? OVERDUE : awaiting.argument,
+    argument: awaiting.argument || overdueArgument(kernel, awaiting),
     boundTo: bound,
     message: awaiting.message,
     ...addressFor(kernel, awaiting),
@@ -79,7 +80,10 @@ export function transmitRequest(kernel: Kernel, process: Process, awaiting: Awai
   })
 }
 
-/** The probe names the server's incarnation, because a later one would not know the request. */
+/**
+ * The probe names the server's incarnation, because a later one would not know the request. At a first contact it
+ * names none, so a rebooted server gets the request again, as it would from a retransmission.
+ */
 function enquire(kernel: Kernel, process: Process, awaiting: Awaiting): void {
   transmitAndTime(kernel, process, awaiting, {
     type: 'ENQUIRE',
@@ -185,11 +189,12 @@ function countRetries(kernel: Kernel, awaiting: Awaiting, retries: number): void
 
 /** The server has the request, so probing slows down, though never so far that the retries outlast the silence limit. */
 function acknowledged(kernel: Kernel, awaiting: Awaiting): void {
-  const { enquireNs, probeNs, silenceNs, retriesMax } = kernel.options
+  const { enquireNs, probeNs, silenceNs, retransmitNs, retriesMax } = kernel.options
   const longestNs = Math.max(enquireNs, Math.floor(silenceNs / (retriesMax + 1)))
   countRetries(kernel, awaiting, 0)
   awaiting.heardNs = kernel.sim.now
-  awaiting.intervalNs = Math.min(probeNs, longestNs)
+  // A frozen receiver does not have the request, so it must be asked again soon.
+  awaiting.intervalNs = awaiting.doubt ? retransmitNs : Math.min(probeNs, longestNs)
 }
 
 // Local members of a group ------------------------------------------------------------------------

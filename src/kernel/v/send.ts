@@ -20,7 +20,7 @@ import { onGroupReply } from '../groups/group-reply.ts'
 import { sendToGroup } from '../groups/group-send.ts'
 import { closeTransaction } from '../groups/group-transaction.ts'
 import type { Kernel } from '../kernel.ts'
-import { deferRequest, sendPending } from '../migration/deferral.ts'
+import { deferRequest, replyPending, sendPending } from '../migration/deferral.ts'
 import { mayHaveForgotten, notePending } from '../migration/overdue.ts'
 import { onDestroyed } from '../process/destroy-remote.ts'
 import { isGroup, logicalHostOf } from '../process/pid.ts'
@@ -223,8 +223,4 @@ function repeatAnswer(kernel: Kernel, packet: Packet, alien: Alien): boolean {
   else if (alien.orphaned) nack(kernel, packet, NackReason.serverLost)
   else return false
   return true
-}
-
-function replyPending(kernel: Kernel, packet: Packet): void {
-  if (kernel.options.liveness === 'reply-pending') sendPending(kernel, packet, 'REPLY_PENDING')
 }
