@@ -58,6 +58,8 @@ export interface Pending extends RequestId {
   taken: boolean
   /** Its sender crashed, and the orphaned work was aborted. */
   abandoned: boolean
+  /** A full pool has reclaimed its alien, although its sender may still wait. */
+  hasLostAlien?: boolean
   /** The piggybacked start of the sender's readable segment. */
   readonly firstPart: Uint8Array | null
 }

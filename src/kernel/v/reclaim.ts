@@ -17,9 +17,17 @@ export function makeRoom(kernel: Kernel, wanted: number): boolean {
   const { aliens } = kernel
   for (const alien of aliens.aliens) {
     if (aliens.unused >= wanted) break
-    if (isReclaimable(kernel, alien)) aliens.free(alien)
+    if (isReclaimable(kernel, alien)) reclaim(kernel, alien)
   }
   return aliens.unused >= wanted
+}
+
+function reclaim(kernel: Kernel, alien: Alien): void {
+  for (const { received } of kernel.processes.values()) {
+    const held = received.get(alien.from)
+    if (held && isSameRequest(held, alien)) held.hasLostAlien = true
+  }
+  kernel.aliens.free(alien)
 }
 
 function isReclaimable(kernel: Kernel, alien: Alien): boolean {

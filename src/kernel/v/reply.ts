@@ -117,11 +117,11 @@ function answerAlien(
   const alien =
     alienOf(kernel, pending) ?? (acceptsLate ? aliens.ofSender(pending.from, pending.boot) : null)
   // The client has stopped waiting for this request.
-  if (!alien) return
+  if (!alien && !pending.hasLostAlien) return
   const saved = { message: call.message, from: process.pid, segment }
   const afterData = { stage: costs.afterSegmentReply, bytes }
   const after = { after: costs.afterReply, ...(bytes > 0 ? { afterData } : {}) }
-  const { from, sequence, boot } = alien
+  const { from, sequence, boot } = alien ?? pending
   const to = { from, sequence, boot, exchange: pending.exchange }
   const jitter = pending.group === undefined ? 0 : options.replyJitterNs
   if (jitter === 0) sendReply(kernel, to, saved, after)
@@ -135,7 +135,10 @@ function answerAlien(
       incarnation: kernel.incarnation,
     })
   }
-  if (options.duplicateTable !== 'off')
+  // Without an alien the reply cannot be cached, but copies of the request must still not be delivered.
+  const untilNs = kernel.sim.now + options.alienRetentionNs
+  if (!alien) aliens.remember({ from, boot, sequence, hops: pending.hops + 1, untilNs })
+  else if (options.duplicateTable !== 'off')
     alien.keepReply(saved, options.alienRetentionNs, aliens.free)
   else if (alien.countAnswer()) aliens.free(alien)
 }

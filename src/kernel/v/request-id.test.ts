@@ -124,6 +124,21 @@ describe('a full pool', () => {
     expect([logs.other, logs.eager]).toEqual([['2: replied 2'], ['1']])
   })
 
+  test('still passes on a late reply to a declined request, and delivers it only once', () => {
+    const remembers = { set: { variable: 'who', from: { received: 'from' } } }
+    const answersBoth = [{ reply: { to: { variable: 'who' }, value: 1 } }, ECHO]
+    const logs = logsOf(
+      {
+        'A.client': [sleep(5), ...ask('team', 1)],
+        'B.other': [sleep(1500), ...ask('picky', 2)],
+        'S.picky': [JOIN, serve({ when: 'n == 2', do: answersBoth, else: [remembers] })],
+        'T.slow': [JOIN, serve(sleep(4000), { reply: { value: 9 } })],
+      },
+      { options: { aliens: 1 } },
+    )
+    expect([logs.picky, logs.client]).toEqual([['1', '2'], ['1: replied 1']])
+  })
+
   test('keeps the aliens of senders that still wait', () => {
     const holder = [
       { let: 'all = []' },
