@@ -1,9 +1,14 @@
 import { type EntityId, type FoldContext, hostStalls } from '../../../checks/api.ts'
 import { type FilterEntries, watchFilterEntries } from './filter-entries.ts'
 
-/** When each client's filter entry last expired. An entry erased by a crash, or freed on Reply, has not expired. */
-function watchExpiry(context: FoldContext): ReadonlyMap<EntityId, number> {
-  const expiredAt = new Map<EntityId, number>()
+interface Expiry {
+  readonly time: number
+  readonly host: EntityId
+}
+
+/** When and where each client's filter entry last expired. An entry erased by a crash, or freed on Reply, has not expired. */
+function watchExpiry(context: FoldContext): ReadonlyMap<EntityId, Expiry> {
+  const expiredAt = new Map<EntityId, Expiry>()
   let erasedAt = -1
   context.on(['crash', 'replied'], ({ time }) => {
     erasedAt = time
@@ -15,7 +20,8 @@ function watchExpiry(context: FoldContext): ReadonlyMap<EntityId, number> {
     const clients = (clientsOf.get(entity) ?? new Set<EntityId>()).add(context.parentOf(before))
     if (after >= 0) return void clientsOf.set(entity, clients)
     clientsOf.delete(entity)
-    if (time !== erasedAt) for (const client of clients) expiredAt.set(client, time)
+    const host = context.parentOf(context.parentOf(entity))
+    if (time !== erasedAt) for (const client of clients) expiredAt.set(client, { time, host })
   })
   return expiredAt
 }
@@ -38,7 +44,7 @@ export function watchLateDuplicates(
   context.on('packetOut', ({ entity, time, packetType }) => {
     if (packetType === 'SEND') sentAt.set(entity, time)
   })
-  context.on('packetIn', ({ entity, receiver }) => {
+  context.on('packetIn', ({ entity }) => {
     if (!hasTimingFault) return
     const exchange = context.parentOf(entity)
     const client = context.parentOf(exchange)
@@ -47,14 +53,16 @@ export function watchLateDuplicates(
       sentAt.get(entity),
       expiredAt.get(client),
     ]
-    if (sent === undefined || expired === undefined || expired < opened) return
+    if (sent === undefined || expired === undefined || expired.time < opened) return
     if (dropped.has(exchange)) return
     const cause =
-      sent < expired ? `${context.nameOf(entity)} was held up` : stallOf([client], opened, sent)
+      sent < expired.time
+        ? `${context.nameOf(entity)} was held up`
+        : stallOf([client], opened, sent)
     if (cause)
       late.set(
         exchange,
-        `${cause}, and the copy came after ${context.nameOf(receiver)}’s duplicate-filter entry had expired.`,
+        `${cause}, and the copy came after ${context.nameOf(expired.host)}’s duplicate-filter entry had expired.`,
       )
   })
   return late

@@ -2,17 +2,19 @@ import type { Checker, EntityId, FoldContext, KnownLimit } from '../../../checks
 import { Faults, Migrants, NONE, stalls } from '../../../checks/api.ts'
 import { watchLateDuplicates } from '../../ipc/checks/late-duplicates.ts'
 
-/** The limit that explains a client's count being too high by `excess`: so many late copies of its completed Sends have run. */
+/** The limit that explains a client's count being too high by `excess`: so many late copies of its Sends have run. */
 function lateExecutions(
   context: FoldContext,
 ): (client: EntityId, excess: number) => KnownLimit | null {
   const late = watchLateDuplicates(context)
-  const closed = new Set<EntityId>()
+  /** Sends that have been executed or have ended, so that a further execution is one too many. */
+  const spent = new Set<EntityId>()
   const sentences = new Map<EntityId, string[]>()
-  context.on('sendClose', ({ entity }) => closed.add(entity))
+  context.on('sendClose', ({ entity }) => spent.add(entity))
   context.on('executed', ({ entity }) => {
     const [client, says] = [context.parentOf(entity), late.get(entity)]
-    if (says && closed.has(entity)) sentences.set(client, [...(sentences.get(client) ?? []), says])
+    if (says && spent.has(entity)) sentences.set(client, [...(sentences.get(client) ?? []), says])
+    spent.add(entity)
   })
   return (client, excess) => {
     const its = sentences.get(client)

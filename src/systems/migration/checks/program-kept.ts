@@ -22,7 +22,8 @@ export const programKept: Checker = {
     context.on('migrationEnded', ({ entity, index }) => {
       verdict.exercised()
       const program = migrants.of(entity)
-      if (!program?.frozen) return
+      // Another mover may have frozen it meanwhile, for its way back.
+      if (!program?.frozen || program.mover !== entity) return
       judged.add(entity)
       const discards = (limit: string, event: string): void =>
         verdict.assumptionFailed({

@@ -61,3 +61,25 @@ test('a copy of a migrated program’s request that outlives its filter entry is
     }),
   )
 })
+
+test('both checks excuse a paused client’s late copy, and name the host whose entry has expired', () => {
+  const faults = ['756ms:isolate:Old', '1056ms:pause:C=900000', '1656ms:heal:cable']
+  const { violations, limits } = run({ addressSpaceKB: 128 }, ...faults).summary
+  const late = limits.filter(({ limit }) => limit === 'duplicate-after-expiry')
+  expect(violations).toEqual([])
+  expect(new Set(late.map(({ check }) => check))).toEqual(
+    new Set(['executed-at-most-once', 'counted-in-order']),
+  )
+  for (const { says } of late) expect(says).toContain('Old’s duplicate-filter entry')
+})
+
+test('a program that is frozen for its way back has not been lost by the first migration', () => {
+  const { summary } = run(
+    { byHand: 'on', returns: 'on', addressSpaceKB: 128 },
+    '300ms:call:Old:migrate',
+    '1157.4ms:isolate:New',
+    '7810ms:heal:cable',
+    '7820ms:call:New:migrate',
+  )
+  expect([summary.metrics.runningCopyState, summary.violations]).toEqual(['Old', []])
+})
