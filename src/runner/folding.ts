@@ -47,6 +47,18 @@ export function contextOf(
 
 const isMetNow = ({ turns }: CheckNotes): boolean => turns.length % 2 === 1
 
+/** The calls of a verdict that only add to the check's notes. */
+function noteTakers(sim: Simulation, own: CheckNotes): Pick<Verdict, 'notJudged' | 'met'> {
+  return {
+    notJudged: (reason) => {
+      own.notJudged = reason
+    },
+    met: (isMet) => {
+      if (sim.records > 0 && isMet !== isMetNow(own)) own.turns.push(sim.records - 1)
+    },
+  }
+}
+
 /** Reports a check's failed assumptions: each sentence once, and only a few for each limit. */
 function limitReporter(
   sim: Simulation,
@@ -94,14 +106,9 @@ export function watch(
         else sim.report(Kind.exercised, entity(), 0, NONE)
       },
       assumptionFailed: limitReporter(sim, limits, checker.id, entity),
-      notJudged: (reason) => {
-        own.notJudged = reason
-      },
+      ...noteTakers(sim, own),
       returned: (bareResult) => {
         if (reported === 0) own.bareResult = bareResult
-      },
-      met: (isMet) => {
-        if (sim.records > 0 && isMet !== isMetNow(own)) own.turns.push(sim.records - 1)
       },
       broken: (sentence, because = NONE, earlier = NONE) => {
         count++

@@ -270,8 +270,7 @@ function framePackets(run: LessonRun): Packet[] {
       type !== 'SEND' && countWhile(moves.get(exchange) ?? [], (at) => at < queued),
       // A server that executes a request again sends a new reply.
       type === 'REPLY' && repliesBefore(trace, exchange, sender, queued),
-      fields.number('argument'),
-      fields.forwards,
+      type === 'SEND' ? fields.forwards : fields.number('argument'),
       envelope && fields.number('sequence'),
       // A gateway sends one broadcast or update on each of its networks.
       setup.networks && networkOfFrame(trace, setup, entity).name,
