@@ -49,8 +49,6 @@ export class Oracle {
   /** When the latest pause or delay ends. */
   private stalledUntilNs = -NEVER
   private isAuditing = false
-  /** When the latest pause or delay ends. */
-  private stalledUntilNs = -1
 
   constructor(plan: Plan, context: FoldContext) {
     this.plan = plan
@@ -116,10 +114,6 @@ export class Oracle {
       const send = this.byExchange.get(context.parentOf(entity))
       if (send) send.hasLostFrame = true
     }
-    context.on('intervention', ({ action, time, amount }) => {
-      if (['pause', 'delay', 'hold'].includes(action))
-        this.stalledUntilNs = Math.max(this.stalledUntilNs, time + amount * 1000)
-    })
     context.on(['lost', 'overrun', 'frameDropped', 'aliensFull'], lose)
     context.on('aliensFull', ({ receiver }) => {
       this.reached.add('no free alien')
