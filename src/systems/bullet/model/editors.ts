@@ -19,7 +19,7 @@ import {
 import { Field } from '../../../trace/fields.ts'
 import { type Directories, lookUpName, swapNames } from './directory/client.ts'
 import { ROOM_BYTES } from './directory/courier.ts'
-import { Refused } from './directory/server.ts'
+import { Refused } from './directory/refusals.ts'
 import {
   ask,
   createVersion,
@@ -105,6 +105,7 @@ function* save(state: EditorState, number: number, base: number): Step<boolean> 
   const swapped = yield* swapNames(directories, base === 0 ? [swap, first] : [swap], room)
   if (order === 'name-first') yield* fill(state, server, version)
   const isSaved = swapped.value !== null
+  const isUnknown = !isSaved && (swapped.isSilent || swapped.why === Refused.inDoubt)
   if (isSaved) yield* State(FILE_OBJECT, Field.denotes, version, 0)
   yield* Emit('saveEnded', { save: number, version: isSaved ? version : 0 })
   if (isSaved)
@@ -114,10 +115,10 @@ function* save(state: EditorState, number: number, base: number): Step<boolean> 
     ).concludes()
   else if (swapped.why === Refused.changed)
     yield* Because('cannot save', 'another editor has saved a newer version first').concludes()
-  else yield* givesUp(swapped.isSilent ? IN_DOUBT : 'cannot save', swapped)
-  yield* Show('saved', isSaved ? versionName(version) : swapped.isSilent ? 'unknown' : 'no')
+  else yield* givesUp(isUnknown ? IN_DOUBT : 'cannot save', swapped)
+  yield* Show('saved', isSaved ? versionName(version) : isUnknown ? 'unknown' : 'no')
   if (isSaved) return true
-  yield* Note(`${swapped.isSilent ? 'Outcome unknown' : 'Not saved'}: ${swapped.why}`)
+  yield* Note(`${isUnknown ? 'Outcome unknown' : 'Not saved'}: ${swapped.why}`)
   if (swapped.why !== Refused.changed) return true
   // Nobody has the identifier of a version whose name was refused.
   yield* ask(server, message(Request.destroyVersion, version))

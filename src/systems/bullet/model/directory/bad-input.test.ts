@@ -14,8 +14,9 @@ import {
   ReplyCall,
 } from '../../../../kernel/process/system-calls.ts'
 import { Request } from '../protocol.ts'
+import { Refused } from './refusals.ts'
 import { type Swap, swapsToBytes } from './rows.ts'
-import { type DirectoryServing, directoryServer, Refused } from './server.ts'
+import { type DirectoryServing, directoryServer } from './server.ts'
 
 const CLIENT = 7 as Pid
 const SERVING: DirectoryServing = {

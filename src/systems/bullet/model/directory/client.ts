@@ -2,8 +2,8 @@
 import { Delay, message, type Pid, type Segment, type Step } from '../../../../kernel/api.ts'
 import { ask, type Failure, type Got } from '../immutable-store/client.ts'
 import { Request } from '../protocol.ts'
+import { Refused } from './refusals.ts'
 import { type Swap, swapsToBytes } from './rows.ts'
-import { Refused } from './server.ts'
 
 export interface Directories {
   /** In the order in which they are asked. */
@@ -14,7 +14,8 @@ export interface Directories {
 }
 
 /** Whether a reply is definitive, so that no other server need be asked. */
-const isAnswer = ({ why }: Failure) => why === Refused.noSuchName || why === Refused.changed
+const isAnswer = ({ why }: Failure) =>
+  why === Refused.noSuchName || why === Refused.changed || why === Refused.inDoubt
 
 function* askAny(
   { servers, tries, pauseNs }: Directories,
@@ -52,7 +53,9 @@ export function* swapNames(
   if (got.value !== null || got.why !== Refused.changed) return got
   for (const { name, after } of swaps) {
     const now = yield* lookUpName(directories, name)
-    if (now.value !== (after[0] ?? 0)) return got
+    const own = after[0] ?? 0
+    // The lookup may fail, or find a later swap. A refusal that named the client's own version still proves its swap.
+    if (now.value !== own && got.found !== own) return got
   }
   return { value: 0 }
 }

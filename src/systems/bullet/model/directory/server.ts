@@ -25,6 +25,7 @@ import {
 import { DirectoryMode } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import { Outcome, ROOM_BYTES } from './courier.ts'
+import { Refused } from './refusals.ts'
 import { isSame, type Row, rowsIn, rowsToBytes, type Swap, swapsIn, swapsLength } from './rows.ts'
 import { type Keeping, MODES, SuperFile } from './super-file.ts'
 
@@ -38,18 +39,6 @@ export interface DirectoryServing extends Keeping {
   /** How long a partner may be silent, ns. */
   readonly timeoutNs: number
 }
-
-/** Why something is refused: the text of the reply. */
-export const Refused = {
-  waits: 'waits for its partner',
-  noSuchName: 'no such name',
-  changed: 'it has changed',
-  tooMany: 'too many names',
-  notDone: 'not done',
-  busy: 'busy',
-  behind: 'behind',
-  catchingUp: 'catching up',
-} as const
 
 /** Until it tries again to reach its partner, or to have an intention taken, µs. */
 const AGAIN_MICROS = 500_000
@@ -172,11 +161,18 @@ export class Directory {
       ? swaps.find(({ name, before }) => !isSame(this.file.get(name).versions, before))
       : undefined
     if (changed) {
-      const denotes = this.file.get(changed.name).versions[0] ?? 0
+      const current = this.file.get(changed.name)
+      const superseded = this.file.history.wasSuperseded(changed, current)
+      if (superseded === 'yes') {
+        yield* Executed(client)
+        return yield* answer(message(Result.ok, this.file.updates), client)
+      }
+      const denotes = current.versions[0] ?? 0
+      const why = superseded === 'no' ? Refused.changed : Refused.inDoubt
       yield* Emit('swapRefused', { entry: changed.name, version: denotes })
       yield* Because('refuses the swap', 'the file has changed since the editor read it')
       yield* Executed(client)
-      return yield* answer(message(Result.refused, denotes, Refused.changed), client)
+      return yield* answer(message(Result.refused, denotes, why), client)
     }
     const rows = swaps.map(({ name, after }) => ({
       name,
@@ -303,6 +299,12 @@ export class Directory {
       return
     }
     this.silentSince = null
+    // Of the refusals, only “behind” shows that the partner has no newer updates.
+    const hasFailed = how === Outcome.refused && why !== Refused.behind
+    if (hasFailed && (this.joining || this.file.copies === 2)) {
+      this.waitMicros = AGAIN_MICROS
+      return yield* this.fallBehind()
+    }
     if (how === Outcome.done && why === AHEAD) {
       if (!this.serving.keepsPending) this.withdraw()
       yield* MoveFrom(courier, this.room.start, room, ROOM_BYTES)

@@ -16,6 +16,7 @@ import {
 import { DirectoryMode, FIRST_BLOCKS } from '../../records.ts'
 import { versionName } from '../immutable-store/identifiers.ts'
 import { traceName } from '../immutable-store/names.ts'
+import { History } from './history.ts'
 import { isSame, type Row, rowsIn, rowsToBytes } from './rows.ts'
 
 const FIRST = 0x50a9
@@ -79,6 +80,7 @@ export interface Keeping {
 export class SuperFile {
   /** Set by the first write that fails. */
   hasFailed = false
+  readonly history = new History()
   private readonly keeping: Keeping
   private first: First
   private readonly table = new Map<number, Row>()
@@ -104,9 +106,9 @@ export class SuperFile {
     for (let name = 1; name <= keeping.names; name++) {
       yield* NameBlock(FIRST_BLOCKS + name - 1, `name ${name}`)
       const row = readName((yield* DiskRead(FIRST_BLOCKS + name - 1)).bytes)
-      if (row) file.table.set(name, row)
+      if (row) file.set(row)
     }
-    for (const row of file.first.intention) file.table.set(row.name, row)
+    for (const row of file.first.intention) file.set(row)
     yield* file.rollForward(true)
     for (const { name, versions } of file.rows) {
       yield* traceName(name, versions[0] ?? 0)
@@ -129,6 +131,11 @@ export class SuperFile {
   }
   has(name: number): boolean {
     return Number.isInteger(name) && name >= 1 && name <= this.keeping.names
+  }
+
+  private set(row: Row): void {
+    this.table.set(row.name, row)
+    this.history.add(row)
   }
 
   private *write(block: number, bytes: Uint8Array): Step<boolean> {
@@ -154,7 +161,7 @@ export class SuperFile {
     if (!(yield* this.writeFirst({ updates, copies, intention: rows }))) return false
     yield* Emit('intentionKept', { updates, isOwn })
     for (const row of rows) {
-      this.table.set(row.name, row)
+      this.set(row)
       yield* traceName(row.name, row.versions[0] ?? 0)
       yield* Show(`name ${row.name}`, setName(row.versions))
     }
@@ -184,6 +191,8 @@ export class SuperFile {
 
   /** Takes over what another server has. Until the end of it, a start finds this one in need of the other. */
   *replaceBy(rows: readonly Row[], updates: number): Step<boolean> {
+    // The swaps that it has made alone are discarded.
+    if (this.copies === 1) this.history.forget()
     if (!(yield* this.become(2))) return false
     const theirs = new Map(rows.map((row) => [row.name, row]))
     for (let name = 1; name <= this.keeping.names; name++) {
@@ -191,7 +200,7 @@ export class SuperFile {
       const mine = this.get(name)
       if (isSame(mine.versions, row.versions) && mine.swaps === row.swaps) continue
       if (!(yield* this.writeRow(row))) return false
-      this.table.set(name, row)
+      this.set(row)
       yield* traceName(name, row.versions[0] ?? 0)
       yield* Show(`name ${name}`, setName(row.versions))
     }

@@ -16,7 +16,14 @@ import { SAFE, waitForCall } from './server.ts'
 
 /** A value, or why there is none. A server that is silent may still have executed the request. */
 export type Got = { readonly value: number } | Failure
-export type Failure = Readonly<{ value: null; why: string; reason?: string; isSilent?: boolean }>
+export interface Failure {
+  readonly value: null
+  readonly why: string
+  readonly reason?: string
+  readonly isSilent?: boolean
+  /** The number in a refusal. After a conflict it is the version that the name refers to. */
+  readonly found?: number
+}
 
 /** Sends a request of which the answer is a number. */
 export function* ask(server: Pid, request: Message): Step<Got> {
@@ -25,7 +32,7 @@ export function* ask(server: Pid, request: Message): Step<Got> {
   if (!answer)
     return { value: null, why: result, reason: whyNoReply({ result }, server), isSilent: true }
   const why = answer.text || 'refused'
-  return { value: null, why, reason: `${machineOf(server)} answers “${why}”` }
+  return { value: null, why, reason: `${machineOf(server)} answers “${why}”`, found: answer.value }
 }
 
 /** States that the client gives something up after a failed request. */

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { defaultInputs } from '../../../../runner/run.ts'
 import { crashPointAt, enumerate } from '../../../../search/crash-points.ts'
+import { parseFault } from '../../../../search/mutants.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
 import { records, type Trial, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
@@ -141,4 +142,59 @@ test('a swap that was pending while its server caught up is compared again, and 
   const { parameters, faults } = entry.mutants.find(({ args }) => args?.directory?.keepsPending)
   const { violations, limits, didNotApply } = runVariant(swapTheName, { parameters, faults })
   expect([violations, limits, didNotApply]).toEqual([[], undefined, []])
+})
+
+test('a server whose join is refused asks again, and serves only when it has caught up', () => {
+  const faults = [
+    '3900ms:crash:D2',
+    '3900ms:pause:E2=20000000',
+    '15s:reboot:D2',
+    '15110ms:pause:D2=3000000',
+  ]
+  const { summary } = run({ editors: 2, partnerTimeoutSeconds: 5 }, faults.map(parseFault))
+  expect([summary.violations, summary.limits]).toEqual([[], undefined])
+  expect(summary.metrics).toMatchObject({ lostUpdates: 0, editsKept: 'E1, E2' })
+})
+
+describe('a swap that commits without an acknowledgement', () => {
+  const unacknowledged = (editors: number, faults: readonly string[]) => {
+    const all = ['4118ms:crash:D1', '4500ms:reboot:D1', ...faults]
+    const { trace, summary } = run({ editors, servers: 1 }, all.map(parseFault))
+    expect(summary.violations).toEqual([])
+    // The first of E1's saves creates the file.
+    const [, ...saves] = records(trace, Kind.saveEnded, /^E1/)
+    return {
+      saves: saves.map((i) => (trace.b(i) === 0 ? 'unconfirmed' : 'saved')),
+      notes: records(trace, Kind.note, /^E1/).map((i) => trace.string(trace.b(i))),
+      destroyed: records(trace, Kind.versionGone, /^F1/).length,
+      editsKept: summary.metrics.editsKept,
+    }
+  }
+  const SUPERSEDED = ['3900ms:pause:E2=1000000', '4118ms:pause:E1=4000000']
+
+  test('is saved, and its version is kept, although the confirming lookup times out', () => {
+    const outage = ['3s:crash:F2', '4636.8ms:crash:D1', '327s:reboot:D1']
+    expect(unacknowledged(1, outage)).toEqual({
+      saves: ['saved'],
+      notes: [],
+      destroyed: 0,
+      editsKept: 'E1',
+    })
+  })
+  test('is saved once, although another swap has followed it', () => {
+    expect(unacknowledged(2, SUPERSEDED)).toEqual({
+      saves: ['saved'],
+      notes: [],
+      destroyed: 0,
+      editsKept: 'E1, E2',
+    })
+  })
+  test('is neither destroyed nor repeated if a second restart makes its outcome unknown', () => {
+    expect(unacknowledged(2, [...SUPERSEDED, '7s:reboot:D1'])).toEqual({
+      saves: ['unconfirmed'],
+      notes: ['Outcome unknown: perhaps already done'],
+      destroyed: 0,
+      editsKept: 'E1, E2',
+    })
+  })
 })
