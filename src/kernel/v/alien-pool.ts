@@ -85,6 +85,12 @@ export class AlienPool {
     return [...this.lastRequests.values(), ...inUse.map((alien) => this.lastRequestOf(alien))]
   }
 
+  /** Ignores further copies of a request that has no alien, for the retention time. */
+  retire({ from, boot, sequence, hops }: ArrivedRequest): void {
+    const untilNs = this.sim.now + this.options.alienRetentionNs
+    this.remember({ from, boot, sequence, hops: hops + 1, untilNs })
+  }
+
   remember(request: LastRequest): void {
     const { lastRequests, options, sim } = this
     if (options.duplicateTable === 'off') return

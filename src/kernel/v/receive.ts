@@ -157,7 +157,10 @@ function received(kernel: Kernel, process: Process, pending: Pending): void {
   const alien = alienOf(kernel, pending)
   // The process can no longer answer the sender's previous request, so that needs no alien.
   const replaced = before && alienOf(kernel, before)
-  if (replaced && replaced !== alien) kernel.aliens.free(replaced)
+  if (replaced && replaced !== alien) {
+    kernel.aliens.free(replaced)
+    kernel.aliens.retire(before)
+  }
   process.received.set(pending.from, pending)
   alien?.become('received')
   if (pending.exchange.open) pending.exchange.see('reply-blocked')

@@ -136,8 +136,7 @@ function answerAlien(
     })
   }
   // Without an alien the reply cannot be cached, but copies of the request must still not be delivered.
-  const untilNs = kernel.sim.now + options.alienRetentionNs
-  if (!alien) aliens.remember({ from, boot, sequence, hops: pending.hops + 1, untilNs })
+  if (!alien) aliens.retire(pending)
   else if (options.duplicateTable !== 'off')
     alien.keepReply(saved, options.alienRetentionNs, aliens.free)
   else if (alien.countAnswer()) aliens.free(alien)
