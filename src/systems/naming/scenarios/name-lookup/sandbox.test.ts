@@ -122,5 +122,5 @@ test('Explain dates an assumption that failed before the repair', async () => {
   const place = '!t=2806000000!step=problem!experiment=8!account=shown'
   await user.follow(signLink(`p.name-lookup@3~byHand=on~clients=1${done}${place}`))
   expect(user.column()).toContain('C1 opens n0 at F2')
-  expect(user.column()).toMatch(/At 2\.\d+ s: C1 could not open n0: .* had not received it/)
+  expect(user.column()).toMatch(/At 2\.\d+ s: C1 could not open n0: F1 had released it/)
 })
