@@ -54,6 +54,6 @@ test('a lost ACK is not called lost data', async () => {
     order: 'one-reversed',
   })
   expect(warnings).toContain(
-    'T1 has not finished its output. A link that it depends on lost a message or an ACK',
+    'T1 has not finished its output. It depends on T3, which missed ACK',
   )
 })
