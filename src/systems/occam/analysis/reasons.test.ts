@@ -53,7 +53,5 @@ test('a lost ACK is not called lost data', async () => {
   const { warnings } = await readScreen('occam-channels', ['20.607us:lose:T4.node4/value1/ACK.1'], {
     order: 'one-reversed',
   })
-  expect(warnings).toContain(
-    'T1 has not finished its output. It depends on T3, which missed ACK',
-  )
+  expect(warnings).toContain('T1 has not finished its output. It depends on T3, which missed ACK')
 })
