@@ -52,7 +52,9 @@ function watch(document: ScenarioDocument, inputs: Partial<RunInputs> = {}) {
     { ...defaultInputs(document), ...inputs },
     { level: 'everything' },
     {
-      chunk: ({ count, columns, entities }) => {
+      chunk: ({ count, columns, entities, notes }) => {
+        for (const [id, { exercisedBy }] of notes?.checks ?? [])
+          if (exercisedBy !== undefined) exercised.add(id)
         entities.ends.forEach((_, i) => {
           names.push(nameIn(entities, i))
         })

@@ -167,6 +167,8 @@ export function testStory(document) {
     const unlit = missing(document, new Set(document.checks), ({ trace: its }, checks) => {
       for (let i = 0; i < its.length; i++)
         if (its.kind(i) === Kind.exercised) checks.delete(its.nameOf(its.entity(i)))
+      for (const [id, { exercisedBy }] of its.notes?.checks ?? [])
+        if (exercisedBy !== undefined) checks.delete(id)
     })
     expect(unlit).toEqual([])
   })
