@@ -37,6 +37,7 @@ export const entry: LibraryEntry = {
   code: [
     '../kernel/v/retransmit.ts',
     '../kernel/v/send.ts',
+    '../kernel/migration/deferral.ts',
     '../kernel/v/orphans.ts',
     'ipc/model/job.ts',
   ],
