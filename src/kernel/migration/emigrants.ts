@@ -51,8 +51,8 @@ function unheardSince(kernel: Kernel, sinceNs: number): number {
 }
 
 /**
- * Many answers at once overflow the receive buffers, so each WHERE asks only for the missing ones. The search ends when
- * as many have brought nothing new as would end a Send.
+ * Many answers at once overflow the receive buffers, so each WHERE asks only for the missing ones. The search ends once
+ * a WHERE and all of its retransmissions have brought no new answer.
  */
 export function askForEmigrants(kernel: Kernel, asker: Process, then: () => void = () => {}): void {
   const state = kernel.volatile(search)

@@ -90,6 +90,8 @@ export interface Awaiting {
   readonly giveUp: () => void
   /** The server's boot number as known when the request was addressed to it, or 0 if unknown. */
   serverBoot: number
+  /** If bindings are checked, the only boot of the server that may receive it, or 0 until one is known. */
+  boundTo: number
   /** The latest receiver that has moved data, and the number of Forwards behind it. */
   mover: Pick<Packet, 'from' | 'boot' | 'hops'> | null
   /** Set while a migration may have kept an answer from it. */

@@ -58,6 +58,7 @@ export function newAwaiting(
     exchange,
     giveUp,
     serverBoot: kernel.incarnations.get(logicalHostOf(to)) ?? 0,
+    boundTo: 0,
     mover: null,
     doubt: null,
     transmissions: 0,

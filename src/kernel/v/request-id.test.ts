@@ -234,6 +234,19 @@ describe('a packet for an earlier boot', () => {
   })
 })
 
+test('a Send stays bound to its server’s boot when a neighbour binds to the next one', () => {
+  const lookUp = { getPid: { logicalId: 1, scope: 'remote', as: 'found' } }
+  const logs = logsOf(
+    {
+      'A.client': [sleep(5), lookUp, ...ask('server', 1)],
+      'A.neighbour': [sleep(70), lookUp],
+      'S.server': [{ setPid: { logicalId: 1, scope: 'both' } }, serve(sleep(300), ECHO)],
+    },
+    { options: { binding: 'checked' }, faults: ['50ms:reboot:S'] },
+  )
+  expect([logs.server, logs.client]).toEqual([['1'], ['1: staleBinding']])
+})
+
 describe('Forward delivers a request once to each receiver', () => {
   test('when a FORWARD to the sender’s own host crosses a retransmission', () => {
     const logs = logsOf({

@@ -41,6 +41,7 @@ export function beginAnew(kernel: Kernel, awaiting: Awaiting): void {
   awaiting.heardNs = kernel.sim.now
   // The sender's old copy may have followed this Forward long ago.
   if (awaiting.doubt?.freeze !== SENDER_MOVED) awaiting.doubt = null
+  awaiting.boundTo = 0
   awaiting.serverBoot = kernel.incarnations.get(logicalHostOf(awaiting.to)) ?? 0
 }
 
@@ -64,15 +65,15 @@ export function promptLocalSender(kernel: Kernel, request: RequestId): void {
 
 /** Transmits a request, for the first time or again. */
 export function transmitRequest(kernel: Kernel, process: Process, awaiting: Awaiting): void {
-  const bound =
-    kernel.options.binding === 'checked' && awaiting.to !== NO_PROCESS && !isGroup(awaiting.to)
-      ? (kernel.bindings.get(logicalHostOf(awaiting.to)) ?? 0)
-      : 0
+  const { options, bindings } = kernel
+  // Another process of this host may bind to a later boot meanwhile, which this request must not reach.
+  if (options.binding === 'checked' && awaiting.to !== NO_PROCESS && !isGroup(awaiting.to))
+    awaiting.boundTo ||= bindings.get(logicalHostOf(awaiting.to)) ?? 0
   const first = awaiting.transmissions === 0
   transmitAndTime(kernel, process, awaiting, {
     type: awaiting.control ? CONTROLS[awaiting.control.op] : REQUESTS[awaiting.kind],
     argument: awaiting.argument || overdueArgument(kernel, awaiting),
-    boundTo: bound,
+    boundTo: awaiting.boundTo,
     message: awaiting.message,
     ...addressFor(kernel, awaiting),
     ...(first ? { after: kernel.costs.afterSend } : {}),
