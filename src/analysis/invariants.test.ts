@@ -6,6 +6,7 @@ import { libraryDocument } from '../registry/catalogue.ts'
 import { slidesOf } from '../testing/library/slides.ts'
 import { records, type Trial, trial } from '../testing/runs/trial.ts'
 import { Kind } from '../trace/kinds.ts'
+import { NONE } from '../trace/record.ts'
 import type { ParameterValue } from '../trace/run-inputs.ts'
 import { compareInvariants, invariantsAt } from './invariants.ts'
 
@@ -110,5 +111,5 @@ test('an added check has a status, although it leaves no record or entity', () =
     'not violated so far',
     'holds',
   ])
-  expect(whole.trace.find('own-packets')).toBe(-1)
+  expect(whole.trace.find('own-packets')).toBe(NONE)
 })
