@@ -50,6 +50,7 @@ export function deliverLocally(kernel: Kernel, process: Process, awaiting: Await
   const queuedRecord = kernel.sim.emit(Kind.queued, awaiting.exchange.entity, target.entity)
   // A local receiver is never silent. The silence begins if the request is transmitted after all.
   awaiting.heardNs = Number.POSITIVE_INFINITY
+  awaiting.doubt = null
   const message = awaiting.message as Message
   const pending: Pending = {
     from: process.pid,

@@ -20,6 +20,8 @@ interface Send {
   result: string
   /** A frame of it was dropped, by the network or for want of a buffer or an alien. */
   hasLostFrame: boolean
+  /** A frame of it was in transit for longer than the retention time. */
+  hasLateFrame?: boolean
   queuedNs: number
   /** When each server finished with each hop, or never. */
   readonly receipts: Map<string, number>
@@ -114,6 +116,12 @@ export class Oracle {
       const send = this.byExchange.get(context.parentOf(entity))
       if (send) send.hasLostFrame = true
     }
+    const sentNs = new Map<EntityId, number>()
+    context.on('packetOut', ({ entity, time }) => sentNs.set(entity, time))
+    context.on('packetIn', ({ entity, time }) => {
+      const send = this.byExchange.get(context.parentOf(entity))
+      if (send && time - (sentNs.get(entity) ?? time) > RETENTION_NS) send.hasLateFrame = true
+    })
     context.on(['lost', 'overrun', 'frameDropped', 'aliensFull'], lose)
     context.on('aliensFull', ({ receiver }) => {
       this.reached.add('no free alien')
@@ -176,7 +184,7 @@ export class Oracle {
     if (finishedNs === undefined) return
     // The known limit: a fault has kept a copy or its answer away for longer than the filter remembers.
     const isForgotten = send.queuedNs >= finishedNs + RETENTION_NS - START_NS
-    const wasHeldUp = send.hasLostFrame || this.stalledUntilNs >= finishedNs
+    const wasHeldUp = send.hasLostFrame || send.hasLateFrame || this.stalledUntilNs >= finishedNs
     if (isForgotten && wasHeldUp) this.reached.add('copy after the retention')
     else
       this.report('received-twice', `${this.nameOf(send)} reached ${server} twice at hop ${hop}.`)
