@@ -29,13 +29,16 @@ function watchArrivals(context: FoldContext, verdict: Verdict): void {
     const says = `${context.nameOf(arrived)} was taken for a packet of ${context.nameOf(exchange)}.`
     verdict.broken(says, index)
   }
-  context.on('packetIn', ({ entity, time }) => {
+  context.observe([Kind.packetIn], ({ entity, time }) => {
     arrived = entity
     arrivedNs = time
   })
-  context.on(BOUNDARIES, () => {
-    arrivedNs = -1
-  })
+  context.observe(
+    BOUNDARIES.map((name) => Kind[name]),
+    () => {
+      arrivedNs = -1
+    },
+  )
   // An answer stops the timer of the Send, and data restarts it. A local Send has no timer.
   context.on('timerEnd', (record) => {
     if (record.time !== arrivedNs) return
@@ -52,7 +55,7 @@ function watchArrivals(context: FoldContext, verdict: Verdict): void {
 function watchOrigins(context: FoldContext, verdict: Verdict): void {
   const replied = new Set<EntityId>()
   const forwarded = new Set<EntityId>()
-  context.on('replied', ({ entity }) => replied.add(entity))
+  context.observe([Kind.replied], ({ entity }) => void replied.add(entity))
   context.on('forwarded', ({ entity }) => forwarded.add(entity))
   context.observe([Kind.packetOut], ({ entity, a: packetType, index }) => {
     if (packetType !== PacketType.FORWARD || forwarded.has(context.parentOf(entity))) return
@@ -89,11 +92,11 @@ function watchDeadSenders(context: FoldContext, verdict: Verdict): void {
       index,
     )
   })
-  context.on('packetIn', (record) => {
-    if (abandoned.size === 0 || !redirections.has(record.entity)) return
-    const exchange = context.parentOf(record.entity)
+  context.observe([Kind.packetIn], ({ entity, a: receiver }) => {
+    if (abandoned.size === 0 || !redirections.has(entity)) return
+    const exchange = context.parentOf(entity)
     const host = context.parentOf(context.parentOf(exchange))
-    if (abandoned.has(exchange) && record.receiver === host) unanswered = record.entity
+    if (abandoned.has(exchange) && receiver === host) unanswered = entity
   })
   context.on('ignored', ({ entity }) => {
     if (entity === unanswered) unanswered = NONE

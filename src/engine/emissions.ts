@@ -75,8 +75,8 @@ export class Emissions {
   private folds = NO_FOLDS
   /** The number of entities that belong to the run and its checkers. They are left out of the fingerprint. */
   private watchers = 0
-  /** The entities of checkers that were created during the run. */
-  private readonly lateWatchers: EntityId[] = []
+  /** The entities of checkers that were created during the run. Nearly every run has none. */
+  private lateWatchers: readonly EntityId[] | null = null
   private readonly emission = new RecordView(this)
 
   constructor(level: RecordingLevel, writer: TraceWriter | null, keepNames: boolean) {
@@ -102,7 +102,7 @@ export class Emissions {
   /** Creates a checker's entity during the run, without changing the fingerprint. */
   lateWatcher(type: EntityType, parent: EntityId, name: string): EntityId {
     const id = this.entity(type, parent, name)
-    this.lateWatchers.push(id)
+    this.lateWatchers = [...(this.lateWatchers ?? []), id]
     return id
   }
 
@@ -184,10 +184,8 @@ export class Emissions {
 
   /** An entity's number as if there were no checkers, or 0 for the run and its checkers. */
   private unwatched(entity: EntityId): number {
-    if (entity < this.watchers) return 0
-    const { lateWatchers } = this
-    const late = lateWatchers.length === 0 ? 0 : countBelow(lateWatchers, entity)
-    return entity - this.watchers - late + 1
+    const number = entity < this.watchers ? 0 : entity - this.watchers + 1
+    return this.lateWatchers === null ? number : number - countBelow(this.lateWatchers, entity)
   }
 
   /** The value to hash. Entity and string ids depend on the checkers, so that influence is removed. */
