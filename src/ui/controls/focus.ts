@@ -8,7 +8,7 @@ export function useHeadingFocus(subject: string): RefObject<HTMLHeadingElement |
   const heading = useRef<HTMLHeadingElement>(null)
   const shown = useRef(subject)
   useEffect(() => {
-    // Whoever goes through the outline keeps their place in it.
+    // A user who goes through the outline keeps their place in it.
     const isNew = subject !== shown.current && !document.activeElement?.closest('.outline')
     if (document.hasFocus() && (isNew || isFocusLost()))
       heading.current?.focus({ preventScroll: true })
