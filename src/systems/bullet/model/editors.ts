@@ -19,7 +19,7 @@ import {
 import { Field } from '../../../trace/fields.ts'
 import { type Directories, lookUpName, swapNames } from './directory/client.ts'
 import { ROOM_BYTES } from './directory/courier.ts'
-import { Refused } from './directory/refusals.ts'
+import { Refused } from './directory/replies.ts'
 import {
   ask,
   createVersion,

@@ -14,8 +14,9 @@ import {
   ReplyCall,
 } from '../../../../kernel/process/system-calls.ts'
 import { Request } from '../protocol.ts'
-import { Refused } from './refusals.ts'
-import { type Swap, swapsToBytes } from './rows.ts'
+import { Outcome } from './courier.ts'
+import { Refused } from './replies.ts'
+import { rowsToBytes, type Swap, swapsToBytes } from './rows.ts'
 import { type DirectoryServing, directoryServer } from './server.ts'
 
 const CLIENT = 7 as Pid
@@ -142,4 +143,39 @@ test('from the commit block on it has happened: a start that was cut off carries
       expect([writes, more, replies([lookUp(1)], world)]).toEqual([writes, more, ['ok 5']])
     }
   }
+})
+
+describe('with a partner', () => {
+  const PAIRED = { hasPartner: true, copies: 2 } as const
+  const report = (text: string): Asked => ({ request: message(Request.whatToTell, 0, text, GRANT) })
+  const JOIN = [report(Outcome.nothing), report(`${Outcome.done} equal`)]
+  const intend = (number: number, version: number): Asked => ({
+    request: message(Request.intend, number, '', GRANT),
+    bytes: rowsToBytes([{ name: 1, versions: [version], swaps: number }]),
+  })
+  // The courier's orders are left out. They have no text, or the number of copies.
+  const afterJoining = (asked: readonly Asked[], world = newWorld()) =>
+    replies([...JOIN, ...asked], world, PAIRED).filter((text) => !/^\d?$/.test(text))
+
+  test('an intention with a used number is acknowledged only if it is the one that was stored', () => {
+    expect(afterJoining([intend(1, 5), intend(1, 5), intend(1, 6), lookUp(1)])).toEqual([
+      'ok 0',
+      'ok 0',
+      Refused.behind,
+      'ok 5',
+    ])
+    expect(afterJoining([intend(1, 5), intend(2, 6), intend(1, 7)]).at(-1)).toBe(Refused.behind)
+  })
+  test('a swap that the partner may have stored is not refused as if it had not happened', () => {
+    const unanswered = [swap(from([], [5])), report(Outcome.nothing), report(Outcome.silent)]
+    const behind = [report(Outcome.nothing), report(`${Outcome.refused} ${Refused.behind}`)]
+    expect(afterJoining([...unanswered, swap(from([], [6], 2)), ...behind])).toEqual([
+      Refused.offered,
+      Refused.waits,
+    ])
+  })
+  test('the same holds if the partner has stored it, and then the server’s own disk fails', () => {
+    const stored = [swap(from([], [5])), report(Outcome.nothing), report(`${Outcome.done} `)]
+    expect(afterJoining(stored, { ...newWorld(), writes: 0 })).toEqual([Refused.offered])
+  })
 })

@@ -2,7 +2,7 @@
 import { Delay, message, type Pid, type Segment, type Step } from '../../../../kernel/api.ts'
 import { ask, type Failure, type Got } from '../immutable-store/client.ts'
 import { Request } from '../protocol.ts'
-import { Refused } from './refusals.ts'
+import { Refused } from './replies.ts'
 import { type Swap, swapsToBytes } from './rows.ts'
 
 export interface Directories {
@@ -27,8 +27,9 @@ function* askAny(
     for (const server of servers) {
       const next = yield* once(server)
       if (next.value !== null || isAnswer(next)) return next
-      // A later refusal does not show what a silent server has done.
+      // A later refusal does not show what a silent server has done, or the partner of one that has passed the swap on.
       got = got.isSilent && !next.isSilent ? { ...got, why: next.why } : next
+      if (next.why === Refused.offered) got = { ...got, isSilent: true }
     }
   }
   return got

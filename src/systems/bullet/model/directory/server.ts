@@ -18,14 +18,13 @@ import {
   Receive,
   Reply,
   Result,
-  recordRefusal,
   Send,
   Show,
 } from '../../../../kernel/api.ts'
 import { DirectoryMode } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import { Outcome, ROOM_BYTES } from './courier.ts'
-import { Refused } from './refusals.ts'
+import { answer, Refused, refuse, rejectUntilJoined } from './replies.ts'
 import { isSame, type Row, rowsIn, rowsToBytes, type Swap, swapsIn, swapsLength } from './rows.ts'
 import { type Keeping, MODES, SuperFile } from './super-file.ts'
 
@@ -54,6 +53,8 @@ const EQUAL = 'equal'
 interface Update {
   readonly client: Pid
   readonly swaps: readonly Swap[]
+  /** Once it has been sent to the partner, which may have stored it, no refusal can say that it is not done. */
+  wasOffered?: boolean
 }
 interface Pending extends Update {
   readonly rows: readonly Row[]
@@ -156,7 +157,8 @@ export class Directory {
     }
   }
 
-  private *begin({ client, swaps }: Update): Step<void> {
+  private *begin(update: Update): Step<void> {
+    const { client, swaps } = update
     const changed = this.serving.compares
       ? swaps.find(({ name, before }) => !isSame(this.file.get(name).versions, before))
       : undefined
@@ -179,7 +181,7 @@ export class Directory {
       versions: after,
       swaps: this.file.get(name).swaps + 1,
     }))
-    this.pending = { client, swaps, rows, number: this.file.updates + 1 }
+    this.pending = { ...update, rows, number: this.file.updates + 1 }
     if (this.file.copies === 1 || !this.serving.hasPartner) yield* this.commit(this.file.copies)
   }
 
@@ -189,7 +191,7 @@ export class Directory {
     if (!pending) return
     this.pending = null
     if (!(yield* this.file.keep(pending.rows, copies, true)))
-      return yield* refuse(pending.client, Refused.notDone)
+      return yield* refuse(pending.client, pending.wasOffered ? Refused.offered : Refused.notDone)
     yield* Executed(pending.client)
     yield* Reply(message(Result.ok, this.file.updates), pending.client)
     yield* this.emitMode()
@@ -205,7 +207,8 @@ export class Directory {
 
   private *rejectUntilJoined(): Step<void> {
     this.withdraw()
-    for (const { client } of this.queue.splice(0)) yield* refuse(client, Refused.waits)
+    for (const { client, wasOffered } of this.queue.splice(0))
+      yield* refuse(client, wasOffered ? Refused.offered : Refused.waits)
   }
 
   // What the courier brings and is given --------------------------------------------------------------
@@ -233,6 +236,7 @@ export class Directory {
       this.room.bytes.set(bytes)
       yield* MoveTo(courier, room, this.room.start, bytes.length)
       this.inFlight = pending
+      pending.wasOffered = true
       return yield* answer(message(Request.intend, pending.number), courier)
     }
     if (this.wantsJoin) {
@@ -321,20 +325,30 @@ export class Directory {
     if (this.file.copies === 1) return yield* refuse(from, Refused.behind)
     // Its update is the one after mine: so it has taken mine.
     if (this.pending && number === this.file.updates + 2) yield* this.commit(2)
-    if (number <= this.file.updates) return yield* answer(message(Result.ok), from)
+    if (number <= this.file.updates) {
+      const rows = yield* this.readRows(from, grant)
+      if (!rows) return yield* refuse(from, Refused.notDone)
+      // The same number is another update if this server has worked alone, and the partner has not caught up.
+      const isRepeat = number === this.file.updates && rows.every((row) => this.file.holds(row))
+      return yield* isRepeat ? answer(message(Result.ok), from) : refuse(from, Refused.behind)
+    }
     if (number > this.file.updates + 1) {
       yield* refuse(from, Refused.catchingUp)
       return yield* this.fallBehind()
     }
     if (this.pending && this.serving.place === 0) return yield* refuse(from, Refused.busy)
     this.withdraw()
-    const moved = grant && (yield* MoveFrom(from, this.room.start, grant.start, ROOM_BYTES))
-    if (moved !== 'done') return yield* refuse(from, Refused.notDone)
-    if (!(yield* this.file.keep(rowsIn(this.room.bytes), 2, false)))
+    const rows = yield* this.readRows(from, grant)
+    if (!rows || !(yield* this.file.keep(rows, 2, false)))
       return yield* refuse(from, Refused.notDone)
     yield* Executed(from)
     yield* Reply(message(Result.ok), from)
     yield* this.file.rollForward(false)
+  }
+
+  private *readRows(from: Pid, grant: Message['grant']): Step<readonly Row[] | null> {
+    const moved = grant && (yield* MoveFrom(from, this.room.start, grant.start, ROOM_BYTES))
+    return moved === 'done' ? rowsIn(this.room.bytes) : null
   }
 
   /** The partner is there, perhaps again: one of the two has what the other has, or more. */
@@ -342,7 +356,7 @@ export class Directory {
     const theirs = { updates, copies: Number(text) === 1 ? 1 : 2, place: 1 - this.serving.place }
     const isNext = updates === this.file.updates + 1 && theirs.copies === 2
     if (isNext && this.file.copies === 2) yield* this.commit(2)
-    if (this.isBehind(theirs)) {
+    if (this.file.isBehind(theirs)) {
       yield* refuse(from, Refused.behind)
       this.withdraw()
       return yield* this.fallBehind()
@@ -357,29 +371,6 @@ export class Directory {
     yield* Executed(from)
     yield* Reply(message(Result.ok, this.file.updates, isAhead ? AHEAD : EQUAL), from)
   }
-
-  /** A server that ran alone wins, then the one with more updates, then server 0. */
-  private isBehind(theirs: { updates: number; copies: number; place: number }): boolean {
-    const { updates, copies } = this.file
-    if (copies !== theirs.copies) return copies === 2
-    if (updates !== theirs.updates) return updates < theirs.updates
-    return copies === 1 && theirs.place === 0
-  }
-}
-
-function* answer(reply: Message, to: Pid): Step<void> {
-  yield* Reply(reply, to)
-}
-/** It cannot know whether its partner has gone on without it. */
-function* rejectUntilJoined(client: Pid, name: number): Step<void> {
-  const what = name === 0 ? 'to swap names' : `to look up name ${name}`
-  yield* recordRefusal(what, 'it has not heard from its partner yet', name)
-  yield* refuse(client, Refused.waits)
-}
-
-function* refuse(to: Pid, why: string): Step<void> {
-  yield* Executed(to)
-  yield* Reply(message(Result.refused, 0, why), to)
 }
 
 export function* directoryServer(serving: DirectoryServing): Program {

@@ -133,6 +133,18 @@ export class SuperFile {
     return Number.isInteger(name) && name >= 1 && name <= this.keeping.names
   }
 
+  /** Whether the name denotes the row's versions. */
+  holds({ name, versions }: Row): boolean {
+    return isSame(this.get(name).versions, versions)
+  }
+  /** A server that ran alone wins, then the one with more updates, then server 0. */
+  isBehind(theirs: { updates: number; copies: number; place: number }): boolean {
+    const { updates, copies } = this
+    if (copies !== theirs.copies) return copies === 2
+    if (updates !== theirs.updates) return updates < theirs.updates
+    return copies === 1 && theirs.place === 0
+  }
+
   private set(row: Row): void {
     this.table.set(row.name, row)
     this.history.add(row)
