@@ -35,12 +35,14 @@ interface Transit {
 }
 
 /** A delay leaves no record of its own on the frame, which only reaches its last tap late, or has not yet. */
-function frameStalls(context: FoldContext): StallOf {
+export function frameStalls(
+  context: FoldContext,
+): (...asked: [...Parameters<StallOf>, longerThanNs?: number]) => string | null {
   /** By attempt. One that has arrived on time is forgotten. */
   const transits = new Map<EntityId, Transit>()
   let hasDelay = false
-  const isLate = ({ sentNs, arrivedNs }: Transit, nowNs: number): boolean =>
-    hasDelay && Math.min(arrivedNs, nowNs) - sentNs > PROPAGATION_NS
+  const isLate = ({ sentNs, arrivedNs }: Transit, nowNs: number, byNs = 0): boolean =>
+    hasDelay && Math.min(arrivedNs, nowNs) - sentNs > Math.max(byNs, PROPAGATION_NS)
   const belongsTo = (part: EntityId, owners: readonly EntityId[]): boolean =>
     part !== NONE && (owners.includes(part) || belongsTo(context.parentOf(part), owners))
   context.on('intervention', ({ action }) => {
@@ -60,10 +62,12 @@ function frameStalls(context: FoldContext): StallOf {
     else if (isLate(transit, time)) transit.arrivedNs = time
     else transits.delete(entity)
   })
-  return (entities, fromNs, toNs) => {
+  return (entities, fromNs, toNs, longerThanNs) => {
     const late = [...transits.values()].findLast(
       (transit) =>
-        transit.arrivedNs >= fromNs && isLate(transit, toNs) && belongsTo(transit.frame, entities),
+        transit.arrivedNs >= fromNs &&
+        isLate(transit, toNs, longerThanNs) &&
+        belongsTo(transit.frame, entities),
     )
     return late ? `${context.nameOf(late.frame)} was delayed` : null
   }

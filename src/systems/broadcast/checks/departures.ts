@@ -4,37 +4,52 @@ import {
   type EntityId,
   Faults,
   type FoldContext,
+  frameStalls,
   type KnownLimit,
-  pauses,
+  NS_PER_MS,
+  pausedTime,
   programOf,
 } from '../../../checks/api.ts'
 import type { LeaveReason } from '../records.ts'
-import type { GroupLimits } from './group-limits.ts'
+import { type GroupLimits, viewNoun } from './group-limits.ts'
 
-const ELECTION_PACKET = /\/(INVITE|VOTE|RESULT|REFORM|JOIN|NEW-LIST)\.\d+/
+const ELECTION_TYPES = ['INVITE', 'VOTE', 'RESULT', 'REFORM', 'JOIN', 'NEW-LIST']
+const ELECTION_PACKET = new RegExp(`/(${ELECTION_TYPES.join('|')})\\.\\d+`)
 const VOTE_PACKET = /\/(VOTE|JOIN)\.\d+/
 
 /** The violation, if the run has no evidence for a member's reason. */
-export const UNFOUNDED: Readonly<Record<LeaveReason, string>> = {
-  noMajority: 'left the group for lack of a majority, although it could reach one',
-  diverged:
-    'left the group because a new view lacks a message that it had delivered, although the resilience degree covers every failure',
-  tooFarBehind: 'left the group, although the history buffer could hold all that it had missed',
-  unstable: 'left the group because the view kept changing, although nothing disturbed it',
+export const unfounded = (reason: LeaveReason, view: string): string =>
+  ({
+    noMajority: 'left the group for lack of a majority, although it could reach one',
+    diverged: `left the group because a new ${view} lacks a message that it had delivered, although the resilience degree covers every failure`,
+    tooFarBehind: 'left the group, although the history buffer could hold all that it had missed',
+    unstable: `left the group because the ${view} kept changing, although nothing disturbed it`,
+  })[reason]
+
+/** A stretch of the run in which a member waited for answers. */
+interface Wait {
+  readonly sinceNs: number
+  readonly nowNs: number
+  /** The time between retransmissions, and the silence after which the member gives up. */
+  readonly intervalNs: number
+  readonly timeoutNs: number
+  /** The packets of a member that bear on the wait, or the member itself for all of them. */
+  readonly packetsOf: (sender: EntityId) => readonly EntityId[]
 }
 
 export class Departures {
   private readonly context: FoldContext
   private readonly limits: GroupLimits
   private readonly faults: Faults
-  private readonly wasPaused: ReturnType<typeof pauses>
+  private readonly pausedNs: ReturnType<typeof pausedTime>
+  private readonly delayOf: ReturnType<typeof frameStalls>
   /** When each member entered its view, and when it first called an election after that. */
   private readonly enteredNs = new Map<EntityId, number>()
   private readonly calledNs = new Map<EntityId, number>()
   private readonly endedNs = new Map<EntityId, number>()
   /** By pair of host names: when a packet of an election was lost, unless a vote has got through since. */
   private readonly lostNs = new Map<string, number>()
-  private delayedUntilNs = -1
+  private readonly electionPackets: { frame: EntityId; sender: EntityId; sentNs: number }[] = []
   private highestNumber = 0
   private readonly deliveredNumbers = new Map<EntityId, number>()
 
@@ -42,22 +57,21 @@ export class Departures {
     this.context = context
     this.limits = limits
     this.faults = new Faults(context)
-    this.wasPaused = pauses(context)
+    this.pausedNs = pausedTime(context)
+    this.delayOf = frameStalls(context)
     const { enteredNs, calledNs, endedNs } = this
     context.on('installed', ({ entity, time }) => {
       enteredNs.set(entity, time)
       calledNs.delete(entity)
     })
     context.on('packetOut', ({ entity, packetType, time }) => {
-      if (packetType !== 'INVITE' && packetType !== 'REFORM') return
-      const caller = context.parentOf(context.parentOf(entity))
-      if (!calledNs.has(caller)) calledNs.set(caller, time)
+      if (!ELECTION_TYPES.includes(packetType)) return
+      const sender = context.parentOf(context.parentOf(entity))
+      this.electionPackets.push({ frame: entity, sender, sentNs: time })
+      const isCall = packetType === 'INVITE' || packetType === 'REFORM'
+      if (isCall && !calledNs.has(sender)) calledNs.set(sender, time)
     })
     context.on('processDestroyed', ({ entity, time }) => void endedNs.set(entity, time))
-    context.on('intervention', ({ action, amount, time }) => {
-      if (action === 'delay' || action === 'hold')
-        this.delayedUntilNs = Math.max(this.delayedUntilNs, time + amount * 1000)
-    })
     this.watchLosses()
     this.watchNumbers()
   }
@@ -75,11 +89,21 @@ export class Departures {
   }
 
   private noMajority(member: EntityId, nowNs: number): KnownLimit | null {
-    const sinceNs = this.calledNs.get(member) ?? nowNs
+    const { program, args } = programOf(this.context, member) ?? {}
+    const intervalMs = program === 'token-site' ? (args?.reformMs ?? 50) : (args?.inviteMs ?? 200)
+    const timers = this.timersOf(member, Number(intervalMs))
+    // A late packet of an earlier election has been replaced by others since.
+    const latest = this.electionPackets.filter(({ sentNs }) => sentNs >= nowNs - timers.timeoutNs)
+    const wait: Wait = {
+      ...timers,
+      sinceNs: this.calledNs.get(member) ?? nowNs,
+      nowNs,
+      packetsOf: (each) => latest.filter(({ sender }) => sender === each).map(({ frame }) => frame),
+    }
     const members = this.limits.currentMembers()
     const obstacles = members.flatMap((peer) => {
       if (peer === member) return []
-      return this.limits.endOf(peer) ?? this.obstacle(member, peer, sinceNs, nowNs) ?? []
+      return this.limits.endOf(peer) ?? this.obstacle(member, peer, wait) ?? []
     })
     if (2 * obstacles.length < members.length) return null
     return {
@@ -90,16 +114,23 @@ export class Departures {
 
   private unstable(member: EntityId, nowNs: number): KnownLimit | null {
     const sinceNs = this.enteredNs.get(member) ?? 0
+    const retryMs = Number(programOf(this.context, member)?.args.retryMs ?? 50)
+    const wait: Wait = {
+      ...this.timersOf(member, retryMs),
+      sinceNs,
+      nowNs,
+      packetsOf: (each) => [each],
+    }
     const [obstacle] = this.limits.currentMembers().flatMap((peer) => {
       if (peer === member) return []
       const hasJustEnded = (this.endedNs.get(peer) ?? -1) >= sinceNs
       const end = hasJustEnded ? this.limits.endOf(peer) : null
-      return this.obstacle(member, peer, sinceNs, nowNs) ?? end ?? []
+      return this.obstacle(member, peer, wait) ?? end ?? []
     })
     if (!obstacle) return null
     return {
       limit: 'unstable-view',
-      says: `The view had changed too often, and its last one was disturbed too: ${obstacle}.`,
+      says: `The ${viewNoun(this.context, member)} had changed too often, and its last one was disturbed too: ${obstacle}.`,
     }
   }
 
@@ -114,13 +145,18 @@ export class Departures {
     }
   }
 
-  /** What has kept two running members from answering each other in time. */
-  private obstacle(
-    member: EntityId,
-    peer: EntityId,
-    sinceNs: number,
-    nowNs: number,
-  ): string | null {
+  private timersOf(member: EntityId, intervalMs: number): Pick<Wait, 'intervalNs' | 'timeoutNs'> {
+    const tries = Number(programOf(this.context, member)?.args.tries ?? 10)
+    const intervalNs = intervalMs * NS_PER_MS
+    return { intervalNs, timeoutNs: Math.max(1, tries) * intervalNs }
+  }
+
+  /**
+   * What has kept two running members from answering each other in time. A pause of 100 ms does not explain why a
+   * candidate that waits for 2 s heard nothing, and a packet is as good as lost only once it has been sent again.
+   */
+  private obstacle(member: EntityId, peer: EntityId, wait: Wait): string | null {
+    const { sinceNs, nowNs, intervalNs, timeoutNs, packetsOf } = wait
     const { faults, limits } = this
     const beyond = limits
       .currentMembers()
@@ -128,12 +164,13 @@ export class Departures {
     if (beyond.includes(peer)) return `a partition cut it off from ${limits.named(beyond)}`
     for (const each of [member, peer]) {
       const name = limits.hostName(each)
-      if (this.wasPaused(faults.hostOf(each), sinceNs, nowNs)) return `${name} was paused`
+      if (this.pausedNs(faults.hostOf(each), sinceNs, nowNs) >= timeoutNs)
+        return `${name} was paused`
       if (faults.speedPercent(each) < 100) return `${name} was slowed down`
     }
     if ((this.lostNs.get(this.pairOf(member, peer)) ?? -1) >= sinceNs)
       return `an election’s packet to or from ${limits.hostName(peer)} was lost`
-    return this.delayedUntilNs >= sinceNs ? 'packets were delayed' : null
+    return this.delayOf([member, peer].flatMap(packetsOf), sinceNs, nowNs, intervalNs)
   }
 
   private pairOf(one: EntityId, other: EntityId): string {

@@ -3,14 +3,17 @@ import { expect, test } from 'vitest'
 import { applyMutation, parseFault } from '../../../search/mutants.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { orderedMulticast } from '../scenarios/ordered-multicast/document.ts'
+import { tokenSite } from '../scenarios/token-site/document.ts'
 
-function verdicts(parameters, faults, args = {}) {
+function verdicts(parameters, faults, args = {}, scenario = orderedMulticast) {
+  const [size, program] =
+    scenario === tokenSite ? ['sites', 'token-site'] : ['replicas', 'ordered-member']
   const inputs = {
-    parameters: { lossPercent: 0, replicas: 3, letters: 2, ...parameters },
+    parameters: { lossPercent: 0, [size]: 3, letters: 2, ...parameters },
     interventions: faults.map(parseFault),
   }
-  const mutate = (bound) => applyMutation(bound, { args: { 'ordered-member': args } })
-  const { violations, limits = [] } = trial(orderedMulticast, inputs, 'summaries', {
+  const mutate = (bound) => applyMutation(bound, { args: { [program]: args } })
+  const { violations, limits = [] } = trial(scenario, inputs, 'summaries', {
     mutate,
   }).summary
   return {
@@ -68,6 +71,47 @@ test('views that keep changing are excused only by a fault that goes on', () => 
   expect(verdicts({ letters: 50, resilience: 1 }, ['0ms:slow:R1=90'], hasty).limits).toMatch(
     /unstable-view: .*R1 was slowed down/,
   )
+})
+
+test('only a pause as long as an election excuses giving up on a majority', () => {
+  const paused = (us: number) =>
+    verdicts({}, ['30ms:crash:R1', `114ms:pause:R3=${us}`], { inviteMs: 0.05, tries: 0 })
+  expect(paused(10).violations).toContain('R2.member left the group for lack of a majority')
+  expect(paused(100).limits).toMatch(/no-majority: R2 left .*R3 was paused/)
+})
+
+test('only the delay of an election’s packet excuses giving up on a majority', () => {
+  const request = ['30ms:crash:R1', '0ms:delay:*/REQUEST.*=60000000']
+  expect(verdicts({}, request, { inviteMs: 0.05, tries: 0 }).violations).toContain(
+    'R2.member left the group for lack of a majority',
+  )
+  const calls = ['22ms:crash:R1', ...['R2', 'R3'].map((at) => `22ms:hold:${at}*/REFORM.*=60000000`)]
+  expect(verdicts({ letters: 3 }, calls, {}, tokenSite)).toEqual({
+    violations: '',
+    limits: expect.stringMatching(/no-majority: .*R2.site\/reform65\/REFORM.\d+ was delayed/),
+  })
+})
+
+test.each(['242.5ms:pause:R1=1', '0ms:delay:*/no-such-packet=60000000'])(
+  '%s does not excuse views that keep changing',
+  (fault) => {
+    const { violations } = verdicts({ letters: 50, resilience: 1 }, [fault], {
+      retryMs: 0.3,
+      tries: 0,
+    })
+    expect(violations).toContain('although nothing disturbed it')
+  },
+)
+
+test('token-site’s verdicts speak of a ring', () => {
+  const { violations, limits } = verdicts(
+    { letters: 50 },
+    [],
+    { retryMs: 0.3, tries: 0 },
+    tokenSite,
+  )
+  expect(violations).toContain('because the ring kept changing')
+  expect(limits).toContain('The ring had changed too often')
 })
 
 test('a message that is delivered twice is a violation', () => {

@@ -9,6 +9,10 @@ export function resilienceOf(context: FoldContext, member: EntityId): number {
   return Number(setup?.args.resilience ?? (setup?.program === 'token-site' ? 1 : 0))
 }
 
+/** The word of a member's lesson for the set of members that work together. */
+export const viewNoun = (context: FoldContext, member: EntityId): string =>
+  programOf(context, member)?.program === 'token-site' ? 'ring' : 'view'
+
 interface View {
   readonly founder: EntityId
   readonly size: number
@@ -95,7 +99,7 @@ export class GroupLimits {
       // A restarted member counts towards a view's size, but has lost its history.
       const restarted = crashed.filter((each) => !this.currentMembers().includes(each))
       if (all - size + restarted.length < copies || absent.length < copies) continue
-      const formed = `${this.hostName(founder)} formed a view with ${size} of the ${all} members`
+      const formed = `${this.hostName(founder)} formed a ${viewNoun(this.context, founder)} with ${size} of the ${all} members`
       return exceeded(
         restarted.length > 0 ? `${this.named(restarted)} restarted, and ${formed}` : formed,
       )
@@ -122,7 +126,7 @@ export class GroupLimits {
     if (outside.length > members.length - latest.size) return null
     return {
       limit: 'excluded-from-view',
-      says: `${this.hostName(latest.founder)} formed a view without ${this.hostName(member)}, which has not rejoined.`,
+      says: `${this.hostName(latest.founder)} formed a ${viewNoun(this.context, member)} without ${this.hostName(member)}, which has not rejoined.`,
     }
   }
 

@@ -1,6 +1,6 @@
 import { type Checker, EndReason, type EntityId, NOT_AT_REST } from '../../../checks/api.ts'
-import { Departures, UNFOUNDED } from './departures.ts'
-import { GroupLimits } from './group-limits.ts'
+import { Departures, unfounded } from './departures.ts'
+import { GroupLimits, viewNoun } from './group-limits.ts'
 import { memberLogs } from './member-logs.ts'
 
 export const survivorsAgree: Checker = {
@@ -14,7 +14,11 @@ export const survivorsAgree: Checker = {
     context.on('memberStopped', ({ entity, reason, index, time }) => {
       const limit = departures.limitOf(entity, reason, time)
       if (limit) verdict.assumptionFailed({ ...limit, because: index })
-      else verdict.broken(`${context.nameOf(entity)} ${UNFOUNDED[reason]}.`, index)
+      else
+        verdict.broken(
+          `${context.nameOf(entity)} ${unfounded(reason, viewNoun(context, entity))}.`,
+          index,
+        )
     })
 
     /** Returns whether the two logs show a violation. A member that has ended may lack messages, but not have others. */
