@@ -1,7 +1,7 @@
 /** Reconstructs the servers' callback tables, and why an entry vanished without its client's knowledge. */
 
 import type { EntityId, FoldContext, KnownLimit } from '../../../checks/api.ts'
-import { groupSends } from '../../../checks/api.ts'
+import { groupSends, programOf } from '../../../checks/api.ts'
 import { hostOf } from './limits.ts'
 
 export class CallbackTable {
@@ -65,9 +65,13 @@ export class CallbackTable {
         if (context.parameters.restart === 'silent') continue
         const server = hostOf(context, entity)
         inTime.set(key, { server, client })
+        const cause =
+          programOf(context, entity)?.args.restart === 'announced'
+            ? `${client} did not get RESTARTED in time`
+            : 'it does not announce a restart'
         this.lost.set(key, {
           limit: 'callback-table-lost',
-          says: `${server} lost its callback table, and ${client} did not get RESTARTED in time.`,
+          says: `${server} lost its callback table, and ${cause}.`,
         })
       }
     })

@@ -96,6 +96,10 @@ describe('the server’s table', () => {
       { limit: 'callback-table-lost', says: expect.stringContaining('W2 did not get RESTARTED') },
     ])
   })
+  test('blames no missed notice if the server sends none', () => {
+    const { limits } = runVariant(staleCache, { faults: ['1300ms:reboot:F'] })
+    expect(limits.at(-1).says).toMatch(/its callback table, and it does not announce a restart\.$/)
+  })
   test('matters to no other policy', () => {
     expect(metrics({ restart: 'silent', policy: 'check-on-open' }).staleReads).toBe(0)
   })
