@@ -124,6 +124,7 @@ function viewToRaw(view: LinkView): Raw {
     zoom,
     range,
     fit: timeRange?.fitsRun && 'run',
+    magnify: timeRange?.magnification?.toString(),
     rows: unfolded?.join(),
   })
 }
@@ -134,7 +135,9 @@ function viewFromRaw(raw: v.InferOutput<typeof rawSchema>): Partial<LinkView> {
   const former = raw.wire ? { on: 'wire', off: 'timeline' }[raw.wire] : 'details'
   const [zoom = 1, pan = 0] = raw.zoom?.split(',').map(Number) ?? []
   const [from = 0, to = 1] = raw.range?.split('-').map(Number) ?? []
-  if (zoom < 0.1 || to <= from) throw new Refusal('', 'its zoom shows nothing')
+  const magnification = raw.magnify === undefined ? undefined : Number(raw.magnify)
+  if (zoom < 0.1 || to <= from || magnification === 0)
+    throw new Refusal('', 'its zoom shows nothing')
   return withoutAbsent({
     tab: raw.tab ?? (raw.view === 'details' ? former : undefined),
     isToScale: raw.pace === 'real',
@@ -147,7 +150,7 @@ function viewFromRaw(raw: v.InferOutput<typeof rawSchema>): Partial<LinkView> {
     rulePart: raw.part,
     card: raw.card,
     diagramZoom: raw.zoom && { zoom, pan },
-    timeRange: raw.range && { from, to, ...(raw.fit && { fitsRun: true }) },
+    timeRange: raw.range && { from, to, ...withoutAbsent({ fitsRun: !!raw.fit, magnification }) },
     unfolded: raw.rows?.split(','),
     whatIf: raw.whatif && { kind: raw.whatif, window: raw.window ?? null },
   })
@@ -212,6 +215,7 @@ const rawSchema = objectOf({
   zoom: v.exactOptional(matching(/^\d\d?(\.\d{1,3})?,\d{1,9}$/, 'a factor and a distance')),
   range: v.exactOptional(matching(/^\d{1,16}-\d{1,16}$/, 'two moments')),
   fit: v.exactOptional(oneOf(['run'] as const)),
+  magnify: v.exactOptional(matching(/^\d{1,16}(\.\d{1,12})?(e-\d\d?)?$/, 'a factor')),
   rows: v.exactOptional(text(4000)),
   wire: v.exactOptional(oneOf(['on', 'off'] as const)),
   view: v.exactOptional(oneOf(['details', 'code'] as const)),

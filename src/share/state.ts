@@ -8,6 +8,7 @@ import type { Cursor } from '../trace/cursor.ts'
 import type { Layer } from '../trace/record.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../trace/run-inputs.ts'
 import type { RulePart } from '../trace/run-rules.ts'
+import type { ChosenRange } from './chosen-range.ts'
 import type { OwnLecture } from './lecture.ts'
 import type { TextChanges } from './text-changes.ts'
 
@@ -128,11 +129,3 @@ export interface OtherRun {
 }
 
 export const USUAL_VIEW: LinkView = { layer: 'message', compare: null }
-
-/** A range of the timeline that the user has chosen, in ns. */
-export interface ChosenRange {
-  readonly from: number
-  readonly to: number
-  /** The user has pressed Fit run. A lesson's chart then finds its own range at each step, and folds its waits. */
-  readonly fitsRun?: boolean
-}

@@ -7,7 +7,8 @@ import { indexesOf } from '../../analysis/lesson/records.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { networkOfFrame } from '../../trace/networks.ts'
-import { type Settings, type TimelineScene, timelineScenes } from '../../ui/timeline/scene.ts'
+import type { Settings } from '../../ui/timeline/arrange.ts'
+import { type TimelineScene, timelineScenes } from '../../ui/timeline/scene.ts'
 
 export function drawnLevel(
   model: LessonModel,

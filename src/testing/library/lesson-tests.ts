@@ -22,6 +22,7 @@ import { placeProblems } from './place-requirements.ts'
 import { askedInputsOf, inputsOf, SLIDE_SIZES, slideProblems, slidesOf } from './slides.ts'
 import { hasVoice, tieProblems } from './tie-requirements.ts'
 import { playProblems } from './timeline-play.ts'
+import { zoomProblems } from './timeline-zoom.ts'
 import { wireLabels } from './wire-labels.ts'
 
 function finishedRun(document, inputs) {
@@ -112,6 +113,11 @@ export function testLesson(document) {
   test('between steps, nothing in the timeline moves and no round is partial', async () => {
     for (const { name, runs } of await slidesOf(document))
       expect(playProblems(runs[0]), name).toEqual([])
+  })
+
+  test('a zoom of a tenth keeps the event under the pointer', async () => {
+    for (const { name, runs } of await slidesOf(document))
+      expect(zoomProblems(runs), name).toEqual([])
   })
 
   test.runIf(isComposed(document))(

@@ -6,7 +6,8 @@ import { sizeBeforeZoom } from '../../ui/picture/legible-height.ts'
 import { momentOf } from '../../ui/picture/moment.ts'
 import { type Panel, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
 import { overlap } from '../../ui/picture/sketch.ts'
-import { type Settings, timelineScale, timelineScenes } from '../../ui/timeline/scene.ts'
+import type { Settings } from '../../ui/timeline/arrange.ts'
+import { timelineScale, timelineScenes } from '../../ui/timeline/scene.ts'
 import { SLIDE_SIZES, type Slide } from './slides.ts'
 
 const TIMELINE = { width: 860, height: 399 }

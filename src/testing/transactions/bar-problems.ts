@@ -1,12 +1,13 @@
 /** Draws the rows of transactions at a change of state, and compares what they say with the trace. */
 
 import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { LINEAR, scaleOf } from '../../analysis/timeline/axis.ts'
 import { momentOf } from '../../ui/picture/moment.ts'
 import { type Box, centreOf, Sketch, type Target } from '../../ui/picture/sketch.ts'
 import { drawRows } from '../../ui/timeline/draw-rows.ts'
 import { plotOf } from '../../ui/timeline/plot.ts'
 import { rowsOf } from '../../ui/timeline/rows.ts'
-import { padRange, scaleOf } from '../../ui/timeline/scale.ts'
+import { padRange } from '../../ui/timeline/scale.ts'
 import type { Attempt } from './expected.ts'
 
 const WIDTHS = [1000, 390]
@@ -26,7 +27,7 @@ function drawn(model: LessonModel, first: number, last: number, width: number): 
   const sketch = new Sketch(width, 2 * HEIGHT)
   const axis = padRange(range, [])
   drawRows(
-    plotOf(sketch, moment, axis, scaleOf(axis, [], NAMES_WIDTH, width - 12)),
+    plotOf(sketch, moment, axis, scaleOf(LINEAR, axis, NAMES_WIDTH, width - 12)),
     rows,
     [],
     0,

@@ -5,7 +5,7 @@ import { frameAt, growingFrame, rangeOfTopic } from '../../analysis/timeline/fra
 import type { TimeRange } from '../../analysis/timeline/track.ts'
 import { wirePage } from '../../analysis/wire/pages.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
-import type { ChosenRange } from '../../share/state.ts'
+import type { ChosenRange } from '../../share/chosen-range.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { hasMainCable } from '../../trace/networks.ts'
 import { forLayout, momentOf, type PictureRun } from '../picture/moment.ts'

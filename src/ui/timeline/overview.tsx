@@ -5,7 +5,7 @@ import type { TimeRange } from '../../analysis/timeline/track.ts'
 import { moment } from '../../analysis/wording/numbers.ts'
 import { countBelow } from '../../base/search.ts'
 import { useAppStore } from '../store/context.ts'
-import { moveTimeline } from '../store/pictures/timeline-zoom.ts'
+import { panTimelineTo } from '../store/pictures/timeline-zoom.ts'
 
 interface Props {
   readonly model: LessonModel
@@ -41,7 +41,7 @@ function Strip({
     if (buttons !== 1) return
     currentTarget.setPointerCapture(pointerId)
     const time = ((clientX - currentTarget.getBoundingClientRect().left) / width) * end
-    moveTimeline(store, 1, ((from + to) / 2 - time) / (to - from))
+    panTimelineTo(store, Math.min(time, end), 0.5)
   }
   return (
     <div className="timeline-overview" style={{ paddingLeft: left }} title="Whole run">

@@ -1,6 +1,7 @@
 /** What the Timeline and the Wire share: the time axis, the playhead and the placing of labels. */
 
 import { scaleLinear } from 'd3-scale'
+import type { Scale } from '../../analysis/timeline/axis.ts'
 import type { Look, TimeRange } from '../../analysis/timeline/track.ts'
 import { roughLength } from '../../analysis/wording/numbers.ts'
 import { clamp } from '../../base/arithmetic.ts'
@@ -9,12 +10,13 @@ import type { Moment } from '../picture/moment.ts'
 import { along, type Box, boxAround, overlap, type Point, type Sketch } from '../picture/sketch.ts'
 import { textWidth } from '../picture/text.ts'
 import { Layers, type Now } from './layers.ts'
-import type { Scale } from './scale.ts'
 
 export const MARGIN = 12
 export const INDENT = 16
 export const AXIS_HEIGHT = 26
 export const LABEL_HEIGHT = 19
+/** A narrower fold has no room for its torn edges. */
+const LEAST_FOLD = 24
 
 export interface Plot {
   readonly sketch: Sketch
@@ -63,7 +65,7 @@ export function plotOf(sketch: Sketch, moment: Moment, range: TimeRange, x: Scal
 
 /** A band with torn edges, and above it the time that it stands for. */
 function drawFold(
-  { sketch, x }: Plot,
+  { sketch, x, left, right }: Plot,
   { from, to }: TimeRange,
   top: number,
   bottom: number,
@@ -72,14 +74,16 @@ function drawFold(
   // Among times that begin with a plus sign, a fold's length must not look like another.
   const length = isRelative ? `(${roughLength(to - from)})` : `+${roughLength(to - from)}`
   const teeth = Math.floor((bottom - top - AXIS_HEIGHT + 6) / 12)
-  const width = x(to) - x(from)
+  const start = Math.max(left, x(from))
+  const width = Math.min(right, x(to)) - start
+  if (width < LEAST_FOLD) return
   const [down, up] = ['l4 6l-4 6'.repeat(teeth), 'l4 -6l-4 -6'.repeat(teeth)]
-  sketch.path(`M${x(from) + 8} ${top + AXIS_HEIGHT - 6}${down}h${width - 20}${up}Z`, {
+  sketch.path(`M${start + 8} ${top + AXIS_HEIGHT - 6}${down}h${width - 20}${up}Z`, {
     fill: 'sunken',
     stroke: 'edge',
     weight: 1,
   })
-  sketch.text([x(from) + width / 2, top + 10], length, {
+  sketch.text([start + width / 2, top + 10], length, {
     size: 12,
     bold: true,
     anchor: 'middle',
@@ -90,7 +94,7 @@ function drawFold(
 /** The axis shows the run's own clock, as the playback bar does, or else the time since `origin`. */
 export function drawAxis(
   plot: Plot,
-  folds: readonly TimeRange[],
+  all: readonly TimeRange[],
   top: number,
   bottom: number,
   origin?: number,
@@ -99,9 +103,11 @@ export function drawAxis(
   const { sketch, range, left, right, x } = plot
   const y = top + AXIS_HEIGHT - 4
   sketch.line([left, y], [right, y], { stroke: 'edge', weight: 1 })
+  const folds = all.filter(({ from, to }) => range.from < to && from < range.to)
   for (const fold of folds) drawFold(plot, fold, top, bottom, origin !== undefined)
   for (const [i, from] of [range.from, ...folds.map(({ to }) => to)].entries()) {
     const to = folds[i]?.from ?? range.to
+    if (to <= from) continue
     const [unit, ns] =
       to - zero >= 1e9 ? ['s', 1e9] : range.to - zero >= 1e6 ? ['ms', 1e6] : ['µs', 1e3]
     const scale = scaleLinear([(from - zero) / ns, (to - zero) / ns], [0, 1])

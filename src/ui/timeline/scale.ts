@@ -1,13 +1,12 @@
-/** The time scale. It is linear, except that long idle gaps and waits are folded to a fixed width. */
+/** The axis that is to scale. It is linear, except that long idle gaps and waits are folded to a fixed width. */
 
-import { type ScaleLinear, scaleLinear } from 'd3-scale'
+import { scaleLinear } from 'd3-scale'
 import type { Item } from '../../analysis/lesson/model.ts'
+import type { Axis } from '../../analysis/timeline/axis.ts'
 import { type Span, spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
 import { clamp, sum } from '../../base/arithmetic.ts'
 import type { Moment } from '../picture/moment.ts'
 import { MOST_MESSAGES, type Row } from './rows.ts'
-
-export type Scale = ScaleLinear<number, number>
 
 const FOLD_WIDTH = 58
 /** Each fold needs this much of the picture's width. */
@@ -143,20 +142,21 @@ export function padRange(
   }
 }
 
-export function scaleOf(
-  range: TimeRange,
-  folds: readonly Fold[],
-  left: number,
-  right: number,
-): Scale {
-  const waitWidth = (WAITS_SHARE * (right - left)) / folds.filter(({ isWait }) => isWait).length
-  const widths = folds.map(({ isWait }) => Math.max(FOLD_WIDTH, isWait ? waitWidth : 0))
-  const before = (n: number): number => sum(widths.slice(0, n))
-  const perNs = (right - left - before(folds.length)) / (lengthOf(range) - total(folds))
+/** `range` takes about `width` px. */
+export function foldedAxis(range: TimeRange, folds: readonly Fold[], width: number): Axis {
+  const waitShare = WAITS_SHARE / folds.filter(({ isWait }) => isWait).length
+  const shares = folds.map(({ isWait }) => Math.max(FOLD_WIDTH / width, isWait ? waitShare : 0))
+  const before = (n: number): number => sum(shares.slice(0, n))
+  const perNs = (1 - before(folds.length)) / (lengthOf(range) - total(folds))
   const places = folds.flatMap(({ from }, i) => {
-    const x = left + (from - range.from - total(folds.slice(0, i))) * perNs
-    return [x + before(i), x + before(i + 1)]
+    const place = (from - range.from - total(folds.slice(0, i))) * perNs
+    return [place + before(i), place + before(i + 1)]
   })
   const times = folds.flatMap(({ from, to }) => [from, to])
-  return scaleLinear([range.from, ...times, range.to], [left, ...places, right])
+  // The first and last pieces lie outside the range, so that the axis goes on at its usual scale.
+  const place = scaleLinear(
+    [range.from - 1 / perNs, ...times, range.to + 1 / perNs],
+    [-1, ...places, 2],
+  )
+  return { place, folds }
 }

@@ -13,13 +13,14 @@ import { keepLast } from '../picture/last-scene.ts'
 import type { PictureProps } from '../picture/lesson-svg.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { isClocked } from '../store/modes/mode.ts'
-import { drawnTimeline, moveTimeline } from '../store/pictures/timeline-zoom.ts'
+import { drawnTimeline, followCursor, moveTimeline } from '../store/pictures/timeline-zoom.ts'
 import { lastTime } from '../store/runs/on-screen.ts'
+import { isSession, type Settings } from './arrange.ts'
 import { withAuthorsRows } from './authored-runs.ts'
 import { levelOf } from './level-view.ts'
 import { Overview } from './overview.tsx'
 import { sandboxScene } from './sandbox/scene.ts'
-import { isSession, type Settings, timelineScale, timelineScenes } from './scene.ts'
+import { timelineScale, timelineScenes } from './scene.ts'
 import { TimelineSvg } from './timeline-svg.tsx'
 import { useGestures } from './use-gestures.ts'
 import { useVisibleChange } from './use-visible-change.ts'
@@ -33,32 +34,14 @@ const KeptSvg = memo(TimelineSvg)
 
 const PAN_KEYS: Readonly<Record<string, number>> = { ArrowLeft: 0.25, ArrowRight: -0.25 }
 
-/** In a sandbox, a zoomed range scrolls once the cursor has come this far across it. */
-const SCROLLS_FROM = 0.9
-
-/**
- * A zoomed range moves along when the cursor leaves it. In a sandbox it scrolls, unless the user has panned away.
- * The return to another `view` restores both its cursor and its range, and so moves nothing.
- */
+/** The return to another `view` restores both its cursor and its range, and so moves nothing. */
 function useFollowing(time: number, isSandbox: boolean, view: string): void {
   const store = useAppStore()
   const before = useRef({ time, view })
   useLayoutEffect(() => {
-    const { timeRange, playing } = store.getState()
     const { time: previous, view: previousView } = before.current
     before.current = { time, view }
-    if (previous === time || previousView !== view || !timeRange) return
-    if (timeRange.fitsRun) return
-    const duration = timeRange.to - timeRange.from
-    const shareOf = (each: number): number => (each - timeRange.from) / duration
-    const scrolls = isSandbox && time > previous
-    const stays = scrolls
-      ? shareOf(time) <= SCROLLS_FROM || shareOf(previous) > 1
-      : shareOf(time) >= 0 && shareOf(time) <= 1
-    if (stays) return
-    const share = scrolls ? SCROLLS_FROM : playing ? 0.1 : 0.5
-    const from = Math.max(0, Math.round(time - duration * share))
-    store.setState({ timeRange: { from, to: from + duration } })
+    if (previous !== time && previousView === view) followCursor(store, previous, isSandbox)
   }, [store, time, isSandbox, view])
 }
 
@@ -96,15 +79,7 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
   const isOver = time >= (levelOf(runs[0])?.to ?? Number.POSITIVE_INFINITY)
   const end = Math.ceil(1.08 * last)
   useLayoutEffect(() => {
-    if (scene)
-      drawnTimeline.set(store, {
-        range: scene.range,
-        x: scene.x,
-        waits: scene.waits,
-        cursor: time,
-        end,
-        isOver,
-      })
+    if (scene) drawnTimeline.set(store, { ...scene, cursor: time, end, isOver })
     return () => void drawnTimeline.delete(store)
   })
   useFollowing(time, isSandbox, levelOf(runs[0])?.name ?? (hidesFuture ? 'sandbox' : 'steps'))

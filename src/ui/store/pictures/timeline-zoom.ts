@@ -1,17 +1,22 @@
-/** Zooms and pans the Timeline from anywhere on the page. */
+/** Zooms and pans the Timeline from anywhere on the page. Both move a window along the axis that is drawn. */
 import type { StoreApi } from 'zustand/vanilla'
+import { type Axis, isLinear, LINEAR, rangeOn } from '../../../analysis/timeline/axis.ts'
 import type { TimeRange } from '../../../analysis/timeline/track.ts'
+import { isZoomed } from '../../../share/chosen-range.ts'
 import type { Store } from '../app-state.ts'
 
 /** The time of one bit on the faster cable, in ns. */
 export const SHORTEST = 100
+/** In a sandbox, a zoomed range scrolls once the cursor has come this far across it. */
+const SCROLLS_FROM = 0.9
 
 /** What the Timeline on screen has drawn. Only it knows the step's range. */
 export interface Drawn {
   x(time: number): number
   readonly range: TimeRange
-  /** They stay folded, so zooming and panning skip them. */
-  readonly waits?: readonly TimeRange[] | undefined
+  readonly axis: Axis
+  /** The axis is that of Fit run. */
+  readonly fitsRun?: boolean | undefined
   readonly cursor: number
   /** The cursor rests at the end of a level. */
   readonly isOver?: boolean
@@ -23,49 +28,76 @@ export const drawnTimeline = new WeakMap<StoreApi<Store>, Drawn>()
 
 /** What was at the share `s` of the width moves to `factor * s + shift`, as far as the run's ends allow. */
 export function transformRange(
-  { from, to }: TimeRange,
+  range: TimeRange,
   factor: number,
   shift: number,
   end: number,
+  { place }: Axis = LINEAR,
 ): TimeRange {
-  const limit = Math.max(to, end)
-  const wanted = (to - from) / factor
-  const duration = Math.round(Math.max(SHORTEST, Math.min(limit, wanted)))
+  const [origin, from, to] = [place(0), place(range.from), place(range.to)]
+  const limit = Math.max(to, place(end))
+  const shortest = ((to - from) * SHORTEST) / (range.to - range.from)
+  const length = Math.max(shortest, Math.min(limit - origin, (to - from) / factor))
   // The point that the gesture holds still stays where it is, even at the limit of zooming.
   const start =
-    factor === 1 ? from - shift * duration : from + (shift / (1 - factor)) * (to - from - duration)
-  const first = Math.round(Math.max(0, Math.min(limit - duration, start)))
-  return { from: first, to: first + duration }
+    factor === 1 ? from - shift * length : from + (shift / (1 - factor)) * (to - from - length)
+  const first = Math.max(origin, Math.min(limit - length, start))
+  const time = (at: number): number => Math.max(0, Math.round(place.invert(at)))
+  return { from: time(first), to: Math.max(time(first) + 1, time(first + length)) }
 }
 
-const withoutWaits = ({ waits = [] }: Drawn, time: number): number =>
-  waits.reduce((rest, { from, to }) => rest - Math.max(0, Math.min(time, to) - from), time)
-
-const withWaits = ({ waits = [] }: Drawn, time: number): number =>
-  waits.reduce((sum, { from, to }) => (sum > from ? sum + to - from : sum), time)
-
-function foldedRange(store: StoreApi<Store>, drawn: Drawn): TimeRange {
+/** Several gestures may arrive before the next frame is drawn. */
+function rangeInView(store: StoreApi<Store>, drawn: Drawn): TimeRange {
   const { timeRange } = store.getState()
-  const { from, to } = timeRange && !timeRange.fitsRun ? timeRange : drawn.range
-  const start = withoutWaits(drawn, from)
-  return { from: start, to: Math.max(start + 1, withoutWaits(drawn, to)) }
+  return isZoomed(timeRange) ? rangeOn(drawn.axis, timeRange) : drawn.range
+}
+
+/** How far across the view an instant lies, from 0 to 1 if it is in view. */
+function shareOf(store: StoreApi<Store>, drawn: Drawn, time: number): number {
+  const [{ from, to }, { place }] = [rangeInView(store, drawn), drawn.axis]
+  return (place(time) - place(from)) / (place(to) - place(from))
+}
+
+function move(store: StoreApi<Store>, drawn: Drawn, factor: number, shift: number): void {
+  const { axis, fitsRun, end } = drawn
+  const range = transformRange(rangeInView(store, drawn), factor, shift, end, axis)
+  const magnification = Number((1 / (axis.place(range.to) - axis.place(range.from))).toPrecision(6))
+  const isPlain = isLinear(axis) && !fitsRun
+  store.setState({
+    timeRange: isPlain ? range : { ...range, magnification, ...(fitsRun && { fitsRun }) },
+  })
 }
 
 export function moveTimeline(store: StoreApi<Store>, factor: number, shift: number): void {
   const drawn = drawnTimeline.get(store)
-  if (!drawn) return
-  const end = withoutWaits(drawn, drawn.end)
-  const { from, to } = transformRange(foldedRange(store, drawn), factor, shift, end)
-  store.setState({ timeRange: { from: withWaits(drawn, from), to: withWaits(drawn, to) } })
+  if (drawn) move(store, drawn, factor, shift)
+}
+
+/** Pans until an instant lies at a share of the width, even if the view then reaches beyond the run. */
+export function panTimelineTo(store: StoreApi<Store>, time: number, share: number): void {
+  const drawn = drawnTimeline.get(store)
+  if (drawn)
+    move(store, { ...drawn, end: Number.MAX_SAFE_INTEGER }, 1, share - shareOf(store, drawn, time))
 }
 
 /** A factor above 1 zooms in. The cursor stays where it is, if it is in view and not at the end of a level. */
 export function zoomTimeline(store: StoreApi<Store>, factor: number): void {
   const drawn = drawnTimeline.get(store)
   if (!drawn) return
-  const { from, to } = foldedRange(store, drawn)
-  const share = drawn.isOver ? 0.5 : (withoutWaits(drawn, drawn.cursor) - from) / (to - from)
-  moveTimeline(store, factor, (1 - factor) * (share >= 0 && share <= 1 ? share : 0.5))
+  const share = drawn.isOver ? 0.5 : shareOf(store, drawn, drawn.cursor)
+  move(store, drawn, factor, (1 - factor) * (share >= 0 && share <= 1 ? share : 0.5))
+}
+
+/** A zoomed range moves along when the cursor leaves it. In a sandbox it scrolls, unless the user has panned away. */
+export function followCursor(store: StoreApi<Store>, previous: number, isSandbox: boolean): void {
+  const [drawn, { timeRange, playing }] = [drawnTimeline.get(store), store.getState()]
+  if (!drawn || !isZoomed(timeRange)) return
+  const share = shareOf(store, drawn, drawn.cursor)
+  const scrolls = isSandbox && drawn.cursor > previous
+  const stays = scrolls
+    ? share <= SCROLLS_FROM || shareOf(store, drawn, previous) > 1
+    : share >= 0 && share <= 1
+  if (!stays) panTimelineTo(store, drawn.cursor, scrolls ? SCROLLS_FROM : playing ? 0.1 : 0.5)
 }
 
 /** Shows all that has happened. */

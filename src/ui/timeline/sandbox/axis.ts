@@ -1,15 +1,16 @@
 /** The window of a sandbox's Timeline, and its axis. */
-import { scaleLinear } from 'd3-scale'
+
 import type { SandboxView } from '../../../analysis/lesson/picture-mode.ts'
+import { type Axis, LINEAR, rangeOn, withInverse } from '../../../analysis/timeline/axis.ts'
 import type { TimeRange } from '../../../analysis/timeline/track.ts'
 import { moment as timeText } from '../../../analysis/wording/numbers.ts'
 import { cached } from '../../../base/cached.ts'
 import { countWhile } from '../../../base/search.ts'
+import { type ChosenRange, isZoomed } from '../../../share/chosen-range.ts'
 import { pathThrough } from '../../picture/sketch.ts'
 import { textWidth } from '../../picture/text.ts'
 import { AXIS_HEIGHT, MARGIN, type Plot } from '../plot.ts'
-import type { Scale } from '../scale.ts'
-import { placeOnStrip, type Stretch, type Strip, timeOf } from './strip.ts'
+import { type Stretch, type Strip, stripUntil } from './strip.ts'
 
 /**
  * A window holds so many `units` of the strip, unless each would then have fewer px than `least`. It begins `lead` units
@@ -27,40 +28,29 @@ const TICK_DISTANCE = 2.2
 const LEAST_TICK_GAP = 52
 const TICK_SIZE = 14
 
-export interface Window {
-  readonly range: TimeRange
-  readonly x: Scale
-  /** The stretches in view. The last one goes on beyond the cursor, whatever happens there. */
-  readonly stretches: Strip
-}
-
 /** The playhead moves to the right until it is near the edge, and then the strip scrolls, or shrinks after Fit run. */
 export function windowAt(
   strip: Strip,
   { readyNs = 0, paceNs }: Partial<SandboxView>,
   time: number,
-  edges: TimeRange,
-  fitsRun = false,
-): Window {
-  const width = edges.to - edges.from
+  width: number,
+  chosen: ChosenRange | null,
+): { axis: Axis; range: TimeRange } {
   const { units, least, lead } = WINDOWS[paceNs ? 'paced' : 'varying']
   const usual = Math.max(least, (width - HEADROOM) / units)
-  const unit = fitsRun ? Math.min(usual, (width - HEADROOM) / placeOnStrip(strip, time)) : usual
-  const opening = Math.max(0, placeOnStrip(strip, Math.min(readyNs, time)) - lead)
-  const first = fitsRun
-    ? 0
-    : Math.max(opening, placeOnStrip(strip, time) - (width - HEADROOM) / unit)
-  const stretches = strip.slice(
-    countWhile(strip, ({ place }) => place <= first) - 1,
-    countWhile(strip, (each) => each.time <= time),
+  const onStrip = stripUntil(strip, time)
+  const place = withInverse(
+    (at) => (onStrip(at) * usual) / width,
+    (at) => onStrip.invert((at * width) / usual),
   )
-  const range = { from: timeOf(stretches, first), to: timeOf(stretches, first + width / unit) }
-  const inner = stretches.filter((each, i) => i > 0 && each.time !== stretches[i - 1]?.time)
-  const x = scaleLinear(
-    [range.from, ...inner.map((each) => each.time), range.to],
-    [edges.from, ...inner.map(({ place }) => edges.from + (place - first) * unit), edges.to],
-  )
-  return { range, x, stretches }
+  const axis = { place, folds: [], isElastic: true }
+  const fitsRun = !!chosen?.fitsRun
+  if (isZoomed(chosen))
+    return { axis: chosen.magnification ? axis : LINEAR, range: rangeOn(axis, chosen) }
+  const unit = fitsRun ? Math.min(usual, (width - HEADROOM) / onStrip(time)) : usual
+  const opening = Math.max(0, onStrip(Math.min(readyNs, time)) - lead)
+  const first = fitsRun ? 0 : Math.max(opening, onStrip(time) - (width - HEADROOM) / unit)
+  return { axis, range: { from: onStrip.invert(first), to: onStrip.invert(first + width / unit) } }
 }
 
 /** The events whose times the axis names. */
@@ -73,15 +63,12 @@ const ticksOf = cached((strip: Strip): Stretch[] => {
 })
 
 /** An axis without one scale names the times of events, and is dashed wherever it shortens the time. */
-export function drawUnevenAxis(
-  plot: Plot,
-  strip: Strip,
-  { stretches }: Window,
-  bottom: number,
-): void {
+export function drawUnevenAxis(plot: Plot, strip: Strip, bottom: number): void {
   const { sketch, past, left, x } = plot
   const y = AXIS_HEIGHT - 4
   const [now, ticks] = [x(past.to), ticksOf(strip)]
+  const begunBy = (at: number): number => countWhile(strip, ({ time }) => time <= at)
+  const stretches = strip.slice(Math.max(0, begunBy(past.from) - 1), begunBy(past.to))
   const even = stretches.flatMap(({ time, isShortened }, i) => {
     const end = stretches[i + 1]?.time ?? past.to
     return isShortened ? [] : pathThrough([Math.max(left, x(time)), y], [x(end), y])

@@ -3,6 +3,7 @@
 import type { LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
 import { withSubject } from '../../../analysis/lesson/subject.ts'
 import { routineOf } from '../../../analysis/sandbox/routine.ts'
+import { scaleOf } from '../../../analysis/timeline/axis.ts'
 import { groupTracks } from '../../../analysis/timeline/group-tracks.ts'
 import { ownLook, type Track, trackOf } from '../../../analysis/timeline/track.ts'
 import { clamp } from '../../../base/arithmetic.ts'
@@ -12,6 +13,7 @@ import { momentOf, type PictureRun } from '../../picture/moment.ts'
 import type { Size } from '../../picture/scene.ts'
 import { Sketch } from '../../picture/sketch.ts'
 import { widest } from '../../picture/text.ts'
+import type { Settings } from '../arrange.ts'
 import { inOrder, labelBeside, labelInside } from '../bar-labels.ts'
 import { drawStack, stackOf } from '../bars.ts'
 import { drawName, shadePartitions } from '../draw-rows.ts'
@@ -26,8 +28,7 @@ import {
   plotOf,
 } from '../plot.ts'
 import type { Row } from '../rows.ts'
-import { scaleOf } from '../scale.ts'
-import type { Settings, TimelineScene } from '../scene.ts'
+import type { TimelineScene } from '../scene.ts'
 import { drawUnevenAxis, windowAt } from './axis.ts'
 import { drawSandboxMessages } from './messages.ts'
 import { nodesAt, sandboxRows } from './rows.ts'
@@ -101,18 +102,22 @@ export function sandboxScene(
     to: width - MARGIN,
   }
   const strip = stripOf(model, sandbox?.paceNs)
-  const window = windowAt(strip, sandbox ?? {}, moment.time, edges, timeRange?.fitsRun)
-  const zoomed = timeRange?.fitsRun ? null : timeRange
-  const range = zoomed ?? window.range
-  const x = zoomed ? scaleOf(range, [], edges.from, edges.to) : window.x
+  const { axis, range } = windowAt(
+    strip,
+    sandbox ?? {},
+    moment.time,
+    edges.to - edges.from,
+    timeRange,
+  )
+  const x = scaleOf(axis, range, edges.from, edges.to)
   const past = { from: range.from, to: Math.min(range.to, moment.time) }
   const rows = sandboxRows({ moment, range: past }, nodes, unfolded, AXIS_HEIGHT, room)
   const last = rows.at(-1)
   const sketch = new Sketch(width, Math.max(height, last ? last.y + last.height / 2 : 0))
   const plot = plotOf(sketch, moment, range, x)
   const bottom = sketch.height - 2
-  if (zoomed) drawAxis(plot, [], 0, bottom)
-  else drawUnevenAxis(plot, strip, window, bottom)
+  if (axis.isElastic) drawUnevenAxis(plot, strip, bottom)
+  else drawAxis(plot, [], 0, bottom)
   for (const row of rows) shadePartitions(plot, row)
   for (const row of rows) drawName(plot, row)
   drawPlayhead(plot, 0, bottom)
@@ -124,5 +129,5 @@ export function sandboxScene(
   const panel = { ...place, name: 'Events over time', sketch, rows, layers: [sketch] }
   const { left, right } = plot
   const playhead = Math.max(left, x(moment.time))
-  return { panels: [panel], range, x, left, right, height: sketch.height, playhead }
+  return { panels: [panel], range, x, axis, left, right, height: sketch.height, playhead }
 }

@@ -6,6 +6,7 @@ import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { indexesOf } from '../../../analysis/lesson/records.ts'
 import { transitNs } from '../../../analysis/sandbox/progress.ts'
 import { routineOf } from '../../../analysis/sandbox/routine.ts'
+import { type Scale, withInverse } from '../../../analysis/timeline/axis.ts'
 import { countWhile } from '../../../base/search.ts'
 import { NS_PER_MS } from '../../../base/time-units.ts'
 
@@ -34,18 +35,23 @@ const PACED = { crossing: 2.4, second: 0.25 }
 
 const along = ({ time, place, paceNs }: Stretch, at: number): number => place + (at - time) / paceNs
 
-const stretchWhere = (strip: Strip, isBefore: (stretch: Stretch) => boolean): Stretch =>
-  strip[Math.max(0, countWhile(strip, isBefore) - 1)] as Stretch
-
-export const placeOnStrip = (strip: Strip, at: number): number =>
-  along(
-    stretchWhere(strip, ({ time }) => time <= at),
-    at,
+/** The strip as it is known at `now`. Its latest stretch goes on beyond that, whatever happens there. */
+export function stripUntil(strip: Strip, now: number): Scale {
+  const lastWhere = (isBefore: (stretch: Stretch) => boolean): Stretch =>
+    strip[
+      Math.max(0, countWhile(strip, (each) => each.time <= now && isBefore(each)) - 1)
+    ] as Stretch
+  return withInverse(
+    (at) =>
+      along(
+        lastWhere(({ time }) => time <= at),
+        at,
+      ),
+    (at) => {
+      const { time, place, paceNs } = lastWhere((each) => each.place <= at)
+      return time + (at - place) * paceNs
+    },
   )
-
-export function timeOf(strip: Strip, at: number): number {
-  const { time, place, paceNs } = stretchWhere(strip, (each) => each.place <= at)
-  return time + (at - place) * paceNs
 }
 
 interface Happening {

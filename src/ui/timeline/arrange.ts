@@ -1,0 +1,210 @@
+/** Chooses the range, the axis, the rows and the messages of each run. */
+
+import type { Level } from '../../analysis/inside/level.ts'
+import type { Item } from '../../analysis/lesson/model.ts'
+import { withSubject } from '../../analysis/lesson/subject.ts'
+import { type Axis, scaleOf } from '../../analysis/timeline/axis.ts'
+import { atScale, withoutMargin } from '../../analysis/timeline/detail.ts'
+import { roundsOf } from '../../analysis/timeline/frames.ts'
+import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
+import { spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
+import type { ChosenRange } from '../../share/chosen-range.ts'
+import { hasMainCable } from '../../trace/networks.ts'
+import { forLayout, momentOf, type PictureRun } from '../picture/moment.ts'
+import type { Size } from '../picture/scene.ts'
+import { SHORTEST } from '../store/pictures/timeline-zoom.ts'
+import type { FramedRun, Framing } from './framing.ts'
+import { chartOfLevel, commandRows, joinedWaits, levelOf, levelRows } from './level-view.ts'
+import { AXIS_HEIGHT } from './plot.ts'
+import { rangeOfStep, withWholeRounds } from './range.ts'
+import { EVERYTHING, MOST_MESSAGES, type Row, rowsOf, type View } from './rows.ts'
+import { foldedAxis, foldsOf, padRange, ROOM_PER_FOLD } from './scale.ts'
+import { sessionRows } from './session-rows.ts'
+
+export const TITLE = 24
+/** A step often ends just as a transaction's state begins, whose words then need about this many px. */
+const ROOM_FOR_OUTCOME = 150
+/** The names of the rows are not known before the axis is, and leave it about this much of a chart's width. */
+const axisWidth = (width: number): number => width - Math.min(136, 0.29 * width)
+
+export interface Settings extends Framing {
+  readonly unfolded: readonly string[]
+  readonly lanesFirst?: View['lanesFirst']
+}
+
+/** After Fit run, the layout finds the range, as it does for a step. */
+export type Layout = Settings & Pick<ChosenRange, 'fitsRun'>
+
+/** Whether the picture is a whole shell session, and not a step's or a topic's part of it. */
+export const isSession = ([run, other]: readonly PictureRun[]): boolean =>
+  !!run &&
+  !other &&
+  run.model.sections.length > 0 &&
+  withSubject(run.model, run.step?.show) === run.model
+
+export interface LaidOut extends View {
+  readonly title: string | undefined
+  readonly rows: readonly Row[]
+  readonly axis: Axis
+  readonly messages: readonly Item[]
+  readonly isWire: boolean
+  readonly level?: Level
+}
+
+/** Unless the user has chosen the range, a round that it would cut is left out. */
+function messagesIn({ moment: { model }, range }: View, isZoomed: boolean): Item[] {
+  const all = spansIn(model.trace, messagesOf(model), range, MOST_MESSAGES + 1)
+  if (isZoomed || all.length > MOST_MESSAGES) return all
+  const first = model.trace.firstAt(range.from)
+  return all.filter((item) =>
+    roundsOf(model)(item).every(({ arrivals }) => arrivals.every(({ at }) => at >= first)),
+  )
+}
+
+interface RangedRun extends FramedRun, Pick<LaidOut, 'moment' | 'isWire'> {
+  /** The range that it would have if it were alone. */
+  readonly own: TimeRange
+}
+
+function withOwnRange(run: FramedRun, { tab, unfolded, fitsRun }: Layout): RangedRun {
+  const model = withSubject(run.model, run.step?.show)
+  const ofStep = momentOf({ ...run, model }, run.step)
+  const isWire = tab === 'wire' && hasMainCable(model.setup)
+  const given = run.frame ?? rangeOfStep(forLayout(ofStep), run.step)
+  const own = fitsRun || isWire ? given : withWholeRounds(model, given)
+  const moment = unfolded.includes(EVERYTHING) ? momentOf(run, run.step) : ofStep
+  return { ...run, own, isWire, moment }
+}
+
+/** Two Wires of one run share the axis that covers both, so that a frame has one place. */
+const covers = (outer: RangedRun, { model, own }: RangedRun): boolean =>
+  outer.model === model && outer.own.from <= own.from && own.to <= outer.own.to
+
+function arrange(
+  runs: readonly FramedRun[],
+  { width, height }: Size,
+  layout: Layout,
+  axes: readonly Axis[],
+): LaidOut[] {
+  const { timeRange, unfolded, lanesFirst, fitsRun } = layout
+  const rowsIn = (view: View, top: number): Row[] =>
+    (isSession(runs) ? sessionRows : rowsOf)(
+      { ...view, moment: forLayout(view.moment) },
+      top,
+      height - top - 2,
+    )
+  const views = runs.map((run) => withOwnRange(run, layout))
+  const covering = views.find((view) => view.isWire && views.every((each) => covers(view, each)))
+  const start = (covering ?? views[0])?.own.from ?? 0
+  const duration = Math.max(
+    SHORTEST,
+    Math.max(0, ...views.map(({ own }) => own.to - own.from)) || 1e6,
+  )
+  const placed = views.map(({ model: whole, title, own, isWire, moment, isReadOnly, isPaged }) => {
+    // A run with an instant of its own is aligned at the start of its step.
+    const offset = !covering && (isReadOnly || isPaged) ? own.from - start : 0
+    const work = { from: start + offset, to: start + offset + duration }
+    const chosen = timeRange && { from: timeRange.from + offset, to: timeRange.to + offset }
+    // What follows the step gets no rows.
+    const known = { from: (chosen ?? work).from, to: Math.min((chosen ?? work).to, moment.time) }
+    const outer = { from: Math.min(known.from, own.from), to: Math.max(known.to, own.to) }
+    const top = (title ? TITLE : 0) + AXIS_HEIGHT
+    const view = {
+      whole,
+      moment,
+      unfolded,
+      lanesFirst,
+      range: known,
+      outer,
+      isCompared: runs.length > 1,
+    }
+    const rows = isWire ? [] : rowsIn(view, top)
+    return { view, moment, rows, offset, work, chosen, title, isWire, top, fitsRun }
+  })
+  const isLinear =
+    runs[0]?.isGrowing || placed.some((run) => run.chosen || (run.isWire && !fitsRun))
+  const shared = isLinear ? [] : foldsOf(placed, { from: start, to: start + duration }, width)
+  const hasTransactions = placed.some(({ rows }) =>
+    rows.some(({ stack }) => stack?.spans?.[0]?.[0].declared?.kind === 'transaction'),
+  )
+  return placed.map(({ view, rows: detailed, offset, work, chosen, title, isWire, top }, i) => {
+    const { whole, moment } = view
+    const folds = shared.map((fold) => ({
+      ...fold,
+      from: fold.from + offset,
+      to: fold.to + offset,
+    }))
+    const range =
+      chosen ?? padRange(work, folds, hasTransactions ? ROOM_FOR_OUTCOME / width : undefined)
+    const axis = axes[i] ?? foldedAxis(range, folds, axisWidth(width))
+    const scaled =
+      moment.model === whole && !isWire
+        ? atScale(whole, range, scaleOf(axis, range, 0, width))
+        : moment.model
+    const isCommand = whole.levels && runs[0]?.frame && !chosen && !isWire
+    const model = isCommand ? withoutMargin(scaled, { from: range.from, to: work.from }) : scaled
+    const shown = { ...view, moment: { ...moment, model } }
+    const rows = model === moment.model ? detailed : rowsIn(shown, top)
+    const messages = messagesIn({ ...shown, range }, chosen !== null)
+    return { ...shown, title, range, rows, axis, messages, isWire }
+  })
+}
+
+function arrangeLevel(
+  run: FramedRun,
+  level: Level,
+  { width, height }: Size,
+  { tab, timeRange, unfolded, lanesFirst }: Settings,
+  magnified: Axis | undefined,
+): LaidOut {
+  const { title, frame = level, waits = [] } = run
+  const chart = chartOfLevel(level)
+  const isWire = level.kind === 'frame' || (tab === 'wire' && hasMainCable(chart.setup))
+  // The Wire of a larger level also has the frames of others.
+  const isOwn = !isWire || level.kind === 'frame'
+  // An older link's range keeps the level's waits that lie within it.
+  const folds = joinedWaits(waits, Math.floor(width / ROOM_PER_FOLD)).filter(
+    ({ from, to }) => !timeRange || (isOwn && timeRange.from < from && to < timeRange.to),
+  )
+  const range = timeRange ?? padRange(frame, folds)
+  const axis = magnified ?? foldedAxis(range, folds, axisWidth(width))
+  const isCommand = level.kind === 'command'
+  const model = isCommand ? atScale(chart, range, scaleOf(axis, range, 0, width)) : chart
+  const moment = momentOf({ ...run, model }, run.step)
+  const view = {
+    whole: isOwn ? chart : run.model,
+    moment,
+    unfolded,
+    lanesFirst,
+    range,
+    outer: range,
+    isCompared: false,
+  }
+  const top = (title ? TITLE : 0) + AXIS_HEIGHT
+  const rows = isWire ? [] : (isCommand ? commandRows : levelRows)(view, top, height - top - 2)
+  return {
+    ...view,
+    title,
+    rows,
+    axis,
+    messages: messagesIn(view, true),
+    isWire,
+    level,
+  }
+}
+
+/** `own` are the runs' axes before the user zoomed, if the view magnifies them. */
+export function arrangeAll(
+  runs: readonly FramedRun[],
+  size: Size,
+  layout: Layout,
+  own: readonly Axis[] = [],
+): LaidOut[] {
+  if (!runs.some(levelOf)) return arrange(runs, size, layout, own)
+  return runs.flatMap((run, i) => {
+    const level = levelOf(run)
+    return level
+      ? arrangeLevel(run, level, size, layout, own[i])
+      : arrange([run], size, layout, own.slice(i))
+  })
+}
