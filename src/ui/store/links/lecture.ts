@@ -16,6 +16,7 @@ import type { PartEntry } from '../app-actions.ts'
 import type { AppState, FindScenario, Opening, Store } from '../app-state.ts'
 import { endPassingValues } from '../changes/passing-values.ts'
 import { leaveAnswer } from '../modes/answer.ts'
+import { keepWork, returnToWork } from '../modes/kept-work.ts'
 import { isOnPage } from '../modes/mode.ts'
 import { showText } from '../modes/story.ts'
 import { whenReady } from '../runs/when-ready.ts'
@@ -87,8 +88,8 @@ function isAtHand(state: AppState, part: LecturePart): boolean {
   return isLesson && here !== undefined && !isOwnPage(here) && linkOfPart(here) === linkOfPart(part)
 }
 
-/** Counts the requests, because a later one overtakes an earlier one whose lesson is still loading. */
-let requests = 0
+/** Each store's latest request, which overtakes an earlier one whose lesson is still loading. */
+const requests = new WeakMap<StoreApi<Store>, symbol>()
 
 export async function openLecture(
   store: StoreApi<Store>,
@@ -98,8 +99,11 @@ export async function openLecture(
 ): Promise<void> {
   const before = store.getState()
   const part = lecture.lessons[lecture.index]
-  const request = ++requests
+  const request = Symbol()
+  requests.set(store, request)
   if (!part) return
+  keepWork(store)
+  if (returnToWork(store, lecture)) return
   if (before.document && isAtHand(before, part)) {
     const pages = [...storyOf(before).map(({ id }) => id), TAKEAWAY]
     const page = entryPage({ document: before.document }, part, pages, entry)
@@ -109,7 +113,8 @@ export async function openLecture(
   const read = await readLink(linkOfPart(part), find)
   const { screen, document, openRun, notify } = store.getState()
   // The user may have navigated away meanwhile.
-  if (request !== requests || screen !== before.screen || document !== before.document) return
+  const isOvertaken = request !== requests.get(store)
+  if (isOvertaken || screen !== before.screen || document !== before.document) return
   if (!read.ok) {
     const index = adjacentPart(lecture, entry === 'last' ? -1 : 1)
     const run = (): Promise<void> =>

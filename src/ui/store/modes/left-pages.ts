@@ -10,6 +10,7 @@ import { isOnOwnPage, isOwnPage, partBeside, partHere } from '../story/lecture-p
 import { pageHere } from '../story/steps.ts'
 import { bookmarkOf, isLeftPage } from './bookmark.ts'
 import { returnTo } from './go.ts'
+import { isKeptWork, keepWork } from './kept-work.ts'
 
 function nameOfPage(state: AppState): string {
   const { document, lecture, cursor, mode, whatIf } = state
@@ -39,8 +40,9 @@ export function leavePage(store: StoreApi<Store>, leave: () => void): void {
 /** False unless the page on screen is the one to which such a press led. */
 export function returnToLeftPage(store: StoreApi<Store>): boolean {
   const state = store.getState()
-  const left = state.bookmarks.findLast(isLeftPage)
+  const left = state.bookmarks.findLast((each) => isLeftPage(each) && !isKeptWork(each))
   if (!left || left.ledTo !== nameOfPage(state)) return false
+  if (left.scenario.lecture?.index !== state.lecture?.index) keepWork(store)
   returnTo(store, left, { notice: null })
   return true
 }
