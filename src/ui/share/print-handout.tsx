@@ -16,8 +16,9 @@ import { Handout, type HandoutParts, Header, Picture } from './handout.tsx'
 import { keepsAnswers } from './handout-steps.ts'
 import { linkToStart } from './lecture-link.ts'
 import { lessonMaps } from './lesson-maps.ts'
+import { addressInLesson } from './page-link.ts'
 import { type WalkedPart, walkLecture } from './walk-lecture.ts'
-import { lessonOpening, linkToPageOf, type WalkedLesson, walkLesson } from './walk-lesson.ts'
+import { lessonOpening, type WalkedLesson, walkLesson } from './walk-lesson.ts'
 
 interface Request extends HandoutParts {
   /** The address of the site. */
@@ -35,7 +36,7 @@ async function lessonSection(
   await Promise.all(shown.map(loadPlotsHere))
   const hasMap = parts.map && !lesson.isContinued && !keepsAnswers(lesson, parts.answers)
   const maps = hasMap && start.document ? await lessonMaps(start.document, kind, signal) : []
-  return <Handout lesson={lesson} parts={parts} maps={maps} url={page + linkToPageOf(start)} />
+  return <Handout lesson={lesson} parts={parts} maps={maps} url={addressInLesson(page, start)} />
 }
 
 /** A challenge or an own page has the words of its slide. */

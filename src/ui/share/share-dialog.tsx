@@ -18,6 +18,7 @@ import { Exports } from './exports.tsx'
 import { forStudents } from './for-students.ts'
 import { fromStart } from './from-start.ts'
 import { linkToStart } from './lecture-link.ts'
+import { addressOfPage } from './page-link.ts'
 import { ProjectedCode } from './projected-code.tsx'
 import { LARGE_QR_MAX_LENGTH, ShareCode } from './qr-code.tsx'
 import '../controls/fields.css'
@@ -50,7 +51,7 @@ export function startLink(state: AppState): string {
 
 const LATER_EDITS = 'A later edit needs a new link.'
 const ONLY_THIS_PAGE =
-  'The lecture is too long for a QR code, so this one opens only the page on screen, as its lesson has it.'
+  'The lecture is too long for a QR code, so this one opens the page on screen, and not the whole lecture.'
 const OWN_LESSON = 'your lesson, with its steps, parameters and faults'
 
 const isOwnLesson = ({ annotation, challenge }: AppState): boolean =>
@@ -100,7 +101,7 @@ export function ShareDialog(): ReactElement {
   const fits = fitsLink(state.inputs?.interventions ?? [])
   const [isForClass, setForClass] = useState(state.presenting)
   const isOnePage = state.lecture !== null && url.length > LARGE_QR_MAX_LENGTH
-  const projected = isOnePage && isForClass ? page + linkOf({ ...state, lecture: null }) : url
+  const projected = isOnePage && isForClass ? addressOfPage(page, state) : url
   // If no code can open this run, the whole dialog says why.
   if (isForClass && fits && (decoded.ok || isOnePage) && projected.length <= LARGE_QR_MAX_LENGTH)
     return (

@@ -10,7 +10,6 @@ import { loadLessonModel } from '../picture/load-model.ts'
 import type { AppState, Opening, Store } from '../store/app-state.ts'
 import { explanationHere, isExplaining } from '../store/changes/experiment.ts'
 import { appliedChanges, describeValues, withValues } from '../store/changes/values.ts'
-import { linkOf } from '../store/links/link.ts'
 import { leaveAnswer } from '../store/modes/answer.ts'
 import { secondRunOf } from '../store/pictures/step-focus.ts'
 import { showExperimentStep } from '../store/playback/experiment-playback.ts'
@@ -22,7 +21,6 @@ import { showAnsweringRun } from '../store/story/notes.ts'
 import { questionHere } from '../store/story/questions.ts'
 import { runToPrepare, showStep, showTakeaway } from '../store/story/step-runs.ts'
 import { occurringSteps, stepOrder } from '../store/story/steps.ts'
-import { forStudents } from './for-students.ts'
 
 interface WalkedStep {
   readonly number: number
@@ -41,10 +39,6 @@ export interface WalkedLesson {
 }
 
 export const showsTakeaway = ({ end }: WalkedLesson): boolean => showsPage(end, TAKEAWAY)
-
-/** The link to a page by itself. With its lecture, it would be too long for a slide or a QR code. */
-export const linkToPageOf = (state: AppState): string =>
-  linkOf({ ...forStudents(state), lecture: null })
 
 // One for all handouts, because a store keeps its workers.
 const store = createAppStore(() => undefined)

@@ -18,7 +18,8 @@ import {
 } from '../../store/story/page-text.ts'
 import { inksHere } from '../../story/caption.tsx'
 import { type HandoutStep, handoutSteps, keepsAnswers } from '../handout-steps.ts'
-import { linkToPageOf, shownValues, showsTakeaway, type WalkedLesson } from '../walk-lesson.ts'
+import { addressInLesson, addressOfPage } from '../page-link.ts'
+import { shownValues, showsTakeaway, type WalkedLesson } from '../walk-lesson.ts'
 import {
   markedParagraphs,
   noticeParagraph,
@@ -136,8 +137,11 @@ function takeawaySlide(state: AppState): Content | null {
 export function lessonSlides(lesson: WalkedLesson, page: string, hasAnswers = true): Slide[] {
   const { start, end, continues } = lesson
   const isWhole = !keepsAnswers(lesson, hasAnswers)
-  const at = (state: AppState, content: Content | null): Slide[] =>
-    content ? [{ ...content, ...(!isWhole && { notes: [] }), url: page + linkToPageOf(state) }] : []
+  const at = (state: AppState, content: Content | null): Slide[] => {
+    if (!content) return []
+    const url = (content.isTitle ? addressInLesson : addressOfPage)(page, state)
+    return [{ ...content, ...(!isWhole && { notes: [] }), url }]
+  }
   const slidesOf = ({ state, answer, answersStep }: HandoutStep): Slide[] => {
     if (answersStep === null)
       return [...at(state, stepSlide(state)), ...(answer ? at(answer, answerSlide(answer)) : [])]
