@@ -7,6 +7,7 @@ import { addLinks } from '../../ui/lecture/adding.ts'
 import { editLecture } from '../../ui/lecture/editing.ts'
 import { readRows } from '../../ui/lecture/outline.ts'
 import { outlineHere, rowHere, showRow } from '../../ui/lecture/outline-here.ts'
+import { learnOrder } from '../../ui/lecture/played-order.ts'
 import { walkLecture } from '../../ui/share/walk-lecture.ts'
 import { pageUser } from './page-user.ts'
 
@@ -34,7 +35,10 @@ export function lecturer() {
     await act(() => undefined)
     return ending
   }
-  const rows = () => readRows(outlineHere(state()))
+  function rows() {
+    learnOrder(state())
+    return readRows(outlineHere(state()))
+  }
   return {
     ...user,
     finish,

@@ -18,6 +18,7 @@ import { lessonPages } from '../store/links/lecture.ts'
 import { readLink } from '../store/links/link.ts'
 import { isOwnPage } from '../store/story/lecture-part.ts'
 import { takeawayTitle } from '../store/story/page-text.ts'
+import { inPlayedOrder } from './played-order.ts'
 import '../store/links/own-document.ts'
 
 /** The remark on a page that the library has changed since the lecturer did. */
@@ -80,7 +81,7 @@ async function rowsOfPart(part: LecturePart, index: number): Promise<Omit<Row, '
   const pages = pagesOfPart(document, part).filter((page) => lesson.includes(page))
   const pageOf = (words: PageWords): string | undefined =>
     pages.find((page) => page === pageOfWords(document, part, words)) ?? pages[0]
-  return pages.map((page, i) => {
+  return inPlayedOrder(part, pages).map((page, i) => {
     const own = wordsOf(part, page)
     const step = document.story.find(({ id }) => id === page)
     return {
@@ -111,12 +112,18 @@ const haveSameLesson = (a: Row, b: Row): boolean =>
 const pageAfter = ({ lesson, page }: Row): string | undefined =>
   lesson[lesson.indexOf(page ?? '') + 1]
 
+/** Whether one part can hold both rows, and then plays them in this order. */
+const follows = (row: Row, last: Row): boolean =>
+  haveSameLesson(last, row) &&
+  pageAfter(last) === row.page &&
+  inPlayedOrder(row.part, [last.page ?? '', row.page ?? ''])[0] === last.page
+
 /** The rows in runs, each of which keeps its lesson's order and so can be one part. */
 export function runsOfRows(rows: readonly Row[]): Row[][] {
   const runs: Row[][] = []
   for (const row of rows) {
     const last = runs.at(-1)?.at(-1)
-    if (last && haveSameLesson(last, row) && pageAfter(last) === row.page) runs.at(-1)?.push(row)
+    if (last && follows(row, last)) runs.at(-1)?.push(row)
     else runs.push([row])
   }
   return runs
