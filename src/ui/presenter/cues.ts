@@ -22,7 +22,7 @@ import {
   type Place,
   placeOf,
 } from '../store/modes/mode.ts'
-import { leavesPart } from '../store/modes/story.ts'
+import { isLastPageOfPart } from '../store/modes/story.ts'
 import { shownLines } from '../store/pictures/experiment-focus.ts'
 import { decodedPart, isOnOwnPage, partBeside, partHere } from '../store/story/lecture-part.ts'
 import {
@@ -86,9 +86,11 @@ function answerCues(state: AppState): Partial<Cues> {
   }
 }
 
-function nextLessonCues(state: OpenLesson): Partial<Cues> {
+function nextLessonCues(state: OpenLesson, next: AppState | null): Partial<Cues> {
   const { lecture, successor, document } = state
   const part = partBeside(state, 1)
+  const ofPage = part && successorLabel(state) === 'Next' ? nextCues(next) : {}
+  if (ofPage.nextTitle) return ofPage
   const isOfThisLesson = part?.from && decodedPart(part)?.inputs.scenario === document.id
   if (part && (isOfThisLesson || staysInLesson(state, 1))) {
     const [page] = shownPagesOf(document, part)
@@ -190,7 +192,7 @@ function detourCues(state: OpenLesson): Partial<Cues> {
 }
 
 /** An own page of a lecture leads on to the next part, and not back to a lesson. */
-function ownPageCues(state: OpenLesson): Cues {
+function ownPageCues(state: OpenLesson, next: AppState | null): Cues {
   const detour = detourCues(state)
   const cues = {
     ...NO_CUES,
@@ -200,7 +202,7 @@ function ownPageCues(state: OpenLesson): Cues {
   return {
     ...cues,
     note: partHere(state)?.note ?? '',
-    ...(!cues.nextTitle && nextLessonCues(state)),
+    ...(!cues.nextTitle && nextLessonCues(state, next)),
   }
 }
 
@@ -209,7 +211,7 @@ export function cuesOf(appState: AppState, next: AppState | null = null): Cues {
   const { document, screen } = appState
   if (!document || screen !== 'scenario') return { ...NO_CUES, title: 'No lesson is open' }
   const state = { ...appState, document }
-  if (!isOnPage(state) && isOnOwnPage(state)) return ownPageCues(state)
+  if (!isOnPage(state) && isOnOwnPage(state)) return ownPageCues(state, next)
   if (!isOnPage(state))
     return {
       ...NO_CUES,
@@ -225,6 +227,8 @@ export function cuesOf(appState: AppState, next: AppState | null = null): Cues {
     caption: joinTexts(...notices, caption),
     note,
     ...answerCues(appState),
-    ...(isAtTakeaway(state) || leavesPart(state) ? nextLessonCues(state) : nextCues(next)),
+    ...(isAtTakeaway(state) || isLastPageOfPart(state)
+      ? nextLessonCues(state, next)
+      : nextCues(next)),
   }
 }

@@ -2,33 +2,55 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { shallow } from 'zustand/vanilla/shallow'
+import type { LecturePart } from '../../share/lecture.ts'
+import { adjacentPart, linkOfPart } from '../../share/lecture-pages.ts'
+import { findScenario } from '../loading/library.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState, Store } from '../store/app-state.ts'
 import { experimentIndex, explanationHere, isExplaining } from '../store/changes/experiment.ts'
 import { initialState } from '../store/initial-state.ts'
+import { readLink } from '../store/links/link.ts'
 import { behaviourOf } from '../store/modes/behaviours.ts'
 import { isAtTakeaway, isOnPage, placeOf } from '../store/modes/mode.ts'
-import { leavesPart } from '../store/modes/story.ts'
+import { isLastPageOfPart } from '../store/modes/story.ts'
 import { secondRunOf } from '../store/pictures/step-focus.ts'
 import { showExperimentStep } from '../store/playback/experiment-playback.ts'
 import { finishApproach } from '../store/playback/lesson-playback.ts'
 import { isReady, whenReady } from '../store/runs/when-ready.ts'
 import { createAppStore } from '../store/store.ts'
+import { isOnOwnPage, isOwnPage, partBeside } from '../store/story/lecture-part.ts'
 import { awaitsOtherRun, showStep } from '../store/story/step-runs.ts'
 import { currentStep, pageHere, sideOfStep } from '../store/story/steps.ts'
 
-/** The page is null while it is being simulated, and if there is none. */
-export const nextPage = createStore<{ readonly page: AppState | null }>(() => ({ page: null }))
+interface NextPage {
+  /** Null while it is being simulated, and if there is none. */
+  readonly page: AppState | null
+  /** Whether its link cannot be opened, or its run is refused. */
+  readonly hasFailed: boolean
+}
+
+export const nextPage = createStore<NextPage>(() => ({ page: null, hasFailed: false }))
 
 // One for all pages, because a store keeps its workers.
-const copy = createAppStore(() => undefined)
+const copy = createAppStore(findScenario)
 
-export function hasNextPage(state: AppState): boolean {
-  if (!state.document || state.screen !== 'scenario' || state.refused !== null) return false
-  if (isOnPage(state)) return !isAtTakeaway(state) && !leavesPart(state)
+function hasNextPageInPart(state: AppState): boolean {
+  if (isOnPage(state)) return !isAtTakeaway(state) && !isLastPageOfPart(state)
   if (state.mode.kind === 'map') return false
   if (placeOf(state) === 'sandbox' && state.mode.kind !== 'account') return false
   return explanationHere(state)?.steps[experimentIndex(state) + 1] !== undefined
+}
+
+/** The lecture's part that Next opens. An own page has no picture here, because it may be a map or a running Sandbox. */
+function partAhead(state: AppState): LecturePart | undefined {
+  const isLeft = isOnPage(state) || (isOnOwnPage(state) && state.mode.kind !== 'map')
+  const part = isLeft && !hasNextPageInPart(state) ? partBeside(state, 1) : undefined
+  return isOwnPage(part) ? undefined : part
+}
+
+export function hasNextPage(state: AppState): boolean {
+  if (!state.document || state.screen !== 'scenario' || state.refused !== null) return false
+  return hasNextPageInPart(state) || partAhead(state) !== undefined
 }
 
 /** The next page changes only with these. */
@@ -51,10 +73,10 @@ const isSettled = (state: Store): boolean =>
 
 function canBeDrawn(state: Store): boolean {
   const second = secondRunOf(state)
-  return state.refused === null && (!second || lessonModelOf(second) !== null)
+  return !second || lessonModelOf(second) !== null
 }
 
-function turnCopyOf(state: AppState): void {
+function copyFrom(state: AppState): void {
   const fields = Object.keys(initialState()) as (keyof AppState)[]
   // A result that is still on its way would reach only the original, so the copy asks for it again.
   const results = Object.entries(state.backgroundResults).filter(([, known]) => known)
@@ -63,6 +85,10 @@ function turnCopyOf(state: AppState): void {
     backgroundResults: Object.fromEntries(results),
   })
   finishApproach(copy)
+}
+
+function turnCopyOf(state: AppState): void {
+  copyFrom(state)
   if (!isOnPage(state)) return showExperimentStep(copy, experimentIndex(state) + 1, 'jump')
   // In a step that was paused on its way, Next would only finish that step.
   if (state.mode.kind === 'story' && sideOfStep(copy.getState()) === 'before')
@@ -71,25 +97,50 @@ function turnCopyOf(state: AppState): void {
   whenReady(copy, () => finishApproach(copy))
 }
 
+/** False if the part cannot be opened. The copy stays as it is if the page has moved on while the part's lesson was loading. */
+async function openInCopy(
+  state: AppState,
+  part: LecturePart,
+  isWanted: () => boolean,
+): Promise<boolean> {
+  const read = await readLink(linkOfPart(part), findScenario)
+  if (!read.ok || !state.lecture || !isWanted()) return false
+  copyFrom(state)
+  await copy.getState().openLecture({ ...state.lecture, index: adjacentPart(state.lecture, 1) })
+  whenReady(copy, () => finishApproach(copy))
+  return true
+}
+
 /** Keeps `nextPage` up to date. Returns the function that stops that, and frees the copy's runs. */
 export function followNextPage(store: StoreApi<Store>): () => void {
   let position: readonly unknown[] = []
-  let stage: 'due' | 'turned' | 'done' = 'done'
-  const advance = (): void => {
-    if (stage === 'due' && isSettled(store.getState())) {
-      stage = 'turned'
-      turnCopyOf(store.getState())
-    }
-    const page = copy.getState()
-    if (stage !== 'turned' || !isSettled(page) || !canBeDrawn(page)) return
+  let stage: 'due' | 'loading' | 'turned' | 'done' = 'done'
+  const finish = (page: AppState | null): void => {
     stage = 'done'
-    nextPage.setState({ page })
+    nextPage.setState({ page, hasFailed: page === null })
+  }
+  const turn = async (state: AppState): Promise<void> => {
+    const [part, from] = [partAhead(state), position]
+    stage = part ? 'loading' : 'turned'
+    if (!part) return turnCopyOf(state)
+    const isOpen = await openInCopy(state, part, () => position === from)
+    if (position !== from) return
+    if (!isOpen) return finish(null)
+    stage = 'turned'
+    advance()
+  }
+  const advance = (): void => {
+    if (stage === 'due' && isSettled(store.getState())) void turn(store.getState())
+    if (stage !== 'turned') return
+    const page = copy.getState()
+    if (page.refused !== null) finish(null)
+    else if (isSettled(page) && canBeDrawn(page)) finish(page)
   }
   const restart = (at: readonly unknown[]): void => {
     position = at
     stage = at.length > 0 ? 'due' : 'done'
     copy.getState().runs.stop()
-    nextPage.setState({ page: null })
+    nextPage.setState({ page: null, hasFailed: false })
   }
   const onChange = (): void => {
     const now = positionOf(store.getState())

@@ -91,8 +91,8 @@ const FACTORS = Array.from({ length: 18 }, (_, i) => 0.94 ** i)
 
 function Notes({ cues }: { readonly cues: Cues }): ReactElement {
   const box = useRef<HTMLDivElement>(null)
-  const { page } = useStore(nextPage)
-  const hasPicture = useApp(hasNextPage)
+  const { page, hasFailed } = useStore(nextPage)
+  const hasPicture = useApp(hasNextPage) && !hasFailed
   useFittedText(box, FACTORS)
   return (
     <div className="presenter-text" ref={box}>

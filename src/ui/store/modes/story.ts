@@ -61,6 +61,12 @@ export const endsPart = (state: AppState): boolean =>
 export const leavesPart = (state: AppState): boolean =>
   endsPart(state) && (answerHere(state) !== null || !questionHere(state))
 
+/** The same once the step on screen has been played to its end. */
+export function isLastPageOfPart(state: AppState): boolean {
+  const end = sideOfStep(state) === 'before' && state.storySteps[currentStep(state)]
+  return leavesPart(end ? { ...state, cursor: end } : state)
+}
+
 function showNextStep(store: StoreApi<Store>, find = stepAhead): void {
   const state = store.getState()
   const index = find(state)
