@@ -59,7 +59,7 @@ export class AddressWriter {
     if (how === 'replace') takeUnwritten(currentEntry().id)
     // Playback to the next step starts from the instant that the address has already.
     if (url === urlOf(location.hash) && !(how === 'push' && state.approach)) return
-    const noted = { own: true, exits: storedExits(state) }
+    const noted = { own: true, exits: storedExits(state), earlierValues: state.earlierValues }
     const previous: unknown = history.state
     try {
       // A frame shares its history with the page that embeds it.

@@ -199,6 +199,7 @@ export class Address {
       return this.writer.write('replace')
     const opening = withExits(read.opening)
     this.withoutWriting(() => revisit(this.store, opening))
+    this.store.setState({ earlierValues: currentEntry().earlierValues ?? null })
     this.fingerprint.expect(opening, read.note !== null)
     const sentence = `${read.note ?? ''} ${read.ignored}`.trim()
     if (sentence) getState().notify({ sentence })

@@ -18,6 +18,8 @@ export interface Entry {
   readonly outer?: readonly OuterEntry[]
   /** The views to which leaving its level returns. A link holds only the instant of the outermost. */
   readonly exits?: readonly Exit[]
+  /** The values that return after those set during Present. To anyone who is sent the link, all its values stay. */
+  readonly earlierValues?: AppState['earlierValues']
 }
 
 export const currentEntry = (): Entry => history.state ?? {}
