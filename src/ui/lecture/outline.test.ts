@@ -114,6 +114,9 @@ test.each(
       expect(list, edit).toEqual(expectedAfter(edit, listOf(rows), at) ?? versions.at(-1))
       expect(nameOf(await user.here()), edit).toBe(onScreen(user.state()))
     }
+    // Every lecture must have a skipped page, and the edits may have included all again.
+    const edited = await user.rows()
+    if (edited.every((row) => !row.isSkipped)) await EDITS.skip(user, edited[1])
     const [{ lecture }, rows] = [user.state(), await user.rows()]
     const pages = pagesOf(rows)
     expect(lecture.lessons.length).toBeGreaterThan(5)
