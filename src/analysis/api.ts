@@ -16,7 +16,7 @@ export { type Decision, done, type Fate, failed, type Wait, waiting, wrong } fro
 export { isRunByHand } from './lesson/by-hand.ts'
 export { type Call, callsOf, firstCutOff, servedExchanges, whyUnanswered } from './lesson/calls.ts'
 export { crashAfter, crashBehind } from './lesson/deaths.ts'
-export type { BarState, DeclaredBar, Stretch } from './lesson/declared-bar.ts'
+export type { BarGrounds, BarState, DeclaredBar, Stretch } from './lesson/declared-bar.ts'
 export type {
   Arrival,
   ByCode,

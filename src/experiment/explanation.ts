@@ -13,6 +13,7 @@
 import type { LessonModel } from '../analysis/lesson/model.ts'
 import type { Seating } from '../analysis/lesson/picture-mode.ts'
 import type { Subject } from '../analysis/lesson/subject.ts'
+import type { SelectedStretch } from '../analysis/lesson/why-subject.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import type { WrittenCase } from '../document/schema/case-schema.ts'
 import type { Challenge } from '../document/schema/challenge-schema.ts'
@@ -75,6 +76,8 @@ export interface Experiment {
   readonly subject?: RecordIndex | undefined
   /** The name of the selected entity. If several machines change at the subject's record, it says which is meant. */
   readonly selected?: string | undefined
+  /** If a stretch of a declared bar is selected, its words are explained, and not only the record that begins it. */
+  readonly stretch?: SelectedStretch | undefined
 }
 
 export type Verdict = 'violation' | 'changed' | 'tolerated' | 'no effect'

@@ -1,13 +1,18 @@
 /** No record tells what has failed to happen before a timeout, so this finds the crash, partition or loss behind one. */
-import { partitionsAt, sideOf } from '../analysis/lesson/cable.ts'
+import { isCutOff, partitionsAt, sideOf } from '../analysis/lesson/cable.ts'
 import type { Item, LessonModel } from '../analysis/lesson/model.ts'
+import type { SelectedStretch } from '../analysis/lesson/why-subject.ts'
 import { handlerAt } from '../analysis/protocol/handlers.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Decision } from '../trace/work.ts'
 import type { Context } from './context.ts'
 import { triggerOfEvent } from './events.ts'
 
-/** A protocol's timer waits for the answers to what its handler has sent, or for the machine whose message has restarted it. */
+/**
+ * A protocol's timer waits for the answers to what its handler has sent, or for the machine whose message has restarted it.
+ * For example, a client's retry follows from the loss of its request, and a follower's election from the crash of the leader
+ * whose heartbeat last restarted the timer.
+ */
 function missedByTimer(model: LessonModel, expiry: RecordIndex): RecordIndex[] {
   const { trace, unfolded, outages } = model
   const handler = handlerAt(trace, expiry)
@@ -37,12 +42,11 @@ function missedByTimer(model: LessonModel, expiry: RecordIndex): RecordIndex[] {
   return missed.map(({ at }) => at)
 }
 
-/** The crashes and partitions that keep a machine from those that its decision names. */
-function obstaclesNamed(model: LessonModel, { at, host, act, reason }: Decision): RecordIndex[] {
-  const words = `${act} ${reason}`.split(/\W+/)
+/** The crashes and partitions that keep a machine from those that its decision waits for. */
+function obstaclesOf(model: LessonModel, { at, host, waitsFor = [] }: Decision): RecordIndex[] {
   const own = model.cards.find((card) => card.host === host)
   return model.cards
-    .filter(({ name }) => words.includes(name))
+    .filter((card) => waitsFor.includes(card.host))
     .flatMap((other) => [
       ...model.outages.filter((each) => each.host === other.host && each.at < at && at < each.end),
       ...partitionsAt(model, at).filter(
@@ -58,6 +62,32 @@ export function silenceBehind(context: Context, decision: Decision): RecordIndex
   if (context.faults.length === 0) return []
   const trigger = triggerOfEvent(context, { type: 'state', at: decision.at, label: '' })
   return trigger?.type === 'timeout' && trigger.node?.host === decision.host
-    ? [...missedByTimer(model, decision.at), ...obstaclesNamed(model, decision)]
+    ? [...missedByTimer(model, decision.at), ...obstaclesOf(model, decision)]
     : []
+}
+
+/**
+ * What keeps the machines that a stretch waits for from going on: their outages and partitions while it lasts, and the
+ * messages that they have missed since they last heard anything. For “committed at C; P3 in doubt”, that is P3's crash, or
+ * the loss of its COMMIT.
+ */
+export function silenceDuring(model: LessonModel, stretch: SelectedStretch): RecordIndex[] {
+  const { at: from, end: to, waitsFor = [] } = stretch
+  const isDuring = ({ at, end }: Pick<Item, 'at' | 'end'>): boolean => at < to && end > from
+  return model.cards
+    .filter(({ host }) => waitsFor.includes(host))
+    .flatMap(({ host }) => {
+      const arrivals = model.unfolded.all
+        .flatMap((item) => item.arrivals.filter((each) => each.to.host === host && each.at < to))
+        .sort((a, b) => a.at - b.at)
+      const heard = arrivals.findLastIndex(({ at, lost }) => !lost && at < from)
+      return [
+        ...model.outages.filter((each) => each.host === host && isDuring(each)),
+        ...model.partitions.filter((each) => isDuring(each) && isCutOff(model, host, each.at + 1)),
+        ...arrivals
+          .slice(heard + 1)
+          .filter(({ lost }) => lost)
+          .slice(0, 1),
+      ].map(({ at }) => at)
+    })
 }

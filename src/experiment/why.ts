@@ -1,5 +1,6 @@
 /** Answers “Why this event?” with the decisions in the event's backward slice. */
 import { hasFailed, invariantsAt } from '../analysis/invariants.ts'
+import type { LessonModel } from '../analysis/lesson/model.ts'
 import {
   batchOf,
   isConcludedBefore,
@@ -10,7 +11,8 @@ import {
   verdictsAt,
 } from '../analysis/lesson/own-reasons.ts'
 import { isRequest, originOf, sendsEarlierDatagram, sliceOf } from '../analysis/lesson/slice.ts'
-import { machineName } from '../analysis/lesson/work.ts'
+import type { SelectedStretch } from '../analysis/lesson/why-subject.ts'
+import { decisionsAt, machineName } from '../analysis/lesson/work.ts'
 import { groupBy } from '../base/group-by.ts'
 import { Kind } from '../trace/kinds.ts'
 import type { RecordIndex } from '../trace/record.ts'
@@ -27,7 +29,7 @@ import { pictureFor } from './picture.ts'
 import { chainTo, withEventsBehind } from './plain-account.ts'
 import { decisionPoint, eventPoint, faultPoint, numberPoints, type Point } from './points.ts'
 import { asTitle } from './sentences.ts'
-import { silenceBehind } from './silence.ts'
+import { silenceBehind, silenceDuring } from './silence.ts'
 
 /** The decision that a record carries out, or that a mark begins, as the forced write of a commit does. */
 function decisionShownBy(context: Context, record: RecordIndex): Decision | undefined {
@@ -56,6 +58,14 @@ interface Scope {
   readonly until: RecordIndex
   /** The operation, if the question is about its fate. */
   readonly operation: Operation | undefined
+}
+
+/** One record may hold a decision for each of several machines. If F fails to warn W2 and W3, only the first explains W2's read. */
+function isAboutAnotherMachine(model: LessonModel, decision: Decision, own: Operation): boolean {
+  const isOwn = ({ about }: Decision): boolean =>
+    model.work().operations.some(({ start, host }) => start === about && host === own.host)
+  const alike = decisionsAt(model, decision.at).filter(({ rule }) => rule === decision.rule)
+  return alike.length > 1 && !isOwn(decision) && alike.some(isOwn)
 }
 
 /** Of the decisions in a slice, the operation's own, and the earlier ones on which they say that they rest. */
@@ -131,7 +141,14 @@ function pointsBehind(context: Context, scope: Scope): Point[] {
     !operation && !!effects.get(each.at)?.every((at) => sendsEarlierDatagram(model.trace, each, at))
   const latestFirst = ownDecisions(
     context,
-    decisions.filter((each) => slice.has(each.at) && !isTooLate(each)).reverse(),
+    decisions
+      .filter(
+        (each) =>
+          slice.has(each.at) &&
+          !isTooLate(each) &&
+          !(operation && isAboutAnotherMachine(model, each, operation)),
+      )
+      .reverse(),
     scope,
   )
   for (const at of latestFirst.flatMap((each) => silenceBehind(context, each))) slice.add(at)
@@ -183,8 +200,34 @@ function isFateAt(
   return decision.host === host || state !== 'done' || !!isWrong
 }
 
+/** A bar's words tell several records, so this joins their explanations, and adds the faults that keep the bar waiting. */
+function explainStretch(context: Context, stretch: SelectedStretch): Explanation | null {
+  const { model } = context.run
+  const { at, restsOn = [] } = stretch
+  const silence = silenceDuring(model, stretch)
+  const ofFaults = context.faults.flatMap((fault) => {
+    const stopped = stoppedBy(context, fault).filter((each) => silence.includes(each.at))
+    const isNamed = [fault.at, ...fault.drawn].some((each) => silence.includes(each))
+    return isNamed || stopped.length > 0
+      ? [faultPoint(context, fault), ...firstLoss(context, stopped)]
+      : []
+  })
+  const told = [...restsOn, at].flatMap((until) =>
+    pointsBehind(context, { since: startOfWork(context, until), until, operation: undefined }),
+  )
+  const bySentence = new Map([...told, ...ofFaults].map((point) => [point.sentence, point]))
+  const points = [...bySentence.values()].sort((a, b) => a.at - b.at)
+  const last = points.at(-1)
+  if (!last) return null
+  const picture = pictureFor(context, points, cursorAfter(context, Math.max(at, last.at)))
+  const causes = numberPoints(context, points)
+  return fromSteps([{ kind: 'result', title: last.title, text: '', picture, causes }], at, null)
+}
+
 export function explainEvent(context: Context, subject: RecordIndex): Explanation | null {
   const { model } = context.run
+  const ofStretch = context.stretch && explainStretch(context, context.stretch)
+  if (ofStretch) return ofStretch
   const failure = invariantsAt(model, subject + 1).find(
     (each) => hasFailed(each) && each.record === subject,
   )

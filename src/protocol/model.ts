@@ -159,6 +159,7 @@ export interface Clock {
 /** The methods with which a node states its operations and reasons. */
 export const REMARKS = [
   'because',
+  'waits_for',
   'begins',
   'detaches',
   'awaits',

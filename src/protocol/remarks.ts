@@ -7,7 +7,7 @@ import type { Simulation } from '../engine/simulation.ts'
 import { PythonError } from '../python/errors.ts'
 import { aside, state as execution, MAX_STEPS } from '../python/limits.ts'
 import type { LazyArguments } from '../python/objects.ts'
-import { truthy } from '../python/operations.ts'
+import { iterate, truthy } from '../python/operations.ts'
 import { strOf } from '../python/text.ts'
 import type { Builtin, Instance, Value } from '../python/values.ts'
 import type { EntityId, RecordIndex } from '../trace/record.ts'
@@ -16,11 +16,11 @@ import type { Cluster } from './cluster.ts'
 import type { Tracker } from './dependencies/tracker.ts'
 import { shortenText } from './drawing.ts'
 import { type Machine, machineOf } from './machine.ts'
-import { type Observer, PROTOCOL_LIMITS, type RemarkName } from './model.ts'
+import { NodeId, type Observer, PROTOCOL_LIMITS, type RemarkName } from './model.ts'
 import type { Delivery, Message } from './network.ts'
 import { copyOfNode, NodeEvent } from './observers.ts'
 import { type Handled, OperationLedger, type Speaker } from './operation-ledger.ts'
-import { builtin, textOf } from './signature.ts'
+import { builtin, textOf, wrong } from './signature.ts'
 
 const STEPS_PER_REMARK = 50
 const TEXT_MAX = 300
@@ -41,6 +41,8 @@ export class Remarks {
   private readonly ledger: OperationLedger
   private event!: NodeEvent
   private speaker!: Speaker
+  /** By record and machine. */
+  private readonly waits = new Map<string, EntityId[]>()
   private isObserving = false
   /** For each run. */
   private steps: number = PROTOCOL_LIMITS.steps
@@ -51,6 +53,15 @@ export class Remarks {
         ? undefined
         : this.decide(words(textOf(act, 'The act')), words(textOf(reason, 'The reason'))),
     ),
+    waits_for: builtin('waits_for', ['nodes'], (nodes = null) => {
+      const isOne = typeof nodes !== 'object' || nodes === null || nodes instanceof NodeId
+      for (const node of isOne ? [nodes] : iterate(nodes)) {
+        if (!(node instanceof NodeId))
+          throw wrong('Its argument', 'a node or a list of nodes', node)
+        this.waitedFor.push(this.hostOf(this.cluster.machines[node.place] as Machine))
+      }
+      return null
+    }),
     begins: builtin(
       'begins',
       ['label', 'plural?', 'durable?', 'shared?', 'key?'],
@@ -162,6 +173,14 @@ export class Remarks {
     })
   }
 
+  /** The speaker's decisions in one event share this list, so `waits_for` may come before or after `because`. */
+  private get waitedFor(): EntityId[] {
+    const key = `${this.speaker.record} ${this.speaker.host}`
+    const hosts = this.waits.get(key) ?? []
+    this.waits.set(key, hosts)
+    return hosts
+  }
+
   /** The observers of the current event. */
   private get observers(): Observer[] {
     const { machine, name } = this.event.handled
@@ -208,14 +227,23 @@ export class Remarks {
       ? this.tracker?.dependencies.reads.get(at)?.map(({ record }) => record)
       : this.tracker?.grounds
     const stated = isObserver ? undefined : { line: this.line, before: this.cluster.sim.records }
-    this.work.decisions.push({ at, host, act, reason, rule, stated, restsOn: restsOn ?? [] })
+    this.work.decisions.push({
+      at,
+      host,
+      act,
+      reason,
+      rule,
+      stated,
+      restsOn: restsOn ?? [],
+      waitsFor: this.waitedFor,
+    })
   }
 
   private fateMethod(name: RemarkName, state: Fate['state'], parameters: string[]): Builtin {
-    return builtin(name, parameters, (result, headline, label, wrong = false, shown = null) => {
+    return builtin(name, parameters, (result, headline, label, harmful = false, shown = null) => {
       const fate = { state, result: words(result), sentence: optional(headline) }
-      const isWrong = truthy(wrong)
-      const harm = isWrong && typeof wrong === 'string' && { harm: words(wrong) }
+      const isWrong = truthy(harmful)
+      const harm = isWrong && typeof harmful === 'string' && { harm: words(harmful) }
       const own = shown !== null && { words: words(shown) }
       this.ledger.describe(this.speaker, optional(label), { ...fate, isWrong, ...harm, ...own })
       return null

@@ -18,6 +18,8 @@ export interface Decision {
   readonly stated?: { readonly line: number; readonly before: RecordIndex } | undefined
   /** Earlier records that it needs besides its trigger, such as all the votes of a quorum. */
   readonly restsOn: readonly RecordIndex[]
+  /** The machines from which it has heard nothing in time. “Why?” names the crash or partition that keeps them silent. */
+  readonly waitsFor?: readonly EntityId[] | undefined
   /** The start of the operation that it is about, where its causes would lead to another. The Sandbox lists it there. */
   readonly about?: RecordIndex | undefined
   /** It refuses a user's call, which leaves no record of its own. */

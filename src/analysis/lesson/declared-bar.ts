@@ -28,8 +28,16 @@ export interface BarState {
   readonly duringQuestion?: BarState | undefined
 }
 
+/** What “Why?” needs to explain a bar's words, besides the record at which they begin. */
+export interface BarGrounds {
+  /** The machines that keep it in this state, such as P3 in “committed at C; P3 in doubt”. */
+  readonly waitsFor?: readonly EntityId[] | undefined
+  /** The earlier records that its words tell, such as the abort in “committed at C; aborted at P1”. */
+  readonly restsOn?: readonly RecordIndex[] | undefined
+}
+
 /** A state that holds from its record until the next stretch. */
-export interface Stretch extends BarState {
+export interface Stretch extends BarState, BarGrounds {
   readonly at: RecordIndex
   /** In a shell session, whose bars are often too short to divide: the facts for a label of the whole bar. */
   readonly phase?: Phase | undefined

@@ -6,6 +6,7 @@ import { Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import { recordToExplain } from '../inspector/record-to-explain.ts'
 import { firstFailure } from '../invariants.ts'
+import type { BarGrounds } from './declared-bar.ts'
 import type { Item, LessonModel } from './model.ts'
 import { verdictsOfBar } from './own-reasons.ts'
 
@@ -95,4 +96,26 @@ export function subjectOf(model: LessonModel, prefix: number, focus: Focus): Rec
     model.events.findLast((event) => event < prefix && event < model.trace.length - 1) ?? NONE,
   ]
   return candidates.find((record) => record !== NONE) ?? NONE
+}
+
+export interface SelectedStretch extends BarGrounds {
+  readonly at: RecordIndex
+  /** The record at which it ends, or the first that has not happened yet. */
+  readonly end: RecordIndex
+}
+
+/** The stretch of a declared bar that begins at a record, if its system says what its words rest on. */
+export function stretchOf(
+  model: LessonModel,
+  prefix: number,
+  selected: { readonly name?: string | undefined; readonly at: RecordIndex } | null,
+): SelectedStretch | undefined {
+  if (!selected?.name) return undefined
+  const { name, at } = selected
+  const stretches = model.bars().flatMap((bar) => (bar.name === name ? bar.stretches : []))
+  const { waitsFor = [], restsOn = [] } = stretches.findLast((each) => each.at === at) ?? {}
+  const end = Math.min(prefix, stretches.find((each) => each.at > at)?.at ?? NONE)
+  return at < prefix && waitsFor.length + restsOn.length > 0
+    ? { at, end, waitsFor, restsOn }
+    : undefined
 }

@@ -37,7 +37,14 @@ export interface WorkDraft {
     options?: Partial<
       Pick<
         Decision,
-        'rule' | 'isShared' | 'isTiming' | 'isConclusion' | 'metric' | 'changesStage' | 'about'
+        | 'rule'
+        | 'isShared'
+        | 'isTiming'
+        | 'isConclusion'
+        | 'metric'
+        | 'changesStage'
+        | 'about'
+        | 'waitsFor'
       >
     > &
       Grounds,

@@ -33,6 +33,7 @@ export class BecauseCall extends SystemCall<
   {
     words?: Words
     grounds: (Ground | undefined)[]
+    waitsFor?: readonly Pid[]
     isRefusal?: boolean
     isConclusion?: boolean
     isOnTimer?: boolean
@@ -42,6 +43,11 @@ export class BecauseCall extends SystemCall<
   restsOn(...grounds: readonly (Ground | undefined)[]): this {
     this.args.grounds.push(...grounds)
     return this
+  }
+
+  /** Names the processes from which the program has heard nothing in time. */
+  waitsFor(...pids: readonly Pid[]): BecauseCall {
+    return new BecauseCall({ ...this.args, waitsFor: pids })
   }
 
   /** Says that the decision ends a piece of work, and is no reason for what the program does next. */
@@ -77,14 +83,15 @@ function state(
   process: Process,
   at: RecordIndex,
   [act, reason, rule]: Words,
-  { grounds, isRefusal, isConclusion, isOnTimer }: BecauseCall['args'] = { grounds: [] },
+  { grounds, waitsFor, isRefusal, isConclusion, isOnTimer }: BecauseCall['args'] = { grounds: [] },
 ): void {
   if (!work || at === NONE) return
-  const nameOf = (entity: EntityId = NONE): string => {
-    if (entity === NONE) return 'another machine'
-    const isHost = entities.typeOf(entity) === EntityType.host
-    return isHost ? entities.nameOf(entity) : nameOf(entities.parentOf(entity))
-  }
+  const hostOf = (entity: EntityId = NONE): EntityId =>
+    entity === NONE || entities.typeOf(entity) === EntityType.host
+      ? entity
+      : hostOf(entities.parentOf(entity))
+  const nameOf = (entity: EntityId | undefined): string =>
+    hostOf(entity) === NONE ? 'another machine' : entities.nameOf(hostOf(entity))
   const named = (text: string): string =>
     text.replace(MACHINES, (_, pids: string) => {
       const names = new Set(pids.split(',').map((pid) => nameOf(observer.get(Number(pid) as Pid))))
@@ -98,6 +105,7 @@ function state(
     reason: named(typeof reason === 'string' ? reason : reason()),
     rule: rule ?? act.replace(MACHINES, '').replace(/\d+/g, ''),
     restsOn: grounds.filter((each): each is Ground => each !== undefined && each < at),
+    ...(waitsFor && { waitsFor: waitsFor.map((pid) => hostOf(observer.get(pid))) }),
     ...(isRefusal && { isRefusal }),
     ...(isConclusion && { isConclusion }),
     ...(isOnTimer && { isOnTimer }),

@@ -116,6 +116,8 @@ export interface Target {
     readonly owner: string
     readonly end: number
     readonly first?: number | undefined
+    /** The name of the declared bar that it is a stretch of. */
+    readonly name?: string | undefined
     /** It begins before the range that is drawn. */
     readonly beginsEarlier?: boolean
   }

@@ -24,6 +24,7 @@ export const MEMBERS = described([
   ['now()', 'This machine’s clock, in milliseconds.'],
   ['mark(text, tone)', 'Writes on this node’s lane in the diagram.'],
   ['because(act, reason)', 'States a decision and its reason, for explanations.'],
+  ['waits_for(nodes)', 'Names the nodes whose silence has led to this timeout’s decisions.'],
   ['begins(label)', 'In observers: begins an operation, whose fate an experiment tells.'],
   ['awaits(what, headline)', 'In observers: says what the open operation waits for.'],
   ['detaches(label, key)', 'In observers: takes this node’s calls out of a shared operation.'],

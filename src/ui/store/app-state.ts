@@ -238,6 +238,8 @@ export interface AppState {
     readonly title: string
     readonly at: RecordIndex
     readonly end: RecordIndex
+    /** The name of a declared bar, such as `T1`. */
+    readonly name?: string | undefined
   } | null
   /** The machines whose rows are unfolded in the Timeline. `*` stands for the rows that the step leaves out. In an experiment, also the folds that are open in the Diagram. */
   readonly unfolded: readonly string[]

@@ -6,6 +6,7 @@ import { RunNote } from '../inspector/compared-run-label.tsx'
 import { useApp } from '../store/context.ts'
 import { whyStep } from '../store/pictures/experiment-focus.ts'
 import { isAsking } from '../store/story/questions.ts'
+import { outside } from '../store/story/steps.ts'
 import { Prose } from './prose.tsx'
 
 /** Keeps what has happened. The rule behind it, or what a crash has erased, could answer an open question. */
@@ -18,7 +19,8 @@ export function WhyPane(): ReactElement {
   const step = useApp(whyStep)
   const isKnown = useApp((s) => s.whyAnswer !== undefined)
   const hasReason = useApp((s) => givesReason(s.whyAnswer))
-  const isWithheld = useApp(isAsking)
+  // A level may show an instant before the event that has answered the question.
+  const isWithheld = useApp((s) => isAsking(outside(s)))
   const bar = useApp((s) => s.selectedBar)
   const comparedRun = useApp((s) => s.selection?.comparedRun ?? 1)
   if (!step)

@@ -40,6 +40,7 @@ export function addTarget(plot: Plot, sketch: Sketch, bar: PlacedBar, { prefix }
       owner,
       end,
       first: (bar.stages ?? bar.declared) && bar.first,
+      name: bar.declared?.name,
       beginsEarlier: trace.time(at) < plot.range.from,
     },
   })

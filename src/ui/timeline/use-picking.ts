@@ -23,17 +23,20 @@ export function usePicking(
     record: at,
     bar,
   } = found.find((each) => each.bar?.owner === row.current) ?? found[0] ?? {}
-  const { owner, end } = bar ?? {}
+  const { owner, end, name } = bar ?? {}
   useLayoutEffect(() => {
     latest.current = onPick
   })
   useLayoutEffect(() => {
-    if (at === undefined || end === undefined) return undefined
+    if (at === undefined || end === undefined) return store.setState({ selectedBar: null })
     // The label of a transaction or a group begins with its name, which is usually that of its row too.
     const isNamed = label?.includes(' · ') && owner?.endsWith(label.split(' · ')[0] ?? '')
-    store.setState({ selectedBar: { title: `${isNamed ? '' : `${owner}: `}${label}`, at, end } })
-    return () => store.setState({ selectedBar: null })
-  }, [store, owner, label, at, end])
+    store.setState({
+      selectedBar: { title: `${isNamed ? '' : `${owner}: `}${label}`, at, end, name },
+    })
+  }, [store, owner, label, at, end, name])
+  // “Why?” depends on the bar and changes the picture, so the bar must not vanish between two pictures.
+  useLayoutEffect(() => () => store.setState({ selectedBar: null }), [store])
   return useCallback((picked) => {
     row.current = picked.bar?.owner
     latest.current?.(picked)

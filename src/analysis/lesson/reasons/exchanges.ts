@@ -236,6 +236,7 @@ function addFailures(context: ReasonContext): void {
     context.work.because(index, entity, act, reason, {
       rule: `${act}: ${result}`,
       restsOn: grounds,
+      waitsFor: isKnown ? [hostOf(server)] : [],
       isShared: true,
     })
   }

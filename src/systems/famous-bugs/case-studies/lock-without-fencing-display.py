@@ -14,3 +14,9 @@ def increments(client, event):
             )
         else:
             client.completes("counted", f"{client.id} increments the counter")
+
+
+@observer(Lock, "on_expiry")
+def expired(lock, event):
+    if event.before.holder is not None:
+        lock.waits_for(event.before.holder)

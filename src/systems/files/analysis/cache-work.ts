@@ -102,7 +102,7 @@ function judgeOfOpens(
         store.host,
         `does not warn ${host}`,
         `its table has no callback for ${host} when v${store.version} is stored`,
-        { rule: 'does not warn', restsOn: [neglect] },
+        { rule: 'does not warn', restsOn: [neglect], about: start.index },
       )
     unwarned.add(warning)
     return {

@@ -120,7 +120,7 @@ function* probeWorkers(state: SearchState): Step<void> {
       `reassigns task ${task + 1}`,
       `its probe finds no worker on ${machineOf(owner)}`,
       'reassigns',
-    )
+    ).waitsFor(owner)
     requeue(state, task)
   }
 }

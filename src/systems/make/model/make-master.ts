@@ -199,7 +199,7 @@ function* requeue(
     `requeues ${board.graph.files[file]?.name}`,
     `no result has come from the worker on ${machineOf(worker)}`,
     'requeues',
-  )
+  ).waitsFor(worker)
 }
 
 /** Matches ready jobs with idle workers, or dismisses the workers at the end. */

@@ -1,6 +1,7 @@
 /** Declares a bar for each distributed transaction, whichever commit protocol it uses. */
 
 import type {
+  BarGrounds,
   DeclaredBar,
   EntityId,
   Lesson,
@@ -47,6 +48,10 @@ interface Transaction extends CommitState, TopLevel {
   readonly stretches: Stretch[]
   /** The sites whose COMMIT record is on disk. */
   readonly logged: Set<string>
+  /** The records of its coordinator's crashes. */
+  readonly interruptions: RecordIndex[]
+  /** The records of its sites' commits, and of the aborts that count in `abortedAt`. */
+  readonly outcomes: RecordIndex[]
   /** The phase by which stored steps know it. */
   formerPhase: string
 }
@@ -141,6 +146,8 @@ class Reader {
       lockWaits: new Map(),
       logged: new Set(),
       abortedAt: new Set(),
+      interruptions: [],
+      outcomes: [],
       stretches: [],
       end: NONE,
     }
@@ -162,9 +169,14 @@ class Reader {
     else {
       const { before, after } = record
       transaction.sites.set(host, after)
-      if (after === 'committed') transaction.committedAt ??= host
-      if (after === 'aborted' && (host === transaction.coordinator || before === 'prepared'))
+      if (after === 'committed') {
+        transaction.committedAt ??= host
+        transaction.outcomes.push(index)
+      }
+      if (after === 'aborted' && (host === transaction.coordinator || before === 'prepared')) {
         transaction.abortedAt.add(host)
+        transaction.outcomes.push(index)
+      }
     }
     this.update(transaction, index)
   }
@@ -189,6 +201,8 @@ class Reader {
     this.writing.delete(host)
     for (const transaction of this.open) {
       if (host === transaction.coordinator) transaction.isInterrupted = true
+      if (host === transaction.coordinator && type === 'crash')
+        transaction.interruptions.push(index)
       if (type === 'crash') transaction.told.delete(host)
       transaction.lockWaits.delete(host)
       if (!transaction.logged.has(host)) transaction.informed.delete(host)
@@ -196,12 +210,32 @@ class Reader {
     }
   }
 
+  /** A commit that every site knows owes nothing to the crashes on its way. */
+  private groundsOf(transaction: Transaction): BarGrounds {
+    const { committedAt, abortedAt, informed, outcomes, interruptions } = transaction
+    const prepared = sitesIn(transaction, 'prepared')
+    if (committedAt && abortedAt.size === 0 && prepared.length === 0) return {}
+    const doubting = committedAt || abortedAt.size > 0 ? prepared : []
+    return {
+      waitsFor: doubting.flatMap((site) =>
+        informed.has(site) ? [] : this.lesson.trace.find(site),
+      ),
+      restsOn: [...outcomes, ...interruptions],
+    }
+  }
+
   private update(transaction: Transaction, at: RecordIndex): void {
     const { stretches } = transaction
     const state = barStateOf(transaction, this)
     const isNew = isChange(stretches, state)
-    if (isNew) stretches.push({ at, aliases: aliasesOf(transaction), ...state })
     if (transaction.committedAt) transaction.commitPoint ??= at
+    if (isNew)
+      stretches.push({
+        at,
+        aliases: aliasesOf(transaction),
+        ...state,
+        ...this.groundsOf(transaction),
+      })
     if (hasAborted(transaction)) transaction.abortPoint ??= at
     const hasOutcome = transaction.committedAt
       ? transaction.abortedAt.size === 0

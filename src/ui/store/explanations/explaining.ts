@@ -3,7 +3,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { compareCursors } from '../../../analysis/cursors.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
-import { subjectOf } from '../../../analysis/lesson/why-subject.ts'
+import { stretchOf, subjectOf } from '../../../analysis/lesson/why-subject.ts'
 import { stepCursors } from '../../../analysis/story/story-steps.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import { activeSteps } from '../../../document/story/active-steps.ts'
@@ -191,10 +191,13 @@ class Explainer {
     const { cursor, step: picture } = selectedPicture(state)
     const { prefix, highlighted } = momentOf({ model, cursor }, selection ? undefined : picture)
     const subject =
-      (!selection && isAtResult(state) ? experiment?.explanation?.witness : undefined) ??
+      (!selection && !state.inside && isAtResult(state)
+        ? experiment?.explanation?.witness
+        : undefined) ??
       subjectOf(model, prefix, { selection, highlighted: [...highlighted.values()].flat() })
     const selected = selection?.entity
-    const key = `${subject} ${selected}`
+    const stretch = stretchOf(model, prefix, selection && state.selectedBar)
+    const key = `${subject} ${selected} ${stretch?.at} ${stretch?.end}`
     if (whyAnswer !== undefined && this.asked?.model === model && this.asked.key === key) return
     this.asked = { model, key }
     const ofPage =
@@ -203,7 +206,7 @@ class Explainer {
       whyAnswer:
         subject === NONE
           ? null
-          : tryToExplain({ document, run, baseline, picture: ofPage, subject, selected }),
+          : tryToExplain({ document, run, baseline, picture: ofPage, subject, selected, stretch }),
     })
   }
 }

@@ -64,6 +64,7 @@ export function leaveTo(store: StoreApi<Store>, name: string | null): void {
     inside: name,
     exits,
     playing: false,
+    ...(state.pane === 'why' && TEXT_SHOWN),
     ...exit?.view,
     ...exit?.column,
     ...exit?.playback,

@@ -65,7 +65,8 @@ export function modeActions(store: StoreApi<Store>): ModeActions {
       }),
     watchChoice: () => watchChoice(store),
     setPane: (pane) => {
-      if (pane !== 'story' && pane !== 'events') leaveTo(store, null)
+      // These three speak of what the level shows.
+      if (pane !== 'story' && pane !== 'events' && pane !== 'why') leaveTo(store, null)
       finishApproach(store)
       closeMap(store)
       // The parameters to change are the story's, not those that a question fixed.

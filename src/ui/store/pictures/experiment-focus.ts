@@ -114,18 +114,18 @@ export const countShownSoFar = (state: AppState): number => countHappened(state,
 export const whyStep = ({ pane, whyAnswer }: AppState): ExplanationStep | undefined =>
   pane === 'why' ? whyAnswer?.steps.at(-1) : undefined
 
-/** Whether an answer to “Why?” numbers its causes in the two runs on screen, and has no picture of its own. */
-const keepsBothRuns = ({ other, selection }: AppState): boolean =>
-  other !== null || selection?.comparedRun === 2
+/** Whether an answer to “Why?” numbers its causes in the two runs or the level on screen, and has no picture of its own. */
+const keepsPicture = ({ other, inside, selection }: AppState): boolean =>
+  other !== null || inside !== null || selection?.comparedRun === 2
 
 /** The "Why" pane shows its event without moving the cursor, so that closing it returns to the step. */
 export const shownCursor = (state: AppState): Cursor =>
-  (keepsBothRuns(state) ? undefined : whyStep(state)?.picture.to) ?? state.cursor
+  (keepsPicture(state) ? undefined : whyStep(state)?.picture.to) ?? state.cursor
 
 export function withCauses(state: AppState, runs: readonly PictureRun[]): readonly PictureRun[] {
   const why = whyStep(state)
   const [first, ...others] = runs
-  if (!first || state.inside || first.model.trace !== state.run?.trace) return runs
+  if (!first || (state.inside && !why) || first.model.trace !== state.run?.trace) return runs
   if (!why) {
     const causes = shownLines(state)
       .slice(0, countShownSoFar(state))
@@ -133,7 +133,7 @@ export function withCauses(state: AppState, runs: readonly PictureRun[]): readon
     return causes.length === 0 ? runs : [{ ...first, causes }, ...others]
   }
   const { causes, picture } = why
-  if (!keepsBothRuns(state))
+  if (!keepsPicture(state))
     return [{ model: first.model, cursor: picture.to, step: withOpenFolds(picture, state), causes }]
   const explained = state.selection?.comparedRun === 2 ? 1 : 0
   return runs.map((run, i) => (i === explained ? { ...run, causes } : run))

@@ -24,7 +24,7 @@ export function* suspect(member: Member, silent: number): Step {
   yield* Because(
     `suspects ${machineOf(member.peers[silent] as Pid)}`,
     'its repeated requests get no answer',
-  )
+  ).waitsFor(member.peers[silent] as Pid)
   yield* callElection(member, silent)
 }
 

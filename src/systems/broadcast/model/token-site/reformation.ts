@@ -18,7 +18,7 @@ export function* suspect(site: Site, who: number): Step {
   yield* Because(
     'calls for a new ring',
     `${machineOf(site.peers[who] as Pid)} has not answered its repeated attempts`,
-  )
+  ).waitsFor(site.peers[who] as Pid)
   yield* call(site, who)
 }
 

@@ -219,7 +219,9 @@ def await_reply(c, cause):
 @observer(ViewServer, "on_tick")
 def view_blocked(v, event):
     number, *members = event.before.view
-    if v.view[0] == number and any(s and s not in event.before.alive for s in members):
+    silent = [s for s in members if s and s not in event.before.alive]
+    v.waits_for(silent)
+    if v.view[0] == number and silent:
         for c in states(Client):
             await_reply(c, ("view", number))
 

@@ -422,6 +422,7 @@ def announced(s, event):
                   "a server confirms only when it is asked after handing its keys over")
     else:
         s.because(f"resends {aim(s).upper()}", f"it has no confirmation from {awaited(s)}")
+        s.waits_for(s.waiting)
     if event.asked:
         earlier = aim(event.before)
         s.fails("reversed", f"{s.id} changes its mind before it can {earlier}", (s.id, earlier))

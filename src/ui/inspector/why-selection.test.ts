@@ -1,0 +1,122 @@
+// “Why?” explains what was selected, and finds machines only where a decision or a bar names them in a field.
+import { expect, test } from 'vitest'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { knownNames } from '../../runner/known.ts'
+import { parseFault } from '../../search/mutants.ts'
+import { signLink } from '../../share/signed.ts'
+import { causesOf, runOf } from '../../testing/library/explanation-tests.ts'
+import { pageUser } from '../../testing/page/page-user.ts'
+import { lessonModelOf } from '../picture/load-model.ts'
+import { withCauses } from '../store/pictures/experiment-focus.ts'
+import { pictureRuns } from '../store/pictures/step-focus.ts'
+import { WhyPane } from '../story/why-pane.tsx'
+
+const { store, state, act, follow, text } = pageUser()
+const model = (): LessonModel => lessonModelOf(state().run)
+const visit = (id: string, rest: string): Promise<void> =>
+  follow(signLink(`p.${id}@${libraryDocument(id).revision}${rest}`))
+
+async function why(): Promise<string> {
+  await act((s) => s.setPane('why'))
+  return text(WhyPane)
+}
+
+/** Selects the first stretch with these words, as a click on the Timeline does. */
+function selectStretch(words: RegExp): void {
+  const { trace, bars } = model()
+  const [{ name, stretches }] = bars()
+  const { at } = stretches.find((each) => words.test(each.words[0]))
+  store.setState({
+    selection: { entity: trace.nameOf(trace.entity(at)), record: at },
+    selectedBar: { title: name, name, at, end: trace.length },
+  })
+}
+
+test('inside a transaction, it explains the selected vote, and the level stays open', async () => {
+  await visit(
+    'whole-system',
+    '!t=4086698631!step=crash!answer=shown!sel=W1.coordinator/send7/REPLY.1!rec=24670!tab=timeline!inside=transaction:P1.cc!left=4086914231.9',
+  )
+  const { inside, selection } = state()
+  expect(inside).toBe('transaction:P1.cc')
+  const answer = await why()
+  expect(state()).toMatchObject({ inside, selection })
+  expect(answer).toMatch(/W1 receives YES from F2\.\s*$/)
+  expect(answer).not.toMatch(/F3 commits|ACK/)
+  expect(withCauses(state(), pictureRuns(state()))[0].causes).not.toEqual([])
+})
+
+test.each([
+  [
+    'two-phase-commit',
+    '!page=participant-failure!question=restart!answer=shown',
+    /^committed at C; P3 in doubt/,
+    /P3 crashes/,
+  ],
+  ['two-phase-commit', '!page=end!question=blocking!answer=shown', /^blocked/, /C crashes/],
+  [
+    'coordinator-in-doubt',
+    '!page=timeout!question=unilateral!answer=shown',
+    /^committed at .*; aborted at/,
+    /C commits.*C crashes.*P2 aborts/s,
+  ],
+])('in %s%s, it names the fault behind %s', async (id, page, words, fault) => {
+  await visit(id, page)
+  selectStretch(words)
+  expect(await why()).toMatch(fault)
+})
+
+test('a stale read is put down to the missing warning of its own machine', async () => {
+  await visit('stale-cache', '!page=state!question=silent!answer=shown')
+  const { trace, work } = model()
+  const reads = work().operations.filter(({ isWrong }) => isWrong)
+  for (const name of ['W2', 'W3']) {
+    const { end } = reads.find(({ host }) => trace.nameOf(host) === name)
+    const run = { ...state().run, document: state().document, model: model() }
+    const sentences = causesOf(run, run, end).map(({ sentence }) => sentence)
+    expect(sentences.join().match(/does not warn W\d/g)).toEqual([`does not warn ${name}`])
+  }
+})
+
+const retry = (before: string): string => `
+class Client(Node):
+    def start(self):
+        self.set_timer("retry", 10)
+    def on_retry(self):
+        ${before}
+        self.because("gives up", "A reply is overdue")
+class Auditor(Node):
+    def start(self):
+        self.mark("idle")
+run_for(30)
+`
+
+async function retried(before: string): ReturnType<typeof runOf> {
+  const protocol = retry(before)
+  const { document } = loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, knownNames())
+  return runOf({ ...document, id: before }, [parseFault('5ms:crash:A')])
+}
+
+test.each([
+  ['pass', false],
+  ['self.waits_for(nodes(Auditor))', true],
+  ['self.waits_for(nodes(Auditor)[0])', true],
+])('after “%s”, A’s crash is a cause: %s', async (before, isCause) => {
+  const run = await retried(before)
+  const { at } = run.model.work().decisions.find(({ act }) => act === 'gives up')
+  const sentences = causesOf(run, run, at).map(({ sentence }) => sentence)
+  expect(sentences.join()).toContain('gives up')
+  expect(/A \**crashes/.test(sentences.join())).toBe(isCause)
+})
+
+test.each([
+  ['primary-backup', '100ms:crash:S1', /makes S2 the primary/],
+  ['ordered-multicast', '1ms:crash:R1', /suspects R1/],
+  ['token-site', '1ms:crash:R1', /calls for a new ring/],
+])('%s names the silent machine after %s', async (id, crash, act) => {
+  const run = await runOf(libraryDocument(id), [parseFault(crash)], 5000)
+  const { at } = run.model.work().decisions.find((each) => act.test(each.act))
+  expect(causesOf(run, run, at)[0].sentence).toMatch(/1 \**crashes/)
+})
