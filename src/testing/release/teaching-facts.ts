@@ -51,12 +51,14 @@ export function lecturePart(state: AppState): object {
   const { document, inputs, lecture, challenge, annotation, cursor } = state
   const part = { lecture: lecture.title, scenario: inputs.scenario, place: placeOf(state) }
   if (isRound(state)) return { ...part, round: document.story.map(({ id }) => id) }
+  const { title, caption } = pageText(state)
   return {
     ...part,
     challenge,
     ...(annotation && { title: document.title, captions: document.story.map(({ text }) => text) }),
     ...(inputs.interventions.length > 0 && { ...runOf(state), time: cursor.time }),
     ...(state.comparison && { showsBoth: true }),
+    ...(lecture.lessons[lecture.index].words && { words: [title, caption.split('\n')[0]] }),
   }
 }
 

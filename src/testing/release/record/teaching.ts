@@ -1,6 +1,7 @@
 /** Records a teacher's lessons and their drafts, and a lecture as its links, its file and the browser's storage. */
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import type { Annotation } from '../../../document/schema/annotation-schema.ts'
+import { TAKEAWAY } from '../../../document/story/pictures.ts'
 import { twoMachines } from '../../../document/templates/two-machines.ts'
 import { exercises, libraryDocument } from '../../../registry/catalogue.ts'
 import { lectureText } from '../../../ui/lecture/lecture-file.ts'
@@ -179,7 +180,10 @@ export async function recordLectures(): Promise<object[]> {
   for await (const link of lectureLinks()) links.push(link)
   const added = await lectureOfLinks(links)
   if (typeof added === 'string') throw new Error(added)
-  keepLecture({ ...added, id: 'every-kind', title })
+  // Only the takeaway is a page of every later edition of a lesson.
+  const words = [{ page: TAKEAWAY, title: 'In short', passages: ['Ask <b>again</b>.'] }]
+  const reworded = { ...added.lessons[0], from: TAKEAWAY, words }
+  keepLecture({ id: 'every-kind', title, lessons: [...added.lessons, reworded] })
   const { contents, lectures } = useLecture.getState()
   const stored = structuredClone({ localStorage, sessionStorage })
   const parts = []
