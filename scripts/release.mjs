@@ -4,7 +4,8 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { bundle, npmCommand, root, run } from './lib/project.mjs'
+import { npmCommand, root, run } from './lib/project.mjs'
+import { bundleRecorder } from './lib/recorder.mjs'
 import { TURN } from './lib/turn.mjs'
 
 /** @param {string} path */
@@ -31,17 +32,7 @@ if (git('status', '--porcelain') !== '')
 // The anchors of the pages of text are read from the built site.
 if (run(...npmCommand('run', '--silent', 'build')) !== 0) process.exit(1)
 
-const standIn = join(root, 'src/testing/release/record/vite-modules.ts')
-const entry = await bundle(
-  'src/testing/release/record/record.ts',
-  ['src'],
-  [
-    {
-      name: 'vite-modules',
-      resolveId: (id) => (/^virtual:|^vitest$|\?worker/.test(id) ? standIn : null),
-    },
-  ],
-)
+const entry = await bundleRecorder()
 console.log(`Recording ${version}. This takes some minutes.`)
 const commit = git('rev-parse', '--short=8', 'HEAD')
 await (await import(pathToFileURL(entry).href)).record(commit)

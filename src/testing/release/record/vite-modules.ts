@@ -1,8 +1,14 @@
 /** Stands for the modules that Vite gives the page: `virtual:library`, and the worker's address. It also stands for Vitest. */
 import { setImmediate } from 'node:timers/promises'
-import { documents as all, entries, gallery } from '../../../registry/catalogue.ts'
+import {
+  documents as all,
+  entries,
+  gallery,
+  lectures as listed,
+} from '../../../registry/catalogue.ts'
 import { cachedPool } from '../../library/practice-problems.ts'
 
+export const lectures = listed.map((lecture) => ({ ...lecture, related: [] }))
 export const cards = gallery
 export const measured: readonly string[] = []
 export const documents = Object.fromEntries(
