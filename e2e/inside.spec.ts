@@ -59,3 +59,16 @@ test('the keys lead down to a frame, to its lesson and up again with the browser
   await expect(app.story).toContainText('Its message')
   await expect(chart).toContainText('F1 kernel')
 })
+
+test('in Present, an open level has one row of tabs, and Exit stays on the screen', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson('whole-system')
+  await page.getByRole('button', { name: 'Run the build' }).click()
+  await app.settled()
+  await lookInside(page).press('Enter')
+  await page.getByRole('button', { name: 'Present', exact: true }).click()
+  await expect(page.getByRole('button', { name: 'Exit' })).toBeInViewport({ ratio: 1 })
+  await expect(path(page)).toHaveCount(1)
+})

@@ -25,7 +25,8 @@ export function TopBar({ children }: PropsWithChildren): ReactElement {
   const bare = useApp((s) => s.presenting || s.embed)
   const isMap = useApp((s) => s.mode.kind === 'map')
   const isNarrow = useIsNarrow()
-  const hasTabsInPicture = useSideTerminals() || isNarrow
+  const isInside = useApp((s) => s.inside !== null)
+  const hasTabsInPicture = useSideTerminals() || isNarrow || isInside
   const heading = useHeadingFocus(
     useApp((s) => `${s.document?.id ?? 'protocol'} ${lessonPlace(s)?.index}`),
   )
