@@ -60,6 +60,8 @@ export interface DeclaredBar {
   /** NONE if it never ends. */
   readonly end: RecordIndex
   readonly commitPoint?: RecordIndex | undefined
+  /** The crashes that cut a phase short. From each until the next phase, the Diagram's band has this bar's words. */
+  readonly interruptions?: readonly RecordIndex[] | undefined
   /** What a click selects; by default the entity of the stretch's record. */
   readonly entity?: EntityId | undefined
   /** Former labels of the whole bar, by which stored steps still find it. */

@@ -5,21 +5,29 @@ import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { parseFault } from '../../search/mutants.ts'
 import type { ChosenRange } from '../../share/chosen-range.ts'
+import { signLink } from '../../share/signed.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import type { PictureRun } from '../../ui/picture/moment.ts'
 import type { Sketch, Target } from '../../ui/picture/sketch.ts'
 import { answerHere, isAtTakeaway } from '../../ui/store/modes/mode.ts'
 import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { isAsking } from '../../ui/store/story/questions.ts'
+import { Overview } from '../../ui/timeline/overview.tsx'
 import { timelineScenes } from '../../ui/timeline/scene.ts'
 import { highlightProblem } from '../../ui/timeline/unmatched-highlights.ts'
 import { slidesOf } from '../library/slides.ts'
 import { testPage } from '../page/page.ts'
+import { pageUser, textOf } from '../page/page-user.ts'
 import { trial } from '../runs/trial.ts'
 import { logEntries } from './distributed-attempts.ts'
 import { upTo } from './expected.ts'
 
 const OUTCOME = /· (committed|aborted|blocked|undone|ends)/
+/** A site's own commit stands on its lane, so a bar may repeat it during a question. */
+const AT_ONE_SITE = /^T1 · committed at (\w+)$/
+
+const pageLink = (id: string, page: string): string =>
+  signLink(`p.${id}@${libraryDocument(id).revision}${page}`)
 
 const FIT_RUN = { from: 0, to: 1, fitsRun: true }
 
@@ -58,7 +66,12 @@ test.each([
     const sketches = sketchesOf(pictureRuns(state()))
     const labels = sketches.flatMap(stretchesIn).map(({ label }) => label)
     if (isAsking(state())) {
-      asked.push(...labels)
+      const [{ model, cursor }] = pictureRuns(state())
+      const isOnLane = (label: string): boolean =>
+        !!model.cards
+          .find(({ name }) => name === AT_ONE_SITE.exec(label)?.[1])
+          ?.statuses.some(({ at, text }) => text === 'committed' && at < model.trace.prefix(cursor))
+      asked.push(...labels.filter((label) => !isOnLane(label)))
       expect(sketches.some(hasTick)).toBe(false)
     } else if (answerHere(state())) answered.push(...labels)
     await act((now) => (isAsking(now) ? now.reveal() : now.storyStep(1)))
@@ -66,6 +79,25 @@ test.each([
   expect(asked.join()).toMatch(/is down|crashed|after Reveal/)
   expect(asked.join()).not.toMatch(OUTCOME)
   expect(answered.join()).toMatch(OUTCOME)
+})
+
+test('a question does not withhold a commit that its picture states, and has no overview', async () => {
+  const { state, follow, markup } = pageUser()
+  await follow(pageLink('commit-bill', '!page=presume!question=presumed-commit'))
+  expect(isAsking(state())).toBe(true)
+  const labels = sketchesOf(pictureRuns(state())).map((each) => stretchesIn(each).at(-1).label)
+  expect(labels).toEqual(['T1 · committed at C', 'T1 · committed at C'])
+  const [{ model }] = pictureRuns(state())
+  const strip = { model, range: { from: 0, to: 1e6 }, end: 1e9, left: 0, width: 300 }
+  expect(markup(Overview, strip)).toBe('')
+})
+
+test('the Diagram’s band has the words of the bar once a crash has cut its phase short', async () => {
+  const { follow, picture } = pageUser()
+  await follow(pageLink('two-phase-commit', '!page=end!question=blocking!answer=shown'))
+  expect(textOf(picture())).toMatch(/T1 · blocked: C is down/)
+  await follow(pageLink('coordinator-in-doubt', '!page=timeout!question=unilateral'))
+  expect(textOf(picture())).not.toMatch(/blocked|T1 · .*in doubt/)
 })
 
 test.each([

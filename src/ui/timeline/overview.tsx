@@ -4,8 +4,9 @@ import type { LessonModel } from '../../analysis/lesson/model.ts'
 import type { TimeRange } from '../../analysis/timeline/track.ts'
 import { moment } from '../../analysis/wording/numbers.ts'
 import { countBelow } from '../../base/search.ts'
-import { useAppStore } from '../store/context.ts'
+import { useApp, useAppStore } from '../store/context.ts'
 import { panTimelineTo } from '../store/pictures/timeline-zoom.ts'
+import { isAsking } from '../store/story/questions.ts'
 
 interface Props {
   readonly model: LessonModel
@@ -24,8 +25,10 @@ function Strip({
   end,
   left,
   width,
-}: Props): ReactElement {
+}: Props): ReactElement | null {
   const store = useAppStore()
+  // Its marks and its length would tell how the run goes on.
+  if (useApp(isAsking)) return null
   const before = (x: number): number => countBelow(events, trace.firstAt((x / width) * end))
   const counts = Array.from(
     { length: width / COLUMN },

@@ -258,12 +258,13 @@ function commitBars(lesson: Lesson): DeclaredBar[] {
     if (!('entity' in event)) reader.tell(event)
     else if (!local.includes(event.host)) reader.add(event)
   const bars = [...reader.byId.values()].map((transaction): DeclaredBar => {
-    const { name, stretches, commitPoint, end } = transaction
+    const { name, stretches, commitPoint, interruptions, end } = transaction
     return {
       kind: 'transaction',
       name,
       stretches,
       commitPoint,
+      interruptions,
       end,
     }
   })

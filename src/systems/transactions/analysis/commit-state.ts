@@ -113,10 +113,14 @@ function wordsFor(state: CommitState, circumstances: Circumstances): BarState {
     const both = `committed at ${listOf([...committed])}; aborted at ${listOf([...abortedAt])}`
     return revealing('timer', clauses(both, outage, waiting), both, 'outcomes differ')
   }
+  // The site's own log and status show its commit, so a question withholds only who is still in doubt.
   if (committedAt)
-    return prepared.length > 0
-      ? decided('committed', committedAt, 'reply')
-      : revealing('reply', 'committed')
+    return {
+      ...(prepared.length > 0
+        ? decided('committed', committedAt, 'reply')
+        : underWay('reply', 'committed')),
+      duringQuestion: underWay('reply', `committed at ${committedAt}`),
+    }
   if (hasAborted(state) && !waiting) return revealing('loss', 'aborted')
   if (abortedAt.size > 0)
     return decided(

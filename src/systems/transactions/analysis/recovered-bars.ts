@@ -64,7 +64,13 @@ const afterCommit = (host: string): Changes => ({
     },
     ['committed', 'interrupted'],
   ],
-  reboot: [revealing('timer', `committed; ${host} is recovering`, 'recovering'), ['committed']],
+  reboot: [
+    {
+      ...revealing('timer', `committed; ${host} is recovering`, 'recovering'),
+      duringQuestion: underWay('timer', `${host} has restarted`),
+    },
+    ['committed'],
+  ],
   redo: [revealing('reply', 'committed, redoing', 'redoing'), ['committed', 'redone']],
   applied: [revealing('reply', 'committed and done', 'committed', 'done'), ['committed'], true],
   abort: [revealing('loss', 'discarded: its flag was lost', 'discarded'), ['aborted'], true],

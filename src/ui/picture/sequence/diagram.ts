@@ -17,7 +17,7 @@ import { drawItems } from './items.ts'
 import { type Lane, laneName } from './lanes.ts'
 import { FOOTER, type Layout, layoutOf, MARGIN } from './layout.ts'
 import { drawPartitions } from './partitions.ts'
-import { drawPhases, xAmong, xBetween } from './phases.ts'
+import { bandsAt, drawPhases, xAmong, xBetween } from './phases.ts'
 import { playheadOf } from './playhead.ts'
 import { drawTimeAxis, timeText, xAtTime } from './time-axis.ts'
 import { timeScaleOfDiagram } from './time-scale.ts'
@@ -202,7 +202,7 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
   const nameWaits = drawWaits(sketch, moment, layout)
   drawRibbons(sketch, layout, moment.prefix, playhead)
   drawLanes(sketch, moment, grid)
-  const begun = moment.model.phases.filter(
+  const begun = bandsAt(moment).filter(
     ({ at }) => at < Math.min(Math.max(1, moment.prefix), frame.until),
   )
   const xOfChange = (record: number): number => {

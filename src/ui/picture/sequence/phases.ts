@@ -1,5 +1,8 @@
 /** The bands that name the phases. Their edges state when a phase begins, so a label gives way and an edge never does. */
-import type { Status } from '../../../analysis/lesson/model.ts'
+import { duringQuestion } from '../../../analysis/lesson/declared-bar.ts'
+import type { LessonModel, Status } from '../../../analysis/lesson/model.ts'
+import { byRecord, latest } from '../../../analysis/lesson/sorted.ts'
+import { cached } from '../../../base/cached.ts'
 import { countWhile } from '../../../base/search.ts'
 import type { Moment } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'
@@ -15,6 +18,34 @@ const shortName = (text: string): string => text.split(':')[0] ?? ''
 
 /** `round 2` of `Pre-copy round 2`, for a sandbox, which cannot widen a phase for its name. */
 const NUMBERED_END = /\w+ \d+$/
+
+interface Band extends Status {
+  /** Its text and the shorter forms of it, if a bar gives them. */
+  readonly forms?: readonly string[]
+}
+
+/** A phase that a crash has cut short is no longer true. After C's crash, “Phase 1: voting” gives way to “T1 · blocked: C is down”. */
+function withInterruptions({ phases, bars }: LessonModel, isQuestionOpen: boolean): Band[] {
+  const ofBars = bars().flatMap((bar) => {
+    const { name, stretches, interruptions = [] } = bar
+    if (interruptions.length === 0) return []
+    return (isQuestionOpen ? duringQuestion(bar) : stretches).flatMap(({ at, words, tone }) => {
+      const phase = latest(phases, at + 1)
+      const isCutShort = phase?.text && interruptions.some((each) => phase.at < each && each <= at)
+      const forms = words.flatMap((each) => [`${name} · ${each}`, each])
+      return isCutShort ? { at, tone, text: forms[0] ?? '', forms } : []
+    })
+  })
+  return [...phases, ...ofBars].sort(byRecord)
+}
+
+const bandsOf = cached((model: LessonModel) => withInterruptions(model, false))
+const bandsDuringQuestion = cached((model: LessonModel) => withInterruptions(model, true))
+
+export function bandsAt({ model, isQuestionOpen }: Moment): readonly Band[] {
+  if (model.outages.length === 0 || model.phases.length === 0) return model.phases
+  return isQuestionOpen ? bandsDuringQuestion(model) : bandsOf(model)
+}
 
 type Places = Pick<Spacing, 'ticks' | 'waits'>
 
@@ -51,7 +82,7 @@ export function reachOfPhases(places: Places, grid: Grid, until: number, right: 
 }
 
 /** A step can still highlight a phase at the instant at which it ends. */
-function withLastInstant(begun: readonly Status[], moment: Moment): readonly Status[] {
+function withLastInstant(begun: readonly Band[], moment: Moment): readonly Band[] {
   const [phase, end] = [begun.at(-2), begun.at(-1)]
   const endsNow = end?.text === '' && moment.model.trace.time(end.at) === moment.time
   return endsNow && moment.highlights.of(phase?.text ?? '').length > 0 ? begun.slice(0, -1) : begun
@@ -61,7 +92,7 @@ function withLastInstant(begun: readonly Status[], moment: Moment): readonly Sta
 export function drawPhases(
   sketch: Sketch,
   moment: Moment,
-  begun: readonly Status[],
+  begun: readonly Band[],
   xOf: (record: number) => number,
   [start, end]: readonly [number, number],
 ): void {
@@ -71,7 +102,11 @@ export function drawPhases(
     const { at, text } = phase
     const matches = moment.highlights.of(text)
     const x = xOf(at)
-    const names = [text, shortName(text), ...((sketch.scrolls && text.match(NUMBERED_END)) || [])]
+    const names = phase.forms ?? [
+      text,
+      shortName(text),
+      ...((sketch.scrolls && text.match(NUMBERED_END)) || []),
+    ]
     const label = names.find((each) => fits(each, right - x - PADDING)) ?? ''
     const isWanted = text !== '' && (i === 0 || matches.length > 0)
     if (label || isWanted)
