@@ -33,9 +33,13 @@ export const deadIsSilent: Checker = {
     context.on('replied', (record) => act(context.parentOf(record.replier), record))
     context.on('executed', (record) => act(context.parentOf(record.server), record))
     // Only a client's own packets have the sender in their names. The others are checked when they are transmitted.
+    // So are those of a host that a program has left, because a Send that migrates keeps its name.
+    const left = new Set<EntityId>()
+    context.on('stateTaken', ({ entity }) => left.add(context.parentOf(entity)))
     context.on('packetOut', (record) => {
       if (record.packetType !== 'SEND' && record.packetType !== 'GETPID') return
-      act(context.parentOf(context.parentOf(context.parentOf(record.entity))), record)
+      const host = context.parentOf(context.parentOf(context.parentOf(record.entity)))
+      if (!left.has(host)) act(host, record)
     })
     context.on('frameQueued', ({ entity, time }) => queuedAt.set(entity, time))
     context.on('frameDone', ({ entity }) => queuedAt.delete(entity))
