@@ -44,7 +44,7 @@ export function adopt(kernel: Kernel, { image, state: number }: GuestCall['args'
       }
   }
   // The transferred pages overwrite whatever the replay wrote.
-  memory.restore(bytes)
+  memory.restore(bytes.subarray(0, state.memoryBytes))
   for (const answered of state.answered) {
     kernel.sim.cause = cause
     restoreReply(kernel, answered)

@@ -79,6 +79,8 @@ export interface GuestState {
   readonly takenNs: number
   readonly freezes: number
   readonly station: number
+  /** The size of its address space, which may be less than the room that the new host has reserved. */
+  readonly memoryBytes: number
   /** The new host must not take a late copy of these senders' earlier requests for a new one. */
   readonly lastRequests: readonly LastRequest[]
   readonly processes: readonly CapturedProcess[]
@@ -109,6 +111,7 @@ export function captureState(kernel: Kernel, environment: Environment, answers: 
     takenNs: kernel.sim.now,
     freezes: environment.freezes,
     station: kernel.nic.address,
+    memoryBytes: environment.memory.all().length,
     lastRequests: answers ? kernel.aliens.latest() : [],
     processes,
     answered,
