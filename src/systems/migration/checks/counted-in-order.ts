@@ -46,7 +46,9 @@ export const countedInOrder: Checker = {
         copiesOf.set(client, migrants.of(homes.get(client) ?? NONE)?.copies)
     })
 
-    context.on('processDestroyed', ({ entity, reason }) => {
+    const terminatedNs = new Map<EntityId, number>()
+    context.on('processDestroyed', ({ entity, reason, time }) => {
+      if (faults.terminated.has(entity)) terminatedNs.set(entity, time)
       if (reason === 'crash' || faults.terminated.has(entity))
         deaths.set(entity, faults.deathOf(entity))
     })
@@ -63,8 +65,11 @@ export const countedInOrder: Checker = {
       const home = homes.get(client) ?? NONE
       const copies = copiesOf.get(client) ?? [home]
       const sinceNs = answeredNs.get(client) ?? 0
+      // The program's other processes migrate without one that was terminated.
+      const killed = copies.find((copy) => (terminatedNs.get(copy) ?? -1) >= sinceNs)
       const death =
-        deaths.get(copies.at(-1) ?? NONE) ?? (sinceNs === 0 ? deaths.get(home) : undefined)
+        deaths.get(killed ?? copies.at(-1) ?? NONE) ??
+        (sinceNs === 0 ? deaths.get(home) : undefined)
       if (death) return { limit: 'program-lost', says: `${death}, and the program was lost.` }
       const apart = copies.find((copy) => faults.arePartitioned(client, copy, sinceNs))
       if (apart !== undefined)

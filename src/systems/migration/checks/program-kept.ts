@@ -1,4 +1,4 @@
-import { type Checker, Faults, Migrants } from '../../../checks/api.ts'
+import { type Checker, Faults, Migrants, NONE } from '../../../checks/api.ts'
 
 export const programKept: Checker = {
   id: 'program-kept',
@@ -28,14 +28,21 @@ export const programKept: Checker = {
       const discards = (limit: string, event: string): void =>
         verdict.assumptionFailed({
           limit,
-          says: `${event} during the handover. The program may have run there, so the source discards its copy.`,
+          says: `${event} before it confirmed the handover. The program may have run there, so the source discards its copy.`,
           because: index,
         })
-      const { taker, frozenNs } = program
+      const { taker, frozenNs, copies } = program
+      const source = copies.at(-1) ?? NONE
       if (faults.isDown(taker, frozenNs))
         discards('destination-crashed', `${context.nameOf(faults.hostOf(taker))} crashed`)
       else if (faults.terminated.has(taker))
         discards('process-gone', `${context.nameOf(taker)} was terminated`)
+      else if (faults.terminated.has(source))
+        verdict.assumptionFailed({
+          limit: 'program-lost',
+          says: `${context.nameOf(source)}, a process of the program, was terminated.`,
+          because: index,
+        })
       else verdict.broken(`${context.nameOf(entity)} ended the migration, and no copy runs.`, index)
     })
     return () => {

@@ -181,6 +181,8 @@ export const processMigration = scenarioDocument({
   ],
   promisedWhen: {
     'one-copy-runs': [is('oldCopy', 'deleted'), isNot('inDoubt', 'goes-on')],
+    // Two copies send with the same identifiers.
+    'own-packets': [is('oldCopy', 'deleted'), isNot('inDoubt', 'goes-on')],
     'program-kept': [asks],
     'same-memory': [is('rest', 'copied')],
     'counted-in-order': [

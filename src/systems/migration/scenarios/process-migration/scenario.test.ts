@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { parseFault } from '../../../../search/mutants.ts'
 import { records, type Trial, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { kindNumber } from '../../../../trace/named-record.ts'
@@ -217,5 +218,32 @@ describe.each([64, 1024])('with %i KB faults strike where the story says', (addr
     expect(broken(at({ happens: 'answer-lost', answers: 'stay' }))).toContain(
       'executed-at-most-once',
     )
+  })
+})
+
+describe('no false alarm', () => {
+  const outcome = (parameters: ParameterValues, seed: number, faults: readonly string[]) => {
+    const { summary } = run(parameters, { seed, interventions: faults.map(parseFault) })
+    const limits = (summary.limits ?? []).map(({ check, limit }) => `${check}: ${limit}`)
+    return { violations: summary.violations, limits }
+  }
+  test('a Send that has migrated is retransmitted by the new machine while the old one is down', () => {
+    const faults = ['1.88s:crash:Old', '2.83s:reboot:Old']
+    expect(outcome({ addressSpaceKB: 256, leans: 'yes' }, 9281, faults).violations).toEqual([])
+  })
+  test.each([
+    ['before it has allocated the memory', 7501, 'no', '200us'],
+    ['while it is frozen', 6041, 'yes', '800ms'],
+  ])('the counter is terminated %s, and the worker migrates alone', (_, seed, leans, time) => {
+    expect(outcome({ leans }, seed, [`${time}:destroy:Old.counter`])).toEqual({
+      violations: [],
+      limits: ['counted-in-order: program-lost'],
+    })
+  })
+  test('the counter is terminated while it is frozen, and the migration fails', () => {
+    const parameters = { happens: 'call-lost', addressSpaceKB: 256, workingSetKB: 64, leans: 'yes' }
+    const { violations, limits } = outcome(parameters, 1961, ['2.58s:destroy:Old.counter'])
+    expect(violations).toEqual([])
+    expect(limits).toContain('program-kept: program-lost')
   })
 })
