@@ -157,12 +157,26 @@ def validity():
     return not strange or violation(f"The value “{strange[0]}” is chosen, but nobody wanted it")
 
 
+def why_undecided(proposer):
+    """The setback that a retry would overcome, or None"""
+    if proposer.seen > proposer.ballot:
+        return f"its ballot {proposer.ballot} was refused"
+    silent = {m["receiver"] if m["sender"] == proposer.id else m["sender"] for m in messages()
+              if m["fields"]["ballot"] == proposer.ballot and m["state"] != "delivered"}
+    if N - len(silent) < QUORUM:
+        return f"a message to or from {listed(sorted(silent))} has not arrived"
+
+
 @eventually
 def termination():
     """Every running proposer decides"""
-    waiting = [p.id for p in states(Proposer) if p.phase not in ("idle", "decided")]
-    return not waiting or violation(f"{waiting[0]} has not decided",
-                                    assumption=None if RETRY else "retries")
+    waiting = [p for p in states(Proposer) if p.phase not in ("idle", "decided")]
+    for proposer in waiting:
+        if RETRY or not why_undecided(proposer):
+            return violation(f"{proposer.id} has not decided")
+    return not waiting or violation(
+        f"{waiting[0].id} has not decided, because {why_undecided(waiting[0])}, "
+        "and it does not retry", assumption="retries")
 
 
 NEAREST = nodes(Acceptor)[1]

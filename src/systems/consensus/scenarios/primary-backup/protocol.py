@@ -163,6 +163,7 @@ class Client(Node):  # C1 writes 1, 2, 3, … to x, and C2 reads it.
             self.serial += 1
             self.op = (self.id, self.serial, *work)
             record("calls", (self.id, "call", *work))
+            record(f"serials of {self.id}", self.serial)
             self.on_view(None, self.view)
 
     def on_view(self, sender, view):
@@ -191,16 +192,43 @@ def describe_change(old, new):
 
 FIRST_VIEW = (1, *nodes(Server)[:2])
 
+def without_reused_serials(events):
+    """The history without the answers to reused serial numbers, and the clients that got them"""
+    kept, reusers, calls = [], set(), {}
+    for event in events:
+        client = event[0]
+        calls[client] = calls.get(client, 0) + (event[1] == "call")
+        serials = history(f"serials of {client}")[:calls[client]]
+        if event[1] == "return" and serials and serials[-1] in serials[:-1]:
+            reusers.add(client)
+        else:
+            kept.append(event)
+    return kept, sorted(reusers)
+
 @always
 def one_copy():
     """The clients' history is linearizable"""
     if linearizable(history("calls"), initial=0):
         return True
     client, _, _, value = history("calls")[-1]
-    calls = [event[0] for event in history("calls") if event[1] == "call"]
-    has_restarted = any(c.serial < calls.count(c.id) for c in states(Client, crashed=True))
-    return violation(f"{client} reads {value}, which no order of the operations allows",
-                     assumption="unique-serial-numbers" if has_restarted else None)
+    text = f"{client} reads {value}, which no order of the operations allows"
+    kept, reusers = without_reused_serials(history("calls"))
+    if reusers and linearizable(kept, initial=0):
+        return violation(f"{text}, because {listed(reusers)} reused a serial number after a reboot",
+                         assumption="unique-serial-numbers")
+    return violation(text)
+
+def why_unanswered(client):
+    """The setback that a retry would overcome, or None"""
+    number, primary, _ = states(ViewServer, crashed=True)[0].view
+    own = [m for m in messages(without=["ping", "view"]) if m["fields"].get("op") == client.op]
+    missing = [m for m in own if m["state"] != "delivered"]
+    if primary not in [s.id for s in states(Server)]:
+        return None
+    if missing:
+        return f"the {missing[-1]['name']} has not reached {missing[-1]['receiver']}"
+    if not any(m["fields"].get("number") == number for m in own):
+        return f"the primary {primary} has not taken up its request"
 
 @eventually
 def answered():
@@ -208,9 +236,13 @@ def answered():
     v = states(ViewServer, crashed=True)[0]
     up = [s.is_running() for s in states(Server, crashed=True) if s.id in v.view[1:]]
     is_blocked = not (any(up) if v.acked == v.view[0] else all(up))
-    waiting = [c.id for c in states(Client) if c.op]
-    return is_blocked or not waiting or violation(f"{waiting[0]} still waits for a reply",
-                                                  assumption=None if RETRY else "retries")
+    waiting = [c for c in states(Client) if c.op and not is_blocked]
+    for client in waiting:
+        if RETRY or not why_unanswered(client):
+            return violation(f"{client.id} still waits for a reply")
+    return not waiting or violation(
+        f"{waiting[0].id} still waits for a reply, because {why_unanswered(waiting[0])}, "
+        "and it does not retry", assumption="retries")
 
 faults(loss=True, duplication=True, reordering=True)
 faults(crash={Server: 1}, reboot=[Server, ViewServer])

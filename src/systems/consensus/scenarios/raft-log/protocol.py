@@ -215,6 +215,7 @@ class Client(Node):
     def on_call(self):
         self.kind = "write" if self.todo[0] else "read"
         record("ops", (self.id, "call", self.kind, self.todo[0], self.now()))
+        record(f"serials of {self.id}", self.serial)
         self.send_request()
 
     def on_retry(self):
@@ -264,23 +265,54 @@ def log_matching():
             return violation(f"{a.id} and {b.id} share a term at index {i}, but their logs differ")
     return True
 
+def without_reused_serials(events):
+    """The history without the answers to reused serial numbers, and the clients that got them"""
+    kept, reusers, calls = [], set(), {}
+    for event in events:
+        client = event[0]
+        calls[client] = calls.get(client, 0) + (event[1] == "call")
+        serials = history(f"serials of {client}")[:calls[client]]
+        if event[1] == "return" and serials and serials[-1] in serials[:-1]:
+            reusers.add(client)
+        else:
+            kept.append(event)
+    return kept, sorted(reusers)
+
 @always
 def linearizability():
     """The clients' history is linearizable"""
     if linearizable(history("ops"), initial=0):
         return True
     client, _, _, value, _ = history("ops")[-1]
-    writes = [op[:4] for op in history("ops") if op[1:3] == ("call", "write")]
-    has_restarted = len(set(writes)) < len(writes) and not history("asked")
-    return violation(f"{client} reads {value}, which no order of the operations allows",
-                     assumption="unique-serial-numbers" if has_restarted else None)
+    text = f"{client} reads {value}, which no order of the operations allows"
+    kept, reusers = without_reused_serials(history("ops"))
+    if reusers and linearizable(kept, initial=0):
+        return violation(f"{text}, because {listed(reusers)} reused a serial number after a reboot",
+                         assumption="unique-serial-numbers")
+    return violation(text)
+
+def why_unanswered(client):
+    """The setback that a retry would overcome, or None"""
+    leaders = [s for s in states(Server) if s.role == "leader"]
+    if not leaders or client.time_left("retry") is None:
+        return None
+    leader = max(leaders, key=lambda s: s.term)
+    if any(m["name"] == "reply" and m["state"] != "delivered" and m["receiver"] == client.id
+           and m["fields"]["serial"] == client.serial for m in messages(without=["append"])):
+        return "the reply has not reached it"
+    if (leader.term, (client.id, client.serial, client.todo[0])) not in leader.log:
+        return f"{leader.id} has not received its request as the leader of term {leader.term}"
 
 @eventually
 def progress():
     """Every request is answered"""
-    waiting = [client.id for client in states(Client) if client.todo]
-    return not waiting or violation(f"{waiting[0]} still waits for a reply",
-                                    assumption=None if RETRY else "retries")
+    waiting = [client for client in states(Client) if client.todo]
+    for client in waiting:
+        if RETRY or not why_unanswered(client):
+            return violation(f"{client.id} still waits for a reply")
+    return not waiting or violation(
+        f"{waiting[0].id} still waits for a reply, because {why_unanswered(waiting[0])}, "
+        "and it does not retry", assumption="retries")
 
 faults(loss=True, duplication=True, reordering=True, reboot=[Server])
 if SLOW:
