@@ -2,6 +2,7 @@ import { servesCalls } from '../trace/calls.ts'
 import { EntityType } from '../trace/entities.ts'
 import { type Checker, type FoldContext, NOT_AT_REST } from '../trace/fold.ts'
 import { EndReason } from '../trace/kinds.ts'
+import { ownerOf, programOf } from '../trace/per-instance.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
 import { Faults } from './faults.ts'
 import { openExchanges } from './sends.ts'
@@ -22,6 +23,42 @@ function watchSuspensions(
       ? `${name} waits for ${context.nameOf(server)}, which was suspended and never resumed.`
       : null
   }
+}
+
+/**
+ * A live server may hold a request for a local helper, such as a failure detector. The returned function finds one that
+ * was terminated: a thread of the server, a process that has exchanged a message with it, or one that was given its name.
+ */
+function watchHelpers(
+  context: FoldContext,
+  faults: Faults,
+  servers: ReadonlyMap<EntityId, EntityId>,
+  open: ReadonlyMap<EntityId, EntityId>,
+): (server: EntityId) => EntityId | undefined {
+  const partners = new Map<EntityId, Set<EntityId>>()
+  context.on('sendOpen', ({ entity, destination }) => {
+    const sender = context.parentOf(entity)
+    partners.set(sender, (partners.get(sender) ?? new Set<EntityId>()).add(destination))
+  })
+  const isPartOf = (thread: EntityId, process: EntityId): boolean =>
+    thread === process || context.nameOf(thread).startsWith(`${context.nameOf(process)}-`)
+  const knows = (one: EntityId, other: EntityId): boolean =>
+    [...partners].some(([sender, sent]) => sent.has(other) && isPartOf(sender, one)) ||
+    Object.values(programOf(context, one)?.args ?? {}).includes(ownerOf(context, other))
+  const helperOf = (server: EntityId, visited: readonly EntityId[]): EntityId | undefined => {
+    if (server === NONE || faults.wasKilled(server) || visited.includes(server)) return undefined
+    const helper = [...faults.terminated].find(
+      (each) =>
+        faults.hostOf(each) === faults.hostOf(server) &&
+        faults.obstacle(server, each) !== null &&
+        (isPartOf(each, server) || knows(each, server) || knows(server, each)),
+    )
+    // The server may itself be blocked at another one.
+    const blocked = [...open.values()].filter((each) => isPartOf(each, server))
+    const next = blocked.map((each) => helperOf(servers.get(each) ?? NONE, [...visited, server]))
+    return helper ?? next.find((each) => each !== undefined)
+  }
+  return (server) => helperOf(server, [])
 }
 
 /** The processes that wait for work, such as a typed line or a job. They are not stuck. */
@@ -54,17 +91,11 @@ export const quiesces: Checker = {
     context.on('sendOpen', ({ entity, destination }) =>
       servers.set(context.parentOf(entity), destination),
     )
-    /** A live server may hold a request for a local helper, such as a failure detector, that was terminated. */
-    const missingHelper = (client: EntityId): EntityId | undefined => {
-      const server = servers.get(client) ?? NONE
-      return faults.wasKilled(server)
-        ? undefined
-        : [...faults.terminated].find((each) => faults.hostOf(each) === faults.hostOf(server))
-    }
     let sent = false
     const open = openExchanges(context, () => {
       sent = true
     })
+    const missingHelper = watchHelpers(context, faults, servers, open)
     const idle = watchIdle(context)
     const suspensionOf = watchSuspensions(context)
     const givenUp: EntityId[] = []
@@ -94,13 +125,13 @@ export const quiesces: Checker = {
         verdict.broken(`${context.nameOf(frame)} was abandoned and never retransmitted.`)
       for (const [exchange, process] of open) {
         if (idle.has(process)) continue
-        const helper = missingHelper(process)
+        const helper = missingHelper(servers.get(process) ?? NONE)
         const says = suspensionOf(process, servers.get(process) ?? NONE)
         if (says) verdict.assumptionFailed({ limit: 'left-suspended', says })
         else if (helper !== undefined)
           verdict.assumptionFailed({
             limit: 'process-gone',
-            says: `${context.nameOf(process)} is still blocked, and ${context.nameOf(helper)} on its server’s host was terminated.`,
+            says: `${context.nameOf(process)} is still blocked, and ${context.nameOf(helper)}, on which its server relies, was terminated.`,
           })
         else
           verdict.broken(
