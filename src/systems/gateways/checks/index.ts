@@ -1,4 +1,4 @@
-import type { Checker, EntityId, FoldContext, KnownLimit, RecordOf } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext, RecordOf } from '../../../checks/api.ts'
 import {
   livenessCheck,
   networksOf,
@@ -7,6 +7,7 @@ import {
   programOf,
 } from '../../../checks/api.ts'
 import { streamByte, streamHash } from '../../circuits/records.ts'
+import { TerminatedThreads } from './terminated-threads.ts'
 
 const noBroadcastOutside: Checker = {
   id: 'no-broadcast-outside',
@@ -109,29 +110,14 @@ const callsFinish = livenessCheck({
   deadlineMs: 20_000,
   track(context, operations, faults) {
     const open = new Set<EntityId>()
-    /** The terminated threads that a reboot has since replaced. */
-    const replaced = new Set<EntityId>()
-    context.on('reboot', ({ entity }) => {
-      for (const each of faults.terminated) if (faults.hostOf(each) === entity) replaced.add(each)
-    })
-    // A process that has lost only a thread still answers probes.
-    const limit = (): KnownLimit | null => {
-      const thread = [...faults.terminated].find(
-        (each) => !replaced.has(each) && /-(worker|timer)/.test(context.localName(each)),
-      )
-      return thread === undefined
-        ? null
-        : {
-            limit: 'thread-gone',
-            says: `The gateway thread ${context.nameOf(thread)} was terminated.`,
-          }
-    }
+    const threads = new TerminatedThreads(context, faults)
     context.on('siteCallBegan', (at) => {
+      const client = context.parentOf(at.entity)
       open.add(at.entity)
       operations.begin([at.entity], at, {
-        client: context.parentOf(at.entity),
+        client,
         what: `the call to service ${at.service}`,
-        limit,
+        limit: () => threads.limitOf(client),
       })
     })
     context.on('packetOut', (at) => {
