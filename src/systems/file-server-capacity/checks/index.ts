@@ -1,10 +1,11 @@
+import { joinWithAnd } from '../../../base/words.ts'
 import type { Checker, EntityId, KnownLimit } from '../../../checks/api.ts'
-import { livenessCheck, pauses, programOf, ServerLoad } from '../../../checks/api.ts'
+import { livenessCheck, pausedTime, programOf, ServerLoad } from '../../../checks/api.ts'
 import { report } from '../../files/checks/limits.ts'
 
-const pausedClient = (host: string): KnownLimit => ({
+const pausedClients = (hosts: readonly string[]): KnownLimit => ({
   limit: 'client-paused',
-  says: `${host} was paused, and so neither thought nor waited for the server.`,
+  says: `${joinWithAnd(hosts)} ${hosts.length > 1 ? 'were' : 'was'} paused, and so neither thought nor waited for the server.`,
 })
 
 /**
@@ -16,13 +17,17 @@ const responseTimeLaw: Checker = {
   label: 'Little’s law: N = X (R + Z)',
   says: 'The number of workstations equals throughput times the sum of response time and think time, within 2%.',
   start(context, verdict) {
-    const wasPaused = pauses(context)
+    const pausedNs = pausedTime(context)
     const load = new ServerLoad(context.setup, context.warmUpNs)
-    const cycles = new Map<EntityId, { begun: number; think: number }>()
-    let [elapsed, thought] = [0, 0]
-    let limit: KnownLimit | null = null
+    const cycles = new Map<EntityId, { begun: number; think: number; paused: number }>()
+    let [elapsed, thought, paused] = [0, 0, 0]
+    const pausedHosts = new Set<string>()
     context.on('thinkBegun', ({ entity, time, durationUs }) =>
-      cycles.set(entity, { begun: cycles.get(entity)?.begun ?? time, think: durationUs * 1000 }),
+      cycles.set(entity, {
+        begun: cycles.get(entity)?.begun ?? time,
+        think: durationUs * 1000,
+        paused: 0,
+      }),
     )
     context.on(['loadRequested', 'loadAnswered'], (record) => {
       const { type, entity, time } = record
@@ -30,21 +35,26 @@ const responseTimeLaw: Checker = {
       const cycle = cycles.get(entity)
       if (!cycle) return
       if (type === 'loadRequested') {
-        const host = context.parentOf(entity)
-        if (wasPaused(host, cycle.begun, time)) limit = pausedClient(context.nameOf(host))
+        cycle.paused = pausedNs(context.parentOf(entity), cycle.begun, time)
         return
       }
       verdict.exercised()
       if (record.isSuccess && time >= context.warmUpNs) {
         elapsed += time - cycle.begun
         thought += cycle.think
+        paused += cycle.paused
+        if (cycle.paused > 0) pausedHosts.add(context.nameOf(context.parentOf(entity)))
       }
       cycle.begun = time
     })
     return () => {
       const explained = load.totals.response + thought
-      if (Math.abs(explained - elapsed) > 0.02 * elapsed)
-        report(verdict, limit, `X (R + Z) is ${Math.round((100 * explained) / elapsed)}% of N.`)
+      const tolerance = 0.02 * elapsed
+      if (Math.abs(explained - elapsed) <= tolerance) return
+      // A pause can only lengthen a cycle, and by no more than it lasts.
+      const isCovered = explained < elapsed && elapsed - explained <= paused + tolerance
+      const limit = isCovered ? pausedClients([...pausedHosts]) : null
+      report(verdict, limit, `X (R + Z) is ${Math.round((100 * explained) / elapsed)}% of N.`)
     }
   },
 }
