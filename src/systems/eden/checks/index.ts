@@ -1,14 +1,36 @@
-import type { Checker, EntityId, FoldContext, KnownLimit } from '../../../checks/api.ts'
-import { checkPerInstance, DiskDamage, livenessCheck, NONE } from '../../../checks/api.ts'
+import type { Checker, Damage, EntityId, FoldContext, KnownLimit } from '../../../checks/api.ts'
+import { checkPerInstance, DiskDamage, Faults, livenessCheck, NONE } from '../../../checks/api.ts'
 
+/** Damage to the older of the two blocks loses nothing, because recovery takes the newer one. */
 function damagedStore(context: FoldContext): () => KnownLimit | null {
   const damage = new DiskDamage(context)
+  const faults = new Faults(context)
   let checksite = NONE
   context.on('processCreated', ({ entity, program }) => {
     if (program === 'eden-checksite') checksite = entity
   })
+  let written = NONE
+  /** The blocks that may hold the newest checkpoint. A write that a crash interrupts may have got through. */
+  let newest: readonly number[] = []
+  let lost: Damage | undefined
+  const findLoss = (): Damage | undefined =>
+    damage
+      .found(checksite)
+      .findLast(
+        ({ block, rewritten }) =>
+          block === null || (newest.includes(block) && !rewritten.has(block)),
+      )
+  const isOwn = (disk: EntityId): boolean => context.parentOf(disk) === context.parentOf(checksite)
+  context.on('diskOpen', ({ entity, block, access }) => {
+    if (isOwn(entity)) written = access === 'write' ? block : NONE
+  })
+  context.on('diskClose', ({ entity }) => {
+    if (!isOwn(entity)) return
+    if (written === NONE) lost = findLoss() ?? lost
+    else newest = faults.isDown(entity) ? [...newest, written] : [written]
+  })
   return () => {
-    const last = damage.found(checksite).at(-1)
+    const last = findLoss() ?? lost
     return last
       ? { limit: 'checkpoint-damaged', says: `${last.says}, and the checksite has no other disk.` }
       : null

@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext } from '../../../checks/api.ts'
 import { pageRequests } from './file-servers.ts'
 import { diskDamage, report } from './limits.ts'
 import { platters } from './platters.ts'
@@ -9,6 +9,22 @@ interface Answered {
   readonly bytes: number
 }
 
+/** Tells whether a block has held a write's data, or was torn before that write was acknowledged. */
+function watchBlocks(context: FoldContext): (bytes: number, block: number) => boolean {
+  const opened = new Map<EntityId, number>()
+  const blocks = new Set<string>()
+  /** The data of each process's unacknowledged write. */
+  const writing = new Map<EntityId, number>()
+  context.on('writeBegun', ({ entity, digest }) => writing.set(entity, digest))
+  context.on('writeDone', ({ entity }) => writing.delete(entity))
+  context.on('blockTorn', ({ block }) => {
+    for (const bytes of writing.values()) blocks.add(`${bytes} ${block}`)
+  })
+  context.on('diskOpen', ({ entity, block }) => opened.set(entity, block))
+  context.on('diskClose', ({ entity, hash }) => blocks.add(`${hash} ${opened.get(entity)}`))
+  return (bytes, block) => blocks.has(`${bytes} ${block}`)
+}
+
 export const answeredSurvives: Checker = {
   id: 'answered-survives',
   label: 'acknowledged writes are durable',
@@ -16,6 +32,7 @@ export const answeredSurvives: Checker = {
   start(context, verdict) {
     const isOnDisk = platters(context)
     const damage = diskDamage(context, undefined, 'present')
+    const isBlockOf = watchBlocks(context)
     const last = new Map<string, Answered>()
     const requests = pageRequests(context, ({ server, page, bytes }) => {
       // During an overwrite the disk may hold either value.
@@ -40,7 +57,7 @@ export const answeredSurvives: Checker = {
         last.delete(key)
         report(
           verdict,
-          damage(host),
+          damage(host, ({ block }) => block === null || isBlockOf(bytes, block)),
           `The acknowledged write of ${page} is not on ${host}’s disk.`,
           index,
         )

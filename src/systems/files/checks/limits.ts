@@ -1,6 +1,13 @@
 /** Known limits that the file systems share. */
 
-import type { DamageKind, EntityId, FoldContext, KnownLimit, Verdict } from '../../../checks/api.ts'
+import type {
+  Damage,
+  DamageKind,
+  EntityId,
+  FoldContext,
+  KnownLimit,
+  Verdict,
+} from '../../../checks/api.ts'
 import { DiskDamage, NONE, programOf } from '../../../checks/api.ts'
 
 export const hostOf = (context: FoldContext, entity: EntityId): string =>
@@ -29,10 +36,10 @@ export function diskDamage(
   context: FoldContext,
   kinds?: readonly DamageKind[],
   which: 'found' | 'present' = 'found',
-): (name: string) => KnownLimit | null {
+): (name: string, concerns?: (damage: Damage) => boolean) => KnownLimit | null {
   const damage = new DiskDamage(context, kinds)
-  return (name) => {
-    const last = damage[which](hostNamed(context, name)).at(-1)
+  return (name, concerns = () => true) => {
+    const last = damage[which](hostNamed(context, name)).findLast(concerns)
     return last ? { limit: 'only-copy-lost', says: `${last.says}, and there is no replica.` } : null
   }
 }

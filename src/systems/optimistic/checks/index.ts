@@ -17,10 +17,13 @@ import {
 import { hostNamed, hostOf, report, serverOf } from '../../files/checks/limits.ts'
 import { BY_HAND } from '../records.ts'
 
-function mirrorLoss(context: FoldContext): (host: string) => KnownLimit | null {
+/** The block server recovers its log up to the first lost block, so a later block than `lastBlock` explains nothing. */
+function mirrorLoss(context: FoldContext): (host: string, lastBlock?: number) => KnownLimit | null {
   const damage = new DiskDamage(context)
-  return (host) => {
-    const found = damage.found(hostNamed(context, host))
+  return (host, lastBlock = Number.POSITIVE_INFINITY) => {
+    const found = damage
+      .found(hostNamed(context, host))
+      .filter(({ block }) => (block ?? 0) <= lastBlock)
     for (const one of found) {
       const other = found.find(
         ({ disk, block }) =>
@@ -133,12 +136,17 @@ function oncePerBlock(
 ): Checker['start'] {
   return (context, verdict) => {
     const loss = mirrorLoss(context)
-    const seen = new Set<string>()
+    /** The block of the log that recorded each event, and the latest block of each host. */
+    const recordedIn = new Map<string, number | undefined>()
+    const latest = new Map<string, number>()
+    context.on('treeBlockStored', ({ entity, block }) => latest.set(hostOf(context, entity), block))
     context.on(kind, ({ entity, block, index }) => {
       const host = hostOf(context, entity)
       verdict.exercised()
-      if (seen.has(`${host} ${block}`)) report(verdict, loss(host), sentence(block), index)
-      seen.add(`${host} ${block}`)
+      const key = `${host} ${block}`
+      if (recordedIn.has(key))
+        report(verdict, loss(host, recordedIn.get(key)), sentence(block), index)
+      recordedIn.set(key, latest.get(host))
     })
   }
 }
