@@ -1,22 +1,44 @@
 import { linkToLesson } from './lesson-links.ts'
 import { choose, openMenuByButton } from './menu.ts'
 import { expect, test } from './page.ts'
-import { libraryDocument } from './product.ts'
+import { defaultInputs, encodeLink, libraryDocument } from './product.ts'
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce', keepsApp: true })
 
+const linkTo = (id, inputs, more) =>
+  encodeLink({
+    inputs: { ...defaultInputs(libraryDocument(id)), ...inputs },
+    cursor: { time: 0, ordinal: -1 },
+    selection: null,
+    view: { layer: 'message', compare: null },
+    ...more,
+  })
+const interventions = [{ time: 120e6, action: 'crash', target: 'C' }]
+const linkToExperiment = linkTo('two-phase-commit', { interventions }, {})
+/** As earlier releases wrote it. */
+const linkToDraft = (steps, id = 'lost-reply') =>
+  linkTo(id, {}, { annotation: { title: '', takeaway: '', steps } })
+
 const button = (page, name) => page.getByRole('button', { name, exact: true })
 
-async function addStep(page, position, caption) {
-  await expect(button(page, 'Add a step here')).toBeVisible()
-  await expect(page.getByRole('region', { name: 'Side column' })).toHaveAttribute(
-    'data-settled',
-    'true',
-  )
+/** Adds the instant as a page of the lecture, whose outline must be open. */
+async function addStep(app, position, caption) {
+  const { page } = app
+  const rows = page.locator('.outline-page')
+  await app.settled()
+  const count = await rows.count()
   await page.getByLabel('Position in the run').fill(String(position))
-  await button(page, 'Add a step here').click()
-  await expect(page.getByLabel('Caption')).toBeFocused()
-  await page.keyboard.type(caption)
+  await button(page, 'Add what is on screen').click()
+  await expect(rows).toHaveCount(count + 1)
+  await expect(button(page, 'Correct a fault or value')).toBeVisible()
+  await app.settled()
+  await page.getByLabel('Caption').fill(caption)
+}
+
+async function openOutline(app, id) {
+  await app.openLesson(id)
+  await button(app.page, 'Outline').click()
+  await expect(app.page.locator('.outline-page').first()).toBeVisible()
 }
 
 async function sharedLink(page) {
@@ -43,67 +65,56 @@ async function crashCoordinator(app) {
   await app.settled()
 }
 
-test('a teacher makes a three-step lesson with a question, and its link opens elsewhere', async ({
+test('an experiment becomes a lesson with a question, follows a corrected fault, and its link opens elsewhere', async ({
   app,
   page,
 }) => {
-  await app.openLesson('two-phase-commit')
-  await app.more('Annotate')
-  await page.getByLabel('Title of your lesson').fill('Blocking <b>now</b>')
-  await addStep(page, 4, 'The work begins. <img src=x onerror=alert(1)>')
-  await page.getByLabel('Position in the run').fill('32')
-  await crashCoordinator(app)
-  await addStep(page, 33, 'The coordinator has crashed.')
-  await page.getByLabel('Ask a question').check()
-  await page.getByLabel('Question', { exact: true }).fill('What state do the participants end in?')
+  await app.openLink(linkToExperiment)
+  await button(page, 'Outline').click()
+  await button(page, 'Add all pages').click()
+  await expect(page.getByLabel('Heading')).toHaveValue('C crashes')
+  await page.getByLabel('Caption').fill('')
+  await page.keyboard.type('Gone. <img src=x onerror=alert(1)>')
+  await button(page, 'Add a question').click()
+  await expect(page.getByLabel('Question', { exact: true })).toBeFocused()
+  await page.keyboard.type('What state do the participants end in?')
+  await expect(app.story).toContainText('The question is not asked yet')
   await page.getByLabel('Result that decides the answer').selectOption('participantState')
   await expect(page.getByRole('group', { name: /Choice 1 ✓ correct/ })).toBeVisible()
   await page.getByLabel('Text', { exact: true }).first().fill('They are blocked')
-  await page.getByLabel('Ask a question').uncheck()
-  await page.getByLabel('Ask a question').check()
+  await page.getByText('Highlights, picture and ties').click()
   expect(await app.findings()).toEqual([])
-  await addStep(page, 10, '')
-  await button(page, 'Share').click()
-  await expect(page.getByText('Step 2: type a caption.')).toBeVisible()
-  await page.getByLabel('Caption').fill('Looking back.')
-  await button(page, 'Remove').click()
-  await button(page.locator('.notice'), 'Undo').click()
-  await page
-    .getByRole('list', { name: 'Steps' })
-    .getByRole('button', { name: /Looking back/ })
-    .click()
-  await button(page, 'Move down').click()
 
-  // The draft is in the address.
-  await app.page.reload()
-  await expect(page.getByRole('list', { name: 'Steps' }).getByRole('listitem')).toHaveText([
-    /The work begins/,
-    /The coordinator has crashed/,
-    /Looking back/,
-  ])
-  const link = await sharedLink(page)
-  expect(link.length).toBeLessThan(900)
+  await button(page, 'Correct a fault or value').click()
+  await page.getByLabel('New time').fill('121ms')
+  await page.keyboard.press('Enter')
+  await expect(app.story).toContainText('At 121 ms: C crashes')
+  expect(await app.findings()).toEqual([])
+  await button(page, 'Keep this run').click()
+  await expect(app.story).toContainText('This page is at 121 ms')
 
-  await app.receive(link)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Blocking <b>now</b>')
-  await app.press('PageDown')
-  await expect(app.story).toContainText('<img src=x onerror=alert(1)>')
-  await app.press('PageDown')
+  await app.receive(await sharedLink(page))
+  await expect(app.story).toContainText('Gone. <img src=x onerror=alert(1)>')
   await expect(app.story).toContainText('What state do the participants end in?')
   await app.press('PageDown')
   await expect(app.story.getByRole('button', { name: /They are blocked.*correct/ })).toBeVisible()
-  await app.press('PageDown')
-  await expect(app.story).toContainText(/Step 3 of 3.*Looking back/)
-  await app.more('Edit your steps')
-  await expect(app.story).toContainText('Your faults')
+})
+
+test('a page can be reworded at a zoom of 200%', async ({ app, page }) => {
+  await page.setViewportSize({ width: 683, height: 384 })
+  await app.openLesson('lost-reply')
+  await app.more('Outline')
+  await button(page, 'Edit a copy').click()
+  await button(page, 'Reword').click()
+  await page.getByLabel('Heading').fill('My heading')
+  expect(await app.findings()).toEqual([])
+  await button(page, 'Stop editing').click()
+  await expect(app.story.getByRole('heading', { name: 'My heading' })).toBeVisible()
 })
 
 test('links make a lecture that a remote leads through', async ({ app, page }) => {
-  await app.openLesson('lost-reply')
+  await app.openLink(linkToDraft([{ time: 2e6, title: '', text: 'Only this.' }]))
   const library = new URL(linkToLesson('lost-reply'), page.url()).href
-  await app.more('Annotate')
-  await addStep(page, 2, 'Only this.')
-  await button(page, 'Preview').click()
   await app.more('Add to your lecture')
   await button(page, 'Add a lesson').click()
   await page.getByLabel('Links to add').fill(`${library.slice(0, -9)}\n`)
@@ -149,8 +160,7 @@ test('a teacher writes a challenge; Show me solves it, and can be cancelled', as
   page,
 }) => {
   await app.openLesson('two-phase-commit')
-  await app.more('Annotate')
-  await button(page, 'Make it a challenge').click()
+  await app.more('Make a challenge')
   await page.getByLabel('Goal, as students read it').fill('Leave a participant in doubt.')
   const goal = page.getByLabel('The goal is reached if')
   const verdict = page.locator('.challenge-verdict')
@@ -163,13 +173,13 @@ test('a teacher writes a challenge; Show me solves it, and can be cancelled', as
   await button(page.getByRole('group', { name: 'Known values' }), 'in-doubt').click()
   await expect(verdict).toContainText(/Not solved.*The goal is that it is in-doubt/)
   expect(await app.findings()).toEqual([])
-  await button(page, 'Preview').click()
+  await button(page, 'Try it as a student').click()
   await button(page, 'Show me').click()
   await expect(app.story).toContainText('✓ Solved')
 
-  await app.more('Edit your steps')
+  await app.more('Edit your challenge')
   await page.getByLabel('Value', { exact: true }).fill('impossible')
-  await button(page, 'Preview').click()
+  await button(page, 'Try it as a student').click()
   await button(page, 'Show me').click()
   await expect(page.getByRole('progressbar', { name: 'Attempts' })).toHaveAttribute('max', /\d+/)
   await button(page, 'Cancel the search').click()
@@ -180,20 +190,21 @@ test('an embedded lesson with a plain question and one about an invariant report
   app,
   page,
 }) => {
-  await app.openLesson('two-phase-commit')
-  await app.more('Annotate')
-  await addStep(page, 4, 'First.')
-  await page.getByLabel('Ask a question').check()
-  await page.getByLabel('Question', { exact: true }).fill('Who decides?')
-  await page.getByLabel('Text', { exact: true }).first().fill('A participant')
-  await page.getByLabel('Text', { exact: true }).last().fill('The coordinator')
-  await page.getByLabel('Choice 2 is correct').check()
-  await addStep(page, 8, 'Second.')
-  await page.getByLabel('Ask a question').check()
-  await page.getByLabel('Question', { exact: true }).fill('Is it violated?')
-  await page
-    .getByLabel('Result that decides the answer')
-    .selectOption(`invariant:${libraryDocument('two-phase-commit').checks[0]}`)
+  const [invariant] = libraryDocument('two-phase-commit').checks
+  const choice = (text, is = '=') => ({ text, is, value: 'violated' })
+  const questions = [
+    {
+      text: 'Who decides?',
+      choices: [choice('A participant'), choice('The coordinator')],
+      correct: 1,
+    },
+    { text: 'Is it violated?', invariant, choices: [choice('No', '!='), choice('It is violated')] },
+  ]
+  const steps = questions.map((question, i) => ({
+    ...{ time: (i + 1) * 20e6, title: '', text: 'Look.' },
+    question: { ...question, because: '' },
+  }))
+  await app.openLink(linkToDraft(steps, 'two-phase-commit'))
   await button(page, 'Share').click()
   await page.getByLabel('Open from the start').check()
   const received = await embed(page)
@@ -229,19 +240,20 @@ test('an embedded challenge offers only its faults, and reports the solution', a
 })
 
 test('a teacher ties a sentence to an event, and the link keeps the tie', async ({ app, page }) => {
-  await app.openLesson('lost-reply')
-  await app.more('Annotate')
-  await addStep(page, 2, 'A calls.')
-  await addStep(page, 9, 'The request travels. S executes it.')
+  await openOutline(app, 'lost-reply')
+  await addStep(app, 9, 'The request travels. S executes it.')
+  await page.getByLabel('Heading').fill('Tied')
   await page.getByLabel('Position in the run').fill('6')
-  await page.getByText('Tie a sentence to an event').click()
+  await page.getByText('Highlights, picture and ties').click()
   const fields = page.getByRole('group', { name: 'S executes it.' })
   await fields.getByRole('button', { name: /^Tie to/ }).click()
   await fields.getByLabel('Labels that light up').fill('S: Balance')
   expect(await app.findings()).toEqual([])
 
   await app.receive(await sharedLink(page))
-  await app.playTo('Step 2')
+  await button(page, 'Outline').click()
+  await page.getByRole('button', { name: /Tied/ }).click()
+  await button(page, 'Close').click()
   await expect(app.story.locator('[data-tie="current"]')).toHaveText('S executes it.')
   await expect(page.locator('[data-highlight*="S: Balance"]')).not.toHaveCount(0)
   await page.getByLabel('Position in the run').fill('4')

@@ -45,13 +45,16 @@ test('the keys lead down to a frame, to its lesson and up again with the browser
   await expect(path(page)).toBeHidden()
   await expect(page.getByRole('timer')).toHaveText(left)
 
-  await app.more('Annotate')
-  for (const caption of ['The transaction', 'Its message']) {
+  await page.getByRole('button', { name: 'Outline', exact: true }).click()
+  for (const heading of ['The transaction', 'Its message']) {
     await lookInside(page).click()
-    await page.getByRole('button', { name: 'Add a step here' }).click()
-    await page.getByRole('textbox', { name: 'Caption' }).fill(caption)
+    await expect(path(page)).toBeVisible()
+    await page.getByRole('button', { name: 'Add what is on screen' }).click()
+    await page.getByRole('textbox', { name: 'Heading' }).fill(heading)
+    await expect(page.getByRole('button', { name: heading })).toBeVisible()
   }
-  await page.getByRole('button', { name: 'Preview' }).click()
+  await page.getByRole('button', { name: 'The transaction Your page' }).click()
+  await page.getByRole('button', { name: 'Close', exact: true }).click()
   await app.settled()
   await expect(app.story).toContainText('The transaction')
   await expect(chart).toContainText('log COMMIT')

@@ -34,8 +34,7 @@ test('a teacher sets a challenge, two students solve it, and an exported spreads
 }) => {
   test.slow()
   await app.openLesson('two-phase-commit')
-  await app.more('Annotate')
-  await button(page, 'Make it a challenge').click()
+  await app.more('Make a challenge')
   await page.getByLabel('Goal, as students read it').fill('Leave a participant in doubt.')
   await page.getByLabel('The goal is reached if').selectOption('participantState')
   await page.getByLabel('Comparison').selectOption('=')

@@ -1,4 +1,4 @@
-// A lesson whose steps stand over several runs: links, history, questions and Annotate.
+// A lesson whose steps stand over several runs: links, history, questions and own steps.
 import { linkToPage } from '../lesson-links.ts'
 import { choose, openMenuByButton } from '../menu.ts'
 import { expect, test } from '../page.ts'
@@ -65,27 +65,23 @@ test('the notes have the sources and the code', async ({ app }) => {
 
 test('a teacher compares two runs without writing JSON', async ({ app, page }) => {
   await app.openLesson(lesson.id)
-  await app.more('Annotate')
-  const addStep = async (caption) => {
+  await page.getByRole('button', { name: 'Outline', exact: true }).click()
+  const addStep = async (heading) => {
     await app.settled()
-    await app.story.focus()
-    await app.press('End')
-    await page.getByRole('button', { name: 'Add a step here' }).click()
-    await page.getByLabel('Caption').fill(caption)
+    await page.getByRole('button', { name: 'Add what is on screen' }).click()
+    await expect(page.getByRole('button', { name: 'Correct a fault or value' })).toBeVisible()
+    await page.getByLabel('Heading').fill(heading)
+    await expect(page.getByRole('button', { name: heading })).toBeVisible()
   }
-  await addStep('Nothing fails.')
-  await page.getByRole('button', { name: 'Start another run' }).click()
-  await page.getByLabel('Title of run 1').fill('Healthy')
   await page.getByRole('slider').fill('4')
+  await addStep('Nothing has failed')
+  await page.getByRole('slider').fill('3')
   await openMenuByButton(page, 'F')
   await choose(page, 'Crash it')
-  await addStep('A machine crashes.')
-  await page.getByText('Compose the picture').click()
-  await page.getByLabel('Compare with').selectOption('Healthy')
+  await addStep('A machine crashes')
+  await page.getByText('Highlights, picture and ties').click()
+  await page.getByLabel('Title of this run').fill('Broken')
+  await page.getByLabel('Compare with').selectOption('Run 1')
   await page.getByLabel('Hide the machines').check()
-  await page.getByRole('button', { name: 'Preview' }).click()
-  await expect(app.story).toContainText('Nothing fails.')
-  await expect(page.locator(PICTURE)).not.toContainText('crashed')
-  await app.story.getByRole('button', { name: 'Next', exact: true }).click()
-  await expect(page.locator(PICTURE)).toContainText(/Run 2.*crashed.*Healthy/)
+  await expect(page.locator(PICTURE)).toContainText(/Broken.*crashed.*Run 1/)
 })

@@ -100,17 +100,20 @@ async function question(page) {
 }
 
 /** @type {Scene} */
-async function annotate(page) {
+async function outline(page) {
   await openCommit(page)
-  await press(page, 'More')
-  await press(page, 'Annotate')
-  await page.getByLabel('Title of your lesson').fill('Why two-phase commit blocks')
+  await press(page, 'Outline')
+  await page.getByRole('button', { name: /The commit point/ }).click()
+  await settled(page)
   await page.getByLabel('Position in the run').fill('32')
-  await press(page, 'Add a step here')
+  await press(page, 'Add what is on screen')
+  await press(page, 'Dismiss')
+  await page.getByLabel('Heading').fill('Why participants wait')
   await page
     .getByLabel('Caption')
     .fill('A participant that has voted YES **may not decide alone**.')
-  await page.getByLabel('Highlight').fill('YES')
+  await page.getByRole('button', { name: /Why participants wait/ }).waitFor()
+  await settled(page)
 }
 
 /** @type {(page: Page) => Promise<string>} */
@@ -142,13 +145,12 @@ async function crashCoordinator(page, position) {
 async function marking(page) {
   await openCommit(page)
   await press(page, 'More')
-  await press(page, 'Annotate')
-  await press(page, 'Make it a challenge')
+  await press(page, 'Make a challenge')
   await page.getByLabel('Goal, as students read it').fill('Leave a participant in doubt.')
   await page.getByLabel('The goal is reached if').selectOption('participantState')
   await page.getByLabel('Comparison').selectOption('=')
   await page.getByLabel('Value', { exact: true }).fill('in-doubt')
-  await press(page, 'Preview')
+  await press(page, 'Try it as a student')
   await settled(page)
   const unsolved = await sharedLink(page)
   const [first, second] = [await crashCoordinator(page, 32), await crashCoordinator(page, 30)]
@@ -196,7 +198,7 @@ export async function shootManual(browser, options) {
     question,
     lesson,
     presenter,
-    annotate,
+    outline,
     marking,
     protocol,
     editor,

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { nearest } from '../base/nearest.ts'
-import { applyAnnotation } from '../document/annotation/annotation.ts'
+import { applyFinishedParts } from '../document/annotation/unfinished-steps.ts'
 import { bindDocument } from '../document/binding/bind.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
 import type { ScenarioDocument } from '../document/document.ts'
@@ -155,7 +155,7 @@ function linked(link: string): Selection {
   if (lesson?.note) process.stderr.write(`${lesson.note}\n`)
   const base = lesson?.document ?? own ?? scenarioNamed(inputs.scenario)
   const load = annotation?.run
-    ? applyAnnotation(base, annotation)
+    ? applyFinishedParts(base, annotation)
     : ({ ok: true, document: base } as const)
   if (!load.ok) throw new BadInput(`This link cannot be opened: ${load.sentence}`)
   const { document } = load

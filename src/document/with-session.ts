@@ -6,6 +6,7 @@ import type { ScenarioDocument } from './document.ts'
 import { horizonOf } from './horizon.ts'
 import { withDefaults } from './parameters.ts'
 import { withoutRuns } from './rules/rule-runs.ts'
+import { hasTeachersSteps } from './story/pictures.ts'
 
 const SAVED_STEP = 'saved-session'
 
@@ -16,10 +17,9 @@ export const isSavedSession = ({ story }: ScenarioDocument): boolean => story[0]
  * original's rules, but not the runs in which they are followed. Saved files have no other mark than these ids.
  */
 export function lacksOriginalRuns(document: ScenarioDocument): boolean {
-  const { story, storyOrder, challenges } = document
+  const { story, challenges } = document
   if (story.length === 0) return challenges?.[0]?.id === 'challenge'
-  const hasTeachersSteps = storyOrder === 'listed' && story.some(({ id }) => /^step-\d+$/.test(id))
-  return hasTeachersSteps || isSavedSession(document)
+  return hasTeachersSteps(document) || isSavedSession(document)
 }
 
 /** The story is left out, because it describes other commands. */

@@ -2,6 +2,7 @@
  * The link format: `#s=<version><codec>.<payload>.<checksum>`. Links are untrusted input. Damage by a mail program is
  * repaired only if the checksum confirms the repair.
  */
+import { cached } from '../base/cached.ts'
 import { type Plain, toPlain } from '../document/loading/plain.ts'
 import {
   MAY_BE_NEWER,
@@ -10,7 +11,9 @@ import {
   Refusal,
   UNKNOWN_FIELD,
 } from '../document/refusal.ts'
+import type { Annotation } from '../document/schema/annotation-schema.ts'
 import { CHECKSUM, checksum } from './encoding.ts'
+import type { LecturePart } from './lecture.ts'
 import type { Carrier } from './payloads.ts'
 import { formatPreset, parsePreset } from './preset.ts'
 import { fromRaw, isPacked, type Raw, toRaw } from './raw.ts'
@@ -33,10 +36,29 @@ export type DecodedLink =
 /** `p`: a library scenario and its changes. `d`: deflated, with a document, annotation or lecture. */
 const CODECS = { p: true, d: true }
 
+/** Stands for an annotation that the lecture's part on screen holds already. */
+const AS_IN_PART = { asInPart: true }
+
+const annotationsOf = cached((carrier: Carrier) =>
+  cached((part: LecturePart): Annotation | undefined => {
+    const decoded = decodeWith(carrier, part.link.join(''), 'anybody')
+    return decoded?.ok ? decoded.state.annotation : undefined
+  }),
+)
+
+function annotationInPart(carrier: Carrier | null, { lecture }: LinkState): Annotation | undefined {
+  const part = lecture?.lessons[lecture.index]
+  return carrier && part ? annotationsOf(carrier)(part) : undefined
+}
+
+const isSameText = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
+
 export function encodeWith(carrier: Carrier | null, state: LinkState): string {
   const packs = isPacked(state)
   if (packs && !carrier) throw new Error('No encoder is available for a packed link.')
-  const raw = toRaw(state)
+  const isInPart =
+    state.annotation && isSameText(state.annotation, annotationInPart(carrier, state))
+  const raw = { ...toRaw(state), ...(isInPart && { annotation: AS_IN_PART }) }
   return signLink(
     packs && carrier ? `d.${carrier.format(raw)}` : `p.${formatPreset(raw)}`,
     versionFor(raw),
@@ -70,10 +92,16 @@ function decode(carrier: Carrier | null, text: string, author: Author): LinkStat
   const raw = toPlain(read) as Plain
   if (typeof raw !== 'object' || raw === null || Array.isArray(raw))
     throw new Refusal('', 'it contains no run')
-  return fromRaw(
-    upgrade(raw as Raw, version),
+  const { annotation: written, ...others } = raw as Raw
+  const isInPart = isSameText(written, AS_IN_PART)
+  const state = fromRaw(
+    upgrade(isInPart ? others : (raw as Raw), version),
     (parts, inputs) => carrier?.load(parts, inputs, isOwn) ?? {},
   )
+  if (!isInPart) return state
+  const annotation = annotationInPart(carrier, state)
+  if (!annotation) throw new Refusal('its lecture', 'lacks the steps that the link shows')
+  return { ...state, annotation }
 }
 
 /** The link in a text, if its checksum is right. Its content is not read. */

@@ -4,7 +4,8 @@
  */
 
 import * as v from 'valibot'
-import { applyAnnotation } from '../document/annotation/annotation.ts'
+import { lessonOfDraft } from '../document/annotation/annotated-runs.ts'
+import { applyFinishedParts } from '../document/annotation/unfinished-steps.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import type { Plain } from '../document/loading/plain.ts'
@@ -26,7 +27,8 @@ export interface Carrier {
   /** `isOwn` means that this page wrote the link, which may then be as large as a file. */
   parse(text: string, isOwn: boolean): unknown
   load(raw: PackedRaw, inputs: RunInputs, isOwn: boolean): Packed
-  readonly annotated: typeof applyAnnotation
+  readonly annotated: typeof applyFinishedParts
+  readonly lessonOfDraft: typeof lessonOfDraft
   readonly carried: typeof documentForLink
   readonly editsCurrent: typeof editsCurrent
   readonly formerRunOf: typeof formerRunOf
@@ -71,7 +73,8 @@ export const CARRIER: Carrier = {
     ...(raw.annotation ? { annotation: annotationOf(raw, inputs) } : {}),
     ...(raw.lecture ? { lecture: lectureOf(raw.lecture) } : {}),
   }),
-  annotated: applyAnnotation,
+  annotated: applyFinishedParts,
+  lessonOfDraft,
   carried: documentForLink,
   editsCurrent,
   formerRunOf,

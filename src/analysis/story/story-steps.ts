@@ -10,6 +10,8 @@ import { findRecord, RecordSearch } from '../matching.ts'
 export interface StepPlace {
   /** Null for a step that stands over another run. */
   readonly at: { readonly ms: number } | RecordPredicate | null
+  /** If the run ends before its time, it shows the end and is not left out. */
+  readonly isKept?: boolean
 }
 
 /** The cursor just before the first event of a range. */
@@ -60,15 +62,16 @@ export class StepSearch {
       this.records.push(this.search.found)
       this.search = null
     }
-    this.cursors = this.storySteps.map(({ at }, i) => this.cursorOf(at, i))
+    this.cursors = this.storySteps.map((step, i) => this.cursorOf(step, i))
     return false
   }
 
-  private cursorOf(at: StepPlace['at'], i: number): Cursor | null {
+  private cursorOf({ at, isKept }: StepPlace, i: number): Cursor | null {
     const { trace, records } = this
     if (at && 'ms' in at) {
       const time = Math.round(at.ms * 1e6)
-      if (trace.isWhole && time > trace.simulatedNs) return null
+      if (trace.isWhole && time > trace.simulatedNs)
+        return isKept ? { time: trace.simulatedNs, ordinal: -1 } : null
       return time === 0 && i === 0 ? BEGIN : { time, ordinal: -1 }
     }
     const record = records[i] as RecordIndex

@@ -1,10 +1,18 @@
 /** The runs and pictures of a teacher's steps. */
 
+import { isByHand } from '../../trace/calls.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
+import { earliestEndNs } from '../by-hand.ts'
+import { defaultInputs } from '../default-inputs.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { horizonOf, withHorizonOf } from '../horizon.ts'
 import { changedParameters } from '../parameters.ts'
-import { type AnnotatedStep, type Annotation, labelsOf } from '../schema/annotation-schema.ts'
+import {
+  type AnnotatedRun,
+  type AnnotatedStep,
+  type Annotation,
+  labelsOf,
+} from '../schema/annotation-schema.ts'
 import { type Picture, runKey } from '../story/pictures.ts'
 import { tiesOfStep } from './annotated-ties.ts'
 
@@ -15,37 +23,43 @@ export function annotatedInputs(inputs: RunInputs, run: Annotation['run']): RunI
   return withHorizonOf({ ...inputs, parameters, seed, interventions }, run)
 }
 
-export const runKeyOf = (
-  document: ScenarioDocument,
-  inputs: RunInputs,
-  run?: Annotation['run'],
-): string => runKey(document, annotatedInputs(inputs, run))
+/** The run of `inputs`, as an annotation stores it. */
+export const annotatedRun = (document: ScenarioDocument, inputs: RunInputs): AnnotatedRun => ({
+  switches: changedParameters(document, inputs.parameters),
+  seed: inputs.seed,
+  ...horizonOf({ horizonNs: earliestEndNs(document, inputs) || undefined }),
+  interventions: inputs.interventions,
+})
 
-/** Ties the steps that have no run yet to the run of `inputs`. */
-export function keepRun(
+/** Named runs start from the scenario's own defaults, so a lesson that has them keeps these as its main run. */
+export const usualRun = (document: ScenarioDocument): AnnotatedRun => ({
+  switches: {},
+  seed: defaultInputs(document).seed,
+  interventions: [],
+})
+
+/** The lesson that a draft of 1.8.0 or earlier stands for. Its steps without a run describe that of `inputs`. */
+export function lessonOfDraft(
   document: ScenarioDocument,
   draft: Annotation,
   inputs: RunInputs,
 ): Annotation {
-  if (draft.steps.every(({ run }) => run !== undefined)) return draft
+  const run = annotatedRun(document, inputs)
+  const steps = draft.steps.length > 0 ? draft.steps : [{ time: 0, title: '', text: '' }]
+  // A protocol excuses a held message only among a run's own actions, and not among the scenario's.
+  const needsNamedRun = document.protocol !== undefined && isByHand(run.switches)
+  if (!draft.runs && !needsNamedRun) return { ...draft, steps, run }
   const { runs = [] } = draft
   const known = runs.findIndex(
-    (run) => runKeyOf(document, inputs, run) === runKeyOf(document, inputs),
+    (each) => runKey(document, annotatedInputs(inputs, each)) === runKey(document, inputs),
   )
-  const { parameters, seed, interventions } = inputs
-  const kept = { title: '', switches: changedParameters(document, parameters), seed, interventions }
+  const isNew = known < 0 && steps.some((step) => step.run === undefined)
   return {
     ...draft,
-    runs: known < 0 ? [...runs, { ...kept, ...horizonOf(inputs) }] : runs,
-    steps: draft.steps.map((step) => ({ run: known < 0 ? runs.length : known, ...step })),
+    run: usualRun(document),
+    runs: isNew ? [...runs, { title: '', ...run }] : runs,
+    steps: steps.map((step) => ({ run: isNew ? runs.length : known, ...step })),
   }
-}
-
-/** Replaces the steps by a list that has some added, moved or removed. The last picture stays with its step. */
-export function withSteps(draft: Annotation, steps: readonly AnnotatedStep[]): Annotation {
-  const { takeawayStep = -1, ...rest } = draft
-  const index = steps.indexOf(draft.steps[takeawayStep] as AnnotatedStep)
-  return { ...rest, steps, ...(index < 0 ? {} : { takeawayStep: index }) }
 }
 
 export const runId = (index: number): string => `run-${index + 1}`

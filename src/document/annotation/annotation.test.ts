@@ -7,8 +7,9 @@ import { decodeLink, encodeLink } from '../../share/link.ts'
 import { USUAL_VIEW } from '../../share/state.ts'
 import { command } from '../../testing/runs/command.ts'
 import { namedInputs, takeawayPicture } from '../story/pictures.ts'
-import { keepRun, withSteps } from './annotated-runs.ts'
+import { lessonOfDraft } from './annotated-runs.ts'
 import { applyAnnotation, testOf } from './annotation.ts'
+import { applyFinishedParts } from './unfinished-steps.ts'
 
 const base = libraryDocument('two-phase-commit')
 const crash = { time: 120e6, action: 'crash', target: 'C' }
@@ -59,7 +60,6 @@ const numbers = (...choices) => asking({ metric: 'forcedWrites', choices })
 
 test.each([
   [[], 'The lesson has no step yet.'],
-  [[step, { ...step, text: ' ' }], 'Step 2: type a caption'],
   [asking({ text: '' }), 'Step 1: type the question'],
   [[{ ...step, question: unmarked }], 'Step 1: mark exactly one choice as correct'],
   [[{ ...step, question: { ...unmarked, invariant: 'agreement' } }], /choice 1 must test whether/],
@@ -75,8 +75,16 @@ test.each([
     numbers({ text: 'a', is: '<=', value: '3' }, { text: 'b', is: '>=', value: '3' }),
     'Step 1: choice 1 and choice 2 can both be right',
   ],
-])('a mistake is named in the form’s terms: %#', (steps, sentence) => {
+  [[{ ...step, ties: [{ sentence: 0, time: 2 * step.time }] }], 'tied to an event after the step'],
+  [Array(13).fill(asking({})[0]), 'Step 13: a lesson has at most 12 questions'],
+])('a mistake is named in the form’s terms, and costs no step: %#', (steps, sentence) => {
   expect(applyAnnotation(base, { ...lesson, steps }).sentence).toMatch(sentence)
+  if (steps.length === 0) return
+  const { document, problems } = applyFinishedParts(base, { ...lesson, steps })
+  expect(document.story.map(({ text }) => text.replace('\u2060', ''))).toEqual(
+    steps.map(({ text }) => text),
+  )
+  expect(problems.filter(Boolean)).toEqual([problems.at(-1)])
 })
 
 test.each([
@@ -136,14 +144,11 @@ test('a lecture holds a link that is longer than one text may be', () => {
 test('the steps of a lesson with several runs keep their runs and pictures', () => {
   const usual = defaultInputs(base)
   const crashed = { ...usual, interventions: [crash] }
-  const first = keepRun(base, { title: '', steps: [step], takeaway: 'It blocks.' }, usual)
   const second = { ...step, question, from: 50e6, machines: 'C, P1', compare: 0 }
-  const draft = keepRun(base, { ...first, steps: [...first.steps, second] }, crashed)
-  const annotation = {
-    ...draft,
-    takeawayStep: 1,
-    run: { switches: {}, seed: 1, interventions: [] },
-  }
+  const runs = [{ title: '', switches: {}, seed: 1, interventions: [] }]
+  const steps = [{ ...step, run: 0 }, second]
+  const draft = { title: '', steps, runs, takeaway: 'It blocks.', takeawayStep: 1 }
+  const annotation = lessonOfDraft(base, draft, crashed)
   const { state } = decodeLink(encodeLink(stateOf({ annotation })))
   const { document } = applyAnnotation(base, state.annotation)
   expect(document.story.map(({ run }) => namedInputs(document, run))).toEqual([usual, crashed])
@@ -153,11 +158,4 @@ test('the steps of a lesson with several runs keep their runs and pictures', () 
     show: { machines: ['C', 'P1'] },
     compare: { run: 'run-1' },
   })
-})
-
-test('the last picture follows its step', () => {
-  const [a, b, c] = [1, 2, 3].map((time) => ({ ...step, time }))
-  const draft = { ...lesson, steps: [a, b], takeawayStep: 0 }
-  const after = (...steps) => withSteps(draft, steps).takeawayStep
-  expect([after(b, a), after(c, b, a), after(b)]).toEqual([1, 2, undefined])
 })

@@ -54,7 +54,8 @@ function storyStepOf(step: AnnotatedStep, i: number, steps: readonly AnnotatedSt
     ...pictureOfStep(step),
     ...(choosesTabs && { tab }),
     title: title.trim() || `Step ${i + 1}`,
-    text: required(text, `Step ${i + 1}`, 'a caption'),
+    // A step may have only its heading, but a scenario's text cannot be empty.
+    text: text.trim() || ' ',
     ...(note && { note }),
     ...(question ? { ask: `step-${i + 1}` } : {}),
   }
@@ -117,8 +118,9 @@ function teachingParts(
       : [],
   )
   const picture = steps[takeawayStep ?? -1] && { picture: `step-${(takeawayStep ?? 0) + 1}` }
-  if (predictions.length > LIMITS.predictions)
-    throw new Refusal('', `A lesson has at most ${LIMITS.predictions} questions.`)
+  const extra = steps.flatMap(({ question }, i) => (question ? i + 1 : []))[LIMITS.predictions]
+  if (extra)
+    throw new Refusal(`Step ${extra}`, `a lesson has at most ${LIMITS.predictions} questions`)
   return {
     story: steps.map(storyStepOf),
     predictions,

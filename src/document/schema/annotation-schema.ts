@@ -1,6 +1,6 @@
 /**
  * A lesson or challenge that a teacher has made in the page: what differs from its scenario. Links store it, so
- * fields are only added. Texts may be empty, because a draft is stored the same way.
+ * fields are only added. Texts may be empty, because it is stored while it is being typed.
  */
 import * as v from 'valibot'
 import { RULE_PARTS } from '../../trace/run-rules.ts'
@@ -67,7 +67,19 @@ const tie = objectOf({
   highlight,
 })
 
+/** The last event at or before one of a step's instants. The instant follows it when the run is corrected. */
+const event = objectOf({
+  /** The instant, and how long after the event it comes, ns. */
+  time: wholeNumber(0, Number.MAX_SAFE_INTEGER),
+  delay: wholeNumber(0, Number.MAX_SAFE_INTEGER),
+  /** The sentence that describes the event, and how many earlier events have the same. */
+  sentence,
+  repeats: wholeNumber(0, Number.MAX_SAFE_INTEGER),
+})
+
 const step = objectOf({
+  /** Names it while others are added, moved and removed. Its index does so if it has none. */
+  id: v.exactOptional(wholeNumber(0, Number.MAX_SAFE_INTEGER)),
   /** ns */
   time: wholeNumber(0, Number.MAX_SAFE_INTEGER),
   title,
@@ -98,6 +110,10 @@ const step = objectOf({
   compare: v.exactOptional(wholeNumber(0, LIMITS.storySteps)),
   question: v.exactOptional(question),
   ties: v.exactOptional(list(tie, LIMITS.ties)),
+  /** For its own instant, the start of its range, its answer and its ties. */
+  events: v.exactOptional(list(event, LIMITS.ties + 3)),
+  /** A correction of its run has removed its event, or that of an earlier step. */
+  needsCheck: v.exactOptional(v.literal(true, 'must be true')),
 })
 
 const challenge = objectOf({
@@ -123,6 +139,8 @@ const run = {
 }
 
 export const annotation = objectOf({
+  /** Names it in every version of a lecture. The checksum of its link does so if it has none. */
+  id: v.exactOptional(text(6)),
   title,
   steps: list(step, LIMITS.storySteps),
   takeaway: prose,
@@ -138,6 +156,8 @@ export const annotation = objectOf({
 
 export type Annotation = v.InferOutput<typeof annotation>
 export type AnnotatedStep = v.InferOutput<typeof step>
+export type AnnotatedRun = NonNullable<Annotation['run']>
+export type StepEvent = v.InferOutput<typeof event>
 export type AnnotatedTie = v.InferOutput<typeof tie>
 export type AnnotatedQuestion = v.InferOutput<typeof question>
 export type AnnotatedChallenge = v.InferOutput<typeof challenge>

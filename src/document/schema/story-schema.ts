@@ -202,7 +202,7 @@ export const picture = {
   figure: optional(kebab, 'The same as `figures` with one name.'),
   inside: optional(
     levelName,
-    'The command, transaction, message or frame that the picture looks inside, as **Annotate** or a link’s `inside` names it.',
+    'The command, transaction, message or frame that the picture looks inside, as a link’s `inside` names it.',
   ),
   compare: optional(secondRun, 'A second run, drawn on the same scale.'),
   invariants: optional(

@@ -51,13 +51,17 @@ export function namedInputs(document: ScenarioDocument, id: string): RunInputs {
   }
 }
 
+export const hasTeachersSteps = ({ story, storyOrder }: ScenarioDocument): boolean =>
+  storyOrder === 'listed' && story.some(({ id }) => /^step-\d+$/.test(id))
+
 /** The instants of the steps that show one run; the other steps have none. */
 export function placesIn(
   document: ScenarioDocument,
   story: readonly StoryStep[],
   run: string | null = null,
-): { readonly at: StoryStep['at'] | null }[] {
-  return story.map((step) => ({ at: runOfStep(document, step) === run ? step.at : null }))
+): { readonly at: StoryStep['at'] | null; readonly isKept?: boolean }[] {
+  const isKept = hasTeachersSteps(document)
+  return story.map((step) => ({ at: runOfStep(document, step) === run ? step.at : null, isKept }))
 }
 
 /** The steps that show the main run with these parameters. */

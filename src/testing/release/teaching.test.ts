@@ -2,7 +2,6 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { readLecture } from '../../ui/lecture/lecture-file.ts'
-import { finishDraft } from '../../ui/store/story/annotating.ts'
 import { testPage } from '../page/page.ts'
 import { corpus, findMissing } from './corpus.ts'
 import { pageAt, stateAt } from './screen-facts.ts'
@@ -32,10 +31,9 @@ describe.for(corpus('annotations'))('$name, annotated in $release', (entry) => {
     await expectPages(await pageAt(entry.lesson, testPage()))
   })
 
-  test('the draft has every field, and becomes the same lesson', async () => {
+  test('the draft has every field, and opens as the same lesson', async () => {
     const page = await pageAt(entry.draft, testPage())
     expect(page.state().annotation).toMatchObject(entry.annotation)
-    await page.act(() => expect(finishDraft(page.store)).toBe(true))
     await expectPages(page)
   })
 })

@@ -7,43 +7,17 @@ import { LIMITS } from '../../document/limits.ts'
 import { orRefused } from '../../document/refusal.ts'
 import { type AnnotatedChallenge, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
 import { challengeTextWarnings } from '../../experiment/warnings/rule-texts.ts'
-import { budgetProblems, faultsUsed } from '../../search/results/challenge.ts'
+import { budgetProblems } from '../../search/results/challenge.ts'
 import { ACTION_TABLE, type ActionInfo } from '../../trace/actions.ts'
 import type { ActionName } from '../../trace/kinds.ts'
-import { type Intervention, isTyped } from '../../trace/run-inputs.ts'
-import { NOT_EVALUABLE } from '../../trace/script.ts'
 import { VerdictBox } from '../challenge/challenge-pane.tsx'
 import { Button } from '../controls/button.tsx'
 import { NumberField, TextField } from '../controls/fields.tsx'
-import type { AppState } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
 import { isGiven } from '../store/story/annotating.ts'
 import { GoalFields } from './goal-fields.tsx'
 import { whyNotReached } from './goals.ts'
-import { type MetricChoices, typedValue } from './metrics.ts'
-
-/** The smallest budget that allows these faults. */
-function budgetFor(
-  faults: readonly Intervention[],
-): Pick<AnnotatedChallenge, 'faults' | 'actions'> {
-  return { faults: faultsUsed(faults), actions: [...new Set(faults.map(({ action }) => action))] }
-}
-
-/** If the teacher has injected faults, they are taken for the solution. */
-export function newChallenge(
-  { options, values }: MetricChoices,
-  { inputs, run }: Pick<AppState, 'inputs' | 'run'>,
-): AnnotatedChallenge {
-  const metric = options[0]?.[0] ?? 'none'
-  const blank = { goal: '', hint: '', metric, value: typedValue(values[metric]) }
-  const faults = inputs?.interventions.filter((what) => !isTyped(what)) ?? []
-  if (faults.length === 0) return { ...blank, is: '!=', faults: 1, actions: ['lose', 'crash'] }
-  const solved = { ...blank, is: '=', ...budgetFor(faults) } as const
-  const violation = run?.summary?.violations[0]
-  if (violation) return { ...solved, violates: violation.check }
-  const limit = run?.summary?.limits?.find((each) => each.limit !== NOT_EVALUABLE)
-  return limit ? { ...solved, violates: limit.check, orAssumptionFails: true } : solved
-}
+import { budgetFor } from './new-challenge.ts'
 
 interface Props {
   readonly challenge: AnnotatedChallenge

@@ -47,11 +47,10 @@ export function ChartField({ step, figures, usual, onChange }: Props): ReactElem
       figure: chosen === 'diagram' ? value : isTimed(chosen) ? 'sequence' : figure,
     }
     onChange({ ...step, ...chart })
-    store.setState(chart)
+    store.setState({ tab: chosen, figure: null })
   }
   return (
     <>
-      {' '}
       <SelectField
         label="Figure"
         value={tab === 'diagram' ? figure : TAB + tab}

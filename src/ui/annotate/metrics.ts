@@ -1,6 +1,7 @@
 /** The metrics that a question or goal can be about. */
 import { useMemo } from 'react'
 import { valueWords } from '../../analysis/wording/numbers.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
 import type { Metrics } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
 
@@ -10,18 +11,23 @@ export interface MetricChoices {
   readonly values: Metrics
 }
 
+export function metricChoices(
+  named: ScenarioDocument['metrics'] = [],
+  values: Metrics = {},
+): MetricChoices {
+  const options = named
+    .filter(({ kind }) => kind === 'run')
+    .map(
+      ({ name, label, unit = '' }) =>
+        [name, `${label}: ${valueWords(values[name], unit)}`] as const,
+    )
+  return { options, values }
+}
+
 export function useMetrics(): MetricChoices {
   const named = useApp((s) => s.document?.metrics)
   const metrics = useApp((s) => s.run?.summary?.metrics)
-  return useMemo(() => {
-    const values = metrics ?? {}
-    const options = (named ?? [])
-      .filter(({ kind }) => kind === 'run')
-      .map(({ name, label, unit = '' }) => {
-        return [name, `${label}: ${valueWords(values[name], unit)}`] as const
-      })
-    return { options, values }
-  }, [named, metrics])
+  return useMemo(() => metricChoices(named, metrics), [named, metrics])
 }
 
 export const COMPARISONS = [

@@ -6,7 +6,6 @@ import { type AnnotatedStep, TEXT_LIMITS } from '../../document/schema/annotatio
 import { Button } from '../controls/button.tsx'
 import { SelectField, TextField } from '../controls/fields.tsx'
 import { useApp } from '../store/context.ts'
-import { draftOf } from '../store/scenario.ts'
 
 interface Props {
   readonly step: AnnotatedStep
@@ -25,7 +24,7 @@ export const figureOptions = (figures: readonly string[]): [string, string][] =>
 
 export function PictureForm({ step, figures, onChange }: Props): ReactElement {
   const now = useApp((s) => (s.playing ? step.time : Math.round(s.cursor.time)))
-  const runs = useApp((s) => draftOf(s)?.runs) ?? []
+  const runs = useApp((s) => s.annotation?.runs) ?? []
   /** An undefined value removes the field. */
   const set = <Key extends keyof AnnotatedStep>(
     key: Key,
@@ -43,20 +42,8 @@ export function PictureForm({ step, figures, onChange }: Props): ReactElement {
       onChange={(value) => set(key, value)}
     />
   )
-  const run = (key: 'run' | 'compare', label: string, none: string): ReactElement => (
-    <SelectField
-      label={label}
-      value={`${step[key] ?? ''}`}
-      options={[
-        ['', none],
-        ...runs.map(({ title }, i) => [`${i}`, title || `Run ${i + 1}`] as const),
-      ]}
-      onChange={(value) => set(key, value === '' ? undefined : Number(value))}
-    />
-  )
   return (
-    <details className="form">
-      <summary>Compose the picture</summary>
+    <>
       <div className="form-row">
         <Button
           look="line"
@@ -96,12 +83,17 @@ export function PictureForm({ step, figures, onChange }: Props): ReactElement {
           {label}
         </label>
       ))}
-      {runs.length === 0 ? null : (
-        <div className="form-row">
-          {run('run', 'Run of this step', 'The run on screen')}
-          {run('compare', 'Compare with', 'No other run')}
-        </div>
+      {runs.length < 2 ? null : (
+        <SelectField
+          label="Compare with"
+          value={`${step.compare ?? ''}`}
+          options={[
+            ['', 'No other run'],
+            ...runs.map(({ title }, i) => [`${i}`, title || `Run ${i + 1}`] as const),
+          ]}
+          onChange={(value) => set('compare', value === '' ? undefined : Number(value))}
+        />
       )}
-    </details>
+    </>
   )
 }

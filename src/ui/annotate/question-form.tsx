@@ -10,6 +10,7 @@ import {
 } from '../../document/schema/annotation-schema.ts'
 import { Button } from '../controls/button.tsx'
 import { SelectField, TextField } from '../controls/fields.tsx'
+import { isSame } from '../picture/is-same.ts'
 import { useApp } from '../store/context.ts'
 import { deciderOf, EMPTY_CHOICE, keyOf, suggestedChoices, useDeciders } from './deciders.ts'
 import { COMPARISONS } from './metrics.ts'
@@ -38,8 +39,7 @@ export function QuestionForm({ question, time, isMarked, onChange }: Props): Rea
     const decider = at === undefined || !next || named.metric ? named : { ...named, until: at }
     const suggested = suggestedChoices(deciders, decider)
     // Choices that the teacher has changed are kept.
-    const isUntouched =
-      JSON.stringify(choices) === JSON.stringify(suggestedChoices(deciders, question))
+    const isUntouched = isSame(choices, suggestedChoices(deciders, question))
     onChange({ text, because, ...decider, choices: isUntouched ? suggested : choices })
   }
   const isListed = !key || deciders.options.some(([each]) => each === key)

@@ -25,8 +25,7 @@ export function TieForm({ step, now, onChange }: Props): ReactElement {
   const canTie = ties.length < LIMITS.ties && now <= step.time
   const sentences = step.text.trim() === '' ? [] : sentencesIn(step.text.trim())
   return (
-    <details className="form">
-      <summary>Tie a sentence to an event</summary>
+    <>
       <p className="form-note">
         Move back to an event of this step, and tie the sentence that reports it. Up to{' '}
         {LIMITS.ties} sentences can wait for their events.
@@ -58,6 +57,6 @@ export function TieForm({ step, now, onChange }: Props): ReactElement {
       <p className="form-note" aria-live="polite">
         {tieProblem(step)}
       </p>
-    </details>
+    </>
   )
 }

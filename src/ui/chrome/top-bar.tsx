@@ -9,8 +9,7 @@ import { More } from '../more/more.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { linkOf } from '../store/links/link.ts'
 import { placeOf } from '../store/modes/mode.ts'
-import { draftOf, isOnlyCode, showsCode } from '../store/scenario.ts'
-import { finishDraft } from '../store/story/annotating.ts'
+import { isOnlyCode, showsCode } from '../store/scenario.ts'
 import { lessonPlace } from '../store/story/lecture-part.ts'
 import { PlaceMenu, PlaceSwitch } from '../story/place-switch.tsx'
 import { SuggestionsButton } from '../story/suggestions.tsx'
@@ -60,7 +59,6 @@ function Actions(): ReactElement {
   if (useIsNarrow())
     return (
       <>
-        <Preview />
         {isCode ? null : <PlaceMenu />}
         <More />
         {presenting ? exit : null}
@@ -87,7 +85,6 @@ function Actions(): ReactElement {
         </Button>
       ) : (
         <>
-          <Preview />
           <OutlineButton />
           <Button look="line" className="compact" aria-label="Share" onClick={() => show('share')}>
             <Glyph name="i-share" />
@@ -135,16 +132,6 @@ function CodeSwitch(): ReactElement | null {
       }}
     >
       Code
-    </Button>
-  )
-}
-
-function Preview(): ReactElement | null {
-  const store = useAppStore()
-  if (!useApp((s) => draftOf(s) !== null)) return null
-  return (
-    <Button look="solid" onClick={() => finishDraft(store)}>
-      Preview
     </Button>
   )
 }

@@ -1,6 +1,7 @@
 /** Adds lessons, links, files and what is on screen to a lecture. */
 
 import type { StoreApi } from 'zustand/vanilla'
+import type { AnnotatedStep } from '../../document/schema/annotation-schema.ts'
 import { type LectureContents, lecturePart, PARTS_MAX } from '../../share/lecture.ts'
 import { isOwnPageLink } from '../../share/lecture-pages.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
@@ -14,10 +15,13 @@ import { forLecture } from '../share/from-start.ts'
 import type { Opening, Store } from '../store/app-state.ts'
 import { linkOf, readLink } from '../store/links/link.ts'
 import { isOnPage } from '../store/modes/mode.ts'
-import { editLecture, openOwnLecture, shortened, TOO_MANY_PARTS, tryEdit } from './editing.ts'
+import { drawnTimeline } from '../store/pictures/timeline-zoom.ts'
+import { editLecture, openOwnLecture, TOO_MANY_PARTS, tryEdit } from './editing.ts'
 import { readLecture } from './lecture-file.ts'
-import { type Row, readRows } from './outline.ts'
+import { isOwnStepHere, rowsOfSteps, stepOnScreen, stepsOfExplanation } from './new-steps.ts'
+import { partOfRun, type Row, readRows, runsOfRows, shortened } from './outline.ts'
 import { lessonOnScreen, outlineHere, pageOnScreen, rowHere } from './outline-here.ts'
+import { insertSteps } from './own-steps.ts'
 import { insertRows } from './row-edits.ts'
 import {
   currentLecture,
@@ -25,6 +29,7 @@ import {
   newLectureId,
   storedLecture,
   storedLectures,
+  useLecture,
 } from './stored-lecture.ts'
 
 function titleOf(link: LinkState, { document, challenge }: Opening): string {
@@ -120,10 +125,39 @@ async function rowsOnScreen(state: Store, here: Row | undefined): Promise<Row[] 
   return typeof added === 'string' ? added : readRows(added)
 }
 
+async function addSteps(
+  store: StoreApi<Store>,
+  steps: readonly AnnotatedStep[],
+  here: Row | undefined,
+): Promise<void> {
+  const state = store.getState()
+  const added = asNew(await rowsOfSteps(state, steps))
+  const [first] = added
+  if (!first?.step) return state.notify({ sentence: `Nothing was added. ${first?.problem}` })
+  const says = steps.length > 1 ? `Added ${steps.length} pages.` : `Added “${first.title}”.`
+  await editLecture(store, { rows: insertSteps(added, here?.key), shows: first.key, says })
+}
+
+/** Copies the pages of the explanation on screen. Outside a lecture they become a new one, without the lesson. */
+export async function addAllPages(store: StoreApi<Store>): Promise<void> {
+  const state = store.getState()
+  const steps = stepsOfExplanation(state)
+  const rows = await (state.lecture ? readRows(state.lecture) : rowsOfSteps(state, steps))
+  if (state.lecture || !rows[0]?.step) return addSteps(store, steps, rowHere(state, rows))
+  const title = rows[0].part.title
+  await openOwnLecture(store, { title, lessons: runsOfRows(rows).map(partOfRun) })
+  if (useLecture.getState().isSaved)
+    state.notify({
+      sentence: 'These pages are now a lecture. You will find it under Lectures in the gallery.',
+    })
+}
+
 /** Inserts the page on screen after the selected row. */
 export async function addWhatIsOnScreen(store: StoreApi<Store>): Promise<void> {
   const state = store.getState()
   const here = rowHere(state, await readRows(outlineHere(state)))
+  if (isOwnStepHere(state))
+    return addSteps(store, [stepOnScreen(state, drawnTimeline.get(store)?.range)], here)
   const found = await rowsOnScreen(state, here)
   if (typeof found === 'string') return state.notify({ sentence: found })
   const [first, ...others] = asNew(found)

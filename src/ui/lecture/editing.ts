@@ -2,7 +2,7 @@
 
 import { create } from 'zustand'
 import type { StoreApi } from 'zustand/vanilla'
-import { TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
+import { MAY_BE_NEWER } from '../../document/refusal.ts'
 import { type LectureContents, PARTS_MAX } from '../../share/lecture.ts'
 import { atFirstPart } from '../../share/lecture-pages.ts'
 import { isSame } from '../picture/is-same.ts'
@@ -11,8 +11,10 @@ import { leaveAnswer } from '../store/modes/answer.ts'
 import { isLeftPage } from '../store/modes/bookmark.ts'
 import { askForPersistentStorage } from '../store/persistent-storage.ts'
 import { syncQuestion } from '../store/story/questions.ts'
-import { partOfRun, type Row, readRows, runsOfRows, shownRows } from './outline.ts'
+import { partOfRun, type Row, readRows, runsOfRows, shortened, shownRows } from './outline.ts'
 import { outlineHere, rowHere } from './outline-here.ts'
+import { withStepsStored } from './own-steps.ts'
+import { hasStepsOf, replaceSteps } from './replace-steps.ts'
 import type { RowEdit } from './row-edits.ts'
 import {
   deleteLecture,
@@ -54,9 +56,6 @@ function inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
   return result
 }
 
-export const shortened = (title: string): string =>
-  title.length > TEXT_LIMITS.title ? `${title.slice(0, TEXT_LIMITS.title - 1)}…` : title
-
 /** Stores a lecture, and tells the user if the browser refuses. */
 export function save(
   store: StoreApi<Store>,
@@ -83,7 +82,9 @@ async function follow(
   const index = row?.index ?? 0
   // Such a bookmark would bring the earlier version back.
   store.setState(({ bookmarks }) => ({ bookmarks: bookmarks.filter((each) => !isLeftPage(each)) }))
-  if (same) {
+  const hasOtherSteps = same?.page && (shows ? same.step : !hasStepsOf(store.getState(), same))
+  if (same && hasOtherSteps && replaceSteps(store, { ...lecture, index }, same, here)) return
+  if (same && !hasOtherSteps) {
     // The page may have gained or lost its question, and an answer belongs to the wording that was asked.
     const isReworded = !isSame(here?.words, same.words)
     if (isReworded) leaveAnswer(store)
@@ -120,13 +121,19 @@ async function apply(store: StoreApi<Store>, edit: Edit): Promise<string | null>
     lessons: shown.lessons,
   }
   const read = await readRows(before)
-  const runs = runsOfRows(edit.rows?.(read) ?? read)
+  const runs = runsOfRows(withStepsStored(edit.rows?.(read) ?? read))
   if (runs.length > PARTS_MAX) return TOO_MANY_PARTS
   if (shownRows(runs.flat()).length === 0) return 'A lecture needs one page that is not skipped.'
   const edited = { ...before, title: edit.title ?? before.title, lessons: runs.map(partOfRun) }
   if (stored && isSame(edited, stored)) return null
+  const reread = await readRows(edited)
+  const broken = reread.find((row) => !row.opening && runs[row.index]?.[0]?.opening)
+  if (broken) return `The edit cannot be stored. ${broken.problem.replace(MAY_BE_NEWER, '').trim()}`
   const kept = save(store, edited)
-  const rows = runs.flatMap((run, index) => run.map((row) => ({ ...row, index })))
+  const rows = runs.flatMap((run, index) => {
+    const { opening = null } = reread.find((row) => row.index === index) ?? {}
+    return run.map((row) => ({ ...row, index, opening }))
+  })
   remember(before, kept, edit.field)
   await follow(store, kept, rows, edit.shows)
   store.setState({ announcement: edit.says })

@@ -1,5 +1,6 @@
 /** Whether the outline is shown, and where. The lesson's screen needs only this file until it is. */
 import { useSyncExternalStore } from 'react'
+import { create } from 'zustand'
 import { isNarrowWindow, isWindow, watchWindow } from '../controls/use-narrow.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
@@ -24,4 +25,12 @@ export function useOutlineForm(): OutlineForm {
     (s) => offersOutline(s) && (s.showsOutline ?? (hasRoom && s.lecture?.id !== undefined)),
   )
   return isOpen ? (hasRoom ? 'column' : 'dialog') : 'closed'
+}
+
+/** Whether the lecturer has asked for a page's fields in a window that has no room for the outline beside them. */
+export const useRewording = create<boolean>(() => false)
+
+export function useShowsFields(): boolean {
+  const [hasRoom, form, isRewording] = [useRoomForOutline(), useOutlineForm(), useRewording()]
+  return useApp(offersOutline) && (hasRoom ? form === 'column' : isRewording)
 }

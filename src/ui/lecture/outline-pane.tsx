@@ -7,9 +7,10 @@ import { Button } from '../controls/button.tsx'
 import { useKeptFocus } from '../controls/focus.ts'
 import { Dialog } from '../dialogs/dialog.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
-import { addWhatIsOnScreen } from './adding.ts'
+import { addAllPages, addWhatIsOnScreen } from './adding.ts'
 import { deleteLectureHere, editLecture, followStorage, undoEdit, useEdits } from './editing.ts'
 import { saveLecture } from './lecture-file.ts'
+import { canCopyExplanation } from './new-steps.ts'
 import { minutesOf, type Row, shownRows } from './outline.ts'
 import type { OutlineForm } from './outline-form.ts'
 import { outlineHere } from './outline-here.ts'
@@ -94,10 +95,20 @@ function Outline({
             Edit a copy
           </Button>
         )}
+        {isEditable || !isShared ? <AddAllPages /> : null}
         {isOwn ? <Keeping /> : null}
       </div>
     </nav>
   )
+}
+
+function AddAllPages(): ReactElement | null {
+  const store = useAppStore()
+  return useApp(canCopyExplanation) ? (
+    <Button look="line" onClick={() => addAllPages(store)}>
+      Add all pages
+    </Button>
+  ) : null
 }
 
 function Name(): ReactElement {

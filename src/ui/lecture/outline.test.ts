@@ -15,11 +15,12 @@ import { linkOf } from '../store/links/link.ts'
 import { isOnPage } from '../store/modes/mode.ts'
 import { pageText } from '../store/story/page-text.ts'
 import { progressLabel } from '../story/step.tsx'
-import { addWhatIsOnScreen, openLectureFile } from './adding.ts'
+import { addAllPages, addWhatIsOnScreen, openLectureFile } from './adding.ts'
 import { followStorage, openOwnLecture, undoEdit, useEdits } from './editing.ts'
 import { lectureText } from './lecture-file.ts'
 import { groupsOf, readRows, shownRows } from './outline.ts'
 import { pageOnScreen } from './outline-here.ts'
+import { changeStep } from './own-steps.ts'
 import { moveGroup, moveRow, removeRow, skipRow } from './row-edits.ts'
 import { keepLecture, storedLectures } from './stored-lecture.ts'
 
@@ -49,16 +50,20 @@ const ANNOTATED = startLink('slow-or-dead', {
   },
 })
 
-const nameOf = ({ opening, page }) => `${opening.document.id} ${page}`
+/** The id of an own step changes with its place, so its heading names it. */
+const pageName = ({ document, annotation }, page) =>
+  `${document.id} ${(annotation && document.story.find(({ id }) => id === page)?.title) || page}`
+const nameOf = ({ opening, page }) => pageName(opening, page)
 const pagesOf = (rows) => shownRows(rows).map(nameOf)
-const onScreen = (state) => `${state.document.id} ${isOnPage(state) ? pageOnScreen(state) : null}`
+const onScreen = (state) => pageName(state, isOnPage(state) ? pageOnScreen(state) : null)
 
 /** The pages on which the presses stop, until they lead no further. A page may take several, as a question does. */
 async function pagesReached(user, direction) {
-  const seen = [{ name: onScreen(user.state()), part: user.state().lecture.index }]
+  const placeOf = (state) => `${state.lecture.index} ${isOnPage(state) && pageOnScreen(state)}`
+  const seen = [{ name: onScreen(user.state()), part: placeOf(user.state()) }]
   for (let idle = 0; idle < 12; idle++) {
     await user.turn(direction)
-    const [name, part] = [onScreen(user.state()), user.state().lecture.index]
+    const [name, part] = [onScreen(user.state()), placeOf(user.state())]
     if (name === seen.at(-1).name && part === seen.at(-1).part) continue
     seen.push({ name, part })
     idle = 0
@@ -74,11 +79,18 @@ const EDITS = {
   lessonDown: (user, row) => user.edit(moveGroup(row.key, 1)),
   remove: (user, row) => user.edit(removeRow(row.key)),
   repeat: (user) => user.finish(addWhatIsOnScreen(user.store)),
+  retitle: (user, { key, step, title }) =>
+    user.edit(changeStep(key, { ...step, title: `${title.slice(0, 70)}!` })),
   undo: (user) => user.finish(undoEdit(user.store)),
 }
 
 /** What an edit must do to a plain list of pages. Null if the test only compares the readers of its result. */
-function expectedAfter(edit, list, at) {
+function expectedAfter(edit, rows, at, shown) {
+  const [list, { step, part }] = [listOf(rows), rows[at]]
+  if (edit === 'retitle') return step ? list.with(at, [shown, list[at][1]]) : list
+  // An experiment is added as an own step.
+  if (edit === 'repeat' && part.title.startsWith('Experiment'))
+    return list.toSpliced(at + 1, 0, [shown, false])
   const swapped = (to) => (list[to] ? list.with(at, list[to]).with(to, list[at]) : list)
   if (edit === 'skip') return list.with(at, [list[at][0], !list[at][1]])
   if (edit === 'remove') return list.toSpliced(at, 1)
@@ -101,6 +113,9 @@ test.each(
   async (edits) => {
     const user = lecturer()
     await user.add(startLink(REPLY), SANDBOX, startLink(COMMIT), ANNOTATED, EXPERIMENT)
+    await user.jump((await user.rows()).at(-1))
+    await user.finish(addAllPages(user.store))
+    expect((await user.rows()).filter(({ step }) => step).length).toBeGreaterThan(5)
     const versions = [listOf(await user.rows())]
     for (const [edit, place] of edits) {
       const rows = await user.rows()
@@ -111,7 +126,8 @@ test.each(
       const list = listOf(await user.rows())
       if (edit === 'undo' && versions.length > 1) versions.pop()
       else if (edit !== 'undo' && user.state().lecture.lessons !== before) versions.push(list)
-      expect(list, edit).toEqual(expectedAfter(edit, listOf(rows), at) ?? versions.at(-1))
+      const expected = expectedAfter(edit, rows, at, onScreen(user.state()))
+      expect(list, edit).toEqual(expected ?? versions.at(-1))
       expect(nameOf(await user.here()), edit).toBe(onScreen(user.state()))
     }
     // Every lecture must have a skipped page, and the edits may have included all again.

@@ -2,6 +2,11 @@
 
 import { LruCache } from '../../base/lru-cache.ts'
 import type { ScenarioDocument, StoryStep } from '../../document/document.ts'
+import {
+  type AnnotatedStep,
+  type Annotation,
+  TEXT_LIMITS,
+} from '../../document/schema/annotation-schema.ts'
 import { TAKEAWAY } from '../../document/story/pictures.ts'
 import { checksum } from '../../share/encoding.ts'
 import type { LectureContents, LecturePart, PageWords } from '../../share/lecture.ts'
@@ -24,6 +29,14 @@ import '../store/links/own-document.ts'
 /** The remark on a page that the library has changed since the lecturer did. */
 export const CHECK = 'Check'
 
+export const shortened = (title: string): string =>
+  title.length > TEXT_LIMITS.title ? `${title.slice(0, TEXT_LIMITS.title - 1)}…` : title
+
+export type OwnStep = AnnotatedStep & { readonly id: number }
+
+export const ownStepsOf = ({ steps }: Annotation): OwnStep[] =>
+  steps.map((step, id) => ({ id, ...step }))
+
 export interface Row {
   /** Names the row in every version of its lecture. */
   readonly key: string
@@ -39,6 +52,8 @@ export interface Row {
   readonly title: string
   /** What the lecturer has written for it, and for steps that have been merged into it. */
   readonly words: readonly PageWords[]
+  /** Present if the page is one of the lecturer's own steps. */
+  readonly step?: OwnStep
   readonly remark: string
   readonly isSkipped: boolean
   readonly minutes: number
@@ -68,6 +83,12 @@ function remarkOn(
   return step?.ask === undefined ? '' : 'Question'
 }
 
+function remarkOnOwn({ needsCheck, question }: OwnStep, step: StoryStep | undefined): string {
+  if (needsCheck) return CHECK
+  if (!question) return 'Your page'
+  return step?.ask === undefined ? 'Unfinished question' : 'Question'
+}
+
 async function rowsOfPart(part: LecturePart, index: number): Promise<Omit<Row, 'key'>[]> {
   const opening = await openingOf(linkOfPart(part))
   const { title, isSkipped = false } = part
@@ -81,7 +102,9 @@ async function rowsOfPart(part: LecturePart, index: number): Promise<Omit<Row, '
   const pages = pagesOfPart(document, part).filter((page) => lesson.includes(page))
   const pageOf = (words: PageWords): string | undefined =>
     pages.find((page) => page === pageOfWords(document, part, words)) ?? pages[0]
+  const ownSteps = opening.annotation ? ownStepsOf(opening.annotation) : []
   return inPlayedOrder(part, pages).map((page, i) => {
+    const ownStep = ownSteps[lesson.indexOf(page)]
     const own = wordsOf(part, page)
     const step = document.story.find(({ id }) => id === page)
     return {
@@ -89,24 +112,29 @@ async function rowsOfPart(part: LecturePart, index: number): Promise<Omit<Row, '
       title:
         own?.title?.trim() || (page === TAKEAWAY ? takeawayTitle(document) : (step?.title ?? '')),
       words: (part.words ?? []).filter((words) => pageOf(words) === page),
-      remark: remarkOn(document, step, own),
+      ...(ownStep && { step: ownStep }),
+      remark: ownStep ? remarkOnOwn(ownStep, step) : remarkOn(document, step, own),
       isSkipped: isSkippedIn(part, page),
-      minutes: minutes / lesson.length,
+      minutes: opening.annotation ? 1 : minutes / lesson.length,
       problem: i === 0 ? missingPagesNotice(document, part) : '',
     }
   })
 }
 
+/** An edit of an own step changes its lesson's link, but not this. */
+export const lessonId = ({ part, opening }: Pick<Row, 'part' | 'opening'>): string =>
+  opening?.annotation?.id ?? checksum(linkOfPart(part))
+
 export async function readRows({ lessons }: Pick<LectureContents, 'lessons'>): Promise<Row[]> {
   const seen = new Map<string, number>()
   return (await Promise.all(lessons.map(rowsOfPart))).flat().map((row) => {
-    const name = `${checksum(linkOfPart(row.part))} ${row.page}`
+    const name = `${lessonId(row)} ${row.step?.id ?? row.page}`
     seen.set(name, (seen.get(name) ?? 0) + 1)
     return { ...row, key: `${name} ${seen.get(name)}` }
   })
 }
 
-const haveSameLesson = (a: Row, b: Row): boolean =>
+export const haveSameLesson = (a: Row, b: Row): boolean =>
   a.page !== null && b.page !== null && linkOfPart(a.part) === linkOfPart(b.part)
 
 const pageAfter = ({ lesson, page }: Row): string | undefined =>
@@ -174,11 +202,12 @@ export function groupsOf(rows: readonly Row[]): Row[][] {
   return groups
 }
 
-/** A page of a lesson that is wholly in the outline can only be skipped, so that it can be found again. */
+/** A library's page whose lesson is wholly in the outline can only be skipped, so that it can be found again. */
 export function isRemovable(row: Row, rows: readonly Row[]): boolean {
   const others = rows.filter((each) => each !== row && haveSameLesson(each, row))
   const pages = new Set(others.map(({ page }) => page))
-  return row.page === null || pages.has(row.page) || pages.size < row.lesson.length - 1
+  const isOwn = row.page === null || Boolean(row.opening?.annotation)
+  return isOwn || pages.has(row.page) || pages.size < row.lesson.length - 1
 }
 
 export const shownRows = (rows: readonly Row[]): Row[] => rows.filter((row) => !row.isSkipped)

@@ -6,6 +6,7 @@ import { Button } from '../controls/button.tsx'
 import { useAppStore } from '../store/context.ts'
 import { editLecture } from './editing.ts'
 import { CHECK, groupsOf, isRemovable, minutesOf, type Row, shownRows } from './outline.ts'
+import { useRewording } from './outline-form.ts'
 import { showRow } from './outline-here.ts'
 import { describeOwnPage } from './rewording.ts'
 import { moveGroup, moveRow, type RowEdit, removeGroup, removeRow, skipRow } from './row-edits.ts'
@@ -28,9 +29,10 @@ interface Command {
   readonly key?: string
   readonly says: string
   readonly rows: RowEdit
+  readonly after?: () => void
 }
 
-/** In a lecturer's own outline the page's words are fields, so making the copy is all that this has to do. */
+/** Beside a lecturer's own outline the page's words are fields, so there it only has to make the copy. */
 const REWORD: Command = {
   label: 'Reword',
   says: 'The side column now has the page’s words as fields.',
@@ -99,7 +101,7 @@ function Commands({
           aria-label={command.label}
           aria-keyshortcuts={command.key}
           title={command.key && `${command.label} (${command.key.replace('Arrow', '')})`}
-          onClick={() => editLecture(store, command)}
+          onClick={() => editLecture(store, command).then(command.after)}
         >
           {command.sign ?? command.label}
         </Button>
@@ -147,8 +149,14 @@ function PageRow({
 }: Props & { readonly row: Row }): ReactElement {
   const store = useAppStore()
   const item = useRef<HTMLLIElement>(null)
+  // In a dialog, the outline would cover the fields.
+  const after = (): void => {
+    useRewording.setState(onJump !== undefined, true)
+    onJump?.()
+  }
+  const hasFields = isOwn && !onJump
   const commands = isEditable
-    ? [...(isOwn || !row.page ? [] : [REWORD]), ...rowCommands(row, rows)]
+    ? [...(hasFields || !row.page ? [] : [{ ...REWORD, after }]), ...rowCommands(row, rows)]
     : []
   const isHere = row === here
   const place = rows.indexOf(row)

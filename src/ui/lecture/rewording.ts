@@ -1,6 +1,7 @@
 /** Turns what a lecturer types into the words that are stored for a page. */
 
 import { type Figures, fillKnownSentences } from '../../analysis/story/placeholders.ts'
+import { asPlainText } from '../../document/annotation/unfinished-steps.ts'
 import { sentencesIn } from '../../document/story/ties.ts'
 import type { PageWords } from '../../share/lecture.ts'
 import { captionOfPassages, checksumOfPage, libraryWords } from '../../share/lecture-words.ts'
@@ -24,10 +25,6 @@ export const withNumbers = (template: string, figures: Figures): string =>
   mapSentences(template, (sentence) =>
     sentence.includes('{') ? fillKnownSentences(sentence, figures) : sentence,
   )
-
-/** An invisible character after the brace keeps typed text from being read as a placeholder. */
-export const asPlainText = (typed: string): string =>
-  typed.replace(/\{(?=(metric|switch|rule):)/gi, '{\u2060')
 
 /** A sentence that still reads as one of the library's gets its placeholders back. Any other keeps its numbers as typed. */
 export function withPlaceholders(

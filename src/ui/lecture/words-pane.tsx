@@ -1,6 +1,7 @@
 /** The side column while a lecturer's outline is open: the words of the page on screen, to be typed over. */
 
 import { type ReactElement, useMemo, useState } from 'react'
+import { asPlainText } from '../../document/annotation/unfinished-steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { type AnnotatedQuestion, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
 import { TAKEAWAY } from '../../document/story/pictures.ts'
@@ -26,9 +27,9 @@ import { Prose } from '../story/prose.tsx'
 import { StoryPane } from '../story/story-pane.tsx'
 import { editLecture } from './editing.ts'
 import type { Row } from './outline.ts'
+import { useRewording, useRoomForOutline } from './outline-form.ts'
 import { pageOnScreen } from './outline-here.ts'
 import {
-  asPlainText,
   keepOwnWords,
   rewordRow,
   withLibraryCaption,
@@ -36,6 +37,7 @@ import {
   withPlaceholders,
 } from './rewording.ts'
 import { insertRows } from './row-edits.ts'
+import { StepFields, takeFocusFromPanel } from './step-fields.tsx'
 import { TypedField } from './typed-field.tsx'
 import { useIsOwnLecture, useRows } from './use-rows.ts'
 import './words-pane.css'
@@ -72,7 +74,10 @@ export function WordsPane(): ReactElement {
     <>
       <div className="pane-content form words-pane" key={row.key}>
         <Progress />
-        {needsCheck(document, words) ? (
+        <SmallWindowButtons />
+        {row.step ? (
+          <StepFields row={row} />
+        ) : needsCheck(document, words) ? (
           <Check {...props} />
         ) : (
           <>
@@ -90,6 +95,21 @@ export function WordsPane(): ReactElement {
         </Button>
       </div>
     </>
+  )
+}
+
+/** Without the outline's column, its Close is not at hand. */
+function SmallWindowButtons(): ReactElement | null {
+  const store = useAppStore()
+  return useRoomForOutline() ? null : (
+    <div className="form-row">
+      <Button look="line" onClick={() => store.setState({ showsOutline: true })}>
+        Outline
+      </Button>
+      <Button look="line" onClick={movingFocus(() => useRewording.setState(false, true))}>
+        Stop editing
+      </Button>
+    </div>
   )
 }
 
@@ -204,11 +224,6 @@ function storedQuestion({ text, choices, correct, because }: AnnotatedQuestion):
     ...(correct !== undefined && { correct }),
     because: plain(because, TEXT_LIMITS.prose),
   }
-}
-
-/** The button that adds a question leaves the focus on the panel, from where the new form takes it. */
-function takeFocusFromPanel(form: HTMLElement | null): void {
-  if (form?.ownerDocument.activeElement?.matches('.story')) form.querySelector('textarea')?.focus()
 }
 
 function Question({ row, page, document, words, reword }: Props): ReactElement {

@@ -1,6 +1,7 @@
 /** The entries of the More menu, in groups. */
 import type { ReactElement } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
+import { newChallenge } from '../annotate/new-challenge.ts'
 import { Button } from '../controls/button.tsx'
 import { isNarrowWindow } from '../controls/use-narrow.ts'
 import { offersSweep, sweepQuery } from '../lab/sweep-entry.ts'
@@ -16,8 +17,9 @@ import { onlyTab } from '../store/inside/level-here.ts'
 import { linkOf } from '../store/links/link.ts'
 import { useWordsOpen } from '../store/pictures/words-open.ts'
 import { hasWire, hasWireTab } from '../store/runs/on-screen.ts'
+import { whenReady } from '../store/runs/when-ready.ts'
 import { draftOf, isRound, showsCode } from '../store/scenario.ts'
-import { startAnnotating } from '../store/story/annotating.ts'
+import { draftChallenge } from '../store/story/annotating.ts'
 import { hasUnseenSuggestions } from '../story/suggestions.tsx'
 
 /** False if it does not apply. */
@@ -74,13 +76,14 @@ function teachingItems(store: StoreApi<Store>): Item[] {
     editText(state, `${fileStem(state)}.json`, await (await FILES.json(state)).text())
   const isAssignment = state.challenge !== null || state.document?.exercise !== undefined
   const isFinished = !draftOf(state)
+  const hasAuthor = state.lecture !== null || (state.annotation !== null && !isAssignment)
   return [
     offersOutline(state) && !hasRoomForOutline() && ['Outline', showOutline],
-    isFinished && state.lecture !== null && !isOwnLecture && ['Edit a copy', editCopy],
+    isFinished && hasAuthor && !isOwnLecture && ['Edit a copy', editCopy],
     isFinished &&
       !isRound(state) && [
-        state.base ? 'Edit your steps' : 'Annotate',
-        () => startAnnotating(store),
+        state.annotation?.challenge ? 'Edit your challenge' : 'Make a challenge',
+        () => whenReady(store, () => draftChallenge(store, newChallenge(store.getState()))),
       ],
     isFinished && !isOwnLecture && ['Add to your lecture', () => addToCurrentLecture(store)],
     isFinished && ['Open in the editor', edit],

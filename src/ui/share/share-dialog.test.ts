@@ -3,7 +3,6 @@ import { expect, test } from 'vitest'
 import { ownInterventions } from '../../document/binding/placed-faults.ts'
 import { pageUser, userOf } from '../../testing/page/page-user.ts'
 import { linkOf } from '../store/links/link.ts'
-import { finishDraft } from '../store/story/annotating.ts'
 import '../store/links/own-document.ts'
 import { Exports } from './exports.tsx'
 import { FILES } from './files.ts'
@@ -21,7 +20,7 @@ async function crashesAfter(link) {
 }
 
 test('the link to a teacher’s lesson holds its faults, and from the start it leaves out only later ones', async () => {
-  const { store, state, act } = await userOf('two-phase-commit')
+  const { state, act } = await userOf('two-phase-commit')
   const { document, inputs } = state()
   const annotation = {
     title: 'Mine',
@@ -30,7 +29,6 @@ test('the link to a teacher’s lesson holds its faults, and from the start it l
   }
   const prepared = { ...inputs, interventions: [CRASH] }
   await act((s) => s.openRun({ document, authored: false, annotation, inputs: prepared }))
-  await act(() => expect(finishDraft(store), state().notice?.sentence).toBe(true))
   const whole =
     'The link holds your lesson, with its steps, parameters and faults, and opens it at its start.'
   expect(linkContents(state(), true, false)).toBe(whole)

@@ -5,7 +5,7 @@ import { findScenario } from '../loading/library.ts'
 import type { Opening } from '../store/app-state.ts'
 import { mainInputsOf } from '../store/links/lecture.ts'
 import { readLink } from '../store/links/link.ts'
-import { isOwnPage } from '../store/story/lecture-part.ts'
+import { isOwnPage, lessonStarts } from '../store/story/lecture-part.ts'
 import { lessonOpening, type WalkedLesson, walkLesson } from './walk-lesson.ts'
 import '../store/links/own-document.ts'
 
@@ -43,7 +43,8 @@ async function walkParts(
     const lesson = await walkLesson(inLecture, hasAnswers, signal)
     const steps = lesson.steps.map((step) => ({ ...step, number: allSteps.length + step.number }))
     allSteps.push(...steps)
-    const place = { continues: part !== first, isContinued: part !== parts.at(-1), allSteps }
+    const continues = !lessonStarts(lecture.lessons).includes(part)
+    const place = { continues, isContinued: part !== parts.at(-1), allSteps }
     walked.push({ part, opening, lesson: { ...lesson, steps, ...place } })
   }
   return walked

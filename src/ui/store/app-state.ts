@@ -134,7 +134,7 @@ export interface AppState {
   readonly document: ScenarioDocument | null
   /** A teacher's own document, which a link must carry. */
   readonly authored: boolean
-  /** A teacher's lesson or challenge: a draft on top of `document`, or finished and applied to it. */
+  /** A teacher's lesson or challenge, applied to `document`. A draft, which has no `run`, leaves that as it is. */
   readonly annotation: Annotation | null
   /** The scenario that a finished annotation was applied to, or the lesson of a round of practice. */
   readonly base: Source | null

@@ -4,7 +4,7 @@ import type { ComponentType, ReactElement } from 'react'
 import { DemonstrationPane } from '../experiment/demonstration-pane.tsx'
 import { ExperimentPane, WatchPane } from '../experiment/experiment-pane.tsx'
 import { LevelPanel } from '../inside/level-panel.tsx'
-import { useOutlineForm } from '../lecture/outline-form.ts'
+import { useShowsFields } from '../lecture/outline-form.ts'
 import { part } from '../loading/part.tsx'
 import { loadWhatIf } from '../loading/parts.ts'
 import { AccountPanel } from '../sandbox/account-panel.tsx'
@@ -23,10 +23,18 @@ const WordsPane = part(
   <StoryPane />,
 )
 
-/** Beside a lecturer's own outline, the words of a page can be typed over. */
+const CorrectionPane = part(() =>
+  import('../lecture/correction-pane.tsx').then((its) => its.CorrectionPane),
+)
+
+function DraftOrCorrection(): ReactElement {
+  return useApp((s) => s.lecture) ? <CorrectionPane /> : <Draft />
+}
+
+/** In a lecturer's own lecture, the words of a page can be typed over. */
 function StoryOrWords(): ReactElement {
   const mayBeOwn = useApp((s) => s.lecture?.id !== undefined && s.mode.kind !== 'answer')
-  return useOutlineForm() === 'column' && mayBeOwn ? <WordsPane /> : <StoryPane />
+  return useShowsFields() && mayBeOwn ? <WordsPane /> : <StoryPane />
 }
 
 /** If the run cannot be explained, the story stays. */
@@ -46,14 +54,11 @@ const PANELS: Readonly<Record<Mode['kind'], ComponentType>> = {
   map: MapPane,
   watch: WatchPane,
   challenge: Challenge,
-  draft: Draft,
+  draft: DraftOrCorrection,
   code: ExplanationOrStory,
 }
 
 export function ModePanel(): ReactElement {
-  // A teacher keeps the form, in order to capture the level as a step.
-  const Panel = useApp(({ mode, inside }) =>
-    inside && mode.kind !== 'draft' ? LevelPanel : PANELS[mode.kind],
-  )
+  const Panel = useApp(({ mode, inside }) => (inside ? LevelPanel : PANELS[mode.kind]))
   return <Panel />
 }

@@ -4,7 +4,9 @@ import type { Annotation } from '../../../document/schema/annotation-schema.ts'
 import { TAKEAWAY } from '../../../document/story/pictures.ts'
 import { twoMachines } from '../../../document/templates/two-machines.ts'
 import { exercises, libraryDocument } from '../../../registry/catalogue.ts'
+import { linkOfPart } from '../../../share/lecture-pages.ts'
 import { lectureText } from '../../../ui/lecture/lecture-file.ts'
+import { rowsOfSteps, stepsOfExplanation } from '../../../ui/lecture/new-steps.ts'
 import { press } from '../../../ui/sandbox/pressing.ts'
 import { linkOf } from '../../../ui/store/links/link.ts'
 import { linkToPractice } from '../../../ui/store/links/plain-links.ts'
@@ -130,8 +132,9 @@ async function linksOf({ scenario, actions, annotation }: Draft) {
   const document = libraryDocument(scenario)
   const parameters = scenario === 'whole-system' ? document.sessionParameters : {}
   const inputs = withFaults({ ...defaultInputs(document), parameters }, actions)
-  const { store, state, act } = await pageAt(linkTo(inputs, { annotation }), testPage())
-  const draft = linkOf(state())
+  // The page writes no draft of steps any more. It opens one as its lesson, and only a challenge has to be finished.
+  const draft = linkTo(inputs, { annotation })
+  const { store, state, act } = await pageAt(draft, testPage())
   await act(() => {
     if (!finishDraft(store)) throw new Error(`${annotation.title}: ${state().notice.sentence}`)
   })
@@ -159,6 +162,8 @@ async function* lectureLinks(): AsyncGenerator<string> {
   await open(libraryDocument('two-phase-commit'))
   await act(({ intervene }) => intervene(CRASH))
   yield linkOf(state())
+  const [{ part }] = await rowsOfSteps(state(), stepsOfExplanation(state()))
+  yield linkOfPart(part)
   await act(({ compare }) => compare())
   yield linkOf(state())
   await open(libraryDocument('first-reply'), { entersSandbox: true })

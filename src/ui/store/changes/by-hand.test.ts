@@ -3,14 +3,15 @@ import { expect, test } from 'vitest'
 import { faultMenu } from '../../../analysis/faults/fault-menu.ts'
 import { withoutMarks } from '../../../analysis/wording/marks.ts'
 import { LIMITS } from '../../../document/limits.ts'
+import { linkOfPart } from '../../../share/lecture-pages.ts'
 import { signLink } from '../../../share/signed.ts'
 import { pageUser, userOf } from '../../../testing/page/page-user.ts'
 import { menuPlaceOf } from '../../act/faults.tsx'
 import { shownMessages } from '../../act/shown-messages.ts'
+import { rowsOfSteps, stepOnScreen } from '../../lecture/new-steps.ts'
 import { eventsSoFar } from '../../sandbox/latest-events.tsx'
 import { linkOf } from '../links/link.ts'
 import { pictureRuns } from '../pictures/step-focus.ts'
-import { finishDraft, startAnnotating } from '../story/annotating.ts'
 
 const inSandbox = (lesson) => userOf(lesson, { entersSandbox: true })
 const call = (ms, target, text) => ({ time: ms * 1e6, action: 'call', target, text })
@@ -64,16 +65,12 @@ test('a link holds 200 entries, refuses another, and Undo takes back one', async
   expect(column()).toContain('All 199 actions')
 })
 
-test('Annotate makes a lesson of a run by hand', async () => {
-  const { store, state, act, ask } = await inSandbox('paxos')
+test('an own step keeps a run by hand', async () => {
+  const { state, ask } = await inSandbox('paxos')
   await ask('P2', 'Propose a value', { value: 'tea' })
-  await startAnnotating(store)
-  const steps = [
-    { time: Math.round(state().cursor.time), title: '', text: 'A majority has accepted.' },
-  ]
-  await act(({ annotation }) => store.setState({ annotation: { ...annotation, steps } }))
-  await act(() => expect(finishDraft(store)).toBe(true))
-  const student = await recipientOf(linkOf(state()))
+  const step = { ...stepOnScreen(state()), text: 'A majority has accepted.' }
+  const [{ part }] = await rowsOfSteps(state(), [step])
+  const student = await recipientOf(linkOfPart(part))
   expect(student.column()).toContain('A majority has accepted.')
   expect(student.picture()).toContain('decided “tea”')
 })

@@ -90,7 +90,7 @@ export function stepPlaces(
 ): ReturnType<typeof placesIn> {
   const places = placesIn(state.document, story, state.named)
   if (!isVaried(state)) return places
-  return story.map((step, i) => ({ at: takesChanges(step) ? (places[i]?.at ?? null) : null }))
+  return story.map((step, i) => (takesChanges(step) && places[i]) || { at: null })
 }
 
 /** The run that `inputs` would be without the user's experiment. A link holds everything that this reads. */

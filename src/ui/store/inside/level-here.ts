@@ -5,7 +5,6 @@ import { levelNamed, pathTo } from '../../../analysis/inside/levels.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { AppState } from '../app-state.ts'
 import { answerHere, isClocked, isOnPage } from '../modes/mode.ts'
-import { draftOf } from '../scenario.ts'
 import { questionHere } from '../story/questions.ts'
 import { currentStep, outside, pictureHere, sideOfStep } from '../story/steps.ts'
 
@@ -19,10 +18,8 @@ export function findLevel(
 
 export const levelHere = (state: AppState): Level | undefined => findLevel(state, state.inside)
 
-/** The level that the step on screen names, also in a teacher's draft. */
+/** The level that the step on screen names. */
 function nameOfStep(state: AppState): string | undefined {
-  const drafted = draftOf(state)?.steps[state.pinned]
-  if (drafted) return drafted.time === state.cursor.time ? drafted.inside : undefined
   const name = isOnPage(state) && state.figure === null ? pictureHere(state)?.inside : undefined
   return name !== undefined && sideOfStep(state) !== 'after' ? name : undefined
 }

@@ -37,7 +37,8 @@ import { isLessonRun, openedPage, showPage } from '../story/pages.ts'
 import { showStep, showTakeaway } from '../story/step-runs.ts'
 import { storyOf } from '../story/steps.ts'
 import { carriedOver } from './carried-over.ts'
-import { mainOf } from './link.ts'
+import { loadedCarrier } from './carrier.ts'
+import { mainOf, withAnnotation } from './link.ts'
 
 /** The named run that an opening shows. */
 export function openedRun(opening: Opening): string | null {
@@ -58,7 +59,22 @@ export function openedRun(opening: Opening): string | null {
   return isOwnWork ? null : named
 }
 
-export function openRun(store: StoreApi<Store>, linked: Opening): void {
+/** A draft of steps, which earlier releases made, opens as its lesson. Null if the opening is no such draft. */
+function openingOfDraft(opening: Opening): Opening | null {
+  const { document, authored, inputs, cursor, lecture } = opening
+  const [draft, carrier] = [draftOf(opening), loadedCarrier()]
+  if (!draft || draft.challenge || lecture || !carrier) return null
+  const annotation = carrier.lessonOfDraft(document, draft, inputs)
+  const result = withAnnotation({ document, authored }, annotation)
+  if (!result.ok) return null
+  const { source } = result
+  const step = source.document.story[draft.steps.findIndex(({ time }) => time === cursor?.time)]
+  const page = step && { step: step.id }
+  return { ...source, inputs: defaultInputs(source.document), tab: 'diagram', page }
+}
+
+export function openRun(store: StoreApi<Store>, given: Opening): void {
+  const linked = openingOfDraft(given) ?? given
   const { demonstration, ...rest } = linked
   const hasRun = linked.experiment !== undefined || linked.inputs.interventions.length > 0
   if (!demonstration || hasRun || !hasStory(linked)) return openAsLinked(store, linked)
@@ -99,12 +115,7 @@ function openAsLinked(store: StoreApi<Store>, linked: Opening): void {
     ...opening.viewpoint,
     inputs,
     cursor: opening.cursor ?? BEGIN,
-    // A draft opens with the step at its instant selected.
-    pinned: Math.max(
-      0,
-      draftOf(opening)?.steps.findIndex(({ time }) => time === opening.cursor?.time) ??
-        pinnedBy({ ...opening, inputs }, named),
-    ),
+    pinned: pinnedBy({ ...opening, inputs }, named),
     awaitsLinkCursor: (opening.cursor?.time ?? 0) > 0,
     awaitedPage: page,
     selection: opening.selection ?? null,

@@ -79,7 +79,7 @@ export type RunMode =
   /** The map's run with one of its faults. */
   | { readonly kind: 'watch'; readonly experiment: Experiment; readonly fault: Intervention }
   | { readonly kind: 'challenge'; readonly experiment: Experiment | null }
-  /** A teacher is writing steps or a challenge. */
+  /** A teacher is writing a challenge, or correcting the run of their own steps. */
   | { readonly kind: 'draft' }
   /** A protocol without a story. It is always explained, because it may fail without a fault. */
   | { readonly kind: 'code'; readonly experiment: Experiment }

@@ -1,6 +1,5 @@
 /** The modes that have no story to return to: a challenge, a teacher's draft, and code by itself. Their faults stay. */
 
-import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../../analysis/cursors.ts'
 import type { Store } from '../app-state.ts'
 import { isByHandHere } from '../changes/by-hand.ts'
@@ -16,17 +15,6 @@ import { experimentHere } from './mode.ts'
 import { removeLastEntry } from './operations.ts'
 import { SHELL } from './shell.ts'
 
-/** Goes to the adjacent step of a draft, or else to an end of the run. */
-function moveAlong(store: StoreApi<Store>, direction: 1 | -1): void {
-  const state = store.getState()
-  const [next] = (draftOf(state)?.steps ?? [])
-    .map(({ time }, index) => ({ time, index, ahead: (time - state.cursor.time) * direction }))
-    .filter(({ ahead }) => ahead > 0)
-    .sort((a, b) => a.ahead - b.ahead)
-  if (next) jump(store, { time: next.time, ordinal: -1 }, next.index)
-  else jump(store, direction > 0 ? endOf(state) : BEGIN)
-}
-
 const isAtEnd = (state: Store): boolean => state.cursor.time >= endOf(state).time
 
 export const WITHOUT_STORY: Behaviour = {
@@ -37,7 +25,7 @@ export const WITHOUT_STORY: Behaviour = {
     const isInLecture = state.lecture && !draftOf(state)
     if (isInLecture && direction > 0 && isAtEnd(state)) leaveLesson(store)
     else if (isInLecture && direction < 0 && state.cursor.time === 0) openPartBeside(state, -1)
-    else moveAlong(store, direction)
+    else jump(store, direction > 0 ? endOf(state) : BEGIN)
   },
   isAtEdge: (state, { direction }) => (direction > 0 ? isAtEnd(state) : state.cursor.time === 0),
   play: EXPERIMENT.play,

@@ -1,38 +1,37 @@
 // A teacher's step keeps the chart that was on screen.
-import { expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
+import { linkOfPart } from '../../../share/lecture-pages.ts'
+import { startLink } from '../../../testing/page/lecturer.ts'
 import { pageUser } from '../../../testing/page/page-user.ts'
+import { rowsOfSteps, stepOnScreen, stepsOfExplanation } from '../../lecture/new-steps.ts'
 import { sceneOf } from '../../picture/scene.ts'
 import { withCharts } from '../../timeline/page-charts.ts'
 import { demonstrate } from '../changes/demonstration.ts'
 import { offeredLevel } from '../inside/level-here.ts'
-import { linkOf } from '../links/link.ts'
 import { endOf } from '../playback/lesson-playback.ts'
-import { finishDraft, startAnnotating } from '../story/annotating.ts'
 import { chartHere, pictureOfNewStep } from './chart.ts'
 import { pictureRuns } from './step-focus.ts'
 
 const SLIDE = { width: 840, height: 600 }
 const stillOf = (state) => sceneOf(withCharts(state, pictureRuns(state)), undefined, SLIDE).at(-1)
 
-async function annotate(teacher) {
-  await startAnnotating(teacher.store)
-  await teacher.act(() => {})
-}
+/** The teacher's steps, each made of the screen as it is then. */
+const steps = []
+beforeEach(() => void steps.splice(0))
 
-function addStep({ store, state }, more = {}) {
-  const { annotation, cursor } = state()
-  const step = { time: cursor.time, title: '', text: 'A caption.', ...pictureOfNewStep(state()) }
-  const steps = [...annotation.steps, { ...step, ...more }]
-  store.setState({ annotation: { ...annotation, steps } })
-}
+const addStep = ({ state }, more = {}) => steps.push({ ...stepOnScreen(state()), ...more })
 
 /** The state on each page that a student reaches with Next. */
-async function pagesOf(teacher, count) {
-  await teacher.act(() => expect(finishDraft(teacher.store)).toBe(true))
+async function pagesOf({ state }, count) {
+  const [{ part }] = await rowsOfSteps(state(), steps)
+  return pagesAt(linkOfPart(part), count)
+}
+
+async function pagesAt(link, count) {
   const student = pageUser()
-  await student.follow(linkOf(teacher.state()))
+  await student.follow(link)
   const pages = [student.state()]
   while (pages.length < count) {
     await student.act((s) => s.storyStep(1))
@@ -48,7 +47,6 @@ async function atSavedFile() {
   const inputs = { ...defaultInputs(document), interventions }
   await teacher.open(document, { inputs, tab: 'timeline' })
   await teacher.act((s) => s.seek(endOf(s)))
-  await annotate(teacher)
   return teacher
 }
 
@@ -56,16 +54,15 @@ test('steps on a demonstration keep their tabs and its struck words, also with a
   const teacher = pageUser()
   await teacher.open(libraryDocument('two-phase-commit'))
   await teacher.act(() => demonstrate(teacher.store, { rule: 'commit', kind: 'without' }))
-  await annotate(teacher)
   const choices = ['Yes', 'No'].map((text) => ({ text, is: '=', value: '' }))
   const question = { text: 'Is it safe?', choices, correct: 1, because: '' }
   const tabs = ['states', 'timeline', 'wire', 'diagram']
-  addStep(teacher, { question })
+  steps.push({ ...stepsOfExplanation(teacher.state())[0], question })
   for (const tab of tabs) {
     teacher.state().setTab(tab)
     addStep(teacher)
   }
-  const [, asking, ...pages] = await pagesOf(teacher, 7)
+  const [asking, ...pages] = await pagesOf(teacher, 6)
   expect([asking, ...pages].map((page) => chartHere(page).tab)).toEqual(['rules', 'rules', ...tabs])
   expect(
     stillOf(asking).sketch.targets.find(({ entity }) => entity === 'commit').description,
@@ -81,9 +78,8 @@ test('a step on a Python protocol’s demonstration keeps its parameters', async
   const teacher = pageUser()
   await teacher.open(libraryDocument('paxos'))
   await teacher.act(() => demonstrate(teacher.store, { rule: 'propose', kind: 'without' }))
-  await annotate(teacher)
-  addStep(teacher)
-  const [, page] = await pagesOf(teacher, 2)
+  steps.push(...stepsOfExplanation(teacher.state()))
+  const [page] = await pagesOf(teacher, 1)
   expect(stillOf(page).sketch.targets.some(({ description }) => /lacks/.test(description))).toBe(
     true,
   )
@@ -108,8 +104,7 @@ test('steps on the whole system keep the Timeline and the Files, and never show 
     teacher.store.setState(press)
     addStep(teacher)
   }
-  const [start, ...pages] = (await pagesOf(teacher, 4)).map(chartHere)
-  expect([start.figure, ...pages]).toEqual(['sequence', timeline, files, timeline])
+  expect((await pagesOf(teacher, 3)).map(chartHere)).toEqual([timeline, files, timeline])
 })
 
 test('a step inside a command keeps the command’s messages', async () => {
@@ -124,9 +119,10 @@ test('a step inside a command keeps the command’s messages', async () => {
 
 test('a stored step has the scenario’s figure, and leaves the tab to the student', async () => {
   const teacher = await atSavedFile()
-  const steps = [{ time: teacher.state().cursor.time, title: '', text: 'A caption.' }]
-  teacher.store.setState({ annotation: { title: '', takeaway: '', steps } })
-  const pages = await pagesOf(teacher, 2)
+  const { cursor, inputs } = teacher.state()
+  steps.push({ time: cursor.time, title: '', text: 'A caption.' })
+  const annotation = { title: '', takeaway: '', steps }
+  const pages = await pagesAt(startLink('whole-system', { annotation }, inputs), 2)
   expect(pages.map((page) => chartHere(page).figure)).toEqual(['activity', 'activity'])
   expect(pages[1].document.story[0].tab).toBeUndefined()
 })

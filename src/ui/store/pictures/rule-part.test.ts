@@ -4,16 +4,16 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { BEGIN } from '../../../analysis/cursors.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
+import { linkOfPart } from '../../../share/lecture-pages.ts'
 import { pageUser } from '../../../testing/page/page-user.ts'
 import { RULE_PARTS, rulesIn } from '../../../trace/run-rules.ts'
 import { pick } from '../../act/pick.ts'
+import { rowsOfSteps, stepOnScreen } from '../../lecture/new-steps.ts'
 import { LessonSvg } from '../../picture/lesson-svg.tsx'
 import { sceneOf } from '../../picture/scene.ts'
 import { demonstrate } from '../changes/demonstration.ts'
 import { linkOf } from '../links/link.ts'
 import { endOf } from '../playback/lesson-playback.ts'
-import { finishDraft, startAnnotating } from '../story/annotating.ts'
-import { pictureOfNewStep } from './chart.ts'
 import { pictureRuns } from './step-focus.ts'
 
 const SIZE = { width: 840, height: 600 }
@@ -41,14 +41,10 @@ async function readerOf(sender) {
 }
 
 async function studentOf(teacher, more = {}) {
-  await startAnnotating(teacher.store)
-  await teacher.act(() => {})
-  const { annotation, cursor } = teacher.state()
-  const step = { time: cursor.time, title: '', text: 'Look.', ...pictureOfNewStep(teacher.state()) }
-  teacher.store.setState({ annotation: { ...annotation, steps: [{ ...step, ...more }] } })
-  await teacher.act(() => expect(finishDraft(teacher.store)).toBe(true))
-  const student = await readerOf(teacher)
-  await student.act((s) => s.storyStep(1))
+  const step = { ...stepOnScreen(teacher.state()), ...more }
+  const [{ part }] = await rowsOfSteps(teacher.state(), [step])
+  const student = pageUser()
+  await student.follow(linkOfPart(part))
   return student
 }
 

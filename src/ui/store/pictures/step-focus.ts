@@ -4,7 +4,6 @@ import { BEGIN, compareCursors } from '../../../analysis/cursors.ts'
 import type { Level } from '../../../analysis/inside/level.ts'
 import { isStep } from '../../../analysis/lesson/picture-mode.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
-import { pictureOfStep } from '../../../document/annotation/annotated-runs.ts'
 import type { Values } from '../../../document/parameters.ts'
 import {
   comparedPicture,
@@ -28,7 +27,7 @@ import { answerHere, isAtTakeaway, runModeOf } from '../modes/mode.ts'
 import { sceneHere } from '../modes/shell.ts'
 import { hasSessionPace } from '../playback/lesson-playback.ts'
 import { hasClock } from '../playback/sandbox-clock.ts'
-import { draftOf, replacesCards } from '../scenario.ts'
+import { replacesCards } from '../scenario.ts'
 import { questionHere } from '../story/questions.ts'
 import { rivalRun, stepValues } from '../story/rival.ts'
 import { currentStep, outside, pictureHere, sideOfStep, storyOf } from '../story/steps.ts'
@@ -42,17 +41,6 @@ import { withRulePart } from './rule-part.ts'
 import { sandboxFocus } from './sandbox-focus.ts'
 import { isPlot, loadPlots, plotsOf, takenByPlot } from './sweep-plots.ts'
 import { figuresOfTab, tabHere } from './tab.ts'
-
-/** The step being written looks as it will when it is shown. */
-function draftFocus(state: AppState): PictureStep | null {
-  const { document, run, cursor, pinned } = state
-  const steps = draftOf(state)?.steps ?? []
-  const step = steps[pinned]
-  if (!document || !run || step?.time !== cursor.time) return null
-  const earlier = steps.findLast(({ time }) => time < step.time)
-  const from = earlier && { time: earlier.time, ordinal: -1 }
-  return { ...stepOfPicture(document, pictureOfStep(step), run, cursor), from }
-}
 
 export function stepFocus(state: AppState): PictureStep {
   const focus = chosenFocus(state)
@@ -75,7 +63,7 @@ const FOCUS: Readonly<Record<RunMode['kind'], (state: AppState) => PictureStep>>
   shell: storyFocus,
   watch: explainedFocus,
   challenge: explainedFocus,
-  draft: (state) => draftFocus(state) ?? storyFocus(state),
+  draft: storyFocus,
   code: explainedFocus,
 }
 

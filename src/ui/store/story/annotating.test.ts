@@ -6,7 +6,7 @@ import { trial } from '../../../testing/runs/trial.ts'
 import { forStudents } from '../../share/for-students.ts'
 import { forLecture } from '../../share/from-start.ts'
 import { linkOf, readLink } from '../links/link.ts'
-import { finishDraft, startAnnotating } from './annotating.ts'
+import { draftChallenge, finishDraft } from './annotating.ts'
 import '../links/own-document.ts'
 import { Runs } from '../runs/runs.ts'
 import { createAppStore } from '../store.ts'
@@ -36,31 +36,20 @@ const asking = (...values) => {
 const goal = { goal: 'Block them.', hint: '', faults: 1, actions: ['crash'], is: '=' }
 const reaching = (value) => ({ challenge: { ...goal, metric: 'participantState', value } })
 
-test.each([
-  [{ steps: [step, { ...step, time: 1e12 }] }, /^Step 2: the run now ends at/],
-  [{ steps: [asking('aborted', 'in-doubt')] }, /^Step 1: no choice is correct/],
-  [reaching('committed'), /reached without any fault/],
-])('a draft that its run contradicts stays a draft: %#', (draft, sentence) => {
-  const store = drafting(draft)
+test('a challenge that needs no fault stays a draft', () => {
+  const store = drafting(reaching('committed'))
   expect(finishDraft(store)).toBe(false)
-  expect(store.getState().notice.sentence).toMatch(sentence)
-  expect(store.getState().annotation).toMatchObject(draft)
+  expect(store.getState().notice.sentence).toMatch(/reached without any fault/)
+  expect(store.getState().annotation).toMatchObject(reaching('committed'))
 })
 
-test('Edit selects the step on screen', async () => {
-  const store = drafting({ steps: [step, { ...asking('aborted', 'committed'), time: 2e6 }] })
-  expect(finishDraft(store)).toBe(true)
-  store.setState({ cursor: { time: 2e6, ordinal: -1 } })
-  await startAnnotating(store)
-  expect(store.getState().pinned).toBe(1)
-})
-
-test('students do not get the author’s solution, but Edit brings it back', async () => {
+test('students do not get the author’s solution, but Edit brings it back', () => {
   const crash = { time: 120e6, action: 'crash', target: 'C' }
   const store = drafting(reaching('in-doubt'), [crash])
   expect(finishDraft(store)).toBe(true)
   expect(store.getState().annotation.run.interventions).toEqual([])
-  await startAnnotating(store)
+  draftChallenge(store, reaching('other').challenge)
+  expect(store.getState().annotation).toMatchObject(reaching('in-doubt'))
   expect(store.getState().inputs.interventions).toEqual([crash])
 })
 

@@ -56,7 +56,7 @@ export function showsPage(state: InLecture, page: string | undefined): boolean {
 export const partBeside = ({ lecture }: InLecture, direction: 1 | -1): LecturePart | undefined =>
   lecture?.lessons[adjacentPart(lecture, direction)]
 
-/** The first shown part of each lesson. An own page counts as one, unless it stands within another. */
+/** The first shown part of each lesson. An own page or a lecturer's own steps count as one, unless they stand within another. */
 export const lessonStarts = cached((lessons: LectureContents['lessons']): LecturePart[] => {
   const shown = lessons.filter(({ isSkipped }) => !isSkipped)
   const isWithin = (i: number): boolean =>
@@ -66,7 +66,7 @@ export const lessonStarts = cached((lessons: LectureContents['lessons']): Lectur
   return shown.filter(
     (part, i) =>
       shown.findIndex((other) => isSameLesson(other, part)) === i &&
-      !(isOwnPage(part) && isWithin(i)),
+      !((isOwnPage(part) || decodedPart(part)?.annotation) && isWithin(i)),
   )
 })
 

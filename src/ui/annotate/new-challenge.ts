@@ -1,0 +1,28 @@
+/** The challenge with which a teacher's form begins. */
+import type { AnnotatedChallenge } from '../../document/schema/annotation-schema.ts'
+import { faultsUsed } from '../../search/results/challenge.ts'
+import { type Intervention, isTyped } from '../../trace/run-inputs.ts'
+import { NOT_EVALUABLE } from '../../trace/script.ts'
+import type { AppState } from '../store/app-state.ts'
+import { metricChoices, typedValue } from './metrics.ts'
+
+/** The smallest budget that allows these faults. */
+export function budgetFor(
+  faults: readonly Intervention[],
+): Pick<AnnotatedChallenge, 'faults' | 'actions'> {
+  return { faults: faultsUsed(faults), actions: [...new Set(faults.map(({ action }) => action))] }
+}
+
+/** If the teacher has injected faults, they are taken for the solution. */
+export function newChallenge({ document, inputs, run }: AppState): AnnotatedChallenge {
+  const { options, values } = metricChoices(document?.metrics, run?.summary?.metrics)
+  const metric = options[0]?.[0] ?? 'none'
+  const blank = { goal: '', hint: '', metric, value: typedValue(values[metric]) }
+  const faults = inputs?.interventions.filter((what) => !isTyped(what)) ?? []
+  if (faults.length === 0) return { ...blank, is: '!=', faults: 1, actions: ['lose', 'crash'] }
+  const solved = { ...blank, is: '=', ...budgetFor(faults) } as const
+  const violation = run?.summary?.violations[0]
+  if (violation) return { ...solved, violates: violation.check }
+  const limit = run?.summary?.limits?.find((each) => each.limit !== NOT_EVALUABLE)
+  return limit ? { ...solved, violates: limit.check, orAssumptionFails: true } : solved
+}

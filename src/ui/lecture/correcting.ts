@@ -1,0 +1,71 @@
+/** Lets the lecturer change the faults and values of their own steps' run. Meanwhile those steps are a draft. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import { annotatedRun } from '../../document/annotation/annotated-runs.ts'
+import type { AnnotatedStep } from '../../document/schema/annotation-schema.ts'
+import { lessonModelOf } from '../picture/load-model.ts'
+import type { AppState, Store } from '../store/app-state.ts'
+import { draftOf } from '../store/scenario.ts'
+import { inputsOfBase } from '../store/story/annotating.ts'
+import { tryEdit } from './editing.ts'
+import { type OwnStep, ownStepsOf, type Row, readRows } from './outline.ts'
+import { showRow } from './outline-here.ts'
+import { replaceRun } from './own-steps.ts'
+import { followEvents, withEvents } from './step-events.ts'
+
+/** `step` is on screen. It comes first in the draft, so that the correction returns to it. */
+export function startCorrection(store: StoreApi<Store>, step: OwnStep): void {
+  const state = store.getState()
+  const { base, annotation, inputs, lecture, cursor, tab } = state
+  const model = lessonModelOf(state.run)
+  if (!base || !annotation || !inputs || !model) return
+  const others = ownStepsOf(annotation).filter(({ id, run }) => id !== step.id && run === step.run)
+  const steps = [step, ...others].map((each) => withEvents(each, model))
+  const draft = { title: '', takeaway: '', steps }
+  state.openRun({
+    ...base,
+    lecture,
+    cursor,
+    tab,
+    annotation: draft,
+    inputs: inputsOfBase(state, inputs),
+  })
+}
+
+/** The draft's steps as the run on screen would leave them. Null while that is simulated. */
+export function correctedSteps(
+  state: Pick<AppState, 'annotation' | 'run' | 'inputs'>,
+): AnnotatedStep[] | null {
+  const model = state.run?.inputs === state.inputs ? lessonModelOf(state.run) : null
+  return model && followEvents(draftOf(state)?.steps ?? [], model)
+}
+
+async function correctedRow({ lecture, annotation }: AppState): Promise<Row | undefined> {
+  const rows = (await readRows(lecture ?? { lessons: [] })).filter(
+    ({ index }) => index === lecture?.index,
+  )
+  return rows.find(({ step }) => step?.id === annotation?.steps[0]?.id) ?? rows[0]
+}
+
+export async function cancelCorrection(store: StoreApi<Store>): Promise<void> {
+  const row = await correctedRow(store.getState())
+  if (row) await showRow(store, row)
+}
+
+export async function keepCorrection(store: StoreApi<Store>): Promise<void> {
+  const state = store.getState()
+  const { document, inputs, annotation } = state
+  const [row, model] = [await correctedRow(state), lessonModelOf(state.run)]
+  if (!row || !model || !document || !inputs || !correctedSteps(state)) return
+  // Steps of earlier releases have their events only in the draft.
+  const withDraftEvents = (step: OwnStep): OwnStep => ({
+    ...step,
+    events: annotation?.steps.find(({ id }) => id === step.id)?.events ?? step.events ?? [],
+  })
+  const rows = replaceRun(row.key, annotatedRun(document, inputs), (steps) =>
+    followEvents(steps.map(withDraftEvents), model),
+  )
+  const sentence = await tryEdit(store, { rows, shows: row.key, says: 'The run is corrected.' })
+  if (sentence !== null) state.notify({ sentence })
+  else if (draftOf(store.getState())) await cancelCorrection(store)
+}

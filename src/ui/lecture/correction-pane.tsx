@@ -1,0 +1,57 @@
+/** The side column while the run of a lecturer's own steps is corrected. */
+
+import type { ReactElement } from 'react'
+import { shortTime } from '../../analysis/wording/numbers.ts'
+import { MenuButton } from '../act/menu-button.tsx'
+import { Button } from '../controls/button.tsx'
+import { movingFocus } from '../controls/focus.ts'
+import { useLessonModel } from '../picture/use-lesson-model.ts'
+import { useApp, useAppStore } from '../store/context.ts'
+import { whenReady } from '../store/runs/when-ready.ts'
+import { Done } from '../story/done.tsx'
+import { cancelCorrection, correctedSteps, keepCorrection } from './correcting.ts'
+import { CHECK } from './outline.ts'
+import './words-pane.css'
+
+export function CorrectionPane(): ReactElement {
+  const store = useAppStore()
+  const [run, inputs] = [useApp((s) => s.run), useApp((s) => s.inputs)]
+  const annotation = useApp((s) => s.annotation)
+  const steps = useLessonModel(run) && correctedSteps({ annotation, run, inputs })
+  const keep = (): void => whenReady(store, () => keepCorrection(store))
+  return (
+    <>
+      <div className="pane-content form words-pane">
+        <h2>Correct the run</h2>
+        <p className="form-note">
+          Change its faults or its parameters. Each page follows its event, or else says {CHECK}.
+        </p>
+        <Done />
+        <MenuButton look="line" />
+        <div className="done-list">
+          <h3>Your pages in this run</h3>
+          <ul>
+            {steps
+              ?.toSorted((a, b) => a.time - b.time)
+              .map(({ id, title, time, needsCheck }) => (
+                <li key={id}>
+                  <span>
+                    At {shortTime(time)}: {title || 'Untitled'}
+                  </span>
+                  {needsCheck ? <b>{CHECK}</b> : null}
+                </li>
+              ))}
+          </ul>
+        </div>
+      </div>
+      <div className="foot step-buttons">
+        <Button look="line" onClick={movingFocus(() => cancelCorrection(store))}>
+          Cancel
+        </Button>
+        <Button look="solid" className="next" onClick={movingFocus(keep)}>
+          Keep this run
+        </Button>
+      </div>
+    </>
+  )
+}

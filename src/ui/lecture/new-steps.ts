@@ -1,0 +1,123 @@
+/** Makes own steps of what is on screen, and of the pages of an explanation. */
+
+import { BEGIN } from '../../analysis/cursors.ts'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import type { TimeRange } from '../../analysis/timeline/track.ts'
+import { withoutMarks } from '../../analysis/wording/marks.ts'
+import { annotatedRun, usualRun } from '../../document/annotation/annotated-runs.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
+import { type AnnotatedStep, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
+import type { ExplanationStep } from '../../experiment/explanation.ts'
+import { lecturePart } from '../../share/lecture.ts'
+import { encodeLink } from '../../share/link.ts'
+import { USUAL_VIEW } from '../../share/state.ts'
+import { lessonModelOf } from '../picture/load-model.ts'
+import type { AppState } from '../store/app-state.ts'
+import { experimentIndex, explanationHere } from '../store/changes/experiment.ts'
+import { hasTyped } from '../store/changes/faults.ts'
+import { demonstrationHere, isOnPage, placeOf } from '../store/modes/mode.ts'
+import { chartHere, pictureOfNewStep } from '../store/pictures/chart.ts'
+import { listHere } from '../store/pictures/experiment-focus.ts'
+import { hasStory, isOnlyCode, isRound } from '../store/scenario.ts'
+import { inputsOfBase } from '../store/story/annotating.ts'
+import { sideOfStep } from '../store/story/steps.ts'
+import { type Row, readRows, shortened } from './outline.ts'
+import { eventAt, withEvents } from './step-events.ts'
+
+/** Two runs, a challenge and a round of practice are kept as links instead. */
+function canBeStep(state: AppState): boolean {
+  const { run, inputs, comparison } = state
+  const isPlainRun = hasStory(state) && !isRound(state) && !isOnlyCode(state) && !comparison
+  return isPlainRun && run?.inputs === inputs && lessonModelOf(run) !== null
+}
+
+/** A page of a lesson is added as that page. A map, a curve's card and an empty Sandbox stay live, as links. */
+export function isOwnStepHere(state: AppState): boolean {
+  if (!canBeStep(state) || placeOf(state) === 'map' || demonstrationHere(state)) return false
+  if (state.pane === 'parameters' && state.card !== null) return false
+  if (placeOf(state) === 'sandbox') return Boolean(state.inputs?.interventions.length)
+  if (!isOnPage(state)) return true
+  const isElsewhere = sideOfStep(state) !== 'at' && !state.approach
+  return isElsewhere || state.inside !== null
+}
+
+export const canCopyExplanation = (state: AppState): boolean =>
+  canBeStep(state) && state.mode.kind !== 'map' && explanationHere(state) !== null
+
+/** As many of the paragraphs as a caption holds. */
+function captionOf(paragraphs: readonly string[]): string {
+  const text = paragraphs.filter(Boolean).join('\n')
+  if (text.length <= TEXT_LIMITS.prose) return text
+  return paragraphs.length > 1
+    ? captionOf(paragraphs.slice(0, -1))
+    : text.slice(0, TEXT_LIMITS.prose)
+}
+
+/** The list's lines up to the page before are left out, since that page has told them. */
+function copyOf(state: AppState, steps: readonly ExplanationStep[], index: number): AnnotatedStep {
+  const { title, text, picture } = steps[index] as ExplanationStep
+  const model = lessonModelOf(state.run) as LessonModel
+  const previous = steps[index - 1]?.picture.to
+  const [told, shown] = [previous && model.trace.prefix(previous), model.trace.prefix(picture.to)]
+  const lines = listHere(state).filter(({ at }) => at >= (told ?? 0) && at < shown)
+  const heading = withoutMarks(title)
+  const sentences = lines.map(({ sentence }) => sentence)
+  const news = sentences.filter((each) => ![heading, `${heading}.`].includes(withoutMarks(each)))
+  const isCut = heading.length > TEXT_LIMITS.title
+  const [figure, beside] = (hasTyped(state) ? [] : (picture.figures ?? [])).filter(
+    (name) => name === 'sequence' || model.figures.has(name),
+  )
+  const chart = chartHere(state)
+  return {
+    time: Math.round(picture.to.time),
+    title: shortened(heading),
+    text: captionOf([isCut ? title : '', text, ...news.filter((each) => !text.includes(each))]),
+    ...chart,
+    // A step quotes no rules above its picture, so the list shows the struck words.
+    ...(demonstrationHere(state) && chart.tab === 'diagram' && { tab: 'rules' }),
+    ...(chart.tab === 'diagram' && figure && { figure, ...(beside && { beside }) }),
+    ...(picture.first && { from: Math.round(picture.first.time) }),
+    ...(picture.highlight?.length && { highlight: picture.highlight.join(', ') }),
+  }
+}
+
+export function stepsOfExplanation(state: AppState): AnnotatedStep[] {
+  const steps = explanationHere(state)?.steps ?? []
+  return steps.map((_, i) => copyOf(state, steps, i))
+}
+
+/** It has the words of the explanation's page if that is on screen, and otherwise its event as a heading. */
+export function stepOnScreen(state: AppState, drawn?: TimeRange): AnnotatedStep {
+  const model = lessonModelOf(state.run) as LessonModel
+  const { time: instant } = state.approach?.to ?? state.cursor
+  const time = Math.round(Math.min(instant, Math.floor(model.trace.simulatedNs)))
+  const copy = stepsOfExplanation(state)[experimentIndex(state)]
+  const picture = pictureOfNewStep(state, drawn)
+  if (copy?.time === time && state.inside === null) return { ...copy, ...picture }
+  const title = shortened(eventAt(model, time)?.sentence.replace(/\.$/, '') ?? '')
+  return { time, title, text: '', ...picture }
+}
+
+/** The steps as the rows of a new lesson about the run on screen. It has no takeaway. */
+export async function rowsOfSteps(
+  state: AppState,
+  steps: readonly AnnotatedStep[],
+): Promise<Row[]> {
+  const { document, authored } = state.base ?? state
+  const model = lessonModelOf(state.run)
+  if (!document || !state.inputs || !model) return []
+  const annotation = {
+    title: '',
+    takeaway: '',
+    steps: steps.map((step) => withEvents({ ...step, run: 0 }, model)),
+    run: usualRun(document),
+    runs: [{ title: '', ...annotatedRun(document, inputsOfBase(state, state.inputs)) }],
+  }
+  const place = { cursor: BEGIN, selection: null, view: USUAL_VIEW }
+  const inputs = defaultInputs(document)
+  const link = encodeLink({ inputs, annotation, ...(authored && { document }), ...place })
+  const rows = await readRows({
+    lessons: [lecturePart(shortened(`${document.title}: your run`), link)],
+  })
+  return rows.filter(({ step, opening }) => step || !opening)
+}

@@ -1,0 +1,202 @@
+// A lecturer's own steps stay in the lecture, follow their events, and are never dropped.
+import { afterAll, beforeEach, expect, test, vi } from 'vitest'
+import { TAKEAWAY } from '../../document/story/pictures.ts'
+import { decodeLink, encodeLink } from '../../share/link.ts'
+import { lecturer, startLink } from '../../testing/page/lecturer.ts'
+import { linkToStart } from '../share/lecture-link.ts'
+import { linkOf } from '../store/links/link.ts'
+import { openAccount } from '../store/modes/account.ts'
+import { lessonStarts } from '../store/story/lecture-part.ts'
+import { pageText } from '../store/story/page-text.ts'
+import { addAllPages, addWhatIsOnScreen } from './adding.ts'
+import { cancelCorrection, keepCorrection, startCorrection } from './correcting.ts'
+import { CorrectionPane } from './correction-pane.tsx'
+import { undoEdit } from './editing.ts'
+import { CHECK } from './outline.ts'
+import { changeStep } from './own-steps.ts'
+import { moveRow, removeRow } from './row-edits.ts'
+
+beforeEach(() => {
+  const items = new Map()
+  const getItem = (key) => items.get(key) ?? null
+  vi.stubGlobal('localStorage', { getItem, setItem: (key, value) => items.set(key, value) })
+})
+afterAll(() => vi.unstubAllGlobals())
+
+const COMMIT = 'two-phase-commit'
+const MS = 1e6
+const CALL = { time: 60 * MS, action: 'call', target: 'C', text: 'run 1' }
+const CRASH = { time: 86_406_729, action: 'crash', target: 'C' }
+const RESTART = { time: 1033 * MS, action: 'reboot', target: 'C' }
+const BY_HAND = { byHand: 'on', coordinators: 2, fanOut: 'parallel', staggerMs: 200 }
+const sandboxLink = (interventions, more = {}) =>
+  startLink(COMMIT, more, { parameters: BY_HAND, interventions })
+
+async function lessonOfSandbox() {
+  const user = lecturer()
+  await user.follow(sandboxLink([CALL, CRASH, RESTART]))
+  await user.act(() => openAccount(user.store))
+  await user.finish(addAllPages(user.store))
+  return user
+}
+
+async function correct(user, interventions, parameters = {}) {
+  const { step } = await user.here()
+  await user.act(() => startCorrection(user.store, step))
+  await user.act(({ change, inputs }) =>
+    change({ ...inputs, interventions, parameters: { ...inputs.parameters, ...parameters } }),
+  )
+  await user.finish(keepCorrection(user.store))
+  return user.rows()
+}
+
+/** The headings that a student gets from the lecture's link, and that its deck has. */
+async function expectAllShown(user) {
+  const titles = (await user.rows()).filter(({ step }) => step).map(({ title }) => title)
+  const student = lecturer()
+  await student.follow(linkToStart(user.state().lecture))
+  const seen = new Set()
+  for (let i = 0; i < 2 * titles.length; i++, await student.turn(1))
+    seen.add(pageText(student.state()).title)
+  expect([...seen].filter((title) => titles.includes(title))).toEqual(titles)
+  const walked = (await user.walk()).flatMap(({ lesson }) => lesson.steps)
+  expect(walked.map(({ state }) => pageText(state).title)).toEqual(titles)
+}
+
+test('Explain’s pages become a lecture, and editing them starts no run and can be undone', async () => {
+  const user = await lessonOfSandbox()
+  const rows = await user.rows()
+  expect(rows.map(({ title }) => title)).toEqual([
+    'You tell C: “run 1”',
+    'C crashes',
+    'YES from P2 does not reach C',
+    'C restarts',
+    'P1 asks for the decision for T1',
+    'T1 aborts',
+  ])
+  const [, crash, lost] = rows
+  expect(crash.step.text).toContain('forgets the transaction')
+  await user.jump(crash)
+  const { run } = user.state()
+  const simulate = vi.spyOn(user.state().runs.main, 'run')
+  await user.edit(changeStep(crash.key, { ...crash.step, text: 'Nobody knows.' }))
+  await user.edit(moveRow(crash.key, -1))
+  await user.edit(removeRow(lost.key))
+  expect(simulate).not.toHaveBeenCalled()
+  expect(user.state().run).toBe(run)
+  expect((await user.here()).key).toBe(crash.key)
+  expect(pageText(user.state()).caption).toBe('Nobody knows.')
+  expect(user.state().lecture.lessons).toHaveLength(1)
+  expect(user.state().annotation.steps).toHaveLength(5)
+  await expectAllShown(user)
+  for (let i = 0; i < 3; i++) await user.finish(undoEdit(user.store))
+  expect((await user.rows()).map(({ step }) => step)).toEqual(rows.map(({ step }) => step))
+  expect(pageText(user.state()).caption).toBe(crash.step.text)
+})
+
+test('a step follows a moved fault or a changed value, and says Check once its event has gone', async () => {
+  const user = await lessonOfSandbox()
+  const times = (rows) => rows.map(({ step }) => step.time)
+  const checks = (rows) => rows.map(({ remark }) => remark === CHECK)
+  const before = await user.rows()
+  const later = await correct(user, [CALL, CRASH, { ...RESTART, time: 1100 * MS }])
+  expect(times(later).slice(0, 4)).toEqual([...times(before).slice(0, 3), 1100 * MS])
+  expect(checks(later)).not.toContain(true)
+
+  // The restart now also crashes C, but that is not the step's crash.
+  const uncrashed = await correct(user, [CALL, RESTART])
+  expect(checks(uncrashed)).toEqual([false, true, true, true, true, true])
+  expect(uncrashed[1].step.time).toBe(CRASH.time)
+  await expectAllShown(user)
+
+  const restored = await correct(user, [CALL, CRASH, RESTART])
+  expect([times(restored), checks(restored)]).toEqual([times(before), checks(before)])
+  const staggered = await correct(user, [CALL, CRASH, RESTART], { staggerMs: 0 })
+  expect(times(staggered).at(-1)).toBeLessThan(times(before).at(-1))
+})
+
+test('a correction survives a reload, and Cancel leaves the lecture as it was', async () => {
+  const user = await lessonOfSandbox()
+  const [{ lessons }, rows] = [user.state().lecture, await user.rows()]
+  await user.jump(rows[3])
+  await user.act(() => startCorrection(user.store, rows[3].step))
+  await user.act((s) => s.removeIntervention(1))
+  const reloaded = lecturer()
+  await reloaded.follow(linkOf(user.state()))
+  expect(reloaded.markup(CorrectionPane)).toContain('C crashes</span><b>Check')
+  await reloaded.finish(cancelCorrection(reloaded.store))
+  expect(reloaded.state().lecture.lessons).toEqual(lessons)
+  expect(pageText(reloaded.state()).title).toBe('C restarts')
+})
+
+const stepAt = (ms, more = {}) => ({ time: ms * MS, title: `At ${ms}`, text: 'Look.', ...more })
+
+test('a released draft opens whole, keeps a step beyond its run’s end, and follows its events', async () => {
+  const question = { text: 'Why?', choices: Array(2).fill({ text: '', is: '=', value: '' }) }
+  const steps = [
+    stepAt(70, { text: '', question: { ...question, because: '' } }),
+    stepAt(90, { from: 87 * MS, ties: [{ sentence: 0, time: 90 * MS }] }),
+    stepAt(9000),
+  ]
+  const annotation = { title: 'Mine', steps, takeaway: 'The end.', takeawayStep: 1 }
+  const crash = { ...CRASH, time: 90 * MS }
+  const user = lecturer()
+  await user.follow(sandboxLink([CALL, crash], { annotation }))
+  expect(user.state().annotation).toMatchObject(annotation)
+  await user.edit((rows) => rows)
+  const rows = await user.rows()
+  expect(rows.map(({ remark }) => remark)).toEqual([
+    'Unfinished question',
+    'Your page',
+    'Your page',
+    '',
+  ])
+  await expectAllShown(user)
+
+  await user.jump(rows[1])
+  await user.edit(removeRow(rows[0].key))
+  expect(user.state().document.takeaway.picture).toBe('step-1')
+  const [{ step, remark }, , last] = await correct(user, [CALL, { ...crash, time: 103.5 * MS }])
+  expect([step.time, step.ties[0].time, remark]).toEqual([103.5 * MS, 103.5 * MS, 'Your page'])
+  expect(last.page).toBe(TAKEAWAY)
+})
+
+test('steps of a run that goes on share it, and another run is kept beside it', async () => {
+  const user = lecturer()
+  await user.add(startLink(COMMIT))
+  async function add(fault) {
+    await user.act((s) => s.intervene({ action: 'crash', ...fault }))
+    await user.act((s) => s.seek({ time: fault.time, ordinal: -1 }))
+    await user.finish(addWhatIsOnScreen(user.store))
+    expect(user.state().run.inputs.interventions).toContainEqual({ action: 'crash', ...fault })
+    return user.state().annotation
+  }
+  await add({ time: 60 * MS, target: 'P2' })
+  expect((await add({ time: 110 * MS, target: 'P1' })).runs).toHaveLength(1)
+  expect((await add({ time: 30 * MS, target: 'P3' })).steps.map(({ run }) => run)).toEqual([
+    0, 1, 0,
+  ])
+  // They stand within the library's lesson, so they get no number and no title slide.
+  expect(lessonStarts(user.state().lecture.lessons)).toHaveLength(1)
+  await user.edit(removeRow((await user.here()).key))
+  const own = (await user.rows()).find(({ step }) => step)
+  expect(own.opening.annotation.runs).toHaveLength(1)
+})
+
+test('a step that a lesson cannot hold is refused, and nothing is lost', async () => {
+  const steps = Array.from({ length: 40 }, (_, i) => stepAt(i + 1))
+  const user = lecturer()
+  await user.follow(startLink(COMMIT, { annotation: { title: '', takeaway: '', steps } }))
+  await user.jump((await user.rows())[0])
+  await user.finish(addWhatIsOnScreen(user.store))
+  expect(user.state().notice.sentence).toMatch(/^The edit cannot be stored.*40/)
+  expect(user.state().annotation.steps).toEqual(steps)
+})
+
+test('a link holds the steps on screen once', async () => {
+  const user = await lessonOfSandbox()
+  const link = linkOf(user.state())
+  const { annotation, ...others } = decodeLink(link).state
+  expect(annotation).toEqual(user.state().annotation)
+  expect(link.length).toBeLessThan(encodeLink(others).length + 50)
+})

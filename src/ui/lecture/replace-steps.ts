@@ -1,0 +1,55 @@
+/** Puts an edited version of the lecturer's own steps on screen, without simulating their runs again. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import { stepCursors } from '../../analysis/story/story-steps.ts'
+import type { OwnLecture } from '../../share/lecture.ts'
+import { isSame } from '../picture/is-same.ts'
+import type { AppState, Store } from '../store/app-state.ts'
+import { stepPlaces } from '../store/changes/values.ts'
+import { turnToPage } from '../store/links/lecture.ts'
+import { leaveAnswer } from '../store/modes/answer.ts'
+import { isOnPage } from '../store/modes/mode.ts'
+import { isReady } from '../store/runs/when-ready.ts'
+import { syncQuestion } from '../store/story/questions.ts'
+import type { Row } from './outline.ts'
+
+export const hasStepsOf = ({ annotation }: AppState, { opening }: Row): boolean =>
+  !opening?.annotation || isSame(annotation, opening.annotation)
+
+function runsIn({ annotation, base }: Partial<Pick<AppState, 'annotation' | 'base'>>): unknown {
+  return [base?.document, annotation?.run, annotation?.runs?.map(({ title: _, ...run }) => run)]
+}
+
+const decidersOf = (document: AppState['document']): unknown =>
+  document?.predictions.map(({ id, run, metric }) => [id, run, metric])
+
+/** `former` is the row that was on screen. False if the runs differ, so that the part must be opened. */
+export function replaceSteps(
+  store: StoreApi<Store>,
+  lecture: OwnLecture,
+  row: Row,
+  former: Row | undefined,
+): boolean {
+  const { opening, page } = row
+  const before = store.getState()
+  const isAtHand = isOnPage(before) && isReady(before) && before.refused === null
+  if (!opening?.annotation || !page || !isAtHand || !isSame(runsIn(before), runsIn(opening)))
+    return false
+  leaveAnswer(store)
+  const state = store.getState()
+  const { document, annotation, base = null } = opening
+  if (!state.run || !isReady(state)) return false
+  store.setState({
+    ...{ document, annotation, base, lecture },
+    storySteps: stepCursors(state.run.trace, stepPlaces({ ...state, document }, document.story)),
+    pinned: Math.min(row.lesson.indexOf(page), document.story.length - 1),
+    // An answer belongs to the wording that was asked.
+    ...{ answers: {}, openQuestion: null, approach: null, playing: false },
+    ...(!isSame(decidersOf(document), decidersOf(state.document)) && { backgroundResults: {} }),
+    edits: state.edits + 1,
+  })
+  syncQuestion(store)
+  // The cursor may have been moved back, to tie a sentence or to begin the range.
+  if (former?.key !== row.key || former.step?.time !== row.step?.time) turnToPage(store, page)
+  return true
+}

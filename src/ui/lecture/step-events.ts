@@ -1,0 +1,103 @@
+/** Ties the instants of an own step to events, so that it follows them when its run is corrected. */
+
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { withoutMarks } from '../../analysis/wording/marks.ts'
+import { cached } from '../../base/cached.ts'
+import {
+  type AnnotatedStep,
+  type StepEvent,
+  TEXT_LIMITS,
+} from '../../document/schema/annotation-schema.ts'
+import { NONE } from '../../trace/record.ts'
+
+type Event = Omit<StepEvent, 'delay'>
+
+/**
+ * The last event of each instant, since that is what a step shows. Restarting a running machine crashes it and starts it
+ * at once, and a step about a crash must not move there.
+ */
+export const eventsOf = cached(({ events, sentences, trace }: LessonModel): Event[] => {
+  const counts = new Map<string, number>()
+  const last = events.filter(
+    (record, i) => trace.time(record) !== trace.time(events[i + 1] ?? NONE),
+  )
+  return last.map((record) => {
+    const sentence = withoutMarks(sentences.get(record) ?? '').slice(0, TEXT_LIMITS.sentence)
+    const repeats = counts.get(sentence) ?? 0
+    counts.set(sentence, repeats + 1)
+    return { time: trace.time(record), sentence, repeats }
+  })
+})
+
+/** Undefined before the run's first event. */
+export function eventAt(model: LessonModel, time: number): StepEvent | undefined {
+  const event = eventsOf(model).findLast((each) => each.time <= time)
+  return event && { ...event, time, delay: time - event.time }
+}
+
+export const storedEvent = (step: AnnotatedStep, time = step.time): StepEvent | undefined =>
+  step.events?.find((each) => each.time === time)
+
+/** Adds the events that the step lacks. It keeps the others, since a later correction may bring a lost one back. */
+export function withEvents<Step extends AnnotatedStep>(step: Step, model: LessonModel): Step {
+  const { time, from, question, ties = [] } = step
+  const instants = new Set([time, from, question?.until, ...ties.map((tie) => tie.time)])
+  const events = [...instants].flatMap((each) =>
+    each === undefined ? [] : (storedEvent(step, each) ?? eventAt(model, each) ?? []),
+  )
+  return { ...step, events }
+}
+
+/** The step at an instant that the lecturer has chosen, or has checked. */
+export function placedAt(
+  { needsCheck: _, events = [], ...step }: AnnotatedStep,
+  time: number,
+  model: LessonModel,
+): AnnotatedStep {
+  const others = events.filter((each) => each.time !== time)
+  return withEvents({ ...step, time, events: others }, model)
+}
+
+/** The instant as long after the same event, but before the next one. Null if the run lacks the event. */
+function movedEvent(event: StepEvent, model: LessonModel): StepEvent | null {
+  const all = eventsOf(model)
+  const same = all.find(
+    ({ sentence, repeats }) => sentence === event.sentence && repeats === event.repeats,
+  )
+  if (!same) return null
+  const next = all.find(({ time }) => time > same.time)
+  const last = next ? next.time - 1 : Math.floor(model.trace.simulatedNs)
+  return { ...event, time: Math.max(same.time, Math.min(same.time + event.delay, last)) }
+}
+
+function followed<Step extends AnnotatedStep>(step: Step, model: LessonModel): Step {
+  const { from, question, ties, events = [] } = step
+  const moved = events.map((event) => movedEvent(event, model) ?? event)
+  const follow = (time: number): number =>
+    moved[events.findIndex((each) => each.time === time)]?.time ?? time
+  return {
+    ...step,
+    time: follow(step.time),
+    events: moved,
+    ...(from !== undefined && { from: follow(from) }),
+    ...(ties && { ties: ties.map((tie) => ({ ...tie, time: follow(tie.time) })) }),
+    ...(question?.until !== undefined && {
+      question: { ...question, until: follow(question.until) },
+    }),
+  }
+}
+
+/** The steps of one run, in the corrected run `model`. After a lost event the run goes otherwise, so later steps are marked too. */
+export function followEvents<Step extends AnnotatedStep>(
+  steps: readonly Step[],
+  model: LessonModel,
+): Step[] {
+  const lost = steps.filter((step) => {
+    const event = storedEvent(step)
+    return event && !movedEvent(event, model)
+  })
+  return steps.map(({ needsCheck: _, ...step }) => ({
+    ...followed(step as Step, model),
+    ...(lost.some(({ time }) => time <= step.time) && { needsCheck: true }),
+  }))
+}
