@@ -1,6 +1,6 @@
 /** Turns faults, stopped messages and decisions into the points of an explanation, each with what shows it in the diagram. */
 import { isOutage } from '../analysis/lesson/is-outage.ts'
-import type { Item } from '../analysis/lesson/model.ts'
+import type { Item, LessonModel } from '../analysis/lesson/model.ts'
 import type { Addition } from '../analysis/lesson/picture-mode.ts'
 import { decisionsBehind } from '../analysis/lesson/slice.ts'
 import { decisionSentence, decisionsAt, machineName } from '../analysis/lesson/work.ts'
@@ -148,6 +148,15 @@ function effectOf(
   )
 }
 
+/** The message that carries a decision out. It takes the number where the diagram has no room for the decision's mark. */
+function sendingOf(model: LessonModel, { at, host }: Decision): RecordIndex[] {
+  const first = countWhile(model.unfolded.all, (item) => item.at < at)
+  const sent = model.unfolded.all
+    .slice(first, first + ITEMS_SEARCHED)
+    .find(({ type, node }) => type === 'message' && node.host === host)
+  return sent && decisionsBehind(model, sent.at)[0]?.at === at ? [sent.at] : []
+}
+
 export function decisionPoint(context: Context, decision: Decision): Point {
   const { model } = context.run
   const { at, host, process, act, reason, isShared } = decision
@@ -159,7 +168,7 @@ export function decisionPoint(context: Context, decision: Decision): Point {
     title: `${machineName(model, host)} ${act}`,
     sentence: decisionSentence(model, decision),
     reason,
-    records: effect ? [effect.at, at] : [at],
+    records: effect ? [effect.at, at] : [at, ...sendingOf(model, decision)],
     label: effect?.label ?? act,
     machine: model.trace.nameOf(host),
     isFault: false,

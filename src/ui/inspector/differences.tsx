@@ -2,10 +2,10 @@
 import { type ReactElement, useMemo } from 'react'
 import { blockRows } from '../../analysis/disks/differing.ts'
 import { type MetricRow, metricRows } from '../../analysis/metrics-view.ts'
-import { firstDifference } from '../../analysis/timeline/first-difference.ts'
 import { moment } from '../../analysis/wording/numbers.ts'
 import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
 import { cursorIn } from '../store/pictures/other-cursor.ts'
+import { differenceNs } from '../store/runs/comparison.ts'
 import { Glyph } from '../theme/glyphs.tsx'
 
 export function Differences(): ReactElement | null {
@@ -14,8 +14,8 @@ export function Differences(): ReactElement | null {
   const other = useApp((s) => s.other)
   const named = useApp((s) => s.document?.metrics)
   const cursor = useSettledCursor()
-  const found = useMemo(
-    () => (run?.summary && other?.summary ? firstDifference(run.trace, other.trace, true) : null),
+  const ns = useMemo(
+    () => (run?.summary && other?.summary ? differenceNs(run, other) : undefined),
     [run, other],
   )
   if (!run?.summary || !other?.summary)
@@ -29,14 +29,14 @@ export function Differences(): ReactElement | null {
   return (
     <>
       <p className="inspect-note">
-        {found ? (
+        {ns !== undefined ? (
           <button
             type="button"
             className="badge plain"
             onClick={() => store.getState().toDifference()}
           >
             <Glyph name="e-diff" size={12} />
-            first at {moment(found.time)}
+            first at {moment(ns)}
           </button>
         ) : (
           'The two runs are identical.'

@@ -10,7 +10,7 @@ import {
   type Search,
   searchLegibleSize,
 } from './legible-height.ts'
-import type { PictureRun } from './moment.ts'
+import { type PictureRun, withBeside } from './moment.ts'
 import type { PictureSize, Size } from './scene.ts'
 import { searchTrimmedSize } from './trimmed-height.ts'
 
@@ -31,7 +31,7 @@ let objectCount = 0
 const numberOf = cached((_: object) => objectCount++)
 
 /** Models, origins and plots are compared by identity, and the rest by value. */
-function keyOf({ model, plots, ...values }: PictureRun): unknown {
+function keyOf({ model, plots, beside: _beside, ...values }: PictureRun): unknown {
   const origin = values.step?.show?.seating?.origin
   return [values, [model, origin ?? model, ...(plots?.values() ?? [])].map(numberOf)]
 }
@@ -72,7 +72,7 @@ export function* searchSize(shown: readonly PictureRun[], box: PictureBox): Sear
   if (!shown[0] || !isPhoneWidth(box)) return { width, height }
   const runs = atStepEnd(shown)
   const known = sizesOf(shown[0].model)
-  const key = JSON.stringify([runs.map(keyOf), width, height, shrinks])
+  const key = JSON.stringify([withBeside(runs).map(keyOf), width, height, shrinks])
   const size = known.get(key) ?? (yield* searchNewSize(runs, box))
   known.set(key, size)
   return size

@@ -1,11 +1,12 @@
 /** The page renders on every change of the store, and most changes leave the picture as it is. */
-import type { PictureRun } from './moment.ts'
+import { type PictureRun, withBeside } from './moment.ts'
 
 type Arguments = [runs: readonly PictureRun[], ...rest: unknown[]]
 
 /** Models and plots are compared by identity, and the rest by value. */
-function keyOf([runs, ...rest]: Arguments): unknown[] {
-  const values = runs.map((run) => ({ ...run, model: null, plots: null }))
+function keyOf([shown, ...rest]: Arguments): unknown[] {
+  const runs = withBeside(shown)
+  const values = runs.map((run) => ({ ...run, model: null, plots: null, beside: !!run.beside }))
   const objectsOf = ({ model, plots }: PictureRun): unknown[] => [
     model,
     ...[...(plots ?? [])].flat(),

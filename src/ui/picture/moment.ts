@@ -55,6 +55,8 @@ export interface PictureRun {
   /** Replaces the picture's step for this run. */
   readonly step?: PictureStep | undefined
   readonly causes?: readonly CauseMark[] | undefined
+  /** The run that it is compared with, if a phone draws only one of them. The two still share their scales. */
+  readonly beside?: PictureRun | undefined
   /** It has Details, but no menus. */
   readonly isReadOnly?: boolean
   /** Draws in the sequence diagram's place. The Timeline loads later than the picture, so it is passed in. */
@@ -64,6 +66,10 @@ export interface PictureRun {
   /** Figures that come from many runs, by name. */
   readonly plots?: ReadonlyMap<string, Figure> | undefined
 }
+
+/** The runs that share their scales, of which those that are drawn come first. */
+export const withBeside = (runs: readonly PictureRun[]): readonly PictureRun[] =>
+  runs[0]?.beside ? [...runs, runs[0].beside] : runs
 
 export interface Range {
   readonly first: number

@@ -1,12 +1,13 @@
 /** Divides the picture among its runs. A pure function of its arguments. */
 
+import { shortTime } from '../../analysis/wording/numbers.ts'
 import { clamp, sum } from '../../base/arithmetic.ts'
 import { type Content, contentOf } from './content.ts'
 import { onSharedAxes } from './figures/shared-axes.ts'
 import { highlightLabels } from './label-highlights.ts'
 import { heightOf } from './machines/sections.ts'
 import { cardsOf, DIAGRAM_CHROME } from './machines-room.ts'
-import type { PictureRun, PictureStep } from './moment.ts'
+import { type PictureRun, type PictureStep, withBeside } from './moment.ts'
 import { panelsOf, TITLE } from './panels.ts'
 import { LANE_PITCH } from './sequence/lanes.ts'
 import type { Sketch } from './sketch.ts'
@@ -60,13 +61,17 @@ function fitsStacked(content: Content, width: number, height: number): boolean {
   )
 }
 
+/** Each run of Show both stops at its own event. One that stops sooner must not seem to lack what comes later in both. */
+const titleOf = ({ title, end }: Content, twin: Content | undefined): string | undefined =>
+  title && twin && twin.end.time !== end.time ? `${title} · up to ${shortTime(end.time)}` : title
+
 export function sceneOf(
   runs: readonly PictureRun[],
   step: PictureStep | undefined,
   { width, height, extra = 0, grows, trims = [] }: PictureSize,
   view = AT_REST,
 ): Panel[] {
-  const contents = runs.map((run, i) =>
+  const contents = withBeside(runs).map((run, i) =>
     contentOf(run, step, view, width, { grows, isTrimmed: !!trims[i] }),
   )
   const duration = Math.max(
@@ -80,27 +85,28 @@ export function sceneOf(
       ? place === 'below'
       : contents.every((each) => fitsStacked(each, width, height / runs.length)))
   const share = (height + sum(trims)) / runs.length
-  return contents.flatMap((content, i) => {
+  return runs.flatMap((run, i) => {
+    const content = contents[i] as Content
+    const other = runs.length > 1 ? contents[1 - i] : undefined
     const [trim, y] = [trims[i] ?? 0, i * share - sum(trims.slice(0, i))]
     const box = isStacked
       ? { x: 0, y, width, height: share - trim, extra: extra - trim }
       : { x: (i * width) / runs.length, y: 0, width: width / runs.length, height }
     const moment =
-      runs.length > 1 && duration > 0
+      (other || (run.beside && content.moment.show.axis === 'time')) && duration > 0
         ? { ...content.moment, duration, peer: contents[1 - i]?.moment }
         : content.moment
     const figures = content.figures.map((each, n) =>
       onSharedAxes(each, contents[1 - i]?.figures[n]),
     )
-    const twin = runs[1]?.isReadOnly ? undefined : contents[1 - i]
+    const twin = runs[1]?.isReadOnly ? undefined : other
     const panels = panelsOf(
-      { ...content, moment, figures, twin },
-      contents[1 - i],
+      { ...content, title: titleOf(content, twin), moment, figures, twin },
+      other,
       box,
       i === 0 ? 1 : 2,
       view,
     )
-    const run = runs[i] as PictureRun
     highlightLabels(
       panels.map(({ sketch }) => sketch),
       run,

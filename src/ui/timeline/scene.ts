@@ -7,6 +7,7 @@ import { isZoomed } from '../../share/chosen-range.ts'
 import { highlightLabels } from '../picture/label-highlights.ts'
 import { keepLast } from '../picture/last-scene.ts'
 import type { PictureRun } from '../picture/moment.ts'
+import { withBeside } from '../picture/moment.ts'
 import type { Panel, Size } from '../picture/scene.ts'
 import { Sketch } from '../picture/sketch.ts'
 import { textWidth } from '../picture/text.ts'
@@ -167,7 +168,10 @@ export function timelineScenes(): (
 ) => TimelineScene {
   const layOutAt = layouts()
   return (runs, { width, height }, settings) => {
-    const all = layOutAt(runs, { width, height: height / runs.length }, settings)
+    const all = layOutAt(withBeside(runs), { width, height: height / runs.length }, settings).slice(
+      0,
+      runs.length,
+    )
     let y = 0
     const panels = all.map(({ run: { title, isWire, rows }, plotAt }, i) => {
       const { model, cursor, causes = [] } = runs[i] as PictureRun

@@ -61,7 +61,7 @@ const ownFigure = ({ step }: PictureRun): string | undefined =>
 
 /** What stands above the Timeline, which numbers the causes itself. */
 const above = (
-  { causes: _, step, ...run }: PictureRun,
+  { causes: _, beside: _beside, step, ...run }: PictureRun,
   figure = 'topology',
   isLarge = false,
 ): PictureRun => ({

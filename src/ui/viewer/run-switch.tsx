@@ -41,7 +41,7 @@ export function RunSwitch({ state, children: draw, ...both }: Props): ReactEleme
         ))}
       </div>
       {draw({
-        runs: [{ ...run, title: undefined }],
+        runs: [{ ...run, title: undefined, beside: runs[2 - shown] }],
         // The picture takes its only run for the first.
         selection: isSelected ? { ...selection, comparedRun: 1 } : null,
         onPick: (picked) => onPick({ ...picked, comparedRun: shown }),

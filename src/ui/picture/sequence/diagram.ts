@@ -124,7 +124,10 @@ function drawRemarks(sketch: Sketch, moment: Moment, frame: Frame, y: number): n
   const onward = moment.range?.continuesBelow ? 'Continued below' : 'later events ›'
   const later = frame.until < moment.prefix && !hasButtons ? onward : ''
   let right = sketch.width - MARGIN - (hasButtons ? BUTTON_WIDTH + MARGIN : 0)
-  for (const text of [later, frame.axis ? '' : NOT_TO_SCALE].filter(Boolean)) {
+  for (const text of [
+    later,
+    frame.scroll?.omitsRetries ? 'Lost retries are left out' : frame.axis ? '' : NOT_TO_SCALE,
+  ].filter(Boolean)) {
     sketch.say(text)
     sketch.text([right, y], text, { size: 12, ink: 'ink-3', anchor: 'end' })
     right -= textWidth(text, 12) + MARGIN

@@ -37,6 +37,8 @@ export interface Scroll {
   readonly from: RecordIndex
   /** Where the next page ends, if the user has scrolled into the past. */
   readonly later?: number
+  /** It leaves out the retransmissions that are lost too. */
+  readonly omitsRetries?: boolean
 }
 
 const LEGIBLE: Density = { size: 14, slant: 14, wraps: true }
@@ -56,10 +58,23 @@ export const buttonStride = ({ earlier, end }: Scroll): number =>
 
 export const foldName = ({ cycle, at }: Item): string => `fold-${cycle?.rounds[0] ?? at}`
 
-function itemsOf({ model }: Moment, { entries, end, opened = [] }: History): Intervals<Item> {
+const isLostRetry = ({ dashed, arrivals }: Item): boolean =>
+  !!dashed && arrivals.length > 0 && arrivals.every(({ lost }) => lost)
+
+/** A brief history lacks the lost retries, and the marks that an explanation has added for its decisions. */
+function itemsOf({ model, show }: Moment, history: History, isBrief = false): Intervals<Item> {
+  const { entries, end, opened = [] } = history
+  const isAdded = ({ type, at, label }: Item): boolean =>
+    type === 'mark' &&
+    !!show.additions?.some(
+      (each) => each.at === at && each.label === label && each.tone === 'plain',
+    )
+  const isNeeded = (item: Item): boolean =>
+    entries.includes(item.at) || !(isLostRetry(item) || isAdded(item))
+  const items = isBrief ? model.unfolded.all.filter(isNeeded) : model.unfolded.all
   const records = [...entries.flatMap((at) => [at, at + 1]), end]
   const barriers = [...model.phases, ...records.map((at) => ({ at }))].sort(byRecord)
-  const folded = foldRepeats(model.unfolded.all, { barriers, spans: true, fewest: 3 })
+  const folded = foldRepeats(items, { barriers, spans: true, fewest: 3 })
   return new Intervals(
     folded.flatMap((item) => (opened.includes(foldName(item)) && item.repeats) || item),
   )
@@ -164,6 +179,52 @@ function lastEndWith(item: number, begun: number, beginningOf: (end: number) => 
   return ends[countWhile(ends, (end) => beginningOf(end) <= item) - 1] ?? item + 1
 }
 
+const ATTEMPTS = [
+  { isBrief: false, hasWaits: true, densities: DENSITIES },
+  { isBrief: true, hasWaits: true, densities: [...DENSITIES, TIGHTEST] },
+  { isBrief: true, hasWaits: false, densities: [...DENSITIES, TIGHTEST, FLOOR] },
+]
+
+/**
+ * The page from where two compared runs part up to the history's end, if one page can hold that. Lost retries give way first,
+ * and then the bands of waits.
+ * After C's crash, for example, the page has “log COMMIT” and each participant's first DECISION?, but not the five later ones.
+ */
+function fromParting(
+  moment: Moment,
+  history: History,
+  gridOf: (items: readonly Item[]) => Grid,
+): Layout | undefined {
+  const until = history.end
+  const from = moment.model.trace.firstAt(history.sharedNs ?? 0)
+  for (const { isBrief, hasWaits, densities } of ATTEMPTS) {
+    const items = itemsOf(moment, history, isBrief)
+    const begunBy = (record: RecordIndex): number => countWhile(items.all, ({ at }) => at < record)
+    const [first, end] = [roundStart(items.all, begunBy(from)), roundEnd(items.all, begunBy(until))]
+    if (first >= end || end - first > MOST_IN_VIEW) continue
+    const edge = Math.min(until, rightEdge(items.all, end))
+    const page = pageItems(moment, items, [first, end], edge, { hasWaits })
+    const grid = gridOf(page.items)
+    const density = densities.find((each) => fitsIn(page, grid, each))
+    if (!density) continue
+    const isOmitted = (item: Item): boolean =>
+      item.at >= from && item.at < until && isLostRetry(item)
+    return {
+      ...settleSpacing(page, grid, widenGaps(page, grid, density)),
+      grid,
+      until: page.until,
+      scroll: {
+        items: items.all,
+        earlier: first,
+        end,
+        from: first > 0 ? (items.all[first]?.at ?? 0) : 0,
+        omitsRetries: isBrief && moment.model.unfolded.all.some(isOmitted),
+      },
+    }
+  }
+  return undefined
+}
+
 /** `back` is how many items the user has scrolled into the past. */
 export function historyLayout(
   moment: Moment,
@@ -178,6 +239,16 @@ export function historyLayout(
   // The lanes are those of the whole history, so that they keep their places while it scrolls. A session has too many for that.
   const grid = cacheLayout(moment, size, 'lanes', () => gridOf(folded.all))
   const lanesOf = moment.model.sections.length > 0 ? gridOf : (): Grid => grid
+  const { sharedNs } = history
+  if (
+    back <= 0 &&
+    sharedNs !== undefined &&
+    moment.time > sharedNs &&
+    moment.prefix <= history.end
+  ) {
+    const parted = cacheLayout(moment, size, 'parting', () => fromParting(moment, history, lanesOf))
+    if (parted) return parted
+  }
   const items = cacheLayout(moment, size, 'rounds', () =>
     withRoundsThatFit(moment, folded, lanesOf),
   )

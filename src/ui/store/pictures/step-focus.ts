@@ -2,6 +2,7 @@
 
 import { BEGIN, compareCursors } from '../../../analysis/cursors.ts'
 import type { Level } from '../../../analysis/inside/level.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { isStep } from '../../../analysis/lesson/picture-mode.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import type { Values } from '../../../document/parameters.ts'
@@ -11,6 +12,7 @@ import {
   isComposed,
   type Picture,
 } from '../../../document/story/pictures.ts'
+import { partingOf } from '../../../experiment/parting.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import { stepOfPicture, withSecondRun } from '../../picture/composition.ts'
 import { isSame } from '../../picture/is-same.ts'
@@ -220,7 +222,10 @@ function runsOf(state: AppState, model: ReturnType<typeof lessonModelOf>): Pictu
   const steps = hasEqualPlots(state, first.step)
     ? [cursor, own].map((to): PictureStep => ({ to, figures: figuresOf(document, undefined) }))
     : [first.step, otherFocus(state, other, own, first.step)]
-  const [lead, step] = steps as [PictureStep, PictureStep]
+  const [lead, step] = steps.map((each) => fromParting(each, model, second)) as [
+    PictureStep,
+    PictureStep,
+  ]
   // Half the height would turn the stage into cards.
   const place = model.stage && lead.show?.cards !== false ? 'right' : undefined
   return [
@@ -233,6 +238,13 @@ function runsOf(state: AppState, model: ReturnType<typeof lessonModelOf>): Pictu
       title: `Run 2: ${title(other, run)}${isBefore ? ' (before)' : ''}`,
     },
   ]
+}
+
+function fromParting(step: PictureStep, one: LessonModel, two: LessonModel): PictureStep {
+  const { show } = step
+  if (!show?.history) return step
+  const history = { ...show.history, sharedNs: partingOf(one, two)?.sharedNs }
+  return { ...step, show: { ...show, history } }
 }
 
 /** A plot over the compared parameter is the same for both runs, and would show neither. */

@@ -3,7 +3,6 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../../analysis/cursors.ts'
 import { instantsOf } from '../../../analysis/inside/instants.ts'
-import { firstDifference } from '../../../analysis/timeline/first-difference.ts'
 import { moment } from '../../../analysis/wording/numbers.ts'
 import { isComposed } from '../../../document/story/pictures.ts'
 import { EntityType } from '../../../trace/entities.ts'
@@ -14,6 +13,7 @@ import { levelHere } from '../inside/level-here.ts'
 import { seekInLevel } from '../inside/level-playback.ts'
 import { leaveAnswer } from '../modes/answer.ts'
 import { experimentHere } from '../modes/mode.ts'
+import { differenceNs } from '../runs/comparison.ts'
 import { scaleOf } from '../runs/on-screen.ts'
 import { afterRun, whenReady } from '../runs/when-ready.ts'
 import { hasStory } from '../scenario.ts'
@@ -91,8 +91,8 @@ function toDifference(store: StoreApi<Store>): void {
     return afterRun(store, () => store.getState().other && toDifference(store))
   }
   if (!run || !other) return
-  const found = firstDifference(run.trace, other.trace, run.summary !== null)
-  if (!found) return notify({ sentence: 'The two runs are identical.' })
-  jump(store, { time: found.time, ordinal: -1 })
-  store.setState({ notice: null, announcement: `The runs diverge at ${moment(found.time)}.` })
+  const time = differenceNs(run, other)
+  if (time === undefined) return notify({ sentence: 'The two runs are identical.' })
+  jump(store, { time, ordinal: -1 })
+  store.setState({ notice: null, announcement: `The runs diverge at ${moment(time)}.` })
 }

@@ -2,10 +2,13 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { firstDifference } from '../../../analysis/timeline/first-difference.ts'
 import { moment } from '../../../analysis/wording/numbers.ts'
+import { partingOf } from '../../../experiment/parting.ts'
 import { isSame } from '../../picture/is-same.ts'
-import type { Comparison, Store } from '../app-state.ts'
+import { lessonModelOf } from '../../picture/load-model.ts'
+import type { Comparison, RunView, Store } from '../app-state.ts'
 import { comparedInputs, comparisonsHere } from '../changes/before.ts'
 import { isSameRun } from '../changes/values.ts'
+import { cursorIn } from '../pictures/other-cursor.ts'
 import { withoutComparison } from './on-screen.ts'
 
 export function compare(
@@ -16,30 +19,44 @@ export function compare(
   if (comparison === undefined)
     state.notify({ sentence: 'There is only one run. Add a fault or change a parameter first.' })
   else if (!comparison) store.setState(withoutComparison(state))
-  else if (!isSame(comparison, state.comparison)) {
-    const stop = store.subscribe(() => {
-      if (store.getState().pendingOther) return
-      stop()
-      offerDifference(store)
-    })
-    store.setState({ comparison, selection: null })
-  }
+  else if (!isSame(comparison, state.comparison)) store.setState({ comparison, selection: null })
+}
+
+/** When the pictures first differ, or else the records. Undefined if the runs are identical. */
+export function differenceNs(run: RunView, other: RunView): number | undefined {
+  const [one, two] = [lessonModelOf(run), lessonModelOf(other)]
+  const parting = one && two ? partingOf(one, two) : undefined
+  return parting?.ns ?? firstDifference(run.trace, other.trace, run.summary !== null)?.time
 }
 
 /** Two equal pictures would suggest that the value changes nothing. */
-function offerDifference(store: StoreApi<Store>): void {
-  const { mode, held, run, other, cursor, notify, toDifference } = store.getState()
-  const found =
-    mode.kind === 'story' && !held && run && other && firstDifference(run.trace, other.trace, true)
-  if (!found || found.time <= cursor.time) return
-  notify({
-    sentence: `The two runs have the same events until ${moment(found.time)}.`,
-    action: { label: 'Go there', run: toDifference },
+function offerDifference(state: Store, run: RunView, other: RunView): void {
+  const ns = state.mode.kind === 'story' ? differenceNs(run, other) : undefined
+  if (ns === undefined || ns <= Math.max(state.cursor.time, cursorIn(state, other).time)) return
+  state.notify({
+    sentence: `The two runs have the same events until ${moment(ns)}.`,
+    action: { label: 'Go there', run: state.toDifference },
+  })
+}
+
+/** Looks at each pair once, whether a button, a slider or a link has brought it. */
+function offerDifferences(store: StoreApi<Store>): void {
+  let seen: readonly RunView[] = []
+  store.subscribe(() => {
+    const state = store.getState()
+    const { run, other, inputs, pendingOther, held, notice } = state
+    if (!other) seen = []
+    if (!run || !other || pendingOther || held || run.inputs !== inputs) return
+    if (!lessonModelOf(run) || !lessonModelOf(other) || (seen[0] === run && seen[1] === other))
+      return
+    seen = [run, other]
+    if (!notice) offerDifference(state, run, other)
   })
 }
 
 /** Requests the second run whenever the comparison asks for another. */
 export function followComparison(store: StoreApi<Store>): void {
+  offerDifferences(store)
   store.subscribe(({ comparison, inputs }, before) => {
     if (comparison === before.comparison && (!comparison || inputs === before.inputs)) return
     const state = store.getState()
