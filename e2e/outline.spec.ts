@@ -106,6 +106,7 @@ test('the presenter’s window jumps, which the class does not see, and the remo
   await expect(app.story).toContainText(titles[0])
   await presenter.keyboard.press('PageUp')
   await expect(app.story).toContainText(libraryDocument('lost-reply').takeaway.title)
+  await expect(presenter.getByRole('region', { name: 'Next' }).locator('svg')).toContainText('P3')
   await presenter.close()
 })
 
