@@ -1,6 +1,6 @@
 // A lesson whose steps stand over several runs: links, history, questions and own steps.
 import { linkToPage } from '../lesson-links.ts'
-import { choose, openMenuByButton } from '../menu.ts'
+import { choose, openMenuFromAnywhere } from '../menu.ts'
 import { expect, test } from '../page.ts'
 import { activeSteps, libraryDocument } from '../product.ts'
 import { LAPTOP, PICTURE } from './walk.ts'
@@ -76,7 +76,7 @@ test('a teacher compares two runs without writing JSON', async ({ app, page }) =
   await page.getByRole('slider').fill('4')
   await addStep('Nothing has failed')
   await page.getByRole('slider').fill('3')
-  await openMenuByButton(page, 'F')
+  await openMenuFromAnywhere(page, 'F')
   await choose(page, 'Crash it')
   await addStep('A machine crashes')
   await page.getByText('Highlights, picture and ties').click()

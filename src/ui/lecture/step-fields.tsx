@@ -11,6 +11,7 @@ import { StepPictureForm } from '../annotate/step-picture-form.tsx'
 import { Button } from '../controls/button.tsx'
 import { TextField } from '../controls/fields.tsx'
 import { movingFocus } from '../controls/focus.ts'
+import { LookInsideButton } from '../inside/look-inside-button.tsx'
 import { useLessonModel } from '../picture/use-lesson-model.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { startCorrection } from './correcting.ts'
@@ -84,6 +85,7 @@ export function StepFields({ row }: { readonly row: Row }): ReactElement | null 
         </div>
       </details>
       <Instant step={step} onChange={onChange} />
+      <LookInsideButton />
       <Button look="line" onClick={movingFocus(() => startCorrection(store, step))}>
         Correct a fault or value
       </Button>
