@@ -27,6 +27,9 @@ test('by keyboard: zoom, pan, unfold a machine and select its disk access', asyn
   page,
 }) => {
   await openCommitPoint(app)
+  await expect(region(page)).toContainText('not to scale')
+  await button(page, 'To scale').press('Enter')
+  await expect(region(page)).not.toContainText('not to scale')
   const step = await rangeOf(page)
   await page.keyboard.press('=')
   await expect.poll(() => durationOf(page)).toBeCloseTo((step[1] - step[0]) / 2, -1)
@@ -62,6 +65,8 @@ test('a drag pans, Ctrl with the wheel zooms, and only a click moves the cursor'
   page,
 }) => {
   await openCommitPoint(app)
+  await button(page, 'To scale').click()
+  await expect(button(page, 'To scale')).toHaveAttribute('aria-pressed', 'true')
   const cursor = () => page.getByRole('slider').getAttribute('aria-valuetext')
   const [before, [from, to]] = [await cursor(), await rangeOf(page)]
   const { x, y, width } = await picture(page).boundingBox()

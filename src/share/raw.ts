@@ -125,6 +125,7 @@ function viewToRaw(view: LinkView): Raw {
     range,
     fit: timeRange?.fitsRun && 'run',
     magnify: timeRange?.magnification?.toString(),
+    axis: view.timelineAxis,
     rows: unfolded?.join(),
   })
 }
@@ -151,6 +152,7 @@ function viewFromRaw(raw: v.InferOutput<typeof rawSchema>): Partial<LinkView> {
     card: raw.card,
     diagramZoom: raw.zoom && { zoom, pan },
     timeRange: raw.range && { from, to, ...withoutAbsent({ fitsRun: !!raw.fit, magnification }) },
+    timelineAxis: raw.axis,
     unfolded: raw.rows?.split(','),
     whatIf: raw.whatif && { kind: raw.whatif, window: raw.window ?? null },
   })
@@ -216,6 +218,7 @@ const rawSchema = objectOf({
   range: v.exactOptional(matching(/^\d{1,16}-\d{1,16}$/, 'two moments')),
   fit: v.exactOptional(oneOf(['run'] as const)),
   magnify: v.exactOptional(matching(/^\d{1,16}(\.\d{1,12})?(e-\d\d?)?$/, 'a factor')),
+  axis: v.exactOptional(oneOf(['events', 'time'] as const)),
   rows: v.exactOptional(text(4000)),
   wire: v.exactOptional(oneOf(['on', 'off'] as const)),
   view: v.exactOptional(oneOf(['details', 'code'] as const)),

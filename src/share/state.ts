@@ -114,6 +114,8 @@ export interface LinkView {
   readonly diagramZoom?: { readonly zoom: number; readonly pan: number }
   /** The range of the timeline, unless it is the step's. */
   readonly timeRange?: ChosenRange
+  /** The timeline's axis, unless it is the step's. */
+  readonly timelineAxis?: 'events' | 'time'
   /** The timeline's unfolded rows. */
   readonly unfolded?: readonly string[]
   /** Shows a protocol's code in place of its story. */

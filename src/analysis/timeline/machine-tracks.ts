@@ -104,7 +104,11 @@ function diskTracks(trace: Trace, { entity, disks }: HostSetup): Track[] {
       const forced = access === 'write' && forcedBy(trace, entity, span.at)
       const label = forced || `disk ${access}: ${blockName(trace, disk, block, span.at)}`
       return close < prefix && trace.field(close, 'diskClose', 'outcome') !== 'done'
-        ? { label: `${label} fails`, tone: 'loss' }
+        ? {
+            label: `${label} fails`,
+            tone: 'loss',
+            ...(forced && { forms: [`${label} fails`, 'log fails'] }),
+          }
         : { label, tone: 'strong', ...(forced && { forms: [label, 'force log', 'log'] }) }
     }),
   )

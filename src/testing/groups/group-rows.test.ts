@@ -234,6 +234,7 @@ async function textsInRow(id: string, page: string, row: string): Promise<string
   const [{ rows, sketch }] = timelineScenes()(runs, SIZE, {
     tab: 'timeline',
     timeRange: null,
+    isToScale: true,
     unfolded: [],
   }).panels
   const { y } = rows.find(({ name }) => name === row)

@@ -4,6 +4,8 @@ import { withSubject } from '../../analysis/lesson/subject.ts'
 import { roundsOf } from '../../analysis/timeline/frames.ts'
 import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
 import type { PictureRun } from '../../ui/picture/moment.ts'
+import { centreOf } from '../../ui/picture/sketch.ts'
+import { LABEL_HEIGHT } from '../../ui/timeline/plot.ts'
 import { type TimelinePanel, timelineScenes } from '../../ui/timeline/scene.ts'
 
 const SIZE = { width: 995, height: 440 }
@@ -38,6 +40,22 @@ function partialRounds(
   return summaries.length === 0 ? [] : all
 }
 
+/** Unless the two begin together, a later message's label never stands left of an earlier one's. */
+function labelsOutOfOrder({ model: { trace } }: PictureRun, { sketch }: TimelinePanel): string[] {
+  const labels = sketch.targets.filter(
+    ({ type, box }) => type === 'message' && box.height === LABEL_HEIGHT,
+  )
+  return labels.flatMap((earlier) =>
+    labels
+      .filter(({ record }) => trace.time(record) > trace.time(earlier.record))
+      .filter(
+        ({ box }) =>
+          box.x < earlier.box.x - LABEL_HEIGHT && centreOf(box)[0] < centreOf(earlier.box)[0],
+      )
+      .map(({ label }) => `${label} is left of ${earlier.label}`),
+  )
+}
+
 /** `run` is at the step's end. Each instant is laid out afresh, as when a link opens there. */
 export function playProblems(run: PictureRun, from = run.step?.first ?? run.step?.from): string[] {
   const { model } = run
@@ -57,6 +75,7 @@ export function playProblems(run: PictureRun, from = run.step?.first ?? run.step
         .filter(({ record }) => record >= prefix)
         .map(({ label }) => `${label} is early`),
       ...partialRounds(now, panel),
+      ...labelsOutOfOrder(now, panel),
     ]
   })
 }

@@ -233,6 +233,10 @@ export interface AppState {
   readonly layer: Layer
   /** The range to which the user has zoomed the Timeline and the Wire, in ns; null for the step's own. */
   readonly timeRange: ChosenRange | null
+  /** The Timeline's axis that the user has chosen with To scale; null for the step's own. */
+  readonly timelineAxis: 'events' | 'time' | null
+  /** The axis that the Timeline has drawn; null where it has only one. */
+  readonly drawnAxis: 'events' | 'time' | null
   /** The bar of the Timeline that the selection stands for. */
   readonly selectedBar: {
     readonly title: string

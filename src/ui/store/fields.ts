@@ -103,6 +103,8 @@ const FIELDS = {
   chosenEvent: { initial: null, resets: ['opening', 'sandbox', 'page'], ...KEPT_VIEW },
   rulePart: { initial: null, resets: ['opening', 'place'], ...KEPT_VIEW },
   timeRange: { initial: null, resets: ['opening', 'sandbox'], ...KEPT_VIEW },
+  timelineAxis: { initial: null, ...OF_SCENARIO, link: 'view' },
+  drawnAxis: { initial: null },
   unfolded: { initial: [], resets: ['opening', 'sandbox'], ...KEPT_VIEW },
   layer: { initial: 'message', ...OF_SCENARIO, link: 'view' },
   diagramZoom: { initial: null, ...OF_SCENARIO, link: 'view' },

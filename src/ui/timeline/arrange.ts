@@ -1,24 +1,27 @@
 /** Chooses the range, the axis, the rows and the messages of each run. */
 
 import type { Level } from '../../analysis/inside/level.ts'
-import type { Item } from '../../analysis/lesson/model.ts'
+import { nowAt } from '../../analysis/lesson/figure.ts'
+import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
 import { withSubject } from '../../analysis/lesson/subject.ts'
-import { type Axis, scaleOf } from '../../analysis/timeline/axis.ts'
+import { type Axis, LINEAR, scaleOf } from '../../analysis/timeline/axis.ts'
 import { atScale, withoutMargin } from '../../analysis/timeline/detail.ts'
 import { roundsOf } from '../../analysis/timeline/frames.ts'
 import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
 import { spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
+import { cached } from '../../base/cached.ts'
 import type { ChosenRange } from '../../share/chosen-range.ts'
 import { hasMainCable } from '../../trace/networks.ts'
 import { forLayout, momentOf, type PictureRun } from '../picture/moment.ts'
 import type { Size } from '../picture/scene.ts'
 import { SHORTEST } from '../store/pictures/timeline-zoom.ts'
+import { elasticAxes } from './elastic.ts'
 import type { FramedRun, Framing } from './framing.ts'
 import { chartOfLevel, commandRows, joinedWaits, levelOf, levelRows } from './level-view.ts'
 import { AXIS_HEIGHT } from './plot.ts'
 import { rangeOfStep, withWholeRounds } from './range.ts'
 import { EVERYTHING, MOST_MESSAGES, type Row, rowsOf, type View } from './rows.ts'
-import { foldedAxis, foldsOf, padRange, ROOM_PER_FOLD } from './scale.ts'
+import { type Drawn, foldedAxis, foldsOf, padRange, ROOM_PER_FOLD } from './scale.ts'
 import { sessionRows } from './session-rows.ts'
 
 export const TITLE = 24
@@ -30,10 +33,13 @@ const axisWidth = (width: number): number => width - Math.min(136, 0.29 * width)
 export interface Settings extends Framing {
   readonly unfolded: readonly string[]
   readonly lanesFirst?: View['lanesFirst']
+  readonly omitted?: View['omitted']
+  /** Overrides the step's own choice. */
+  readonly isToScale?: boolean | undefined
 }
 
 /** After Fit run, the layout finds the range, as it does for a step. */
-export type Layout = Settings & Pick<ChosenRange, 'fitsRun'>
+export type Layout = Settings & Pick<ChosenRange, 'fitsRun'> & { readonly isElastic?: boolean }
 
 /** Whether the picture is a whole shell session, and not a step's or a topic's part of it. */
 export const isSession = ([run, other]: readonly PictureRun[]): boolean =>
@@ -41,6 +47,26 @@ export const isSession = ([run, other]: readonly PictureRun[]): boolean =>
   !other &&
   run.model.sections.length > 0 &&
   withSubject(run.model, run.step?.show) === run.model
+
+/** Whether the user can choose between the two axes. The whole system's commands and the levels are always to scale. */
+export const mayBeElastic = (runs: readonly PictureRun[], { tab, isLive }: Framing): boolean =>
+  tab === 'timeline' && !isLive && !runs.some((run) => levelOf(run) || run.model.overview)
+
+/** A step whose Diagram is to scale, or that has a chart of time in its place, is about durations. */
+export const isAboutDuration = ({ model, step }: PictureRun): boolean =>
+  step?.show?.axis === 'time' ||
+  (step?.figures?.length ? step.figures : [model.defaultFigure]).some((name) =>
+    isTimedFigure(model)(name),
+  )
+
+const isTimedFigure = cached((model: LessonModel) => {
+  const known = new Map<string, boolean>()
+  return (name: string): boolean => {
+    if (!known.has(name))
+      known.set(name, model.figures.get(name)?.(nowAt(0, 0, 0))?.type === 'gantt')
+    return !!known.get(name)
+  }
+})
 
 export interface LaidOut extends View {
   readonly title: string | undefined
@@ -80,13 +106,54 @@ function withOwnRange(run: FramedRun, { tab, unfolded, fitsRun }: Layout): Range
 const covers = (outer: RangedRun, { model, own }: RangedRun): boolean =>
   outer.model === model && outer.own.from <= own.from && own.to <= outer.own.to
 
+interface Placed extends Drawn {
+  readonly work: TimeRange
+  readonly known: TimeRange
+  readonly isWire: boolean
+}
+
+/** The axes of runs that the user has not zoomed. The chart shows one unit of each. */
+function axesOf(
+  placed: readonly Placed[],
+  width: number,
+  layout: Layout,
+  isGrowing = false,
+): Axis[] {
+  const runs = placed.map(({ moment, rows, known }) => ({ moment, rows, range: known }))
+  const elastic = layout.isElastic && elasticAxes(runs, axisWidth(width))
+  if (elastic) return elastic
+  const [first] = placed
+  const isLinear = isGrowing || placed.some(({ isWire }) => isWire && !layout.fitsRun)
+  const shared =
+    isLinear || !first ? [] : foldsOf(placed, shifted(first.work, -first.offset), width)
+  const hasTransactions = placed.some(({ rows }) =>
+    rows.some(({ stack }) => stack?.spans?.[0]?.[0].declared?.kind === 'transaction'),
+  )
+  return placed.map(({ work, offset }) => {
+    const folds = shared.map((fold) => shifted(fold, offset))
+    const range = padRange(work, folds, hasTransactions ? ROOM_FOR_OUTCOME / width : undefined)
+    return foldedAxis(range, folds, axisWidth(width))
+  })
+}
+
+const shifted = <T extends TimeRange>(range: T, by: number): T => ({
+  ...range,
+  from: range.from + by,
+  to: range.to + by,
+})
+
+const rangeBetween = ({ place }: Axis, from: number, to: number): TimeRange => ({
+  from: Math.max(0, Math.round(place.invert(from))),
+  to: Math.round(place.invert(to)),
+})
+
 function arrange(
   runs: readonly FramedRun[],
   { width, height }: Size,
   layout: Layout,
   axes: readonly Axis[],
 ): LaidOut[] {
-  const { timeRange, unfolded, lanesFirst, fitsRun } = layout
+  const { timeRange, unfolded, lanesFirst, omitted, fitsRun } = layout
   const rowsIn = (view: View, top: number): Row[] =>
     (isSession(runs) ? sessionRows : rowsOf)(
       { ...view, moment: forLayout(view.moment) },
@@ -100,43 +167,39 @@ function arrange(
     SHORTEST,
     Math.max(0, ...views.map(({ own }) => own.to - own.from)) || 1e6,
   )
-  const placed = views.map(({ model: whole, title, own, isWire, moment, isReadOnly, isPaged }) => {
-    // A run with an instant of its own is aligned at the start of its step.
-    const offset = !covering && (isReadOnly || isPaged) ? own.from - start : 0
-    const work = { from: start + offset, to: start + offset + duration }
-    const chosen = timeRange && { from: timeRange.from + offset, to: timeRange.to + offset }
-    // What follows the step gets no rows.
-    const known = { from: (chosen ?? work).from, to: Math.min((chosen ?? work).to, moment.time) }
-    const outer = { from: Math.min(known.from, own.from), to: Math.max(known.to, own.to) }
-    const top = (title ? TITLE : 0) + AXIS_HEIGHT
-    const view = {
-      whole,
-      moment,
-      unfolded,
-      lanesFirst,
-      range: known,
-      outer,
-      isCompared: runs.length > 1,
-    }
-    const rows = isWire ? [] : rowsIn(view, top)
-    return { view, moment, rows, offset, work, chosen, title, isWire, top, fitsRun }
-  })
-  const isLinear =
-    runs[0]?.isGrowing || placed.some((run) => run.chosen || (run.isWire && !fitsRun))
-  const shared = isLinear ? [] : foldsOf(placed, { from: start, to: start + duration }, width)
-  const hasTransactions = placed.some(({ rows }) =>
-    rows.some(({ stack }) => stack?.spans?.[0]?.[0].declared?.kind === 'transaction'),
+  const placed = views.map(
+    ({ model: whole, title, own, isWire, moment, isReadOnly, isPaged }, i) => {
+      // A run with an instant of its own is aligned at the start of its step.
+      const offset = !covering && (isReadOnly || isPaged) ? own.from - start : 0
+      const work = { from: start + offset, to: start + offset + duration }
+      const [first, axis] = [axes[0], axes[i]]
+      const chosen =
+        timeRange && first && axis
+          ? rangeBetween(axis, first.place(timeRange.from), first.place(timeRange.to))
+          : timeRange && shifted(timeRange, offset)
+      // What follows the step gets no rows.
+      const known = { from: (chosen ?? work).from, to: Math.min((chosen ?? work).to, moment.time) }
+      const outer = { from: Math.min(known.from, own.from), to: Math.max(known.to, own.to) }
+      const top = (title ? TITLE : 0) + AXIS_HEIGHT
+      const view = {
+        whole,
+        moment,
+        unfolded,
+        lanesFirst,
+        omitted,
+        range: known,
+        outer,
+        isCompared: runs.length > 1,
+      }
+      const rows = isWire ? [] : rowsIn(view, top)
+      return { view, moment, rows, offset, work, known, chosen, title, isWire, top, fitsRun }
+    },
   )
-  return placed.map(({ view, rows: detailed, offset, work, chosen, title, isWire, top }, i) => {
+  const drawn = timeRange ? axes : axesOf(placed, width, layout, runs[0]?.isGrowing)
+  return placed.map(({ view, rows: detailed, work, chosen, title, isWire, top }, i) => {
     const { whole, moment } = view
-    const folds = shared.map((fold) => ({
-      ...fold,
-      from: fold.from + offset,
-      to: fold.to + offset,
-    }))
-    const range =
-      chosen ?? padRange(work, folds, hasTransactions ? ROOM_FOR_OUTCOME / width : undefined)
-    const axis = axes[i] ?? foldedAxis(range, folds, axisWidth(width))
+    const axis = drawn[i] ?? LINEAR
+    const range = chosen ?? rangeBetween(axis, 0, 1)
     const scaled =
       moment.model === whole && !isWire
         ? atScale(whole, range, scaleOf(axis, range, 0, width))

@@ -2,12 +2,14 @@ import type { ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { shownLevel } from '../store/inside/level-here.ts'
+import { switchTimelineAxis } from '../store/pictures/timeline-zoom.ts'
 import './buttons.css'
 
 export function TimelineButtons(): ReactElement {
   const store = useAppStore()
   const follows = useApp((s) => s.mode.kind === 'operations' && s.tab === 'timeline')
   const isInside = useApp((s) => shownLevel(s) !== undefined)
+  const drawnAxis = useApp((s) => s.drawnAxis)
   const [fit, title] = isInside
     ? ['Fit', 'Show all of this level']
     : follows
@@ -15,6 +17,11 @@ export function TimelineButtons(): ReactElement {
       : ['Fit step', 'Show the range of this step or command']
   return (
     <span className="timeline-buttons">
+      {drawnAxis ? (
+        <Button aria-pressed={drawnAxis === 'time'} onClick={() => switchTimelineAxis(store)}>
+          To scale
+        </Button>
+      ) : null}
       <Button aria-label="Zoom out" onClick={() => store.getState().zoomTimeline(1 / 2)}>
         −
       </Button>

@@ -90,7 +90,8 @@ function drawProcessors(plot: Plot, rows: readonly Row[], bottom: number): void 
 function announces(mark: Bar, bar: Bar): boolean {
   const distance = Math.abs(mark.box.x - bar.box.x)
   const isAlike = mark.tone === bar.tone && !['plain', 'muted'].includes(mark.tone)
-  return mark.label === bar.label ? distance < NEAR : isAlike && distance < 1 && !!bar.isState
+  const reach = mark.box.x < bar.box.x ? Math.max(NEAR, bar.box.width) : NEAR
+  return mark.label === bar.label ? distance < reach : isAlike && distance < 1 && !!bar.isState
 }
 
 /** A protocol's timers are marks too, unless they would hide the rest. */
@@ -159,7 +160,9 @@ export function drawRows(
   const around = rows.map(({ node }, i) => {
     const [own = [], unlabelled = [], all = []] = [marks[i], short[i], bars[i]]
     const inside = all.filter((bar) => !unlabelled.includes(bar))
-    const kept = own.filter((mark) => !inside.some((bar) => announces(mark, bar)))
+    const kept = own.filter(
+      (mark) => !plot.axis.repeats?.has(mark.at) && !inside.some((bar) => announces(mark, bar)),
+    )
     const rest = unlabelled.filter((bar) => !kept.some((mark) => announces(mark, bar)))
     return node ? [...inOrder(kept), ...rest] : []
   })

@@ -101,11 +101,16 @@ function reaching(run: FramedRun, time: number): FramedRun {
   return { ...run, frame: { ...frame, to: to.time }, cursor: to, step: { ...step, to } }
 }
 
-/** The run after Fit run. A step may go on for an hour after `time`, so the axis doubles whenever it is full. */
-export function fitted(given: FramedRun, { isLive }: Framing, time: number): FramedRun {
+/** The run after Fit run. A step may go on for an hour after `time`, so an axis to scale doubles whenever it is full. */
+export function fitted(
+  given: FramedRun,
+  { isLive, isElastic }: Framing & { readonly isElastic?: boolean },
+  time: number,
+): FramedRun {
   if (levelOf(given)) return given
   const run = isLive ? given : reaching(given, time)
   let to = run.frame?.to ?? run.cursor.time
-  while (!run.isGrowing && to >= 2 * Math.max(time, NS_PER_MS)) to = Math.ceil(to / 2)
+  const doubles = !run.isGrowing && !(isElastic && !run.frame)
+  while (doubles && to >= 2 * Math.max(time, NS_PER_MS)) to = Math.ceil(to / 2)
   return { ...run, step: withEarlierEvents(run), frame: { from: 0, to } }
 }

@@ -2,10 +2,12 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { signLink } from '../../share/signed.ts'
+import { slidesOf } from '../../testing/library/slides.ts'
 import { pageUser } from '../../testing/page/page-user.ts'
 import { placeCauses } from '../picture/cause-places.ts'
 import type { PictureRun } from '../picture/moment.ts'
 import { overlap } from '../picture/sketch.ts'
+import { linkedViewpoint } from '../store/links/viewpoint.ts'
 import { withCauses } from '../store/pictures/experiment-focus.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { type TimelinePanel, type TimelineScene, timelineScenes } from './scene.ts'
@@ -90,4 +92,55 @@ test('no label of the first machine covers the group’s bar', async () => {
       .filter((each) => !own.includes(each) && stretches.some(({ box }) => overlap(box, each.box)))
       .map(({ text }) => text),
   ).toEqual([])
+})
+
+test('questions to a crashed coordinator are drawn once, with a true count, unless the chart is to scale', async () => {
+  const runs = await runsAfter('two-phase-commit', '93ms:crash:C', 1061922247)
+  const draw = (isToScale: boolean): TimelineScene =>
+    timelineScenes()(runs, LAPTOP, { tab: 'timeline', timeRange: FIT_RUN, unfolded: [], isToScale })
+  const { axis, panels, x } = draw(false)
+  const [{ first, later }] = axis.series
+  const questions = [...first, ...later].filter(({ label }) => label === 'DECISION?')
+  expect(first.map(({ node }) => node.name).sort()).toEqual(['P1', 'P2'])
+  expect(textsOf(panels[0]).map(({ text }) => text)).toEqual(
+    expect.arrayContaining([`× ${questions.length / 2}`, 'not to scale', 'DECISION?']),
+  )
+  const { trace } = runs[0].model
+  for (const { at, end } of first)
+    expect(x(trace.time(end)) - x(trace.time(at))).toBeGreaterThan(15)
+  expect(textsOf(draw(true).panels[0]).map(({ text }) => text)).not.toContain('not to scale')
+})
+
+test('To scale and a zoom survive in a link', async () => {
+  const { follow, state } = pageUser({ plays: false })
+  const { revision } = libraryDocument('two-phase-commit')
+  await follow(
+    signLink(
+      `p.two-phase-commit@${revision}!t=9000!tab=timeline!range=5-9000!magnify=2.5!axis=time`,
+    ),
+  )
+  expect(linkedViewpoint(state())).toMatchObject({
+    timelineAxis: 'time',
+    timeRange: { from: 5, to: 9000, magnification: 2.5 },
+  })
+})
+
+test('an omitted row returns for a missed member, and for a highlight that only it can show', async () => {
+  const rowsOf = (runs: readonly PictureRun[]): string[] =>
+    timelineScenes()(
+      runs,
+      { ...LAPTOP, height: 600 },
+      { tab: 'timeline', timeRange: FIT_RUN, unfolded: [], omitted: ['multicast', 'network'] },
+    )
+      .panels[0].rows.map(({ name }) => name)
+      .filter((name) => /Multicast|Ethernet/.test(name))
+  const [{ runs }] = (await slidesOf(libraryDocument('job-as-a-group'))).filter(
+    ({ name }) => name === 'suspend',
+  )
+  const withHighlight = (pattern: string): PictureRun[] => [
+    { ...runs[0], step: { ...runs[0].step, highlight: [pattern], reserved: undefined } },
+  ]
+  expect(rowsOf(runs)).toEqual([])
+  expect(rowsOf(withHighlight('Ethernet: SUSPEND'))).toEqual(['Ethernet'])
+  expect(rowsOf(await runsAfter('job-as-a-group', '79ms:isolate:W2', 2e9))).toEqual(['Multicast'])
 })

@@ -27,6 +27,7 @@ import { hasBegun, type Now } from './layers.ts'
 import { isLost, placesAtFailure, withDistinctSigns } from './lost-labels.ts'
 import { costOf, findPlace, HEAD_COST, LABEL_HEIGHT, type Plot, writeLabel } from './plot.ts'
 import { raysOf } from './rays.ts'
+import { drawSeries } from './repeats.ts'
 import type { Row } from './rows.ts'
 
 /** With more arrows or labels, arrows are plain lines, and only the labelled ones can be selected. */
@@ -135,6 +136,7 @@ function labelBurst(
   rows: readonly Row[],
   placed: LabelPlace[],
   leaders: Box[],
+  isInOrder: (box: Box) => boolean,
 ): Box | undefined {
   if (burst[0]?.item.isUnlabelled) return undefined
   const isTightSession = !!plot.moment.model.overview && areTight(rows)
@@ -153,9 +155,9 @@ function labelBurst(
             .map((each) => [each, y])
         })
   const tips = burst.flatMap(({ rays }) => rays.map(({ tip }) => tip))
-  const first = findPlace(plot, look, places, tips)
+  const first = findPlace(plot, look, places, tips, isInOrder)
   const misleads = isTightSession && !!first && isOnOtherWorkstation(plot, first, burst, rows)
-  const box = misleads ? findPlace(plot, labelOf(burst, true), places, tips) : first
+  const box = misleads ? findPlace(plot, labelOf(burst, true), places, tips, isInOrder) : first
   // Among tight rows, a label would hide the whole of a short arrow.
   const hidesArrows =
     box && burst.length === 1 && areTight(rows) && costOf(plot, box, tips) >= HEAD_COST
@@ -214,17 +216,40 @@ const isToldByBar = ({ show, model }: Moment, { lost }: Ray): boolean =>
   lost === 'host down' &&
   model.items.all.some(({ power }) => power)
 
+/** Labels that begin at one place, as those beside a bundle do, have no order. */
+const isLeftOf = (a: Box, b: Box): boolean => a.x < b.x - NEAR && centreOf(a)[0] < centreOf(b)[0]
+
+/** Whether a label would keep the order of sending among those that are `written`: an answer must not stand left of DECISION?. */
+const keepsOrder =
+  (sent: number, written: readonly (readonly [sent: number, Box])[]) =>
+  (box: Box): boolean =>
+    !written.some(
+      ([other, place]) =>
+        (other < sent && isLeftOf(box, place)) || (sent < other && isLeftOf(place, box)),
+    )
+
+/** Repeats are faint lines without heads, signs or labels. They can still be selected. */
+function drawRepeats(plot: Plot, arrows: readonly TiedArrow[]): void {
+  if (arrows.length > 0) drawLines(plot, arrows, { stroke: 'edge', opacity: 0.4 })
+  for (const { at, tip } of arrows.flatMap(({ rays }) => rays)) plot.sketch.tips.set(at, tip)
+  for (const arrow of arrows.slice(-MOST_LABELS)) addTarget(plot, arrow)
+}
+
 /** Draws the lines, and returns a function that writes the labels once all lines are drawn. */
 export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly Row[]): () => void {
   const { sketch, layers, moment } = plot
-  const arrows = tiedArrowsOf(plot, items, rows)
+  const all = tiedArrowsOf(plot, items, rows)
+  const isRepeat = ({ at }: TiedArrow): boolean => !!plot.axis.repeats?.has(at)
+  drawRepeats(plot, all.filter(isRepeat))
+  const arrows = all.filter((arrow) => !isRepeat(arrow))
   const rays = arrows.flatMap((arrow) => arrow.rays)
   const bursts = burstsOf(moment, arrows)
   const isCrowded = rays.length > MOST_ARROWS || bursts.length > MOST_LABELS
   const isTight = areTight(rows)
   // A level is about its messages, and has the room to name them.
   const areMany = arrows.length > FEW_ARROWS && !moment.show.inside
-  const most = isCrowded || isTight || areMany ? CROWDED_LABELS : MOST_LABELS
+  const most =
+    isCrowded || (isTight && !plot.axis.isElastic) || areMany ? CROWDED_LABELS : MOST_LABELS
   if (!isCrowded) plot.arrows.push(...rays.map(({ line, tip }) => [line[0], tip] as const))
   else
     for (const [tone, alike] of groupBy(arrows, ({ item }) => item.tone))
@@ -250,6 +275,8 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
         if (failed.length <= MOST_FAILURES) drawFailures(sketch, moment, [ray, ...others], covered)
         else if (ray.fate) drawFailure(sketch, ray.tip, ray.fate)
       })
+    for (const series of plot.axis.series ?? []) drawSeries(plot, series, rows)
+    const written: [sent: number, Box][] = []
     const placed: LabelPlace[] = []
     const leaders: Box[] = []
     const rank = (burst: readonly TiedArrow[]): number =>
@@ -259,10 +286,12 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
           ? -1
           : Number(arrows.length > CROWDED_LABELS) * burst.length
     for (const [i, burst] of bursts.sort((a, b) => rank(b) - rank(a)).entries()) {
+      const sent = moment.model.trace.time(burst[0]?.at ?? 0)
       const box =
         i < most && (!isCrowded || burst.length > 1 || burst[0]?.isSubject)
-          ? labelBurst(plot, burst, rows, placed, leaders)
+          ? labelBurst(plot, burst, rows, placed, leaders, keepsOrder(sent, written))
           : undefined
+      if (box) written.push([sent, box])
       for (const [n, arrow] of burst.entries())
         if (!isCrowded || (box && n === 0)) addTarget(plot, arrow, n === 0 ? box : undefined)
     }

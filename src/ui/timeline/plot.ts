@@ -1,13 +1,21 @@
 /** What the Timeline and the Wire share: the time axis, the playhead and the placing of labels. */
 
 import { scaleLinear } from 'd3-scale'
-import type { Scale } from '../../analysis/timeline/axis.ts'
+import { type Axis, LINEAR, type Scale } from '../../analysis/timeline/axis.ts'
 import type { Look, TimeRange } from '../../analysis/timeline/track.ts'
 import { roughLength } from '../../analysis/wording/numbers.ts'
 import { clamp } from '../../base/arithmetic.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Moment } from '../picture/moment.ts'
-import { along, type Box, boxAround, overlap, type Point, type Sketch } from '../picture/sketch.ts'
+import {
+  along,
+  type Box,
+  boxAround,
+  centreOf,
+  overlap,
+  type Point,
+  type Sketch,
+} from '../picture/sketch.ts'
 import { textWidth } from '../picture/text.ts'
 import { Layers, type Now } from './layers.ts'
 
@@ -15,6 +23,8 @@ export const MARGIN = 12
 export const INDENT = 16
 export const AXIS_HEIGHT = 26
 export const LABEL_HEIGHT = 19
+export const NOT_TO_SCALE = 'not to scale'
+const TICK_GAP = 70
 /** A narrower fold has no room for its torn edges. */
 const LEAST_FOLD = 24
 
@@ -36,11 +46,18 @@ export interface Plot {
   readonly filled: Box[]
   /** Times outside the range lie outside the plot. */
   readonly x: Scale
+  readonly axis: Axis
   /** The place of a record within the plot. One that has not happened yet is at the playhead. */
   xOf(record: RecordIndex, now?: Now): number
 }
 
-export function plotOf(sketch: Sketch, moment: Moment, range: TimeRange, x: Scale): Plot {
+export function plotOf(
+  sketch: Sketch,
+  moment: Moment,
+  range: TimeRange,
+  x: Scale,
+  axis = LINEAR,
+): Plot {
   const { trace } = moment.model
   const [left, right] = [x(range.from), x(range.to)]
   const xOf = (record: RecordIndex, { prefix, time }: Now = moment): number =>
@@ -59,6 +76,7 @@ export function plotOf(sketch: Sketch, moment: Moment, range: TimeRange, x: Scal
     signs: [],
     filled: [],
     x,
+    axis,
     xOf,
   }
 }
@@ -83,11 +101,11 @@ function drawFold(
     stroke: 'edge',
     weight: 1,
   })
-  sketch.text([start + width / 2, top + 10], length, {
-    size: 12,
-    bold: true,
-    anchor: 'middle',
-  })
+  const [middle, room] = [start + width / 2, textWidth(length, 12)]
+  const box = sketch.firstFree(
+    [0, 6, 12].map((aside) => boxAround([middle + aside, top + 10], room, 12)),
+  )
+  if (box) sketch.text(centreOf(box), length, { size: 12, bold: true, anchor: 'middle' })
   sketch.say(`The axis skips ${roughLength(to - from)}`)
 }
 
@@ -122,6 +140,46 @@ export function drawAxis(
       if (sketch.firstFree([boxAround(middle, width + 6, 14)]))
         sketch.text(middle, text, { size: 14, ink: 'ink-2', anchor: 'middle' })
     }
+  }
+}
+
+/** Has enough digits to tell `time` from another that is `apart` from it. */
+function tickText(time: number, apart: number): string {
+  const [unit, ns] = time >= 1e9 ? ['s', 1e9] : time >= 1e6 ? ['ms', 1e6] : ['µs', 1e3]
+  const digits = clamp(-Math.floor(Math.log10(Math.min(apart, time / 10) / ns)), 0, 6)
+  return time === 0 ? '0' : `${(time / ns).toFixed(digits)} ${unit}`
+}
+
+/** A step's elastic axis names the times of events and the lengths of waits. Each appears when the cursor reaches it. */
+export function drawElasticAxis(plot: Plot, top: number, bottom: number): void {
+  const { sketch, layers, range, left, right, x, axis, moment } = plot
+  const y = top + AXIS_HEIGHT - 4
+  const recordAt = (time: number): number => moment.model.trace.firstAt(time + 1) - 1
+  layers.from(0, () => {
+    sketch.line([left, y], [right, y], { stroke: 'edge', weight: 1, dashed: true })
+    sketch.text([MARGIN, top + 10], NOT_TO_SCALE, {
+      size: 12,
+      ink: 'ink-3',
+      room: left - MARGIN - 4,
+    })
+    sketch.say('The axis is not to scale')
+  })
+  for (const fold of axis.folds)
+    layers.from(recordAt(fold.from), () => drawFold(plot, fold, top, bottom, false))
+  const ticks: number[] = []
+  for (const time of axis.events ?? [])
+    if (time >= range.from && time <= range.to)
+      if (ticks.length === 0 || x(time) - x(ticks.at(-1) ?? 0) >= TICK_GAP) ticks.push(time)
+  for (const [i, time] of ticks.entries()) {
+    const apart = Math.min(time - (ticks[i - 1] ?? -Infinity), (ticks[i + 1] ?? Infinity) - time)
+    const text = tickText(time, apart)
+    const width = textWidth(text, 13)
+    const middle: Point = [Math.max(left + width / 2 - 2, x(time)), top + 10]
+    if (sketch.firstFree([boxAround(middle, width + 10, 14)]))
+      layers.from(recordAt(time), () => {
+        sketch.line([x(time), y - 4], [x(time), y + 4], { stroke: 'edge', weight: 1 })
+        sketch.text(middle, text, { size: 13, ink: 'ink-2', anchor: 'middle' })
+      })
   }
 }
 
@@ -173,6 +231,7 @@ export function findPlace(
   look: Label,
   places: (width: number) => readonly Point[],
   ownTips: readonly Point[] = [],
+  isAllowed: (box: Box) => boolean = () => true,
 ): Box | undefined {
   const { sketch, left } = plot
   for (const text of formsOf(look)) {
@@ -188,7 +247,7 @@ export function findPlace(
     })
     const box = sketch.firstFree(
       boxes
-        .filter((each) => !plot.signs.some((sign) => overlap(sign, each)))
+        .filter((each) => isAllowed(each) && !plot.signs.some((sign) => overlap(sign, each)))
         .sort((a, b) => a.cost - b.cost)
         .map(({ cost: _, ...each }) => each),
     )

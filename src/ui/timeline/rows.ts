@@ -11,11 +11,11 @@ import { isTrack, runTracks } from '../../analysis/timeline/run-tracks.ts'
 import { type Span, spansIn, type TimeRange, type Track } from '../../analysis/timeline/track.ts'
 import { count } from '../../analysis/wording/numbers.ts'
 import { clamp, sum } from '../../base/arithmetic.ts'
-import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
 import type { Moment } from '../picture/moment.ts'
 import { nodesOf } from '../picture/sequence/lanes.ts'
 import { type Stack, stackOf } from './bars.ts'
+import { extrasOf } from './lane-extras.ts'
 import { transactionRows } from './transaction-rows.ts'
 
 /** Among the unfolded names, this one stands for the machines and events that a step leaves out. */
@@ -39,7 +39,7 @@ const WIDEST_PITCH = 190
 const MOST_TRANSACTIONS = 6
 const MOST_NETWORKS = 3
 const MOST_PROCESSES = 5
-/** A folded lane shows its disk accesses and timers if there are at most this many lanes, and this many of each. */
+/** A folded lane shows its disk accesses and timers if there are at most this many lanes. */
 const FEW = 8
 
 export interface Row {
@@ -73,6 +73,8 @@ export interface View {
   readonly unfolded: readonly string[]
   readonly isCompared: boolean
   readonly lanesFirst?: readonly string[] | undefined
+  /** The rows that only repeat the arrows. They still appear for a missed member, or for a highlight that needs them. */
+  readonly omitted?: readonly ('multicast' | 'network')[] | undefined
 }
 
 export function machineOf(
@@ -192,63 +194,6 @@ function chooseNodes(view: View, height: number): LessonNode[] {
     : all.filter((node) => kept.has(node))
 }
 
-/** The disk accesses of a folded lane's machine, and unless the lane is flat, the timers that lead to its marks. */
-function extrasOf(
-  { moment: { model }, range, isCompared }: View,
-  node: LessonNode,
-  isFlat: boolean,
-): [Span, Track][] {
-  const { trace } = model
-  const machine = machineOf(model, node)
-  if (!machine) return []
-  const fewOf = (track: Track): [Span, Track][] => {
-    const spans = spansIn(trace, track.spans, range, FEW + 1)
-    return spans.length > FEW ? [] : spans.map((span) => [span, track])
-  }
-  const { marks } = laneTracks(model)(node)
-  const timers = fewOf(marks)
-    .filter(([{ at }]) => !isFlat && trace.kind(at) === Kind.timerEnd)
-    .flatMap(([{ at }]): [Span, Track][] =>
-      machine
-        .timers()
-        .spans.overlapping(at, at, MOST_MESSAGES)
-        .filter(({ end }) => end === at)
-        .map((span) => [span, machine.timers()]),
-    )
-  // A lesson may already draw an access, under a better name.
-  const drawn = spansIn(trace, model.unfolded, range, MOST_MESSAGES).filter(
-    (item) => item.type === 'span' && (item.node.host === node.host || item.node.host === NONE),
-  )
-  const isNear = (a: number, b: number): boolean =>
-    Math.abs(
-      trace.time(Math.min(a, trace.length - 1)) - trace.time(Math.min(b, trace.length - 1)),
-    ) <
-    (range.to - range.from) / 50
-  const isNew = ([{ at, end }]: [Span, Track]): boolean =>
-    !drawn.some((item) => isNear(item.at, at) && isNear(item.end, end))
-  // A write has the name of the mark that stands for it in the diagram.
-  const named = ([span, track]: [Span, Track]): [Span, Track] => {
-    const isWrite = trace.field(span.at, 'diskOpen', 'access') === 'write'
-    const label = fewOf(marks)
-      .filter(([{ at }]) => isWrite && at < span.at && isNear(at, span.at))
-      .map(([mark]) => marks.lookOf(mark, 0))
-      .findLast(({ tone }) => tone === 'strong')?.label
-    if (!label) return [span, track]
-    const lookOf: Track['lookOf'] = (each, prefix) => {
-      const look = track.lookOf(each, prefix)
-      return look.tone === 'strong'
-        ? { ...look, label, ...(look.forms && { forms: [label, ...look.forms] }) }
-        : look
-    }
-    return [span, { ...track, lookOf }]
-  }
-  const disks = machine.disks()
-  const accesses = disks.flatMap(fewOf).filter(isNew).map(named)
-  // A reader who compares two runs counts the bars, so the lesson's own writes stand alone.
-  const marked = accesses.filter(([, track]) => !disks.includes(track))
-  return [...(isCompared && marked.length > 0 ? marked : accesses), ...timers]
-}
-
 function laneRows(view: View, nodes: readonly LessonNode[], isFlat: boolean): Unplaced[] {
   const { model } = view.moment
   const hasEvents = spansIn(model.trace, model.unfolded, view.range, 1).length > 0
@@ -268,7 +213,7 @@ function laneRows(view: View, nodes: readonly LessonNode[], isFlat: boolean): Un
       view,
       bars,
       isFlat ? 1 : undefined,
-      isWhole ? extrasOf(view, node, isFlat) : [],
+      isWhole ? extrasOf(view, node, machineOf(model, node), isFlat) : [],
     )
     const lane = { type: 'lane', name, node, stack } as const
     const states = (): Unplaced[] => rowsOfTracks(view, 'part', variables)
@@ -305,6 +250,20 @@ const besidesPitch = (rows: readonly Unplaced[]): number =>
     ),
   )
 
+/** The height at which the arrows between the lanes have room for their labels. */
+export const labelledHeight = (rows: readonly Unplaced[]): number =>
+  besidesPitch(rows) + rows.filter(({ type }) => type === 'lane').length * (LABELLED_PITCH + 4)
+
+/** Whether the row has something for a highlight that no arrow or mark answers, such as `Ethernet: collision`. */
+function isHighlighted({ moment }: View, { name, stack }: Unplaced): boolean {
+  const { highlights, highlighted, prefix } = moment
+  return !!stack?.spans?.some(([span]) =>
+    highlights
+      .of(stack.track.lookOf(span, prefix).label, name)
+      .some((each) => !highlighted.has(each)),
+  )
+}
+
 /** The rows may need more than `height`. They then scroll. */
 export function rowsOf(view: View, top: number, height: number): Row[] {
   const { model } = view.moment
@@ -320,13 +279,24 @@ export function rowsOf(view: View, top: number, height: number): Row[] {
   )
   const multicasts = rowsOfTracks(view, 'track', [multicastTrack(model)], 2)
   // Among crowded lanes, the arrows do not show whom a multicast has missed. Two runs would lose lanes to the row.
-  const hasMiss = ({ stack }: Unplaced): boolean =>
-    !!stack?.spans?.some(([span]) => stack.track.lookOf(span, view.moment.prefix).tone === 'loss')
-  const needed = [...declared, ...(view.isCompared ? [] : multicasts.filter(hasMiss))]
+  const misses = multicasts.flatMap(({ stack, ...row }): Unplaced[] => {
+    const spans = stack?.spans?.filter(
+      ([span, , track]) => track.lookOf(span, view.moment.prefix).tone === 'loss',
+    )
+    return stack && spans?.length
+      ? [{ ...row, stack: view.omitted?.includes('multicast') ? { ...stack, spans } : stack }]
+      : []
+  })
+  const needed = [...declared, ...(view.isCompared ? [] : misses)]
+  const hasArrows = spansIn(model.trace, messagesOf(model), view.outer, 1).length > 0
+  const isWanted = (kind: 'multicast' | 'network', row: Unplaced): boolean =>
+    !view.omitted?.includes(kind) || isHighlighted(view, row)
   const tracks = [
     ...declared,
-    ...multicasts,
-    ...rowsOfTracks(view, 'track', networks, 1).slice(0, MOST_NETWORKS),
+    ...(multicasts.some((row) => isWanted('multicast', row)) ? multicasts : misses),
+    ...rowsOfTracks(view, 'track', networks, 1)
+      .slice(0, MOST_NETWORKS)
+      .filter((row) => isWanted('network', row)),
   ]
   const nodes = chooseNodes(
     view,
@@ -338,7 +308,6 @@ export function rowsOf(view: View, top: number, height: number): Row[] {
     besidesPitch([...rows, ...rest].filter(({ type }) => type !== 'part')) + nodes.length * pitch <=
     height
   // Before a machine has to scroll, the tracks that only repeat the arrows give way, and then the lanes' further levels.
-  const hasArrows = spansIn(model.trace, messagesOf(model), view.outer, 1).length > 0
   const shown =
     fits([...tracks, ...lanes], nodes.length > FEW ? LEAST_PITCH : LABELLED_PITCH) ||
     !(hasArrows || view.isCompared)

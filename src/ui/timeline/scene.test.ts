@@ -190,6 +190,7 @@ test.each([
 
 const SIZE = { width: 1300, height: 420 }
 const FITTED = { tab: 'timeline', timeRange: null, unfolded: [] }
+const TO_SCALE = { ...FITTED, isToScale: true }
 const at = (ms) => ({ time: ms * 1e6, ordinal: -1 })
 
 test('a build has one layout from its start until the next command with messages', async () => {
@@ -229,7 +230,7 @@ test('an idle gap is folded and labelled, and so is a timeout that would squeeze
   const skipped = async (id, from, to) => {
     const model = await loadLessonModel(trial(libraryDocument(id)))
     const runs = [{ model, cursor: at(to), step: { first: at(from), to: at(to) } }]
-    return wordsOfSketch(timelineScenes()(runs, SIZE, FITTED).panels[0].sketch)
+    return wordsOfSketch(timelineScenes()(runs, SIZE, TO_SCALE).panels[0].sketch)
   }
   expect(await skipped('ordered-multicast', 20, 35)).toMatch(/The axis skips [\d.]+ ms/)
   expect(await skipped('lost-reply', 0, 110)).toMatch(/^The axis skips 98 ms/)
@@ -329,7 +330,7 @@ test.each(['The job behaves like one process', 'O does not wait for every ACK'])
   async (title) => {
     const slides = await slidesOf(libraryDocument('job-as-a-group'))
     const { runs } = slides.find((slide) => slide.title === title)
-    const [{ sketch, rows }] = timelineScenes()(runs, { ...SIZE, width: 900 }, FITTED).panels
+    const [{ sketch, rows }] = timelineScenes()(runs, { ...SIZE, width: 900 }, TO_SCALE).panels
     const { y } = rows.find(({ name }) => name === 'Job’s group')
     const texts = sketch.shapes.filter(({ at }) => at?.[1] === y).map(({ text }) => text)
     expect(texts).toEqual(['Job’s group', expect.stringMatching(/^W1(, W2, |–)W3/)])

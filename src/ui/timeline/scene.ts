@@ -2,7 +2,7 @@
 
 import { type Axis, LINEAR, rangeOn, type Scale, scaleOf } from '../../analysis/timeline/axis.ts'
 import type { TimeRange } from '../../analysis/timeline/track.ts'
-import { clamp } from '../../base/arithmetic.ts'
+import { clamp, sum } from '../../base/arithmetic.ts'
 import { isZoomed } from '../../share/chosen-range.ts'
 import { highlightLabels } from '../picture/label-highlights.ts'
 import { keepLast } from '../picture/last-scene.ts'
@@ -13,9 +13,11 @@ import { Sketch } from '../picture/sketch.ts'
 import { textWidth } from '../picture/text.ts'
 import {
   arrangeAll,
+  isAboutDuration,
   isSession,
   type LaidOut,
   type Layout,
+  mayBeElastic,
   type Settings,
   TITLE,
 } from './arrange.ts'
@@ -25,14 +27,25 @@ import { drawWire } from './draw-wire.ts'
 import { type FramedRun, fitted, framed, paged } from './framing.ts'
 import type { Drawing, Now } from './layers.ts'
 import { levelOf } from './level-view.ts'
-import { drawAxis, INDENT, LABEL_HEIGHT, MARGIN, type Plot, plotOf } from './plot.ts'
-import type { Row } from './rows.ts'
+import {
+  AXIS_HEIGHT,
+  drawAxis,
+  drawElasticAxis,
+  INDENT,
+  LABEL_HEIGHT,
+  MARGIN,
+  type Plot,
+  plotOf,
+} from './plot.ts'
+import { labelledHeight, type Row } from './rows.ts'
 import { levelsOfMembers } from './shared-rows.ts'
 
 const MANY_MACHINES = 9
 const LEAST_WIRE_HEIGHT = 200
 /** A Wire with few machines needs only this, and a label's height for each. */
 const WIRE_MARGINS = 100
+/** In a chart of 1,000 px, labels of 14 px then become as large as the Diagram's, which have 20. */
+const PRESENTED_WIDTH = 700
 const NO_AXES: readonly Axis[] = []
 
 export interface TimelinePanel extends Panel {
@@ -67,9 +80,10 @@ function draw(run: LaidOut, { width, height }: Size, left: number): Plot {
   const top = title ? TITLE : 0
   const least = Math.min(LEAST_WIRE_HEIGHT, WIRE_MARGINS + whole.setup.hosts.length * LABEL_HEIGHT)
   const sketch = new Sketch(width, Math.max(height, last ? last.y + last.height / 2 : least))
-  const plot = plotOf(sketch, moment, range, scaleOf(axis, range, left, width - MARGIN))
+  const plot = plotOf(sketch, moment, range, scaleOf(axis, range, left, width - MARGIN), axis)
   const bottom = last?.type === 'rest' ? last.y - last.height / 2 : sketch.height - 2
-  plot.layers.from(0, () => drawAxis(plot, axis.folds, top, bottom, run.level?.from))
+  if (axis.isElastic) drawElasticAxis(plot, top, bottom)
+  else plot.layers.from(0, () => drawAxis(plot, axis.folds, top, bottom, run.level?.from))
   if (title) {
     sketch.rect({ x: 0, y: 0, width, height: TITLE - 2 }, { fill: 'sunken' }, 0)
     sketch.text([MARGIN, TITLE / 2 - 1], title, { size: 15, bold: true, room: width - 2 * MARGIN })
@@ -129,6 +143,33 @@ export function timelineScale(runs: readonly PictureRun[], { width, height }: Si
   return clamp(Math.min(width / 800, height / (isCrowded ? 440 : 370)), 0.9, 3)
 }
 
+/** Returns a function that tells how much Present magnifies the picture: as much as leaves room for labels between the lanes. */
+export function presentedScales(): (
+  runs: readonly PictureRun[],
+  size: Size,
+  settings: Settings,
+) => number {
+  const needed = keepLast((runs: readonly FramedRun[], size: Size, layout: Layout) =>
+    sum(
+      arrangeAll(runs, size, layout).map(
+        ({ title, rows }) => (title ? TITLE : 0) + AXIS_HEIGHT + 2 + labelledHeight(rows),
+      ),
+    ),
+  )
+  return (runs, size, settings) => {
+    const usual = timelineScale(runs, size)
+    if (!mayBeElastic(runs, settings)) return usual
+    const layout = { ...settings, timeRange: null }
+    const room = { width: size.width / usual, height: size.height / usual / runs.length }
+    const height = needed(
+      runs.map((run) => framed(run, layout)),
+      room,
+      layout,
+    )
+    return Math.max(usual, Math.min(size.width / PRESENTED_WIDTH, size.height / height))
+  }
+}
+
 /** Returns a function that lays out the runs again only when the step or the view changes. A zoom keeps their axes. */
 function layouts(): (
   runs: readonly PictureRun[],
@@ -149,7 +190,10 @@ function layouts(): (
       runs.map((run) =>
         (layout.fitsRun ? fitted : paged)(framed(run, layout), layout, run.cursor.time),
       )
-    const own: Layout = { ...settings, timeRange: null, fitsRun: !!chosen?.fitsRun }
+    const isElastic =
+      mayBeElastic(runs, { ...settings, timeRange: chosen }) &&
+      !(settings.isToScale ?? runs.some(isAboutDuration))
+    const own: Layout = { ...settings, timeRange: null, fitsRun: !!chosen?.fitsRun, isElastic }
     const next = chosen?.magnification ? unzoomed(frame(own), size, own) : NO_AXES
     changes += Number(next !== axes)
     axes = next

@@ -3,9 +3,14 @@ import { levelNamed } from '../../analysis/inside/levels.ts'
 import type { PictureRun } from '../picture/moment.ts'
 import type { Panel } from '../picture/scene.ts'
 import type { Tab } from '../store/app-state.ts'
+import type { Settings } from './arrange.ts'
 import { timelineScenes } from './scene.ts'
 
-export function withChart(run: PictureRun, tabOfStep?: Tab): PictureRun {
+export function withChart(
+  run: PictureRun,
+  tabOfStep?: Tab,
+  settings: Partial<Settings> = {},
+): PictureRun {
   const level = levelNamed(run.model, run.step?.show?.inside)
   const tab = !level ? tabOfStep : level.kind === 'frame' ? 'wire' : 'timeline'
   if (!run.step || (tab !== 'timeline' && tab !== 'wire')) return run
@@ -14,6 +19,7 @@ export function withChart(run: PictureRun, tabOfStep?: Tab): PictureRun {
     ...run,
     step: { ...run.step, figures: ['sequence'] },
     chart: (size) =>
-      timelineScenes()([untitled], size, { tab, timeRange: null, unfolded: [] }).panels[0] as Panel,
+      timelineScenes()([untitled], size, { ...settings, tab, timeRange: null, unfolded: [] })
+        .panels[0] as Panel,
   }
 }

@@ -1,7 +1,7 @@
 /** Labels the stretches of a declared bar. The latest one comes first, because a step often ends just as it begins. */
 import type { Stretch } from '../../analysis/lesson/declared-bar.ts'
 import { clamp } from '../../base/arithmetic.ts'
-import { type Box, centreOf, type Sketch } from '../picture/sketch.ts'
+import { type Box, centreOf, growBox, type Sketch } from '../picture/sketch.ts'
 import { textWidth } from '../picture/text.ts'
 import { TONES } from '../picture/tones.ts'
 
@@ -157,6 +157,7 @@ export function labelStretches(
     ...words,
   ]
   let taken = 0
+  let previous = ''
   for (const [i, stretch] of stretches.slice(0, -1).entries()) {
     const { box, words, tone } = stretch
     if (box.x < taken) continue
@@ -180,10 +181,16 @@ export function labelStretches(
         box.x,
         Math.min(limit, endOf(box)),
       ) ?? between(words.slice(-1), sizeIn(box), box.x, Math.min(limit, different?.box.x ?? limit))
-    if (!label) continue
+    // “committed at D” is said once and has no inner borders, although each acknowledgement begins a stretch.
+    const isSaid = label?.text === previous
+    previous = label?.text ?? ''
+    if (isSaid)
+      sketch.rect({ ...growBox(box, -1), x: box.x - 2, width: 4 }, { fill: TONES[tone].fill }, 0)
+    if (!label || isSaid) continue
     write(sketch, stretch, label)
     taken = label.x + label.width
   }
-  if (last) write(sketch, latest, last)
+  const isSaid = last?.text === previous && stretches.at(-2)?.tone === latest.tone
+  if (last && !isSaid) write(sketch, latest, last)
   return Math.max(endOf(latest.box), last ? last.x + last.width : 0)
 }

@@ -56,7 +56,7 @@ function StickyAxes({
   scale,
   width,
 }: Pick<Props, 'scene' | 'scale' | 'width'>): ReactElement[] {
-  return scene.panels.map(({ comparedRun, y, top, sketch, layers: [axis] }) => (
+  return scene.panels.map(({ comparedRun, y, top, sketch, layers, background }) => (
     <div
       key={comparedRun}
       className="timeline-axis"
@@ -69,7 +69,7 @@ function StickyAxes({
         height={(AXIS_HEIGHT - 3) * scale}
         viewBox={`0 ${top} ${width / scale} ${AXIS_HEIGHT - 3}`}
       >
-        {axis && <KeptShapes sketch={axis} />}
+        {shapesOf(layers.slice(0, background))}
       </svg>
     </div>
   ))
@@ -107,7 +107,7 @@ export function TimelineSvg({
       <svg
         ref={ref}
         xmlns="http://www.w3.org/2000/svg"
-        aria-label="Picture to scale"
+        aria-label="Picture over time"
         className="self-styled"
         width={width}
         height={Math.floor(height * scale)}

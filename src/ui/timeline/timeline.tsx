@@ -1,4 +1,4 @@
-/** The Timeline and Wire tabs: the picture's runs to scale, with zooming and rows that unfold. */
+/** The Timeline and Wire tabs: the picture's runs over time, with zooming and rows that unfold. */
 
 import {
   type KeyboardEvent,
@@ -8,6 +8,7 @@ import {
   useRef,
   useState,
 } from 'react'
+import { isZoomed } from '../../share/chosen-range.ts'
 import { useSize } from '../controls/use-size.ts'
 import { keepLast } from '../picture/last-scene.ts'
 import type { PictureProps } from '../picture/lesson-svg.tsx'
@@ -15,12 +16,12 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { isClocked } from '../store/modes/mode.ts'
 import { drawnTimeline, followCursor, moveTimeline } from '../store/pictures/timeline-zoom.ts'
 import { lastTime } from '../store/runs/on-screen.ts'
-import { isSession, type Settings } from './arrange.ts'
-import { withAuthorsRows } from './authored-runs.ts'
+import { isSession, mayBeElastic, type Settings } from './arrange.ts'
+import { pageSettings, withAuthorsRows } from './authored-runs.ts'
 import { levelOf } from './level-view.ts'
 import { Overview } from './overview.tsx'
 import { sandboxScene } from './sandbox/scene.ts'
-import { timelineScale, timelineScenes } from './scene.ts'
+import { presentedScales, timelineScale, timelineScenes } from './scene.ts'
 import { TimelineSvg } from './timeline-svg.tsx'
 import { useGestures } from './use-gestures.ts'
 import { useVisibleChange } from './use-visible-change.ts'
@@ -47,7 +48,9 @@ function useFollowing(time: number, isSandbox: boolean, view: string): void {
 
 export function Timeline({ tab, ...picture }: Props): ReactElement {
   const store = useAppStore()
+  useApp((s) => s.timelineAxis)
   const settings = {
+    ...pageSettings(store.getState()),
     tab,
     timeRange: useApp((s) => s.timeRange),
     unfolded: useApp((s) => s.unfolded),
@@ -61,20 +64,25 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
   const ref = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(ref)
   const [layOut] = useState(() => keepLast(timelineScenes()))
+  const [presentedScale] = useState(presentedScales)
   const [follow] = useState(() => keepLast(sandboxScene))
   const runs = useVisibleChange(withAuthorsRows(store.getState(), picture.runs), settings.isLive)
-  const scale = timelineScale(runs, { width, height })
   const isInside = !!levelOf(runs[0])
   const isSandbox =
     !isInside && tab === 'timeline' && runs.length === 1 && !!runs[0]?.step?.show?.sandbox
+  const isPresented = useApp((s) => s.presenting) && !isSandbox && width > 0 && runs.length > 0
+  const scale = (isPresented ? presentedScale : timelineScale)(runs, { width, height }, settings)
   const size = { width: width / scale, height: height / scale }
   const scene =
     width > 0 && runs.length > 0 ? (isSandbox ? follow : layOut)(runs, size, settings) : null
   const scrolls = scene !== null && scene.height * scale > height + 1
   const time = runs[0]?.cursor.time ?? 0
   const hidesFuture = isSandbox || settings.isLive
-  // The strip would move a session's rows when an explanation opens.
-  const hasOverview = !hidesFuture && !isInside && !(tab === 'timeline' && isSession(runs))
+  const hasOverview =
+    isZoomed(settings.timeRange) &&
+    !hidesFuture &&
+    !isInside &&
+    !(tab === 'timeline' && isSession(runs))
   const last = hidesFuture ? time : Math.max(0, ...runs.map(({ model }) => lastTime(model.trace)))
   const isOver = time >= (levelOf(runs[0])?.to ?? Number.POSITIVE_INFINITY)
   const end = Math.ceil(1.08 * last)
@@ -82,6 +90,9 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
     if (scene) drawnTimeline.set(store, { ...scene, cursor: time, end, isOver })
     return () => void drawnTimeline.delete(store)
   })
+  const canSwitch = isSandbox || mayBeElastic(runs, settings)
+  const drawnAxis = canSwitch && scene ? (scene.axis.isElastic ? 'events' : 'time') : null
+  useLayoutEffect(() => store.setState({ drawnAxis }), [store, drawnAxis])
   useFollowing(time, isSandbox, levelOf(runs[0])?.name ?? (hidesFuture ? 'sandbox' : 'steps'))
   useGestures(ref, (factor, shift) => {
     if (!scene) return
@@ -101,7 +112,6 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
         ref={ref}
         className="timeline"
         data-overflows={scrolls}
-        data-sandbox={!hasOverview}
         aria-label={tab === 'wire' ? 'Wire' : 'Timeline'}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard scrolls and pans it
         tabIndex={0}

@@ -28,7 +28,7 @@ interface Props {
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
   Diagram: 'The Diagram shows what happens, and in which order.',
   Messages: 'This chart shows who sends what, and in which order.',
-  Timeline: 'The Timeline shows to scale how long everything takes.',
+  Timeline: 'The Timeline shows when everything happens, and how long it takes.',
   Wire: 'The Wire shows where each signal is on the cable.',
   Files: 'This table shows each server’s copies of the files.',
 }

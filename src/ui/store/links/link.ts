@@ -209,7 +209,7 @@ export type LinkResult =
   | ({ readonly ok: false } & Notice)
 
 const NOT_TO_SCALE =
-  'This link asks for playback to scale, which no longer exists. The Timeline draws time to scale.'
+  'This link asks for playback to scale, which no longer exists. The Timeline can draw time to scale.'
 
 /** Decodes a link. Returns a promise, which never rejects, if its scenario must be loaded first. */
 export function readLink(

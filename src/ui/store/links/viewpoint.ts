@@ -29,6 +29,7 @@ export function linkedViewpoint(state: AppState): Omit<LinkView, 'compare'> {
     ...(tab === 'diagram'
       ? diagramZoom && { diagramZoom }
       : { tab, ...(!isProtocolTab(tab) && timeRange && { timeRange }) }),
+    ...(tab === 'timeline' && state.timelineAxis && { timelineAxis: state.timelineAxis }),
     ...(unfolded.length > 0 && (tab !== 'diagram' || experimentHere(state)) && { unfolded }),
   }
 }

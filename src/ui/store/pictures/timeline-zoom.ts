@@ -18,6 +18,8 @@ export interface Drawn {
   /** The axis is that of Fit run. */
   readonly fitsRun?: boolean | undefined
   readonly cursor: number
+  /** Only a Sandbox has this place of its cursor. */
+  readonly playhead?: number
   /** The cursor rests at the end of a level. */
   readonly isOver?: boolean
   /** The end of the longer run, with room for labels. */
@@ -105,4 +107,19 @@ export function fitTimeline(store: StoreApi<Store>): void {
   const drawn = drawnTimeline.get(store)
   if (drawn)
     store.setState({ timeRange: { from: 0, to: Math.max(SHORTEST, drawn.end), fitsRun: true } })
+}
+
+/** A zoom belongs to its axis, so it ends. A Sandbox has no range of its own, and keeps the one in view. */
+export function switchTimelineAxis(store: StoreApi<Store>): void {
+  const [drawn, { drawnAxis }] = [drawnTimeline.get(store), store.getState()]
+  if (!drawn) return
+  const timelineAxis = drawnAxis === 'time' ? 'events' : 'time'
+  if (drawn.playhead !== undefined) {
+    const from = Math.round(drawn.range.from)
+    const to = from + Math.max(SHORTEST, Math.round((drawn.cursor - from) / SCROLLS_FROM))
+    store.setState({ timeRange: timelineAxis === 'time' ? { from, to } : null })
+    return
+  }
+  store.setState({ timelineAxis, timeRange: null })
+  if (drawn.fitsRun) fitTimeline(store)
 }

@@ -9,7 +9,7 @@ import { countWhile } from '../../../base/search.ts'
 import { type ChosenRange, isZoomed } from '../../../share/chosen-range.ts'
 import { pathThrough } from '../../picture/sketch.ts'
 import { textWidth } from '../../picture/text.ts'
-import { AXIS_HEIGHT, MARGIN, type Plot } from '../plot.ts'
+import { AXIS_HEIGHT, MARGIN, NOT_TO_SCALE, type Plot } from '../plot.ts'
 import { type Stretch, type Strip, stripUntil } from './strip.ts'
 
 /**
@@ -75,7 +75,7 @@ export function drawUnevenAxis(plot: Plot, strip: Strip, bottom: number): void {
   })
   sketch.line([left, y], [now, y], { stroke: 'edge', weight: 1, dashed: true })
   sketch.path(even.join(''), { stroke: 'ink-2', weight: 2.5 })
-  sketch.text([MARGIN, 10], 'not to scale', { size: 12, ink: 'ink-3' })
+  sketch.text([MARGIN, 10], NOT_TO_SCALE, { size: 12, ink: 'ink-3' })
   const [first, end] = [past.from, past.to + 1].map((at) =>
     countWhile(ticks, ({ time }) => time < at),
   )

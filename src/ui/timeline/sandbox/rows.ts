@@ -19,7 +19,15 @@ import { NONE } from '../../../trace/record.ts'
 import type { Moment } from '../../picture/moment.ts'
 import { levelsInOrder, MOST_DECLARED_LEVELS, type Stack, stackOf } from '../bars.ts'
 import type { Plot } from '../plot.ts'
-import { fixedHeight, LEAST_PITCH, machineOf, placeRows, type Row, type Unplaced } from '../rows.ts'
+import {
+  fixedHeight,
+  LEAST_PITCH,
+  machineOf,
+  placeRows,
+  type Row,
+  type Unplaced,
+  type View,
+} from '../rows.ts'
 
 const MOST_LEVELS = 3
 /** Phases give way to transactions, and a partition shades its machines' rows. */
@@ -107,16 +115,27 @@ export function nodesAt({ model, prefix }: Moment, height: number): LessonNode[]
   return all.filter((node, i) => i === 0 || isUsed(model, node, prefix) || isStruck(node))
 }
 
+const firstMissOf = cached(({ spans, lookOf }: Track) =>
+  spans.all.find((span) => lookOf(span, NONE).tone === 'loss'),
+)
+
+function hasMissed(track: Track, { prefix }: Moment): boolean {
+  const miss = firstMissOf(track)
+  return !!miss && miss.at < prefix && track.lookOf(miss, prefix).tone === 'loss'
+}
+
 export function sandboxRows(
-  view: InView,
+  view: InView & Pick<View, 'omitted'>,
   nodes: readonly LessonNode[],
   unfolded: readonly string[],
   top: number,
   height: number,
 ): Row[] {
-  const { moment } = view
+  const { moment, omitted = [] } = view
   const { overview, networks } = runTracks(moment.model)
-  const hasRoom = moment.model.cards.length * ROOMY_PITCH + NETWORK_HEIGHT <= height
+  const hasRoom =
+    !omitted.includes('network') &&
+    moment.model.cards.length * ROOMY_PITCH + NETWORK_HEIGHT <= height
   const rowOf = (track: Track, levels: number): Unplaced => ({
     type: 'track',
     name: track.name,
@@ -125,8 +144,9 @@ export function sandboxRows(
   const begun = overview
     .filter((track) => !OMITTED_TRACKS.includes(track.name) && hasBegun(track, moment))
     .map((track) => rowOf(track, MOST_DECLARED_LEVELS))
+  const isNeeded = omitted.includes('multicast') ? hasMissed : hasBegun
   const hasGroup = groupTracks(moment.model).some((track) => hasBegun(track, moment))
-  if (hasGroup && hasBegun(multicastTrack(moment.model), moment))
+  if (hasGroup && isNeeded(multicastTrack(moment.model), moment))
     begun.push(rowOf(multicastTrack(moment.model), 1))
   const rows = [
     ...begun,

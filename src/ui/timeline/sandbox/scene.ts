@@ -78,7 +78,7 @@ function drawEvents(plot: Plot, rows: readonly Row[]): void {
 export function sandboxScene(
   runs: readonly PictureRun[],
   { width, height }: Size,
-  { timeRange, unfolded }: Pick<Settings, 'timeRange' | 'unfolded'>,
+  { timeRange, unfolded, omitted }: Pick<Settings, 'timeRange' | 'unfolded' | 'omitted'>,
 ): TimelineScene {
   const run = runs[0] as PictureRun
   const model = withSubject(run.model, run.step?.show)
@@ -111,7 +111,7 @@ export function sandboxScene(
   )
   const x = scaleOf(axis, range, edges.from, edges.to)
   const past = { from: range.from, to: Math.min(range.to, moment.time) }
-  const rows = sandboxRows({ moment, range: past }, nodes, unfolded, AXIS_HEIGHT, room)
+  const rows = sandboxRows({ moment, range: past, omitted }, nodes, unfolded, AXIS_HEIGHT, room)
   const last = rows.at(-1)
   const sketch = new Sketch(width, Math.max(height, last ? last.y + last.height / 2 : 0))
   const plot = plotOf(sketch, moment, range, x)

@@ -1,0 +1,226 @@
+/** The elastic axis of a step. Each event asks for the width that it needs to be read, and a wait gets little. */
+import { scaleLinear } from 'd3-scale'
+import type { Item } from '../../analysis/lesson/model.ts'
+import { latest } from '../../analysis/lesson/sorted.ts'
+import { timeMapOf } from '../../analysis/sandbox/time-map.ts'
+import { type Axis, withInverse } from '../../analysis/timeline/axis.ts'
+import { spansIn, type TimeRange, untilNext } from '../../analysis/timeline/track.ts'
+import { distinctAscending, sum } from '../../base/arithmetic.ts'
+import { countWhile } from '../../base/search.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
+import type { Moment } from '../picture/moment.ts'
+import { LONG } from '../picture/sequence/timing.ts'
+import { textWidth } from '../picture/text.ts'
+import { formsOf, type Label } from './plot.ts'
+import { repeatsAmong, seriesOf } from './repeats.ts'
+import { MOST_MESSAGES, type Row } from './rows.ts'
+import { lengthOf, ROOM_PER_FOLD } from './scale.ts'
+
+/** In px, before the axis is fitted to the chart: a slanting arrow, the time between two events, and a named wait. */
+const WIDTHS = { arrow: 34, gap: 12, wait: 66 }
+/** A long sentence on a mark must not take the room of several messages. */
+const WIDEST_LABEL = 110
+/** The margins. A step often ends just as a transaction's state begins, whose words then stand after it. */
+const MARGINS = { before: 14, after: 36, outcome: 140 }
+/** After zooming out, this many events before the range have room too. */
+const EARLIER = 150
+/** The messages of a round, such as three PREPAREs and their votes, lie within this many of each other. */
+const ROUND = 6
+
+/** A part of the run, and the width that it asks for. Demands that overlap share their width. */
+interface Demand extends TimeRange {
+  readonly width: number
+  /** Something is under way all the time, so no part of it is a wait. */
+  readonly isBusy?: boolean
+  /** It is the state of a transaction or a group. */
+  readonly isDeclared?: boolean
+}
+
+export interface ElasticRun {
+  readonly moment: Moment
+  readonly rows: readonly Row[]
+  /** It ends at the moment or before. */
+  readonly range: TimeRange
+}
+
+const roomFor = (label: Label): number =>
+  Math.min(WIDEST_LABEL, textWidth(formsOf(label)[0] ?? '', 14) + 14)
+
+const timeOf = ({ moment, range }: ElasticRun, record: number): number =>
+  Math.min(range.to, record < moment.prefix ? moment.model.trace.time(record) : range.to)
+
+/** A message needs room for its label unless its round has had that. A mark's label reaches to the next mark of its lane. */
+function demandsOfEvents(run: ElasticRun, items: readonly Item[]): Demand[] {
+  return items.map((item, i) => {
+    const from = timeOf(run, item.at)
+    if (item.type === 'mark') {
+      const next = items
+        .slice(i + 1)
+        .find(({ type, node }) => type === 'mark' && node === item.node)
+      return { from, to: next ? timeOf(run, next.at) : from, width: roomFor(item) / 2 }
+    }
+    const isNamed = items.slice(Math.max(0, i - ROUND), i).some(({ label }) => label === item.label)
+    const to = timeOf(run, Math.max(item.at, ...item.arrivals.map(({ at }) => at)))
+    return { from, to, width: Math.max(WIDTHS.arrow, isNamed ? 0 : roomFor(item)), isBusy: true }
+  })
+}
+
+/** A bar needs room for its words. Those among repeats, such as the timer of each retransmission, get none. */
+function demandsOfBars(run: ElasticRun, isAmongRepeats: (at: number) => boolean): Demand[] {
+  const { moment, rows, range } = run
+  const demand = (at: number, end: number, width: number, isBusy = false): Demand => ({
+    from: Math.max(range.from, timeOf(run, at)),
+    to: timeOf(run, end),
+    width,
+    isBusy,
+  })
+  return rows
+    .flatMap(({ type, stack }) =>
+      (stack?.spans ?? []).flatMap(([span, , track]) => {
+        if (span.declared)
+          return untilNext(span.declared.stretches).map(({ at, end, words, tone }, i, all) => {
+            const label = words.at(-1) ?? ''
+            const isSaid = label === all[i - 1]?.words.at(-1)
+            return {
+              ...demand(at, Math.min(end, span.end), isSaid ? 0 : roomFor({ label, tone })),
+              isDeclared: true,
+            }
+          })
+        if (type !== 'lane') return []
+        const look = track.lookOf(span, moment.prefix)
+        if (look.tone !== 'loss' && isAmongRepeats(span.at)) return []
+        const isWork = look.tone === 'strong' && !look.isState
+        return demand(span.at, span.end, roomFor(look), isWork)
+      }),
+    )
+    .filter(({ from, to }) => from < to)
+}
+
+/** The longest idle gaps that have room for their lengths. Beside a timeout of 400 ms, a pause of 12 ms is not worth naming. */
+function waitsAmong(
+  gaps: readonly TimeRange[],
+  demands: readonly Demand[],
+  chartWidth: number,
+): TimeRange[] {
+  return gaps
+    .filter(
+      ({ from, to }) => !demands.some((each) => each.isBusy && each.from <= from && to <= each.to),
+    )
+    .sort((a, b) => lengthOf(b) - lengthOf(a))
+    .slice(0, Math.ceil(chartWidth / ROOM_PER_FOLD))
+    .filter((gap, _, [longest = gap]) => lengthOf(gap) > lengthOf(longest) / 10)
+    .sort((a, b) => a.from - b.from)
+}
+
+/** Where each instant lies if every demand is met. */
+const widthsFor = (demands: readonly Demand[]): ((time: number) => number) =>
+  timeMapOf(
+    [],
+    demands.map(({ from, to, width }) => ({ from, to, seconds: width })),
+    () => 0,
+  ).secondsAt
+
+/** However much the events are squeezed, a wait keeps the room for its length, and for the state that it is in, such as “R1 is down”. */
+function withRoomForWaits(
+  demands: readonly Demand[],
+  waits: readonly TimeRange[],
+  range: TimeRange,
+  chartWidth: number,
+): (time: number) => number {
+  const kept = waits.map((wait) => {
+    const states = demands.filter(
+      ({ isDeclared, from, to }) =>
+        isDeclared && from <= wait.from && wait.to <= to && lengthOf(wait) > (to - from) / 2,
+    )
+    return { ...wait, width: Math.max(WIDTHS.wait, ...states.map(({ width }) => width)) }
+  })
+  const widthAt = widthsFor(demands)
+  const left = Math.max(0.4 * chartWidth, chartWidth - sum(kept.map(({ width }) => width)))
+  const squeeze = (widthAt(range.to) - widthAt(range.from)) / left
+  return widthsFor([...demands, ...kept.map((wait) => ({ ...wait, width: wait.width * squeeze }))])
+}
+
+/** The axis in px from an arbitrary start, or undefined if the range has no messages or too many. */
+function spread(run: ElasticRun, chartWidth: number): Axis | undefined {
+  const { moment, range } = run
+  const { trace, unfolded } = moment.model
+  const isEvent = ({ type, at }: Item): boolean => type !== 'span' && at < moment.prefix
+  const items = spansIn(trace, unfolded, range, 3 * MOST_MESSAGES).filter(isEvent)
+  const messages = items.filter(({ type }) => type === 'message')
+  if (messages.length === 0 || messages.length > MOST_MESSAGES) return undefined
+  const repeats = repeatsAmong(moment, items)
+  const first = countWhile(unfolded.all, ({ at }) => at < (items[0]?.at ?? 0))
+  const earlier = unfolded.all.slice(Math.max(0, first - EARLIER), first).filter(isEvent)
+  const demands = [
+    ...demandsOfEvents(run, earlier),
+    ...demandsOfEvents(
+      run,
+      items.filter(({ at }) => !repeats.has(at)),
+    ),
+    ...demandsOfBars(run, (at) => repeats.has(latest(items, at + 1)?.at ?? -1)),
+  ]
+  const events = distinctAscending([range, ...demands].flatMap(({ from, to }) => [from, to]))
+  const flights = messages.map(({ at, end }) => timeOf(run, end) - timeOf(run, at))
+  const transit = flights.sort((a, b) => a - b)[flights.length >> 1] || NS_PER_MS
+  const gaps = events.slice(1).map((to, i) => ({ from: events[i] as number, to }))
+  const isLong = (gap: TimeRange): boolean =>
+    gap.from >= range.from && lengthOf(gap) > LONG.transits * transit
+  const folds = waitsAmong(gaps.filter(isLong), demands, chartWidth)
+  const all = [
+    ...demands,
+    ...gaps.map((gap) => ({ ...gap, width: WIDTHS.gap * Math.min(1, lengthOf(gap) / transit) })),
+  ]
+  const widthAt = withRoomForWaits(all, folds, range, chartWidth)
+  const series = folds
+    .map(({ from, to }) =>
+      items.filter(({ at }) => repeats.has(at) && from <= trace.time(at) && trace.time(at) < to),
+    )
+    .filter((later) => later.some(({ type }) => type === 'message'))
+    .map((later) => seriesOf(items, later, repeats))
+  // Beyond its events the axis is even, and slow enough for the margins to add little time.
+  const [start = 0, length] = [events[0], Math.max(transit, lengthOf(range))]
+  const beyond = 5 * Math.max(WIDTHS.arrow, widthAt(range.to) - widthAt(range.from))
+  const place = scaleLinear(
+    [start - length, ...events, range.to + length],
+    [-beyond, ...events.map(widthAt), widthAt(range.to) + beyond],
+  )
+  return {
+    place,
+    folds,
+    isElastic: true,
+    events,
+    repeats,
+    series,
+  }
+}
+
+/** The room after the range, of which a transaction's last stretch may have a part already. */
+function marginAfter(run: ElasticRun, { place }: Axis): number {
+  const widths = run.rows
+    .flatMap(({ stack }) => stack?.spans ?? [])
+    .flatMap(([{ declared }]) => (declared && latest(declared.stretches, run.moment.prefix)) || [])
+    .map(({ at }) => place(run.range.to) - place(timeOf(run, at)))
+  return Math.max(MARGINS.after, ...widths.map((width) => MARGINS.outcome - width))
+}
+
+/** The runs begin together and share one scale, on which the longest fills about `width` px. */
+export function elasticAxes(runs: readonly ElasticRun[], width: number): Axis[] | undefined {
+  const axes = runs.flatMap((run) => spread(run, width) ?? [])
+  if (axes.length < runs.length) return undefined
+  const parts = runs.map((run, i) => {
+    const axis = axes[i] as Axis
+    const [from, to] = [axis.place(run.range.from), axis.place(run.range.to)]
+    const after = Math.min(marginAfter(run, axis), width / 4)
+    // The margins keep their px however much the events are squeezed.
+    return { axis, from, length: ((to - from) * width) / (width - MARGINS.before - after) }
+  })
+  const length = Math.max(1, ...parts.map((part) => part.length))
+  return parts.map(({ axis, from }) => {
+    const first = Math.max(axis.place(0), from - (MARGINS.before * length) / width)
+    const place = withInverse(
+      (time) => (axis.place(time) - first) / length,
+      (at) => axis.place.invert(first + at * length),
+    )
+    return { ...axis, place }
+  })
+}

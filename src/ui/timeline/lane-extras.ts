@@ -1,0 +1,83 @@
+/** What a folded lane shows of its machine's parts. */
+
+import type { LessonNode } from '../../analysis/lesson/model.ts'
+import { laneTracks } from '../../analysis/timeline/lane-tracks.ts'
+import type { MachineTracks } from '../../analysis/timeline/machine-tracks.ts'
+import { type Span, spansIn, type TimeRange, type Track } from '../../analysis/timeline/track.ts'
+import { Kind } from '../../trace/kinds.ts'
+import { NONE } from '../../trace/record.ts'
+import type { Moment } from '../picture/moment.ts'
+
+/** With more disk accesses or timers, a lane shows none. */
+const MOST_EXTRAS = 8
+const MOST_SEARCHED = 500
+
+interface InView {
+  readonly moment: Moment
+  readonly range: TimeRange
+  readonly isCompared: boolean
+}
+
+/** The disk accesses of a folded lane's machine, and unless the lane is flat, the timers that lead to its marks. */
+export function extrasOf(
+  { moment: { model }, range, isCompared }: InView,
+  node: LessonNode,
+  machine: MachineTracks | undefined,
+  isFlat: boolean,
+): [Span, Track][] {
+  const { trace } = model
+  if (!machine) return []
+  const fewOf = (track: Track): [Span, Track][] => {
+    const spans = spansIn(trace, track.spans, range, MOST_EXTRAS + 1)
+    return spans.length > MOST_EXTRAS ? [] : spans.map((span) => [span, track])
+  }
+  const { marks } = laneTracks(model)(node)
+  const timers = fewOf(marks)
+    .filter(([{ at }]) => !isFlat && trace.kind(at) === Kind.timerEnd)
+    .flatMap(([{ at }]): [Span, Track][] =>
+      machine
+        .timers()
+        .spans.overlapping(at, at, MOST_SEARCHED)
+        .filter(({ end }) => end === at)
+        .map((span) => [span, machine.timers()]),
+    )
+  // A lesson may already draw an access, under a better name.
+  const drawn = spansIn(trace, model.unfolded, range, MOST_SEARCHED).filter(
+    (item) => item.type === 'span' && (item.node.host === node.host || item.node.host === NONE),
+  )
+  const isNear = (a: number, b: number): boolean =>
+    Math.abs(
+      trace.time(Math.min(a, trace.length - 1)) - trace.time(Math.min(b, trace.length - 1)),
+    ) <
+    (range.to - range.from) / 50
+  const isNew = ([{ at, end }]: [Span, Track]): boolean =>
+    !drawn.some((item) => isNear(item.at, at) && isNear(item.end, end))
+  // A write has the name of the mark that stands for it in the diagram.
+  const named = ([span, track]: [Span, Track]): [Span, Track] => {
+    const isWrite = trace.field(span.at, 'diskOpen', 'access') === 'write'
+    const label = fewOf(marks)
+      .filter(([{ at }]) => isWrite && at < span.at && isNear(at, span.at))
+      .map(([mark]) => marks.lookOf(mark, 0))
+      .findLast(({ tone }) => tone === 'strong')?.label
+    if (!label) return [span, track]
+    const lookOf: Track['lookOf'] = (each, prefix) => {
+      const look = track.lookOf(each, prefix)
+      return look.tone === 'strong'
+        ? {
+            ...look,
+            label,
+            ...(look.forms && { forms: [label, label.replace(/^\S+ /, ''), ...look.forms] }),
+          }
+        : look
+    }
+    return [span, { ...track, lookOf }]
+  }
+  const disks = machine.disks()
+  const accesses = disks.flatMap(fewOf).filter(isNew).map(named)
+  // A reader who compares two runs counts the bars, so the lesson's own writes stand alone.
+  const marked = accesses.filter(([, track]) => !disks.includes(track))
+  return [
+    ...(isCompared && (marked.length > 0 || model.hidden?.items) ? marked : accesses),
+    ...timers,
+  ]
+}
