@@ -23,8 +23,10 @@ export function zoomProblems(runs: readonly PictureRun[], sceneAt = timelineScen
   drawnTimeline.set(store, { ...before, cursor: cursor.time, end: range.to })
   moveTimeline(store, FACTOR, ((1 - FACTOR) * (pointer - left)) / (right - left))
   const after = draw()
+  // A range consists of whole ns, and in a step of 100 ns each is several px wide.
+  const tolerance = TOLERANCE + (right - left) / (range.to - range.from)
   return [range.from, ...times, range.to].flatMap((time) => {
     const error = after.x(time) - (pointer + FACTOR * (before.x(time) - pointer))
-    return Math.abs(error) <= TOLERANCE ? [] : `${time} ns is ${error} px from its place`
+    return Math.abs(error) <= tolerance ? [] : `${time} ns is ${error} px from its place`
   })
 }
