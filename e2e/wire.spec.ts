@@ -19,6 +19,14 @@ test.use({ reducedMotion: 'reduce', keepsApp: true })
 async function openCommitPoint(app) {
   await openStep(app, 'two-phase-commit', 'The commit point')
   await app.tab('Timeline')
+  await expect(region(app.page)).toContainText('not to scale')
+}
+
+/** On an axis to scale, a zoom or a pan can be read from the range. */
+async function openToScale(app) {
+  await openCommitPoint(app)
+  await button(app.page, 'To scale').click()
+  await expect(button(app.page, 'To scale')).toHaveAttribute('aria-pressed', 'true')
   await expect(region(app.page)).toContainText('PREPARE × 3')
 }
 
@@ -26,10 +34,7 @@ test('by keyboard: zoom, pan, unfold a machine and select its disk access', asyn
   app,
   page,
 }) => {
-  await openCommitPoint(app)
-  await expect(region(page)).toContainText('not to scale')
-  await button(page, 'To scale').press('Enter')
-  await expect(region(page)).not.toContainText('not to scale')
+  await openToScale(app)
   const step = await rangeOf(page)
   await page.keyboard.press('=')
   await expect.poll(() => durationOf(page)).toBeCloseTo((step[1] - step[0]) / 2, -1)
@@ -64,9 +69,7 @@ test('a drag pans, Ctrl with the wheel zooms, and only a click moves the cursor'
   app,
   page,
 }) => {
-  await openCommitPoint(app)
-  await button(page, 'To scale').click()
-  await expect(button(page, 'To scale')).toHaveAttribute('aria-pressed', 'true')
+  await openToScale(app)
   const cursor = () => page.getByRole('slider').getAttribute('aria-valuetext')
   const [before, [from, to]] = [await cursor(), await rangeOf(page)]
   const { x, y, width } = await picture(page).boundingBox()
@@ -113,7 +116,6 @@ test.describe('on a phone', () => {
   test('it fits, and a pinch zooms it', async ({ app, page, context }) => {
     await openCommitPoint(app)
     expect(await app.tooWide()).toBe(0)
-    const before = await durationOf(page)
     const { x, y, width } = await picture(page).boundingBox()
     const device = await context.newCDPSession(page)
     for (const [type, offsets] of [
@@ -125,7 +127,9 @@ test.describe('on a phone', () => {
         type,
         touchPoints: offsets.map((offset, id) => ({ id, x: x + width * 0.6 + offset, y: y + 60 })),
       })
-    await expect.poll(async () => before / (await durationOf(page))).toBeCloseTo(2)
+    await expect
+      .poll(() => Number(/magnify=(\d+(\.\d+(?=!))?)/.exec(page.url())?.[1]))
+      .toBeCloseTo(2)
   })
 })
 
