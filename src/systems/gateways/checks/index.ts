@@ -1,12 +1,14 @@
 import type { Checker, EntityId, FoldContext, RecordOf } from '../../../checks/api.ts'
 import {
   livenessCheck,
+  NONE,
   networksOf,
   observeLeaks,
   observeRemoteExecutions,
   programOf,
 } from '../../../checks/api.ts'
 import { streamByte, streamHash } from '../../circuits/records.ts'
+import { watchLateDuplicates } from '../../ipc/checks/late-duplicates.ts'
 import { TerminatedThreads } from './terminated-threads.ts'
 
 const noBroadcastOutside: Checker = {
@@ -37,6 +39,30 @@ const publishedOnly: Checker = {
   },
 }
 
+/** Finds the late copy, if any, through which a call has been received again: from its client, or by its server. */
+function watchLateCalls(
+  context: FoldContext,
+): (call: EntityId, server: EntityId) => string | undefined {
+  const late = watchLateDuplicates(context)
+  const callOf = new Map<EntityId, EntityId>()
+  const sendOf = new Map<EntityId, EntityId>()
+  const servedBy = new Map<EntityId, EntityId>()
+  const receipts = new Map<EntityId, number>()
+  context.on('siteCallBegan', ({ entity }) => callOf.set(context.parentOf(entity), entity))
+  context.on('sendOpen', ({ entity }) => {
+    const call = callOf.get(context.parentOf(entity))
+    if (call !== undefined) sendOf.set(call, entity)
+  })
+  context.on('received', ({ entity, receiver }) => {
+    servedBy.set(receiver, entity)
+    receipts.set(entity, (receipts.get(entity) ?? 0) + 1)
+  })
+  return (call, server) =>
+    [servedBy.get(server), sendOf.get(call)]
+      .map((send = NONE) => ((receipts.get(send) ?? 0) > 1 ? late.get(send) : undefined))
+      .find(Boolean)
+}
+
 /** Unlike `executed-at-most-once`, this follows a call through the separate Sends at each site. */
 const onceEndToEnd: Checker = {
   id: 'at-most-once-end-to-end',
@@ -44,11 +70,18 @@ const onceEndToEnd: Checker = {
   says: 'A client’s call is executed at most once, however many gateways pass it on.',
   start(context, verdict) {
     const executed = new Set<EntityId>()
-    context.on('siteCallExecuted', ({ entity, index }) => {
+    const lateCopyOf = watchLateCalls(context)
+    context.on('siteCallExecuted', ({ entity, server, index }) => {
       verdict.exercised()
-      if (executed.has(entity))
-        verdict.broken(`${context.nameOf(entity)} was executed again.`, index)
-      executed.add(entity)
+      if (!executed.has(entity)) return void executed.add(entity)
+      const says = `${context.nameOf(entity)} was executed again.`
+      const lateCopy = lateCopyOf(entity, server)
+      if (!lateCopy) return verdict.broken(says, index)
+      verdict.assumptionFailed({
+        limit: 'duplicate-after-expiry',
+        says: `${says} ${lateCopy}`,
+        because: index,
+      })
     })
   },
 }
