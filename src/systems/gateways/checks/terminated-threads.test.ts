@@ -28,3 +28,16 @@ test('the end of an idle worker does not excuse a proxy that never probes its ag
   const { violations } = trial(gatewayFirewall, inputs, 'summaries', { mutate }).summary
   expect(violations.map(({ check }) => check)).toContain('site-calls-finish')
 })
+
+test('a loss that an earlier call has overcome does not make a terminated timer the cause', () => {
+  const faults = [
+    '5ms:lose:G1*/OPEN.1',
+    '900ms:destroy:G1.proxy-timer1',
+    '900ms:destroy:G2.agent-worker1',
+    '900ms:destroy:G2.agent-worker2',
+  ]
+  const inputs = { parameters: QUIET, interventions: faults.map(parseFault) }
+  const { violations, limits } = trial(gatewayFirewall, inputs, 'summaries').summary
+  expect(violations).toEqual([])
+  expect(limits.find(({ limit }) => limit === 'thread-gone').says).toContain('no worker is left')
+})

@@ -15,8 +15,10 @@ export class TerminatedThreads {
   private readonly active = new Set<EntityId>()
   /** By client: the workers that have taken its latest call, if that has gone to a gateway. */
   private readonly workersOf = new Map<EntityId, EntityId[]>()
-  /** A clause about the latest event from which only a timer recovers. */
-  private setback: string | null = null
+  /** A clause about the latest end of a gateway, which only a timer detects. */
+  private death: string | null = null
+  /** By call that has had no answer: a clause about the latest packet that a circuit has lost since it began. */
+  private readonly losses = new Map<EntityId, string | null>()
 
   constructor(context: FoldContext, faults: Faults) {
     this.context = context
@@ -52,7 +54,8 @@ export class TerminatedThreads {
   private consequenceOf(thread: EntityId, taken: readonly EntityId[]): string | null {
     const { context, faults } = this
     const isTimer = (each: EntityId): boolean => context.localName(each).includes('-timer')
-    if (isTimer(thread)) return this.setback && `, so no timeout followed when ${this.setback}`
+    const setback = this.death ?? [...this.losses.values()].findLast(Boolean)
+    if (isTimer(thread)) return setback ? `, so no timeout followed when ${setback}` : null
     if (taken.includes(thread)) return ' after it had taken a call'
     if (this.active.has(thread)) return ' after it had been woken for a call'
     const others = this.threads.filter(
@@ -83,14 +86,19 @@ export class TerminatedThreads {
   }
 
   private watchLine(): void {
-    const { context, faults } = this
+    const { context, faults, losses } = this
+    context.on('siteCallBegan', ({ entity }) => losses.set(entity, null))
+    // A client may give up while the circuit still lacks its packet, and then later calls wait behind that.
+    context.on('siteCallEnded', ({ entity, outcome }) => {
+      if (outcome !== 'failed') losses.delete(entity)
+    })
     context.on(['lost', 'damaged', 'frameDropped'], ({ entity }) => {
       if (this.isOnGateway(entity) && CIRCUIT_PACKET.test(context.nameOf(entity)))
-        this.setback = `${context.nameOf(entity)} was lost`
+        for (const call of losses.keys()) losses.set(call, `${context.nameOf(entity)} was lost`)
     })
     context.on('processDestroyed', ({ entity }) => {
       const isThread = this.threads.includes(entity)
-      if (this.isOnGateway(entity) && !isThread) this.setback = faults.deathOf(entity)
+      if (this.isOnGateway(entity) && !isThread) this.death = faults.deathOf(entity)
     })
   }
 
