@@ -22,6 +22,8 @@ interface Watched<T extends Goal> {
   /** What its last evaluation read. It keeps its value until some of that changes. */
   read: number
   holds: boolean
+  /** It is false, and so far only because of a failed assumption. */
+  isExcused: boolean
   /** Of its last evaluation. */
   time: number
 }
@@ -50,7 +52,7 @@ export class Invariants {
 
   private watch<T extends Goal>(goal: T, holds: boolean): Watched<T> {
     const bit = 1 << (this.all.length % WATCHERS_MAX)
-    const watched = { goal, bit, read: EVERYTHING, holds, time: 0 }
+    const watched = { goal, bit, read: EVERYTHING, holds, isExcused: false, time: 0 }
     this.all.push(watched)
     return watched
   }
@@ -67,8 +69,11 @@ export class Invariants {
       if ((watched.read & changed) === 0) continue
       const held = watched.holds
       this.evaluate(watched)
-      if (held && !watched.holds) this.report(watched.goal)
-      else if (!held && watched.holds) this.onRecovery(watched.goal)
+      const wasExcused = watched.isExcused
+      watched.isExcused = (held || wasExcused) && !watched.holds && this.assumption !== null
+      if (watched.holds) {
+        if (!held) this.onRecovery(watched.goal)
+      } else if (held || (wasExcused && !watched.isExcused)) this.report(watched.goal)
     }
     // A long outage is no place to reach a goal, and its histories would make the goals slow.
     if (this.cluster.sim.now > this.cluster.protocol.runNs) return
@@ -93,8 +98,13 @@ export class Invariants {
       if (invariant.kind === 'liveness' && !this.holds(invariant)) this.report(invariant)
   }
 
+  /** The assumption that the latest invariant blamed. */
+  private get assumption(): string | null {
+    return (this.result instanceof Violation && this.result.assumption) || null
+  }
+
   private report(invariant: Invariant): void {
-    const assumption = this.result instanceof Violation && this.result.assumption
+    const { assumption } = this
     if (assumption) this.onFailedAssumption(invariant, assumption)
     else this.onViolation(invariant)
   }

@@ -57,3 +57,12 @@ test('a reused serial number does not excuse the wrong read of another call', ()
     verdicts('raft-log', {}, ['0ms:lose:C1/request.1', '62ms:reboot:C1'], wrongAnswer),
   ).toMatch(/^violation: C\d reads 99/)
 })
+
+test('an invariant that has been excused still reports a later violation', () => {
+  const reuse = ['1ms:call:C2:read', '20ms:reboot:C2', '30ms:call:C1:write 5', '60ms:call:C2:read']
+  const loss = ['80ms:crash:S2', '250ms:crash:S1', '400ms:call:C1:read']
+  const said = (faults: string[]) =>
+    verdicts('primary-backup', { byHand: 'on', transfer: 'off' }, faults)
+  expect(said(reuse)).toMatch(/^unique-serial-numbers: C2 reads 0.*$/)
+  expect(said([...reuse, ...loss])).toMatch(/^violation: C1 reads 0.*\nunique-serial-numbers: /)
+})
