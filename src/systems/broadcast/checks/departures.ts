@@ -7,8 +7,10 @@ import {
   frameStalls,
   type KnownLimit,
   NS_PER_MS,
+  partitionedTime,
   pausedTime,
   programOf,
+  slowedTime,
 } from '../../../checks/api.ts'
 import type { LeaveReason } from '../records.ts'
 import { type GroupLimits, viewNoun } from './group-limits.ts'
@@ -42,6 +44,8 @@ export class Departures {
   private readonly limits: GroupLimits
   private readonly faults: Faults
   private readonly pausedNs: ReturnType<typeof pausedTime>
+  private readonly slowedNs: ReturnType<typeof slowedTime>
+  private readonly partitionedNs: ReturnType<typeof partitionedTime>
   private readonly delayOf: ReturnType<typeof frameStalls>
   /** When each member entered its view, and when it first called an election after that. */
   private readonly enteredNs = new Map<EntityId, number>()
@@ -58,6 +62,8 @@ export class Departures {
     this.limits = limits
     this.faults = new Faults(context)
     this.pausedNs = pausedTime(context)
+    this.slowedNs = slowedTime(context, this.faults)
+    this.partitionedNs = partitionedTime(context, this.faults)
     this.delayOf = frameStalls(context)
     const { enteredNs, calledNs, endedNs } = this
     context.on('installed', ({ entity, time }) => {
@@ -158,15 +164,21 @@ export class Departures {
   private obstacle(member: EntityId, peer: EntityId, wait: Wait): string | null {
     const { sinceNs, nowNs, intervalNs, timeoutNs, packetsOf } = wait
     const { faults, limits } = this
+    // A partition must last from the first retransmission to the last.
     const beyond = limits
       .currentMembers()
-      .filter((each) => faults.arePartitioned(member, each, sinceNs))
+      .filter(
+        (each) =>
+          this.partitionedNs(faults.hostOf(member), faults.hostOf(each), sinceNs, nowNs) >
+          timeoutNs - intervalNs,
+      )
     if (beyond.includes(peer)) return `a partition cut it off from ${limits.named(beyond)}`
     for (const each of [member, peer]) {
       const name = limits.hostName(each)
       if (this.pausedNs(faults.hostOf(each), sinceNs, nowNs) >= timeoutNs)
         return `${name} was paused`
-      if (faults.speedPercent(each) < 100) return `${name} was slowed down`
+      if (this.slowedNs(faults.hostOf(each), sinceNs, nowNs) >= intervalNs)
+        return `${name} was slowed down`
     }
     if ((this.lostNs.get(this.pairOf(member, peer)) ?? -1) >= sinceNs)
       return `an election’s packet to or from ${limits.hostName(peer)} was lost`

@@ -68,7 +68,7 @@ test('views that keep changing are excused only by a fault that goes on', () => 
   expect(verdicts({ letters: 50, resilience: 1 }, [], hasty).violations).toContain(
     'although nothing disturbed it',
   )
-  expect(verdicts({ letters: 50, resilience: 1 }, ['0ms:slow:R1=90'], hasty).limits).toMatch(
+  expect(verdicts({ letters: 50, resilience: 1 }, ['0ms:slow:R1=20'], hasty).limits).toMatch(
     /unstable-view: .*R1 was slowed down/,
   )
 })
@@ -78,6 +78,13 @@ test('only a pause as long as an election excuses giving up on a majority', () =
     verdicts({}, ['30ms:crash:R1', `114ms:pause:R3=${us}`], { inviteMs: 0.05, tries: 0 })
   expect(paused(10).violations).toContain('R2.member left the group for lack of a majority')
   expect(paused(100).limits).toMatch(/no-majority: R2 left .*R3 was paused/)
+})
+
+test('only a partition as long as an election excuses giving up on a majority', () => {
+  const isolated = (...heal: string[]) =>
+    verdicts({}, ['30ms:crash:R1', '114ms:isolate:R3', ...heal], { inviteMs: 0.05, tries: 2 })
+  expect(isolated('114.01ms:heal:cable').violations).toContain('R3.member left the group for lack')
+  expect(isolated().limits).toMatch(/no-majority: R2 left .*a partition cut it off/)
 })
 
 test('only the delay of an election’s packet excuses giving up on a majority', () => {
@@ -92,7 +99,7 @@ test('only the delay of an election’s packet excuses giving up on a majority',
   })
 })
 
-test.each(['242.5ms:pause:R1=1', '0ms:delay:*/no-such-packet=60000000'])(
+test.each(['242.5ms:pause:R1=1', '0ms:slow:R1=99', '0ms:delay:*/no-such-packet=60000000'])(
   '%s does not excuse views that keep changing',
   (fault) => {
     const { violations } = verdicts({ letters: 50, resilience: 1 }, [fault], {
