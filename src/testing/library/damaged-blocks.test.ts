@@ -1,7 +1,10 @@
 /** A damaged block excuses only the loss of what it held. */
 import { expect, test } from 'vitest'
+import { noLostUpdate } from '../../systems/bullet/checks/no-lost-update.ts'
+import { savedSurvives } from '../../systems/bullet/checks/saved-survives.ts'
 import { checkers as eden } from '../../systems/eden/checks/index.ts'
 import { answeredSurvives } from '../../systems/files/checks/answered-survives.ts'
+import { currentAtOpen } from '../../systems/files/checks/current-at-open.ts'
 import { checkers as optimistic } from '../../systems/optimistic/checks/index.ts'
 import { DiskEnd, Kind } from '../../trace/kinds.ts'
 import { FakeRun } from '../runs/fake-run.ts'
@@ -39,6 +42,7 @@ test.each([
     const run = new FakeRun().check(optimistic.find(({ id }) => id === 'pages-immutable'))
     run.emit(Kind.treeBlockStored, 'B.blocks', 5)
     for (const disk of ['B.disk1', 'B.disk2']) {
+      access(run, WRITE, decayed, disk)
       run.emit(Kind.blockDecayed, disk, decayed)
       access(run, READ, decayed, disk)
     }
@@ -64,3 +68,56 @@ test.each([
     expect(outcomeOf(run)).toBe(outcome)
   },
 )
+
+test('a block that is repaired on one disk before it decays on the other is not lost', () => {
+  const run = new FakeRun().check(optimistic.find(({ id }) => id === 'pages-immutable'))
+  run.emit(Kind.treeBlockStored, 'B.blocks', 5)
+  for (const disk of ['B.disk1', 'B.disk2']) {
+    access(run, WRITE, 5, disk)
+    run.emit(Kind.blockDecayed, disk, 5)
+    for (const how of [READ, WRITE]) access(run, how, 5, disk)
+  }
+  run.emit(Kind.treeBlockStored, 'B.blocks', 5)
+  expect(outcomeOf(run)).toBe('violated')
+})
+
+test.each([
+  [3, 'disk-data-lost'],
+  [4, 'violated'],
+])(
+  'the version with its inode in block 3 is gone, and block %i has decayed: %s',
+  (decayed, outcome) => {
+    const run = new FakeRun().check(savedSurvives)
+    access(run, WRITE, 3)
+    run.emit(Kind.versionCommitted, 'B.store', 7, 1).emit(Kind.blockDecayed, 'B.disk', decayed)
+    for (const block of [3, 4]) access(run, READ, block)
+    run.emit(Kind.storeMounted, 'B.store')
+    expect(outcomeOf(run)).toBe(outcome)
+  },
+)
+
+test.each([
+  [0, 'disk-data-lost'],
+  [2, 'disk-data-lost'],
+  [3, 'violated'],
+])('the name in block 2 loses an update, and block %i has decayed: %s', (decayed, outcome) => {
+  const run = new FakeRun().check(noLostUpdate)
+  run.emit(Kind.nameLinked, 'B.directory', 1, 7).emit(Kind.blockDecayed, 'B.disk', decayed)
+  access(run, READ, decayed)
+  run.emit(Kind.nameLinked, 'B.directory', 1, 8)
+  expect(outcomeOf(run)).toBe(outcome)
+})
+
+test.each([
+  [7, 'only-copy-lost'],
+  [8, 'violated'],
+])('the file in block 7 is back at version 1, and block %i has decayed: %s', (decayed, outcome) => {
+  const run = new FakeRun().check(currentAtOpen)
+  run.emit(Kind.fileSaved, 'A.client', 0, 2).emit(Kind.blockDecayed, 'B.disk', decayed)
+  access(run, READ, 8)
+  run.emit(Kind.received, 'A.client/send1', run.id('B.server'))
+  for (const how of [READ, WRITE]) access(run, how, 7)
+  run.emit(Kind.fileCommitted, 'B.server', 0, 1)
+  run.emit(Kind.fileOpening, 'A.client', 0).emit(Kind.fileOpened, 'A.client', 0, 1)
+  expect(outcomeOf(run)).toBe(outcome)
+})

@@ -46,6 +46,13 @@ test.each([
   ],
   ['program-load', {}, '0ns:lose:W.loader/send1/DATA.40', 'recovery-traffic', 'DATA.40 was lost'],
   ['half-done-work', { failure: 'disk' }, '', 'media-failure', 'F/disk failed'],
+  [
+    'half-done-work',
+    { filesOnDisk: 100, writesPerJob: 3 },
+    '1500ms:decay:F/disk=17 1600ms:reboot:F',
+    'media-failure',
+    'block 17',
+  ],
 ])('%s with %j and “%s” names the event behind %s', (id, parameters, faults, limit, event) => {
   const { violations, limits } = runVariant(
     id,
@@ -70,6 +77,8 @@ test.each([
     'counted-in-order',
   ],
   ['half-done-work', { atomic: 'off' }, '1ms:decay:F/disk=900', 'atomic-outcome'],
+  // Recovery reads this inode, which belongs to another file.
+  ['half-done-work', { atomic: 'off', recovery: 'scan' }, '1ms:decay:F/disk=3', 'atomic-outcome'],
 ])('%s with %j is not excused by the unrelated fault %s', (id, parameters, fault, check) => {
   const { violations, limits } = runVariant(id, { parameters, faults: [fault] }, false)
   expect([violations[0].check, limits]).toEqual([check, undefined])

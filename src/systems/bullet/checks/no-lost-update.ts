@@ -1,5 +1,5 @@
 import type { Checker, EntityId } from '../../../checks/api.ts'
-import { watchDiskDamage, watchSplitBrain } from './storage-limits.ts'
+import { holdsName, watchDiskDamage, watchSplitBrain } from './storage-limits.ts'
 
 export const noLostUpdate: Checker = {
   id: 'no-lost-update',
@@ -33,7 +33,7 @@ export const noLostUpdate: Checker = {
       if (before === version || before === 0) return
       verdict.exercised()
       if (isMadeFrom(version, before)) return
-      const limit = splitBrain() ?? diskDamage(entity)
+      const limit = splitBrain() ?? diskDamage(entity, holdsName(entry))
       if (limit) verdict.assumptionFailed(limit)
       else
         verdict.broken(

@@ -1,5 +1,5 @@
 import type { Checker, EntityId } from '../../../checks/api.ts'
-import { watchDiskDamage } from './storage-limits.ts'
+import { holdsName, watchDiskDamage } from './storage-limits.ts'
 
 interface Server {
   readonly process: EntityId
@@ -34,7 +34,8 @@ export const replicasAgree: Checker = {
       for (const name of new Set([...one.names.keys(), ...other.names.keys()])) {
         const [first, second] = [one.names.get(name) ?? 0, other.names.get(name) ?? 0]
         if (first === second) continue
-        const limit = diskDamage(one.process) ?? diskDamage(other.process)
+        const limit =
+          diskDamage(one.process, holdsName(name)) ?? diskDamage(other.process, holdsName(name))
         if (limit) verdict.assumptionFailed(limit)
         else
           verdict.broken(

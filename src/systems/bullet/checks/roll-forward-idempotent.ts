@@ -1,6 +1,8 @@
 import type { Checker, KnownLimit } from '../../../checks/api.ts'
 import { watchNameBlocks } from './directory-blocks.ts'
-import { watchDiskDamage } from './storage-limits.ts'
+import { holdsName, watchDiskDamage } from './storage-limits.ts'
+
+const numberIn = (blockName: string): number => Number(blockName.replace('name ', ''))
 
 export const rollForwardIdempotent: Checker = {
   id: 'roll-forward-idempotent',
@@ -12,7 +14,7 @@ export const rollForwardIdempotent: Checker = {
     /** By update, what the blocks were after it, preferably on an undamaged disk. */
     const after = new Map<
       string,
-      { blocks: ReadonlyMap<string, number>; damage: KnownLimit | null }
+      { blocks: ReadonlyMap<string, number>; damage: ReadonlyMap<string, KnownLimit | null> }
     >()
     /** The changes of each update, by server and update number. */
     const intended = new Map<string, string>()
@@ -29,13 +31,15 @@ export const rollForwardIdempotent: Checker = {
       // On the two sides of a partition two updates have one number.
       const update = `${updates}${intended.get(`${context.parentOf(entity)} ${updates}`) ?? ''}`
       const before = after.get(update)
-      const damage = diskDamage(entity)
-      if (!damage || !before) after.set(update, { blocks: now, damage })
+      const damage = new Map(
+        [...now.keys()].map((name) => [name, diskDamage(entity, holdsName(numberIn(name)))]),
+      )
+      if (!before || ![...damage.values()].some(Boolean)) after.set(update, { blocks: now, damage })
       if (!before) return
-      const limit = damage ?? before.damage
       verdict.exercised()
       for (const [name, hash] of now) {
         if (!before.blocks.has(name) || before.blocks.get(name) === hash) continue
+        const limit = damage.get(name) ?? before.damage.get(name)
         if (limit) verdict.assumptionFailed(limit)
         else
           verdict.broken(

@@ -1,5 +1,22 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext } from '../../../checks/api.ts'
 import { watchDiskDamage } from './storage-limits.ts'
+
+/** Tells whether a block holds a version's inode, which a server writes or reads just before it records that the version is on its disk. */
+function watchInodes(
+  context: FoldContext,
+): (server: EntityId, version: number, block: number) => boolean {
+  const opened = new Map<EntityId, number>()
+  const latest = new Map<EntityId, number | undefined>()
+  const inodes = new Set<string>()
+  context.on('diskOpen', ({ entity, block }) => opened.set(entity, block))
+  context.on('diskClose', ({ entity }) => latest.set(context.parentOf(entity), opened.get(entity)))
+  context.on(['versionCommitted', 'versionOnDisk', 'versionFound'], (record) => {
+    if (record.type === 'versionCommitted' && !record.isOnDisk) return
+    const host = context.parentOf(record.entity)
+    inodes.add(`${host} ${record.version} ${latest.get(host)}`)
+  })
+  return (server, version, block) => inodes.has(`${context.parentOf(server)} ${version} ${block}`)
+}
 
 /** Keyed by host, because a restarted server is a new process. */
 export const savedSurvives: Checker = {
@@ -8,6 +25,7 @@ export const savedSurvives: Checker = {
   says: 'A version that a server has committed and not deleted is on its disk when the server starts again.',
   start(context, verdict) {
     const diskDamage = watchDiskDamage(context)
+    const isInodeOf = watchInodes(context)
     const committed = new Map<EntityId, Set<number>>()
     const found = new Map<EntityId, Set<number>>()
     const of = (all: Map<EntityId, Set<number>>, process: EntityId): Set<number> => {
@@ -32,7 +50,7 @@ export const savedSurvives: Checker = {
       for (const version of of(committed, entity)) {
         verdict.exercised()
         if (there.has(version)) continue
-        const limit = diskDamage(entity)
+        const limit = diskDamage(entity, (block) => isInodeOf(entity, version, block))
         if (limit) verdict.assumptionFailed(limit)
         else
           verdict.broken(

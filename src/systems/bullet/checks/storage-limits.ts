@@ -5,15 +5,22 @@ import {
   type FoldContext,
   type KnownLimit,
 } from '../../../checks/api.ts'
+import { FIRST_BLOCKS } from '../records.ts'
 
-/** The data that a server's disk has lost. A block torn by a crash is no excuse: recovery must cope with it. */
+/** Whether a block of a directory's disk holds this name: its own block, or a commit block. */
+export const holdsName =
+  (name: number) =>
+  (block: number): boolean =>
+    block < FIRST_BLOCKS || block === FIRST_BLOCKS + name - 1
+
+/** The loss of a server's disk, or of a block that holds the data concerned. A block torn by a crash is no excuse: recovery must cope with it. */
 export function watchDiskDamage(
   context: FoldContext,
   which: 'found' | 'present' = 'found',
-): (server: EntityId) => KnownLimit | null {
+): (server: EntityId, holdsData: (block: number) => boolean) => KnownLimit | null {
   const damage = new DiskDamage(context, ['decayed', 'torn', 'replaced'])
-  return (server) => {
-    const last = damage[which](server).at(-1)
+  return (server, holdsData) => {
+    const last = damage[which](server).findLast(({ block }) => block === null || holdsData(block))
     if (!last) return null
     return {
       limit: 'disk-data-lost',

@@ -21,10 +21,20 @@ export function cachedOpens(context: FoldContext, opened: (open: Opened) => void
   const begun = new Map<EntityId, { time: number; newest: number }>()
   const damage = diskDamage(context, ['decayed', 'torn', 'interrupted'])
   const replaced = diskDamage(context, ['replaced'])
-  // A store over an unreadable file restarts its version numbers.
-  const restarted = new Set<number>()
-  context.on('fileCommitted', ({ file, version }) => {
-    if (version === 1 && superseded.has(file)) restarted.add(file)
+  const receivedAt = new Map<EntityId, number>()
+  const accessedAt = new Map<string, number>()
+  context.on('received', ({ receiver, index }) => receivedAt.set(receiver, index))
+  context.on('diskOpen', ({ entity, block, index }) => accessedAt.set(`${entity} ${block}`, index))
+  // A store that runs into a damaged block of its file restarts the version numbers.
+  const restarted = new Map<number, KnownLimit>()
+  context.on('fileCommitted', ({ entity, file, version }) => {
+    if (version !== 1 || !superseded.has(file)) return
+    const limit = damage(
+      context.nameOf(entity),
+      ({ disk, block }) =>
+        (accessedAt.get(`${disk} ${block}`) ?? -1) > (receivedAt.get(entity) ?? -1),
+    )
+    if (limit) restarted.set(file, limit)
   })
   context.on('fileSaved', ({ file, version, time }) => {
     const times = superseded.get(file) ?? []
@@ -46,7 +56,7 @@ export function cachedOpens(context: FoldContext, opened: (open: Opened) => void
       version,
       newestSince,
       index,
-      limit: replaced(server) ?? (restarted.has(file) ? damage(server) : null),
+      limit: replaced(server) ?? restarted.get(file) ?? null,
     })
   })
 }

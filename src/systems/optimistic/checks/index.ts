@@ -12,26 +12,37 @@ import {
   checkPerInstance,
   DiskDamage,
   livenessCheck,
+  NONE,
   serialize,
 } from '../../../checks/api.ts'
-import { hostNamed, hostOf, report, serverOf } from '../../files/checks/limits.ts'
+import { hostOf, report, serverOf } from '../../files/checks/limits.ts'
 import { BY_HAND } from '../records.ts'
 
-/** The block server recovers its log up to the first lost block, so a later block than `lastBlock` explains nothing. */
+/**
+ * Finds a written block that both disks lacked at once. The block server recovers its log up to the first such block,
+ * so a later one than `lastBlock` explains nothing.
+ */
 function mirrorLoss(context: FoldContext): (host: string, lastBlock?: number) => KnownLimit | null {
   const damage = new DiskDamage(context)
+  const losses: { host: string; block: number; says: string }[] = []
+  const written = new Set<string>()
+  const reading = new Map<EntityId, number>()
+  context.on('diskOpen', ({ entity, block, access }) => {
+    reading.set(entity, access === 'read' ? block : NONE)
+    if (access === 'write') written.add(`${hostOf(context, entity)} ${block}`)
+  })
+  context.on('diskClose', ({ entity }) => {
+    const [host, block] = [hostOf(context, entity), reading.get(entity) ?? NONE]
+    if (!written.has(`${host} ${block}`)) return
+    const [one, ...others] = damage
+      .found(entity)
+      .filter((each) => (each.block ?? block) === block && !each.rewritten.has(block))
+    const other = others.find(({ disk }) => disk !== one?.disk)
+    if (one && other) losses.push({ host, block, says: `${one.says}, and ${other.says}.` })
+  })
   return (host, lastBlock = Number.POSITIVE_INFINITY) => {
-    const found = damage
-      .found(hostNamed(context, host))
-      .filter(({ block }) => (block ?? 0) <= lastBlock)
-    for (const one of found) {
-      const other = found.find(
-        ({ disk, block }) =>
-          disk !== one.disk && (block === null || one.block === null || block === one.block),
-      )
-      if (other) return { limit: 'both-disks-damaged', says: `${one.says}, and ${other.says}.` }
-    }
-    return null
+    const loss = losses.find((each) => each.host === host && each.block <= lastBlock)
+    return loss ? { limit: 'both-disks-damaged', says: loss.says } : null
   }
 }
 

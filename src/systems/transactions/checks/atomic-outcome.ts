@@ -1,5 +1,5 @@
 import type { Checker, EntityId, FieldsOf, FoldContext, Verdict } from '../../../checks/api.ts'
-import { DiskDamage, instanceContexts, NONE } from '../../../checks/api.ts'
+import { DiskDamage, instanceContexts, NONE, programOf } from '../../../checks/api.ts'
 
 import { watchTransactionOutcomes } from './transaction-outcome.ts'
 
@@ -14,6 +14,23 @@ export const atomicOutcome: Checker = {
   },
 }
 
+/** The blocks on which a transfer depends: those that are written, or read for it or its audit. Recovery and other readers also read others. */
+function watchUsedBlocks(context: FoldContext): ReadonlySet<number> {
+  const used = new Set<number>()
+  let client: string | undefined
+  context.on('received', ({ entity, receiver }) => {
+    if (programOf(context, receiver)?.program === 'number-server')
+      client = programOf(context, entity)?.program
+  })
+  context.on('processCreated', ({ program }) => {
+    if (program === 'number-server') client = undefined
+  })
+  context.on('diskOpen', ({ block, access }) => {
+    if (access === 'write' || client === 'transfer' || client === 'auditor') used.add(block)
+  })
+  return used
+}
+
 function watchAudits(context: FoldContext, verdict: Verdict): void {
   let accounts = 0
   let before: number[] = []
@@ -21,6 +38,7 @@ function watchAudits(context: FoldContext, verdict: Verdict): void {
   let found: (number | undefined)[] = []
   let end: Seen['end'] = 'interrupted'
   const disks = new DiskDamage(context, ['failed', 'replaced', 'decayed', 'torn', 'interrupted'])
+  const used = watchUsedBlocks(context)
   const unanswered = new Set<EntityId>()
   /** The audit only finds what this crash has left. */
   let interruption = NONE
@@ -54,7 +72,9 @@ function watchAudits(context: FoldContext, verdict: Verdict): void {
   context.on('audited', ({ entity, index }) => {
     const says = violationIn({ before, planned, found, end, accounts })
     found = []
-    const damage = [...servers].flatMap((server) => disks.found(server)).at(-1)
+    const damage = [...servers]
+      .flatMap((server) => disks.found(server))
+      .findLast(({ block }) => block === null || used.has(block))
     // An auditor that could not reach the server has learned nothing about an intact disk.
     if (planned.length === 0 || (unanswered.has(entity) && !damage)) return
     verdict.exercised()
