@@ -81,10 +81,12 @@ test('only a pause as long as an election excuses giving up on a majority', () =
 })
 
 test('only a partition as long as an election excuses giving up on a majority', () => {
-  const isolated = (...heal: string[]) =>
-    verdicts({}, ['30ms:crash:R1', '114ms:isolate:R3', ...heal], { inviteMs: 0.05, tries: 2 })
-  expect(isolated('114.01ms:heal:cable').violations).toContain('R3.member left the group for lack')
-  expect(isolated().limits).toMatch(/no-majority: R2 left .*a partition cut it off/)
+  const after = (...faults: string[]) =>
+    verdicts({}, ['30ms:crash:R1', ...faults], { inviteMs: 0.05, tries: 2 })
+  expect(after('227.1ms:isolate:R3', '227.11ms:heal:cable').violations).toContain(
+    'R3.member left the group for lack',
+  )
+  expect(after('114ms:isolate:R3').limits).toMatch(/no-majority: R2 left .*a partition cut it off/)
 })
 
 test('only the delay of an election’s packet excuses giving up on a majority', () => {
