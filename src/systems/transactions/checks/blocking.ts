@@ -112,6 +112,13 @@ export class Blocking {
     return branch === undefined ? null : this.noQuorum(host, this.context.localName(branch))
   }
 
+  /** Two-phase commit needs the coordinator, so a slow one gets a later deadline. Three-phase commit needs no single site. */
+  neededInDoubt(branch: EntityId): readonly EntityId[] {
+    const coordinator = this.coordinatorOf(branch)
+    const isThreePhase = this.threePhaseHosts.has(this.context.parentOf(branch))
+    return isThreePhase || coordinator === NONE ? [] : [coordinator]
+  }
+
   inDoubt(branch: EntityId): KnownLimit | null {
     if (this.threePhaseHosts.has(this.context.parentOf(branch)))
       return this.local(branch) ?? this.noQuorum(branch, this.context.localName(branch))

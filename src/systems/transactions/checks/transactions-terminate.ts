@@ -19,6 +19,7 @@ export const transactionsTerminate = livenessCheck({
         operations.begin([entity], at, {
           client,
           what: `the in-doubt transaction ${name}`,
+          needs: () => blocking.neededInDoubt(entity),
           limit: () => blocking.inDoubt(entity),
         })
       else if (state === 'active' && client !== blocking.coordinatorOf(entity))

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { runVariant } from '../../../../testing/library/variant.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { nestedTransactions } from './document.ts'
@@ -48,3 +49,11 @@ test.each(['A', 'B'])(
       ])
   },
 )
+
+test('a participant in doubt is not called stuck while its coordinator runs at a hundredth of its speed', () => {
+  const faults = ['230ms:crash:B', '2.13s:slow:W=1', '2.35s:reboot:A']
+  const run = { parameters: { failure: 'none' }, seed: 14681, faults }
+  const { violations, limits } = runVariant('nested-transactions', run, false)
+  expect(violations).toEqual([])
+  expect(limits).toMatchObject([{ check: 'transactions-terminate', limit: 'run-too-short' }])
+})
