@@ -33,7 +33,7 @@ export interface DirectoryServing extends Keeping {
   readonly place: number
   readonly hasPartner: boolean
   readonly compares: boolean
-  /** True is a mutant: a pending swap is not compared again with the partner's newer directory. */
+  /** True is a mutant: after catching up, neither the server nor its partner compares a pending swap again. */
   readonly keepsPending?: boolean
   /** How long a partner may be silent, ns. */
   readonly timeoutNs: number
@@ -329,7 +329,9 @@ export class Directory {
       const rows = yield* this.readRows(from, grant)
       if (!rows) return yield* refuse(from, Refused.notDone)
       // The same number is another update if this server has worked alone, and the partner has not caught up.
-      const isRepeat = number === this.file.updates && rows.every((row) => this.file.holds(row))
+      const isRepeat =
+        this.serving.keepsPending ||
+        (number === this.file.updates && rows.every((row) => this.file.holds(row)))
       return yield* isRepeat ? answer(message(Result.ok), from) : refuse(from, Refused.behind)
     }
     if (number > this.file.updates + 1) {
