@@ -76,7 +76,9 @@ export class TeacherPictures {
     // Without the story, the other steps reserve no room for their machines.
     const step = stepOfPicture({ ...this.own, story: [] }, picture, model, cursor)
     const run = { model, cursor, step, plots: cachedPlots(this.lesson, step.figures) }
-    const drawn = picture.tab === 'timeline' ? withChart(run, picture.tab) : run
+    // The page draws a teacher's steps to scale.
+    const drawn =
+      picture.tab === 'timeline' ? withChart(run, picture.tab, { isToScale: true }) : run
     return { run, panels: sceneOf([drawn], undefined, SIZE) }
   }
 

@@ -13,7 +13,7 @@ const SIZE = { width: 1200, height: 900 }
 /** Null if all match. */
 export function highlightProblem(model: LessonModel, step: PictureStep, tab?: Tab): string | null {
   if (!step.highlight?.length) return null
-  const run = withChart({ model, cursor: step.to, step }, tab)
+  const run = withChart({ model, cursor: step.to, step }, tab, { isToScale: true })
   const matched = sceneOf([run], step, SIZE).flatMap(({ sketch }) =>
     sketch.highlights.flatMap(({ matches }) => matches),
   )
