@@ -1,6 +1,6 @@
 /** The buttons of a complete history: one on each fold, and one at each edge beyond which it goes on. */
 import { countWhile } from '../../../base/search.ts'
-import { FOOTNOTE_WIDTH } from '../footnote.ts'
+import { FOOTNOTE_WIDTH, SIGN_LAYER } from '../footnote.ts'
 import type { Moment } from '../moment.ts'
 import { boxAround, type Sketch, type Target } from '../sketch.ts'
 import { buttonStride, foldName } from './history.ts'
@@ -27,7 +27,9 @@ function addFolds(sketch: Sketch, { prefix }: Moment, { slots }: Layout): void {
       description: `Show each repeat of ${source.label}`,
     })
   }
-  for (const { box } of folds.values()) sketch.rect(box, { stroke: 'edge', weight: 1.5 })
+  sketch.layer(SIGN_LAYER, () => {
+    for (const { box } of folds.values()) sketch.rect(box, { stroke: 'edge', weight: 1.5 })
+  })
   sketch.targets.push(...folds.values())
 }
 
@@ -39,7 +41,7 @@ export function drawHistoryControls(sketch: Sketch, moment: Moment, layout: Layo
   addFolds(sketch, moment, layout)
   const button = (x: number, label: string, description: string, to: Partial<Target>): void => {
     const box = boxAround([x, sketch.height - FOOTER / 2 - 2], BUTTON_WIDTH, FOOTER + 2)
-    sketch.chip(box, label, 'plain')
+    sketch.layer(SIGN_LAYER, () => sketch.chip(box, label, 'plain'))
     sketch.targets.push({ type: 'scroll', entity: label, label, description, box, ...to })
   }
   const begun = countWhile(items, ({ at }) => at < moment.prefix)
