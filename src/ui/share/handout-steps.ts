@@ -1,4 +1,7 @@
-/** Decides what a handout or a deck has of each step. There a student can read ahead, so later steps must not answer a question. */
+/**
+ * Decides what a handout or a deck has of each step. There a student can read ahead, so later steps must not answer a question.
+ * A lecturer has chosen what follows a question of their own, so that leaves no page out.
+ */
 
 import type { Prediction, ScenarioDocument } from '../../document/document.ts'
 import { answeringInputs } from '../../document/story/pages.ts'
@@ -6,9 +9,11 @@ import { playsNothing, runKey } from '../../document/story/pictures.ts'
 import type { AppState } from '../store/app-state.ts'
 import { figuresHere, secondRunOf } from '../store/pictures/step-focus.ts'
 import { isRound } from '../store/scenario.ts'
+import { ownQuestionsHere } from '../store/story/own-words.ts'
+import { pageText } from '../store/story/page-text.ts'
 import { isOfThisRun, questionHere } from '../store/story/questions.ts'
 import { stepHere } from '../store/story/steps.ts'
-import type { WalkedLesson } from './walk-lesson.ts'
+import { showsTakeaway, type WalkedLesson } from './walk-lesson.ts'
 
 type WalkedStep = WalkedLesson['steps'][number]
 
@@ -46,6 +51,8 @@ const plots = (
 function tellsAnswer(later: AppState, asking: AppState): boolean {
   const question = questionHere(asking)
   if (!question || !later.document) return false
+  // The copy of a page that holds the lecturer's question shows only what the page did.
+  if (stepHere(later)?.id === stepHere(asking)?.id) return false
   if (showsRunOf(later, asking, question)) return true
   const { metric, run } = question
   if (metric === undefined) return false
@@ -53,11 +60,34 @@ function tellsAnswer(later: AppState, asking: AppState): boolean {
   return isQuoted || plots(later.document, figuresHere(later), metric)
 }
 
-/** Without the answers, the takeaway, the map and most notes must go too, because they discuss the whole lesson. */
+const asks = ({ state }: WalkedStep): boolean => questionHere(state) !== null
+
+function asksLibraryQuestion({ state }: WalkedStep): boolean {
+  const question = questionHere(state)
+  return question !== null && !state.annotation && !ownQuestionsHere(state).includes(question)
+}
+
+/** Without the answers, the map and most notes must go too, because they discuss the whole lesson. */
 export const keepsAnswers = (
   { steps, allSteps = steps }: WalkedLesson,
   hasAnswers: boolean,
-): boolean => !hasAnswers && allSteps.some(({ state }) => questionHere(state))
+): boolean => !hasAnswers && allSteps.some(asks)
+
+/** Whether the lesson has a takeaway that must go, because it sums up the answers. */
+export function omitsTakeaway(lesson: WalkedLesson, hasAnswers: boolean): boolean {
+  const { end, steps, allSteps = steps } = lesson
+  const hasTakeaway = showsTakeaway(lesson) && end.document?.takeaway !== undefined
+  return !hasAnswers && hasTakeaway && allSteps.some(asksLibraryQuestion)
+}
+
+/** Names what is left out, for the lecturer. A heading may tell an answer, so the students' file does not get these. */
+export function omittedPages(lesson: WalkedLesson, hasAnswers: boolean): string[] {
+  const steps = handoutSteps(lesson, hasAnswers)
+    .filter(({ answersStep }) => answersStep !== null)
+    .map((step) => `${asks(step) ? 'the picture of ' : ''}“${pageText(step.state).title}”`)
+  const takeaway = `the takeaway of “${lesson.end.document?.title}”`
+  return omitsTakeaway(lesson, hasAnswers) ? [...steps, takeaway] : steps
+}
 
 export function handoutSteps(
   { steps, allSteps = steps }: WalkedLesson,
@@ -69,7 +99,6 @@ export function handoutSteps(
 }
 
 function judgedSteps(steps: readonly WalkedStep[], hasAnswers: boolean): HandoutStep[] {
-  const asks = ({ state }: WalkedStep): boolean => questionHere(state) !== null
   if (hasAnswers)
     return steps.map((step) => ({
       ...step,
@@ -79,14 +108,17 @@ function judgedSteps(steps: readonly WalkedStep[], hasAnswers: boolean): Handout
     }))
   // No question needs the steps after the last one, which usually draw the conclusion from its answer.
   const last = steps.findLastIndex(asks)
+  const lastOfLibrary = steps.findLast(asksLibraryQuestion)
   const answeredBy = ({ state }: WalkedStep, i: number): WalkedStep | undefined =>
-    steps.slice(0, i).find((earlier) => tellsAnswer(state, earlier.state)) ??
-    (i > last ? steps[last] : undefined)
+    steps
+      .slice(0, i)
+      .find((earlier) => asksLibraryQuestion(earlier) && tellsAnswer(state, earlier.state)) ??
+    (i > last ? lastOfLibrary : undefined)
   return steps.map((step, i) => ({
     ...step,
     answer: null,
     answersStep: answeredBy(step, i)?.number ?? null,
     showsNote: !steps.slice(0, i + 1).some(asks),
-    endsPage: asks(step) && i < last && !isRound(step.state),
+    endsPage: asks(step) && (i < last || !lastOfLibrary) && !isRound(step.state),
   }))
 }

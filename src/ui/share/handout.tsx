@@ -17,7 +17,7 @@ import { reachOf } from './addresses.ts'
 import { HandoutMap } from './handout-map.tsx'
 import { NotesAfter, NotesBefore } from './handout-notes.tsx'
 import { RemainingRules } from './handout-rules.tsx'
-import { type HandoutStep, handoutSteps, keepsAnswers } from './handout-steps.ts'
+import { type HandoutStep, handoutSteps, keepsAnswers, omitsTakeaway } from './handout-steps.ts'
 import { type At, Text } from './handout-text.tsx'
 import type { LessonMap } from './lesson-maps.ts'
 import { LARGE_QR_MAX_LENGTH, QR_MAX_LENGTH, QrCode } from './qr-code.tsx'
@@ -57,7 +57,9 @@ export function Handout({ lesson, parts, maps, url }: Props): ReactElement {
         <Step key={step.number} step={step} hasNotes={parts.notes} />
       ))}
       {hasEnding ? <RemainingRules steps={lesson.allSteps ?? lesson.steps} /> : null}
-      {isWhole && showsTakeaway(lesson) && !isRound(end) ? <Takeaway state={end} /> : null}
+      {showsTakeaway(lesson) && !isRound(end) ? (
+        <Takeaway state={end} isOmitted={omitsTakeaway(lesson, parts.answers)} />
+      ) : null}
       {hasEnding && parts.notes ? <NotesAfter state={start} /> : null}
       {steps.some(({ answer }) => answer) ? (
         <div className="handout-answers">
@@ -163,7 +165,11 @@ function StepNote({ state }: At): ReactElement | null {
   ) : null
 }
 
-function Takeaway({ state }: At): ReactElement | null {
+function Takeaway({ state, isOmitted }: At & { readonly isOmitted: boolean }): ReactElement | null {
+  if (isOmitted)
+    return (
+      <p className="handout-gap">The takeaway is left out, because it could give away an answer.</p>
+    )
   const takeaway = state.document?.takeaway
   const { title, caption } = pageText(state)
   return takeaway ? (

@@ -11,7 +11,7 @@ import { lessonStarts } from '../../store/story/lecture-part.ts'
 import { mainInputs } from '../../store/story/step-runs.ts'
 import { reachOf } from '../addresses.ts'
 import { fileStem, slugOf } from '../files.ts'
-import { keepsAnswers } from '../handout-steps.ts'
+import { keepsAnswers, omittedPages } from '../handout-steps.ts'
 import { linkToStart } from '../lecture-link.ts'
 import { walkLecture } from '../walk-lecture.ts'
 import { lessonOpening, type WalkedLesson, walkLesson } from '../walk-lesson.ts'
@@ -55,7 +55,12 @@ async function addSlides(
 }
 
 /** Returns the message for the user. */
-async function save(deck: Deck, stem: string, request: DeckRequest): Promise<string> {
+async function save(
+  deck: Deck,
+  stem: string,
+  omitted: readonly string[],
+  request: DeckRequest,
+): Promise<string> {
   const { page, signal, report } = request
   signal.throwIfAborted()
   report('Writing the file…', 1)
@@ -64,6 +69,7 @@ async function save(deck: Deck, stem: string, request: DeckRequest): Promise<str
   download(`${stem}.pptx`, file)
   return [
     `${stem}.pptx, with ${count(deck.slides, 'slide')}, was sent to your downloads.`,
+    omitted.length > 0 && `It leaves out what could give away an answer: ${omitted.join(', ')}.`,
     deck.linkPlaces.has('notes') &&
       'Links that are too long for PowerPoint are in the speaker’s notes.',
     deck.linkPlaces.has('nowhere') && 'A scenario that is too large for a link has none.',
@@ -78,9 +84,15 @@ const withNote = (slide: Slide, note = ''): Slide => ({
   notes: [...paragraphsOf(note).map(withoutMarks), ...slide.notes],
 })
 
-async function addParts(deck: Deck, lecture: LectureContents, request: DeckRequest): Promise<void> {
+/** Returns the names of the pages that it has left out. */
+async function addParts(
+  deck: Deck,
+  lecture: LectureContents,
+  request: DeckRequest,
+): Promise<string[]> {
   const { page, signal } = request
   const length = lecture.lessons.filter(({ isSkipped }) => !isSkipped).length
+  const omitted: string[] = []
   let done = 0
   const report = ({ title }: LecturePart, share = 0): void =>
     request.report(`Making the slides of “${title}”…`, (done + share) / length)
@@ -95,8 +107,10 @@ async function addParts(deck: Deck, lecture: LectureContents, request: DeckReque
         ]
     if (!lesson?.continues) deck.beginSection(part.title)
     await addSlides(deck, slides, signal, (share) => report(part, share))
+    if (lesson) omitted.push(...omittedPages(lesson, request.hasAnswers))
     done++
   }
+  return omitted
 }
 
 export async function exportLesson(state: AppState, request: DeckRequest): Promise<string> {
@@ -104,16 +118,14 @@ export async function exportLesson(state: AppState, request: DeckRequest): Promi
   if (!document) throw new Error('No lesson is open.')
   const deck = new Deck(document.title, colourOf)
   const edited = editedLessonHere(state)
-  if (edited) await addParts(deck, edited, request)
-  else {
-    const report = (share: number): void => request.report('Making the slides…', share)
-    report(0)
-    const opening = lessonOpening({ ...state, document }, mainInputs(state, document))
-    const lesson = await walkLesson(opening, request.hasAnswers, request.signal)
-    deck.beginSection(document.title)
-    await addSlides(deck, await slidesOfLesson(lesson, request), request.signal, report)
-  }
-  return save(deck, fileStem(state), request)
+  if (edited) return save(deck, fileStem(state), await addParts(deck, edited, request), request)
+  const report = (share: number): void => request.report('Making the slides…', share)
+  report(0)
+  const opening = lessonOpening({ ...state, document }, mainInputs(state, document))
+  const lesson = await walkLesson(opening, request.hasAnswers, request.signal)
+  deck.beginSection(document.title)
+  await addSlides(deck, await slidesOfLesson(lesson, request), request.signal, report)
+  return save(deck, fileStem(state), omittedPages(lesson, request.hasAnswers), request)
 }
 
 /** The links of a library lecture lead on through it. A teacher's own lecture would make each link too long for a slide. */
@@ -138,6 +150,6 @@ export async function exportLecture(lecture: DeckLecture, request: DeckRequest):
   const deck = new Deck(lecture.title, colourOf)
   deck.beginSection(lecture.title)
   deck.add(contentsSlide(lecture, page), null)
-  await addParts(deck, contents, { ...request, page })
-  return save(deck, slugOf(lecture.title), request)
+  const omitted = await addParts(deck, contents, { ...request, page })
+  return save(deck, slugOf(lecture.title), omitted, request)
 }

@@ -17,7 +17,7 @@ import {
   type QuestionText,
 } from '../../store/story/page-text.ts'
 import { inksHere } from '../../story/caption.tsx'
-import { type HandoutStep, handoutSteps, keepsAnswers } from '../handout-steps.ts'
+import { type HandoutStep, handoutSteps, keepsAnswers, omitsTakeaway } from '../handout-steps.ts'
 import { addressInLesson, addressOfPage } from '../page-link.ts'
 import { shownValues, showsTakeaway, type WalkedLesson } from '../walk-lesson.ts'
 import {
@@ -152,6 +152,8 @@ export function lessonSlides(lesson: WalkedLesson, page: string, hasAnswers = tr
   return [
     ...(continues ? [] : at(start, titleSlide(lesson))),
     ...handoutSteps(lesson, hasAnswers).flatMap(slidesOf),
-    ...(isWhole && showsTakeaway(lesson) ? at(end, takeawaySlide(end)) : []),
+    ...(showsTakeaway(lesson) && !omitsTakeaway(lesson, hasAnswers)
+      ? at(end, takeawaySlide(end))
+      : []),
   ]
 }
