@@ -140,6 +140,39 @@ test('a lecturer rewords a page and adds a question, which students then get as 
   await app.answer(2)
 })
 
+test('a lecturer is told what is unfinished or left out, and the class is not', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson('two-phase-commit')
+  await button(page, 'Outline').click()
+  await row(page, titles[0]).press('Delete')
+  await row(page, titles[1]).click()
+  await expect(app.story).toContainText('Reread this caption')
+  await button(page, 'Add a question').click()
+  await expect(outlineIn(page)).toContainText('Unfinished question')
+  await button(page, 'Share').click()
+  const share = page.getByRole('dialog', { name: 'Share this lecture' })
+  await expect(share).toContainText(new RegExp(`unfinished: page \\d \\(“${titles[1]}”`))
+  const link = await page.getByLabel('The link', { exact: true }).inputValue()
+  await app.exports()
+  await page.getByLabel('Answers').uncheck()
+  await exportDeck(page, 'the whole lecture')
+  await expect(share).toContainText(`“${titles.at(-1)}”, the takeaway of “Two-phase commit”.`)
+  await share.getByRole('button', { name: 'Close' }).click()
+  await button(page, 'Present').click()
+  const opening = page.waitForEvent('popup')
+  await page.keyboard.press('n')
+  const presenter = await opening
+  await expect(outlineIn(presenter)).toContainText('Unfinished question')
+  await presenter.close()
+
+  await app.receive(link)
+  await button(page, 'Share').click()
+  await expect(share).toContainText('The link')
+  await expect(share).not.toContainText('unfinished')
+})
+
 test('on a phone, the outline is a list for jumping', async ({ app, page }) => {
   await page.setViewportSize({ width: 390, height: 664 })
   await app.openLesson('two-phase-commit')

@@ -8,17 +8,26 @@ import { lecturePart } from '../../share/lecture.ts'
 import { checksumOfPage } from '../../share/lecture-words.ts'
 import { FakeBrowser } from '../../testing/page/fake-browser.ts'
 import { lecturer, startLink } from '../../testing/page/lecturer.ts'
+import { EMPTY_CHOICE } from '../annotate/deciders.ts'
 import { connectToHost } from '../embed/embed.ts'
+import { sceneOf } from '../picture/scene.ts'
 import { cuesOf } from '../presenter/cues.ts'
 import { followNextPage, hasNextPage, nextPage } from '../presenter/next-page.ts'
 import { lessonSlides } from '../share/deck/lesson-slides.ts'
+import { PICTURE_SIZE } from '../share/deck/slide-picture.tsx'
+import { Handout, Picture } from '../share/handout.tsx'
+import { handoutSteps, omittedPages } from '../share/handout-steps.ts'
 import { omittedFromFile, omittedFromPages } from '../share/omitted-work.ts'
 import { LARGE_QR_MAX_LENGTH } from '../share/qr-code.tsx'
 import { ShareDialog } from '../share/share-dialog.tsx'
+import { unreadyPages } from '../share/unready-pages.tsx'
+import { visitRun } from '../share/walk-lesson.ts'
 import { Address } from '../store/links/address.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { pageText } from '../store/story/page-text.ts'
+import { followsSkippedPage } from './outline.ts'
 import { pageOnScreen } from './outline-here.ts'
+import { PageList } from './page-list.tsx'
 import { moveRow } from './row-edits.ts'
 
 beforeEach(() => {
@@ -220,6 +229,115 @@ test.each([
   await act(work)
   expect(omittedFromPages(state())).toMatch(pages)
   expect(omittedFromFile(state())).toMatch(file)
+})
+
+const QUESTION = { text: 'Who?', choices: [{ text: 'C' }, { text: 'P1' }], correct: 1, because: '' }
+const asking = (page: string, question: object = QUESTION) => ({
+  ...{ page, question },
+  checksum: checksumOfPage(commit, page),
+})
+const ownSteps = (question: object) =>
+  lecturePart(
+    'Mine',
+    startLink(commit.id, {
+      annotation: {
+        title: 'Mine',
+        steps: [
+          { time: 1e6, title: 'First', text: 'Look.', note: 'It is P1.', question },
+          { time: 2e6, title: 'Last', text: 'Look again.' },
+        ],
+        takeaway: 'The end.',
+        run: { switches: {}, seed: 1, interventions: [] },
+      },
+    }),
+  )
+const asked = activeSteps(commit).flatMap(({ id, ask }) => (ask ? id : []))
+const titleOf = (page: string): string => commit.story.find(({ id }) => id === page).title
+
+/** What a deck and a handout without answers have of the lessons' parts. */
+async function withoutAnswers(parts) {
+  const user = await giving(parts)
+  const lessons = (await user.walk(false)).map(({ lesson }) => lesson)
+  const printed = { parts: { answers: false, notes: true, map: false }, maps: [], url: SITE }
+  return {
+    steps: lessons.flatMap((lesson) => handoutSteps(lesson, false)),
+    omitted: lessons.flatMap((lesson) => omittedPages(lesson, false)),
+    slides: lessons.flatMap((each) =>
+      lessonSlides(each, SITE, false).filter((its) => !its.isTitle),
+    ),
+    paper: lessons.map((lesson) => user.text(Handout, { lesson, ...printed })).join(''),
+    rows: (await user.rows()).filter(({ isSkipped }) => !isSkipped),
+  }
+}
+
+test.each([
+  [
+    'own steps',
+    ownSteps({
+      ...QUESTION,
+      choices: QUESTION.choices.map(({ text }) => ({ ...EMPTY_CHOICE, text })),
+    }),
+  ],
+  [
+    'a library lesson',
+    { ...LESSON, skips: asked, words: [{ ...asking(ids[0]), note: 'It is P1.' }] },
+  ],
+])('without answers, an own question in %s leaves out its note, but no page', async (_, part) => {
+  const { steps, omitted, slides, paper, rows } = await withoutAnswers([part])
+  expect(paper).toContain('Who?')
+  expect(steps[0].endsPage).toBe(true)
+  expect(omitted).toEqual([])
+  expect(slides.map(({ title }) => title)).toEqual(rows.map(({ title }) => title))
+  expect(slides.flatMap(({ notes }) => notes)).toEqual([])
+  for (const { title } of rows) expect(paper).toContain(title)
+  expect(paper).not.toMatch(/is left out|It is P1/)
+})
+
+test('without answers, each page that is left out is named, and blamed on a question of the library', async () => {
+  const [last, next] = [asked.at(-1), ids[ids.indexOf(asked.at(-1)) + 1]]
+  const copy = { ...LESSON, from: last, before: next, words: [asking(last)] }
+  const parts = [{ ...LESSON, before: next }, copy, { ...LESSON, from: next }]
+  const { steps, omitted, slides, paper, rows } = await withoutAnswers(parts)
+  const rules = ids.slice(-2).map(titleOf)
+  expect(omitted).toEqual([
+    ...rules.map((each) => `“${each}”`),
+    `the takeaway of “${commit.title}”`,
+  ])
+  expect(slides).toHaveLength(rows.length - omitted.length)
+  const blamed = steps.flatMap(({ answersStep }) => ids[answersStep - 1] ?? [])
+  expect(blamed.filter((page) => asked.includes(page))).toHaveLength(rules.length)
+  expect(paper.match(/is left out, because/g)).toHaveLength(omitted.length)
+})
+
+test('Share names the pages that say Check or have an unfinished question', async () => {
+  const unfinished = { ...QUESTION, correct: undefined }
+  const stale = (page: string) => ({ page, title: 'Stale', checksum: 'old' })
+  const words = [stale(ids[0]), stale(ids[1]), asking(ids[2], unfinished)]
+  const user = await giving([{ ...LESSON, skips: [ids[0]], words }])
+  const rows = await user.rows()
+  expect(unreadyPages(rows)).toBe(
+    `Marked Check, because the words may no longer fit the picture: page 1 (“Stale”). Given out without its question, which is unfinished: page 2 (“${titleOf(ids[2])}”).`,
+  )
+  expect(unreadyPages(rows.slice(3))).toBe('')
+  expect(rows.filter((row) => followsSkippedPage(row, rows))).toEqual([rows[1]])
+})
+
+test('the field for the presenter’s note says that students can read it', async () => {
+  const user = await giving([SANDBOX])
+  const rows = await user.rows()
+  const shown = user.text(PageList, { rows, here: rows[0], isEditable: true, isOwn: true })
+  expect(shown).toMatch(/Note for the presenter.*Students can read it/s)
+})
+
+test('a printed history has no buttons', async () => {
+  const user = await giving([EXPERIMENT])
+  const [{ opening }] = await user.walk()
+  const state = await user.finish(visitRun(opening, new AbortController().signal))
+  const paper = user.text(Picture, { state })
+  const { targets } = sceneOf(pictureRuns(state), undefined, PICTURE_SIZE).at(-1).sketch
+  expect(targets.map(({ label }) => label)).toContain('‹ Earlier')
+  expect(paper).toContain('P2')
+  expect(paper).not.toContain('‹ Earlier')
 })
 
 test('an embed’s ready and goto count only the pages that are not skipped', async () => {

@@ -28,6 +28,7 @@ import '../store/links/own-document.ts'
 
 /** The remark on a page that the library has changed since the lecturer did. */
 export const CHECK = 'Check'
+export const UNFINISHED = 'Unfinished question'
 
 export const shortened = (title: string): string =>
   title.length > TEXT_LIMITS.title ? `${title.slice(0, TEXT_LIMITS.title - 1)}…` : title
@@ -78,7 +79,7 @@ function remarkOn(
   own: PageWords | undefined,
 ): string {
   if (needsCheck(document, own)) return CHECK
-  if (own?.question) return lackOf(own.question) === null ? 'Your question' : 'Unfinished question'
+  if (own?.question) return lackOf(own.question) === null ? 'Your question' : UNFINISHED
   if ((own?.title ?? own?.passages) !== undefined) return 'Reworded'
   return step?.ask === undefined ? '' : 'Question'
 }
@@ -86,7 +87,7 @@ function remarkOn(
 function remarkOnOwn({ needsCheck, question }: OwnStep, step: StoryStep | undefined): string {
   if (needsCheck) return CHECK
   if (!question) return 'Your page'
-  return step?.ask === undefined ? 'Unfinished question' : 'Question'
+  return step?.ask === undefined ? UNFINISHED : 'Question'
 }
 
 async function rowsOfPart(part: LecturePart, index: number): Promise<Omit<Row, 'key'>[]> {
@@ -139,6 +140,12 @@ export const haveSameLesson = (a: Row, b: Row): boolean =>
 
 const pageAfter = ({ lesson, page }: Row): string | undefined =>
   lesson[lesson.indexOf(page ?? '') + 1]
+
+/** A caption may lean on the page before it in its lesson, as “This time the reply is lost” does. */
+export function followsSkippedPage(row: Row, rows: readonly Row[]): boolean {
+  const before = rows.filter((each) => haveSameLesson(each, row) && pageAfter(each) === row.page)
+  return !row.isSkipped && before.length > 0 && before.every(({ isSkipped }) => isSkipped)
+}
 
 /** Whether one part can hold both rows, and then plays them in this order. */
 const follows = (row: Row, last: Row): boolean =>

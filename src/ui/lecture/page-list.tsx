@@ -135,6 +135,7 @@ function OwnPageFields({ row: { key, part } }: { readonly row: Row }): ReactElem
         maxLength={TEXT_LIMITS.note}
         onChange={(note) => describe('note', { note })}
       />
+      <p className="form-note">Students can read it too, because the link holds it.</p>
     </div>
   )
 }

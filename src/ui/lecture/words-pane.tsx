@@ -26,7 +26,7 @@ import { Progress } from '../story/progress.tsx'
 import { Prose } from '../story/prose.tsx'
 import { StoryPane } from '../story/story-pane.tsx'
 import { editLecture } from './editing.ts'
-import type { Row } from './outline.ts'
+import { followsSkippedPage, type Row } from './outline.ts'
 import { useRewording, useRoomForOutline } from './outline-form.ts'
 import { pageOnScreen } from './outline-here.ts'
 import {
@@ -53,7 +53,7 @@ interface Props {
 
 export function WordsPane(): ReactElement {
   const store = useAppStore()
-  const { here: row } = useRows()
+  const { rows, here: row } = useRows()
   const [page, document] = [useApp(pageOnScreen), useApp((s) => s.document)]
   const isOwn = useIsOwnLecture()
   const hasValues = useApp(hasValuesOfPart)
@@ -75,6 +75,11 @@ export function WordsPane(): ReactElement {
       <div className="pane-content form words-pane" key={row.key}>
         <Progress />
         <SmallWindowButtons />
+        {followsSkippedPage(row, rows) ? (
+          <p className="form-note">
+            Reread this caption, because it may refer to a page that you have skipped.
+          </p>
+        ) : null}
         {row.step ? (
           <StepFields row={row} />
         ) : needsCheck(document, words) ? (

@@ -2,10 +2,11 @@
 import type { ReactElement } from 'react'
 import { shownRows } from '../lecture/outline.ts'
 import { PageList } from '../lecture/page-list.tsx'
-import { useRows } from '../lecture/use-rows.ts'
+import { useIsOwnLecture, useRows } from '../lecture/use-rows.ts'
 
 export function PresenterOutline(): ReactElement {
   const { rows, here } = useRows()
+  const isOwn = useIsOwnLecture()
   const shown = shownRows(rows)
   const number = here ? shown.indexOf(here) + 1 : 0
   return (
@@ -13,7 +14,7 @@ export function PresenterOutline(): ReactElement {
       <div className="outline-head">
         <p>{here && (number > 0 ? `Page ${number} of ${shown.length}` : 'A skipped page')}</p>
       </div>
-      <PageList rows={rows} here={here} />
+      <PageList rows={rows} here={here} isOwn={isOwn} />
     </nav>
   )
 }

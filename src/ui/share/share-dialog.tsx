@@ -4,6 +4,7 @@ import { type ReactElement, useId, useMemo, useState } from 'react'
 import { fitsLink, tooManyFaults } from '../../share/interventions.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
 import { Dialog } from '../dialogs/dialog.tsx'
+import { useIsOwnLecture } from '../lecture/use-rows.ts'
 import { ShareNote } from '../protocol/share-note.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
@@ -21,6 +22,7 @@ import { linkToStart } from './lecture-link.ts'
 import { addressOfPage } from './page-link.ts'
 import { ProjectedCode } from './projected-code.tsx'
 import { LARGE_QR_MAX_LENGTH, ShareCode } from './qr-code.tsx'
+import { UnreadyPages } from './unready-pages.tsx'
 import '../controls/fields.css'
 import './share.css'
 
@@ -100,6 +102,7 @@ export function ShareDialog(): ReactElement {
   const url = page + link
   const fits = fitsLink(state.inputs?.interventions ?? [])
   const [isForClass, setForClass] = useState(state.presenting)
+  const isOwnLecture = useIsOwnLecture()
   const isOnePage = state.lecture !== null && url.length > LARGE_QR_MAX_LENGTH
   const projected = isOnePage && isForClass ? addressOfPage(page, state) : url
   // If no code can open this run, the whole dialog says why.
@@ -112,7 +115,9 @@ export function ShareDialog(): ReactElement {
       />
     )
   return (
-    <Dialog title="Share this instant" wide>
+    <Dialog title={state.lecture ? 'Share this lecture' : 'Share this instant'} wide>
+      {/* In Present the class sees this dialog, and the presenter's outline has the marks. */}
+      {isOwnLecture && !state.presenting ? <UnreadyPages /> : null}
       <div className="share-link">
         <div>
           <p>{linkContents(state, isFromStart, isPage)}</p>
