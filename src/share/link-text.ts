@@ -11,7 +11,6 @@ import {
   Refusal,
   UNKNOWN_FIELD,
 } from '../document/refusal.ts'
-import type { Annotation } from '../document/schema/annotation-schema.ts'
 import { CHECKSUM, checksum } from './encoding.ts'
 import type { LecturePart } from './lecture.ts'
 import type { Carrier } from './payloads.ts'
@@ -36,19 +35,19 @@ export type DecodedLink =
 /** `p`: a library scenario and its changes. `d`: deflated, with a document, annotation or lecture. */
 const CODECS = { p: true, d: true }
 
-/** Stands for an annotation that the lecture's part on screen holds already. */
+/** Stands for an annotation or a scenario that the lecture's part on screen holds already. */
 const AS_IN_PART = { asInPart: true }
 
-const annotationsOf = cached((carrier: Carrier) =>
-  cached((part: LecturePart): Annotation | undefined => {
+const statesOf = cached((carrier: Carrier) =>
+  cached((part: LecturePart): LinkState | undefined => {
     const decoded = decodeWith(carrier, part.link.join(''), 'anybody')
-    return decoded?.ok ? decoded.state.annotation : undefined
+    return decoded?.ok ? decoded.state : undefined
   }),
 )
 
-function annotationInPart(carrier: Carrier | null, { lecture }: LinkState): Annotation | undefined {
+function stateOfPart(carrier: Carrier | null, { lecture }: LinkState): LinkState | undefined {
   const part = lecture?.lessons[lecture.index]
-  return carrier && part ? annotationsOf(carrier)(part) : undefined
+  return carrier && part ? statesOf(carrier)(part) : undefined
 }
 
 const isSameText = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
@@ -56,9 +55,16 @@ const isSameText = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JS
 export function encodeWith(carrier: Carrier | null, state: LinkState): string {
   const packs = isPacked(state)
   if (packs && !carrier) throw new Error('No encoder is available for a packed link.')
-  const isInPart =
-    state.annotation && isSameText(state.annotation, annotationInPart(carrier, state))
-  const raw = { ...toRaw(state), ...(isInPart && { annotation: AS_IN_PART }) }
+  const { annotation, document } = state
+  const part = (annotation ?? document) && stateOfPart(carrier, state)
+  // Another annotation is read together with its scenario, so then the link holds both.
+  const hasSameSteps = part !== undefined && isSameText(annotation, part.annotation)
+  const hasSameFile = document && !state.isLesson && isSameText(document, part?.document)
+  const raw = {
+    ...toRaw(state),
+    ...(hasSameSteps && annotation && { annotation: AS_IN_PART }),
+    ...(hasSameSteps && hasSameFile && { document: AS_IN_PART }),
+  }
   return signLink(
     packs && carrier ? `d.${carrier.format(raw)}` : `p.${formatPreset(raw)}`,
     versionFor(raw),
@@ -92,16 +98,20 @@ function decode(carrier: Carrier | null, text: string, author: Author): LinkStat
   const raw = toPlain(read) as Plain
   if (typeof raw !== 'object' || raw === null || Array.isArray(raw))
     throw new Refusal('', 'it contains no run')
-  const { annotation: written, ...others } = raw as Raw
-  const isInPart = isSameText(written, AS_IN_PART)
+  const inPart = (['annotation', 'document'] as const).filter((key) =>
+    isSameText((raw as Raw)[key], AS_IN_PART),
+  )
+  const written = Object.entries(raw).filter(([key]) => !inPart.some((each) => each === key))
   const state = fromRaw(
-    upgrade(isInPart ? others : (raw as Raw), version),
+    upgrade(Object.fromEntries(written), version),
     (parts, inputs) => carrier?.load(parts, inputs, isOwn) ?? {},
   )
-  if (!isInPart) return state
-  const annotation = annotationInPart(carrier, state)
-  if (!annotation) throw new Refusal('its lecture', 'lacks the steps that the link shows')
-  return { ...state, annotation }
+  const taken = inPart.map((key) => {
+    const value = stateOfPart(carrier, state)?.[key]
+    if (!value) throw new Refusal('its lecture', 'lacks the lesson that the link shows')
+    return [key, value]
+  })
+  return { ...state, ...Object.fromEntries(taken) }
 }
 
 /** The link in a text, if its checksum is right. Its content is not read. */
