@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import { countWhile } from '../../base/search.ts'
+import { actsOn } from '../../trace/actions.ts'
 import { isCall, offersOf } from '../../trace/calls.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { NONE } from '../../trace/record.ts'
@@ -33,6 +34,8 @@ export function actionWords(model: LessonModel, action: Intervention): string {
   if (isTyped(action)) return `you type **${literal(action.text ?? '')}** on ${action.target}`
   const { trace, outages } = model
   const [target, nameOf] = [targetEntity(trace, action), machineNamer(model)]
+  if (target === NONE && actsOn(action.action, 'message') && action.target !== '*')
+    return actWords(trace, { ...action, target: 'a message' })
   // An operation's identifier, such as `destroy-all`, is not what its menu calls it.
   const offer = offersOf(model.setup.offers, action.target).find(({ name }) => name === action.text)
   if (isCall(action) && offer)

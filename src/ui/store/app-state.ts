@@ -289,6 +289,8 @@ export interface AppState {
 
 export interface Notice {
   readonly sentence: string
+  /** It describes the run on screen, and so ends with it. */
+  readonly isAboutRun?: true
   readonly action?: { readonly label: string; readonly run: () => void }
 }
 

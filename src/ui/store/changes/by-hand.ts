@@ -1,16 +1,11 @@
 /** Places the user's operations and faults in time, and edits their list. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { targetEntity } from '../../../analysis/wording/describe-intervention.ts'
-import { shortTime } from '../../../analysis/wording/numbers.ts'
 import { readyNs } from '../../../document/by-hand.ts'
 import { ACTION_TABLE } from '../../../trace/actions.ts'
 import { isByHand } from '../../../trace/calls.ts'
-import { EntityType } from '../../../trace/entities.ts'
-import { NONE } from '../../../trace/record.ts'
 import { formatIntervention, type Intervention } from '../../../trace/run-inputs.ts'
-import { lessonModelOf } from '../../picture/load-model.ts'
-import type { AppState, RunView, Store } from '../app-state.ts'
+import type { AppState, Store } from '../app-state.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { showResult } from '../playback/experiment-playback.ts'
 import { finishApproach } from '../playback/lesson-playback.ts'
@@ -20,6 +15,7 @@ import { returnToPage } from '../story/step-runs.ts'
 import { pageHere } from '../story/steps.ts'
 import { sortedByTime } from './added.ts'
 import { hasTyped, userFaults } from './faults.ts'
+import { otherTargetNotice, struckMessage } from './struck-messages.ts'
 
 export const isByHandHere = (state: AppState): boolean =>
   experimentHere(state) !== null && isByHand(state.inputs?.parameters ?? {})
@@ -40,33 +36,16 @@ export function presentOf(state: AppState): number {
   return Math.max(Math.round(time), readyTimeOf(state))
 }
 
-function struckMessage(run: RunView | null, fault: Intervention): string | undefined {
-  const model = lessonModelOf(run)
-  const frame = model ? targetEntity(model.trace, fault) : NONE
-  if (!model || frame === NONE) return undefined
-  const item = model.unfolded.all.find(
-    ({ type, entity }) =>
-      type === 'message' && model.trace.within(entity, EntityType.frame) === frame,
-  )
-  return (
-    item &&
-    `${item.label} to ${[...new Set(item.arrivals.map(({ to }) => to.name))].sort().join(', ')}`
-  )
-}
-
-/** A fault names its message by number, so an earlier edit can make it strike another. Call the result after the new run. */
+/** Call this before the run changes, and its result afterwards. That reports a fault which has lost its message. */
 export function watchTargets(store: StoreApi<Store>): () => void {
   const state = store.getState()
   const before = new Map(userFaults(state).map((each) => [each, struckMessage(state.run, each)]))
   return () => {
-    const now = store.getState()
-    for (const fault of userFaults(now)) {
-      const [old, struck] = [before.get(fault), struckMessage(now.run, fault)]
-      if (old && struck && old !== struck)
-        return now.notify({
-          sentence: `Your fault at ${shortTime(fault.time)} now strikes ${struck} instead of ${old}.`,
-        })
-    }
+    const { run, inputs, notify } = store.getState()
+    const [notice] = (inputs?.interventions ?? []).flatMap(
+      (fault) => otherTargetNotice(run, fault, before.get(fault)) ?? [],
+    )
+    if (notice) notify(notice)
   }
 }
 
@@ -87,7 +66,8 @@ export function editIntervention(
   )
   state.notify(null)
   state.change({ interventions })
-  if (experimentHere(state) === null || hasTyped(state)) return
+  if (hasTyped(state)) return
+  if (experimentHere(state) === null) return afterRun(store, reportTargets)
   afterRun(store, () => {
     if (hasClock(store.getState())) showConsequences(store)
     else if (!showResult(store)) returnToPage(store, page)

@@ -1,4 +1,4 @@
-/** Keeps each entry of a run by hand after what it followed, when a parameter changes how long things take. */
+/** Keeps each entry of a run by hand after what it followed, and each fault on its message, when a parameter changes how long things take. */
 
 import type { StoreApi } from 'zustand/vanilla'
 import { namedEventsOf } from '../../../analysis/lesson/lane-events.ts'
@@ -11,10 +11,11 @@ import { isCall } from '../../../trace/calls.ts'
 import { NONE } from '../../../trace/record.ts'
 import type { Intervention, RunInputs } from '../../../trace/run-inputs.ts'
 import { lessonModelOf, loadLessonModel } from '../../picture/load-model.ts'
-import type { Store } from '../app-state.ts'
+import type { RunView, Store } from '../app-state.ts'
 import { changeRun } from '../modes/change-run.ts'
 import { showResult } from '../playback/experiment-playback.ts'
 import { afterRun } from '../runs/when-ready.ts'
+import { onSameMessage, otherTargetNotice, struckMessage } from './struck-messages.ts'
 
 /** The times of a run's events, and of the ends of its operations, by names that another run shares. */
 function timesOf(model: LessonModel): Record<'events' | 'ends', Map<string, number>> {
@@ -72,9 +73,11 @@ export async function retimeEntries(
       Math.max(0, ...ended),
       waitsAt(model, earlier) ?? Number.POSITIVE_INFINITY,
     )
-    const time = entry.time === oldPrevious ? previous : Math.max(previous, own, awaited)
-    const { cut: _cut, ...rest } = entry
-    placed.push(time === entry.time ? entry : { ...rest, time })
+    const ordered = entry.time === oldPrevious ? previous : Math.max(previous, own, awaited)
+    const followed = onSameMessage(entry, old, model, ordered)
+    const time = followed ? Math.max(previous, followed.time) : ordered
+    const { cut: _cut, ...rest } = followed ?? entry
+    placed.push(time === entry.time && rest.target === entry.target ? entry : { ...rest, time })
   }
   return placed
 }
@@ -82,7 +85,7 @@ export async function retimeEntries(
 /** The run in which the latest entries were made. A slider may change a value again before they are placed. */
 const madeIn = new WeakMap<
   StoreApi<Store>,
-  { entries: readonly Intervention[]; model: LessonModel }
+  { entries: readonly Intervention[]; model: LessonModel; run: RunView }
 >()
 
 /** Call this before a parameter changes, and its result afterwards. */
@@ -90,13 +93,12 @@ export function watchOrder(store: StoreApi<Store>): () => void {
   const { run, document } = store.getState()
   const shown = lessonModelOf(run)
   if (run && shown && madeIn.get(store)?.entries !== run.inputs.interventions)
-    madeIn.set(store, { entries: run.inputs.interventions, model: shown })
+    madeIn.set(store, { entries: run.inputs.interventions, model: shown, run })
   return () =>
     afterRun(store, async () => {
       const { inputs, refused } = store.getState()
       const made = madeIn.get(store)
-      const old = made?.entries === inputs?.interventions ? made?.model : undefined
-      if (!document || !inputs || !old || refused !== null) return
+      if (!document || !inputs || made?.entries !== inputs.interventions || refused !== null) return
       const isCurrent = (): boolean => store.getState().inputs === inputs
       const simulate = async (needed: RunInputs): Promise<LessonModel | null> => {
         const known = () => store.getState().prepared.get(runKey(document, needed))
@@ -106,15 +108,27 @@ export function watchOrder(store: StoreApi<Store>): () => void {
         const found = known()
         return found ? loadLessonModel(found) : null
       }
-      const interventions = await retimeEntries(old, inputs, simulate)
+      const interventions = await retimeEntries(made.model, inputs, simulate)
       const moved = interventions.filter((each, i) => each !== inputs.interventions[i]).length
-      if (moved === 0 || !isCurrent()) return
+      const reportTargets = (): void => {
+        const { run: now, notify } = store.getState()
+        const [notice] = made.entries.flatMap(
+          (entry, i) =>
+            otherTargetNotice(now, interventions[i] ?? entry, struckMessage(made.run, entry)) ?? [],
+        )
+        if (notice) notify(notice)
+      }
+      if (!isCurrent()) return
+      if (moved === 0) return reportTargets()
       const announcement = `${count(moved, 'later action')} moved, to stay in order.`
       changeRun(
         store,
         { ...inputs, interventions },
         { back: store.getState().back, notice: null, announcement },
-        () => showResult(store),
+        () => {
+          showResult(store)
+          reportTargets()
+        },
       )
     })
 }

@@ -4,6 +4,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../../analysis/cursors.ts'
 import { bindDocument } from '../../../document/binding/bind.ts'
 import type { Values } from '../../../document/parameters.ts'
+import { isByHand } from '../../../trace/calls.ts'
 import type { ParameterValue } from '../../../trace/run-inputs.ts'
 import type { AppState, Notice, Store } from '../app-state.ts'
 import { changeRun } from '../modes/change-run.ts'
@@ -27,7 +28,7 @@ import { hasStory, showsCode } from '../scenario.ts'
 import { mainInputs, returnToPage, showStep } from '../story/step-runs.ts'
 import { pageHere, storyOf } from '../story/steps.ts'
 import { beforeValue } from './before.ts'
-import { isByHandHere } from './by-hand.ts'
+import { isByHandHere, watchTargets } from './by-hand.ts'
 import { watchOrder } from './entry-order.ts'
 import { hasTyped } from './faults.ts'
 import { earlierValuesOf } from './passing-values.ts'
@@ -122,7 +123,9 @@ export function setParameters(store: StoreApi<Store>, values: Values): void {
   const obstacle = obstacleTo(store, values)
   if (obstacle) return store.setState({ menu: null, notice: obstacle })
   const page = pageHere(state)
-  const keepOrder = isByHandHere(state) ? watchOrder(store) : undefined
+  const isCorrectedByHand = state.mode.kind === 'draft' && isByHand(inputs.parameters)
+  const keepOrder = isByHandHere(state) || isCorrectedByHand ? watchOrder(store) : undefined
+  const reportTargets = watchTargets(store)
   changeRun(store, withValues(inputs, values), {
     ...keptAfter(state, values),
     earlierValues: earlierValuesOf(state),
@@ -137,8 +140,11 @@ export function setParameters(store: StoreApi<Store>, values: Values): void {
   if (hasTyped(state)) return keepFinished(store, shownState(state))
   // The moves that wait are those of an earlier change, which this one continues.
   if (waiting.length > 0) return store.setState({ waiting })
-  if (state.named === null && !experiment && page === undefined) return
-  afterRun(store, () => stayOnPage(store, page, experiment))
+  const hasPage = state.named !== null || experiment || page !== undefined
+  afterRun(store, () => {
+    if (hasPage) stayOnPage(store, page, experiment)
+    reportTargets()
+  })
 }
 
 /** A session's work that had finished is shown finished again, so that its new time can be read at once. */

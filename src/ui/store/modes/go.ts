@@ -68,6 +68,7 @@ export function go(store: StoreApi<Store>, to: Destination, then?: () => void): 
     held: heldAfter(before),
     ...(isLeft && { bookmarks: withBookmark(before.bookmarks, bookmarkOf(before)) }),
     ...(isOtherRun && { ...withoutComparison(before), needed: null, whyAnswer: undefined }),
+    ...(isOtherRun && before.notice?.isAboutRun && { notice: null }),
     ...(opens && NEW_SCENARIO),
     ...to,
   }

@@ -23,7 +23,7 @@ test.each([
     true,
     [],
     ['A.client/send9/SEND.1', 'A.client/send8/SEND.1'],
-    '“you drop A.client/send9/SEND.1” at 0 µs and 1 more had no effect in this run. Remove it from the list of your faults.',
+    '“you drop a message” at 0 µs and 1 more had no effect in this run. Remove it from the list of your faults.',
   ],
 ])('a fault %s', (_, authored, placed, done, words) => {
   const document = { ...exchange(2), interventions: placed.map(lose) }

@@ -1,7 +1,8 @@
 /** The notice about faults that had no effect. */
 
-import { actWords } from '../../../analysis/wording/describe-intervention.ts'
+import { ACTS, actWords, describeAction } from '../../../analysis/wording/describe-intervention.ts'
 import { moment, shortTime } from '../../../analysis/wording/numbers.ts'
+import { actsOn } from '../../../trace/actions.ts'
 import { isByHand } from '../../../trace/calls.ts'
 import { formatIntervention, type Intervention, isTyped } from '../../../trace/run-inputs.ts'
 import type { RunView } from '../app-state.ts'
@@ -53,6 +54,11 @@ function describeMissed(
 ): string {
   const first = all[0] as Intervention
   const more = all.length > 1 ? ` and ${all.length - 1} more` : ''
-  const description = actWords(trace, first, actor).replaceAll('**', '')
+  // The picture never shows a message's identifier, but an author has typed it.
+  const words =
+    actor === 'you' && actsOn(first.action, 'message')
+      ? describeAction(actor, ACTS[first.action]('a message', first.amount ?? 0))
+      : actWords(trace, first, actor)
+  const description = words.replaceAll('**', '')
   return `“${description}” at ${moment(first.time)}${more} had no effect in this run`
 }

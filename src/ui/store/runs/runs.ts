@@ -117,7 +117,8 @@ export class Runs {
       const { authored, notify } = this.store.getState()
       const missed = missedFaultsNotice(run, authored, lessonFaults(this.store.getState()))
       // Beside the code, such faults are usual after an edit, and its panel counts them.
-      if (missed !== null && !showsCode(this.store.getState())) notify({ sentence: missed })
+      if (missed !== null && !showsCode(this.store.getState()))
+        notify({ sentence: missed, isAboutRun: true })
     }
     this.stop()
     this.stopMain = this.early.run(

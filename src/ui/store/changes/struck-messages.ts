@@ -1,0 +1,72 @@
+/** A fault names its message by number, so after a change of the run it may strike another, or none. */
+
+import { messageName } from '../../../analysis/lesson/diagram-names.ts'
+import type { Item, LessonModel } from '../../../analysis/lesson/model.ts'
+import { targetEntity } from '../../../analysis/wording/describe-intervention.ts'
+import { shortTime } from '../../../analysis/wording/numbers.ts'
+import { EntityType } from '../../../trace/entities.ts'
+import { type EntityId, NONE } from '../../../trace/record.ts'
+import { formatIntervention, type Intervention } from '../../../trace/run-inputs.ts'
+import { lessonModelOf } from '../../picture/load-model.ts'
+import type { Notice, RunView } from '../app-state.ts'
+
+const frameOf = ({ trace }: LessonModel, { type, entity }: Item): EntityId =>
+  type === 'message' ? trace.within(entity, EntityType.frame) : NONE
+
+function struckItem(model: LessonModel, fault: Intervention): Item | undefined {
+  const frame = targetEntity(model.trace, fault)
+  return frame === NONE
+    ? undefined
+    : model.unfolded.all.find((item) => frameOf(model, item) === frame)
+}
+
+/** The fault on the message of `model` that the diagram names like the one in `old`, such as the first COMMIT from C to P3. */
+export function onSameMessage(
+  fault: Intervention,
+  old: LessonModel,
+  model: LessonModel,
+  ordered: number,
+): Intervention | undefined {
+  const struck = fault.target.includes('*') ? undefined : struckItem(old, fault)
+  if (!struck) return undefined
+  const alikeIn = (run: LessonModel): Item[] =>
+    run.unfolded.all.filter(
+      (item) => frameOf(run, item) !== NONE && messageName(item) === messageName(struck),
+    )
+  const same = alikeIn(model)[alikeIn(old).indexOf(struck)]
+  if (!same) return undefined
+  const sent = model.trace.time(same.at)
+  const sinceSent = fault.time - old.trace.time(struck.at)
+  // A fault that was set before its message was sent only has to stay ahead of it.
+  const time = sinceSent < 0 ? Math.min(ordered, sent) : sent + sinceSent
+  const hasArrived = same.end !== NONE && model.trace.time(same.end) <= time
+  return {
+    ...fault,
+    time: hasArrived ? sent : time,
+    target: fault.target.replace(/^[^@]*/, () => model.trace.nameOf(frameOf(model, same))),
+  }
+}
+
+/** Undefined if the fault has no effect, or acts on no message. */
+export function struckMessage(run: RunView | null, fault: Intervention): string | undefined {
+  const model = lessonModelOf(run)
+  if (!model || run?.summary?.didNotApply.includes(formatIntervention(fault))) return undefined
+  const item = struckItem(model, fault)
+  const receivers = [...new Set(item?.arrivals.map(({ to }) => to.name))].sort()
+  return item && `${item.label} to ${receivers.join(', ')}`
+}
+
+/** Null if the fault still strikes the message `old`. */
+export function otherTargetNotice(
+  run: RunView | null,
+  fault: Intervention,
+  old: string | undefined,
+): Notice | null {
+  const struck = struckMessage(run, fault)
+  const isMissed = run?.summary?.didNotApply.includes(formatIntervention(fault))
+  if (!old || old === struck || !(struck || isMissed)) return null
+  const change = struck
+    ? `now strikes ${struck} instead of ${old}`
+    : `no longer strikes ${old}, and has no effect`
+  return { sentence: `Your fault at ${shortTime(fault.time)} ${change}.`, isAboutRun: true }
+}
