@@ -1,6 +1,8 @@
 /** Where a teacher writes a challenge about the run on screen. */
 
 import type { ReactElement } from 'react'
+import { lessonOfDraft } from '../../document/annotation/annotated-runs.ts'
+import { applyFinishedParts } from '../../document/annotation/unfinished-steps.ts'
 import { type Annotation, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
 import { MenuButton } from '../act/menu-button.tsx'
 import { Button } from '../controls/button.tsx'
@@ -11,11 +13,32 @@ import { finishDraft } from '../store/story/annotating.ts'
 import { Done } from '../story/done.tsx'
 import { ChallengeForm } from './challenge-form.tsx'
 
+/** A draft of steps opens as its lesson, unless that is invalid. Its words can then still be read and copied. */
+function RefusedDraft({ draft }: { readonly draft: Annotation }): ReactElement | null {
+  const [document, inputs] = [useApp((s) => s.document), useApp((s) => s.inputs)]
+  if (!document || !inputs) return null
+  const load = applyFinishedParts(document, lessonOfDraft(document, draft, inputs))
+  return (
+    <div className="pane-content">
+      <h2>{draft.title || 'Your draft'}</h2>
+      <p>This draft cannot be opened as a lesson{load.ok ? '.' : `: ${load.sentence}`}</p>
+      {draft.steps.map(({ title, text }, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the steps never change here
+        <p key={i}>
+          <b>{title || `Step ${i + 1}`}</b> {text}
+        </p>
+      ))}
+      <p>{draft.takeaway}</p>
+    </div>
+  )
+}
+
 export function DraftPane(): ReactElement | null {
   const store = useAppStore()
   const draft = useApp(draftOf)
   const title = useApp((s) => s.document?.title)
-  if (!draft?.challenge) return null
+  if (!draft) return null
+  if (!draft.challenge) return <RefusedDraft draft={draft} />
   const { challenge, ...lesson } = draft
   const edit = (changes: Partial<Annotation>): void =>
     store.setState({ annotation: { ...draft, ...changes } })

@@ -13,16 +13,23 @@ import type { Input } from '../loading/read-files.ts'
 import { isSame } from '../picture/is-same.ts'
 import { forLecture } from '../share/from-start.ts'
 import type { Opening, Store } from '../store/app-state.ts'
+import { isSameRun } from '../store/changes/values.ts'
 import { linkOf, readLink } from '../store/links/link.ts'
-import { isOnPage } from '../store/modes/mode.ts'
+import { demonstrationHere, isOnPage } from '../store/modes/mode.ts'
 import { drawnTimeline } from '../store/pictures/timeline-zoom.ts'
 import { editLecture, openOwnLecture, TOO_MANY_PARTS, tryEdit } from './editing.ts'
 import { readLecture } from './lecture-file.ts'
-import { isOwnStepHere, rowsOfSteps, stepOnScreen, stepsOfExplanation } from './new-steps.ts'
+import {
+  canCopyExplanation,
+  isOwnStepHere,
+  rowsOfSteps,
+  stepOnScreen,
+  stepsOfExplanation,
+} from './new-steps.ts'
 import { partOfRun, type Row, readRows, runsOfRows, shortened } from './outline.ts'
 import { lessonOnScreen, outlineHere, pageOnScreen, rowHere } from './outline-here.ts'
 import { insertSteps } from './own-steps.ts'
-import { insertRows } from './row-edits.ts'
+import { insertRows, type RowEdit, removeRow } from './row-edits.ts'
 import {
   currentLecture,
   deleteLecture,
@@ -104,10 +111,21 @@ export async function addLinks(
   return openWith(store, current?.lessons.length === 0 ? current : undefined, added)
 }
 
+/** As a link, an explanation would count as one page, take a press for each of its own, and miss every correction. */
+export const addsAllPages = (state: Store): boolean =>
+  canCopyExplanation(state) && !demonstrationHere(state) && state.mode.kind !== 'watch'
+
+async function partsOnScreen(state: Store): Promise<LectureContents | string> {
+  if (!addsAllPages(state)) return lectureOfLinks([linkOf({ ...state, lecture: null })])
+  const rows = await rowsOfSteps(state, stepsOfExplanation(state))
+  if (!rows[0]?.step) return `Nothing was added. ${rows[0]?.problem}`
+  return { title: '', lessons: runsOfRows(rows).map(partOfRun) }
+}
+
 /** Adds the lesson on screen, or the user's run, to the lecture that was edited last. */
 export async function addToCurrentLecture(store: StoreApi<Store>): Promise<void> {
   const state = store.getState()
-  const added = await lectureOfLinks([linkOf({ ...state, lecture: null })])
+  const added = await partsOnScreen(state)
   const sentence =
     typeof added === 'string' ? added : await openWith(store, currentLecture(), added)
   if (sentence !== null) state.notify({ sentence })
@@ -129,21 +147,32 @@ async function addSteps(
   store: StoreApi<Store>,
   steps: readonly AnnotatedStep[],
   here: Row | undefined,
+  replaces = false,
 ): Promise<void> {
   const state = store.getState()
   const added = asNew(await rowsOfSteps(state, steps))
   const [first] = added
   if (!first?.step) return state.notify({ sentence: `Nothing was added. ${first?.problem}` })
   const says = steps.length > 1 ? `Added ${steps.length} pages.` : `Added “${first.title}”.`
-  await editLecture(store, { rows: insertSteps(added, here?.key), shows: first.key, says })
+  const insert = insertSteps(added, here?.key)
+  const rows: RowEdit = replaces && here ? (all) => removeRow(here.key)(insert(all)) : insert
+  await editLecture(store, { rows, shows: first.key, says })
 }
 
-/** Copies the pages of the explanation on screen. Outside a lecture they become a new one, without the lesson. */
+/** Whether the row is a link to the run on screen, such as a Sandbox's, and has no note that would be lost with it. */
+function isLinkToRun({ document, inputs }: Store, { page, opening, part }: Row): boolean {
+  if (page !== null || part.note || !opening || !document || !inputs) return false
+  return !opening.compare && !opening.isMap && isSameRun(document, opening.inputs, inputs)
+}
+
+/** Copies the pages of the explanation on screen, in place of a link to its run. Outside a lecture they become a new one, without the lesson. */
 export async function addAllPages(store: StoreApi<Store>): Promise<void> {
   const state = store.getState()
   const steps = stepsOfExplanation(state)
   const rows = await (state.lecture ? readRows(state.lecture) : rowsOfSteps(state, steps))
-  if (state.lecture || !rows[0]?.step) return addSteps(store, steps, rowHere(state, rows))
+  const here = rowHere(state, rows)
+  if (state.lecture || !rows[0]?.step)
+    return addSteps(store, steps, here, here && isLinkToRun(state, here))
   const title = rows[0].part.title
   await openOwnLecture(store, { title, lessons: runsOfRows(rows).map(partOfRun) })
   if (useLecture.getState().isSaved)

@@ -13,6 +13,9 @@ import { showRow } from './outline-here.ts'
 import { replaceRun } from './own-steps.ts'
 import { followEvents, withEvents } from './step-events.ts'
 
+const UNCHECKED_WORDS =
+  'The run is corrected, but your words are as they were. Read each of its pages again, with or without Check.'
+
 /** `step` is on screen. It comes first in the draft, so that the correction returns to it. */
 export function startCorrection(store: StoreApi<Store>, step: OwnStep): void {
   const state = store.getState()
@@ -66,6 +69,7 @@ export async function keepCorrection(store: StoreApi<Store>): Promise<void> {
     followEvents(steps.map(withDraftEvents), model),
   )
   const sentence = await tryEdit(store, { rows, shows: row.key, says: 'The run is corrected.' })
-  if (sentence !== null) state.notify({ sentence })
-  else if (draftOf(store.getState())) await cancelCorrection(store)
+  if (sentence !== null) return state.notify({ sentence })
+  if (draftOf(store.getState())) return cancelCorrection(store)
+  if (store.getState().notice === null) state.notify({ sentence: UNCHECKED_WORDS })
 }

@@ -24,7 +24,8 @@ export function CorrectionPane(): ReactElement {
       <div className="pane-content form words-pane">
         <h2>Correct the run</h2>
         <p className="form-note">
-          Change its faults or its parameters. Each page follows its event, or else says {CHECK}.
+          Change its faults or its parameters. Each page moves with its event, and says {CHECK} if
+          that has gone. No caption is compared with the new run, so read them all again.
         </p>
         <Done />
         <MenuButton look="line" />

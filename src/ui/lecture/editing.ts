@@ -12,7 +12,7 @@ import { isLeftPage } from '../store/modes/bookmark.ts'
 import { askForPersistentStorage } from '../store/persistent-storage.ts'
 import { syncQuestion } from '../store/story/questions.ts'
 import { partOfRun, type Row, readRows, runsOfRows, shortened, shownRows } from './outline.ts'
-import { outlineHere, rowHere } from './outline-here.ts'
+import { openPageOf, outlineHere, rowHere } from './outline-here.ts'
 import { withStepsStored } from './own-steps.ts'
 import { hasStepsOf, replaceSteps } from './replace-steps.ts'
 import type { RowEdit } from './row-edits.ts'
@@ -91,9 +91,12 @@ async function follow(
     store.setState({ lecture: { ...lecture, index }, ...(isReworded && { openQuestion: null }) })
     return syncQuestion(store)
   }
-  await store
-    .getState()
-    .openLecture({ ...lecture, index }, row?.page ? { page: row.page } : 'first')
+  // What was tried on screen is kept if it has just been added.
+  if (shows)
+    await store
+      .getState()
+      .openLecture({ ...lecture, index }, row?.page ? { page: row.page } : 'first')
+  else await openPageOf(store, { ...lecture, index }, row?.page)
   // A part that cannot be opened leaves the removed page on screen, but must not keep it in the outline.
   if (store.getState().lecture?.lessons !== lecture.lessons)
     store.setState({ lecture: { ...lecture, index } })

@@ -68,6 +68,8 @@ function copyOf(state: AppState, steps: readonly ExplanationStep[], index: numbe
     (name) => name === 'sequence' || model.figures.has(name),
   )
   const chart = chartHere(state)
+  // An explanation's history scrolls. A step draws its range whole, and gives up the stage if that needs the room.
+  const first = model.stage && picture.show?.history ? undefined : picture.first
   return {
     time: Math.round(picture.to.time),
     title: shortened(heading),
@@ -76,7 +78,7 @@ function copyOf(state: AppState, steps: readonly ExplanationStep[], index: numbe
     // A step quotes no rules above its picture, so the list shows the struck words.
     ...(demonstrationHere(state) && chart.tab === 'diagram' && { tab: 'rules' }),
     ...(chart.tab === 'diagram' && figure && { figure, ...(beside && { beside }) }),
-    ...(picture.first && { from: Math.round(picture.first.time) }),
+    ...(first && { from: Math.round(first.time) }),
     ...(picture.highlight?.length && { highlight: picture.highlight.join(', ') }),
   }
 }

@@ -15,6 +15,7 @@ import { isAtTakeaway, isOnPage } from '../store/modes/mode.ts'
 import { mainInputs } from '../store/story/step-runs.ts'
 import { pageHere } from '../store/story/steps.ts'
 import type { Row } from './outline.ts'
+import { storedLecture } from './stored-lecture.ts'
 
 /** The lesson on screen from its start, with the user's values. */
 export function lessonOnScreen(state: AppState): LecturePart | undefined {
@@ -56,13 +57,30 @@ export function rowHere(state: AppState, rows: readonly Row[]): Row | undefined 
   return ofPart.find((row) => row.page === page) ?? ofPart[0]
 }
 
+const CHANGES_NOT_KEPT =
+  'What you tried on your page is not part of the lecture. To change its run, use “Correct a fault or value”.'
+
+/** Opens a page of a lecture, and says so if that ends an experiment on an own step. */
+export async function openPageOf(
+  store: StoreApi<Store>,
+  lecture: OwnLecture,
+  page: string | null | undefined,
+): Promise<void> {
+  const { annotation, mode, changes, presenting, openLecture, notify } = store.getState()
+  const hasTried = mode.kind === 'experiment' || Object.keys(changes).length > 0
+  const isEditing = annotation?.run && storedLecture(lecture.id) && !presenting
+  await openLecture(lecture, page ? { page } : 'first')
+  const hasEnded = isOnPage(store.getState()) && Object.keys(store.getState().changes).length === 0
+  if (isEditing && hasTried && hasEnded) notify({ sentence: CHANGES_NOT_KEPT })
+}
+
 export async function showRow(
   store: StoreApi<Store>,
   { index, page, opening }: Row,
 ): Promise<void> {
   const state = store.getState()
-  const { lecture, openLecture, openRun } = state
-  if (lecture) return openLecture({ ...lecture, index }, page === null ? 'first' : { page })
+  const { lecture, openRun } = state
+  if (lecture) return openPageOf(store, { ...lecture, index }, page)
   if (page !== null && index === outlineHere(state).index && isOnPage(state))
     turnToPage(store, page)
   else if (opening) openRun(page === null ? opening : openingAtPage(opening, page))

@@ -1,14 +1,17 @@
 // A lecturer's own steps stay in the lecture, follow their events, and are never dropped.
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { TAKEAWAY } from '../../document/story/pictures.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
 import { lecturer, startLink } from '../../testing/page/lecturer.ts'
+import { DraftPane } from '../annotate/draft-pane.tsx'
 import { linkToStart } from '../share/lecture-link.ts'
+import { editIntervention } from '../store/changes/by-hand.ts'
 import { linkOf } from '../store/links/link.ts'
 import { openAccount } from '../store/modes/account.ts'
 import { lessonStarts } from '../store/story/lecture-part.ts'
 import { pageText } from '../store/story/page-text.ts'
-import { addAllPages, addWhatIsOnScreen } from './adding.ts'
+import { addAllPages, addToCurrentLecture, addWhatIsOnScreen } from './adding.ts'
 import { cancelCorrection, keepCorrection, startCorrection } from './correcting.ts'
 import { CorrectionPane } from './correction-pane.tsx'
 import { undoEdit } from './editing.ts'
@@ -199,4 +202,92 @@ test('a link holds the steps on screen once', async () => {
   const { annotation, ...others } = decodeLink(link).state
   expect(annotation).toEqual(user.state().annotation)
   expect(link.length).toBeLessThan(encodeLink(others).length + 50)
+})
+
+test('a link holds a scenario file of the lecture once', async () => {
+  const user = lecturer()
+  await user.add(
+    startLink('lost-reply', { document: { ...libraryDocument('lost-reply'), title: 'Mine' } }),
+  )
+  const link = linkOf(user.state())
+  const { document, ...others } = decodeLink(link).state
+  expect(document).toEqual(user.state().document)
+  expect(link.length).toBeLessThan(encodeLink(others).length + 50)
+})
+
+const DROP = { time: 107_151_878, action: 'lose', target: 'C.coordinator-call6/send1/SEND.1' }
+
+async function explainedDrop() {
+  const user = lecturer()
+  await user.follow(sandboxLink([CALL, DROP], { showsAccount: true }))
+  return user
+}
+
+async function correctingDrop() {
+  const user = await explainedDrop()
+  await user.finish(addAllPages(user.store))
+  const { step } = await user.here()
+  await user.act(() => startCorrection(user.store, step))
+  return user
+}
+
+test('a corrected value leaves a fault on its message, or says which message it has lost', async () => {
+  const user = await correctingDrop()
+  for (const [key, value] of [
+    ['participants', 4],
+    ['forceMs', 5],
+  ]) {
+    await user.act((s) => s.setParameter(key, value))
+    expect(user.state().inputs.parameters[key]).toBe(value)
+    expect(user.text(CorrectionPane)).toMatch(/you drop COMMIT from C to P3New time/)
+    expect(user.state().notice).toBeNull()
+  }
+  await user.act((s) => s.setParameter('participants', 2))
+  expect(user.state().notice.sentence).toMatch(/^Your fault at .* strikes .*COMMIT to P3/)
+  expect(user.text(CorrectionPane)).not.toContain('SEND')
+})
+
+test('a page follows a moved operation, and a notice about a missed fault ends with its run', async () => {
+  const user = await correctingDrop()
+  await user.act(() => editIntervention(user.store, 0, { ...CALL, time: 20 * MS }))
+  expect(user.text(CorrectionPane)).toContain('At 20 ms: You tell C: “run 1”\n')
+  expect(user.state().notice.sentence).toMatch(/no longer strikes COMMIT to P3, and has no effect/)
+  await user.act(() => editIntervention(user.store, 0, CALL))
+  expect(user.state().notice).toBeNull()
+  await user.act(() => editIntervention(user.store, 1))
+  await user.finish(keepCorrection(user.store))
+  expect(user.state().notice.sentence).toContain('Read each of its pages again')
+})
+
+test('an explanation is in a lecture once, as pages that all keep the stage', async () => {
+  const user = await explainedDrop()
+  await user.finish(addToCurrentLecture(user.store))
+  const rows = await user.rows()
+  expect(rows.map(({ remark }) => remark)).toEqual(Array(5).fill('Your page'))
+  for (const row of rows) {
+    await user.jump(row)
+    expect(user.picture(), row.title).toMatch(/>a(.=.[01]| is| held)/)
+  }
+  await user.add(sandboxLink([CALL, DROP], { showsAccount: true }))
+  await user.jump((await user.rows()).at(-1))
+  await user.finish(addAllPages(user.store))
+  expect((await user.rows()).map(({ remark }) => remark)).toEqual(Array(10).fill('Your page'))
+})
+
+test('a fault that was only tried on an own page is not dropped without a word', async () => {
+  const user = await lessonOfSandbox()
+  const [, crash, lost] = await user.rows()
+  await user.jump(crash)
+  for (const leave of [() => user.jump(crash), () => user.edit(removeRow(lost.key))]) {
+    await user.fault('crash', 'P1')
+    await leave()
+    expect(user.state().notice.sentence).toMatch(/^What you tried on your page is not part/)
+  }
+})
+
+test('a released draft that cannot be a lesson says why, and shows its words', async () => {
+  const annotation = { title: 'Mine', steps: [stepAt(70)], takeaway: 'It took {metric:nothing}.' }
+  const user = lecturer()
+  await user.follow(startLink(COMMIT, { annotation }))
+  expect(user.text(DraftPane)).toMatch(/cannot be opened as a lesson: .*nothing.*At 70 Look/s)
 })

@@ -1,35 +1,44 @@
 /** Ties the instants of an own step to events, so that it follows them when its run is corrected. */
 
 import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { actionWords } from '../../analysis/sandbox/event-lines.ts'
 import { withoutMarks } from '../../analysis/wording/marks.ts'
+import { capital } from '../../analysis/wording/names.ts'
 import { cached } from '../../base/cached.ts'
 import {
   type AnnotatedStep,
   type StepEvent,
   TEXT_LIMITS,
 } from '../../document/schema/annotation-schema.ts'
-import { NONE } from '../../trace/record.ts'
+import { isCall } from '../../trace/calls.ts'
+import { isTyped } from '../../trace/run-inputs.ts'
 
 type Event = Omit<StepEvent, 'delay'>
 
 /**
  * The last event of each instant, since that is what a step shows. Restarting a running machine crashes it and starts it
- * at once, and a step about a crash must not move there.
+ * at once, and a step about a crash must not move there. The run's start and the user's requests count too, because a
+ * step may show them before the picture changes.
  */
-export const eventsOf = cached(({ events, sentences, trace }: LessonModel): Event[] => {
+export const eventsOf = cached((model: LessonModel): Event[] => {
+  const { events, sentences, trace, inputs } = model
+  const requests = (inputs?.interventions ?? []).filter((each) => isCall(each) || isTyped(each))
+  const last = new Map([
+    [0, 'The run begins.'],
+    ...requests.map((each) => [each.time, `${capital(actionWords(model, each))}.`] as const),
+    ...events.map((record) => [trace.time(record), sentences.get(record) ?? ''] as const),
+  ])
   const counts = new Map<string, number>()
-  const last = events.filter(
-    (record, i) => trace.time(record) !== trace.time(events[i + 1] ?? NONE),
-  )
-  return last.map((record) => {
-    const sentence = withoutMarks(sentences.get(record) ?? '').slice(0, TEXT_LIMITS.sentence)
-    const repeats = counts.get(sentence) ?? 0
-    counts.set(sentence, repeats + 1)
-    return { time: trace.time(record), sentence, repeats }
-  })
+  return [...last]
+    .sort(([a], [b]) => a - b)
+    .map(([time, words]) => {
+      const sentence = withoutMarks(words).slice(0, TEXT_LIMITS.sentence)
+      const repeats = counts.get(sentence) ?? 0
+      counts.set(sentence, repeats + 1)
+      return { time, sentence, repeats }
+    })
 })
 
-/** Undefined before the run's first event. */
 export function eventAt(model: LessonModel, time: number): StepEvent | undefined {
   const event = eventsOf(model).findLast((each) => each.time <= time)
   return event && { ...event, time, delay: time - event.time }

@@ -104,7 +104,7 @@ function Check({ step, onChange }: Props): ReactElement | null {
   return (
     <>
       <p>
-        <b>Check this page.</b>{' '}
+        {step.needsCheck ? <b>Check this page. </b> : null}
         {isLost ? `Its event has gone from the run: “${event.sentence}”` : null}
         {step.needsCheck && !isLost ? 'The event of an earlier page has gone from the run.' : null}
         {step.time > end ? ' The run ends before this page’s time, so its end is shown.' : null}

@@ -5,7 +5,7 @@ import { newChallenge } from '../annotate/new-challenge.ts'
 import { Button } from '../controls/button.tsx'
 import { isNarrowWindow } from '../controls/use-narrow.ts'
 import { offersSweep, sweepQuery } from '../lab/sweep-entry.ts'
-import { addToCurrentLecture } from '../lecture/adding.ts'
+import { addsAllPages, addToCurrentLecture } from '../lecture/adding.ts'
 import { editLecture } from '../lecture/editing.ts'
 import { hasRoomForOutline, offersOutline } from '../lecture/outline-form.ts'
 import { useLecture } from '../lecture/stored-lecture.ts'
@@ -85,7 +85,11 @@ function teachingItems(store: StoreApi<Store>): Item[] {
         state.annotation?.challenge ? 'Edit your challenge' : 'Make a challenge',
         () => whenReady(store, () => draftChallenge(store, newChallenge(store.getState()))),
       ],
-    isFinished && !isOwnLecture && ['Add to your lecture', () => addToCurrentLecture(store)],
+    isFinished &&
+      !isOwnLecture && [
+        addsAllPages(state) ? 'Add all pages to your lecture' : 'Add to your lecture',
+        () => addToCurrentLecture(store),
+      ],
     isFinished && ['Open in the editor', edit],
     isAssignment && ['Mark a class', () => state.openMarking(link())],
   ]
