@@ -245,9 +245,12 @@ test('a corrected value leaves a fault on its message, or says which message it 
   await user.act((s) => s.setParameter('participants', 2))
   expect(user.state().notice.sentence).toMatch(/^Your fault at .* strikes .*COMMIT to P3/)
   expect(user.text(CorrectionPane)).not.toContain('SEND')
+  await user.act((s) => s.setParameter('participants', 4))
+  expect(user.text(CorrectionPane)).toMatch(/you drop COMMIT from C to P3New time/)
+  expect(user.state().notice).toBeNull()
 })
 
-test('a page follows a moved operation, and a notice about a missed fault ends with its run', async () => {
+test('a page follows a moved operation, and a notice names the message that a fault then misses', async () => {
   const user = await correctingDrop()
   await user.act(() => editIntervention(user.store, 0, { ...CALL, time: 20 * MS }))
   expect(user.text(CorrectionPane)).toContain('At 20 ms: You tell C: “run 1”\n')
