@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { BEGIN } from '../../analysis/cursors.ts'
+import { annotatedRun } from '../../document/annotation/annotated-runs.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { changedParameters } from '../../document/parameters.ts'
 import { activeSteps, stepIndex } from '../../document/story/active-steps.ts'
@@ -9,6 +10,7 @@ import { decodeLink } from '../../share/link.ts'
 import { pageKeysOf } from '../../share/released-pages.ts'
 import { readLink } from '../../ui/store/links/link.ts'
 import { Runs } from '../../ui/store/runs/runs.ts'
+import { draftOf } from '../../ui/store/scenario.ts'
 import { createAppStore } from '../../ui/store/store.ts'
 import { corpus } from './corpus.ts'
 
@@ -40,6 +42,15 @@ test('every released link to an instant opens on its run and instant, and a plai
     const { document } = opening
     const store = createAppStore(libraryDocument)
     store.getState().openRun(opening)
+    const draft = draftOf(opening)
+    if (draft && !draft.challenge) {
+      // A draft of steps opens as its lesson, which has the link's run as its own.
+      const { run, runs = [], steps } = store.getState().annotation
+      const linked = annotatedRun(document, opening.inputs)
+      expect([run, ...runs], link).toContainEqual(expect.objectContaining(linked))
+      expect(steps.slice(0, draft.steps.length), link).toMatchObject(draft.steps)
+      continue
+    }
     // The step with the alias may need other parameters, and then the nearest one stands for it.
     const isAlias = document.story.some(({ aliases }) => aliases?.includes(state.step))
     const replacement = isAlias && activeSteps(document)[stepIndex(document, state.step)]
