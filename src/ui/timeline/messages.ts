@@ -155,7 +155,10 @@ function labelBurst(
             .map((each) => [each, y])
         })
   const tips = burst.flatMap(({ rays }) => rays.map(({ tip }) => tip))
-  const first = findPlace(plot, look, places, tips, isInOrder)
+  // A level is about its messages, so it would rather name one out of order, at the end of a leader line, than not at all.
+  const first =
+    findPlace(plot, look, places, tips, isInOrder) ??
+    (plot.moment.show.inside ? findPlace(plot, look, places, tips, () => true) : undefined)
   const misleads = isTightSession && !!first && isOnOtherWorkstation(plot, first, burst, rows)
   const box = misleads ? findPlace(plot, labelOf(burst, true), places, tips, isInOrder) : first
   // Among tight rows, a label would hide the whole of a short arrow.
