@@ -99,6 +99,8 @@ export interface Cause {
   readonly reason?: string | undefined
   /** Its number goes beside the first of these that is drawn. */
   readonly records: readonly RecordIndex[]
+  /** The message that carries a decision out. It takes the number where the diagram has no place for the decision itself. */
+  readonly sending?: RecordIndex | undefined
   /** The label of its mark or bar, since one record may have several. */
   readonly label?: string | undefined
   /** If none of the records is drawn, its number goes beside this machine. */

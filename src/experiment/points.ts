@@ -148,13 +148,13 @@ function effectOf(
   )
 }
 
-/** The message that carries a decision out. It takes the number where the diagram has no room for the decision's mark. */
-function sendingOf(model: LessonModel, { at, host }: Decision): RecordIndex[] {
+/** The message that carries a decision out. */
+function sendingOf(model: LessonModel, { at, host }: Decision): RecordIndex | undefined {
   const first = countWhile(model.unfolded.all, (item) => item.at < at)
   const sent = model.unfolded.all
     .slice(first, first + ITEMS_SEARCHED)
     .find(({ type, node }) => type === 'message' && node.host === host)
-  return sent && decisionsBehind(model, sent.at)[0]?.at === at ? [sent.at] : []
+  return sent && decisionsBehind(model, sent.at)[0]?.at === at ? sent.at : undefined
 }
 
 export function decisionPoint(context: Context, decision: Decision): Point {
@@ -168,7 +168,8 @@ export function decisionPoint(context: Context, decision: Decision): Point {
     title: `${machineName(model, host)} ${act}`,
     sentence: decisionSentence(model, decision),
     reason,
-    records: effect ? [effect.at, at] : [at, ...sendingOf(model, decision)],
+    records: effect ? [effect.at, at] : [at],
+    sending: effect ? undefined : sendingOf(model, decision),
     label: effect?.label ?? act,
     machine: model.trace.nameOf(host),
     isFault: false,

@@ -105,6 +105,7 @@ function anchorOf(
     // A fault that strikes a message as it is sent belongs to the arrow, and not to the sender's event.
     ...(cause.isFault ? [...byRecord, byEvent] : [byEvent, ...byRecord]),
     (sketch: Sketch) => instantOf(sketch, cause, model),
+    (sketch: Sketch) => (cause.sending ? boxOf(sketch, cause.sending, cause) : undefined),
     byMachine,
   ]
   // Beside a history, a number whose event has scrolled out of view goes with it.
@@ -140,7 +141,12 @@ function anchorsOf(
   step?: PictureRun['step'],
 ): (Anchor | undefined)[] {
   let previous: Anchor | undefined
-  const all = causes.map((cause) => anchorOf(panels, cause, model, step))
+  // An arrow has room for one number, and its own cause comes first.
+  const isTaken = ({ sending }: CauseMark): boolean =>
+    causes.some(({ records }) => sending !== undefined && records.includes(sending))
+  const all = causes.map((cause) =>
+    anchorOf(panels, isTaken(cause) ? { ...cause, sending: undefined } : cause, model, step),
+  )
   return causes.map((cause, i) => {
     const anchor = all[i] && beforeLater(all[i], cause, all.slice(i + 1))
     if (!anchor) return undefined
@@ -154,7 +160,7 @@ function anchorsOf(
 
 function candidatesAround(box: Box, radius: number): Point[] {
   const [x, y] = centreOf(box)
-  return [0, 1, 2, 3].flatMap((ring): Point[] => {
+  return [0, 1, 1.5, 2, 3].flatMap((ring): Point[] => {
     const gap = radius + 1 + ring * 1.4 * radius
     const [left, right] = [box.x - gap, box.x + box.width + gap]
     const [top, bottom] = [box.y - gap, box.y + box.height + gap]

@@ -8,16 +8,12 @@ import { rowAt } from './shared-rows.ts'
 
 /** A cause that is folded away, or that nothing draws, is numbered on its machine's row at its time. */
 export function anchor(
-  cause: CauseMark,
+  { records, machine }: CauseMark,
   { tips, targets }: Sketch,
   plot: Plot,
   rows: readonly Row[],
   now: Now,
 ): void {
-  const { machine } = cause
-  // A Timeline has room for every instant, so a decision does not give its number to the later message that carries it out.
-  const records =
-    cause.kind === 'decision' && cause.records[0] === cause.at ? [cause.at] : cause.records
   const isDrawn = records.some((at) => tips.has(at) || targets.some(({ record }) => record === at))
   const node = rows
     .flatMap((row) => row.members ?? row.node ?? [])
