@@ -54,6 +54,8 @@ export class Departures {
   /** By pair of host names: when a packet of an election was lost, unless a vote has got through since. */
   private readonly lostNs = new Map<string, number>()
   private readonly electionPackets: { frame: EntityId; sender: EntityId; sentNs: number }[] = []
+  /** The other packets that are sent during an election, with which a candidate fetches the longest history. */
+  private readonly fetchPackets: { frame: EntityId; sentNs: number }[] = []
   private highestNumber = 0
   private readonly deliveredNumbers = new Map<EntityId, number>()
 
@@ -71,7 +73,10 @@ export class Departures {
       calledNs.delete(entity)
     })
     context.on('packetOut', ({ entity, packetType, time }) => {
-      if (!ELECTION_TYPES.includes(packetType)) return
+      if (!ELECTION_TYPES.includes(packetType)) {
+        if (calledNs.size > 0) this.fetchPackets.push({ frame: entity, sentNs: time })
+        return
+      }
       const sender = context.parentOf(context.parentOf(entity))
       this.electionPackets.push({ frame: entity, sender, sentNs: time })
       const isCall = packetType === 'INVITE' || packetType === 'REFORM'
@@ -111,10 +116,22 @@ export class Departures {
       if (peer === member) return []
       return this.limits.endOf(peer) ?? this.obstacle(member, peer, wait) ?? []
     })
-    if (2 * obstacles.length < members.length) return null
+    if (2 * obstacles.length < members.length) return this.lateHistory(wait)
     return {
       limit: 'no-majority',
       says: `It had no timely answers from a majority: ${[...new Set(obstacles)].join('; ')}.`,
+    }
+  }
+
+  /** An election with enough votes fails too if the candidate cannot fetch the longest history. */
+  private lateHistory({ sinceNs, nowNs, intervalNs, timeoutNs }: Wait): KnownLimit | null {
+    const latest = this.fetchPackets.filter(({ sentNs }) => sentNs >= nowNs - timeoutNs)
+    const frames = latest.map(({ frame }) => frame)
+    const delay = this.delayOf(frames, sinceNs, nowNs, intervalNs)
+    if (!delay) return null
+    return {
+      limit: 'no-majority',
+      says: `Its last election could not fetch the voters’ messages in time: ${delay}.`,
     }
   }
 

@@ -127,3 +127,10 @@ test('a message that is delivered twice is a violation', () => {
   const { violations } = verdicts({ ordering: 'off', senders: 1 }, ['0ms:duplicate:*'])
   expect(violations).toContain('delivered A1 twice')
 })
+
+test('elections that fail because every copy of a message is held back are excused by that message', () => {
+  const interventions = ['60ms:reboot:R2', '61ms:hold:*=200890000'].map(parseFault)
+  const { summary } = trial(orderedMulticast, { seed: 4501, interventions }, 'summaries')
+  expect(summary.violations).toEqual([])
+  expect(summary.limits[0].says).toMatch(/^R3 left .* could not fetch .*letter2\/ORDERED.* delayed/)
+})
