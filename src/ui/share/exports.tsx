@@ -73,7 +73,8 @@ export function Exports({ page, url, isOpen }: Props): ReactElement {
       await printHandout(whole ?? getState(), { page, answers, ...parts }, signal)
       const lacksMap = parts.map && !answers && getState().document?.story.some(({ ask }) => ask)
       const reason = lacksMap ? ' It has no cases, because they would answer its questions.' : ''
-      return `The handout is ready.${reason} The print dialog can also save it as a PDF.`
+      const gaps = answers ? '' : ' It marks any step that it leaves out to protect an answer.'
+      return `The handout is ready.${gaps}${reason} The print dialog can also save it as a PDF.`
     }
   const { lecture } = getState()
   const subject = getState().inputs?.interventions.some(isTyped) ? 'session' : 'scenario'

@@ -20,6 +20,8 @@ type WalkedStep = WalkedLesson['steps'][number]
 export interface HandoutStep extends WalkedStep {
   /** The number of an earlier step whose answer this one could give away. */
   readonly answersStep: number | null
+  /** It is left out only because it comes after the last question. */
+  readonly isAfterLast?: boolean
   /** A question's own note stands with its answer. */
   readonly showsNote: boolean
   /** Whether the steps after its question begin on a new page, because their captions may build on the answer. */
@@ -109,15 +111,16 @@ function judgedSteps(steps: readonly WalkedStep[], hasAnswers: boolean): Handout
   // No question needs the steps after the last one, which usually draw the conclusion from its answer.
   const last = steps.findLastIndex(asks)
   const lastOfLibrary = steps.findLast(asksLibraryQuestion)
-  const answeredBy = ({ state }: WalkedStep, i: number): WalkedStep | undefined =>
+  const answered = steps.map(({ state }, i) =>
     steps
       .slice(0, i)
-      .find((earlier) => asksLibraryQuestion(earlier) && tellsAnswer(state, earlier.state)) ??
-    (i > last ? lastOfLibrary : undefined)
+      .find((earlier) => asksLibraryQuestion(earlier) && tellsAnswer(state, earlier.state)),
+  )
   return steps.map((step, i) => ({
     ...step,
     answer: null,
-    answersStep: answeredBy(step, i)?.number ?? null,
+    answersStep: (answered[i] ?? (i > last ? lastOfLibrary : undefined))?.number ?? null,
+    isAfterLast: !answered[i] && i > last,
     showsNote: !steps.slice(0, i + 1).some(asks),
     endsPage: asks(step) && (i < last || !lastOfLibrary) && !isRound(step.state),
   }))

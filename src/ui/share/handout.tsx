@@ -118,11 +118,13 @@ function Step({
   readonly step: HandoutStep
   readonly hasNotes: boolean
 }): ReactElement {
-  const { number, state, answersStep, showsNote, endsPage } = step
+  const { number, state, answersStep, isAfterLast, showsNote, endsPage } = step
   if (answersStep !== null && !questionHere(state))
     return (
       <p className="handout-gap">
-        Step {number} is left out, because it could give away the answer to step {answersStep}.
+        {isAfterLast
+          ? `Step ${number} is left out, because the steps after the last question often draw on its answer.`
+          : `Step ${number} is left out, because it could give away the answer to step ${answersStep}.`}
       </p>
     )
   return (
