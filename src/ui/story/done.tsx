@@ -13,6 +13,7 @@ import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { isGivenFault } from '../store/changes/faults.ts'
+import { awaitsMessage } from '../store/changes/struck-messages.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { missedActions } from '../store/runs/missed-faults.ts'
 import { MoveForm } from './move-form.tsx'
@@ -42,11 +43,12 @@ export function useOwnActions(): OwnAction[] {
       : model
         ? actionWords(model, what)
         : actWords(run.trace, what)
+    const preposition = model && awaitsMessage(model, what) ? 'From' : 'At'
     return {
       what,
       index,
       key: `${formatIntervention(what)} ${what.amount ?? ''} ${timesBefore(list, index)}`,
-      sentence: `At ${shortTime(what.time)} ${words}`,
+      sentence: `${preposition} ${shortTime(what.time)} ${words}`,
       isMissed: missed.includes(formatIntervention(what)),
     }
   })

@@ -4,6 +4,7 @@ import { messageName } from '../../../analysis/lesson/diagram-names.ts'
 import type { Item, LessonModel } from '../../../analysis/lesson/model.ts'
 import { targetEntity } from '../../../analysis/wording/describe-intervention.ts'
 import { shortTime } from '../../../analysis/wording/numbers.ts'
+import { actsOn } from '../../../trace/actions.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 import { formatIntervention, type Intervention } from '../../../trace/run-inputs.ts'
@@ -18,6 +19,12 @@ function struckItem(model: LessonModel, fault: Intervention): Item | undefined {
   return frame === NONE
     ? undefined
     : model.unfolded.all.find((item) => frameOf(model, item) === frame)
+}
+
+/** Whether the fault is set before its message is sent, and so strikes later than its own time. */
+export function awaitsMessage(model: LessonModel, fault: Intervention): boolean {
+  const item = actsOn(fault.action, 'message') ? struckItem(model, fault) : undefined
+  return item !== undefined && Math.floor(model.trace.time(item.at)) > fault.time
 }
 
 /** The fault on the message of `model` that the diagram names like the one in `old`, such as the first COMMIT from C to P3. */
