@@ -87,6 +87,9 @@ test('an experiment becomes a lesson with a question, follows a corrected fault,
 
   await button(page, 'Correct a fault or value').click()
   await page.getByLabel('New time').fill('121ms')
+  await button(page, 'Keep this run').click()
+  await expect(page.getByText('Press Move to apply it').first()).toBeAttached()
+  await expect(page.getByLabel('New time')).toBeFocused()
   await page.keyboard.press('Enter')
   await expect(app.story).toContainText('At 121 ms: C crashes')
   expect(await app.findings()).toEqual([])

@@ -75,6 +75,8 @@ const event = objectOf({
   /** The sentence that describes the event, and how many earlier events have the same. */
   sentence,
   repeats: wholeNumber(0, Number.MAX_SAFE_INTEGER),
+  /** A checksum of what had happened by the instant when it was chosen or checked. */
+  history: v.exactOptional(text(6)),
 })
 
 const step = objectOf({
@@ -112,7 +114,7 @@ const step = objectOf({
   ties: v.exactOptional(list(tie, LIMITS.ties)),
   /** For its own instant, the start of its range, its answer and its ties. */
   events: v.exactOptional(list(event, LIMITS.ties + 3)),
-  /** A correction of its run has removed its event, or that of an earlier step. */
+  /** A correction of its run has removed its event or changed what precedes it, or has done so for an earlier step. */
   needsCheck: v.exactOptional(v.literal(true, 'must be true')),
 })
 

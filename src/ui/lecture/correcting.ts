@@ -14,7 +14,7 @@ import { replaceRun } from './own-steps.ts'
 import { followEvents, withEvents } from './step-events.ts'
 
 const UNCHECKED_WORDS =
-  'The run is corrected, but your words are as they were. Read each of its pages again, with or without Check.'
+  'The run is corrected, but its headings and captions are as they were. Read each of its pages again, with or without Check.'
 
 /** `step` is on screen. It comes first in the draft, so that the correction returns to it. */
 export function startCorrection(store: StoreApi<Store>, step: OwnStep): void {

@@ -1,6 +1,6 @@
 /** The side column while the run of a lecturer's own steps is corrected. */
 
-import type { ReactElement } from 'react'
+import { type ReactElement, useRef } from 'react'
 import { shortTime } from '../../analysis/wording/numbers.ts'
 import { MenuButton } from '../act/menu-button.tsx'
 import { Button } from '../controls/button.tsx'
@@ -9,23 +9,33 @@ import { useLessonModel } from '../picture/use-lesson-model.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { whenReady } from '../store/runs/when-ready.ts'
 import { Done } from '../story/done.tsx'
+import { unmovedField } from '../story/move-form.tsx'
 import { cancelCorrection, correctedSteps, keepCorrection } from './correcting.ts'
 import { CHECK } from './outline.ts'
 import './words-pane.css'
+
+const UNMOVED = 'You have typed a new time. Press Move to apply it, and then keep the run.'
 
 export function CorrectionPane(): ReactElement {
   const store = useAppStore()
   const [run, inputs] = [useApp((s) => s.run), useApp((s) => s.inputs)]
   const annotation = useApp((s) => s.annotation)
   const steps = useLessonModel(run) && correctedSteps({ annotation, run, inputs })
-  const keep = (): void => whenReady(store, () => keepCorrection(store))
+  const pane = useRef<HTMLDivElement>(null)
+  const keep = (): void => {
+    const field = unmovedField(pane.current)
+    if (!field) return whenReady(store, () => keepCorrection(store))
+    store.getState().notify({ sentence: UNMOVED })
+    field.focus()
+  }
   return (
     <>
-      <div className="pane-content form words-pane">
+      <div className="pane-content form words-pane" ref={pane}>
         <h2>Correct the run</h2>
         <p className="form-note">
-          Change its faults or its parameters. Each page moves with its event, and says {CHECK} if
-          that has gone. No caption is compared with the new run, so read them all again.
+          Change its faults or its parameters. Each page moves with its event. If that has gone, or
+          the crashes, decisions or results up to it differ, it says {CHECK}, as do all later pages.
+          No caption is compared with the new run, so read them all again.
         </p>
         <Done />
         <MenuButton look="line" />

@@ -118,6 +118,43 @@ test('a step follows a moved fault or a changed value, and says Check once its e
   expect(times(staggered).at(-1)).toBeLessThan(times(before).at(-1))
 })
 
+const WRITE = { time: 0, action: 'call', target: 'C1', text: 'write 1' }
+const LOST_ACK = { time: 3_331_000, action: 'lose', target: 'S2/ack.1' }
+const PRIMARY_CRASH = { time: 30 * MS, action: 'crash', target: 'S1' }
+const READ = { time: 100 * MS, action: 'call', target: 'C2', text: 'read' }
+const FAILOVER = [WRITE, LOST_ACK, PRIMARY_CRASH, READ]
+
+async function lessonOfFailover() {
+  const user = lecturer()
+  const inputs = { parameters: { byHand: 'on', serials: 'on' }, interventions: FAILOVER }
+  await user.follow(startLink('primary-backup', { showsAccount: true }, inputs))
+  await user.finish(addAllPages(user.store))
+  return user
+}
+
+test('a step follows a timer’s decision, and says Check if what precedes it has changed', async () => {
+  const user = await lessonOfFailover()
+  const checked = (rows) => rows.filter(({ remark }) => remark === CHECK).map(({ title }) => title)
+  const crash = { ...PRIMARY_CRASH, time: 45 * MS }
+  const later = await correct(user, [WRITE, LOST_ACK, crash, READ])
+  expect(later[5]).toMatchObject({ title: 'V makes S2 the primary', step: { time: 90 * MS } })
+  // C1's write now ends before the crash.
+  expect(checked(later)[0]).toBe('S1 crashes')
+  const shifted = await correct(user, FAILOVER.with(3, { ...READ, time: 110 * MS }))
+  expect(checked(shifted)).toEqual([])
+  const local = await correct(user, FAILOVER, { reads: 'local' })
+  expect(checked(local)).toEqual(['C2 reads x = 1 from S2'])
+})
+
+test('a drop that waits for its message does not claim to strike at its own time', async () => {
+  const user = await lessonOfFailover()
+  const { step } = await user.here()
+  await user.act(() => startCorrection(user.store, step))
+  expect(user.text(CorrectionPane)).toContain('At 3.33 ms you drop ACK')
+  await user.act(() => editIntervention(user.store, 0, { ...WRITE, time: 5 * MS }))
+  expect(user.text(CorrectionPane)).toContain('From 3.33 ms you drop ACK')
+})
+
 test('a correction survives a reload, and Cancel leaves the lecture as it was', async () => {
   const user = await lessonOfSandbox()
   const [{ lessons }, rows] = [user.state().lecture, await user.rows()]
@@ -160,7 +197,8 @@ test('a released draft opens whole, keeps a step beyond its run’s end, and fol
   await user.edit(removeRow(rows[0].key))
   expect(user.state().document.takeaway.picture).toBe('step-1')
   const [{ step, remark }, , last] = await correct(user, [CALL, { ...crash, time: 103.5 * MS }])
-  expect([step.time, step.ties[0].time, remark]).toEqual([103.5 * MS, 103.5 * MS, 'Your page'])
+  // The later crash leaves a block half written, where the earlier one lost the write.
+  expect([step.time, step.ties[0].time, remark]).toEqual([103.5 * MS, 103.5 * MS, CHECK])
   expect(last.page).toBe(TAKEAWAY)
 })
 

@@ -1,6 +1,7 @@
 /** Ties the instants of an own step to events, so that it follows them when its run is corrected. */
 
 import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { decisionSentence, machineNamer } from '../../analysis/lesson/work.ts'
 import { actionWords } from '../../analysis/sandbox/event-lines.ts'
 import { withoutMarks } from '../../analysis/wording/marks.ts'
 import { capital } from '../../analysis/wording/names.ts'
@@ -10,10 +11,42 @@ import {
   type StepEvent,
   TEXT_LIMITS,
 } from '../../document/schema/annotation-schema.ts'
+import { checksum } from '../../share/encoding.ts'
 import { isCall } from '../../trace/calls.ts'
+import { Kind } from '../../trace/kinds.ts'
+import { NONE, type RecordIndex } from '../../trace/record.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
 
-type Event = Omit<StepEvent, 'delay'>
+type Event = Omit<StepEvent, 'delay' | 'history'>
+
+const decisionsOf = cached((model: LessonModel) =>
+  model.work().decisions.filter(({ isTiming, isRoutine }) => !isTiming && !isRoutine),
+)
+
+/** A timer is named by what it decides: “V makes S2 the primary” may move from the second tick to the third. */
+function sentenceOf(model: LessonModel, record: RecordIndex): string {
+  const { trace, sentences } = model
+  const isWithoutMessage =
+    trace.kind(record) === Kind.handlerRan && trace.read(record, 'handlerRan').message < 0
+  const decision = isWithoutMessage && decisionsOf(model).find(({ at }) => at === record)
+  if (!decision) return sentences.get(record) ?? ''
+  return `${machineNamer(model)(trace.nameOf(decision.host))} ${decision.act}.`
+}
+
+/** A checksum of the crashes, decisions and results up to `time`. Their times and order do not count, nor how often a decision is repeated. */
+function historyAt(model: LessonModel, time: number): string {
+  const { trace, outages } = model
+  const isPast = (at: RecordIndex): boolean => at !== NONE && Math.round(trace.time(at)) <= time
+  const crashes = outages.filter(({ at }) => isPast(at)).map(({ host }) => trace.nameOf(host))
+  const decisions = decisionsOf(model)
+    .filter(({ at }) => isPast(at))
+    .map((decision) => decisionSentence(model, decision))
+  const results = model
+    .work()
+    .operations.filter(({ end }) => isPast(end))
+    .map(({ host, label, result }) => `${trace.nameOf(host)} ${label} ${result}`)
+  return checksum([...crashes, ...new Set(decisions), ...results].sort().join('\n'))
+}
 
 /**
  * The last event of each instant, since that is what a step shows. Restarting a running machine crashes it and starts it
@@ -21,12 +54,12 @@ type Event = Omit<StepEvent, 'delay'>
  * step may show them before the picture changes.
  */
 export const eventsOf = cached((model: LessonModel): Event[] => {
-  const { events, sentences, trace, inputs } = model
+  const { events, trace, inputs } = model
   const requests = (inputs?.interventions ?? []).filter((each) => isCall(each) || isTyped(each))
   const last = new Map([
     [0, 'The run begins.'],
     ...requests.map((each) => [each.time, `${capital(actionWords(model, each))}.`] as const),
-    ...events.map((record) => [trace.time(record), sentences.get(record) ?? ''] as const),
+    ...events.map((record) => [trace.time(record), sentenceOf(model, record)] as const),
   ])
   const counts = new Map<string, number>()
   return [...last]
@@ -41,7 +74,7 @@ export const eventsOf = cached((model: LessonModel): Event[] => {
 
 export function eventAt(model: LessonModel, time: number): StepEvent | undefined {
   const event = eventsOf(model).findLast((each) => each.time <= time)
-  return event && { ...event, time, delay: time - event.time }
+  return event && { ...event, time, delay: time - event.time, history: historyAt(model, time) }
 }
 
 export const storedEvent = (step: AnnotatedStep, time = step.time): StepEvent | undefined =>
@@ -96,17 +129,19 @@ function followed<Step extends AnnotatedStep>(step: Step, model: LessonModel): S
   }
 }
 
-/** The steps of one run, in the corrected run `model`. After a lost event the run goes otherwise, so later steps are marked too. */
+/** The steps of one run, in the corrected run `model`. After a lost event or another history the run goes otherwise, so later steps are marked too. */
 export function followEvents<Step extends AnnotatedStep>(
   steps: readonly Step[],
   model: LessonModel,
 ): Step[] {
-  const lost = steps.filter((step) => {
+  const changed = steps.filter((step) => {
     const event = storedEvent(step)
-    return event && !movedEvent(event, model)
+    if (!event) return false
+    const moved = movedEvent(event, model)
+    return !moved || (moved.history !== undefined && moved.history !== historyAt(model, moved.time))
   })
   return steps.map(({ needsCheck: _, ...step }) => ({
     ...followed(step as Step, model),
-    ...(lost.some(({ time }) => time <= step.time) && { needsCheck: true }),
+    ...(changed.some(({ time }) => time <= step.time) && { needsCheck: true }),
   }))
 }

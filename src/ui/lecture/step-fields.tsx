@@ -106,7 +106,9 @@ function Check({ step, onChange }: Props): ReactElement | null {
       <p>
         {step.needsCheck ? <b>Check this page. </b> : null}
         {isLost ? `Its event has gone from the run: “${event.sentence}”` : null}
-        {step.needsCheck && !isLost ? 'The event of an earlier page has gone from the run.' : null}
+        {step.needsCheck && !isLost
+          ? 'A correction has changed what happens up to this page or an earlier one.'
+          : null}
         {step.time > end ? ' The run ends before this page’s time, so its end is shown.' : null}
       </p>
       <Button look="line" onClick={movingFocus(confirm)}>

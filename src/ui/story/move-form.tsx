@@ -20,13 +20,17 @@ const SHOWN_DIGITS = 5
 export const readTime = (typed: string): number | string =>
   parseTime(typed.replace(',', '.').replace(/(?<=\d)\s*$/, 'ms'))
 
+/** The first field in `pane` whose time has been typed, but not applied. */
+export const unmovedField = (pane: HTMLElement | null): HTMLElement | null =>
+  pane?.querySelector<HTMLElement>('[data-unmoved="true"]') ?? null
+
 export function MoveForm({ what, index, name }: Props): ReactElement {
   const store = useAppStore()
   const rounded = formatTime(Number(what.time.toPrecision(SHOWN_DIGITS)))
   const [typed, setTyped] = useState(rounded)
+  const time = typed === rounded ? what.time : readTime(typed)
   const move = (event: FormEvent): void => {
     event.preventDefault()
-    const time = typed === rounded ? what.time : readTime(typed)
     const { cut: _cut, ...rest } = what
     if (typeof time === 'string') store.getState().notify({ sentence: `${time}.` })
     else editIntervention(store, index, { ...rest, time })
@@ -37,6 +41,7 @@ export function MoveForm({ what, index, name }: Props): ReactElement {
       <input
         className="link-text"
         aria-label={`New time: ${name}`}
+        data-unmoved={time !== what.time}
         value={typed}
         onChange={(event) => setTyped(event.target.value)}
       />
