@@ -364,6 +364,8 @@ test('Present goes on if it begins while the browser is still leaving full scree
 test('a long list shows its current line on each page of an experiment', async ({ app, page }) => {
   await openStep(app, 'raft-log', 'Count only entries of the current term')
   await page.keyboard.press('p')
+  // A menu that opens before the page has gone full screen stays behind it.
+  await page.waitForFunction(() => document.fullscreenElement)
   await openMenu(page, 'S2')
   await choose(page, 'Crash it')
   for (const place of ['Step 1 of 3', 'Step 2 of 3', 'Result']) {
