@@ -7,7 +7,7 @@ import { withoutMarks } from '../../analysis/wording/marks.ts'
 import { annotatedRun, usualRun } from '../../document/annotation/annotated-runs.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { type AnnotatedStep, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
-import type { ExplanationStep } from '../../experiment/explanation.ts'
+import type { Cause, ExplanationStep } from '../../experiment/explanation.ts'
 import { lecturePart } from '../../share/lecture.ts'
 import { encodeLink } from '../../share/link.ts'
 import { USUAL_VIEW } from '../../share/state.ts'
@@ -53,6 +53,19 @@ function captionOf(paragraphs: readonly string[]): string {
     : text.slice(0, TEXT_LIMITS.prose)
 }
 
+/** More would leave a diagram beside the stage no room for the page's own event. */
+const MOST_TOLD_MESSAGES = 3
+
+/** The labels of the last messages that these lines tell and that were sent before `time`. */
+function toldMessages(model: LessonModel, lines: readonly Cause[], time: number): string[] {
+  const sendings = new Set(lines.flatMap(({ records, sending }) => [...records, sending]))
+  const labels = model.unfolded.all
+    .filter(({ type, at }) => type === 'message' && sendings.has(at) && model.trace.time(at) < time)
+    .map(({ label }) => label)
+    .filter((label) => label.length <= TEXT_LIMITS.title)
+  return [...new Set(labels)].slice(-MOST_TOLD_MESSAGES)
+}
+
 /** The list's lines up to the page before are left out, since that page has told them. */
 function copyOf(state: AppState, steps: readonly ExplanationStep[], index: number): AnnotatedStep {
   const { title, text, picture } = steps[index] as ExplanationStep
@@ -70,6 +83,11 @@ function copyOf(state: AppState, steps: readonly ExplanationStep[], index: numbe
   const chart = chartHere(state)
   // An explanation's history scrolls. A step draws its range whole, and gives up the stage if that needs the room.
   const first = model.stage && picture.show?.history ? undefined : picture.first
+  // Without a range, a diagram is sure to draw only its last event and its highlights.
+  const highlight =
+    first || picture.highlight?.length
+      ? picture.highlight
+      : toldMessages(model, lines, picture.to.time)
   return {
     time: Math.round(picture.to.time),
     title: shortened(heading),
@@ -79,7 +97,7 @@ function copyOf(state: AppState, steps: readonly ExplanationStep[], index: numbe
     ...(demonstrationHere(state) && chart.tab === 'diagram' && { tab: 'rules' }),
     ...(chart.tab === 'diagram' && figure && { figure, ...(beside && { beside }) }),
     ...(first && { from: Math.round(first.time) }),
-    ...(picture.highlight?.length && { highlight: picture.highlight.join(', ') }),
+    ...(highlight?.length && { highlight: highlight.join(', ') }),
   }
 }
 

@@ -146,6 +146,18 @@ test('a step follows a timer’s decision, and says Check if what precedes it ha
   expect(checked(local)).toEqual(['C2 reads x = 1 from S2'])
 })
 
+test('a copied page draws the messages that its caption tells, beside the stage', async () => {
+  const user = await lessonOfFailover()
+  const rows = await user.rows()
+  for (const [index, messages] of [
+    [4, ['S1 sends FORWARD(view 1) to S2']],
+    [8, ['C2 sends GET VIEW to V', 'S2 sends FORWARD(view 2) to S3']],
+  ]) {
+    await user.jump(rows[index])
+    for (const words of [...messages, '>acknowledged<']) expect(user.picture()).toContain(words)
+  }
+})
+
 test('a drop that waits for its message does not claim to strike at its own time', async () => {
   const user = await lessonOfFailover()
   const { step } = await user.here()
