@@ -2,6 +2,7 @@
 
 import { BEGIN } from '../../analysis/cursors.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { decisionsBehind } from '../../analysis/lesson/slice.ts'
 import type { TimeRange } from '../../analysis/timeline/track.ts'
 import { withoutMarks } from '../../analysis/wording/marks.ts'
 import { annotatedRun, usualRun } from '../../document/annotation/annotated-runs.ts'
@@ -11,6 +12,7 @@ import type { Cause, ExplanationStep } from '../../experiment/explanation.ts'
 import { lecturePart } from '../../share/lecture.ts'
 import { encodeLink } from '../../share/link.ts'
 import { USUAL_VIEW } from '../../share/state.ts'
+import type { RecordIndex } from '../../trace/record.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState } from '../store/app-state.ts'
 import { experimentIndex, explanationHere } from '../store/changes/experiment.ts'
@@ -58,9 +60,13 @@ const MOST_TOLD_MESSAGES = 3
 
 /** The labels of the last messages that these lines tell and that were sent before `time`. */
 function toldMessages(model: LessonModel, lines: readonly Cause[], time: number): string[] {
-  const sendings = new Set(lines.flatMap(({ records, sending }) => [...records, sending]))
+  const told = new Set(lines.flatMap(({ records }) => records))
+  const since = Math.min(...told)
+  const isTold = (at: RecordIndex): boolean =>
+    told.has(at) ||
+    (at >= since && decisionsBehind(model, at).some((decision) => told.has(decision.at)))
   const labels = model.unfolded.all
-    .filter(({ type, at }) => type === 'message' && sendings.has(at) && model.trace.time(at) < time)
+    .filter(({ type, at }) => type === 'message' && model.trace.time(at) < time && isTold(at))
     .map(({ label }) => label)
     .filter((label) => label.length <= TEXT_LIMITS.title)
   return [...new Set(labels)].slice(-MOST_TOLD_MESSAGES)

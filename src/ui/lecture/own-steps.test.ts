@@ -144,6 +144,8 @@ test('a step follows a timer’s decision, and says Check if what precedes it ha
   expect(checked(shifted)).toEqual([])
   const local = await correct(user, FAILOVER, { reads: 'local' })
   expect(checked(local)).toEqual(['C2 reads x = 1 from S2'])
+  const stuck = await correct(user, FAILOVER, { failover: 'off' })
+  expect(checked(stuck)[0]).toBe('V makes S2 the primary')
 })
 
 test('a copied page draws the messages that its caption tells, beside the stage', async () => {
@@ -151,6 +153,7 @@ test('a copied page draws the messages that its caption tells, beside the stage'
   const rows = await user.rows()
   for (const [index, messages] of [
     [4, ['S1 sends FORWARD(view 1) to S2']],
+    [6, ['S2 sends STATE(x = 1) to S3']],
     [8, ['C2 sends GET VIEW to V', 'S2 sends FORWARD(view 2) to S3']],
   ]) {
     await user.jump(rows[index])
