@@ -22,6 +22,8 @@ export interface Operation {
   readonly unfinished?: string
   /** Hosts, processes or disks without which the protocol blocks by design. Omit if it should time out or fail over. */
   readonly needs?: () => readonly EntityId[]
+  /** Other hosts for which it waits. A slow one gives it a later deadline, but their failure is no excuse. */
+  readonly pacedBy?: () => readonly EntityId[]
   /** Any other known limit that explains why this operation is stuck. */
   readonly limit?: () => KnownLimit | null
 }
@@ -134,9 +136,11 @@ class Tracker implements Operations {
     return limit?.() ?? obstacles?.find((each) => each !== null) ?? null
   }
 
-  private tooShort({ client, needs, sinceNs }: Pending, endNs: number): KnownLimit | null {
+  private tooShort({ client, needs, pacedBy, sinceNs }: Pending, endNs: number): KnownLimit | null {
     const { faults } = this
-    const speeds = [client, ...(needs?.() ?? [])].map((each) => faults.speedPercent(each))
+    const speeds = [client, ...(needs?.() ?? []), ...(pacedBy?.() ?? [])].map((each) =>
+      faults.speedPercent(each),
+    )
     const allowedNs = (this.deadlineNs * 100) / Math.min(100, ...speeds)
     if (endNs - Math.max(sinceNs, faults.stableSinceNs) >= allowedNs) return null
     return {

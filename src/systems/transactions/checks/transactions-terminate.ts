@@ -19,7 +19,7 @@ export const transactionsTerminate = livenessCheck({
         operations.begin([entity], at, {
           client,
           what: `the in-doubt transaction ${name}`,
-          needs: () => blocking.neededInDoubt(entity),
+          pacedBy: () => blocking.neededInDoubt(entity),
           limit: () => blocking.inDoubt(entity),
         })
       else if (state === 'active' && client !== blocking.coordinatorOf(entity))
@@ -45,12 +45,14 @@ export const requestsFinish = livenessCheck({
       if (!isClient(context, client)) return
       awaited.delete(client)
       const server = context.parentOf(at.destination < 0 ? client : at.destination)
+      const holder = (): EntityId => holders.get(awaited.get(client)) ?? -1
+      const pacedBy = (): readonly EntityId[] =>
+        holder() >= 0 ? blocking.neededInDoubt(holder()) : []
       const limit = (): KnownLimit | null => {
-        const holder = holders.get(awaited.get(client)) ?? -1
-        if (holder >= 0) return blocking.inDoubt(holder)
+        if (holder() >= 0) return blocking.inDoubt(holder())
         return blocking.undecidedAt(server) ?? blocking.unavailable(server, server)
       }
-      operations.begin([at.entity], at, { client, what: 'a request', limit })
+      operations.begin([at.entity], at, { client, what: 'a request', pacedBy, limit })
     })
     context.on('sendClose', ({ entity }) => operations.finish([entity]))
   },

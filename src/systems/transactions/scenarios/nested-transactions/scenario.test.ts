@@ -57,3 +57,13 @@ test('a participant in doubt is not called stuck while its coordinator runs at a
   expect(violations).toEqual([])
   expect(limits).toMatchObject([{ check: 'transactions-terminate', limit: 'run-too-short' }])
 })
+
+test('the same holds for a reader that waits for the lock of such a participant', () => {
+  const faults = ['5.26s:reboot:C', '5.29s:slow:C=1']
+  const run = { parameters: { participant: 'cooperative' }, seed: 13501, faults }
+  const { violations, limits } = runVariant('coordinator-in-doubt', run, false)
+  expect(violations).toEqual([])
+  expect(limits).toContainEqual(
+    expect.objectContaining({ check: 'transaction-requests-finish', limit: 'run-too-short' }),
+  )
+})
