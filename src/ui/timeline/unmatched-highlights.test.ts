@@ -13,8 +13,9 @@ test.each([
   ['two-phase-commit', 'diagram', /^Time is not to scale$/],
   ['nobody-holds-the-list', 'timeline', /reaches no member$/],
 ])('in %s, every label of the %s can be highlighted as it is drawn', async (id, tab, wanted) => {
+  // The page draws a teacher's steps to scale.
   const labelsIn = ({ model, cursor, step }) =>
-    sceneOf([withChart({ model, cursor, step }, tab)], step, SIZE)
+    sceneOf([withChart({ model, cursor, step }, tab, { isToScale: true })], step, SIZE)
       .flatMap(({ sketch }) => sketch.shapes)
       .flatMap((shape) => (shape.type === 'text' ? shape.text : []))
   // Unlike the library's steps, a teacher's may have only an instant.
