@@ -15,14 +15,16 @@ import { downSentence, isCall, parseCall, type RefusedCall } from '../trace/call
 import { EntityType } from '../trace/entities.ts'
 import { Action, DestroyReason, Kind } from '../trace/kinds.ts'
 import { MAIN_NETWORK } from '../trace/networks.ts'
+import { typingRefusal } from '../trace/other-users.ts'
 import type { EntityId, RecordIndex } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import { formatIntervention, isTyped, machinesIn } from '../trace/run-inputs.ts'
-import { SHELL_PROGRAM, TYPED_LINES_MAX, TYPING_TIME_MAX } from '../trace/terminal.ts'
+import { TYPED_LINES_MAX, TYPING_TIME_MAX } from '../trace/terminal.ts'
 import { faultLine } from '../trace/typed-faults.ts'
 import { type Machine, type Machines, powerOf } from './build-machines.ts'
 import { diskFault } from './disk-faults.ts'
 import { offersIn, servicesOf } from './offers.ts'
+import { workstationsOf } from './typist.ts'
 
 /** Interventions that found nothing to act on, by their place in the list; filled in as the run goes. */
 export type DidNotApply = Set<number>
@@ -34,13 +36,16 @@ export class Interventions {
   private readonly sim: Simulation
   private readonly run: EntityId
   private readonly room: Machines
+  /** The workstations of simulated users. */
+  private readonly occupied: readonly string[]
   private linesPlaced = 0
   private linesTyped = 0
 
-  constructor(sim: Simulation, run: EntityId, room: Machines) {
+  constructor(sim: Simulation, run: EntityId, room: Machines, occupied: readonly string[] = []) {
     this.sim = sim
     this.run = run
     this.room = room
+    this.occupied = occupied
   }
 
   /** Those after `untilNs` keep their place in the list but do not happen. */
@@ -91,9 +96,8 @@ export class Interventions {
   }
 
   private terminalOn(target: string): Kernel {
-    const shells = this.room.kernels.filter(({ bootProcesses }) =>
-      bootProcesses.some(({ program }) => program === SHELL_PROGRAM),
-    )
+    if (this.occupied.includes(target)) throw new BadInput(typingRefusal(target))
+    const shells = workstationsOf(this.room).filter(({ name }) => !this.occupied.includes(name))
     const kernel = shells.find(({ name }) => name === target)
     if (!kernel)
       throw new BadInput(

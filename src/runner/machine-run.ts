@@ -19,6 +19,7 @@ import type { Registry } from './registry.ts'
 import { watchWarnings } from './run-warnings.ts'
 import { describe } from './setup.ts'
 import type { SimulatedSystem } from './simulated-system.ts'
+import { otherUsersIn, seatTypists } from './typist.ts'
 
 export function machineSystem(
   sim: Simulation,
@@ -34,9 +35,11 @@ export function machineSystem(
   const room = buildMachines(sim, run, bound, registry)
   const checks = checkers.map(({ id, label, says, kind = 'safety' }) => ({ id, label, says, kind }))
   const offers = offersIn(room)
-  const interventions = new Interventions(sim, run, room)
+  const otherUsers = otherUsersIn(room, bound.parameters)
+  const interventions = new Interventions(sim, run, room, otherUsers?.hosts)
   const setup = {
     ...(offers && { offers }),
+    ...(otherUsers && { otherUsers }),
     ...describe(bound, seed, room, checks, registry.codeLabels),
     ...(hasScript(bound) ? { scripts: scriptDisplay(document, bound.processes) } : {}),
   }
@@ -49,6 +52,7 @@ export function machineSystem(
     interventions,
     untilNs: bound.untilNs,
     begin(context) {
+      if (otherUsers) seatTypists(context, room, otherUsers)
       const begun = sim.cause
       for (const machine of room.machines) {
         sim.cause = begun

@@ -33,6 +33,8 @@ export interface RunSetup {
   readonly parameters?: Readonly<Record<string, ParameterValue>>
   /** Present if a user can ask machines for operations. */
   readonly offers?: Offers
+  /** Present if simulated users type into some of the shells. */
+  readonly otherUsers?: OtherUsers
   /** Present if the run has scripts. */
   readonly scripts?: ScriptDisplay
   /** Present if the machines are a Python protocol. `lanes` lists those that come first, and `hasCards` says that it calls `show` or `stage`. */
@@ -43,6 +45,13 @@ export interface RunSetup {
   readonly rules?: RunRules
   /** Bound by the document: `time` ns or null for a run that ends when nothing is left to happen. */
   readonly until: number | null
+}
+
+export interface OtherUsers {
+  /** Their workstations: every one but the first. */
+  readonly hosts: readonly string[]
+  /** They type nothing after this instant. */
+  readonly untilNs: number
 }
 
 export interface ProgramSetup {

@@ -17,9 +17,9 @@ export function fixesOn({ switches: parameters, swept = {} }: ScenarioDocument):
   return on
 }
 
-/** A run by hand has no work, so that drawing it would test nothing. */
+/** A run by hand has no work, so that drawing it would test nothing. Other users make a run far too long to draw. */
 export const drawableIn = ({ switches }: ScenarioDocument): Parameter[] =>
-  switches.filter(({ key }) => key !== 'byHand')
+  switches.filter(({ key }) => key !== 'byHand' && key !== 'otherUsers')
 
 /** Keeps every fix on and redraws one choice in four. Numbers change only if `swept` lists values for them. */
 export function drawParameters(document: ScenarioDocument, seed: number): ParameterValues {

@@ -132,7 +132,7 @@ export const wholeSystem = scenarioDocument({
   ],
   interventions: [
     scripted(500, 'W1', 'echo hello > note'),
-    scripted(1500, 'W2', 'cat note', atLeast('workstations', 2)),
+    scripted(1500, 'W2', 'cat note', atLeast('workstations', 2), is('otherUsers', 'off')),
     scripted(1600, 'W1', 'lpr note', atLeast('printers', 1)),
     scripted(2000, 'W1', 'make -j4'),
     { timeMs: 3200, action: 'crash', target: 'F1', when: REPLICATED },

@@ -45,4 +45,10 @@ export const parameters: readonly Parameter[] = [
     unit: 'KB/s',
     added: ['dirtyKBps'],
   }),
+  choiceParameter('otherUsers', 'Other users', {
+    description:
+      'A simulated user saves, reads, builds and prints at every workstation but W1. Their workload is invented.',
+    values: { off: 'off', on: 'for three minutes', brief: 'for twenty seconds' },
+    added: ['otherUsers'],
+  }),
 ]
