@@ -10,4 +10,8 @@ export const TONES = [
   'loss',
   'timer',
 ] as const
-export type Tone = (typeof TONES)[number]
+
+/** The colours of the workstations after the first, whose work is `strong`. Authors cannot choose them. */
+export const OWNER_TONES = ['owner2', 'owner3', 'owner4'] as const
+
+export type Tone = (typeof TONES)[number] | (typeof OWNER_TONES)[number]

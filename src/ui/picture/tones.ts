@@ -20,6 +20,9 @@ export const TONES: Readonly<Record<Tone, Colours>> = {
   group: hue('group'),
   loss: hue('loss'),
   timer: hue('timer'),
+  owner2: hue('owner2'),
+  owner3: hue('owner3'),
+  owner4: hue('owner4'),
 }
 
 /** For text directly on the background. */

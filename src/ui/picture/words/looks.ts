@@ -13,6 +13,9 @@ export const LOOKS: Readonly<Record<Tone, string>> = {
   group: 'purple',
   loss: 'red',
   timer: 'amber',
+  owner2: 'pink',
+  owner3: 'violet',
+  owner4: 'light blue',
 }
 
 export type Look = (tone: Tone | undefined) => string
