@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest'
+import { indexesOf } from '../analysis/lesson/records.ts'
+import { wholeSystem } from '../systems/shell/scenarios/whole-system/document.ts'
+import { trial } from '../testing/runs/trial.ts'
 import { at, session, typed } from '../testing/shell/session.ts'
 import { SOURCE_FILES, TASKS, taskKindOf } from '../trace/other-users.ts'
 
@@ -25,6 +28,20 @@ test('three users each copy the project, pause after every prompt, and stop in t
       expect(start).toBeLessThan(20.1 * SECOND)
     }
   }
+})
+
+test('a line follows from the prompt that its user has waited for', () => {
+  const { trace, summary } = trial(
+    wholeSystem,
+    { parameters: { ...BUSY, tour: 'off' } },
+    'everything',
+    { untilNs: 3 * SECOND },
+  )
+  const lines = indexesOf(trace, 'lineTyped')
+  expect(new Set(lines.map((line) => trace.read(trace.cause(line)).type))).toEqual(
+    new Set(['promptShown']),
+  )
+  expect(summary.violations).toEqual([])
 })
 
 test('a crash changes nothing before it, and its user carries on in the same directory after the restart', () => {

@@ -18,7 +18,7 @@ import {
   TASKS,
   workingNs,
 } from '../trace/other-users.ts'
-import { NONE } from '../trace/record.ts'
+import type { RecordIndex } from '../trace/record.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
 import type { OtherUsers } from '../trace/setup.ts'
 import { SHELL_PROGRAM } from '../trace/terminal.ts'
@@ -48,8 +48,8 @@ export function seatTypists(context: FoldContext, room: Machines, users: OtherUs
   for (const host of users.hosts) {
     const kernel = room.kernelOf.get(host) as Kernel
     const typist = new Typist(kernel, users)
-    context.on('promptShown', ({ entity, directory }) => {
-      if (context.parentOf(entity) === kernel.host) typist.seePrompt(directory)
+    context.on('promptShown', ({ entity, directory, index }) => {
+      if (context.parentOf(entity) === kernel.host) typist.seePrompt(directory, index)
     })
     context.on('crash', ({ entity }) => {
       if (entity === kernel.host) typist.awaitPrompt()
@@ -85,13 +85,13 @@ class Typist {
     this.sim.cancel(this.pause)
   }
 
-  seePrompt(directory: string): void {
+  seePrompt(directory: string, prompt: RecordIndex): void {
     const isAtHome = directory === this.home
     this.hasCopy ||= isAtHome
     const extraMs = exponential(this.pauses.bits(), MEAN_PAUSE_MS - SHORTEST_PAUSE_MS)
     const time = this.sim.now + Math.round(SHORTEST_PAUSE_MS + extraMs) * NS_PER_MS
     if (time > this.users.untilNs || this.nextCommand > LAST_COMMAND) return
-    this.pause = this.sim.at(time, () => this.type(this.nextLine(isAtHome)), undefined)
+    this.pause = this.sim.at(time, () => this.type(this.nextLine(isAtHome), prompt), undefined)
   }
 
   private nextLine(isAtHome: boolean): string {
@@ -110,9 +110,8 @@ class Typist {
     return words[this.tasks.below(words.length)] ?? ''
   }
 
-  private type(text: string): void {
-    // Nothing in the machines causes a person to type.
-    this.sim.cause = NONE
+  private type(text: string, prompt: RecordIndex): void {
+    this.sim.follow(prompt)
     typeLine(this.kernel, { command: this.nextCommand, text })
     this.nextCommand += this.users.hosts.length
   }
