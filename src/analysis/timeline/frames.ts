@@ -8,6 +8,7 @@ import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { recordsOf } from '../lesson/records.ts'
+import { latest } from '../lesson/sorted.ts'
 import { messagesOf } from './lane-tracks.ts'
 import { isTrack } from './run-tracks.ts'
 import { spansIn, type TimeRange } from './track.ts'
@@ -102,6 +103,24 @@ export function growingFrame({ from, to }: TimeRange, time: number): TimeRange |
   let length = GROWING_NS.find((each) => from + each >= time) ?? Math.max(...GROWING_NS)
   while (from + length < time) length *= 2
   return { from, to: from + length }
+}
+
+/** The axis of every build. The usual one takes 3.5 s, and 4.2 s if a file server crashes. */
+const BUILD_NS = 4500 * NS_PER_MS
+
+/** An axis of a constant length, which moves on by `step` whenever it is full. */
+function slidingFrame(start: number, length: number, step: number, time: number): TimeRange {
+  const from = start + step * Math.max(0, Math.ceil((time - start - length) / step))
+  return { from, to: from + length }
+}
+
+export const isBuildAt = ({ sections, trace }: LessonModel, time: number): boolean =>
+  latest(sections, trace.firstAt(time + 1))?.figure === 'activity'
+
+/** A build keeps one scale from its start. It is undefined once one has ended that is too long for that, or fills less than half. */
+export function buildFrame({ from, to }: TimeRange, time: number): TimeRange | undefined {
+  if (time >= to && (to - from > BUILD_NS || to - from < BUILD_NS / 2)) return undefined
+  return slidingFrame(from, BUILD_NS, BUILD_NS / 2, Math.min(time, to))
 }
 
 /** From the first event of a topic to its last. */

@@ -97,7 +97,7 @@ function withOwnRange(run: FramedRun, { tab, unfolded, fitsRun }: Layout): Range
   const ofStep = momentOf({ ...run, model }, run.step)
   const isWire = tab === 'wire' && hasMainCable(model.setup)
   const given = run.frame ?? rangeOfStep(forLayout(ofStep), run.step)
-  const own = fitsRun || isWire ? given : withWholeRounds(model, given)
+  const own = fitsRun || isWire || run.isGrowing ? given : withWholeRounds(model, given)
   const moment = unfolded.includes(EVERYTHING) ? momentOf(run, run.step) : ofStep
   return { ...run, own, isWire, moment }
 }

@@ -1,7 +1,13 @@
 /** Chooses the part of a run that is laid out. It changes seldom, so that playback can reuse the layout. */
 
 import { withSubject } from '../../analysis/lesson/subject.ts'
-import { frameAt, growingFrame, rangeOfTopic } from '../../analysis/timeline/frames.ts'
+import {
+  buildFrame,
+  frameAt,
+  growingFrame,
+  isBuildAt,
+  rangeOfTopic,
+} from '../../analysis/timeline/frames.ts'
 import type { TimeRange } from '../../analysis/timeline/track.ts'
 import { wirePage } from '../../analysis/wire/pages.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
@@ -38,7 +44,7 @@ export function framed(run: PictureRun, { timeRange, isLive }: Framing): FramedR
   const level = levelOf(run)
   if (level) {
     const { highlight, reserved, look, isQuestionOpen } = step ?? {}
-    const axis = axisOf(level, step?.show?.endsAtCursor ? cursor.time : level.to)
+    const axis = axisOf(model, level, step?.show?.endsAtCursor ? cursor.time : level.to)
     const to: Cursor = { time: Math.min(level.to, (timeRange ?? axis.frame).to), ordinal: -1 }
     return {
       model,
@@ -55,7 +61,8 @@ export function framed(run: PictureRun, { timeRange, isLive }: Framing): FramedR
   }
   const topic = step?.show?.topic
   const whole = topic ? rangeOfTopic(model, topic) : frameAt(model, cursor.time)
-  const growing = isLive && !topic ? growingFrame(whole, cursor.time) : undefined
+  const liveFrame = isBuildAt(model, cursor.time) ? buildFrame : growingFrame
+  const growing = isLive && !topic ? liveFrame(whole, cursor.time) : undefined
   const frame = growing ?? whole
   const to: Cursor = { time: (timeRange ?? padRange(frame, [])).to, ordinal: -1 }
   return {

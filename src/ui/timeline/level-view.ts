@@ -2,8 +2,9 @@
 
 import type { Level, LevelKind } from '../../analysis/inside/level.ts'
 import { levelNamed } from '../../analysis/inside/levels.ts'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { WITHHELD } from '../../analysis/lesson/transaction-states.ts'
-import { growingFrame } from '../../analysis/timeline/frames.ts'
+import { buildFrame, growingFrame, isBuildAt } from '../../analysis/timeline/frames.ts'
 import { ownLook, type TimeRange, trackOf } from '../../analysis/timeline/track.ts'
 import { sum } from '../../base/arithmetic.ts'
 import { cached } from '../../base/cached.ts'
@@ -29,11 +30,23 @@ export const levelOf = (run: PictureRun | undefined): Level | undefined =>
 export const chartOfLevel = cached((level: Level) => level.chart())
 
 /** The axis of a level that has come as far as `time`. */
-export function axisOf(level: Level, time: number): { frame: TimeRange; waits: TimeRange[] } {
+export function axisOf(
+  model: LessonModel,
+  level: Level,
+  time: number,
+): { frame: TimeRange; waits: TimeRange[] } {
   const { kind, from, to } = level
   const waits = (level.waits ?? []).filter((wait) => wait.from < time)
+  // A short command that is typed during a build has no summaries.
+  const isBuild = kind === 'command' && isBuildAt(model, from) && chartOfLevel(level).overview
   if (time >= to || kind === 'command')
-    return { frame: growingFrame(level, time) ?? { from, to: Math.max(to, from + 1) }, waits }
+    return {
+      frame: (isBuild ? buildFrame : growingFrame)(level, time) ?? {
+        from,
+        to: Math.max(to, from + 1),
+      },
+      waits,
+    }
   const reached = Math.max(time, waits.at(-1)?.to ?? 0)
   let length = FIRST_NS[kind]
   while (from + total(waits) + length < reached) length *= 1.5

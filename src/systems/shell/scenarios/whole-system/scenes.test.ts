@@ -251,7 +251,7 @@ test('while a command runs, the Timeline’s axis does not tell when it will end
     return { range, x: x(crash.time), rows: panels[0].sketch.rows.map(({ machine }) => machine) }
   })
   expect(broken).toEqual(whole)
-  expect(whole.range.to).toBeLessThan(2.2 * Math.max(1e9, crash.time))
+  expect(whole.range.to / 1e9).toBeCloseTo(5, 0)
 })
 
 test('the number of a command comes before the message that it causes', async () => {
