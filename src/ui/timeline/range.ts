@@ -45,6 +45,9 @@ export function rangeOfStep(moment: Moment, given: PictureStep | undefined): Tim
   const { trace, unfolded, events } = model
   const timeOfEvent = (i: number): number => trace.time(events[clamp(i, 0, events.length - 1)] ?? 0)
   const passed = countBelow(events, prefix)
+  // Two compared runs begin where they part.
+  const shared = moment.show.history?.sharedNs
+  if (range && shared !== undefined && shared < to) return { from: shared, to }
   if (range) {
     // Idle time before the first event is left out.
     const first = Math.min(

@@ -117,6 +117,8 @@ function countEarlier({ model, show }: Moment, { slots, window, axis }: Layout):
 
 const IN_ORDER = 'Events are in order, not to scale'
 export const NOT_TO_SCALE = 'Time is not to scale'
+/** One remark says both, because a phone has no room for two between its buttons. */
+const WITHOUT_RETRIES = 'Not to scale; lost retries left out'
 
 /** The notes at the right end of the footer. Returns the x at which they begin. */
 function drawRemarks(sketch: Sketch, moment: Moment, frame: Frame, y: number): number {
@@ -126,7 +128,7 @@ function drawRemarks(sketch: Sketch, moment: Moment, frame: Frame, y: number): n
   let right = sketch.width - MARGIN - (hasButtons ? BUTTON_WIDTH + MARGIN : 0)
   for (const text of [
     later,
-    frame.scroll?.omitsRetries ? 'Lost retries are left out' : frame.axis ? '' : NOT_TO_SCALE,
+    frame.scroll?.omitsRetries ? WITHOUT_RETRIES : frame.axis ? '' : NOT_TO_SCALE,
   ].filter(Boolean)) {
     sketch.say(text)
     sketch.text([right, y], text, { size: 12, ink: 'ink-3', anchor: 'end' })

@@ -5,6 +5,8 @@ import { signLink } from '../../../share/signed.ts'
 import { pageUser } from '../../../testing/page/page-user.ts'
 import type { PictureRun } from '../../picture/moment.ts'
 import { type Panel, sceneOf } from '../../picture/scene.ts'
+import { pageSettings } from '../../timeline/authored-runs.ts'
+import { type TimelineScene, timelineScenes } from '../../timeline/scene.ts'
 import { pictureRuns } from '../pictures/step-focus.ts'
 
 const LAPTOP = { width: 1006, height: 640 }
@@ -44,9 +46,38 @@ test('both histories begin where the runs part, and lost retries give way', asyn
       expect(each).not.toContain('YES')
     }
     expect(labels[0].filter((label) => label === 'DECISION?')).toHaveLength(3)
-    expect(textsIn(crashed)).toContain('Lost retries are left out')
-    expect(textsIn(usual)).not.toContain('Lost retries are left out')
+    expect(textsIn(crashed)).toContain('Not to scale; lost retries left out')
+    expect(textsIn(usual)).toContain('Time is not to scale')
   }
+})
+
+function timelineOf(runs: readonly PictureRun[]): TimelineScene {
+  const settings = { ...pageSettings(state()), timeRange: null, unfolded: [] }
+  return timelineScenes()(runs, LAPTOP, { ...settings, tab: 'timeline' })
+}
+
+test('after a fault, both Timelines are elastic, and begin where the runs part', async () => {
+  await visit(
+    'two-phase-commit',
+    '~fanOut=parallel!do=93.919108ms:crash:C!t=1061922247!step=instant!experiment=3!vs!as=fanOut=parallel',
+  )
+  const { panels } = timelineOf(pictureRuns(state()))
+  expect(panels).toHaveLength(2)
+  for (const panel of panels) {
+    expect(textsIn([panel])).toEqual(expect.arrayContaining(['not to scale', 'deciding']))
+    expect(textsIn([panel])).not.toContain('YES')
+  }
+})
+
+test.each([
+  ['forceMs', 30, false],
+  ['participants', 2, true],
+])('when %s is compared at %s, the Timeline is elastic: %s', async (key, value, isElastic) => {
+  await visit('two-phase-commit', '!page=instant')
+  await act((s) => s.setParameter(key, value))
+  await act((s) => s.compare())
+  const { panels, axis } = timelineOf(pictureRuns(state()))
+  expect([panels.length, !!axis.isElastic]).toEqual([2, isElastic])
 })
 
 test('a phone draws the bars of both runs on one scale', async () => {
