@@ -62,8 +62,11 @@ function fitsStacked(content: Content, width: number, height: number): boolean {
 }
 
 /** Each run of Show both stops at its own event. One that stops sooner must not seem to lack what comes later in both. */
-const titleOf = ({ title, end }: Content, twin: Content | undefined): string | undefined =>
-  title && twin && twin.end.time !== end.time ? `${title} · up to ${shortTime(end.time)}` : title
+export const titleUpTo = (
+  title: string | undefined,
+  end: number,
+  otherEnd = end,
+): string | undefined => (title && end !== otherEnd ? `${title} · up to ${shortTime(end)}` : title)
 
 export function sceneOf(
   runs: readonly PictureRun[],
@@ -101,7 +104,13 @@ export function sceneOf(
     )
     const twin = runs[1]?.isReadOnly ? undefined : other
     const panels = panelsOf(
-      { ...content, title: titleOf(content, twin), moment, figures, twin },
+      {
+        ...content,
+        title: titleUpTo(content.title, content.end.time, twin?.end.time),
+        moment,
+        figures,
+        twin,
+      },
       other,
       box,
       i === 0 ? 1 : 2,

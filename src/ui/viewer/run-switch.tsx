@@ -3,6 +3,7 @@ import { type ReactElement, useState } from 'react'
 import { Button } from '../controls/button.tsx'
 import { isWindow, useIsNarrow } from '../controls/use-narrow.ts'
 import type { PictureRun } from '../picture/moment.ts'
+import { titleUpTo } from '../picture/scene.ts'
 import type { Picked } from '../picture/targets.tsx'
 import type { AppState, Mark } from '../store/app-state.ts'
 import { PHONE_WINDOW } from '../store/modes/shell.ts'
@@ -26,6 +27,7 @@ export function RunSwitch({ state, children: draw, ...both }: Props): ReactEleme
   const run = runs[shown - 1]
   if (!isPhone || !state.other || !run || runs.length < 2) return draw(both)
   const isSelected = selection && (selection.comparedRun ?? 1) === shown
+  const ends = runs.map(({ step, cursor }) => (step?.until ?? step?.to ?? cursor).time)
   return (
     <>
       <div className="run-switch" role="group" aria-label="Run">
@@ -36,7 +38,7 @@ export function RunSwitch({ state, children: draw, ...both }: Props): ReactEleme
             aria-pressed={number === shown}
             onClick={() => show(number)}
           >
-            {runs[number - 1]?.title}
+            {titleUpTo(runs[number - 1]?.title, ends[number - 1] ?? 0, ends[2 - number])}
           </Button>
         ))}
       </div>
