@@ -41,6 +41,9 @@ export const nameOf = (label: string): string =>
 export const reasonOf = ({ type, at, item }: PictureEvent): string =>
   (type === 'loss' && item?.arrivals.find((each) => each.at === at)?.lost) || ''
 
+export const isLostAtSender = ({ type, item }: PictureEvent): boolean =>
+  type === 'loss' && !!item?.arrivals[0]?.isLostAtSender
+
 const isExpiry = (trace: Trace, at: RecordIndex): boolean =>
   isWakeUp(trace, at) ||
   (trace.kind(at) === Kind.timerEnd && trace.field(at, 'timerEnd', 'outcome') === 'fired')

@@ -8,12 +8,16 @@ import { groupBy } from '../base/group-by.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Decision } from '../trace/work.ts'
 import type { Context } from './context.ts'
-import { type PictureEvent, pictureEventsOf, reasonOf } from './events.ts'
+import { isLostAtSender, type PictureEvent, pictureEventsOf, reasonOf } from './events.ts'
 import type { Fault } from './faults.ts'
 import { decisionPoint, faultPoint, lossPoint, type Point } from './points.ts'
 
 /** The record of the crash, partition or failed link that a message is lost to. The trace names all but a crash and a cut cable. */
 function obstacleOf({ trace, outages, partitions }: LessonModel, loss: PictureEvent): RecordIndex {
+  if (isLostAtSender(loss))
+    return (
+      outages.findLast(({ host, at }) => host === loss.item?.node.host && at < loss.at)?.at ?? NONE
+    )
   const named = trace.because(loss.at)
   if (named !== NONE) return named
   const reason = reasonOf(loss)
@@ -24,7 +28,7 @@ function obstacleOf({ trace, outages, partitions }: LessonModel, loss: PictureEv
   return obstacles.findLast(({ at }) => at < loss.at)?.at ?? NONE
 }
 
-/** The messages that a crash, a partition or a failed link keeps from their receivers. */
+/** The messages that a crash, a partition or a failed link keeps from their receivers, or that a crash destroys at their sender. */
 export function stoppedBy({ run: { model } }: Context, fault: Fault): PictureEvent[] {
   if (fault.item?.type === 'message') return []
   const records = [fault.at, ...fault.drawn]

@@ -3,7 +3,7 @@
 import type { Item, LessonNode } from '../analysis/lesson/model.ts'
 import { joinWithAnd } from '../analysis/wording/describe-intervention.ts'
 import { literal, withoutMarks } from '../analysis/wording/marks.ts'
-import { type PictureEvent, reasonOf } from './events.ts'
+import { isLostAtSender, type PictureEvent, reasonOf } from './events.ts'
 
 export interface Words {
   readonly title: string
@@ -45,6 +45,7 @@ export function lossSentence(losses: readonly PictureEvent[]): string {
   // A lost retransmission is named as one, because the first copy may have arrived.
   const message = `${first.item?.dashed ? `The resent ${messageName(first)}` : messageSubject(first)} ${from}`
   const receivers = namesOf(losses.map(({ node }) => node))
+  if (isLostAtSender(first)) return `${message} to ${receivers} is lost in its sender’s crash.`
   const reason = reasonOf(first)
   if (reason === 'overrun')
     return `${receivers} has no free buffer for ${messageName(first)} ${from}.`
