@@ -3,6 +3,7 @@
 import type { ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
+import { levelHere } from '../store/inside/level-here.ts'
 import { isOnPage, placeOf } from '../store/modes/mode.ts'
 import { stepWithNote } from '../store/story/notes.ts'
 import { isAsking } from '../store/story/questions.ts'
@@ -14,7 +15,8 @@ export function PaneButtons(): ReactElement | null {
   const { setPane } = store.getState()
   const pane = useApp((s) => s.pane)
   const place = useApp(placeOf)
-  const exit = useApp(returnLabel)
+  const level = useApp((s) => levelHere(s)?.label)
+  const outside = useApp(returnLabel)
   const leavePane = (): void => {
     setPane('story')
     // A value that was set during Present ends here.
@@ -25,7 +27,7 @@ export function PaneButtons(): ReactElement | null {
     return (
       <div className="foot pane-buttons">
         <Button look="solid" onClick={leavePane}>
-          {exit}
+          {level ? `Back to “${level}”` : outside}
         </Button>
       </div>
     )
