@@ -2,11 +2,31 @@
 import { isCutOff, partitionsAt, sideOf } from '../analysis/lesson/cable.ts'
 import type { Item, LessonModel } from '../analysis/lesson/model.ts'
 import type { SelectedStretch } from '../analysis/lesson/why-subject.ts'
-import { handlerAt } from '../analysis/protocol/handlers.ts'
+import { type Handler, handlerAt, lastRecordOf } from '../analysis/protocol/handlers.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Decision } from '../trace/work.ts'
 import type { Context } from './context.ts'
-import { triggerOfEvent } from './events.ts'
+import { nameOf, triggerOfEvent } from './events.ts'
+
+/**
+ * What the handler `set` has sent. If the timeout sends the same again, it is a retry, and what those messages have set off
+ * counts too: a client asks again because its resolver's query to a crashed server is lost.
+ */
+function awaitedBy(model: LessonModel, set: RecordIndex, timeout: Handler): Item[] {
+  const { trace, unfolded } = model
+  const messages = unfolded
+    .overlapping(set, lastRecordOf(trace, timeout) + 1, NONE)
+    .filter(({ type }) => type === 'message')
+  const sentBy = (handler: RecordIndex): Item[] =>
+    messages.filter(({ at }) => handlerAt(trace, at)?.at === handler)
+  const sent = sentBy(set)
+  const names = new Set(sent.map(({ label }) => nameOf(label)))
+  if (!sentBy(timeout.at).some(({ label }) => names.has(nameOf(label)))) return sent
+  const frames = new Set(sent.map(({ entity }) => entity))
+  for (const { at, entity } of messages)
+    if (frames.has(handlerAt(trace, at)?.message ?? NONE)) frames.add(entity)
+  return messages.filter(({ entity }) => frames.has(entity))
+}
 
 /**
  * A protocol's timer waits for the answers to what its handler has sent, or for the machine whose message has restarted it.
@@ -20,7 +40,7 @@ function missedByTimer(model: LessonModel, expiry: RecordIndex): RecordIndex[] {
     ({ machine, name }) => machine === handler?.node && handler.name === `on_${name}`,
   )
   const set = timers.find(({ to }) => to === expiry)?.from
-  if (set === undefined) return []
+  if (!handler || set === undefined) return []
   const messages = unfolded.overlapping(set, expiry, NONE)
   const lossesOf = ({ arrivals }: Item): Item['arrivals'] =>
     arrivals.filter(({ at, lost }) => lost && at > set && at < expiry)
@@ -36,9 +56,9 @@ function missedByTimer(model: LessonModel, expiry: RecordIndex): RecordIndex[] {
         ...messages
           .filter(({ node }) => node === heard.node)
           .flatMap(lossesOf)
-          .filter(({ to }) => to.host === handler?.host),
+          .filter(({ to }) => to.host === handler.host),
       ]
-    : messages.filter(({ at }) => handlerAt(trace, at)?.at === set).flatMap(lossesOf)
+    : awaitedBy(model, set, handler).flatMap(lossesOf)
   return missed.map(({ at }) => at)
 }
 

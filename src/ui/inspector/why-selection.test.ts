@@ -9,8 +9,10 @@ import { signLink } from '../../share/signed.ts'
 import { causesOf, runOf } from '../../testing/library/explanation-tests.ts'
 import { pageUser } from '../../testing/page/page-user.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
-import { withCauses } from '../store/pictures/experiment-focus.ts'
+import { levelHere } from '../store/inside/level-here.ts'
+import { listHere, withCauses } from '../store/pictures/experiment-focus.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
+import { PaneButtons } from '../story/pane-buttons.tsx'
 import { WhyPane } from '../story/why-pane.tsx'
 
 const { store, state, act, follow, text } = pageUser()
@@ -45,6 +47,7 @@ test('inside a transaction, it explains the selected vote, and the level stays o
   expect(state()).toMatchObject({ inside, selection })
   expect(answer).toMatch(/W1 receives YES from F2\.\s*$/)
   expect(answer).not.toMatch(/F3 commits|ACK/)
+  expect(text(PaneButtons)).toContain(`Back to “${levelHere(state()).label}”`)
   expect(withCauses(state(), pictureRuns(state()))[0].causes).not.toEqual([])
 })
 
@@ -66,6 +69,16 @@ test.each([
   await visit(id, page)
   selectStretch(words)
   expect(await why()).toMatch(fault)
+})
+
+test('an experiment’s list names the message that a crash destroys at its sender', async () => {
+  await visit(
+    'half-done-work',
+    '~failAtMs=0~recovery=replay!do=152.332625ms:crash:F!t=752507192!step=buffered!experiment=3',
+  )
+  const [crash, loss] = listHere(state()).map(({ sentence }) => sentence)
+  expect(crash).toMatch(/^F crashes/)
+  expect(loss).toMatch(/OK.* from F to \w+ is lost in its sender’s crash/)
 })
 
 test('a stale read is put down to the missing warning of its own machine', async () => {
@@ -115,8 +128,44 @@ test.each([
   ['primary-backup', '100ms:crash:S1', /makes S2 the primary/],
   ['ordered-multicast', '1ms:crash:R1', /suspects R1/],
   ['token-site', '1ms:crash:R1', /calls for a new ring/],
+  ['token-site', '40.5ms:crash:R1', /resends C2/],
+  ['token-site', '40.5ms:crash:R3', /resends the token/],
+  ['global-names', '1ms:crash:edu', /asks again/],
+  ['two-phase-commit', '55ms:crash:C', /aborts alone/],
+  ['commit-bill', '738.9ms:crash:C', /aborts alone/],
+  ['nested-transactions', '722.7ms:crash:W', /aborts alone/],
+  ['how-much-of-the-wire', '6.5ms:crash:R1', /resends from/],
+  ['gateway-firewall', '436.8ms:crash:G2', /aborts the connection/],
+  ['byzantine-generals', '1us:crash:G1', /decides RETREAT/],
 ])('%s names the silent machine after %s', async (id, crash, act) => {
   const run = await runOf(libraryDocument(id), [parseFault(crash)], 5000)
   const { at } = run.model.work().decisions.find((each) => act.test(each.act))
-  expect(causesOf(run, run, at)[0].sentence).toMatch(/1 \**crashes/)
+  const sentences = causesOf(run, run, at).map(({ sentence }) => sentence)
+  expect(sentences[0]).toMatch(new RegExp(`${crash.split(':')[2]} \\**crashes`))
+})
+
+test('a timer that does not retry owes nothing to the later fate of its node’s messages', async () => {
+  const protocol = `
+class Client(Node):
+    def start(self):
+        self.send(nodes(Server), "release")
+        self.set_timer("want", 50)
+    def on_want(self):
+        self.because("wants the lock", "it has thought for long enough")
+        self.send(nodes(Server), "request")
+class Server(Node):
+    def on_release(self, sender):
+        self.send(nodes(Other), "grant")
+    def on_request(self, sender):
+        pass
+class Other(Node):
+    def on_grant(self, sender):
+        pass
+run_for(80)
+`
+  const { document } = loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, knownNames())
+  const run = await runOf({ ...document, id: 'no-retry' }, [parseFault('1us:crash:O')])
+  const { at } = run.model.work().decisions.find(({ act }) => act === 'wants the lock')
+  expect(run.model.unfolded.all.some(({ arrivals }) => arrivals[0]?.lost)).toBe(true)
+  expect(causesOf(run, run, at).filter(({ isFault }) => isFault)).toEqual([])
 })

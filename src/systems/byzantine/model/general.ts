@@ -57,6 +57,7 @@ export class General {
 
   private readonly algorithm: Algorithm
   private readonly seen = new Set<string>()
+  private readonly heardFrom = new Set<number>()
   private round = 1
   private sent = 0
 
@@ -105,8 +106,13 @@ export class General {
     }
     const order = this.algorithm.decide()
     yield* Emit('generalDecided', { order })
+    const silent = (m > 0 ? this.others : [COMMANDER])
+      .filter((each) => !this.heardFrom.has(each))
+      .map((each) => this.generals[each - 1] as Pid)
     if (!this.isTraitor(number))
-      yield* Because(`decides ${order.toUpperCase()}`, () => this.algorithm.reason())
+      yield* Because(`decides ${order.toUpperCase()}`, () => this.algorithm.reason()).waitsFor(
+        ...silent,
+      )
   }
 
   /** The strategies number the lieutenants so that the traitors come last. */
@@ -192,6 +198,7 @@ export class General {
     const key = datagram.content.words.join()
     if (this.seen.has(key) || order.path.at(-1) !== sender) return
     this.seen.add(key)
+    this.heardFrom.add(sender)
     if (length < this.round)
       return yield* reject(sender, 'too late', 'the order arrives after its round has ended')
     if (this.isSigned && this.args.verification && !isAuthentic(order))

@@ -163,7 +163,7 @@ export class Channel {
         copiedBytes: bytesCopied - before.bytesCopied,
       })
     if (state !== before.state || peer !== before.peer) yield* Emit('linkState', { peer, state })
-    if (this.link.decision) yield* Because(...this.link.decision)
+    if (this.link.decision) yield* Because(...this.link.decision).waitsFor(this.options.port)
     this.link.decision = undefined
   }
 }

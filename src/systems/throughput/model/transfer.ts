@@ -130,7 +130,9 @@ export function* sendFile(args: Arguments<typeof SENDER_ARGS>, self: Pid): Progr
           `${machineOf(receiver)}’s ACK shows that #${ack.sequence} is missing`,
           'gap',
         )
-      : Because(`resends from packet #${next} on`, 'no ACK has come in time', 'timeout')
+      : Because(`resends from packet #${next} on`, 'no ACK has come in time', 'timeout').waitsFor(
+          receiver,
+        )
   }
   yield* Emit('bulkEnded', { isComplete: next > packets })
   if (next <= packets)
@@ -139,7 +141,7 @@ export function* sendFile(args: Arguments<typeof SENDER_ARGS>, self: Pid): Progr
       stopAt === null
         ? 'its repeated attempts bring no new ACK'
         : 'its time or its attempts have run out',
-    )
+    ).waitsFor(receiver)
 }
 
 export function* receiveFile(args: Arguments<typeof RECEIVER_ARGS>, self: Pid): Program {

@@ -105,7 +105,9 @@ function* submit(site: Site): Step {
       `resends ${message.text}`,
       'no token site has acknowledged the message yet',
       'resends',
-    ).onTimer()
+    )
+      .onTimer()
+      .waitsFor(site.peers[site.turnOf(site.history.highestSeen + 1)] as Pid)
   site.submitted = message.id
   site.timers.start('retry', site.options.retryNs)
   yield* onMessage(site, message)

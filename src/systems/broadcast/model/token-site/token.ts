@@ -90,7 +90,9 @@ export function* passOverdue(site: Site): Step {
   const next = site.turnOf(stamp + 1)
   if (++site.passes > site.options.triesMax) return yield* suspect(site, next)
   site.timers.start('pass', site.options.retryNs)
-  yield* Because('resends the token', 'it has not heard the next site accept the token').onTimer()
+  yield* Because('resends the token', 'it has not heard the next site accept the token')
+    .onTimer()
+    .waitsFor(site.peers[next] as Pid)
   yield* site.sendStamped(next, 'TOKEN_ACK', stamp)
 }
 

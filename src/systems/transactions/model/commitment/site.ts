@@ -1,5 +1,5 @@
 /** A participant's items, locks and transactions. */
-import type { Received, Step, Words } from '../../../../kernel/api.ts'
+import type { Pid, Received, Step, Words } from '../../../../kernel/api.ts'
 import {
   Because,
   IfLost,
@@ -40,6 +40,8 @@ export interface Branch {
   isLeft: boolean
   /** Rounds of inquiries about another transaction during which it has not been prepared. */
   idleRounds?: number
+  /** The process whose operation has opened it. Until the vote, the site waits for that machine. */
+  readonly openedBy?: Pid | undefined
 }
 
 /**
@@ -143,7 +145,7 @@ export class Site {
     if (Number(nth) <= done) return yield* answer(from, own ?? this.items.get(item) ?? 0)
     if (!this.locks.isFree(item, tid, isShared))
       return yield* this.locks.wait(item, { ...asked, isShared })
-    const now = branch ?? (yield* this.join(tid))
+    const now = branch ?? (yield* this.join(tid, from))
     now.operations++
     yield* this.locks.take(item, tid, isShared)
     if (value !== undefined) now.writes.set(item, Number(value))
@@ -172,9 +174,10 @@ export class Site {
     }
   }
 
-  protected *join(tid: Tid): Step<Branch> {
+  protected *join(tid: Tid, openedBy?: Pid): Step<Branch> {
     const branch = {
       tid,
+      openedBy,
       writes: new Map(),
       operations: 0,
       prepared: false,
@@ -226,7 +229,9 @@ export class Site {
     this.outcomes.set(tid, 'aborted')
     // A read-only branch has no outcome to disagree about.
     if (branch.writes.size > 0) yield* recordDecision(tid, false, by)
-    if (occasion) yield* Because('aborts alone', `${occasion}, and it has not voted yet`)
+    const silent = branch.openedBy === undefined ? [] : [branch.openedBy]
+    if (occasion)
+      yield* Because('aborts alone', `${occasion}, and it has not voted yet`).waitsFor(...silent)
     else if (by !== DecidedBy.itself)
       yield* Because('aborts', this.whyDecided(false, by), `aborts ${by}`)
     yield* traceState(tid, 'aborted', false)

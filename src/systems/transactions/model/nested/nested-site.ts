@@ -1,6 +1,6 @@
 /** A booking server with Moss's locking rules. A subtransaction is named by its path: `T50.2.1`. */
 
-import type { Message, Received, Step } from '../../../../kernel/api.ts'
+import type { Message, Pid, Received, Step } from '../../../../kernel/api.ts'
 import { Because, Emit, GetTime, message, Receive, Reply, Result } from '../../../../kernel/api.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import type { LogRecord } from '../../../storage/model/log/log-block.ts'
@@ -70,7 +70,7 @@ export class NestedSite extends Site {
     if (code !== Request.book && code !== Request.childCommit && code !== Request.childAbort)
       return received
     let reply = message(Result.refused)
-    if (isOpen && code === Request.book) reply = yield* this.book(tid, text)
+    if (isOpen && code === Request.book) reply = yield* this.book(from, tid, text)
     else if (isOpen && code === Request.childCommit) reply = yield* this.commitChild(tid, text)
     else if (isOpen) reply = yield* this.abortChild(tid, text)
     yield* Reply(reply, from)
@@ -78,7 +78,7 @@ export class NestedSite extends Site {
   }
 
   /** The lock is granted if every holder is an ancestor of the requester. */
-  private *book(tid: Tid, request: string): Step<Message> {
+  private *book(from: Pid, tid: Tid, request: string): Step<Message> {
     const { item, siblingLocks } = this.options
     const [path = ''] = request.split(' ')
     if (this.abortedChildren.has(path)) return message(Result.refused)
@@ -95,7 +95,7 @@ export class NestedSite extends Site {
       this.waiting.add(request)
       return message(Result.retry)
     }
-    if (!this.branches.has(tid)) yield* this.join(tid)
+    if (!this.branches.has(tid)) yield* this.join(tid, from)
     yield* this.locks.take(item, tid)
     this.versions.push({ request, writer: path, holder: path, value: this.current + 1 })
     yield* Emit('tentativeWrite', { value: this.current, transaction: path })

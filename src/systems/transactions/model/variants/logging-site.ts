@@ -68,7 +68,7 @@ export class LoggingSite extends Site {
     if (before === undefined || this.outcomes.has(tid) || this.branches.get(tid)?.prepared)
       return yield* refuse(from)
     if (!this.locks.isFree(item, tid)) return void (yield* Reply(message(Result.retry), from))
-    const branch = this.branches.get(tid) ?? (yield* this.join(tid))
+    const branch = this.branches.get(tid) ?? (yield* this.join(tid, from))
     yield* this.locks.take(item, tid)
     if (value !== undefined) {
       if (
