@@ -87,6 +87,14 @@ export class Locks {
       }
   }
 
+  /** The transactions that wait for a lock of `holder`. */
+  waitersFor(holder: Tid): Tid[] {
+    return [...this.queues]
+      .filter(([item]) => this.holders.get(item)?.includes(holder))
+      .flatMap(([, queue]) => queue.map(({ tid }) => tid))
+      .filter((tid) => tid > 0 && tid !== holder)
+  }
+
   /** Records a read in the trace. */
   *seen(item: string, by: Pid): Step {
     yield* Emit('itemSeen', { reader: by }, lockOf(item))

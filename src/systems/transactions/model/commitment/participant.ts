@@ -195,6 +195,7 @@ export function* runSite(site: Site, options: ParticipantOptions): Program {
       if (left) left.isLeft = true
       yield* Reply(message(Result.ok), from)
     } else yield* serveParticipant(site, options, from, request)
+    yield* site.abortBlocked()
   }
 }
 

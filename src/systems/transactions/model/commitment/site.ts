@@ -241,6 +241,16 @@ export class Site {
     yield* this.free(tid)
   }
 
+  /** Nobody asks for the decision of a branch that has been left, so a transaction that waits for its lock would wait for ever. */
+  *abortBlocked(): Step {
+    for (const { tid: holder, isLeft } of this.branches.values())
+      for (const tid of isLeft ? this.locks.waitersFor(holder) : []) {
+        if (!this.branches.has(tid)) yield* this.join(tid)
+        const occasion = `T${tid} would wait for ever for a lock of T${holder}`
+        yield* this.abort(tid, DecidedBy.itself, occasion)
+      }
+  }
+
   /** Ends a read-only branch. */
   *leave(branch: Branch): Step {
     yield* traceState(branch.tid, 'none', false)
