@@ -2,7 +2,7 @@
 
 import type { EntityId, Faults, FoldContext, KnownLimit } from '../../../checks/api.ts'
 import { NONE, programOf } from '../../../checks/api.ts'
-import { LogFailures } from './log-failures.ts'
+import { LogFailures, watchLogRecords } from './log-failures.ts'
 
 const CLIENTS = [
   'transaction-client',
@@ -26,7 +26,8 @@ export class Blocking {
   /** By host: a server process or thread destroyed since the last boot. */
   private readonly destroyed = new Map<EntityId, EntityId>()
   private readonly sites = new Map<string, Set<EntityId>>()
-  private readonly leanings = new Map<EntityId, 'precommit' | 'preabort'>()
+  /** By host and transaction name. */
+  private readonly leanings = new Map<EntityId, Map<string, 'precommit' | 'preabort'>>()
   private readonly threePhaseHosts = new Set<EntityId>()
   private readonly stopped = new Set<EntityId>()
   private readonly context: FoldContext
@@ -47,13 +48,15 @@ export class Blocking {
       if (program === 'variant-participant' && args?.variant === 'three-phase')
         this.threePhaseHosts.add(context.parentOf(entity))
     })
-    context.on('recordOf', ({ entity, recordType }) => {
+    watchLogRecords(context, ({ host, name, recordType }) => {
       if (recordType === 'precommit' || recordType === 'preabort')
-        this.leanings.set(entity, recordType)
+        this.leanings.set(host, (this.leanings.get(host) ?? new Map()).set(name, recordType))
     })
     context.on('processDestroyed', ({ entity, reason }) => {
-      if (reason === 'destroyed' && !isClient(context, entity))
-        this.destroyed.set(context.parentOf(entity), entity)
+      const host = context.parentOf(entity)
+      // A process is destroyed before its threads.
+      if (reason === 'destroyed' && !isClient(context, entity) && !this.destroyed.has(host))
+        this.destroyed.set(host, entity)
     })
     context.on('reboot', ({ entity }) => this.destroyed.delete(entity))
     context.on('inquiriesStopped', ({ entity }) => this.stopped.add(entity))
@@ -84,32 +87,31 @@ export class Blocking {
     return this.unavailable(branch, this.context.parentOf(branch)) ?? this.logs.lossOf(branch)
   }
 
-  /** Three-phase commit needs a majority of the participants, not split between precommit and preabort. */
+  /** In three-phase commit, a commit needs a majority without a preabort, and an abort at least half without a precommit. */
   noQuorum(from: EntityId, name: string): KnownLimit | null {
-    const sites = [...(this.sites.get(name) ?? [])]
-    const available = sites.filter((site) => !this.unavailable(from, this.context.parentOf(site)))
-    const isSplit = new Set(available.flatMap((site) => this.leanings.get(site) ?? [])).size > 1
-    if (available.length === sites.length || (available.length * 2 > sites.length && !isSplit))
-      return null
-    const missing = sites.flatMap(
-      (site) => this.unavailable(from, this.context.parentOf(site))?.says ?? [],
-    )
+    const hosts = [...(this.sites.get(name) ?? [])].map((site) => this.context.parentOf(site))
+    const missing = hosts.flatMap((host) => this.unavailable(from, host)?.says ?? [])
+    const leanings = hosts
+      .filter((host) => !this.unavailable(from, host))
+      .map((host) => this.leanings.get(host)?.get(name))
+    const without = (leaning: string): number => leanings.filter((each) => each !== leaning).length
+    const canCommit = 2 * without('preabort') > hosts.length
+    const canAbort = 2 * without('precommit') >= hosts.length
+    if (missing.length === 0 || canCommit || canAbort) return null
     const why =
-      available.length * 2 > sites.length
+      leanings.length * 2 > hosts.length
         ? 'and they are split between precommit and preabort'
         : 'too few for a quorum'
     return {
       limit: 'no-quorum',
-      says: `${missing.join(' ')} Only ${available.length} of ${sites.length} participants are available, ${why}.`,
+      says: `${missing.join(' ')} Only ${leanings.length} of ${hosts.length} participants are available, ${why}.`,
     }
   }
 
   /** Why a three-phase coordinator on `host` cannot decide. */
   undecidedAt(host: EntityId): KnownLimit | null {
-    const branch = [...this.leanings.keys()].findLast(
-      (each) => this.context.parentOf(each) === host,
-    )
-    return branch === undefined ? null : this.noQuorum(host, this.context.localName(branch))
+    const name = [...(this.leanings.get(host)?.keys() ?? [])].at(-1)
+    return name === undefined ? null : this.noQuorum(host, name)
   }
 
   /** Two-phase commit needs the coordinator, so a slow one gets a later deadline. Three-phase commit needs no single site. */
@@ -119,14 +121,17 @@ export class Blocking {
     return isThreePhase || coordinator === NONE ? [] : [coordinator]
   }
 
+  /** A replaced disk may have done no harm, so any other obstacle is named first. */
   inDoubt(branch: EntityId): KnownLimit | null {
-    if (this.threePhaseHosts.has(this.context.parentOf(branch)))
-      return this.local(branch) ?? this.noQuorum(branch, this.context.localName(branch))
-    const limit = this.local(branch) ?? this.unavailable(branch, this.coordinatorOf(branch))
-    if (limit || !this.stopped.has(branch)) return limit
-    return {
+    const host = this.context.parentOf(branch)
+    const remote = this.threePhaseHosts.has(host)
+      ? this.noQuorum(branch, this.context.localName(branch))
+      : this.unavailable(branch, this.coordinatorOf(branch))
+    const stopped = this.stopped.has(branch) && {
       limit: 'inquiries-stopped',
-      says: `${this.context.nameOf(this.context.parentOf(branch))} stopped asking for the decision at its retry limit, and now needs an operator.`,
+      says: `${this.context.nameOf(host)} stopped asking for the decision at its retry limit, and now needs an operator.`,
     }
+    const limits = [this.local(branch), remote, stopped].flatMap((each) => each || [])
+    return limits.find(({ limit }) => limit !== 'disk-lost') ?? limits[0] ?? null
   }
 }

@@ -6,6 +6,34 @@ import type {
   Verdict,
 } from '../../../checks/api.ts'
 
+export interface LoggedRecord {
+  readonly host: EntityId
+  readonly sequence: number
+  /** The name of its transaction. */
+  readonly name: string
+  readonly recordType: string
+}
+
+/** A write can finish while its machine halts, and then only recovery shows that the record exists. */
+export function watchLogRecords(
+  context: FoldContext,
+  onRecord: (record: LoggedRecord) => void,
+): void {
+  context.on('recordOf', ({ entity, sequence, recordType }) =>
+    onRecord({
+      host: context.parentOf(entity),
+      sequence,
+      name: context.localName(entity),
+      recordType,
+    }),
+  )
+  context.on('logFound', ({ entity, sequence, contents }) => {
+    const [name = '', recordType = ''] = contents.split(' ')
+    if (/^T\d+$/.test(name))
+      onRecord({ host: context.parentOf(entity), sequence, name, recordType })
+  })
+}
+
 export class LogFailures {
   /** By transaction name. */
   private readonly losses = new Map<string, KnownLimit>()
@@ -21,9 +49,7 @@ export class LogFailures {
       if (type === 'diskLost' || type === 'diskReplaced')
         this.failedDisks.add(context.parentOf(entity))
     })
-    context.on('recordOf', ({ entity, sequence }) =>
-      owners.set(`${context.parentOf(entity)} ${sequence}`, context.localName(entity)),
-    )
+    watchLogRecords(context, ({ host, sequence, name }) => owners.set(`${host} ${sequence}`, name))
     // The durable end moves backwards only if recovery cannot read records that had been written.
     context.on('change:logDurable', ({ entity, before, after }) => {
       const host = context.parentOf(entity)

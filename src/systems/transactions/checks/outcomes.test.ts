@@ -45,6 +45,38 @@ test('blocking is reported as a failed assumption', () => {
   expect(run('two-phase-commit', {}, [120, 'crash', 'C']).limits).toEqual(['host-down'])
 })
 
+test('a transaction does not wait for ever for a participant that cannot log another’s commit', () => {
+  const inputs = {
+    seed: 15221,
+    parameters: { transport: 'group', happens: 'deadlock', staggerMs: 50 },
+    interventions: [{ time: 527e6, action: 'wreck' as const, target: 'P3/disk' }],
+  }
+  const { trace, summary } = trial(libraryDocument('two-phase-commit'), inputs, 'everything', {
+    limits: { eventsMax: 10_000 },
+  })
+  const decisions = records(trace, Kind.decided, /^C/).map((i) => trace.read(i))
+  expect(decisions).toMatchObject([{ decision: 'commit' }, { decision: 'abort' }])
+  expect(summary).toMatchObject({
+    endReason: 'quiescent',
+    violations: [],
+    limits: [{ limit: 'disk-lost', says: expect.stringContaining('in-doubt transaction T51') }],
+  })
+})
+
+test('a participant in doubt is excused by its crashed coordinator, and not by its own new data disk', () => {
+  const faults = [
+    [800, 'crash', 'C'],
+    [900, 'replace', 'P1/disk2'],
+  ]
+  expect(run('commit-bill', {}, ...faults).limits).toEqual(['host-down'])
+})
+
+test('an excuse names the terminated process, and not one of its threads', () => {
+  const interventions = [{ time: 890e6, action: 'destroy' as const, target: 'P2.participant' }]
+  const { limits } = trial(libraryDocument('commit-bill'), { interventions }).summary
+  expect(limits[0].says).toContain('P2.participant was terminated')
+})
+
 test('a lost COMMIT record is named as the cause of a disagreement', () => {
   expect(
     run(

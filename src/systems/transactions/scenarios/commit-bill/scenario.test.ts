@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { applyMutation } from '../../../../search/mutants.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { commitBill } from './document.ts'
@@ -94,6 +95,42 @@ test('in three-phase commit a partitioned minority blocks, and later follows the
     participantState: 'aborted',
     limits: [],
   })
+})
+
+test('a PRECOMMIT record that only recovery finds can split a majority, until the rest returns', () => {
+  const split = (...later) =>
+    trial(commitBill, {
+      seed: 24001,
+      parameters: { variant: 'three-phase' },
+      interventions: [
+        ...[at(890, 'isolate', 'C'), at(3160, 'heal', 'cable')],
+        ...[at(3440, 'halt', 'P2'), at(3940, 'halt', 'P3')],
+        ...[at(6850, 'reboot', 'P2'), at(6870, 'reboot', 'P3'), at(6870, 'isolate', 'P2')],
+        ...later,
+      ],
+    }).summary
+  const { violations, limits } = split()
+  expect(violations).toEqual([])
+  expect(limits[0].says).toMatch(/^P1 .* Only 2 of 3 .* split between precommit and preabort/)
+  expect(split(at(20_000, 'heal', 'cable'))).toMatchObject({
+    violations: [],
+    metrics: { participantState: 'in-doubt-then-aborted' },
+  })
+})
+
+test('half of the participants are a quorum for an abort, so losing the rest is no excuse', () => {
+  const { trace } = run({ variant: 'three-phase', participants: 2 })
+  const votedMs = trace.time(records(trace, Kind.voted).at(-1)) / 1e6
+  const inputs = {
+    parameters: { variant: 'three-phase', participants: 2 },
+    interventions: ['C', 'P2'].map((host) => at(votedMs + 1, 'crash', host)),
+  }
+  const mutate = (bound) =>
+    applyMutation(bound, { args: { 'variant-participant': { termination: 'off' } } })
+  expect(trial(commitBill, inputs).summary.violations).toEqual([])
+  expect(trial(commitBill, inputs, 'summaries', { mutate }).summary.violations).toMatchObject([
+    { check: 'transactions-terminate' },
+  ])
 })
 
 test('a commit that a participant never learns has no throughput', () => {
