@@ -192,7 +192,13 @@ export const processMigration = scenarioDocument({
       asks,
       is('answers', 'move'),
     ],
-    'executed-at-most-once': [is('oldCopy', 'deleted'), asks, is('answers', 'move')],
+    'executed-at-most-once': [
+      is('oldCopy', 'deleted'),
+      asks,
+      is('answers', 'move'),
+      // A server that stays on Old loses its duplicate filter if Old restarts.
+      is('leans', 'no'),
+    ],
   },
   tolerates: [
     // A Send survives five losses.

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { bindDocument } from '../../../../document/binding/bind.ts'
 import { parseFault } from '../../../../search/mutants.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
 import { trialDoubled } from '../../../../testing/runs/two-instances.ts'
@@ -82,4 +83,24 @@ test('a program that is frozen for its way back has not been lost by the first m
     '7820ms:call:New:migrate',
   )
   expect([summary.metrics.runningCopyState, summary.violations]).toEqual(['Old', []])
+})
+
+test('a server that stays on Old can execute a request twice if Old restarts, so nothing is promised', () => {
+  const parameters = { addressSpaceKB: 128, leans: 'yes' }
+  expect(run(parameters, '2157ms:reboot:Old').summary.violations).toMatchObject([
+    { says: 'Old.server#2 executed New.worker/send24 2 times.' },
+  ])
+  const isPromised = (values) => {
+    const bind = bindDocument(processMigration, values)
+    return bind.ok && bind.bound.promised['executed-at-most-once']
+  }
+  expect([isPromised(parameters), isPromised({})]).toEqual([false, true])
+})
+
+test('that server executes a request once if its reply is lost at any stage of the migration', () => {
+  const parameters = { addressSpaceKB: 64, leans: 'yes' }
+  for (const ms of [300, 500, 700, 900, 1100]) {
+    const { summary } = run(parameters, `${ms}ms:lose:*.worker/*/REPLY.*`)
+    expect([summary.didNotApply, summary.violations]).toEqual([[], []])
+  }
 })
