@@ -2,6 +2,7 @@
 
 import { NS_PER_MS } from '../base/time-units.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
+import type { RunSetup } from '../trace/setup.ts'
 import type { ScenarioDocument } from './document.ts'
 import { LIMITS } from './limits.ts'
 
@@ -24,6 +25,18 @@ export function horizonProblem(
   return horizonNs > furthest
     ? `The run is to last ${horizonNs / 1e9} s, but this scenario can run for at most ${furthest / 1e9} s.`
     : null
+}
+
+/**
+ * Where the horizon cuts off a run whose other users are still at work. It is infinite if the run goes on until it
+ * comes to rest, as it does without a horizon, or once they have stopped.
+ */
+export function cutOffNs(
+  { otherUsers }: RunSetup,
+  { horizonNs = Number.POSITIVE_INFINITY, interventions }: RunInputs,
+): number {
+  const ns = Math.max(horizonNs, ...interventions.map(({ time }) => time))
+  return otherUsers && ns < otherUsers.untilNs ? ns : Number.POSITIVE_INFINITY
 }
 
 /** The field by itself, to be spread into other inputs or into a stored run. */

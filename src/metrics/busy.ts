@@ -30,8 +30,13 @@ export class Bursts {
     this.each(processor, since, time, this.stage[processor] as string)
   }
 
+  /** A shell's run may go on after its end, and then the rest of each open burst counts too. */
   end(endNs: number): void {
-    for (let processor = 0; processor < this.since.length; processor++) this.close(processor, endNs)
+    for (let processor = 0; processor < this.since.length; processor++) {
+      if ((this.since[processor] ?? -1) < 0) continue
+      this.close(processor, endNs)
+      this.since[processor] = endNs
+    }
   }
 }
 

@@ -19,7 +19,7 @@ export interface Watching {
   readonly violationCount: () => number
   readonly exercised: string[]
   readonly notes: ReadonlyMap<string, CheckNotes>
-  /** Returns a function that takes back what `end` reported; false if that was more than "exercised". */
+  /** Returns a function that takes back what `end` reported; false if that was a violation or a limit. */
   readonly save: () => () => boolean
   readonly end: (reason: number) => Record<string, number | string | null>
 }
@@ -129,8 +129,10 @@ export function watch(
     save: () => {
       const { length } = exercisedIds
       const findings = count + limits.length
+      const reasons = [...notes.values()].map((own) => [own, own.notJudged] as const)
       return () => {
         exercisedIds.length = length
+        for (const [own, reason] of reasons) own.notJudged = reason
         for (const undo of undos.splice(length)) undo()
         return count + limits.length === findings
       }

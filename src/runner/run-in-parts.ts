@@ -8,7 +8,7 @@ import { bindDocument } from '../document/binding/bind.ts'
 import type { BoundScenario } from '../document/binding/bound.ts'
 import { earliestEndNs } from '../document/by-hand.ts'
 import type { ScenarioDocument } from '../document/document.ts'
-import { horizonProblem } from '../document/horizon.ts'
+import { cutOffNs, horizonProblem, withHorizonOf } from '../document/horizon.ts'
 import { latestEnd } from '../document/latest-end.ts'
 import { valuesOf } from '../document/parameters.ts'
 import { rulesOfRun } from '../document/rules/rule-wording.ts'
@@ -46,13 +46,13 @@ export interface RunSink {
   chunk?(chunk: Chunk): void
   /** The run goes on and has come so far, ns: also where nothing of it is recorded. */
   heartbeat?(simulatedNs: number): void
-  /** A run with a shell has come to rest, and can be continued once. */
+  /** A run with a shell has come to rest or to its horizon, and can be continued once. */
   resumable?(resume: Resume): void
 }
 
 /**
- * Continues a run whose inputs have gained interventions after its end, with the same result as running it afresh.
- * The sink gets the chunks from the previous last one on. Null if the inputs differs in any other way.
+ * Continues a run whose inputs have gained interventions after its end, or a later horizon, with the same result as
+ * running it afresh. The sink gets the chunks from the previous last one on. Null if the inputs differ in any other way.
  */
 export type Resume = (inputs: RunInputs, sink: RunSink) => Generator<void, RunSummary> | null
 
@@ -97,13 +97,14 @@ function withPicture(
   return { ...(stage && { stage }), ...(rules && { rules }), ...setup }
 }
 
-/** Builds the machines and places the interventions. No event has run yet. */
+/** Builds the machines and places the interventions. No event has run yet. `later` are those that the caller will place. */
 export function begin(
   registry: Registry,
   document: ScenarioDocument,
   inputs: RunInputs,
   options: RunOptions,
   sink: RunSink,
+  later: readonly Intervention[] = [],
 ): Running {
   const bind = bindDocument(document, inputs.parameters)
   if (!bind.ok) throw new BadInput(bind.sentence, bind.place)
@@ -129,7 +130,8 @@ export function begin(
   const watching = watch(sim, context, system.metrics, checkers, system.entities)
   const touches = options.touched === undefined ? null : watchTouches(sim, context, options.touched)
   options.observer?.(context)
-  interventions.place(bound.interventions, scriptEnd(bound.interventions, inputs.interventions))
+  const users = [...inputs.interventions, ...later]
+  interventions.place(bound.interventions, scriptEnd(bound.interventions, users))
   interventions.place(inputs.interventions)
   sim.emit(Kind.runStart, run)
   system.begin(context)
@@ -164,16 +166,19 @@ export interface Running {
 /** Call before the end of the run is recorded. */
 function resumeFrom(running: Running, before: RunInputs): Resume {
   const { sim, writer, watching } = running
+  const { setup } = running.system
   const restoreFingerprint = sim.fingerprint.save()
   const undos = [watching.save(), ...(writer ? [writer.save()] : [])]
   return (inputs, sink) => {
     const known = before.interventions.length
     const added = inputs.interventions.slice(known)
-    const isSameSoFar =
-      JSON.stringify({ ...inputs, interventions: inputs.interventions.slice(0, known) }) ===
-      JSON.stringify(before)
+    const past = { ...inputs, interventions: inputs.interventions.slice(0, known) }
+    const [now, earlier] = [past, before].map((each) =>
+      JSON.stringify(setup.otherUsers ? withHorizonOf(each, undefined) : each),
+    )
     if (
-      !isSameSoFar ||
+      now !== earlier ||
+      cutOffNs(setup, inputs) < sim.now ||
       added.some(({ time, cut }) => time < sim.now || cut !== undefined) ||
       !undos.every((undo) => undo())
     )
@@ -185,6 +190,13 @@ function resumeFrom(running: Running, before: RunInputs): Resume {
   }
 }
 
+/** Limits that stop a run at an instant, unless it ends earlier by itself. */
+export function upTo(limits: Limits, ns: number): Limits {
+  const isEarlier = ns < (limits.untilNs ?? limits.atMostNs ?? Number.POSITIVE_INFINITY)
+  if (!isEarlier) return limits
+  return limits.untilNs === null ? { ...limits, atMostNs: ns } : { ...limits, untilNs: ns }
+}
+
 export function* finish(running: Running, inputs: RunInputs): Generator<void, RunSummary> {
   const { sim, run, system, writer, watching, touches, limits } = running
   const { sink } = running.output
@@ -193,9 +205,11 @@ export function* finish(running: Running, inputs: RunInputs): Generator<void, Ru
   const { horizonNs, ...withoutHorizon } = inputs
   const settledNs = horizonNs && system.untilNsWith?.(withoutHorizon)
   const guard = settledNs ? horizonGuard(sim, settledNs, horizonNs) : undefined
-  const stopped = yield* withHeartbeat(inParts(sim, limits, guard), heartbeat)
+  const cutOff = cutOffNs(system.setup, inputs)
+  const stopped = yield* withHeartbeat(inParts(sim, upTo(limits, cutOff), guard), heartbeat)
   const reason = system.end?.(stopped) ?? stopped
-  if (running.isInteractive && reason === EndReason.quiescent)
+  const goesOn = reason === EndReason.time && sim.now === cutOff
+  if (running.isInteractive && (goesOn || reason === EndReason.quiescent))
     sink.resumable?.(resumeFrom(running, inputs))
   sim.cause = NONE
   sim.emit(Kind.runEnd, run, reason)
@@ -233,7 +247,7 @@ export function* finish(running: Running, inputs: RunInputs): Generator<void, Ru
     didNotApply: [...missing].map((i) => formatIntervention(all[i] as Intervention)),
     ...system.summary(
       { limits: watching.limits, metrics },
-      reason === EndReason.time && limits.untilNs === null,
+      reason === EndReason.time && limits.untilNs === null && !goesOn,
     ),
     ...(touches ? { touches } : {}),
   }

@@ -1,23 +1,29 @@
 /**
- * A protocol's run that is simulated up to an instant and waits there. It can be finished once, with any inputs that have
- * the same past, and the result is the same as that of a run from the start.
+ * A run of a protocol, or of a shell with other users, that is simulated up to an instant and waits there. It can be
+ * finished once, with any inputs that have the same past, and the result is the same as that of a run from the start.
  */
 
+import { ownInterventions } from '../document/binding/placed-faults.ts'
 import type { ScenarioDocument } from '../document/document.ts'
-import { horizonProblem } from '../document/horizon.ts'
+import { cutOffNs, horizonProblem } from '../document/horizon.ts'
 import { LATEST_NS } from '../protocol/by-hand.ts'
 import { EndReason } from '../trace/kinds.ts'
 import type { Chunk } from '../trace/record.ts'
-import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
+import { type Intervention, type RunInputs, scriptEnd } from '../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../trace/setup.ts'
 import type { Registry } from './registry.ts'
-import { begin, finish, type Running, type RunOptions, type RunSink } from './run-in-parts.ts'
+import { begin, finish, type Running, type RunOptions, type RunSink, upTo } from './run-in-parts.ts'
 
-/** Everything on which a run depends, apart from its interventions and its horizon. */
-const identityOf = (document: ScenarioDocument, { parameters, seed }: RunInputs): string =>
-  JSON.stringify([document, parameters, seed])
+/** Everything that is settled when a run begins. That includes how much of the scenario's own typing the user has replaced. */
+function identityOf(document: ScenarioDocument, inputs: RunInputs): string {
+  const { parameters, seed, interventions } = inputs
+  const replacedFrom = scriptEnd(ownInterventions(document, parameters), interventions)
+  return JSON.stringify([document, parameters, seed, replacedFrom])
+}
 
 export class TrailingRun {
+  /** A busy shell writes 25 MB a minute, so its chunks are only counted. The reader must have them from an earlier run. */
+  chunksDropped = 0
   private readonly identity: string
   private readonly running: Running
   private readonly placed: Intervention[] = []
@@ -33,12 +39,17 @@ export class TrailingRun {
     options: RunOptions,
   ) {
     this.identity = identityOf(document, inputs)
-    this.running = begin(registry, document, { ...inputs, interventions: [] }, options, {
+    const sink: RunSink = {
       setup: (setup) => {
         this.setup = setup
       },
-      chunk: (chunk) => this.chunks.push(chunk),
-    })
+      chunk: (chunk) => {
+        if (this.setup.otherUsers) this.chunksDropped++
+        else this.chunks.push(chunk)
+      },
+    }
+    const empty = { ...inputs, interventions: [] }
+    this.running = begin(registry, document, empty, options, sink, inputs.interventions)
   }
 
   /** Whether the run with these inputs passes through the present state, no later than `untilNs`. */
@@ -62,16 +73,18 @@ export class TrailingRun {
   advance({ interventions }: RunInputs, untilNs: number): boolean {
     const { sim, limits } = this.running
     this.place(interventions, interventions.findLastIndex(({ time }) => time <= untilNs) + 1)
-    const reason = sim.advance({ ...limits, untilNs })
+    const reason = sim.advance(
+      this.setup.otherUsers ? upTo(limits, untilNs) : { ...limits, untilNs },
+    )
     this.hasEnded = reason !== null && reason !== EndReason.time && reason !== EndReason.quiescent
     return reason === null
   }
 
-  /** The sink gets the whole run, from its setup on. */
+  /** The sink gets the whole run from its setup on, or, if chunks have been dropped, only those that follow them. */
   *finish(inputs: RunInputs, sink: RunSink): Generator<void, RunSummary> {
     const { running } = this
-    const untilNs = this.endOf(inputs)
-    sink.setup?.({ ...this.setup, until: untilNs })
+    const untilNs = running.system.untilNsWith?.(inputs) ?? running.limits.untilNs
+    if (this.chunksDropped === 0) sink.setup?.({ ...this.setup, until: untilNs })
     this.place(inputs.interventions, inputs.interventions.length)
     for (const chunk of this.chunks.splice(0)) {
       sink.chunk?.(chunk)
@@ -81,9 +94,11 @@ export class TrailingRun {
     return yield* finish({ ...running, limits: { ...running.limits, untilNs } }, inputs)
   }
 
-  /** A run of kernels has no end that is known beforehand. It gets -1, so that it is never continued. */
+  /** Any other run of kernels has limits that depend on its first inputs. It gets -1, so that it is never continued. */
   private endOf(inputs: RunInputs): number {
-    return this.running.system.untilNsWith?.(inputs) ?? -1
+    const { system, isInteractive } = this.running
+    if (isInteractive && system.setup.otherUsers) return cutOffNs(system.setup, inputs)
+    return system.untilNsWith?.(inputs) ?? -1
   }
 
   private place(interventions: readonly Intervention[], count: number): void {

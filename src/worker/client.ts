@@ -214,7 +214,8 @@ export class SimulationClient {
     if (message.type === 'chunk' && !message.chunk.last) pending.chunks.push(message.chunk)
     if (message.type === 'done') this.resumable = message.resumable ? pending : null
     if (message.type !== 'resumed' || !this.resumable?.setup) return
-    const { setup, chunks } = this.resumable
+    const { setup } = this.resumable
+    const chunks = this.resumable.chunks.slice(0, message.chunks)
     Object.assign(pending, { setup, chunks })
     if (!wanted) return
     pending.listener.setup?.(setup)

@@ -44,8 +44,8 @@ export interface TrailRequest {
 export type FromWorker =
   | { readonly type: 'ready' }
   | { readonly type: 'setup'; readonly runId: number; readonly setup: RunSetup }
-  /** In place of `setup`: this run continues the one named by `after`. */
-  | { readonly type: 'resumed'; readonly runId: number }
+  /** In place of `setup`: this run begins with the full chunks of the one named by `after`, or with the first `chunks` of them. */
+  | { readonly type: 'resumed'; readonly runId: number; readonly chunks?: number }
   | { readonly type: 'chunk'; readonly runId: number; readonly chunk: Chunk }
   | { readonly type: 'heartbeat'; readonly runId: number; readonly simulatedNs: number }
   | {

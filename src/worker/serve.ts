@@ -74,7 +74,9 @@ const yieldToMessages = (): Promise<void> =>
 
 const RECORDED = { eventsMax: RECORDED_EVENTS_MAX }
 
-let resting: { readonly runId: number; readonly resume: Resume } | null = null
+/** The last run that has ended, if it is resumable. The page keeps its chunks. `resume` is null once it has been tried. */
+let resting: { readonly runId: number; readonly inputs: RunInputs; resume: Resume | null } | null =
+  null
 
 let trailing: TrailingRun | null = null
 /** Any later request ends the work on this one. */
@@ -91,11 +93,26 @@ async function trail({ registry }: Simulator, request: TrailRequest): Promise<vo
   while (latest === request && trailing.advance(inputs, untilNs)) await yieldToMessages()
 }
 
-/** Any run ends the trailing one, because the runs of a protocol share its interpreter. */
-function takeTrailing({ document, inputs, level }: RunMessage): TrailingRun | null {
+/** Continues the resting run or the trailing one, if the request has the same past. */
+function continued(request: RunMessage, sink: RunSink): Generator<void, RunSummary> | null {
+  const { runId, document, inputs, level } = request
+  const previous = resting?.runId === request.after ? resting : null
+  const resume = previous?.resume
+  if (resting) resting.resume = null
+  const resumed = resume?.(inputs, sink)
+  if (resumed) {
+    post({ type: 'resumed', runId })
+    return resumed
+  }
+  // Any other run ends the trailing one, because the runs of a protocol share its interpreter.
   const taken = trailing
   trailing = null
-  return level === 'everything' && taken?.leadsTo(document, inputs) ? taken : null
+  if (level !== 'everything' || !taken?.leadsTo(document, inputs)) return null
+  if (taken.chunksDropped > 0) {
+    if (!previous || !taken.leadsTo(document, previous.inputs)) return null
+    post({ type: 'resumed', runId, chunks: taken.chunksDropped })
+  }
+  return taken.finish(inputs, sink)
 }
 
 /** Returns null if the run is cancelled. */
@@ -104,13 +121,8 @@ async function summaryOf(
   request: RunMessage,
   sink: RunSink,
 ): Promise<RunSummary | null> {
-  const previous = resting
-  resting = null
-  const resumed = previous?.runId === request.after ? previous?.resume(request.inputs, sink) : null
-  if (resumed) post({ type: 'resumed', runId: request.runId })
   const parts =
-    takeTrailing(request)?.finish(request.inputs, sink) ??
-    resumed ??
+    continued(request, sink) ??
     runInParts(
       registry,
       request.document,
@@ -145,7 +157,7 @@ async function run({ registry, derivedMetrics }: Simulator, request: RunMessage)
         post({ type: 'chunk', runId, chunk }, [bufferOf(chunk)])
       },
       resumable: (resume) => {
-        resting = { runId, resume }
+        resting = { runId, inputs: request.inputs, resume }
       },
       heartbeat: (simulatedNs) => post({ type: 'heartbeat', runId, simulatedNs }),
     })

@@ -230,7 +230,10 @@ export function buildLessonModel(
   fillChips(run.trace, draft.occupants, (where) => nodes.find(where, 'card'))
   const cards = nodes.all.filter((node) => nodes.has(node, 'card'))
   const { since = 0 } = run
-  const recent = draft.items.filter(({ at, end = at }) => end >= since)
+  // The Timeline of a busy run shows its bars much further back than its messages.
+  const recent = draft.items.filter(
+    ({ type, at, end = at }) => end >= since || (run.setup.otherUsers && type !== 'message'),
+  )
   const laneOf = (where: DraftItem['where']): LessonNode | undefined => nodes.find(where, 'lane')
   const described = resolve(run, recent, laneOf, outages)
   const lanes = lanesOf(run, nodes, described, outages)

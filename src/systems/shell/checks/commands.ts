@@ -6,7 +6,8 @@ export const commandsEnd = livenessCheck({
   id: 'commands-end',
   label: 'every command ends',
   says: 'Every command of a surviving shell finishes or reports an error.',
-  deadlineMs: 30_000,
+  // While other users work, the page cuts the run off anywhere, even in the middle of `sleep 60`.
+  deadlineMs: ({ setup }) => Math.max(30_000, (setup.otherUsers?.untilNs ?? 0) / 1e6),
   track(context, operations) {
     context.on('commandBegun', (at) =>
       operations.begin([at.entity, at.command], at, { what: `“${at.line}”` }),

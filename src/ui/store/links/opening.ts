@@ -31,6 +31,7 @@ import { visit } from '../modes/places.ts'
 import { linkedMode, modeWith } from '../modes/recognise.ts'
 import { resumeSession } from '../modes/shell.ts'
 import { jump } from '../playback/lesson-playback.ts'
+import { withBusyHorizon } from '../runs/busy-horizon.ts'
 import { afterRun, isReady, whenReady } from '../runs/when-ready.ts'
 import { draftOf, hasStory } from '../scenario.ts'
 import { isLessonRun, openedPage, showPage } from '../story/pages.ts'
@@ -126,7 +127,13 @@ function openAsLinked(store: StoreApi<Store>, linked: Opening): void {
   const opened = { ...before, ...NEW_SCENARIO, ...to }
   const mode = startsAtStep ? modeWith(opened, inputs, null) : linkedMode(opened, opening)
   before.runs.linkedFingerprint = opening.fingerprint
-  go(store, { ...to, mode })
+  // A link without a horizon has the whole run, but only its checksum or an explanation needs all of that at once.
+  const canWait =
+    mode.kind === 'shell' &&
+    !mode.experiment &&
+    !opening.fingerprint &&
+    inputs.horizonNs === undefined
+  go(store, { ...to, mode, ...(canWait && { inputs: withBusyHorizon(opened, inputs) }) })
   if (page) openPage(store, page, opening)
   else if (opening.answer) afterRun(store, () => openAnswer(store, opening))
   else openInstant(store, opening)

@@ -6,6 +6,7 @@ import { namedInputs, runKey } from '../../../document/story/pictures.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { userFaults } from '../changes/faults.ts'
+import { withBusyHorizon } from '../runs/busy-horizon.ts'
 import { isRunComplete } from '../runs/on-screen.ts'
 import { syncQuestion } from '../story/questions.ts'
 import { type Bookmark, bookmarkOf, isLeftPage } from './bookmark.ts'
@@ -48,17 +49,19 @@ function keptRuns(state: AppState, document: ScenarioDocument, mode: Mode): AppS
   return new Map([...state.prepared].filter(([key]) => keys.includes(key)))
 }
 
-/** Runs the scenario with `inputs`. The mode follows from them unless `along` names it. Moves that wait are dropped. */
+/** Runs the scenario with the inputs that are `asked` for. The mode follows from them unless `along` names it. Moves that wait are dropped. */
 export function changeRun(
   store: StoreApi<Store>,
-  inputs: RunInputs,
+  asked: RunInputs,
   along: Partial<AppState> = {},
   then?: () => void,
 ): void {
   const before = store.getState()
   const { document } = before
   if (!document) return
-  const after = modeAfter({ ...before, ...along, inputs: before.inputs }, inputs)
+  const changed = { ...before, ...along, inputs: before.inputs }
+  const inputs = withBusyHorizon(changed, asked)
+  const after = modeAfter(changed, inputs)
   const mode = along.mode ?? after.mode
   const change = {
     back: backAfter(before, inputs, mode),

@@ -6,7 +6,9 @@ import type { RunInputs } from '../../../trace/run-inputs.ts'
 import { loadLessonModel } from '../../picture/load-model.ts'
 import type { AppState, RunView, Store } from '../app-state.ts'
 import { clockOf, hasClock, isPaused } from '../playback/sandbox-clock.ts'
+import { longerBusyRun } from './busy-horizon.ts'
 import { eventScale } from './event-scale.ts'
+import { recentFrom } from './models.ts'
 import { isReady } from './when-ready.ts'
 
 /** The run is extended when less than this much of it is left to watch. */
@@ -21,6 +23,7 @@ export function withHorizonAt({ document }: AppState, inputs: RunInputs, ns: num
 function extended(state: AppState): RunInputs | null {
   const { inputs, cursor, rate } = state
   const clock = clockOf(state)
+  if (clock?.model.setup.otherUsers) return longerBusyRun(state, clock.stopNs, isPaused(state))
   if (!inputs || !clock?.goesOn || clock.limitNs <= clock.restNs) return null
   const left = clock.secondsAt(clock.restNs) - clock.secondsAt(cursor.time)
   // A paused link keeps its run until the user needs more of it.
@@ -34,7 +37,8 @@ export function extendHorizon(store: StoreApi<Store>): void {
   /** The inputs whose extension has been asked for. */
   let extending: RunInputs | null = null
   const show = async (shorter: RunInputs, run: RunView): Promise<void> => {
-    const scale = eventScale(await loadLessonModel(run))
+    const since = recentFrom({ ...store.getState(), run })
+    const scale = eventScale(await loadLessonModel({ ...run, since }))
     const state = store.getState()
     if (state.inputs === shorter && hasClock(state))
       store.setState({ inputs: run.inputs, run, scale })

@@ -1,11 +1,13 @@
 /** Builds the models of the runs on screen, and gives the store the scale of events that its moves need. */
 import type { StoreApi } from 'zustand/vanilla'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { NS_PER_SECOND } from '../../../base/time-units.ts'
 import type { RecordIndex } from '../../../trace/record.ts'
 import { type Intervention, isTyped } from '../../../trace/run-inputs.ts'
 import type { Trace } from '../../../trace/trace.ts'
 import { lessonModelOf, loadLessonModel } from '../../picture/load-model.ts'
 import type { AppState, RunView, Store } from '../app-state.ts'
+import { levelHere } from '../inside/level-here.ts'
 import { loadFailure } from '../load-failure.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { secondRunOf } from '../pictures/step-focus.ts'
@@ -15,12 +17,26 @@ import { eventScale } from './event-scale.ts'
 const LONG_SESSION = 20
 const RECENT_LINES = 3
 
-/** Where the model of a long session may begin: a few lines back, until the user looks at something earlier. */
+/** How far before the cursor a busy run's messages are needed, and how far back a first and a later model go. */
+const BEHIND_NS = { needed: 2 * NS_PER_SECOND, first: 4 * NS_PER_SECOND, later: 30 * NS_PER_SECOND }
+
+/** Whoever has gone back once is likely to go further, so a later model has much to spare. */
+function recentAmongUsers(state: AppState, run: RunView): RecordIndex {
+  const shownNs = Math.min(state.cursor.time, levelHere(state)?.from ?? Number.POSITIVE_INFINITY)
+  const since = lessonModelOf(run)?.since
+  if (since === undefined) return run.trace.firstAt(shownNs - BEHIND_NS.first)
+  const isEnough = since <= run.trace.firstAt(shownNs - BEHIND_NS.needed)
+  return isEnough ? since : run.trace.firstAt(shownNs - BEHIND_NS.later)
+}
+
+/** Where the model of a long session may begin: a few lines or seconds back, until the user looks at something earlier. */
 export function recentFrom(state: AppState): RecordIndex {
   const { run, cursor, topic, other, mode } = state
   const lines: readonly Intervention[] = run?.inputs.interventions.filter(isTyped) ?? []
   const time = lines.at(-RECENT_LINES)?.time ?? 0
   const needsAll = topic !== null || other !== null || mode.kind === 'map' || experimentHere(state)
+  if (run?.setup.otherUsers && mode.kind === 'shell' && !needsAll)
+    return recentAmongUsers(state, run)
   const isEnough = lines.length > LONG_SESSION && cursor.time >= time && !needsAll
   return run && isEnough ? run.trace.firstAt(time) : 0
 }

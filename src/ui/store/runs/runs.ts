@@ -334,8 +334,9 @@ export class Runs {
 
   /** Lets the worker simulate the run on screen again, up to `untilNs`, so that the next action continues from there. */
   trail(untilNs: number): void {
-    const { document, inputs } = this.store.getState()
-    if (document?.protocol !== undefined && inputs) this.main.trail({ document, inputs, untilNs })
+    const { document, inputs, run } = this.store.getState()
+    const canTrail = document?.protocol !== undefined || run?.setup.otherUsers !== undefined
+    if (document && inputs && canTrail) this.main.trail({ document, inputs, untilNs })
   }
 
   /** Simulates the run that a question is about, if it is not on screen. Only its results are kept. */

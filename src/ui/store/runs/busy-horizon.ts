@@ -1,0 +1,38 @@
+/** How far a session with other users is simulated. They never rest, so its run ends a little ahead of the cursor. */
+
+import { NS_PER_SECOND } from '../../../base/time-units.ts'
+import { withHorizonOf } from '../../../document/horizon.ts'
+import { hasOtherUsers } from '../../../trace/other-users.ts'
+import type { RunInputs } from '../../../trace/run-inputs.ts'
+import type { AppState } from '../app-state.ts'
+import { hasTyped } from '../changes/faults.ts'
+
+/** The user waits for this much after an action, so it is short. It still holds a build, or a kernel's longest timeout. */
+const AFTER_ACTION_NS = 10 * NS_PER_SECOND
+/** Each longer run interrupts the animation while its model is built, so it adds more. */
+const STEP_NS = 20 * NS_PER_SECOND
+/** Leaves the worker time to simulate a step before the cursor gets there. */
+const MARGIN_NS = 3 * NS_PER_SECOND
+
+/** `inputs` take the place of the state's, at its cursor. A run that loses its other users also loses its horizon. */
+export function withBusyHorizon(state: AppState, inputs: RunInputs): RunInputs {
+  if (!hasOtherUsers(inputs.parameters) || !hasTyped({ ...state, inputs })) {
+    const wasBusy = state.inputs && hasOtherUsers(state.inputs.parameters) && hasTyped(state)
+    return wasBusy ? withHorizonOf(inputs, state.document ?? undefined) : inputs
+  }
+  const presentNs = Math.max(state.cursor.time, ...inputs.interventions.map(({ time }) => time))
+  const seconds = Math.ceil((presentNs + AFTER_ACTION_NS) / NS_PER_SECOND)
+  return { ...inputs, horizonNs: seconds * NS_PER_SECOND }
+}
+
+/** Null while the run is long enough. The clock can go no further than `stopNs` in it. */
+export function longerBusyRun(
+  { run, inputs, cursor }: AppState,
+  stopNs: number,
+  isPaused: boolean,
+): RunInputs | null {
+  if (!inputs || run?.summary?.endReason !== 'time') return null
+  // A paused link keeps its run until the user needs more of it.
+  if (stopNs - cursor.time > (isPaused ? 0 : MARGIN_NS)) return null
+  return { ...inputs, horizonNs: run.summary.simulatedNs + STEP_NS }
+}

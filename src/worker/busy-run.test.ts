@@ -1,0 +1,112 @@
+// A run with other users is continued in several ways. Each must give the page exactly the run from the start.
+import { beforeAll, expect, test, vi } from 'vitest'
+import { defaultInputs, runScenario } from '../runner/run.ts'
+import { TrailingRun } from '../runner/trailing-run.ts'
+import { wholeSystem as document } from '../systems/shell/scenarios/whole-system/document.ts'
+import { at, typed } from '../testing/shell/session.ts'
+import { SimulationClient } from './client.ts'
+
+const level = 'everything'
+const SECOND = 1e9
+
+/** The real worker's code, in this process. */
+const worker = Object.assign(new EventTarget(), {
+  postMessage: (data) => queueMicrotask(() => self.onmessage({ data })),
+})
+let received = []
+const self = {
+  postMessage(data) {
+    received.push(data)
+    queueMicrotask(() => worker.dispatchEvent(new MessageEvent('message', { data })))
+  },
+}
+vi.mock('./start.ts', () => ({ startWorker: () => Promise.resolve(worker) }))
+beforeAll(async () => {
+  vi.stubGlobal('self', self)
+  await import('./simulation.worker.ts')
+})
+
+const client = new SimulationClient()
+
+/** The tour stays on, as it does in the page, where the first typed line replaces it. */
+const inputsOf = (horizonSeconds, ...actions) => ({
+  ...defaultInputs(document),
+  parameters: { ...document.sessionParameters, otherUsers: 'brief', workstations: 4 },
+  interventions: [typed(0, ''), ...actions],
+  horizonNs: horizonSeconds * SECOND,
+})
+
+function collector() {
+  const result = { setup: null, chunks: [] }
+  const sink = {
+    setup: (setup) => Object.assign(result, { setup }),
+    chunk: (chunk) => void result.chunks.push(chunk),
+  }
+  return [result, sink]
+}
+
+/** A deep comparison of the columns would take much longer than the runs. */
+const textOf = (result) =>
+  JSON.stringify(result, (_, value) => {
+    if (value instanceof Map) return [...value]
+    if (!ArrayBuffer.isView(value)) return value
+    return Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString('base64')
+  })
+
+/** Returns the first instant in the chunks that the worker had to send, in seconds. */
+async function expectSameAsReplay(inputs) {
+  received = []
+  const [[continued, listener], [replayed, sink]] = [collector(), collector()]
+  const summary = await new Promise((done, failed) =>
+    client.run({ document, inputs, level }, { ...listener, done, failed, died: failed }),
+  )
+  expect(summary).toEqual(runScenario(document, inputs, { level }, sink))
+  expect(summary.violations).toEqual([])
+  expect(textOf(continued) === textOf(replayed)).toBe(true)
+  const { chunk } = received.find(({ type }) => type === 'chunk')
+  return { summary, sentFrom: chunk.columns.time[0] / SECOND }
+}
+
+async function trail(inputs, seconds) {
+  const advance = vi.spyOn(TrailingRun.prototype, 'advance').mockClear()
+  self.onmessage({ data: { type: 'trail', document, inputs, untilNs: seconds * SECOND } })
+  await vi.waitFor(() => expect(advance).toHaveLastReturnedWith(false), { timeout: 20_000 })
+}
+
+test('a longer horizon, a line and a fault each continue the run, and an earlier fault replays it', async () => {
+  const first = await expectSameAsReplay(inputsOf(1))
+  expect(first.summary).toMatchObject({ simulatedNs: SECOND, endReason: 'time' })
+  expect(first.summary.unanswered).toBeUndefined()
+  expect((await expectSameAsReplay(inputsOf(4))).summary.simulatedNs).toBe(4 * SECOND)
+
+  // The trailing run outlives a longer run.
+  await trail(inputsOf(4), 3.5)
+  expect((await expectSameAsReplay(inputsOf(6))).sentFrom).toBeGreaterThan(3)
+  const line = typed(3.6, 'make -B')
+  expect((await expectSameAsReplay(inputsOf(5, line))).sentFrom).toBeGreaterThan(3)
+
+  await trail(inputsOf(5, line), 4)
+  const crash = at(4.2, 'crash', 'F1')
+  expect((await expectSameAsReplay(inputsOf(6, line, crash))).sentFrom).toBeGreaterThan(3)
+
+  await trail(inputsOf(6, line, crash), 4)
+  expect((await expectSameAsReplay(inputsOf(4, at(3, 'crash', 'F1'), line))).sentFrom).toBe(0)
+})
+
+test('a trailing run is not used if the page has the chunks of another past', async () => {
+  await expectSameAsReplay(inputsOf(4, at(2, 'crash', 'F1')))
+  await trail(inputsOf(4), 3.5)
+  expect((await expectSameAsReplay(inputsOf(4, typed(3.6, 'ls')))).sentFrom).toBe(0)
+})
+
+test('once the users have stopped, the run goes on until it comes to rest', async () => {
+  const alone = (seconds) => {
+    const inputs = inputsOf(seconds, typed(1, 'sleep 60'))
+    return { ...inputs, parameters: { ...inputs.parameters, workstations: 2 } }
+  }
+  await expectSameAsReplay(alone(19))
+  const { summary, sentFrom } = await expectSameAsReplay(alone(20))
+  expect(sentFrom).toBeGreaterThan(10)
+  expect(summary.endReason).toBe('quiescent')
+  expect(summary.simulatedNs).toBeGreaterThan(61 * SECOND)
+})
