@@ -26,7 +26,7 @@ test('the machines, the Timeline and the terminals are together, and the Lesson 
 
   await button(page, 'Run the build').click()
   const timeline = page.getByRole('region', { name: 'Timeline' })
-  await expect(timeline).toContainText(/job 1 “make -B”/)
+  await expect(timeline).toContainText(/job “make -B”/)
   await expect(timeline).toContainText('T1 main.o ✓')
   await expect(timeline).toHaveAttribute('data-overflows', 'false')
   const link = terminal(page).getByRole('button', { name: /cc -o calc/ })

@@ -41,7 +41,7 @@ test('a build plays as packets, a group and votes, and survives a typed crash', 
   await type(app, 'make')
   await page.waitForFunction(() => window.seen.hasVotes)
   expect(await page.evaluate(() => window.seen.places.size)).toBeGreaterThan(3)
-  await expect(picture(page)).toContainText(/job 1 “make” on W1/)
+  await expect(picture(page)).toContainText(/job “make” on W1/)
   await expect(picture(page)).toContainText(/T\d on P\d: \w+\.o/)
   await expect(output(page)).not.toContainText('done')
 

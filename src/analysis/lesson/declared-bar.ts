@@ -51,6 +51,10 @@ export interface Stretch extends BarState, BarGrounds {
 export interface DeclaredBar {
   readonly kind: 'transaction' | 'group'
   readonly name: string
+  /** Shorter forms of a group's name, from the longest to the shortest. By default its first two words. */
+  readonly shortNames?: readonly string[] | undefined
+  /** Other groups are drawn beside it, so its name matters more than its members. */
+  readonly isAmongOthers?: boolean | undefined
   /** A group's row, by default its name. In a row that is called otherwise, a bar's label begins with its name. */
   readonly row?: string | undefined
   /** The name of the bar under which it lies. */

@@ -10,7 +10,7 @@ import type { Trace } from '../../trace/trace.ts'
 import type { SystemLevels } from '../inside/level.ts'
 import type { DeclaredBar, Phase } from './declared-bar.ts'
 import type { Chip, FigureSource, Tone } from './figure.ts'
-import type { Phrases } from './model.ts'
+import type { Item, Phrases } from './model.ts'
 import type { ProcessGroup } from './process-groups.ts'
 import type { WorkDescription } from './work.ts'
 
@@ -152,6 +152,10 @@ export interface Durability {
   readonly durable?: boolean
 }
 
+export type SpanOptions = Durability &
+  Pick<SummaryStyle, 'tone' | 'stages' | 'alias'> &
+  Pick<Item, 'forms' | 'opens' | 'worksFor'>
+
 export interface RowOptions extends Durability {
   /** It is on no card, and its changes are no events. Only a declared stage draws it. */
   readonly stageOnly?: boolean
@@ -245,13 +249,7 @@ export interface Lesson extends LessonRun {
   /** `train` is a longer name, which labels its repeats and which a step may use for it. Stored steps may use `alias`. */
   mark(at: When, where: Where, label: string, tone?: Tone, train?: string, alias?: string): void
   /** A bar on a lane. Without an end (undefined or NONE) it lasts until a crash or the end of the run. */
-  span(
-    from: When,
-    to: When | undefined,
-    where: Where,
-    label: string,
-    options?: Durability & Pick<SummaryStyle, 'tone' | 'stages' | 'alias'>,
-  ): void
+  span(from: When, to: When | undefined, where: Where, label: string, options?: SpanOptions): void
   /** Words the marks and bars with these labels or trains for the list of events. */
   phrases(byLabel: Readonly<Record<string, Phrases>>): void
   /** Begins a part of a session, such as a command. With sections, rows are compact and stay in place within each. */

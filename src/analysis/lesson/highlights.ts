@@ -1,6 +1,7 @@
 /** A story step names what it highlights by the labels on screen: `PREPARE`, `P*: in doubt`. */
 
 import { cached } from '../../base/cached.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { countWhile } from '../../base/search.ts'
 import { withoutIsolates } from '../../base/text-direction.ts'
 import { identityMatcher } from '../matching.ts'
@@ -37,6 +38,20 @@ const statusAliases = cached((cards: LessonModel['cards']): ReadonlyMap<string, 
   return aliases
 })
 
+const formerNames = cached((groups: LessonModel['processGroups']) =>
+  groupBy(
+    groups.filter(({ formerName }) => formerName),
+    ({ name }) => name,
+  ),
+)
+
+/** A label that begins with a job's name, such as `W2’s job “make” on P1`, as it once was. The name ends with a quotation mark. */
+function withFormerNames(groups: LessonModel['processGroups'], label: string): string[] {
+  const end = label.lastIndexOf('”') + 1
+  const named = formerNames(groups).get(label.slice(0, end)) ?? []
+  return [...new Set(named.map(({ formerName }) => formerName + label.slice(end)))]
+}
+
 export class Highlights {
   readonly patterns: readonly string[]
   private readonly all: readonly Matcher[]
@@ -46,8 +61,13 @@ export class Highlights {
   private readonly numbers: ReadonlyMap<string, string>
   private readonly trace: LessonModel['trace']
   private readonly cards: LessonModel['cards']
+  private readonly processGroups: LessonModel['processGroups']
 
-  constructor(patterns: readonly string[], { cards, lanes, setup, trace }: LessonModel) {
+  constructor(
+    patterns: readonly string[],
+    { cards, lanes, setup, trace, processGroups }: LessonModel,
+  ) {
+    this.processGroups = processGroups
     this.patterns = patterns
     this.trace = trace
     this.cards = cards
@@ -78,6 +98,7 @@ export class Highlights {
       label,
       statusAliases(this.cards).get(label) || withoutName(this.trace, label),
       withoutRetry(label),
+      ...withFormerNames(this.processGroups, label),
       label.replace(/^([\w-]+)\(.*\)/s, '$1'),
       label.replace(/ \/ .*/s, ''),
       label.replace(/[\w-]+(?:\.[\w-]+)?/g, (word) => this.numbers.get(word) ?? word),

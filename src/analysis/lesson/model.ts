@@ -124,6 +124,8 @@ export interface Item extends Timed, OfPower {
   readonly opens?: string
   /** What the Timeline writes on its bar, from the longest form to the shortest. */
   readonly forms?: readonly string[]
+  /** The workstation for which a program runs, where several share the machines. */
+  readonly worksFor?: string
   readonly outerFrame?: MessageStyle['outerFrame']
   readonly onStage?: MessageStyle['onStage']
 }

@@ -4,9 +4,11 @@ import { cached } from '../../base/cached.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { hostName } from '../wording/names.ts'
-import type { Stretch } from './declared-bar.ts'
+import type { DeclaredBar, Stretch } from './declared-bar.ts'
+import type { Tone } from './figure.ts'
 import type { LessonModel, LessonNode } from './model.ts'
 import { recordsOf } from './records.ts'
+import { Intervals } from './sorted.ts'
 
 /** One stay of a process in a group. */
 export interface GroupMember {
@@ -23,7 +25,23 @@ export interface GroupMember {
 /** From its record on, a group's bar has these words. Without any, it has a gap. */
 export type GroupState = Pick<Stretch, 'at' | 'words' | 'lastingWords'>
 
-export interface ProcessGroup {
+/** What a shell knows of a group that is one of its jobs. The group's first member is the job's leader. */
+export interface ShellJob {
+  /** The workstation. */
+  readonly owner: string
+  /** Only a background job has one. */
+  readonly number: number | undefined
+  readonly line: string
+  /** A simulated user has typed it. */
+  readonly isSimulated: boolean
+}
+
+export interface ProcessGroup extends Pick<DeclaredBar, 'shortNames' | 'isAmongOthers'> {
+  /** By default `group`. */
+  readonly tone?: Tone
+  readonly job?: ShellJob
+  /** Stored steps may have this in place of its name, in any label. */
+  readonly formerName?: string
   readonly name: string
   readonly members: readonly GroupMember[]
   /** By default it has a row of its own. */
@@ -74,6 +92,23 @@ export const kernelMembers = cached((trace: Trace): readonly KernelMember[] => {
 /** Those who are members once a record has happened. */
 export const membersAt = <T extends GroupMember>(members: readonly T[], record: RecordIndex): T[] =>
   members.filter(({ at, end }) => at <= record && record < end)
+
+const jobSpans = cached(
+  (groups: readonly ProcessGroup[]) =>
+    new Intervals(
+      groups.flatMap((group) => {
+        const { job, members } = group
+        const end = Math.max(...members.map((each) => each.end))
+        return job ? { at: members[0]?.at ?? end, end, group } : []
+      }),
+    ),
+)
+
+/** The jobs that have begun and not ended after `prefix` records, oldest first. */
+export const jobsAt = ({ processGroups }: LessonModel, prefix: number): ProcessGroup[] =>
+  jobSpans(processGroups)
+    .overlapping(prefix, prefix, NONE)
+    .map(({ group }) => group)
 
 /** Whether a machine has dropped out of an outline. One that is still starting up has not. */
 export function hasLeftOutline(

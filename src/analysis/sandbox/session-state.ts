@@ -6,7 +6,10 @@ import { INTERRUPT } from '../../trace/terminal.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { partitionsAt } from '../lesson/cable.ts'
 import type { LessonModel } from '../lesson/model.ts'
+import { jobsAt } from '../lesson/process-groups.ts'
 import { recordsOf } from '../lesson/records.ts'
+import { Intervals } from '../lesson/sorted.ts'
+import type { Span } from '../timeline/track.ts'
 
 export interface RunningJob {
   readonly host: string
@@ -15,15 +18,21 @@ export interface RunningJob {
   readonly stop: string
 }
 
-const indexOf = cached((trace: Trace) => ({
-  ends: new Map(recordsOf(trace, ['commandEnded']).map(({ command, index }) => [command, index])),
-  // Only the shell's answer, such as `[1] sleep 9`, has the number that `kill` takes.
-  jobNumbers: new Map(
-    recordsOf(trace, ['textShown']).flatMap(({ command, output }) => {
-      const number = /^\[(\d+)\] /.exec(output)?.[1]
-      return number ? [[command, number] as const] : []
+/** Each line for as long as its shell is busy with it. */
+function linesOf(trace: Trace): Intervals<RunningJob & Span> {
+  const ends = new Map(recordsOf(trace, ['commandEnded']).map((each) => [each.command, each.index]))
+  const crashes = recordsOf(trace, ['crash'])
+  return new Intervals(
+    recordsOf(trace, ['commandBegun']).flatMap(({ command, host, line, index: at }) => {
+      const crash = crashes.find((each) => each.host === host && each.index > at)
+      const end = ends.get(command) ?? crash?.index ?? NONE
+      return line.trim() ? { at, end, host, line: line.trim(), stop: INTERRUPT } : []
     }),
-  ),
+  )
+}
+
+const indexOf = cached((trace: Trace) => ({
+  lines: linesOf(trace),
   input: recordsOf(trace, ['lineTyped', 'commandBegun', 'promptShown', 'crash']),
   programs: recordsOf(trace, [
     'taskBegun',
@@ -37,21 +46,17 @@ const indexOf = cached((trace: Trace) => ({
   ),
 }))
 
-/** Oldest first. */
-export function runningJobs({ trace, work, outages }: LessonModel, prefix: number): RunningJob[] {
-  const { ends, jobNumbers } = indexOf(trace)
-  return work().operations.flatMap(({ start, end, host }) => {
-    const begun = start < prefix && prefix <= end ? trace.read(start) : undefined
-    if (begun?.type !== 'commandBegun') return []
-    const isInBackground = (ends.get(begun.command) ?? prefix) < prefix
-    const stop = isInBackground ? `kill %${jobNumbers.get(begun.command) ?? '%'}` : INTERRUPT
-    const job = { host: trace.nameOf(host), line: begun.line.trim(), stop }
-    // The operation of a crashed workstation lasts until its commit is settled.
-    const hasCrashed = outages.some(
-      (each) => each.host === host && start < each.at && each.at < prefix,
-    )
-    return hasCrashed ? [] : job
-  })
+/** The background jobs and then the lines in the foreground, each oldest first. A busy shell would not read `kill`. */
+export function runningJobs(model: LessonModel, prefix: number): RunningJob[] {
+  const inBackground = jobsAt(model, prefix).flatMap(({ job, members: [leader] }) =>
+    job?.number && leader && prefix <= leader.end
+      ? { host: job.owner, line: job.line, stop: `kill %${job.number}` }
+      : [],
+  )
+  const inForeground = indexOf(model.trace)
+    .lines.overlapping(prefix, prefix, NONE)
+    .map(({ host, line, stop }) => ({ host, line, stop }))
+  return [...inBackground, ...inForeground]
 }
 
 /** The line that keeps a shell from taking another, which it runs or is about to read. */

@@ -133,7 +133,7 @@ function formerLabels(
 
 export const groupBars = cached((trace: Trace) =>
   cached((group: ProcessGroup): DeclaredBar[] => {
-    const { name, row, entity, members } = group
+    const { name, row, entity, members, tone = 'group', shortNames, isAmongOthers } = group
     const { states = statesOf(trace, members), aliases = formerLabels(trace, group) } = group
     const bars: DeclaredBar[] = []
     let stretches: Stretch[] = []
@@ -144,13 +144,22 @@ export const groupBars = cached((trace: Trace) =>
       if (words.length > 0)
         stretches.push({
           at,
-          tone: 'group',
+          tone,
           words: [...new Set(words)],
           lastingWords,
           aliases: aliases(at, end),
         })
       else if (stretches.length > 0) {
-        bars.push({ kind: 'group', name, row, entity, stretches, end: at })
+        bars.push({
+          kind: 'group',
+          name,
+          shortNames,
+          isAmongOthers,
+          row,
+          entity,
+          stretches,
+          end: at,
+        })
         stretches = []
       }
     return bars

@@ -49,6 +49,8 @@ export function programTrack(model: LessonModel, node: LessonNode): Track {
   })
   return trackOf(name, shown, (span, prefix) => {
     const look = lookOf(span, prefix)
+    if (look.worksFor)
+      return { ...look, label: `${look.label} for ${look.worksFor}`, alias: look.label }
     return isFilled && look.tone === 'muted' ? { ...look, tone: 'strong' } : look
   })
 }

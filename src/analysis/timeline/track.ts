@@ -29,6 +29,8 @@ export interface Look {
   readonly entity?: EntityId
   /** The name of the level that a click on its bar opens. */
   readonly opens?: string
+  /** The workstation for which its program runs. */
+  readonly worksFor?: string
   /** How full a buffer is, from 0 to 1. */
   readonly level?: number
   /** It is one of a series of states, each of which lasts until the next. */

@@ -27,7 +27,8 @@ export interface State {
 const WIDE = { width: 1000, height: 500 }
 const NARROW = { width: 390, height: 400 }
 
-const withoutName = (text: string): string => text.replace(/^job \d+( “.*”)?( · |$)|^.* · /, '')
+const withoutName = (text: string): string =>
+  text.replace(/^(\w+’s )?(job( \d+)? ?)?(“.*”)?( · |$)|^.* · /, '')
 
 function stretchesAt(
   model: LessonModel,
@@ -50,7 +51,7 @@ function stretchesAt(
         x > box.x + 3 && x < box.x + box.width && Math.abs(y - box.y - box.height / 2) < 1
       return isInside ? withoutName(shape.text) : []
     })
-    const name = label.startsWith('job ') ? 'job' : bar.owner
+    const name = /^(\w+’s )?job /.test(label) ? 'job' : bar.owner
     return { name, at: record, end: bar.end, label: withoutName(label), texts }
   })
 }

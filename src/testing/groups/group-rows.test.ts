@@ -98,8 +98,8 @@ test('a job has a second bar if a remote program joins after a crash has ended i
   const inputs = withFault(namedInputs(document, 'build'), parseFault('5390ms:crash:W1'))
   const { model } = await recordRun(document, inputs)
   expect(timelineOf(model).wordsOf('Group').slice(-2)).toEqual([
-    'job 1 “make -j4” · W1 (P5 leaves)',
-    'job 1 “make -j4” · P3',
+    'job “make -j4” · W1 (P5 leaves)',
+    'job “make -j4” · P3',
   ])
 })
 

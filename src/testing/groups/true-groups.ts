@@ -81,23 +81,33 @@ const kernelGroup =
       tablesAt(model, prefix).filter(({ group }) => model.trace.localName(group) === internalName),
     )
 
+/** A shell announces a background job on its terminal. The lessons type one job on each line. */
+function isAnnounced({ trace }: LessonModel, leader: EntityId): boolean {
+  const { command } =
+    recordsOf(trace, ['commandJoined']).find(({ entity }) => entity === leader) ?? {}
+  return recordsOf(trace, ['textShown']).some(
+    (each) => each.command === command && /^\[\d+\] /.test(each.output),
+  )
+}
+
 /** A shell uses an identifier again, so a job lasts until another begins in its empty group. A remote program may still join after a crash has emptied it. */
 const jobs: Truth = (model, prefix) => {
   const { trace } = model
-  const isSpread = (group: EntityId): boolean => {
+  const hasBar = (group: EntityId): boolean => {
     const hosts = new Set<string>()
-    let size = 0
+    let [size, leader] = [0, -1]
     for (const record of changesOf(model)) {
       if (record.type !== 'change:memberOf' || Math.max(record.before, record.after) !== group)
         continue
       if (size === 0 && /^job(#|$)/.test(trace.localName(trace.parentOf(record.entity)))) {
         if (record.index >= prefix) break
         hosts.clear()
+        leader = trace.parentOf(record.entity)
       }
       hosts.add(record.host)
       size += record.after < 0 ? -1 : 1
     }
-    return hosts.size > 1
+    return hosts.size > 1 || isAnnounced(model, leader)
   }
   // The idle helpers of a make that has ended stay in the kernel's table, but no longer belong to a job.
   const runs = ({ process }: Entry, program: string): boolean =>
@@ -108,7 +118,7 @@ const jobs: Truth = (model, prefix) => {
       all.some((each) => each.group === entry.group && runs(each, 'sh-make')),
   )
   return [...groupBy(working, ({ group }) => group)]
-    .filter(([group]) => /^group\d/.test(trace.localName(group)) && isSpread(group))
+    .filter(([group]) => /^group\d/.test(trace.localName(group)) && hasBar(group))
     .flatMap(([, entries]) => groupOf('job', entries))
 }
 

@@ -47,10 +47,17 @@ export type CauseMark = Omit<Cause, 'sentence'>
 /** Whether playback leaves time to read the labels of rounds, leaves none, or is a session's and stands still. */
 export type Playback = 'paced' | 'hurried' | 'paused'
 
+/** The bar that the user has selected in the Timeline. */
+export interface SelectedBar {
+  readonly name?: string | undefined
+  readonly at: number
+}
+
 export interface PictureRun {
   readonly model: LessonModel
   readonly cursor: Cursor
   readonly playback?: Playback | undefined
+  readonly selectedBar?: SelectedBar | undefined
   readonly title?: string | undefined
   /** Replaces the picture's step for this run. */
   readonly step?: PictureStep | undefined
@@ -88,6 +95,7 @@ export interface Moment {
   readonly time: number
   readonly position: number
   readonly playback?: Playback | undefined
+  readonly selectedBar?: SelectedBar | undefined
   /** Undefined once the cursor has passed the step. */
   readonly step:
     | { readonly from: number; readonly prefix: number; readonly time: number }
@@ -118,7 +126,7 @@ export interface Moment {
 }
 
 export function momentOf(
-  { model, cursor, playback }: PictureRun,
+  { model, cursor, playback, selectedBar }: PictureRun,
   given: PictureStep | undefined,
 ): Moment {
   const { trace } = model
@@ -144,6 +152,7 @@ export function momentOf(
     prefix,
     position,
     playback,
+    selectedBar,
     time: cursor.time,
     step: step && { from, prefix: to, time: end.time },
     played: step?.played && trace.prefix(step.played),

@@ -14,7 +14,7 @@ import { TONES } from '../picture/tones.ts'
 import { addTarget } from './bar-target.ts'
 import { hasBegun, type Now } from './layers.ts'
 import type { Plot } from './plot.ts'
-import { labelStretches, type PlacedStretch, type Room } from './stretch-labels.ts'
+import { holds, labelStretches, type PlacedStretch, type Room } from './stretch-labels.ts'
 
 export const THINNEST = 3
 /** A stretch of this width has room for a label such as “−W3”. */
@@ -88,18 +88,38 @@ function withoutPartialNews<T extends PlacedStretch>(stretch: T, i: number, all:
   return isPartial && stretch.lastingWords ? { ...stretch, words: stretch.lastingWords } : stretch
 }
 
+/** Among other groups, a bar whose stretches are all too short for its name is drawn whole, with only that name. */
+function undivided(
+  { name, shortNames = [], isAmongOthers }: DeclaredBar,
+  stretches: readonly (Stretch & Span)[],
+  boxOf: (span: Span) => Box,
+): (Stretch & Span) | undefined {
+  const [first] = stretches
+  if (!first || !isAmongOthers || stretches.some((each) => holds(boxOf(each), name)))
+    return undefined
+  return {
+    ...first,
+    end: stretches.at(-1)?.end ?? first.end,
+    words: [name, ...shortNames],
+    lastingWords: undefined,
+    aliases: stretches.flatMap(({ aliases = [] }) => aliases),
+  }
+}
+
 /** Returns where the bar or its label ends. */
 export function drawDeclared(plot: Plot, span: Span, declared: DeclaredBar, place: Place): number {
   const { layers, xOf } = plot
-  const { kind, name, entity } = declared
+  const { kind, name, entity, shortNames = [name.split(' ', 2).join(' ')] } = declared
   const { y, height, owner } = place
-  const stretches = stretchesIn(plot, declared, span)
   const boxOf = ({ at, end }: Span, now: Now): Box => ({
     x: xOf(at),
     y,
     width: Math.max(THINNEST, xOf(end, now) - xOf(at)),
     height,
   })
+  const parts = stretchesIn(plot, declared, span)
+  const whole = undivided(declared, parts, (each) => boxOf(each, plot.moment))
+  const stretches = whole ? [whole] : parts
   for (const stretch of stretches) {
     const { at, end, words, tone, isProvisional } = stretch
     const { fill, stroke } = TONES[tone]
@@ -111,7 +131,7 @@ export function drawDeclared(plot: Plot, span: Span, declared: DeclaredBar, plac
       owner,
       declared,
       first: span.at,
-      label: `${name} · ${words[0]}`,
+      label: whole ? name : `${name} · ${words[0]}`,
       ...(entity !== undefined && { entity }),
     }
     layers.during(stretch, (sketch, now) => {
@@ -122,8 +142,8 @@ export function drawDeclared(plot: Plot, span: Span, declared: DeclaredBar, plac
     })
   }
   drawCommitPoint(plot, declared.commitPoint, place)
-  const isShared = !owner.endsWith(name)
-  const groupNames = kind === 'group' && isShared ? [name, name.split(' ', 2).join(' ')] : []
+  const isShared = !whole && !owner.endsWith(name)
+  const groupNames = kind === 'group' && isShared ? [name, ...shortNames] : []
   const placed = stretches
     .map((each) => ({ ...each, box: boxOf(each, plot.moment) }))
     .map(withoutPartialNews)
@@ -136,10 +156,14 @@ export function drawDeclared(plot: Plot, span: Span, declared: DeclaredBar, plac
     const { tone = 'plain', words = [] } = begun.at(-1) ?? {}
     const lastResorts =
       kind === 'group'
-        ? [...words.map((text) => `${groupNames.at(-1)} · ${text}`), ...words]
+        ? [
+            ...words.map((text) => `${shortNames[0]} · ${text}`),
+            ...(declared.isAmongOthers ? groupNames : []),
+            ...words,
+          ]
         : [name + (SIGNS[tone] ?? '')]
     // Written beside a group that has ended, its last members would seem to remain.
-    const room = kind === 'group' && span.end < now.prefix ? undefined : place
+    const room = kind === 'group' && !whole && span.end < now.prefix ? undefined : place
     reach = labelStretches(sketch, begun, {
       name: isShared ? name : undefined,
       lastResorts: isShared ? lastResorts : [],

@@ -220,7 +220,7 @@ test('a build has one layout from its start until the next command with messages
   expect(texts).toEqual(
     expect.arrayContaining([
       'T2 eval.o ✓',
-      expect.stringMatching(/^job 1.* · W1, P1, P2, P4, P6$/),
+      expect.stringMatching(/^job “.* · W1, P1, P2, P4, P6$/),
     ]),
   )
   expect(model.sections.map(({ figure }) => figure)).toEqual(['activity', 'activity'])

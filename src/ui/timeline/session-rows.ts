@@ -1,6 +1,7 @@
 /** The rows of a shell session. They depend on the machines, the height and whether the command uses the pool, so none moves during a command. */
 
 import type { LessonNode } from '../../analysis/lesson/model.ts'
+import { isOwnerTone } from '../../analysis/lesson/owners.ts'
 import { frameAt } from '../../analysis/timeline/frames.ts'
 import { runTracks } from '../../analysis/timeline/run-tracks.ts'
 import {
@@ -9,7 +10,7 @@ import {
   type MachineKind,
   programTrack,
 } from '../../analysis/timeline/session-tracks.ts'
-import { spansIn, type Track, trackOf } from '../../analysis/timeline/track.ts'
+import { spansIn, type TimeRange, type Track, trackOf } from '../../analysis/timeline/track.ts'
 import { clamp, sum } from '../../base/arithmetic.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
@@ -41,6 +42,8 @@ type Heights = readonly [least: number, good: number]
 const THIN: Heights = [11, 15]
 /** Two jobs or transactions often overlap, so their rows should hold two levels. */
 const JOBS: Heights = [LEVEL + 1, 2 * LEVEL + 8]
+/** A shell has at most this many background jobs. */
+const MOST_NAMED_JOBS = 8
 const TRANSACTIONS: Heights = [2 * LEVEL + 1, 2 * LEVEL + 8]
 
 /** The label of a collision needs this much. */
@@ -74,14 +77,21 @@ interface Planned {
 
 const levelsIn = (height: number): number => Math.max(1, Math.floor(height / LEVEL))
 
-/** The whole command counts, although the axis may not have grown that far. A crash is no work. */
-function heightsIn({ whole, outer }: View): HeightsByKind {
-  const range = { from: outer.from, to: Math.max(outer.to, frameAt(whole, outer.from).to) }
+/** The whole command counts, although the axis may not have grown that far. */
+const commandRange = ({ whole, outer }: View): TimeRange => ({
+  from: outer.from,
+  to: Math.max(outer.to, frameAt(whole, outer.from).to),
+})
+
+/** A crash is no work. */
+function heightsIn(view: View): HeightsByKind {
+  const { whole } = view
+  const range = commandRange(view)
   const pool = nodesOfModel(whole).filter((node) => kindOf(whole, node) === 'pool')
   const hasProgram = pool.some((node) => {
     const { spans, lookOf } = programTrack(whole, node)
-    return spansIn(whole.trace, spans, range, NONE).some(
-      (span) => lookOf(span, 0).tone === 'strong',
+    return spansIn(whole.trace, spans, range, NONE).some((span) =>
+      isOwnerTone(lookOf(span, 0).tone),
     )
   })
   return hasProgram || pool.length === 0 ? HEIGHTS : WITH_IDLE_POOL
@@ -90,6 +100,14 @@ function heightsIn({ whole, outer }: View): HeightsByKind {
 function trackRow(view: View, name: string, track: Track, heights: Heights): Planned {
   const fill = (): Unplaced => ({ type: 'track', name, stack: stackOf(view, track, Infinity) })
   return { heights, fill }
+}
+
+/** Every job of the command has a level that is high enough for its name. */
+function jobRow(view: View): Planned {
+  const track = jobTrack(view.whole)
+  const { levels } = stackOf({ ...view, range: commandRange(view) }, track)
+  const needed = Math.min(levels, MOST_NAMED_JOBS) * LEVEL
+  return trackRow(view, 'Group', track, levels > 1 ? [needed, Math.max(needed, JOBS[1])] : JOBS)
 }
 
 function networkRows(view: View): Planned[] {
@@ -160,7 +178,7 @@ function plan(view: View, heights: HeightsByKind, sharing: readonly MachineKind[
       : members.map((node) => ownRow(view, heights, node, members.length))
   })
   return [
-    trackRow(view, 'Group', jobTrack(whole), JOBS),
+    jobRow(view),
     ...machines,
     trackRow(view, 'Transactions', runTracks(whole).transactions, TRANSACTIONS),
     ...networkRows(view),

@@ -86,7 +86,7 @@ describe.each([
     [type(100, 'cat main.c | sort | wc')],
     fault(150, 'crash', 'P2'),
     200,
-    [/^sort$/m, /job 1 “cat/, /W1, P1, P2, P4/],
+    [/^sort$/m, /job “cat/, /W1, P1, P2, P4/],
   ],
   [
     'a migration',
@@ -117,7 +117,7 @@ test('a build has its group, its starts, its transactions and the Ethernet’s c
   expect(names.join(' ')).toBe(
     'Group W1 W2 P1 P2 P3 P4 P5 P6 P7 P8 RS, L1 F1 F2 F3 Transactions Ethernet',
   )
-  expect(barsOf('Group').at(-1).label).toMatch(/^job 1 “make” · W1, P2, P5 \(/)
+  expect(barsOf('Group').at(-1).label).toMatch(/^job “make” · W1, P2, P5 \(/)
   expect(arrows.map(({ label }) => label)).toEqual(Array(5).fill('RUN cc'))
   expect(barsOf('Ethernet').length).toBeGreaterThan(0)
   for (const { bar } of barsOf('Ethernet'))

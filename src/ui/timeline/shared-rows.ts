@@ -12,8 +12,9 @@ const withMachineName = (track: Track): Track => ({
   lookOf(span, prefix) {
     const look = track.lookOf(span, prefix)
     const fileName = look.label.match(/\S+\.\w+$/) ?? []
-    const words = [look.label, ...fileName]
-    return { ...look, forms: [...words.map((each) => `${track.name}: ${each}`), track.name] }
+    const words = look.worksFor ? [look.label, `for ${look.worksFor}`] : [look.label, ...fileName]
+    const forms = words.map((each) => `${track.name}: ${each}`)
+    return { ...look, forms: [...forms, look.worksFor ?? track.name] }
   },
 })
 

@@ -3,7 +3,7 @@ import type { Stretch } from '../../analysis/lesson/declared-bar.ts'
 import { clamp } from '../../base/arithmetic.ts'
 import { type Box, centreOf, growBox, type Sketch } from '../picture/sketch.ts'
 import { textWidth } from '../picture/text.ts'
-import { TONES } from '../picture/tones.ts'
+import { inkOf, TONES } from '../picture/tones.ts'
 
 const PADDING = 5
 const SMALLEST_TYPE = 11
@@ -126,7 +126,8 @@ function write(
   { text, x, width, isOutside }: Label,
 ): void {
   const [size, y] = [sizeIn(box), centreOf(box)[1]]
-  const { fill, ink } = TONES[tone]
+  const { fill } = TONES[tone]
+  const ink = isOutside ? inkOf(tone) : TONES[tone].ink
   const height = Math.min(size + 2, box.height - 2)
   if (isOutside || x + width > endOf(box))
     sketch.rect(
@@ -136,6 +137,10 @@ function write(
     )
   sketch.text([x, y], text, { size, bold: true, ink })
 }
+
+/** Whether a text has room inside a stretch. */
+export const holds = (box: Box, text: string): boolean =>
+  between([text], sizeIn(box), box.x, endOf(box)) !== undefined
 
 /** Returns where the bar or its label ends. */
 export function labelStretches(

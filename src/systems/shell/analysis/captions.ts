@@ -4,6 +4,7 @@ import type { EntityId, LessonRecord, LessonRun, Trace } from '../../../analysis
 import { cached, countWhile, hostName, pushTo, recordsOf } from '../../../analysis/api.ts'
 import { machinesIn } from '../../../trace/run-inputs.ts'
 import { FAULT, FILE_BYTES_MAX, INTERRUPTED, Rule } from '../records.ts'
+import { jobOfProcess, jobsOfCommand, runsFrom } from './jobs.ts'
 import { poolUseSentence } from './pool-use.ts'
 import { ofTransaction } from './transaction-captions.ts'
 import {
@@ -19,14 +20,13 @@ import {
   baseName,
   byNumber,
   commandOf,
+  endNoticeOf,
   errorOf,
   isBuild,
   isReplicated,
-  jobsOf,
   lineOf,
   listOrCount,
   outputOf,
-  runsFrom,
   shortLabel,
 } from './work.ts'
 
@@ -35,6 +35,7 @@ const KINDS = [
   'commandEnded',
   'taskBegun',
   'taskEnded',
+  'textShown',
   'processDestroyed',
   'quorumReadBegun',
   'quorumReadEnded',
@@ -65,8 +66,10 @@ const MOST_SEARCHED = 400
 
 const indexOf = cached((trace: Trace) => {
   // An empty line, such as the one that opens a sandbox, is nothing to tell of.
-  const records = recordsOf(trace, KINDS).filter(
-    (each) => !('command' in each) || lineOf(trace, each.command).trim() !== '',
+  const records = recordsOf(trace, KINDS).filter((each) =>
+    each.type === 'textShown'
+      ? endNoticeOf(each)
+      : !('command' in each) || lineOf(trace, each.command).trim() !== '',
   )
   const byEntity = new Map<EntityId, Captioned[]>()
   for (const record of records) pushTo(byEntity, record.entity, record)
@@ -164,18 +167,18 @@ function isHeldUp(trace: Trace, process: Captioned['entity'], prefix: number): b
   return last?.type === 'quorumReadBegun' && trace.time(prefix - 1) - last.time >= SLOW_READ_NS
 }
 
-/** The programs that run for the same command as this one. */
+/** The programs that run in the same job as this one. */
 function ofTask(
   trace: Trace,
-  { host, command, line }: Captioned<'taskBegun'>,
+  { host, entity, line }: Captioned<'taskBegun'>,
   prefix: number,
 ): string {
   if (/^(ps|top)\b/.test(line))
     return `${host} asks all program managers with one multicast, and collects their replies.`
   const [, target] = /^migrate \S+ (\S+)/.exec(line) ?? []
   if (target) return `${host} asks for the program to be moved to ${target}.`
-  const job = jobsOf(trace).find((each) => each.command === command)
-  const home = job?.members[0]?.host ?? host
+  const job = jobOfProcess(trace, entity)
+  const home = job?.owner ?? host
   const present =
     job?.members.filter((each) => runsFrom(trace, each) < prefix && prefix <= each.to) ?? []
   const hosts = [...new Set(present.map((each) => each.host))]
@@ -219,15 +222,13 @@ function ofEnd(run: LessonRun, { host, status, command }: Captioned<'commandEnde
     : `${line} has finished on ${host}. ${poolUseSentence(run, command)}`.trim()
 }
 
-function ofBackgroundEnd(
-  trace: Trace,
-  { host, command, entity }: Captioned<'taskEnded'>,
-): string | null {
-  const job = jobsOf(trace).find((each) => each.command === command)
-  const isLast = job?.members.at(-1)?.process === entity
-  return job && isLast && /&\s*$/.test(job.line)
-    ? `“${shortLabel(job.line)}” has finished on ${host}.`
-    : null
+function ofBackgroundEnd(trace: Trace, { command, index }: Captioned<'textShown'>): string | null {
+  const job = jobsOfCommand(trace, command).find(({ notice }) => notice?.index === index)
+  if (!job) return null
+  const subject = `Job ${job.number}, “${shortLabel(job.line)}”,`
+  if (job.notice?.status === 0) return `${subject} has finished on ${job.owner}.`
+  const error = errorOf(trace, command, job.line, index)
+  return `${subject} has failed on ${job.owner}${error ? `: ${error}` : ''}.`
 }
 
 function ofFault(record: Captioned): string | null {
@@ -263,7 +264,7 @@ function sentenceOf(run: LessonRun, record: Captioned, prefix: number): string |
       return ofResult(trace, record)
     case 'hintFailed':
       return `${hostName(trace, record.server)} does not answer ${host}, which tries the other file servers.`
-    case 'taskEnded':
+    case 'textShown':
       return ofBackgroundEnd(trace, record)
     case 'workspaceOpened':
       return `${host} begins a transaction. Nobody else sees its changes until it commits.`

@@ -13,6 +13,7 @@ import { done, duration, failed, groupBy, indexesOf, NONE, waiting } from '../..
 import type { Wait } from '../../../trace/work.ts'
 import { FAILS, INTERRUPTED, Rule, UNREACHABLE } from '../records.ts'
 import { commitPointOf } from './command-reasons.ts'
+import { type Job, jobsOfCommand, membersOf, runsFrom } from './jobs.ts'
 import { inDoubt, type Transaction, transactionsOf } from './transactions.ts'
 import {
   atSiteOf,
@@ -21,11 +22,9 @@ import {
   commandOf,
   errorOf,
   isReplicated,
-  jobsOf,
+  lineOf,
   listOrCount,
-  outputOf,
   quotedLine,
-  runsFrom,
 } from './work.ts'
 
 const LONGEST_ERROR = 44
@@ -39,20 +38,23 @@ interface Command {
   readonly reads: readonly RecordIndex[]
 }
 
-/** A background job outlives its command line, and ends with its leader. */
-function endOf(
-  lesson: Lesson,
-  ended: LessonRecord<'commandEnded'>,
-  leaves: RecordIndex,
-): Command['end'] {
-  const { trace } = lesson
-  if (ended.status !== 0) return ended
-  for (const { index, output } of outputOf(trace, ended.command).toReversed()) {
-    const notice = /^\[\d+\] (?:Done|Exit (\d+))/.exec(output)
-    if (notice) return { index, status: Number(notice[1] ?? 0) }
-  }
-  if (leaves === NONE || trace.read(leaves).type === 'crash') return undefined
-  return { index: leaves }
+/** A background job ends with its leader. */
+function endOfJob(trace: Trace, { notice, members: [{ to }] }: Job): Command['end'] {
+  return notice ?? (to === NONE || trace.read(to).type === 'crash' ? undefined : { index: to })
+}
+
+/** A line lasts until the jobs that it has left in the background have ended, and fails if one of them does. */
+function endOf(trace: Trace, ended: LessonRecord<'commandEnded'>): Command['end'] {
+  const ends = jobsOfCommand(trace, ended.command)
+    .filter(
+      ({ number, members: [leader] }) =>
+        number && (leader.to > ended.index || /&\s*$/.test(lineOf(trace, ended.command))),
+    )
+    .map((job) => endOfJob(trace, job))
+  if (ended.status !== 0 || ends.length === 0) return ended
+  if (!ends.every((end) => end !== undefined)) return undefined
+  const decisive = ends.find(({ status }) => status) ?? ends.find(({ status }) => status !== 0)
+  return { ...(decisive ?? { status: 0 }), index: Math.max(...ends.map(({ index }) => index)) }
 }
 
 /** The stale read of a transaction, and the commit that made it stale. */
@@ -140,8 +142,7 @@ function describeReads(
  * program that is lost would seem to have moved there.
  */
 function placesOf(trace: Trace, { command, host, index }: Command['begun']): Wait[] {
-  const job = jobsOf(trace).find((each) => each.command === command)
-  const members = job?.members ?? []
+  const members = membersOf(trace, command)
   const leaves = Math.min(
     NONE,
     ...members.filter((each) => each.host !== host).map((each) => runsFrom(trace, each)),
@@ -230,7 +231,6 @@ export function describeCommandWork(lesson: Lesson, work: WorkDraft): void {
   )
   const transactions = groupBy(transactionsOf(trace), number)
   const ends = groupBy(lesson.records('commandEnded'), number)
-  const jobs = groupBy(jobsOf(trace), number)
   const reads = groupBy(indexesOf(trace, 'quorumReadEnded'), (at) =>
     commandOf(trace, trace.entity(at), at),
   )
@@ -245,12 +245,7 @@ export function describeCommandWork(lesson: Lesson, work: WorkDraft): void {
     const { command, line } = begun
     if (line.trim() === '') continue
     const [ended] = ends.get(command) ?? []
-    const members = /&\s*$/.test(line) ? jobs.get(command)?.[0]?.members : undefined
-    const leaves = members?.reduce(
-      (most, { to, host }) => (host === begun.host ? Math.max(most, to) : most),
-      0,
-    )
-    const end = ended && leaves ? endOf(lesson, ended, leaves) : ended
+    const end = ended && endOf(trace, ended)
     const own = moves.filter(
       ({ entity, index }) =>
         /\bmigrate\b/.test(line) || commandOf(trace, entity, index) === command,

@@ -10,9 +10,13 @@ import { commandTable } from './command-table.ts'
 import { describeCommandWork } from './command-work.ts'
 import { describeHints, showsHints } from './hints.ts'
 import { describeLevels } from './inside/levels.ts'
+import { describeJobs } from './job-bars.ts'
+import { jobsOf } from './jobs.ts'
 import { labelWithAlias, messageNamer, toneOfReply } from './message-names.ts'
+import { programStyle } from './owned-programs.ts'
 import { finalArrivals } from './relayed.ts'
 import { describeReplicas, type ReplicaState } from './replica-chips.ts'
+import { describeLoads } from './run-server.ts'
 import { describeSmallStage } from './small-stage.ts'
 import { describeStage } from './stage.ts'
 import { stageLabeller } from './stage-labels.ts'
@@ -20,7 +24,7 @@ import { hostsOf } from './stage-plan.ts'
 import { describeSummary } from './summary.ts'
 import { describeTracks } from './tracks.ts'
 import { inDoubt, packetTopics, transactionsOf } from './transactions.ts'
-import { baseName, commandOf, commandTopic, jobsOf, shortLabel } from './work.ts'
+import { baseName, commandOf, commandTopic, shortLabel } from './work.ts'
 
 /** Longer text would widen every tile, and rearrange the picture in the middle of a session. */
 const CHIP_CHARACTERS = 10
@@ -55,21 +59,6 @@ function describeMachines(lesson: Lesson): void {
       members.map(({ name }) => name),
       options,
     )
-  }
-}
-
-/** A run server counts the busy processors by the reports that it has received since it last started. */
-function describeLoads(lesson: Lesson): void {
-  const tables = new Map<string, Map<EntityId, number>>()
-  for (const record of lesson.records('hostNews', 'crash')) {
-    const loads = tables.get(record.host) ?? new Map<EntityId, number>()
-    tables.set(record.host, loads)
-    if (record.type === 'crash') loads.clear()
-    else {
-      loads.set(lesson.trace.parentOf(record.manager), record.load)
-      const busy = [...loads.values()].filter((load) => load > 0).length
-      lesson.status(record, record.host, busy > 0 ? `${busy} busy` : '')
-    }
   }
 }
 
@@ -148,7 +137,7 @@ function describePrograms(lesson: Lesson): Activity[] {
   for (const { from, to, process, host, label, ending } of all) {
     const topic = commandTopic(commandOf(lesson.trace, process, from))
     lesson.chip(from, to, process, chipLabel(label), { tone: 'group' })
-    lesson.span(from, to, host, chipLabel(label), { tone: 'muted' })
+    lesson.span(from, to, host, chipLabel(label), programStyle(lesson, process, label))
     lesson.topic(from, topic)
     // A crash is drawn already, and nobody killed the programs that end with it.
     if (
@@ -354,6 +343,7 @@ export function describeLesson(lesson: Lesson): void {
   ]
   describeServers(lesson)
   describeHints(lesson)
+  describeJobs(lesson)
   describeTracks(lesson)
   const talking = describeOwners(lesson)
   const replicas = replicaFigure(lesson, servers)

@@ -130,7 +130,7 @@ test('the axis of Activity keeps its scale through a build', () => {
 
 test('the row of a job names its members, and has no sign to be looked up', () => {
   const texts = textsOf(pictureOf(build, 500, { figure: 'sequence' }).diagram)
-  expect(texts.join('|')).toMatch(/job 1 “make.*” on W1, P\d, P\d/)
+  expect(texts.join('|')).toMatch(/job “make.*” on W1, P\d, P\d/)
   expect(texts.join()).not.toContain('①')
 })
 
@@ -188,7 +188,7 @@ test.each([WIDE, PHONE])(
   'a job has one outline on a stage of width $width, although its members are not neighbours',
   (size) => {
     const { machines } = pictureOf(build, 1000, { size })
-    expect(wordsOfSketch(machines)).toContain('job 1 “make”: W1, P1, P2, P4')
+    expect(wordsOfSketch(machines)).toContain('job “make”: W1, P1, P2, P4')
     expect(machines.shapes.filter(({ stroke }) => stroke === 'group')).toHaveLength(1)
   },
 )
@@ -268,8 +268,8 @@ test.each([
   ['fails', [[344, 'W2', 'rm util.c']]],
 ])('a job is no longer drawn after its make %s', async (_, lines) => {
   const model = await session([72, 'W1', 'make -j4'], ...lines, [9000, 'W1', 'jobs'])
-  expect(wordsOfSketch(pictureOf(model, 1000).machines)).toContain('job 1 “make -j4”')
-  expect(wordsOfSketch(pictureOf(model, 9001).machines)).not.toContain('job 1')
+  expect(wordsOfSketch(pictureOf(model, 1000).machines)).toContain('job “make -j4”')
+  expect(wordsOfSketch(pictureOf(model, 9001).machines)).not.toContain('job “')
 })
 
 test('each server’s doubt ends at its own place, once its own answer has arrived', async () => {

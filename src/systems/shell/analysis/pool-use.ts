@@ -1,7 +1,7 @@
 /** How much of the pool a build has used, which tells why more processors do not always help. */
 import type { LessonRun, Trace } from '../../../analysis/api.ts'
 import { cached, count, recordsOf } from '../../../analysis/api.ts'
-import { type Job, jobsOf, runsFrom } from './work.ts'
+import { type Job, jobsOfCommand, runsFrom } from './jobs.ts'
 
 const creations = cached((trace: Trace) => recordsOf(trace, ['processCreated']))
 
@@ -20,7 +20,7 @@ function limitOf(trace: Trace, { members }: Job): number {
 
 /** Empty unless the command is a build whose speed depends on its limit or on the size of the pool. */
 export function poolUseSentence({ trace, setup }: LessonRun, command: number): string {
-  const job = jobsOf(trace).find((each) => each.command === command)
+  const job = jobsOfCommand(trace, command).findLast((each) => limitOf(trace, each) > 0)
   if (!job) return ''
   const pool = setup.hosts.filter(({ role }) => role === 'pool').map(({ name }) => name)
   const runs = job.members

@@ -1,5 +1,6 @@
 /** Where the machines of the whole system stand, however many they are. */
 import type { Lesson, StagePlan } from '../../../analysis/api.ts'
+import { namesOwners } from './jobs.ts'
 
 type MachineSet = StagePlan['machines'][number]
 
@@ -30,6 +31,11 @@ const PROCESSOR = {
     { state: 'Program', width: 62 },
     { state: 'Progress', as: 'progress' },
   ],
+} as const
+/** Where several workstations use the pool, a processor also says whose program it runs. */
+const SHARED_PROCESSOR = {
+  ...PROCESSOR,
+  inside: [PROCESSOR.inside[0], { state: 'Owner', width: 62 }, PROCESSOR.inside[1]],
 } as const
 const SERVER = {
   shape: 'server',
@@ -78,7 +84,11 @@ function firstSite(
   const servers = hostsOf(lesson, 'file-server').filter((name) => !remote.includes(name))
   return [
     ...screens.slice(0, 1),
-    { ...PROCESSOR, names: pool, ...(isCrowd && { crowd }) },
+    {
+      ...(namesOwners(lesson) ? SHARED_PROCESSOR : PROCESSOR),
+      names: pool,
+      ...(isCrowd && { crowd }),
+    },
     ...screens.slice(1),
     {
       names: named(/^RS$/),

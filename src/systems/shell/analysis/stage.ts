@@ -3,11 +3,13 @@
 import type { Chip, EntityId, Lesson, RecordIndex, Trace } from '../../../analysis/api.ts'
 import { cached, groupBy, NONE, pushTo, recordsOf } from '../../../analysis/api.ts'
 import type { Activity } from './activity.ts'
+import { jobOfProcess, jobsOf, namesOwners, runsFrom, toneOfWork } from './jobs.ts'
+import { programName } from './owned-programs.ts'
 import type { ReplicaState } from './replica-chips.ts'
-import { chosenHost } from './stage-labels.ts'
+import { describeRunServer } from './run-server.ts'
 import { hostsOf, planOf, secondSiteOf } from './stage-plan.ts'
 import { heardAt, transactionWithId } from './transactions.ts'
-import { baseName, isRemote, jobsOf, outputOf, runsFrom } from './work.ts'
+import { baseName, isRemote, outputOf } from './work.ts'
 
 /** The rows are durable so that they can say that their machine has crashed. */
 const ON_STAGE = { stageOnly: true, durable: true }
@@ -28,7 +30,12 @@ function describeScreens(lesson: Lesson): void {
       at,
       host,
       row,
-      [{ text: shortened(text, SCREEN_CHARACTERS), tone: row === 'Command' ? 'strong' : 'plain' }],
+      [
+        {
+          text: shortened(text, SCREEN_CHARACTERS),
+          tone: row === 'Command' ? toneOfWork(lesson, host) : 'plain',
+        },
+      ],
       ON_STAGE,
     )
   for (const host of workstations) show(0, host, 'Command', '$ _')
@@ -54,10 +61,6 @@ function describeScreens(lesson: Lesson): void {
     }
   }
 }
-
-/** A compiler is known by its file, and any other program by its name. */
-const programName = (label: string): string =>
-  shortened(baseName(label.replace(/^cc (-\S+ )*/, '').replace(/ .*/, '')), PROCESSOR_CHARACTERS)
 
 /** A shorter time between two file accesses is only the step from one to the next. */
 const LEAST_WORK_NS = 1e8
@@ -106,6 +109,14 @@ function interruptedWorkOf(
   return whole && [read.time, read.time + whole[1] - whole[0]]
 }
 
+/** Whose programs a processor runs. Three names would not fit. */
+const ownersText = (owners: readonly string[]): string =>
+  owners.length > 2
+    ? `${owners.length} users`
+    : owners.length > 1
+      ? owners.join(', ')
+      : `for ${owners[0]}`
+
 function describeProcessors(lesson: Lesson, programs: readonly Activity[]): void {
   const { trace, setup } = lesson
   const members = jobsOf(trace).flatMap((job) => job.members)
@@ -117,11 +128,12 @@ function describeProcessors(lesson: Lesson, programs: readonly Activity[]): void
     const own = programs
       .filter(({ host }) => host === name)
       .map((each) => {
-        const { from, to } = members.find(({ process }) => process === each.process) ?? each
+        const job = jobOfProcess(trace, each.process ?? NONE)
+        const { from, to } = job?.members.find(({ process }) => process === each.process) ?? each
         const during =
           workOf(lesson, stays.get(firstStayOf(each)) ?? []) ??
           interruptedWorkOf(lesson, each, programs)
-        return { ...each, joined: from, left: to, during }
+        return { ...each, joined: from, left: to, during, owner: job?.owner }
       })
     const unstarted = members.filter((each) => each.host === name && runsFrom(trace, each) === NONE)
     const power = lesson.records('crash', 'reboot').filter(({ host }) => host === name)
@@ -135,38 +147,33 @@ function describeProcessors(lesson: Lesson, programs: readonly Activity[]): void
       const started = present.filter(({ from }) => from <= at)
       const running = started.at(-1) ?? present.at(-1)
       const isReady = running || unstarted.some(({ from, to }) => from <= at && at < to)
-      const chip: Chip =
+      const chip: Exclude<Chip, string> =
         running && running.from <= at
           ? {
-              text: started.length > 1 ? `runs ${started.length}` : programName(running.label),
-              tone: 'strong',
+              text:
+                started.length > 1
+                  ? `runs ${started.length}`
+                  : shortened(programName(running.label), PROCESSOR_CHARACTERS),
+              tone: toneOfWork(lesson, running.owner),
             }
           : { text: isReady ? 'ready' : 'idle', tone: 'plain' }
       const isDown = power.findLast(({ index }) => index <= at)?.type === 'crash'
       lesson.row(at, name, 'Program', [isDown ? CRASHED : chip], ON_STAGE)
+      const owners = [...new Set(started.flatMap(({ owner }) => owner ?? []))].sort()
+      if (namesOwners(lesson))
+        lesson.row(
+          at,
+          name,
+          'Owner',
+          owners[0] ? [{ ...chip, text: ownersText(owners) }] : [],
+          ON_STAGE,
+        )
       lesson.row(at, name, 'Progress', [], {
         ...ON_STAGE,
         ...(running?.during && started.length <= 1 && { during: running.during }),
       })
     }
   }
-}
-
-/** A run server shows its latest answer. */
-function describeRunServer(lesson: Lesson): void {
-  const show = (at: RecordIndex, text: string): void =>
-    lesson.row(at, 'RS', 'Choice', [text], { stageOnly: true })
-  if (!hostsOf(lesson, 'server').includes('RS')) return
-  const answers = lesson.packets.flatMap((packet) => {
-    const host = chosenHost(lesson, packet)
-    return host ? { at: packet.sent, text: `chose ${host}` } : []
-  })
-  const restarts = lesson.records('reboot').filter(({ host }) => host === 'RS')
-  const starts = [0, ...restarts.map(({ index }) => index)].map((at) => ({
-    at,
-    text: 'finds hosts',
-  }))
-  for (const { at, text } of [...starts, ...answers].sort((a, b) => a.at - b.at)) show(at, text)
 }
 
 const inOrder = (records: readonly RecordIndex[]): RecordIndex[] =>

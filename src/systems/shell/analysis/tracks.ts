@@ -1,16 +1,8 @@
-/** Process groups and transactions as tracks above the lanes, and as marks and chips on their members. */
+/** Transactions as tracks above the lanes, and as marks and chips on their servers. */
 
-import type {
-  GroupMember,
-  Lesson,
-  LessonRecord,
-  RecordIndex,
-  Stage,
-  Tone,
-} from '../../../analysis/api.ts'
-import { joinWithAnd, NONE } from '../../../analysis/api.ts'
+import type { Lesson, LessonRecord, RecordIndex, Stage, Tone } from '../../../analysis/api.ts'
+import { NONE } from '../../../analysis/api.ts'
 import { overWholeBar, withReason } from '../../../analysis/lesson/whole-bar.ts'
-import { listOf } from '../../../analysis/wording/member-lists.ts'
 import { transactionBar } from './transaction-bar.ts'
 import {
   attemptName,
@@ -20,7 +12,7 @@ import {
   transactionsOf,
   transactionTopics,
 } from './transactions.ts'
-import { commandTopic, type Job, jobsOf, shortLabel } from './work.ts'
+import { commandTopic } from './work.ts'
 
 const LABEL_CHARACTERS = 24
 export const truncateLabel = (text: string): string =>
@@ -29,7 +21,7 @@ export const truncateLabel = (text: string): string =>
     : text
 
 /** Gives each bar the first lane of a track that is free. */
-function trackOf(
+export function trackOf(
   lesson: Lesson,
   name: string,
   order: number,
@@ -42,74 +34,6 @@ function trackOf(
     if (free < 0) lesson.node(id, { name, card: false, track: true, order: order + row / 100 })
     ends[row] = to
     return id
-  }
-}
-
-/** A job that stays on its workstation is a group too, but its track would only repeat the terminal. */
-const isSpread = ({ members }: Job): boolean =>
-  members.some(({ host }) => host !== members[0]?.host)
-
-/** Stored steps may highlight a job's bar by these. */
-function formerLabels(
-  { trace }: Lesson,
-  name: string,
-  members: readonly GroupMember[],
-  from: RecordIndex,
-  to: RecordIndex,
-): string[] {
-  const hostsOf = (some: readonly GroupMember[]): string[] => [
-    ...new Set(some.map(({ host }) => host)),
-  ]
-  const sorted = members.toSorted((a, b) => trace.find(a.host) - trace.find(b.host))
-  const hosts = hostsOf(
-    sorted.filter(({ at, end }) => at < to && trace.firstAt(trace.time(from) + 1) <= end),
-  )
-  return [
-    `${name}: ${listOf(hosts)}`,
-    `${name} is now on ${joinWithAnd(hosts)}`,
-    `${name} ran on ${joinWithAnd(hostsOf(sorted))}`,
-  ]
-}
-
-function describeGroups(lesson: Lesson): void {
-  const laneFor = trackOf(lesson, 'Group', -2)
-  const ends = new Map<number, RecordIndex>()
-  const printed = new Map(
-    lesson
-      .records('textShown')
-      .map(({ command, output }) => [command, output] as const)
-      .reverse(),
-  )
-  for (const { command, line, members } of jobsOf(lesson.trace).filter(isSpread)) {
-    const [from, to] = [members[0]?.from ?? 0, Math.max(...members.map((each) => each.to))]
-    // A job has the number that its shell printed, unless another terminal's job still has it.
-    let number = Number(/^\[(\d+)\] /.exec(printed.get(command) ?? '')?.[1] ?? 1)
-    while ((ends.get(number) ?? 0) > from) number++
-    ends.set(number, to)
-    const name = `job ${number} “${truncateLabel(shortLabel(line))}”`
-    for (const each of members) lesson.member(each.from, each.to, each.process, name, number)
-    const hostsAt = (at: RecordIndex): string[] => [
-      ...new Set(members.filter((each) => each.from <= at && at < each.to).map(({ host }) => host)),
-    ]
-    const stays = members.map(({ from: at, to: end, host }) => ({ at, end, host }))
-    const aliases = (at: RecordIndex, end: RecordIndex): string[] =>
-      formerLabels(lesson, name, stays, at, end)
-    lesson.processGroup({ name, row: 'Group', members: stays, aliases })
-    const stages = members
-      .flatMap((each) => [each.from, each.to])
-      .filter((at) => at !== NONE)
-      .sort((a, b) => a - b)
-      .map((at): Stage => {
-        const hosts = hostsAt(at)
-        const where = hosts.length > 6 ? `${hosts.length} machines` : hosts.join(', ')
-        return { at, tone: 'group', text: where ? `${name} on ${where}` : `${name} · now ended` }
-      })
-    lesson.span(from, to, laneFor(from, to), name, {
-      stages,
-      tone: 'group',
-      durable: true,
-    })
-    lesson.topic(from, commandTopic(command))
   }
 }
 
@@ -246,7 +170,6 @@ function describeTransactions(lesson: Lesson): void {
 }
 
 export function describeTracks(lesson: Lesson): void {
-  describeGroups(lesson)
   describeTransactions(lesson)
   for (const { ids } of transactionsOf(lesson.trace))
     for (const id of ids) lesson.transactionName(id, attemptName(lesson.trace, id))

@@ -1,4 +1,4 @@
-/** The jobs of a session, and the command that each process works for. */
+/** The commands of a session: their lines, their output, and the processes that work for each. */
 import type {
   EntityId,
   LessonRecord,
@@ -15,20 +15,6 @@ import {
   pushTo,
   recordsOf,
 } from '../../../analysis/api.ts'
-
-export interface Member {
-  readonly process: EntityId
-  readonly host: string
-  readonly from: RecordIndex
-  to: RecordIndex
-}
-
-/** The process group of one job. Its number in the kernel is reused, so it is known by its command. */
-export interface Job {
-  readonly command: number
-  readonly line: string
-  readonly members: Member[]
-}
 
 export const baseName = (path: string): string => /[^/]+\/?$/.exec(path)?.[0] ?? path
 
@@ -81,56 +67,6 @@ export function commandOf(trace: Trace, process: EntityId, at: RecordIndex): num
   return own[countWhile(own, ({ index }) => index < at) - 1]?.command ?? 0
 }
 
-export const jobsOf = cached((trace: Trace): readonly Job[] => {
-  const { commands, lines } = indexOf(trace)
-  const jobs: Job[] = []
-  const current = new Map<number, Job>()
-  const members = new Map<EntityId, Member>()
-  const programs = programsOf(trace)
-  // The processes that run make's recipes may stay in the kernel's group after make has gone, but do nothing more.
-  const leavesWith = (process: EntityId, other: EntityId): boolean =>
-    process === other ||
-    (programs.get(process) === 'sh-recipe' &&
-      programs.get(other) === 'sh-make' &&
-      commands.get(process) === commands.get(other) &&
-      trace.parentOf(process) === trace.parentOf(other))
-  for (const record of recordsOf(trace, ['joined', 'left', 'crash'])) {
-    const { type, index } = record
-    const command = type === 'crash' ? undefined : commands.get(record.member)
-    if (type !== 'joined') {
-      for (const [process, member] of members)
-        if (type === 'crash' ? member.host === record.host : leavesWith(process, record.member)) {
-          member.to = index
-          members.delete(process)
-        }
-    } else if (command) {
-      const job = current.get(command) ?? { command, line: lines.get(command) ?? '', members: [] }
-      if (!current.has(command)) jobs.push(job)
-      const member = {
-        process: record.member,
-        host: hostName(trace, record.member),
-        from: index,
-        to: NONE,
-      }
-      current.set(command, job)
-      job.members.push(member)
-      members.set(record.member, member)
-    }
-  }
-  return jobs
-})
-
-const programStarts = cached(
-  (trace: Trace) =>
-    new Map(
-      recordsOf(trace, ['taskBegun', 'guestThawed']).map(({ entity, index }) => [entity, index]),
-    ),
-)
-
-/** A program joins its group first, and runs only when it is told to. NONE if it never is. */
-export const runsFrom = (trace: Trace, { process, from }: Member): RecordIndex =>
-  Math.max(from, programStarts(trace).get(process) ?? NONE)
-
 const builds = cached(
   (trace: Trace) =>
     new Set(
@@ -164,15 +100,28 @@ const outputs = cached((trace: Trace) => {
 export const outputOf = (trace: Trace, command: number): readonly LessonRecord<'textShown'>[] =>
   outputs(trace).get(command) ?? []
 
-/** The last line that a failed command has printed, if it has the form `program: error`. */
-export function errorOf(trace: Trace, command: number): string | undefined {
-  const last = outputOf(trace, command).at(-1)?.output.trimEnd().split('\n').at(-1) ?? ''
+/** What a terminal prints when a background job ends, such as `[1] Exit 2  make`. */
+export function endNoticeOf({
+  index,
+  output,
+}: LessonRecord<'textShown'>): { index: RecordIndex; number: number; status: number } | undefined {
+  const [, number, status = 0] = /^\[(\d+)\] (?:Done|Exit (\d+)) {2}/.exec(output) ?? []
+  return number ? { index, number: Number(number), status: Number(status) } : undefined
+}
+
+/** The last line that a failed command has printed before a record, if it has the form `program: error` and `line` names that program. */
+export function errorOf(
+  trace: Trace,
+  command: number,
+  line = lineOf(trace, command),
+  before = NONE,
+): string | undefined {
+  const shown = outputOf(trace, command).findLast(
+    (each) => each.index < before && !endNoticeOf(each),
+  )
+  const last = shown?.output.trimEnd().split('\n').at(-1) ?? ''
   const [, program = '', error] = /^(\S+): (?:\*+ )?(.*?)\.?$/.exec(last) ?? []
-  return lineOf(trace, command)
-    .split(/[\s;|&]+/)
-    .includes(program)
-    ? error
-    : undefined
+  return line.split(/[\s;|&]+/).includes(program) ? error : undefined
 }
 
 const shellArguments = ({ programs = {} }: LessonRun['setup']) =>

@@ -1,7 +1,13 @@
 /** The outline of a process group: a band with its name, from which a pocket reaches around each run of neighbours. */
 
+import type { Tone } from '../../../analysis/lesson/figure.ts'
 import type { LessonNode } from '../../../analysis/lesson/model.ts'
-import { hasLeftOutline } from '../../../analysis/lesson/process-groups.ts'
+import {
+  hasLeftOutline,
+  jobsAt,
+  membersAt,
+  type ProcessGroup,
+} from '../../../analysis/lesson/process-groups.ts'
 import { latest, pushTo } from '../../../analysis/lesson/sorted.ts'
 import { identityMatcher } from '../../../analysis/matching.ts'
 import { clamp } from '../../../base/arithmetic.ts'
@@ -18,6 +24,7 @@ import {
   type Sketch,
 } from '../sketch.ts'
 import { textWidth } from '../text.ts'
+import { inkOf, TONES } from '../tones.ts'
 import { TYPE } from './kit.ts'
 import type { PlacedMachine, StageLayout } from './layout.ts'
 import { boxOf, clusters } from './outlines.ts'
@@ -47,6 +54,48 @@ function membersByGroup({ model, prefix }: Moment): Map<string, LessonNode[]> {
   }
   return members
 }
+
+/**
+ * Several outlines would cross, so one job has it: the one that is selected or open, or else the user's newest. A step
+ * may highlight several.
+ */
+function outlinedJobs(moment: Moment, running: readonly ProcessGroup[]): ProcessGroup[] {
+  const { model, highlights, selectedBar, show } = moment
+  const highlighted = running.filter(({ name }) => highlights.of(name).length > 0)
+  if (highlighted.length > 0) return highlighted
+  const isSelected = ({ name, members }: ProcessGroup): boolean =>
+    name === selectedBar?.name && membersAt(members, selectedBar.at).length > 0
+  const isOpen = ({ members: [leader] }: ProcessGroup): boolean =>
+    !!show.topic && !!model.topics.get(leader?.at ?? 0)?.includes(show.topic)
+  const chosen =
+    running.find(isSelected) ??
+    running.findLast(isOpen) ??
+    running.findLast(({ job }) => !job?.isSimulated)
+  return chosen ? [chosen] : []
+}
+
+interface Candidate extends Pick<ProcessGroup, 'name' | 'formerName' | 'tone'> {
+  readonly nodes: readonly LessonNode[]
+}
+
+/** The groups that may have an outline at this instant. */
+function candidatesOf(moment: Moment): Candidate[] {
+  const whole = moment.model.whole ?? moment.model
+  const hostsOf = ({ members }: ProcessGroup): string[] =>
+    membersAt(members, moment.prefix - 1).map(({ host }) => host)
+  const running = jobsAt(whole, moment.prefix).filter((job) => hostsOf(job).length > 0)
+  const others = [...membersByGroup(moment)]
+    .filter(([name]) => !running.some((job) => job.name === name))
+    .map(([name, nodes]) => ({ name, nodes }))
+  const jobs = outlinedJobs(moment, running).map((job) => {
+    const hosts = hostsOf(job)
+    return { ...job, nodes: whole.cards.filter(({ name }) => hosts.includes(name)) }
+  })
+  return [...others, ...jobs]
+}
+
+/** Dark machines would vanish in a dark outline. */
+const fillOf = (tone: Tone): string => TONES[tone === 'strong' ? 'muted' : tone].fill
 
 function rounded(corners: readonly Point[]): string {
   const curves = corners.map((corner, i) => {
@@ -108,7 +157,13 @@ function outlinesOf(layout: StageLayout, members: readonly PlacedMachine[]): Out
 }
 
 /** Returns false if other texts leave it no room. */
-function drawName(sketch: Sketch, { band }: Outline, group: string, isJoined: boolean): boolean {
+function drawName(
+  sketch: Sketch,
+  { band }: Outline,
+  group: string,
+  tone: Tone,
+  isJoined: boolean,
+): boolean {
   const full = isJoined ? `Process group: ${group}` : group
   const name = textWidth(full, TYPE) + 8 <= band.width && !/group/i.test(group) ? full : group
   const width = textWidth(name, TYPE)
@@ -120,45 +175,49 @@ function drawName(sketch: Sketch, { band }: Outline, group: string, isJoined: bo
     ),
   )
   if (!place) return false
-  if (width > band.width - 6) sketch.rect(growBox(place, 3), { fill: 'group-tint' })
-  sketch.text(centreOf(place), name, { size: TYPE, bold: true, anchor: 'middle', ink: 'group-ink' })
+  if (width > band.width - 6) sketch.rect(growBox(place, 3), { fill: fillOf(tone) })
+  sketch.text(centreOf(place), name, { size: TYPE, bold: true, anchor: 'middle', ink: inkOf(tone) })
   return true
 }
 
 export function drawGroups(sketch: Sketch, moment: Moment, layout: StageLayout): void {
   const matchers = (layout.plan.groups ?? []).map(identityMatcher)
-  const groups = [...membersByGroup(moment)].flatMap(([name, nodes]) => {
-    const all = [...layout.machines.values()].filter(({ node }) => nodes.includes(node))
-    const members = all.filter(
-      ({ node }) => !hasLeftOutline(moment.model, name, node, moment.prefix),
-    )
-    const hasHeading = layout.plan.machines.some(({ label }) => label === name)
-    const matches = hasHeading ? [] : moment.highlights.of(name)
-    if (members.length > 0 && matchers.some((isNamed) => isNamed(name)))
-      return { name, members, matches, outlines: outlinesOf(layout, members) }
-    // A group that has neither an outline nor a heading can still be highlighted.
-    for (const part of matches.length > 0 ? clusters(layout, members[0] ? members : all) : [])
-      sketch.highlight(around(part), matches, CORNER)
-    return []
-  })
+  const groups = candidatesOf(moment).flatMap(
+    ({ name, formerName = name, tone = 'group', nodes }) => {
+      const all = [...layout.machines.values()].filter(({ node }) => nodes.includes(node))
+      const members = all.filter(
+        ({ node }) => !hasLeftOutline(moment.model, name, node, moment.prefix),
+      )
+      const hasHeading = layout.plan.machines.some(({ label }) => label === name)
+      const matches = hasHeading ? [] : moment.highlights.of(name)
+      if (members.length > 0 && matchers.some((isNamed) => isNamed(name) || isNamed(formerName)))
+        return { name, tone, members, matches, outlines: outlinesOf(layout, members) }
+      // A group that has neither an outline nor a heading can still be highlighted.
+      for (const part of matches.length > 0 ? clusters(layout, members[0] ? members : all) : [])
+        sketch.highlight(around(part), matches, CORNER)
+      return []
+    },
+  )
   // All fills come first, so that groups which share a machine keep their edges and names.
-  for (const { path } of groups.flatMap(({ outlines }) => outlines))
-    sketch.path(path, { fill: 'group-tint' })
-  for (const { outlines, matches, members } of groups) {
-    const paint = matches.length > 0 ? { stroke: 'ink', weight: 3 } : { stroke: 'group', weight: 2 }
+  for (const { outlines, tone } of groups)
+    for (const { path } of outlines) sketch.path(path, { fill: fillOf(tone) })
+  for (const { outlines, matches, members, tone } of groups) {
+    const paint =
+      matches.length > 0 ? { stroke: 'ink', weight: 3 } : { stroke: TONES[tone].stroke, weight: 2 }
     const inCrowds = members
       .filter(({ slot }) => layout.bus && slot.set.crowd)
       .map(({ box }) => growBox(box, 2))
     for (const { path } of outlines) sketch.path(path, paint)
-    for (const box of inCrowds) sketch.rect(box, { ...paint, fill: 'group-tint' })
+    for (const box of inCrowds) sketch.rect(box, { ...paint, fill: fillOf(tone) })
     for (const box of matches.length > 0 ? [...outlines.map((each) => each.box), ...inCrowds] : [])
       sketch.highlights.push({ matches, box })
   }
-  for (const { name, members, outlines } of groups) {
+  for (const { name, members, outlines, tone } of groups) {
     let isNamed = false
     for (const outline of outlines)
       if (!isNamed || textWidth(name, TYPE) <= outline.band.width)
-        isNamed = drawName(sketch, outline, name, moment.model.processGroups.length > 0) || isNamed
+        isNamed =
+          drawName(sketch, outline, name, tone, moment.model.processGroups.length > 0) || isNamed
     sketch.say(`${name}: ${members.map(({ node }) => node.name).join(', ')}`)
   }
 }

@@ -52,6 +52,8 @@ export function groupsVersion(moment: Moment): unknown[] {
   return [
     ...cards.map((node) => changesSoFar(moment, node)),
     ...groups.map(({ membership = [] }) => latest(membership, moment.prefix)),
+    moment.selectedBar?.at,
+    moment.show.topic,
     countBelow(outlineChanges(processGroups), moment.prefix),
   ]
 }

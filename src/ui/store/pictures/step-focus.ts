@@ -207,9 +207,15 @@ function playbackOf(state: AppState): Playback | undefined {
 }
 
 function runsOf(state: AppState, model: ReturnType<typeof lessonModelOf>): PictureRun[] {
-  const { run, other, cursor, document } = state
+  const { run, other, cursor, document, selectedBar } = state
   if (!model || !document) return []
-  const first = { model, cursor, step: stepFocus(state), playback: playbackOf(state) }
+  const first = {
+    model,
+    cursor,
+    step: stepFocus(state),
+    playback: playbackOf(state),
+    ...(selectedBar?.name && { selectedBar }),
+  }
   const second = lessonModelOf(secondRunOf(state))
   if (!second) return [first]
   if (!run || !other) {

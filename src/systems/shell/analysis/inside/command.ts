@@ -10,6 +10,7 @@ import { Intervals } from '../../../../analysis/lesson/sorted.ts'
 import { SILENCE_NS } from '../../../../analysis/sandbox/labelled-rounds.ts'
 import { lastEventNs, sessionPaceOf } from '../../../../analysis/sandbox/session-pace.ts'
 import { INTERRUPTED } from '../../records.ts'
+import { membersOf } from '../jobs.ts'
 import { truncateLabel } from '../tracks.ts'
 import {
   attemptNameAt,
@@ -18,7 +19,7 @@ import {
   type Transaction,
   transactionsOf,
 } from '../transactions.ts'
-import { commandTopic, errorOf, isBuild, jobsOf, shortLabel } from '../work.ts'
+import { commandTopic, errorOf, isBuild, shortLabel } from '../work.ts'
 import {
   absentServers,
   isWorkRequest,
@@ -131,7 +132,7 @@ function commandChart(
   )
   const all = [...own, ...omitted, ...others]
   const cards = model.cards.filter((card) => hosts.includes(card.host))
-  const members = jobsOf(trace).find((each) => each.command === command)?.members ?? []
+  const members = membersOf(trace, command)
   const isSummarised =
     members.some((each) => each.host !== host) &&
     all.filter(({ type }) => type === 'message').length > MOST_MESSAGES
@@ -151,7 +152,7 @@ export function commandLevel(
   const { trace } = model
   const { command, line, index } = begun
   const topic = commandTopic(command)
-  const members = jobsOf(trace).find((each) => each.command === command)?.members ?? []
+  const members = membersOf(trace, command)
   const commits = transactionsIn(trace, command).filter(({ proposed }) => proposed !== NONE)
   const ends = [
     endOf(model, begun),

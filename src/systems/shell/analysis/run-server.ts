@@ -1,0 +1,36 @@
+/** What the picture says of a run server: its count of busy processors, and its latest choice. */
+import type { EntityId, Lesson, RecordIndex } from '../../../analysis/api.ts'
+import { chosenHost } from './stage-labels.ts'
+import { hostsOf } from './stage-plan.ts'
+
+/** A run server counts the busy processors by the reports that it has received since it last started. */
+export function describeLoads(lesson: Lesson): void {
+  const tables = new Map<string, Map<EntityId, number>>()
+  for (const record of lesson.records('hostNews', 'crash')) {
+    const loads = tables.get(record.host) ?? new Map<EntityId, number>()
+    tables.set(record.host, loads)
+    if (record.type === 'crash') loads.clear()
+    else {
+      loads.set(lesson.trace.parentOf(record.manager), record.load)
+      const busy = [...loads.values()].filter((load) => load > 0).length
+      lesson.status(record, record.host, busy > 0 ? `${busy} busy` : '')
+    }
+  }
+}
+
+/** A run server shows its latest answer. */
+export function describeRunServer(lesson: Lesson): void {
+  const show = (at: RecordIndex, text: string): void =>
+    lesson.row(at, 'RS', 'Choice', [text], { stageOnly: true })
+  if (!hostsOf(lesson, 'server').includes('RS')) return
+  const answers = lesson.packets.flatMap((packet) => {
+    const host = chosenHost(lesson, packet)
+    return host ? { at: packet.sent, text: `chose ${host}` } : []
+  })
+  const restarts = lesson.records('reboot').filter(({ host }) => host === 'RS')
+  const starts = [0, ...restarts.map(({ index }) => index)].map((at) => ({
+    at,
+    text: 'finds hosts',
+  }))
+  for (const { at, text } of [...starts, ...answers].sort((a, b) => a.at - b.at)) show(at, text)
+}
