@@ -303,7 +303,7 @@ test('the standing groups of servers are not drawn among the jobs', async () => 
   const model = await modelOf([type(10, 'primes 100000 &'), type(200, 'help', 'W2')])
   const { text, barsOf } = drawn(model, 235)
   expect(text).toContain('primes')
-  expect(barsOf('Group')).toEqual([])
+  expect(barsOf('Group').map(({ label }) => label)).toEqual(['job 1 “primes 100000 &” · W1'])
 })
 
 test('the numbers of an explanation are in order on each row', async () => {
