@@ -31,7 +31,6 @@ import {
 } from '../share/interventions.ts'
 import { decodeLink } from '../share/link.ts'
 import { resolveRevision } from '../share/revision.ts'
-import { hasOtherUsers } from '../trace/other-users.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../trace/run-inputs.ts'
 import { isFromTerminal, withFault } from '../trace/run-inputs.ts'
 import { typedFault } from '../trace/typed-faults.ts'
@@ -71,16 +70,14 @@ export function select(
     ...given?.set,
     ...inputs.parameters,
   }
-  const assigned: Record<string, ParameterValue> = {}
-  for (const assignment of set) setParameter(assigned, assignment, document)
   // A link already says which of the tour's commands run.
   if (
-    (type.length > 0 || hasOtherUsers(assigned)) &&
+    type.length > 0 &&
     !inputs.interventions.some(isFromTerminal) &&
     document.switches.some(({ key }) => key === 'tour')
   )
     parameters.tour = 'off'
-  Object.assign(parameters, assigned)
+  for (const assignment of set) setParameter(parameters, assignment, document)
   const interventions = [
     ...inputs.interventions,
     ...at.map(parseIntervention).map(interventionOf),

@@ -22,6 +22,7 @@ function definitionFor(name: string): Metric {
   const all = ALL_METRICS.filter((metric) => metric.name === name)
   return {
     name,
+    appliesTo: (setup) => all.some(({ appliesTo }) => appliesTo?.(setup) ?? true),
     start(context) {
       const running = Object.values(context.setup.programs ?? {}).map(({ program }) => program)
       const metric =

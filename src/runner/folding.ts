@@ -119,7 +119,9 @@ export function watch(
       },
     })
   })
-  const readers = metrics.map((metric) => ({ name: metric.name, read: metric.start(context) }))
+  const readers = metrics
+    .filter(({ appliesTo }) => appliesTo?.(context.setup) ?? true)
+    .map((metric) => ({ name: metric.name, read: metric.start(context) }))
   return {
     violations,
     limits,

@@ -51,6 +51,8 @@ export interface Metric {
   readonly name: string
   /** Where systems share a name: this definition is for runs with one of these programs. */
   readonly programs?: readonly string[]
+  /** A run to which the metric does not apply leaves it out of its results. */
+  readonly appliesTo?: (setup: RunSetup) => boolean
   readonly start: Measure
 }
 

@@ -28,7 +28,6 @@ beforeAll(async () => {
 
 const client = new SimulationClient()
 
-/** The tour stays on, as it does in the page, where the first typed line replaces it. */
 const inputsOf = (horizonSeconds, ...actions) => ({
   ...defaultInputs(document),
   parameters: { ...document.sessionParameters, otherUsers: 'brief', workstations: 4 },

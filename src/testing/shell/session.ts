@@ -34,7 +34,13 @@ export function session(interventions, parameters = {}, { seed = 1, mutate = und
       },
     )
     observe([Kind.commandBegun], ({ entity, time, a, b }) =>
-      commands.set(a, { shell: entity, line: stringOf(b), start: time, output: '' }),
+      commands.set(a, {
+        shell: entity,
+        host: context.nameOf(context.parentOf(entity)),
+        line: stringOf(b),
+        start: time,
+        output: '',
+      }),
     )
     observe([Kind.commandEnded], ({ time, a, b }) =>
       Object.assign(commands.get(a), { end: time, status: b }),

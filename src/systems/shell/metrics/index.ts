@@ -3,8 +3,10 @@
 import { countOf, defineMetrics, metricsFor, totalOf } from '../../../metrics/reducers.ts'
 import type { FoldContext, Measure, Metric } from '../../../trace/fold.ts'
 import type { RecordName, RecordOf } from '../../../trace/named-record.ts'
+import { isSimulatedCommand } from '../../../trace/other-users.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { hostsNamedIn, SHELL_PROGRAM } from '../../../trace/terminal.ts'
+import { OTHER_USERS_METRICS } from './other-users.ts'
 
 function total<K extends RecordName>(
   context: FoldContext,
@@ -41,17 +43,23 @@ function countLookups(context: FoldContext): () => number {
   return () => count
 }
 
-/** Lines that ended with a nonzero exit status, or never ended. */
+/** Simulated users have metrics of their own. */
+const isOwn = ({ command }: { readonly command: number }): boolean => !isSimulatedCommand(command)
+
+/** The user’s lines that ended with a nonzero exit status, or never ended. */
 const commandsFailed: Measure = (context) => {
-  const begun = total(context, 'commandBegun')
-  const succeeded = total(context, 'commandEnded', ({ status }) => Number(status === 0))
+  const begun = total(context, 'commandBegun', (record) => Number(isOwn(record)))
+  const succeeded = total(context, 'commandEnded', (record) =>
+    Number(isOwn(record) && record.status === 0),
+  )
   return () => begun() - succeeded()
 }
 
 export const metrics: readonly Metric[] = [
+  ...OTHER_USERS_METRICS,
   ...defineMetrics({
-    /** Lines that a shell began to run. */
-    commandsRun: countOf('commandBegun'),
+    /** The user’s lines that a shell began to run. */
+    commandsRun: countOf('commandBegun', isOwn),
 
     commandsFailed,
     /** Recipes that make started again after losing contact. */
@@ -67,10 +75,13 @@ export const metrics: readonly Metric[] = [
     lookupFrames: countLookups,
   }),
   ...defineMetrics({
-    /** Total time from the start to the end of each command, ms. It has a value only if all of them succeeded. */
+    /** Total time from the start to the end of each of the user’s commands, ms. It has a value only if all of them succeeded. */
     scriptMs(context) {
       const begun = new Map<number, number>()
-      context.on('commandBegun', ({ command, time }) => begun.set(command, time))
+      context.on(
+        'commandBegun',
+        (record) => isOwn(record) && begun.set(record.command, record.time),
+      )
       const failed = commandsFailed(context)
       const ms = total(
         context,

@@ -19,7 +19,9 @@ import { parameters } from './parameters.ts'
 import { PROJECT } from './project.ts'
 
 const SECOND_SITE: readonly Condition[] = [above('remoteServers', 0)]
-const REPLICATED: readonly Condition[] = [ON_TOUR, atLeast('fileServers', 3)]
+/** Other users take the place of the tour. */
+const ALONE = is('otherUsers', 'off')
+const REPLICATED: readonly Condition[] = [ON_TOUR, ALONE, atLeast('fileServers', 3)]
 const runServers = { processes: 'placement' }
 const managers = { processes: 'host' }
 const dirtyKBps = parameter('dirtyKBps')
@@ -131,10 +133,10 @@ export const wholeSystem = scenarioDocument({
     }),
   ],
   interventions: [
-    scripted(500, 'W1', 'echo hello > note'),
-    scripted(1500, 'W2', 'cat note', atLeast('workstations', 2), is('otherUsers', 'off')),
-    scripted(1600, 'W1', 'lpr note', atLeast('printers', 1)),
-    scripted(2000, 'W1', 'make -j4'),
+    scripted(500, 'W1', 'echo hello > note', ALONE),
+    scripted(1500, 'W2', 'cat note', ALONE, atLeast('workstations', 2)),
+    scripted(1600, 'W1', 'lpr note', ALONE, atLeast('printers', 1)),
+    scripted(2000, 'W1', 'make -j4', ALONE),
     { timeMs: 3200, action: 'crash', target: 'F1', when: REPLICATED },
     { timeMs: 9000, action: 'reboot', target: 'F1', when: REPLICATED },
   ],
@@ -157,6 +159,12 @@ export const wholeSystem = scenarioDocument({
     metric('commandsRun', 'Command lines, including empty ones'),
     metric('commandsFailed', 'Commands that failed'),
     metric('recipesRetried', 'Recipes retried'),
+    metric('otherBuildMs', 'Other users’ median build', 'ms'),
+    metric('otherCommandsRun', 'Other users’ commands'),
+    metric('otherCommandsFailed', 'Other users’ commands that failed'),
+    metric('poolBusyPercent', 'Load of the pool', '%'),
+    metric('disksBusyPercent', 'Load of the disks', '%'),
+    metric('cableBusyPercent', 'Load of the cable', '%'),
   ],
   sessionParameters: { fanOut: 'parallel', dirtyKBps: 80 },
   formerSessionParameters: [{ fanOut: 'parallel' }],

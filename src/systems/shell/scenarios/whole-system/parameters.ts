@@ -47,7 +47,7 @@ export const parameters: readonly Parameter[] = [
   }),
   choiceParameter('otherUsers', 'Other users', {
     description:
-      'A simulated user saves, reads, builds and prints at every workstation but W1. Their workload is invented.',
+      'A simulated user saves, reads, builds and prints at every workstation but W1, in place of the scripted commands. Their workload is invented.',
     values: { off: 'off', on: 'for three minutes', brief: 'for twenty seconds' },
     added: ['otherUsers'],
   }),
