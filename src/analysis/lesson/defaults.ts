@@ -122,7 +122,9 @@ function addMessages(lesson: Lesson, draft: Draft): Set<EntityId> {
   const hiddenData = new Map<EntityId, Packet[]>()
   for (const [i, packet] of lesson.packets.entries())
     if (styles[i] === null && packet.type === 'DATA') pushTo(hiddenData, packet.exchange, packet)
-  const takes = new Map(lesson.records('received').map(({ entity, index }) => [entity, index]))
+  const takes = new Map(
+    lesson.recentRecords('received').map(({ entity, index }) => [entity, index]),
+  )
   for (const [i, packet] of lesson.packets.entries()) {
     const ruled = styles[i]
     const named =
@@ -231,7 +233,7 @@ export function addDefaults(lesson: Lesson, draft: Draft): void {
   const shown = addMessages(lesson, draft)
   if (!lesson.setup.protocol)
     lesson.work((work) => addSharedReasons(lesson, work, (packet) => defaultStyle(packet).label))
-  for (const record of lesson.records('received'))
+  for (const record of lesson.recentRecords('received'))
     lesson.taken(record, record.entity, record.receiver)
   if (omitted.has('housekeeping')) lesson.work((work) => markHousekeeping(lesson, work))
   if (!omitted.has('groups')) addGroups(lesson, draft)

@@ -189,6 +189,8 @@ export interface LessonRun {
 export interface Lesson extends LessonRun {
   /** Records of these kinds, in trace order. */
   records<K extends RecordName>(...types: readonly K[]): readonly LessonRecord<K>[]
+  /** The same from `since` on. A run has very many records about its packets, and needs only those of `packets`. */
+  recentRecords<K extends RecordName>(...types: readonly K[]): readonly LessonRecord<K>[]
   /** Processes that run one of these programs, restarts included. */
   processes(...programs: readonly string[]): readonly EntityId[]
   readonly packets: readonly Packet[]

@@ -137,6 +137,7 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
     ...sentenceCalls(draft),
     packets: packetsOf(run),
     records: (...types) => recordsOf(run.trace, types),
+    recentRecords: (...types) => recordsOf(run.trace, types, run.since),
     processes: (...programs): EntityId[] =>
       [...programsOf(run.trace)].filter(([, name]) => programs.includes(name)).map(([id]) => id),
     node: (where, options) => draft.nodes.push({ where, ...options }),

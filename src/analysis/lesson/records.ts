@@ -12,9 +12,10 @@ import type { LessonRecord, LessonRun } from './description.ts'
 const byKind = cached((trace: Trace) => {
   const lists: RecordIndex[][] = []
   for (let i = 0; i < trace.length; i++) {
-    const list = lists[trace.kind(i)]
+    const kind = trace.kind(i)
+    const list = lists[kind]
     if (list) list.push(i)
-    else lists[trace.kind(i)] = [i]
+    else lists[kind] = [i]
   }
   return lists
 })

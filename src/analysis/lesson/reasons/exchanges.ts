@@ -104,7 +104,7 @@ function addRetransmissions(context: ReasonContext): Map<RecordIndex, Packet> {
 }
 
 function addDuplicates(context: ReasonContext, answers: ReadonlyMap<RecordIndex, Packet>): void {
-  for (const record of context.lesson.records('duplicate', 'duplicateReply')) {
+  for (const record of context.lesson.recentRecords('duplicate', 'duplicateReply')) {
     const packet = context.packetOf(record.entity)
     if (!packet) continue
     const label = context.label(packet)
@@ -149,7 +149,7 @@ function addUnfilteredCopies(context: ReasonContext): void {
   const { lesson, hostOf } = context
   const forwarded = new Set(lesson.records('forwarded').map(({ entity }) => entity))
   const earlier = new Map<string, RecordIndex>()
-  for (const { index, entity, receiver } of lesson.records('received')) {
+  for (const { index, entity, receiver } of lesson.recentRecords('received')) {
     const request = context.requestOf(entity)
     if (!request || forwarded.has(entity)) continue
     // A restarted process has its old name with a new number.
@@ -200,7 +200,7 @@ function addFailures(context: ReasonContext): void {
   const { trace } = lesson
   const forwards = new Map(lesson.records('forwarded').map((each) => [each.entity, each.receiver]))
   const deaths = new Map(lesson.records('processDestroyed').map((each) => [each.entity, each]))
-  for (const { index, entity, result, span, time } of lesson.records('sendClose')) {
+  for (const { index, entity, result, span, time } of lesson.recentRecords('sendClose')) {
     const request = result === 'replied' ? undefined : context.requestOf(entity)
     // A query for a free group identifier hopes for no answer.
     if (!request || request.type === 'GROUP-QUERY') continue
@@ -240,7 +240,7 @@ function addFailures(context: ReasonContext): void {
       isShared: true,
     })
   }
-  for (const { index, entity, result, span } of lesson.records('moveClose')) {
+  for (const { index, entity, result, span } of lesson.recentRecords('moveClose')) {
     const exchange = trace.parentOf(entity)
     if (result !== 'noAnswer' || !context.requestOf(exchange)) continue
     const mover = forwards.get(exchange) ?? sentTo(trace, exchange)
@@ -254,12 +254,14 @@ function addFailures(context: ReasonContext): void {
 function addGroupSends(context: ReasonContext): void {
   const { lesson, requestOf, packetsIn, isDrawn, name, label, state, silence } = context
   // A sender that collects further replies decides for itself when it has enough, even if one more reply suffices.
-  const collected = new Set<EntityId>(lesson.records('gotReply').map(({ entity }) => entity))
+  const collected = new Set<EntityId>(lesson.recentRecords('gotReply').map(({ entity }) => entity))
   const partiesOf = (send: EntityId): string =>
     `${lesson.trace.parentOf(send)} ${groupOf(lesson.trace, send)}`
   const collecting = new Set<string>([...collected].map(partiesOf))
-  const ends = new Map(lesson.records('sendClose').map(({ entity, index }) => [entity, index]))
-  for (const { index, entity, rank, replier } of lesson.records('replyQueued')) {
+  const ends = new Map(
+    lesson.recentRecords('sendClose').map(({ entity, index }) => [entity, index]),
+  )
+  for (const { index, entity, rank, replier } of lesson.recentRecords('replyQueued')) {
     const request = rank === 1 && !collected.has(entity) ? requestOf(entity) : undefined
     if (!request || replier < 0 || groupOf(lesson.trace, entity) === NONE) continue
     const isLate = (ends.get(entity) ?? NONE) < index

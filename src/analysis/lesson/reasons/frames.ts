@@ -34,7 +34,7 @@ function reasonToDrop(record: LessonRecord<(typeof DROPS)[number]>): string | un
 }
 
 function addDrops({ lesson, packetOf, hostOf, label, state }: ReasonContext): void {
-  for (const record of lesson.records(...DROPS)) {
+  for (const record of lesson.recentRecords(...DROPS)) {
     const packet = packetOf(record.entity)
     const reason = reasonToDrop(record)
     if (!packet || !reason) continue
@@ -51,7 +51,7 @@ function addCollisions({ lesson, work, packetOf, label, name, state }: ReasonCon
   // Where the picture has no signals, a backoff is routine.
   const isDrawn = work.model.defaultFigure === 'space-time'
   const collisions = new Map<EntityId, LessonRecord<'collision'>>()
-  for (const record of lesson.records('collision', 'backoffOpen', 'frameDone')) {
+  for (const record of lesson.recentRecords('collision', 'backoffOpen', 'frameDone')) {
     if (record.type === 'collision') collisions.set(trace.parentOf(record.entity), record)
     const collision = collisions.get(record.entity)
     if (!collision) continue

@@ -3,7 +3,7 @@ import type { Chip, EntityId, Figure, Lesson, Tone, Trace } from '../../../analy
 import { hostName, NONE } from '../../../analysis/api.ts'
 import { groupName } from '../../../analysis/wording/names.ts'
 import { type CellState, columnName, deliveryGrid } from './delivery-grid.ts'
-import { groupIndexOf } from './group-index.ts'
+import { addressedGroups } from './group-index.ts'
 
 const STATES: Readonly<Record<CellState, readonly [string, Tone]>> = {
   none: ['not yet', 'muted'],
@@ -48,8 +48,7 @@ function deliveryFigure(trace: Trace, prefix: number, group: EntityId): Figure {
 
 export function describeLesson(lesson: Lesson): void {
   const { trace } = lesson
-  const { messages } = groupIndexOf(trace, trace.length)
-  for (const group of new Set(messages.map((message) => message.group)))
+  for (const group of addressedGroups(trace))
     lesson.figure(`delivery-to-${groupName(trace, group)}`, ({ prefix }) =>
       deliveryFigure(trace, prefix, group),
     )

@@ -1,5 +1,6 @@
 /** An incremental index of memberships, the fate of each group message at each member, and the delivery logs. */
 
+import { indexesOf } from '../../../analysis/lesson/records.ts'
 import { isAnswer } from '../../../analysis/wording/names.ts'
 import { cached } from '../../../base/cached.ts'
 import { EntityType } from '../../../trace/entities.ts'
@@ -88,13 +89,8 @@ export class GroupIndex {
   }
 
   private takeSend(i: RecordIndex): void {
-    const { trace } = this
-    const exchange = trace.entity(i)
-    const group = trace.field(i, 'sendOpen', 'destination')
-    if (group < 0 || trace.typeOf(group) !== EntityType.group) return
-    // A kernel that asks whether a group exists sends nothing to its members.
-    if (!trace.localName(exchange).startsWith('send')) return
-    this.add(exchange, group, i)
+    const group = groupSentTo(this.trace, i)
+    if (group !== NONE) this.add(this.trace.entity(i), group, i)
   }
 
   /** A message is for the group that its sender is in. */
@@ -230,6 +226,22 @@ function packetTypeAt(trace: Trace, frame: EntityId): string {
     if (record.type === 'packetOut') return record.packetType
   }
   return ''
+}
+
+function groupSentTo(trace: Trace, open: RecordIndex): EntityId {
+  const group = trace.field(open, 'sendOpen', 'destination')
+  if (group < 0 || trace.typeOf(group) !== EntityType.group) return NONE
+  // A kernel that asks whether a group exists sends nothing to its members.
+  return trace.localName(trace.entity(open)).startsWith('send') ? group : NONE
+}
+
+/** The groups that have had a message. A Send names its group, so only a broadcast needs the index, which reads every record. */
+export function addressedGroups(trace: Trace): Set<EntityId> {
+  const groups =
+    indexesOf(trace, 'broadcast').length > 0
+      ? groupIndexOf(trace, trace.length).messages.map(({ group }) => group)
+      : indexesOf(trace, 'sendOpen').map((open) => groupSentTo(trace, open))
+  return new Set(groups.filter((group) => group !== NONE))
 }
 
 const known = cached((trace: Trace) => new GroupIndex(trace))

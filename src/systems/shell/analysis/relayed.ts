@@ -4,7 +4,9 @@ import { secondSiteOf } from './stage-plan.ts'
 
 /** The relayed copy of each frame that has one. A copy shares its original's contents. */
 function copiesOf(lesson: Lesson, gateway: string): Map<EntityId, Packet> {
-  const contents = new Map(lesson.records('packetOut').map((each) => [each.entity, each.contents]))
+  const contents = new Map(
+    lesson.recentRecords('packetOut').map((each) => [each.entity, each.contents]),
+  )
   const originals = new Map<string, EntityId>()
   const copies = new Map<EntityId, Packet>()
   for (const packet of lesson.packets) {

@@ -91,7 +91,7 @@ function plainReadFinder(
   rounds: readonly Round[],
 ): (round: Round) => PlainRead | undefined {
   const records = new Map<EntityId, LessonRecord<'quorumReadBegun' | 'quorumReadEnded'>[]>()
-  for (const record of lesson.records('quorumReadBegun', 'quorumReadEnded'))
+  for (const record of lesson.recentRecords('quorumReadBegun', 'quorumReadEnded'))
     pushTo(records, record.entity, record)
   const resultOf = ({ process, first }: Round): PlainRead['result'] => {
     const own = records.get(process) ?? []
