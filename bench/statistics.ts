@@ -24,7 +24,7 @@ export function row(name: string, figure: string): void {
 export function goal(
   name: string,
   value: number,
-  unit: '×' | ' KB',
+  unit: '×' | ' KB' | ' MB' | ' ms',
   bound: 'at most' | 'at least',
   limit: number,
 ): void {

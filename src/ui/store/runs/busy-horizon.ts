@@ -6,13 +6,7 @@ import { hasOtherUsers } from '../../../trace/other-users.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState } from '../app-state.ts'
 import { hasTyped } from '../changes/faults.ts'
-
-/** The user waits for this much after an action, so it is short. It still holds a build, or a kernel's longest timeout. */
-const AFTER_ACTION_NS = 10 * NS_PER_SECOND
-/** Each longer run interrupts the animation while its model is built, so it adds more. */
-const STEP_NS = 20 * NS_PER_SECOND
-/** Leaves the worker time to simulate a step before the cursor gets there. */
-const MARGIN_NS = 3 * NS_PER_SECOND
+import { AHEAD_NS } from './busy-window.ts'
 
 /** `inputs` take the place of the state's, at its cursor. A run that loses its other users also loses its horizon. */
 export function withBusyHorizon(state: AppState, inputs: RunInputs): RunInputs {
@@ -21,7 +15,7 @@ export function withBusyHorizon(state: AppState, inputs: RunInputs): RunInputs {
     return wasBusy ? withHorizonOf(inputs, state.document ?? undefined) : inputs
   }
   const presentNs = Math.max(state.cursor.time, ...inputs.interventions.map(({ time }) => time))
-  const seconds = Math.ceil((presentNs + AFTER_ACTION_NS) / NS_PER_SECOND)
+  const seconds = Math.ceil((presentNs + AHEAD_NS.afterAction) / NS_PER_SECOND)
   return { ...inputs, horizonNs: seconds * NS_PER_SECOND }
 }
 
@@ -33,6 +27,6 @@ export function longerBusyRun(
 ): RunInputs | null {
   if (!inputs || run?.summary?.endReason !== 'time') return null
   // A paused link keeps its run until the user needs more of it.
-  if (stopNs - cursor.time > (isPaused ? 0 : MARGIN_NS)) return null
-  return { ...inputs, horizonNs: run.summary.simulatedNs + STEP_NS }
+  if (stopNs - cursor.time > (isPaused ? 0 : AHEAD_NS.margin)) return null
+  return { ...inputs, horizonNs: run.summary.simulatedNs + AHEAD_NS.step }
 }

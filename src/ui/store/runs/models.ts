@@ -1,7 +1,6 @@
 /** Builds the models of the runs on screen, and gives the store the scale of events that its moves need. */
 import type { StoreApi } from 'zustand/vanilla'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
-import { NS_PER_SECOND } from '../../../base/time-units.ts'
 import type { RecordIndex } from '../../../trace/record.ts'
 import { type Intervention, isTyped } from '../../../trace/run-inputs.ts'
 import type { Trace } from '../../../trace/trace.ts'
@@ -12,15 +11,12 @@ import { loadFailure } from '../load-failure.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { secondRunOf } from '../pictures/step-focus.ts'
 import { rivalRun, variedRival } from '../story/rival.ts'
+import { BEHIND_NS } from './busy-window.ts'
 import { eventScale } from './event-scale.ts'
 
 const LONG_SESSION = 20
 const RECENT_LINES = 3
 
-/** How far before the cursor a busy run's messages are needed, and how far back a first and a later model go. */
-const BEHIND_NS = { needed: 2 * NS_PER_SECOND, first: 4 * NS_PER_SECOND, later: 30 * NS_PER_SECOND }
-
-/** Whoever has gone back once is likely to go further, so a later model has much to spare. */
 function recentAmongUsers(state: AppState, run: RunView): RecordIndex {
   const shownNs = Math.min(state.cursor.time, levelHere(state)?.from ?? Number.POSITIVE_INFINITY)
   const since = lessonModelOf(run)?.since
