@@ -71,7 +71,13 @@ test.each([
         !!model.cards
           .find(({ name }) => name === AT_ONE_SITE.exec(label)?.[1])
           ?.statuses.some(({ at, text }) => text === 'committed' && at < model.trace.prefix(cursor))
-      asked.push(...labels.filter((label) => !isOnLane(label)))
+      const isFlagSet = model.unfolded.all.some(
+        ({ at, label }) => label === 'set flag' && at < model.trace.prefix(cursor),
+      )
+      const isStated = (label: string): boolean =>
+        isOnLane(label) || (isFlagSet && label === 'T1 · committed')
+      if (isFlagSet) expect(labels).not.toContain('T1 · shown after Reveal')
+      asked.push(...labels.filter((label) => !isStated(label)))
       expect(sketches.some(hasTick)).toBe(false)
     } else if (answerHere(state())) answered.push(...labels)
     await act((now) => (isAsking(now) ? now.reveal() : now.storyStep(1)))

@@ -2,6 +2,8 @@
 
 import type { ByCode, Chip, EntityId, Lesson } from '../../../analysis/api.ts'
 import { chipText, firstCutOff, isRunByHand, replaceTransactionIds } from '../../../analysis/api.ts'
+import type { DeclaredBar } from '../../../analysis/lesson/declared-bar.ts'
+import { underWay } from '../../../analysis/lesson/transaction-states.ts'
 import { type BlockChange, blockChanges } from '../../storage/analysis/diagram.ts'
 import { DiskHistory } from '../../storage/analysis/disk-history.ts'
 import { describeWork, type FlagState } from './intentions-work.ts'
@@ -98,6 +100,15 @@ function chipsOfRow(
     )
 }
 
+/** The stage shows that the flag is set, so a question withholds only what recovery makes of it. */
+function withCommitShown(bar: DeclaredBar): DeclaredBar {
+  const duringQuestion = underWay('reply', 'committed')
+  const stretches = bar.stretches.map((each) =>
+    each.tone === 'reply' ? { ...each, duringQuestion } : each,
+  )
+  return { ...bar, stretches }
+}
+
 /** The commit point is the write after which the flag reads as set. */
 function serverEvents(lesson: Lesson, flags: readonly FlagState[]): ServerEvent[] {
   const servers = lesson.processes('transaction-server')
@@ -179,7 +190,7 @@ function describePages(lesson: Lesson): void {
   }
   if (firstWrite !== undefined) lesson.row(firstWrite, first, 'Total', [], TOTAL_ROW)
   lesson.work((work) => describeWork(lesson, work, flags))
-  lesson.bars(() => recoveredBars(lesson, serverEvents(lesson, flags)))
+  lesson.bars(() => recoveredBars(lesson, serverEvents(lesson, flags)).map(withCommitShown))
   lesson.figure('pages', ({ past }) => ({
     type: 'slots',
     title: 'Stable storage',
