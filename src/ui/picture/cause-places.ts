@@ -158,10 +158,13 @@ function anchorsOf(
   })
 }
 
+/** Evenly spaced, from touching the box to about two numbers away. */
+const RINGS = 7
+
 function candidatesAround(box: Box, radius: number): Point[] {
   const [x, y] = centreOf(box)
-  return [0, 1, 1.5, 2, 3].flatMap((ring): Point[] => {
-    const gap = radius + 1 + ring * 1.4 * radius
+  return Array.from({ length: RINGS }).flatMap((_, ring): Point[] => {
+    const gap = radius + 1 + ring * 0.7 * radius
     const [left, right] = [box.x - gap, box.x + box.width + gap]
     const [top, bottom] = [box.y - gap, box.y + box.height + gap]
     const start = Math.min(x, box.x + radius)
