@@ -10,13 +10,14 @@ export function TimelineButtons(): ReactElement {
   const follows = useApp((s) => s.mode.kind === 'operations' && s.tab === 'timeline')
   const isInside = useApp((s) => shownLevel(s) !== undefined)
   const drawnAxis = useApp((s) => s.drawnAxis)
+  const hasOwnRange = useApp((s) => s.timeRange === null)
   const [fit, title] = isInside
     ? ['Fit', 'Show all of this level']
     : follows
       ? ['Follow', 'Follow the clock']
       : ['Fit step', 'Show the range of this step or command']
   return (
-    <span className="timeline-buttons">
+    <span className="timeline-buttons" data-fitted={!!drawnAxis && hasOwnRange}>
       {drawnAxis ? (
         <Button aria-pressed={drawnAxis === 'time'} onClick={() => switchTimelineAxis(store)}>
           To scale
@@ -28,7 +29,7 @@ export function TimelineButtons(): ReactElement {
       <Button aria-label="Zoom in" onClick={() => store.getState().zoomTimeline(2)}>
         +
       </Button>
-      <Button title={title} onClick={() => store.setState({ timeRange: null })}>
+      <Button data-fits title={title} onClick={() => store.setState({ timeRange: null })}>
         {fit}
       </Button>
       {isInside ? null : <Button onClick={() => store.getState().fitTimeline()}>Fit run</Button>}

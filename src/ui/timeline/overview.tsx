@@ -16,7 +16,7 @@ interface Props {
   readonly width: number
 }
 
-const HEIGHT = 14
+const HEIGHT = 8
 const COLUMN = 3
 
 function Strip({
@@ -37,7 +37,7 @@ function Strip({
   const most = Math.max(...counts)
   // Columns that stood on the lower edge would look like the top of something cut off.
   const columns = counts.map((n, i) => {
-    const size = 2 + ((HEIGHT - 7) * n) / most
+    const size = 2 + ((HEIGHT - 4) * n) / most
     return n > 0 ? `M${(i + 0.5) * COLUMN} ${(HEIGHT - size) / 2}v${size}` : ''
   })
   const move = ({ buttons, clientX, currentTarget, pointerId }: PointerEvent): void => {
