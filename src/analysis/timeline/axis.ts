@@ -1,18 +1,11 @@
 /** The one mapping from time to width. A step, a level and a Sandbox each make an axis, and the view is a window on it. */
 import type { RecordIndex } from '../../trace/record.ts'
-import type { Item } from '../lesson/model.ts'
 import type { TimeRange } from './track.ts'
 
 /** It gives every instant a place, and never a later one a smaller place. */
 export interface Scale {
   (time: number): number
   invert(place: number): number
-}
-
-/** Repeats that follow each other, and the round that they repeat if it stands just before them. */
-export interface Series {
-  readonly first: readonly Item[]
-  readonly later: readonly Item[]
 }
 
 export interface Axis {
@@ -22,10 +15,9 @@ export interface Axis {
   readonly folds: readonly TimeRange[]
   /** Its width goes to messages, and it is not to scale. */
   readonly isElastic?: boolean
-  /** On a step's elastic axis: the instants that have room, the events that have none, and the brackets around those. */
+  /** On a step's elastic axis: the instants that have room, and the events that have none. */
   readonly events?: readonly number[]
   readonly repeats?: ReadonlySet<RecordIndex>
-  readonly series?: readonly Series[]
 }
 
 export const withInverse = (

@@ -3,6 +3,7 @@
 import type { Level } from '../../analysis/inside/level.ts'
 import { nowAt } from '../../analysis/lesson/figure.ts'
 import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
+import { isStep } from '../../analysis/lesson/picture-mode.ts'
 import { withSubject } from '../../analysis/lesson/subject.ts'
 import { type Axis, LINEAR, scaleOf } from '../../analysis/timeline/axis.ts'
 import { atScale, withoutMargin } from '../../analysis/timeline/detail.ts'
@@ -77,14 +78,18 @@ export interface LaidOut extends View {
   readonly level?: Level
 }
 
-/** Unless the user has chosen the range, a round that it would cut is left out. */
-function messagesIn({ moment: { model }, range }: View, isZoomed: boolean): Item[] {
+/** Unless the user has chosen the range, a round that it would cut is left out, such as a YES whose PREPARE came before. */
+function messagesIn(
+  { moment: { model, show }, range, isElastic }: View,
+  isZoomed: boolean,
+): Item[] {
   const all = spansIn(model.trace, messagesOf(model), range, MOST_MESSAGES + 1)
   if (isZoomed || all.length > MOST_MESSAGES) return all
   const first = model.trace.firstAt(range.from)
-  return all.filter((item) =>
-    roundsOf(model)(item).every(({ arrivals }) => arrivals.every(({ at }) => at >= first)),
-  )
+  // A step may begin while a message is on its way. An experiment's range has been widened for those that matter.
+  const isInside = ({ at, arrivals }: Item): boolean =>
+    isElastic && !isStep(show) ? at >= first : arrivals.every((arrival) => arrival.at >= first)
+  return all.filter((item) => roundsOf(model)(item).every(isInside))
 }
 
 interface RangedRun extends FramedRun, Pick<LaidOut, 'moment' | 'isWire'> {
@@ -97,7 +102,7 @@ function withOwnRange(run: FramedRun, { tab, unfolded, fitsRun }: Layout): Range
   const ofStep = momentOf({ ...run, model }, run.step)
   const isWire = tab === 'wire' && hasMainCable(model.setup)
   const given = run.frame ?? rangeOfStep(forLayout(ofStep), run.step)
-  const own = fitsRun || isWire || run.isGrowing ? given : withWholeRounds(model, given)
+  const own = fitsRun || isWire || run.isGrowing ? given : withWholeRounds(ofStep, given)
   const moment = unfolded.includes(EVERYTHING) ? momentOf(run, run.step) : ofStep
   return { ...run, own, isWire, moment }
 }
@@ -154,6 +159,7 @@ function arrange(
   axes: readonly Axis[],
 ): LaidOut[] {
   const { timeRange, unfolded, lanesFirst, omitted, fitsRun } = layout
+  const isElastic = layout.isElastic && (!timeRange || axes.length > 0)
   const rowsIn = (view: View, top: number): Row[] =>
     (isSession(runs) ? sessionRows : rowsOf)(
       { ...view, moment: forLayout(view.moment) },
@@ -187,6 +193,7 @@ function arrange(
         unfolded,
         lanesFirst,
         omitted,
+        isElastic,
         range: known,
         outer,
         isCompared: runs.length > 1,

@@ -58,9 +58,9 @@ export function labelInside(plot: Plot, bars: readonly Bar[]): Bar[] {
     const clear = uncovered.filter((each) => costOf(plot, each, []) === 0)
     const place = plot.sketch.firstFree([...clear, ...uncovered, ...places])
     if (!place) return true
-    // A group's bar waits until it has room for its first label, because the shorter forms would only flash by.
+    // A growing bar waits until it has room for “log COMMIT”, because “log” would only flash by. A timer must count down at once.
     const start = { ...plot.moment, prefix: bar.at + 1 }
-    const first = bar.tone === 'group' && fitting(start, box.x + box.width - PADDING - place.x)
+    const first = bar.due === undefined && fitting(start, box.x + box.width - PADDING - place.x)
     const least = first ? textWidth(first, Math.max(SMALLEST_TYPE, size - 1)) : 0
     plot.layers.during(bar.life, (sketch, now) => {
       const reached = box.x + boxAt(plot, bar, now).width - PADDING

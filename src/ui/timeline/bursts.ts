@@ -15,6 +15,8 @@ export interface TiedArrow extends Arrow {
   readonly matches: readonly string[]
   /** It is highlighted at some time in the step. */
   readonly isSubject: boolean
+  /** The later messages that are drawn only as faint lines. */
+  readonly repeats: readonly Item[]
 }
 
 /** `READ main.c` is a `READ`. */
@@ -35,7 +37,7 @@ export function burstsOf({ model, show }: Moment, arrows: readonly TiedArrow[]):
     const own = arrows.length > 20 ? (train ?? label) : label
     const name = model.overview && isLost(arrow) ? kindName(arrow.item) : own
     // A session's label counts every attempt, because the first may have no room for a label of its own.
-    const key = [name, tone, !isSession && dashed].join()
+    const key = [name, tone, !isSession && dashed, arrow.repeats.length > 0 && arrow.at].join()
     const open = (alike.get(key) ?? []).filter((each) => xOf(arrow) - xOf(each.at(-1)) < BURST_GAP)
     const burst =
       open.find((each) => !isFew || each.every((other) => shareAnEnd(other, arrow))) ?? []
@@ -48,7 +50,17 @@ export function burstsOf({ model, show }: Moment, arrows: readonly TiedArrow[]):
   return bursts
 }
 
-export function labelOf(burst: readonly TiedArrow[], namesSenders: boolean): Label {
+/** `ACK × 6` counts one sender's equal messages, and `DATA D1 and 8 more` any others. */
+function withRepeats(item: Item, repeats: readonly Item[]): string[] {
+  const areEqual = repeats.every(({ node, label }) => node === item.node && label === item.label)
+  const count = areEqual ? `× ${repeats.length + 1}` : `and ${repeats.length} more`
+  return [...formsOf(item).map((form) => `${form} ${count}`), `${item.label}, …`]
+}
+
+/** It counts the messages that are sent before `prefix`. */
+export function labelOf(all: readonly TiedArrow[], namesSenders: boolean, prefix: number): Label {
+  const burst = all.filter(({ at }, i) => i === 0 || at < prefix)
+  const repeats = burst.flatMap((arrow) => arrow.repeats).filter(({ at }) => at < prefix)
   const sender = namesSenders ? sendersOf(burst) : ''
   const { item } = burst[0] as TiedArrow
   const isUniform = burst.every((each) => each.item.label === item.label)
@@ -58,9 +70,10 @@ export function labelOf(burst: readonly TiedArrow[], namesSenders: boolean): Lab
   const label = isCounted ? `${name} × ${burst.length}` : name
   // Beside the sign that stops several senders, there may be no room for their names.
   const bare = namesSenders && burst.length > 1 && !isCounted && burst.every(isLost) ? [label] : []
+  const forms = repeats.length > 0 ? withRepeats(item, repeats) : formsOf({ label })
   return {
     label: sender + label,
-    forms: [...formsOf({ label }).map((form) => sender + form), ...bare],
+    forms: [...forms.map((form) => sender + form), ...bare],
     tone: item.tone,
     matches: [...new Set(burst.flatMap(({ matches }) => matches))],
   }

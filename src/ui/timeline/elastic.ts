@@ -1,6 +1,7 @@
 /** The elastic axis of a step. Each event asks for the width that it needs to be read, and a wait gets little. */
 import { scaleLinear } from 'd3-scale'
 import type { Item } from '../../analysis/lesson/model.ts'
+import { isStep } from '../../analysis/lesson/picture-mode.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
 import { timeMapOf } from '../../analysis/sandbox/time-map.ts'
 import { type Axis, withInverse } from '../../analysis/timeline/axis.ts'
@@ -12,7 +13,7 @@ import type { Moment } from '../picture/moment.ts'
 import { LONG } from '../picture/sequence/timing.ts'
 import { textWidth } from '../picture/text.ts'
 import { formsOf, type Label } from './plot.ts'
-import { repeatsAmong, seriesOf } from './repeats.ts'
+import { LIKENESSES, repeatsAmong } from './repeats.ts'
 import { MOST_MESSAGES, type Row } from './rows.ts'
 import { lengthOf, ROOM_PER_FOLD } from './scale.ts'
 
@@ -26,6 +27,9 @@ const MARGINS = { before: 14, after: 36, outcome: 140 }
 const EARLIER = 150
 /** The messages of a round, such as three PREPAREs and their votes, lie within this many of each other. */
 const ROUND = 6
+
+/** Squeezed more than this, a message that asks for 80 px has under 50, and its label lies on its neighbours. */
+const MOST_SQUEEZE = 1.7
 
 /** A part of the run, and the width that it asks for. Demands that overlap share their width. */
 interface Demand extends TimeRange {
@@ -140,6 +144,26 @@ function withRoomForWaits(
   return widthsFor([...demands, ...kept.map((wait) => ({ ...wait, width: wait.width * squeeze }))])
 }
 
+/** Nobody has composed an experiment's range. If it is too full, as with the 40 broadcasts around a new ring, more counts as a repeat. */
+function repeatsThatFit(
+  run: ElasticRun,
+  items: readonly Item[],
+  earlier: readonly Item[],
+  chartWidth: number,
+): Set<number> {
+  const { moment, range } = run
+  // The last of these stand in the margin.
+  const marksBefore = earlier.slice(-2 * ROUND).filter(({ type }) => type === 'mark')
+  let repeats = repeatsAmong(moment, items)
+  for (const likeness of isStep(moment.show) ? [] : LIKENESSES) {
+    const news = items.filter(({ at }) => !repeats.has(at))
+    const widthAt = widthsFor(demandsOfEvents(run, news))
+    if (widthAt(range.to) - widthAt(range.from) <= MOST_SQUEEZE * chartWidth) break
+    repeats = repeatsAmong(moment, [...marksBefore, ...items], likeness)
+  }
+  return repeats
+}
+
 /** The axis in px from an arbitrary start, or undefined if the range has no messages or too many. */
 function spread(run: ElasticRun, chartWidth: number): Axis | undefined {
   const { moment, range } = run
@@ -148,9 +172,9 @@ function spread(run: ElasticRun, chartWidth: number): Axis | undefined {
   const items = spansIn(trace, unfolded, range, 3 * MOST_MESSAGES).filter(isEvent)
   const messages = items.filter(({ type }) => type === 'message')
   if (messages.length === 0 || messages.length > MOST_MESSAGES) return undefined
-  const repeats = repeatsAmong(moment, items)
   const first = countWhile(unfolded.all, ({ at }) => at < (items[0]?.at ?? 0))
   const earlier = unfolded.all.slice(Math.max(0, first - EARLIER), first).filter(isEvent)
+  const repeats = repeatsThatFit(run, items, earlier, chartWidth)
   const demands = [
     ...demandsOfEvents(run, earlier),
     ...demandsOfEvents(
@@ -171,12 +195,6 @@ function spread(run: ElasticRun, chartWidth: number): Axis | undefined {
     ...gaps.map((gap) => ({ ...gap, width: WIDTHS.gap * Math.min(1, lengthOf(gap) / transit) })),
   ]
   const widthAt = withRoomForWaits(all, folds, range, chartWidth)
-  const series = folds
-    .map(({ from, to }) =>
-      items.filter(({ at }) => repeats.has(at) && from <= trace.time(at) && trace.time(at) < to),
-    )
-    .filter((later) => later.some(({ type }) => type === 'message'))
-    .map((later) => seriesOf(items, later, repeats))
   // Beyond its events the axis is even, and slow enough for the margins to add little time.
   const [start = 0, length] = [events[0], Math.max(transit, lengthOf(range))]
   const beyond = 5 * Math.max(WIDTHS.arrow, widthAt(range.to) - widthAt(range.from))
@@ -184,14 +202,7 @@ function spread(run: ElasticRun, chartWidth: number): Axis | undefined {
     [start - length, ...events, range.to + length],
     [-beyond, ...events.map(widthAt), widthAt(range.to) + beyond],
   )
-  return {
-    place,
-    folds,
-    isElastic: true,
-    events,
-    repeats,
-    series,
-  }
+  return { place, folds, isElastic: true, events, repeats }
 }
 
 /** The room after the range, of which a transaction's last stretch may have a part already. */

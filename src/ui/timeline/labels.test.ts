@@ -1,5 +1,6 @@
 // A label or a number on the Timeline claims no other time or order than the run's.
 import { expect, test } from 'vitest'
+import { withSubject } from '../../analysis/lesson/subject.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { signLink } from '../../share/signed.ts'
 import { slidesOf } from '../../testing/library/slides.ts'
@@ -99,16 +100,38 @@ test('questions to a crashed coordinator are drawn once, with a true count, unle
   const draw = (isToScale: boolean): TimelineScene =>
     timelineScenes()(runs, LAPTOP, { tab: 'timeline', timeRange: FIT_RUN, unfolded: [], isToScale })
   const { axis, panels, x } = draw(false)
-  const [{ first, later }] = axis.series
-  const questions = [...first, ...later].filter(({ label }) => label === 'DECISION?')
-  expect(first.map(({ node }) => node.name).sort()).toEqual(['P1', 'P2'])
-  expect(textsOf(panels[0]).map(({ text }) => text)).toEqual(
-    expect.arrayContaining([`× ${questions.length / 2}`, 'not to scale', 'DECISION?']),
+  const { trace, unfolded } = withSubject(runs[0].model, runs[0].step.show)
+  const questions = unfolded.all.filter(
+    ({ label, at }) => label === 'DECISION?' && trace.time(at) <= runs[0].cursor.time,
   )
-  const { trace } = runs[0].model
+  const first = questions.filter(({ at }) => !axis.repeats.has(at))
+  expect(first.map(({ node }) => node.name).sort()).toEqual(['P1', 'P2'])
+  const texts = textsOf(panels[0]).map(({ text }) => text)
+  expect(texts.filter((text) => text.startsWith('DECISION?'))).toEqual(
+    Array(2).fill(`DECISION? × ${questions.length / 2}`),
+  )
+  expect(texts).toContain('not to scale')
+  expect(texts).not.toContain('host down')
   for (const { at, end } of first)
     expect(x(trace.time(end)) - x(trace.time(at))).toBeGreaterThan(15)
   expect(textsOf(draw(true).panels[0]).map(({ text }) => text)).not.toContain('not to scale')
+})
+
+test('after a crash in a ring, a narrow chart names the new ring’s messages, and leaves out the routine', async () => {
+  const runs = await runsAfter('token-site', '55ms:crash:R1', 2153962875)
+  const [panel] = sceneOf(runs, { width: 700, height: 700 }, null).panels
+  const texts = textsOf(panel).map(({ text }) => text)
+  expect(texts.join('|')).toMatch(/DATA \w+ and \d+ more.*REFORM.*NEW-LIST/)
+  expect(texts.filter((text) => /^(Ethernet|2 known)/.test(text))).toEqual([])
+})
+
+test('a message that arrives just as its sender crashes is drawn', async () => {
+  const probe = await runsAfter('two-phase-commit', '138ms:crash:P2', 770024659)
+  const { trace, unfolded } = probe[0].model
+  const { at, end } = unfolded.all.findLast(({ label }) => label === 'YES')
+  const runs = await runsAfter('two-phase-commit', `${trace.time(end)}ns:crash:P3`, 770024659)
+  const [{ sketch }] = sceneOf(runs, LAPTOP, null).panels
+  expect(sketch.targets.filter(({ path }) => path).map(({ record }) => record)).toContain(at)
 })
 
 test('To scale and a zoom survive in a link', async () => {
@@ -125,12 +148,18 @@ test('To scale and a zoom survive in a link', async () => {
   })
 })
 
-test('an omitted row returns for a missed member, and for a highlight that only it can show', async () => {
-  const rowsOf = (runs: readonly PictureRun[]): string[] =>
+test('an omitted row returns for a miss that upright arrows hide, and for a highlight that only it can show', async () => {
+  const rowsOf = (runs: readonly PictureRun[], isToScale = false): string[] =>
     timelineScenes()(
       runs,
       { ...LAPTOP, height: 600 },
-      { tab: 'timeline', timeRange: FIT_RUN, unfolded: [], omitted: ['multicast', 'network'] },
+      {
+        tab: 'timeline',
+        timeRange: FIT_RUN,
+        unfolded: [],
+        omitted: ['multicast', 'network'],
+        isToScale,
+      },
     )
       .panels[0].rows.map(({ name }) => name)
       .filter((name) => /Multicast|Ethernet/.test(name))
@@ -142,5 +171,6 @@ test('an omitted row returns for a missed member, and for a highlight that only 
   ]
   expect(rowsOf(runs)).toEqual([])
   expect(rowsOf(withHighlight('Ethernet: SUSPEND'))).toEqual(['Ethernet'])
-  expect(rowsOf(await runsAfter('job-as-a-group', '79ms:isolate:W2', 2e9))).toEqual(['Multicast'])
+  const missed = await runsAfter('job-as-a-group', '79ms:isolate:W2', 2e9)
+  expect([rowsOf(missed, true), rowsOf(missed)]).toEqual([['Multicast'], []])
 })

@@ -66,7 +66,7 @@ export function extrasOf(
         ? {
             ...look,
             label,
-            ...(look.forms && { forms: [label, label.replace(/^\S+ /, ''), ...look.forms] }),
+            ...(look.forms && { forms: [label, ...look.forms] }),
           }
         : look
     }

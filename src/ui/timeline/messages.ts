@@ -10,7 +10,7 @@ import { forLayout, type Moment } from '../picture/moment.ts'
 import { drawFailures, type Ray } from '../picture/sequence/arrows.ts'
 import { crosses } from '../picture/sequence/grid.ts'
 import { touches } from '../picture/sequence/labels.ts'
-import { hasPassed, placesAtTip } from '../picture/sequence/moving-label.ts'
+import { hasPassed, placeOnTheWay, placesAtTip } from '../picture/sequence/moving-label.ts'
 import {
   along,
   type Box,
@@ -27,7 +27,7 @@ import { hasBegun, type Now } from './layers.ts'
 import { isLost, placesAtFailure, withDistinctSigns } from './lost-labels.ts'
 import { costOf, findPlace, HEAD_COST, LABEL_HEIGHT, type Plot, writeLabel } from './plot.ts'
 import { raysOf } from './rays.ts'
-import { drawSeries } from './repeats.ts'
+import { repeatsOfEach } from './repeats.ts'
 import type { Row } from './rows.ts'
 
 /** With more arrows or labels, arrows are plain lines, and only the labelled ones can be selected. */
@@ -39,6 +39,9 @@ const MOST_FAILURES = 8
 const CROWDED_LABELS = 8
 /** A label within this distance of an arrow is seen to belong to it. */
 const NEAR = 16
+/** Magnified this many times, the retransmissions of a wait are far enough apart to be drawn in full. */
+const CLOSE_UP = 3
+
 /** Points on the burst's arrows, in the gaps between rows from the sender onwards. */
 function anchorsOf(burst: readonly TiedArrow[], rows: readonly Row[]): Point[] {
   const rays = burst.flatMap((arrow) => arrow.rays)
@@ -75,16 +78,16 @@ function anchorsOf(burst: readonly TiedArrow[], rows: readonly Row[]): Point[] {
 }
 
 /** Where the drawn arrows pass close to a point, at its height. */
-const bundleAt = ({ arrows }: Plot, [x, y]: Point): number[] =>
+const bundleAt = ({ arrows }: Plot, [x, y]: Point, reach = BURST_GAP / 2): number[] =>
   arrows
     .filter(([from, tip]) => (y - from[1]) * (y - tip[1]) < 0)
     .map(([from, tip]) => along(from, tip, (y - from[1]) / (tip[1] - from[1]))[0])
-    .filter((each) => Math.abs(each - x) < BURST_GAP / 2)
+    .filter((each) => Math.abs(each - x) < reach)
 
 /** Where a label stands at an instant, if it is shown. */
 type LabelPlace = (now: Now) => Box | undefined
 
-/** A label travels with its arrow until that has reached `box`. Meanwhile it gives way to the `earlier` labels. */
+/** A label slides along its arrow, behind the head, until it has reached `box`. Meanwhile it gives way to the `earlier` labels. */
 function labelPlace(
   plot: Plot,
   burst: readonly TiedArrow[],
@@ -95,18 +98,20 @@ function labelPlace(
   return cached((now: Now) => {
     if (now.time >= plot.past.to || burst.every(({ end }) => end < now.prefix)) return box
     const rays = burst.flatMap((arrow) => (hasBegun(arrow, now) ? arrow.raysAt(now) : []))
-    const isAtBox = (ray: Ray): boolean =>
-      hasPassed(ray, box) && crosses(ray.line, level) && touches(growBox(box, NEAR), ray.line)
-    if (rays.some(isAtBox)) return box
+    const isAtBox = ({ line }: Ray): boolean =>
+      crosses(line, level) && touches(growBox(box, NEAR), line)
+    const own = rays.find(isAtBox)
     const taken = earlier.flatMap((placeAt) => placeAt(now) ?? [])
-    return rays
-      .flatMap((ray) => placesAtTip(ray, box))
-      .find(
-        (place) =>
-          place.x >= plot.left &&
-          place.x + place.width <= plot.right &&
-          !taken.some((other) => overlap(place, other)),
-      )
+    if (own && hasPassed(own, box)) return box
+    return [
+      ...(own ? [placeOnTheWay(own, box)] : []),
+      ...rays.flatMap((ray) => placesAtTip(ray, box)),
+    ].find(
+      (place) =>
+        place.x >= Math.min(plot.left, box.x) &&
+        place.x + place.width <= Math.max(plot.right, box.x + box.width) &&
+        !taken.some((other) => overlap(place, other)),
+    )
   })
 }
 
@@ -141,64 +146,69 @@ function labelBurst(
   if (burst[0]?.item.isUnlabelled) return undefined
   const isTightSession = !!plot.moment.model.overview && areTight(rows)
   const areLost = isTightSession && burst.every(isLost)
-  const look = labelOf(burst, areLost)
+  const look = labelOf(burst, areLost, plot.moment.prefix)
   const isStopped = areLost && burst.some(({ rays }) => rays.every(({ lost }) => lost))
   const anchors = isStopped ? [] : anchorsOf(burst, rows)
-  const places = (width: number): Point[] =>
-    isStopped
-      ? placesAtFailure(plot.sketch, burst, width)
-      : anchors.flatMap(([x, y]): Point[] => {
-          const xs = bundleAt(plot, [x, y])
-          const away = width / 2 + 7
-          return [x, Math.max(x, ...xs) + away, Math.min(x, ...xs) - away]
-            .filter((each) => !leaders.some((other) => overlap(other, leaderBox([x, y], each))))
-            .map((each) => [each, y])
-        })
+  const places = (width: number): Point[] => [
+    ...anchors.flatMap(([x, y]): Point[] => {
+      const xs = bundleAt(plot, [x, y])
+      const away = width / 2 + 7
+      return [x, Math.max(x, ...xs) + away, Math.min(x, ...xs) - away]
+        .filter((each) => !leaders.some((other) => overlap(other, leaderBox([x, y], each))))
+        .map((each) => [each, y])
+    }),
+    ...placesAtFailure(plot.sketch, burst, width),
+  ]
   const tips = burst.flatMap(({ rays }) => rays.map(({ tip }) => tip))
-  // A level is about its messages, so it would rather name one out of order, at the end of a leader line, than not at all.
+  const isSubject = burst.some((arrow) => arrow.isSubject)
+  // Out of order, DECISION? could be taken for the name of the answer, unless it lies on its own arrow and no other.
+  const isClear = (box: Box): boolean =>
+    isSubject ||
+    (anchors.some((anchor) => overlap(box, boxAround(anchor, 1, 1))) && costOf(plot, box, tips) < 1)
   const first =
-    findPlace(plot, look, places, tips, isInOrder) ??
-    (plot.moment.show.inside ? findPlace(plot, look, places, tips, () => true) : undefined)
+    findPlace(plot, look, places, tips, isInOrder) ?? findPlace(plot, look, places, tips, isClear)
   const misleads = isTightSession && !!first && isOnOtherWorkstation(plot, first, burst, rows)
-  const box = misleads ? findPlace(plot, labelOf(burst, true), places, tips, isInOrder) : first
+  const box = misleads
+    ? findPlace(plot, labelOf(burst, true, plot.moment.prefix), places, tips, isInOrder)
+    : first
   // Among tight rows, a label would hide the whole of a short arrow.
   const hidesArrows =
     box && burst.length === 1 && areTight(rows) && costOf(plot, box, tips) >= HEAD_COST
-  if (!box || (hidesArrows && !burst.some(({ isSubject }) => isSubject))) return undefined
+  if (!box || (hidesArrows && !isSubject)) return undefined
   const flight = { at: burst[0]?.at ?? 0, end: Math.max(...burst.map(({ end }) => end)) }
   const placeAt = labelPlace(plot, burst, box, [...placed])
   placed.push(placeAt)
-  plot.layers.during(flight, (sketch, now) => {
+  const end = Math.max(flight.end, burst[0]?.repeats.at(-1)?.at ?? 0)
+  plot.layers.during({ ...flight, end }, (sketch, now) => {
     const place = placeAt(now)
-    if (place)
-      writeLabel(
-        sketch,
-        place,
-        labelOf(
-          burst.filter((arrow) => hasBegun(arrow, now)),
-          areLost || misleads,
-        ),
-      )
+    if (place) writeLabel(sketch, place, labelOf(burst, areLost || misleads, now.prefix))
   })
   const [middle, level] = centreOf(box)
   const [[x, y] = [middle, level]] = anchors
     .filter((anchor) => Math.abs(anchor[1] - level) < 1)
     .sort((a, b) => Math.abs(a[0] - middle) - Math.abs(b[0] - middle))
   const edge = clamp(x, box.x, box.x + box.width)
+  const isBeside =
+    Math.abs(edge - x) < NEAR / 2 && bundleAt(plot, [middle, y], box.width / 2 + NEAR).length < 2
+  if (edge === x || isBeside) return box
   // Two leader lines that pass each other make their labels look swapped. A level has room to avoid that.
-  if (edge !== x && plot.moment.show.inside) leaders.push(leaderBox([x, y], edge))
-  if (edge !== x)
-    plot.layers.during(flight, (sketch, { prefix, time }) => {
-      if (prefix <= flight.end && time < plot.past.to) return
-      const { stroke } = TONES[look.tone === 'muted' ? 'plain' : look.tone]
-      sketch.line([x, y], [edge, y], { stroke, weight: 1 })
-      // Among tight rows, a dot would say that the message reaches the nearest.
-      if (!areTight(rows)) sketch.rect(boxAround([x, y], 6, 6), { fill: stroke }, 3)
-    })
+  if (plot.moment.show.inside) leaders.push(leaderBox([x, y], edge))
+  plot.layers.during(flight, (sketch, { prefix, time }) => {
+    if (prefix <= flight.end && time < plot.past.to) return
+    const { stroke } = TONES[look.tone === 'muted' ? 'plain' : look.tone]
+    sketch.line([x, y], [edge, y], { stroke, weight: 1 })
+    // Among tight rows, a dot would say that the message reaches the nearest.
+    if (!areTight(rows)) sketch.rect(boxAround([x, y], 6, 6), { fill: stroke }, 3)
+  })
   return box
 }
 
-function tiedArrowsOf(plot: Plot, items: readonly Item[], rows: readonly Row[]): TiedArrow[] {
+function tiedArrowsOf(
+  plot: Plot,
+  items: readonly Item[],
+  rows: readonly Row[],
+  repeats: ReadonlySet<number>,
+): TiedArrow[] {
   const { moment } = plot
   const patternsOf = ({ highlighted }: Moment, item: Item): string[] =>
     [...highlighted]
@@ -206,18 +216,18 @@ function tiedArrowsOf(plot: Plot, items: readonly Item[], rows: readonly Row[]):
       .map(([pattern]) => pattern)
   const ofAllTies = forLayout(moment)
   const sent = items.filter(({ at }) => at < moment.prefix)
+  const repeated = repeats.size > 0 ? repeatsOfEach(sent, repeats) : undefined
   return arrowsOf(plot, sent, (item, now) => raysOf(plot, item, rows, now)).map((arrow) => ({
     ...arrow,
     matches: patternsOf(moment, arrow.item),
     isSubject: patternsOf(ofAllTies, arrow.item).length > 0,
+    repeats: repeated?.get(arrow.item) ?? [],
   }))
 }
 
-/** In a level or a session, the bar of a crash says why a message is lost. Words beside the sign could reach past the restart. */
-const isToldByBar = ({ show, model }: Moment, { lost }: Ray): boolean =>
-  !!(show.inside || model.overview) &&
-  lost === 'host down' &&
-  model.items.all.some(({ power }) => power)
+/** The bar “crashed” says why a message is lost, and “host down” beside each sign would take the place of the message's name. */
+const isToldByBar = ({ model }: Moment, { lost }: Ray): boolean =>
+  lost === 'host down' && model.items.all.some(({ power }) => power)
 
 /** Labels that begin at one place, as those beside a bundle do, have no order. */
 const isLeftOf = (a: Box, b: Box): boolean => a.x < b.x - NEAR && centreOf(a)[0] < centreOf(b)[0]
@@ -233,16 +243,19 @@ const keepsOrder =
 
 /** Repeats are faint lines without heads, signs or labels. They can still be selected. */
 function drawRepeats(plot: Plot, arrows: readonly TiedArrow[]): void {
-  if (arrows.length > 0) drawLines(plot, arrows, { stroke: 'edge', opacity: 0.4 })
+  for (const [tone, alike] of groupBy(arrows, ({ item }) => item.tone))
+    drawLines(plot, alike, { stroke: TONES[tone].stroke, opacity: 0.22 })
   for (const { at, tip } of arrows.flatMap(({ rays }) => rays)) plot.sketch.tips.set(at, tip)
   for (const arrow of arrows.slice(-MOST_LABELS)) addTarget(plot, arrow)
 }
 
 /** Draws the lines, and returns a function that writes the labels once all lines are drawn. */
 export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly Row[]): () => void {
-  const { sketch, layers, moment } = plot
-  const all = tiedArrowsOf(plot, items, rows)
-  const isRepeat = ({ at }: TiedArrow): boolean => !!plot.axis.repeats?.has(at)
+  const { sketch, layers, moment, axis, range } = plot
+  const isClose = (axis.place(range.to) - axis.place(range.from)) * CLOSE_UP <= 1
+  const repeats = (!isClose && axis.repeats) || new Set<number>()
+  const all = tiedArrowsOf(plot, items, rows, repeats)
+  const isRepeat = ({ at }: TiedArrow): boolean => repeats.has(at)
   drawRepeats(plot, all.filter(isRepeat))
   const arrows = all.filter((arrow) => !isRepeat(arrow))
   const rays = arrows.flatMap((arrow) => arrow.rays)
@@ -278,7 +291,6 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
         if (failed.length <= MOST_FAILURES) drawFailures(sketch, moment, [ray, ...others], covered)
         else if (ray.fate) drawFailure(sketch, ray.tip, ray.fate)
       })
-    for (const series of plot.axis.series ?? []) drawSeries(plot, series, rows)
     const written: [sent: number, Box][] = []
     const placed: LabelPlace[] = []
     const leaders: Box[] = []
@@ -287,11 +299,13 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
         ? Number.MAX_SAFE_INTEGER
         : burst[0]?.item.tone === 'muted'
           ? -1
-          : Number(arrows.length > CROWDED_LABELS) * burst.length
+          : Number(arrows.length > CROWDED_LABELS) *
+            (burst.length + (burst[0]?.repeats.length ?? 0))
     for (const [i, burst] of bursts.sort((a, b) => rank(b) - rank(a)).entries()) {
       const sent = moment.model.trace.time(burst[0]?.at ?? 0)
       const box =
-        i < most && (!isCrowded || burst.length > 1 || burst[0]?.isSubject)
+        burst.some(({ isSubject }) => isSubject && i < MOST_LABELS) ||
+        (i < most && (!isCrowded || burst.length > 1))
           ? labelBurst(plot, burst, rows, placed, leaders, keepsOrder(sent, written))
           : undefined
       if (box) written.push([sent, box])

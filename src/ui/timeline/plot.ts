@@ -98,7 +98,7 @@ function drawFold(
   const [down, up] = ['l4 6l-4 6'.repeat(teeth), 'l4 -6l-4 -6'.repeat(teeth)]
   sketch.path(`M${start + 8} ${top + AXIS_HEIGHT - 6}${down}h${width - 20}${up}Z`, {
     fill: 'sunken',
-    stroke: 'edge',
+    stroke: 'line',
     weight: 1,
   })
   const [middle, room] = [start + width / 2, textWidth(length, 12)]
@@ -143,10 +143,10 @@ export function drawAxis(
   }
 }
 
-/** Has enough digits to tell `time` from another that is `apart` from it. */
+/** Has three digits, or enough to tell `time` from another that is `apart` from it: 1.134 s beside 1.135 s. */
 function tickText(time: number, apart: number): string {
   const [unit, ns] = time >= 1e9 ? ['s', 1e9] : time >= 1e6 ? ['ms', 1e6] : ['µs', 1e3]
-  const digits = clamp(-Math.floor(Math.log10(Math.min(apart, time / 10) / ns)), 0, 6)
+  const digits = clamp(-Math.floor(Math.log10(Math.min(apart, time / 100) / ns)), 0, 6)
   return time === 0 ? '0' : `${(time / ns).toFixed(digits)} ${unit}`
 }
 

@@ -1,7 +1,7 @@
 /** The range of time that the Timeline opens on. */
 
 import { nowAt } from '../../analysis/lesson/figure.ts'
-import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { isStep } from '../../analysis/lesson/picture-mode.ts'
 import { roundsOf } from '../../analysis/timeline/frames.ts'
 import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
 import { countBefore, spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
@@ -76,14 +76,15 @@ export function rangeOfStep(moment: Moment, given: PictureStep | undefined): Tim
 }
 
 /** The range, from the first request of every round that it has a message of. */
-export function withWholeRounds(model: LessonModel, range: TimeRange): TimeRange {
+export function withWholeRounds({ model, show }: Moment, range: TimeRange): TimeRange {
   const { trace } = model
   const messages = spansIn(trace, messagesOf(model), range, MOST_MESSAGES + 1)
   if (messages.length > MOST_MESSAGES) return range
   const sent = messages.filter(({ at }) => trace.time(at) >= range.from)
   const arriving = messages.filter(({ end }) => end >= trace.firstAt(range.from + 1))
-  // A step in which nothing is sent is about the messages that arrive.
-  const starts = (sent.length > 0 ? sent : arriving).map((item) =>
+  // A step in which nothing is sent is about the messages that arrive. An experiment keeps a COMMITTED that arrives as its sender crashes.
+  const ofStep = sent.length > 0 ? sent : arriving
+  const starts = (isStep(show) || model.overview ? ofStep : messages).map((item) =>
     trace.time((roundsOf(model)(item)[0] ?? item).at),
   )
   return { from: Math.min(range.from, ...starts), to: range.to }

@@ -72,6 +72,7 @@ export interface View {
   readonly outer: TimeRange
   readonly unfolded: readonly string[]
   readonly isCompared: boolean
+  readonly isElastic?: boolean | undefined
   readonly lanesFirst?: readonly string[] | undefined
   /** The rows that only repeat the arrows. They still appear for a missed member, or for a highlight that needs them. */
   readonly omitted?: readonly ('multicast' | 'network')[] | undefined
@@ -194,6 +195,14 @@ function chooseNodes(view: View, height: number): LessonNode[] {
     : all.filter((node) => kept.has(node))
 }
 
+/** Sixteen members that are each “idle”, “queried” and “replying” hide their arrows, and only how they end tells them apart. */
+function withLastState({ moment: { prefix } }: View, stack: Stack): Stack {
+  const spans = stack.spans?.filter(
+    ([span, , track]) => span.end >= prefix || !track.lookOf(span, prefix).isState,
+  )
+  return { ...stack, spans: spans ?? null }
+}
+
 function laneRows(view: View, nodes: readonly LessonNode[], isFlat: boolean): Unplaced[] {
   const { model } = view.moment
   const hasEvents = spansIn(model.trace, model.unfolded, view.range, 1).length > 0
@@ -215,7 +224,13 @@ function laneRows(view: View, nodes: readonly LessonNode[], isFlat: boolean): Un
       isFlat ? 1 : undefined,
       isWhole ? extrasOf(view, node, machineOf(model, node), isFlat) : [],
     )
-    const lane = { type: 'lane', name, node, stack } as const
+    const isCrossed = view.isElastic && hasEvents && nodes.length > FEW
+    const lane = {
+      type: 'lane',
+      name,
+      node,
+      stack: isCrossed ? withLastState(view, stack) : stack,
+    } as const
     const states = (): Unplaced[] => rowsOfTracks(view, 'part', variables)
     // Without other machines, the parts are all that there is to see.
     if (nodes.length === 1) return [lane, ...states(), ...partsOf(view, node)]
@@ -278,19 +293,23 @@ export function rowsOf(view: View, top: number, height: number): Row[] {
     ),
   )
   const multicasts = rowsOfTracks(view, 'track', [multicastTrack(model)], 2)
-  // Among crowded lanes, the arrows do not show whom a multicast has missed. Two runs would lose lanes to the row.
+  const hasArrows = spansIn(model.trace, messagesOf(model), view.outer, 1).length > 0
+  // Among few lanes, a slanting arrow ends in a cross at the member that it misses. Two runs would lose lanes to the row.
+  const isSlanted = view.isElastic && hasArrows
+  const isMissShown = isSlanted && model.lanes.length <= FEW
   const misses = multicasts.flatMap(({ stack, ...row }): Unplaced[] => {
     const spans = stack?.spans?.filter(
       ([span, , track]) => track.lookOf(span, view.moment.prefix).tone === 'loss',
     )
-    return stack && spans?.length
+    return stack && spans?.length && !isMissShown
       ? [{ ...row, stack: view.omitted?.includes('multicast') ? { ...stack, spans } : stack }]
       : []
   })
   const needed = [...declared, ...(view.isCompared ? [] : misses)]
-  const hasArrows = spansIn(model.trace, messagesOf(model), view.outer, 1).length > 0
+  // A row of frames shows how busy the cable is, which an elastic axis cannot.
+  const omitted = isSlanted ? ['multicast', 'network'] : view.omitted
   const isWanted = (kind: 'multicast' | 'network', row: Unplaced): boolean =>
-    !view.omitted?.includes(kind) || isHighlighted(view, row)
+    !omitted?.includes(kind) || isHighlighted(view, row)
   const tracks = [
     ...declared,
     ...(multicasts.some((row) => isWanted('multicast', row)) ? multicasts : misses),

@@ -44,6 +44,20 @@ test('the Diagram’s cursor never goes back, and each arrow in flight ends at i
   expect(Math.max(...offsets)).toBeLessThan(8)
 })
 
+test('on the Timeline, a label slides to its place without a hop', () => {
+  const yes = voting.find(({ label }) => label === 'YES')
+  const [sent, arrives] = [yes.at, yes.end].map((record) => trace.time(record))
+  const sceneAt = timelineScenes()
+  const places = Array.from({ length: 100 }, (_, i) => {
+    const cursor = { time: Math.ceil(sent + ((arrives - sent) * (i + 1)) / 99), ordinal: -1 }
+    const settings = { tab: 'timeline', timeRange: null, unfolded: [] } as const
+    const [{ sketch }] = sceneAt([{ model, step, cursor }], SIZE, settings).panels
+    return sketch.shapes.find(({ text }) => text === 'YES').box
+  })
+  const moves = places.slice(1).map(({ x, y }, i) => Math.hypot(x - places[i].x, y - places[i].y))
+  expect(Math.max(...moves)).toBeLessThan(6)
+})
+
 describe.each([
   ['Diagram', diagramOf],
   ['Timeline', timelineOf],

@@ -16,6 +16,17 @@ export function hasPassed({ line: [from, to], tip }: Ray, label: Box): boolean {
   return Math.round(flown) >= Math.floor(clamp(needed, 0, Math.abs(to[1] - from[1])))
 }
 
+/** The label, moved back along its arrow to just behind the head. It comes to rest without a hop. */
+export function placeOnTheWay({ line: [from, to], tip }: Ray, label: Box): Box {
+  const side = Math.sign(to[1] - from[1])
+  const distance = (centreOf(label)[1] - from[1]) * side
+  const end = Math.min(distance + label.height / 2 + HEAD, Math.abs(to[1] - from[1]))
+  const ahead = end - Math.abs(tip[1] - from[1])
+  const back = side * clamp(ahead, 0, Math.max(0, distance - label.height / 2))
+  const slope = (to[0] - from[0]) / (to[1] - from[1])
+  return { ...label, x: label.x - back * slope, y: label.y - back }
+}
+
 /** Right of the tip, where nothing is drawn yet, then left of it, and then ahead of it. All stay between the two lanes. */
 export function placesAtTip({ line: [from, to], tip }: Ray, { width, height }: Box): Box[] {
   const down = Math.sign(to[1] - from[1])
