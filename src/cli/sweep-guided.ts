@@ -1,6 +1,5 @@
 /** `npm run sweep -- --guided`: the options, the cap on CPU time and the text report for one scenario. */
 import type { ScenarioDocument } from '../document/document.ts'
-import { BadInput } from '../engine/assert.ts'
 import {
   type GuidedReport,
   type GuidedRequest,
@@ -8,7 +7,6 @@ import {
   searchGuided,
 } from '../search/guided-search.ts'
 import { parseFault } from '../search/mutants.ts'
-import { TYPISTS_SCENARIO } from '../search/random/typists.ts'
 import type { ParameterValue } from '../trace/run-inputs.ts'
 import { type Parsed, wholeNumber } from './arguments.ts'
 import { setParameter } from './selection.ts'
@@ -17,12 +15,8 @@ export const GUIDED_OPTIONS = {
   'cpu-seconds': { type: 'string' },
   set: { type: 'string', multiple: true },
   at: { type: 'string', multiple: true },
-  users: { type: 'string' },
   excuses: { type: 'string' },
 } as const
-
-/** More would take long to draw, and no scenario has so many workstations. */
-const USERS_MAX = 100
 
 export interface TimedRequest extends GuidedRequest {
   readonly scenario: string
@@ -43,12 +37,8 @@ export function guidedRequest(
 ): TimedRequest {
   const parameters: Record<string, ParameterValue> = {}
   for (const assignment of values.set ?? []) setParameter(parameters, assignment, document)
-  const users = wholeNumber('--users', values.users ?? '0')
-  if (users > 0 && document.id !== TYPISTS_SCENARIO)
-    throw new BadInput(`--users is for ${TYPISTS_SCENARIO} only, and not for ${document.id}.`)
-  if (users > USERS_MAX) throw new BadInput(`--users takes at most ${USERS_MAX}, not ${users}.`)
   return {
-    ...{ scenario: document.id, from, count, users },
+    ...{ scenario: document.id, from, count },
     ...(values.set && { parameters }),
     work: (values.at ?? []).map(parseFault),
     excuses: wholeNumber('--excuses', values.excuses ?? '2'),

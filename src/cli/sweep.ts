@@ -31,7 +31,7 @@ import {
 } from './sweep-guided.ts'
 
 const USAGE =
-  'npm run sweep -- [scenario…] [--guided [--cpu-seconds N] [--set KEY=VALUE]… [--at ACTION]… [--users N] [--excuses N]] [--seeds N] [--from N] [--workers N] [--trials N] [--failed FILE] [--json]'
+  'npm run sweep -- [scenario…] [--guided [--cpu-seconds N] [--set KEY=VALUE]… [--at ACTION]… [--excuses N]] [--seeds N] [--from N] [--workers N] [--trials N] [--failed FILE] [--json]'
 /** From this many seeds on, a coverage gap is a failure. */
 const ENOUGH_SEEDS = 1000
 

@@ -13,7 +13,6 @@ import { extend } from './random/extend.ts'
 import { drawWideParameters, fixesOn } from './random/parameters.ts'
 import { watchEvents } from './random/run-events.ts'
 import { watchTargets } from './random/targets.ts'
-import { drawTyping } from './random/typists.ts'
 
 const check = 'executed-at-most-once'
 const faulty = exchange(2, { checks: [check], options: { duplicateTable: 'off' } })
@@ -105,17 +104,6 @@ describe('the faults', () => {
     expect(actionsIn('causal-multicast')).toEqual(new Set(['delay']))
     expect([...actionsIn('paxos')]).toEqual(expect.arrayContaining(['isolate', 'heal', 'reboot']))
   })
-})
-
-test('three users type for twenty seconds, and nearly all their commands succeed', () => {
-  const interventions = drawTyping(1, 3).sort((a, b) => a.time - b.time)
-  expect(new Set(interventions.map(({ target }) => target))).toEqual(new Set(['W1', 'W2', 'W3']))
-  expect(interventions.at(-1).time).toBeGreaterThan(15e9)
-  expect(interventions.at(-1).time).toBeLessThan(20e9)
-  const inputs = { parameters: { workstations: 3 }, interventions }
-  const { metrics } = trial(libraryDocument('whole-system'), inputs, 'nothing').summary
-  expect(metrics.commandsRun).toBe(interventions.length)
-  expect(metrics.commandsFailed).toBeLessThan(interventions.length / 5)
 })
 
 test('100 settings visit every value of every choice, but never leave a run without work', () => {

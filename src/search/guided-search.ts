@@ -11,7 +11,6 @@ import type { LimitReached } from '../trace/setup.ts'
 import { commandOf, type Example, shrunk } from './guided-example.ts'
 import { type Schedule, Setting } from './guided-setting.ts'
 import { drawWideParameters, fixesOn } from './random/parameters.ts'
-import { drawTyping } from './random/typists.ts'
 import type { Failure, SeedResult } from './swarm.ts'
 import { linkOf } from './sweep-seeds.ts'
 
@@ -62,8 +61,6 @@ export interface GuidedRequest {
   readonly parameters?: RunInputs['parameters']
   /** Calls or typed lines that every run has. */
   readonly work?: RunInputs['interventions']
-  /** How many users type in the whole system. */
-  readonly users?: number
   /** The size of the sample for each limit. */
   readonly excuses?: number
 }
@@ -127,11 +124,9 @@ function settingOf(
   favoursSilences: boolean,
   options: GuidedOptions,
 ): Setting {
-  const { parameters: given, users = 0 } = options
-  const work = [...(options.work ?? []), ...drawTyping(seed, users)]
-  const session = users > 0 && { ...document.sessionParameters, workstations: users }
+  const { parameters: given, work = [] } = options
   const start = (drawn: RunInputs['parameters']): Setting => {
-    const parameters = { ...drawn, ...session, ...given }
+    const parameters = { ...drawn, ...given }
     return new Setting(
       document,
       seed,

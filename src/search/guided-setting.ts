@@ -5,7 +5,8 @@ import { BadInput } from '../engine/assert.ts'
 import { RandomStream } from '../engine/random.ts'
 import { WHOLE } from '../registry/simulation.ts'
 import { defaultInputs, type RunOptions } from '../runner/run.ts'
-import type { Episode, RunInputs } from '../trace/run-inputs.ts'
+import { hasOtherUsers } from '../trace/other-users.ts'
+import type { Episode, Intervention, RunInputs } from '../trace/run-inputs.ts'
 import { Claims } from './guided-claims.ts'
 import { type Draw, KINDS } from './random/draw-wide.ts'
 import { extend, type Mix } from './random/extend.ts'
@@ -13,6 +14,7 @@ import { Frontier } from './random/frontier.ts'
 import { type RunEvents, watchEvents } from './random/run-events.ts'
 import { type Targets, watchTargets } from './random/targets.ts'
 import { runSeed, type SeedResult } from './swarm.ts'
+import { auditOf, watchAudit } from './users-audit.ts'
 
 /** What a run may vary within its setting, and what shrinking may leave out. */
 export interface Schedule {
@@ -67,11 +69,8 @@ export class Setting {
       ({ program }) => WHOLE.programs.get(program)?.guests ?? [],
     )
     let watched: [RunEvents, () => Targets] | undefined
-    this.faultless = runSeed(document, this.inputsOf(start), {
-      ...(options.mutate && { mutate: options.mutate }),
-      observer: (context) => {
-        watched = [watchEvents(context), watchTargets(context, guests)]
-      },
+    this.faultless = this.audited(start, {}, (context) => {
+      watched = [watchEvents(context), watchTargets(context, guests)]
     })
     const [usual, targets] = watched as NonNullable<typeof watched>
     this.usual = usual
@@ -99,28 +98,60 @@ export class Setting {
 
   /** An exception is a finding with a reproduction, not the end of the search. */
   run(schedule: Schedule, observer?: RunOptions['observer']): SeedResult {
-    const { document, claims, seed } = this
-    const inputs = this.inputsOf(schedule)
+    const { claims, seed } = this
     const limits = { eventsMax: this.eventsMax(this.hasMetEndlessRun ? 'shrunk' : 'ends') }
     try {
-      const { mutate } = this.options
-      const options = { limits, ...(mutate && { mutate }), ...(observer && { observer }) }
-      const result = runSeed(document, inputs, options)
+      const result = this.audited(schedule, { limits }, observer)
       if (!claims || result.failures.length === 0) return result
       const isClaimed = claims.admitted(schedule.episodes) && claims.fails(seed, schedule.episodes)
       return isClaimed ? result : { ...result, failures: [] }
     } catch (error) {
       const failures = [{ check: 'throws', time: 0, says: String(error) }]
+      const inputs = this.inputsOf(schedule)
       return { inputs, failures, alarms: [], limits: [], exercised: [], hits: [], events: 0 }
     }
+  }
+
+  /** The observer does not see the audit, so that no fault is placed in it. */
+  private audited(
+    schedule: Schedule,
+    options: Pick<RunOptions, 'limits'>,
+    observer?: RunOptions['observer'],
+  ): SeedResult {
+    const { mutate } = this.options
+    const auditNs = this.auditOf(schedule).at(-1)?.time
+    let withAudit = (result: SeedResult): SeedResult => result
+    const result = runSeed(this.document, this.inputsOf(schedule), {
+      ...options,
+      ...(mutate && { mutate }),
+      observer: (context) => {
+        if (auditNs === undefined) return observer?.(context)
+        withAudit = watchAudit(context, auditNs)
+        observer?.({
+          ...context,
+          observe: (kinds, fold) =>
+            context.observe(kinds, (record) => record.time < auditNs && fold(record)),
+        })
+      },
+    })
+    return withAudit(result)
+  }
+
+  private auditOf({ parameters, episodes }: Schedule): Intervention[] {
+    if (!hasOtherUsers(parameters)) return []
+    const bind = bindDocument(this.document, parameters)
+    return bind.ok ? auditOf(bind.bound, episodes) : []
   }
 
   eventsMax(purpose: keyof typeof EXTRA_EVENTS): number {
     return 10 * this.faultless.events + EXTRA_EVENTS[purpose]
   }
 
-  inputsOf({ parameters, work, episodes }: Schedule): RunInputs {
-    const interventions = [...work, ...episodes.flat()].sort((a, b) => a.time - b.time)
+  inputsOf(schedule: Schedule): RunInputs {
+    const { parameters, work, episodes } = schedule
+    const interventions = [...work, ...episodes.flat(), ...this.auditOf(schedule)].sort(
+      (a, b) => a.time - b.time,
+    )
     return { ...defaultInputs(this.document), seed: this.seed, parameters, interventions }
   }
 
