@@ -26,6 +26,7 @@ export interface RowState extends Timed {
   readonly chips: readonly Chip[]
   readonly total: number
   readonly isHeading?: boolean
+  readonly isFleeting?: boolean
   /** The ns between which a timer drains or a task progresses. */
   readonly during?: readonly [from: number, to: number]
 }
@@ -126,6 +127,8 @@ export interface Item extends Timed, OfPower {
   readonly forms?: readonly string[]
   /** The workstation for which a program runs, where several share the machines. */
   readonly worksFor?: string
+  /** The colours of several workstations that share its bar, from the top down. */
+  readonly bands?: readonly Tone[]
   readonly outerFrame?: MessageStyle['outerFrame']
   readonly onStage?: MessageStyle['onStage']
 }

@@ -70,14 +70,31 @@ function roundsAmong(model: LessonModel, isChosen: (item: Item) => boolean): Lab
 const allRounds = cached((model: LessonModel) => new Intervals(roundsAmong(model, () => true)))
 
 const describedRounds = cached(
-  (model: LessonModel) => new Intervals(roundsAmong(model, ({ onStage }) => !onStage?.isQuiet)),
+  (model: LessonModel) =>
+    new Intervals(roundsAmong(model, ({ onStage }) => !onStage?.isQuiet && !onStage?.isSimulated)),
 )
 
+const roundsByCommand = cached((_: LessonModel) => new Map<string, Intervals<LabelledRound>>())
+
+/** `level` is the name of a command's level. */
+function roundsOfCommand(model: LessonModel, level: string): Intervals<LabelledRound> {
+  const { topics, levels } = model
+  const isChosen = ({ at, onStage }: Item): boolean =>
+    !onStage?.isQuiet && levels?.ofTopic(topics.get(at)?.[0] ?? '') === level
+  const known = roundsByCommand(model)
+  const rounds = known.get(level) ?? new Intervals(roundsAmong(model, isChosen))
+  known.set(level, rounds)
+  return rounds
+}
+
 /** A step that names its messages labels all of them, and so does an opened transaction. Otherwise the run's description chooses. */
-export const labelledRounds = (model: LessonModel, show?: Subject): Intervals<LabelledRound> =>
-  show?.messages || show?.inside?.startsWith('transaction:')
-    ? allRounds(model)
-    : describedRounds(model.whole ?? model)
+export function labelledRounds(model: LessonModel, show?: Subject): Intervals<LabelledRound> {
+  if (show?.messages || show?.inside?.startsWith('transaction:')) return allRounds(model)
+  const whole = model.whole ?? model
+  return whole.setup.otherUsers && show?.inside?.startsWith('command:')
+    ? roundsOfCommand(whole, show.inside)
+    : describedRounds(whole)
+}
 
 export function stretchesOf({ trace }: LessonModel, { messages }: LabelledRound): Stretch[] {
   return messages.map(({ at, end }, i) => ({

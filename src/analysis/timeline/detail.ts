@@ -6,6 +6,7 @@ import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { Intervals, latest } from '../lesson/sorted.ts'
+import { poolByOwner } from './pool-by-owner.ts'
 import { isTrack } from './run-tracks.ts'
 import { kindOf } from './session-tracks.ts'
 import { spansIn, type TimeRange } from './track.ts'
@@ -83,6 +84,24 @@ const isBriefDoubt = (
   (trace.kind(end) === Kind.decided || trace.kind(end) === Kind.logForced) &&
   x(trace.time(end)) - x(trace.time(at)) < MESSAGE_WIDTH
 
+/** In a longer range, the messages of several users would hide their commands. */
+const USERS_DETAIL_NS = 2000 * NS_PER_MS
+
+/** The rows of the commands tell what a workstation's marks would. */
+function withoutUsersDetail(model: LessonModel, items: readonly Item[]): Item[] {
+  const isKept = ({ type, node }: Item): boolean =>
+    type === 'span' || (type === 'mark' && kindOf(model, node) !== 'workstation')
+  return poolByOwner(items.filter(isKept))
+}
+
+/** A busy run is long, so only its items in the range are looked at. */
+function itemsFor(model: LessonModel, source: Intervals<Item>, range: TimeRange): readonly Item[] {
+  const [length, isBusy] = [range.to - range.from, model.setup.otherUsers !== undefined]
+  const all = isBusy ? spansIn(model.trace, source, range, NONE) : source.all
+  if (isBusy && length > USERS_DETAIL_NS) return withoutUsersDetail(model, all)
+  return length > BUILD_DETAIL_NS ? withFailedSearches(model, withoutFileTraffic(model, all)) : all
+}
+
 /** The run in as much detail as the scale `x` leaves legible. A short commit becomes a mark on each server that votes for it. */
 export function atScale(
   model: LessonModel,
@@ -95,11 +114,7 @@ export function atScale(
   const most = width / MESSAGE_WIDTH
   const commitWidth = Math.min(COMMIT_WIDTH, COMMIT_SHARE * width)
   const isCrowded = spansIn(trace, model.unfolded, range, most + 1).length > most
-  const { all } = isCrowded ? model.overview : model.unfolded
-  const items =
-    range.to - range.from > BUILD_DETAIL_NS
-      ? withFailedSearches(model, withoutFileTraffic(model, all))
-      : all
+  const items = itemsFor(model, isCrowded ? model.overview : model.unfolded, range)
   const byTransaction = groupBy(items, ({ at }) =>
     topics.get(at)?.find((topic) => topic.startsWith('transaction ')),
   )

@@ -31,6 +31,8 @@ export interface Look {
   readonly opens?: string
   /** The workstation for which its program runs. */
   readonly worksFor?: string
+  /** The colours of several workstations that share it, from the top down. */
+  readonly bands?: readonly Tone[]
   /** How full a buffer is, from 0 to 1. */
   readonly level?: number
   /** It is one of a series of states, each of which lasts until the next. */

@@ -12,7 +12,7 @@ import {
   workOf,
 } from '../../analysis/timeline/track.ts'
 import { groupBy } from '../../base/group-by.ts'
-import type { Box } from '../picture/sketch.ts'
+import type { Box, Sketch } from '../picture/sketch.ts'
 import { TONES } from '../picture/tones.ts'
 import { addTarget, type PlacedBar } from './bar-target.ts'
 import { drawCommitPoint, drawDeclared, THINNEST } from './declared-bars.ts'
@@ -243,6 +243,14 @@ function barsOf(plot: Plot, { track, spans, levels }: Stack, y: number, height: 
     )
 }
 
+function drawBands(sketch: Sketch, box: Box, bands: Bar['bands'] = []): void {
+  const height = box.height / bands.length
+  for (const [i, tone] of bands.entries()) {
+    const { fill, stroke } = TONES[tone]
+    sketch.rect({ ...box, y: box.y + i * height, height }, { fill, stroke, weight: 1 }, 1)
+  }
+}
+
 /** `y` is the middle of the stack, and `height` that of one level. */
 export function drawStack(plot: Plot, stack: Stack, y: number, height: number): Bar[] {
   if (!stack.spans) drawHistogram(plot, workOf(stack.track), y, height)
@@ -255,6 +263,7 @@ export function drawStack(plot: Plot, stack: Stack, y: number, height: number): 
       plot.layers.during(bar.life, (sketch, now) => {
         const box = boxAt(plot, bar, now)
         if (!isNarrow(bar)) sketch.chip(box, '', bar.lookAt(now.prefix).tone, bar.matches)
+        drawBands(sketch, box, bar.bands)
         if (isTarget)
           addTarget(plot, sketch, { ...bar, box, label: bar.lookAt(now.prefix).label }, now)
       })

@@ -65,6 +65,14 @@ const WITH_IDLE_POOL: HeightsByKind = {
   pool: { own: THIN, shared: THIN },
   'file-server': { ...HEIGHTS['file-server'], own: [THIN[0], 30] },
 }
+/** Among other users, the rows of the commands matter most, and none may move as the window does. */
+const WITH_OTHER_USERS: HeightsByKind = {
+  ...HEIGHTS,
+  workstation: { own: [LEVEL + 3, 24], shared: [4 * LEVEL, 4 * LEVEL] },
+  pool: { own: [LEVEL, 20], shared: [4 * LEVEL, 6 * LEVEL] },
+}
+/** Their transactions are then only marks. */
+const MARKS: Heights = [LEVEL + 1, 20]
 /** While the rows do not fit, the machines of one more kind share a row. */
 const SHARING: readonly MachineKind[] = ['other', 'pool', 'remote', 'workstation', 'file-server']
 /** Four compilers and a crashed processor each have a level in a shared row. */
@@ -86,6 +94,7 @@ const commandRange = ({ whole, outer }: View): TimeRange => ({
 /** A crash is no work. */
 function heightsIn(view: View): HeightsByKind {
   const { whole } = view
+  if (whole.setup.otherUsers) return WITH_OTHER_USERS
   const range = commandRange(view)
   const pool = nodesOfModel(whole).filter((node) => kindOf(whole, node) === 'pool')
   const hasProgram = pool.some((node) => {
@@ -105,7 +114,12 @@ function trackRow(view: View, name: string, track: Track, heights: Heights): Pla
 /** Every job of the command has a level that is high enough for its name. */
 function jobRow(view: View): Planned {
   const track = jobTrack(view.whole)
-  const { levels } = stackOf({ ...view, range: commandRange(view) }, track)
+  const { otherUsers } = view.whole.setup
+  // Each user may start a job at any time.
+  const levels = Math.max(
+    stackOf({ ...view, range: commandRange(view) }, track).levels,
+    otherUsers ? otherUsers.hosts.length + 1 : 0,
+  )
   const needed = Math.min(levels, MOST_NAMED_JOBS) * LEVEL
   return trackRow(view, 'Group', track, levels > 1 ? [needed, Math.max(needed, JOBS[1])] : JOBS)
 }
@@ -180,7 +194,12 @@ function plan(view: View, heights: HeightsByKind, sharing: readonly MachineKind[
   return [
     jobRow(view),
     ...machines,
-    trackRow(view, 'Transactions', runTracks(whole).transactions, TRANSACTIONS),
+    trackRow(
+      view,
+      'Transactions',
+      runTracks(whole).transactions,
+      whole.setup.otherUsers ? MARKS : TRANSACTIONS,
+    ),
     ...networkRows(view),
   ]
 }
@@ -201,11 +220,12 @@ export function sessionRows(view: View, top: number, height: number): Row[] {
   const choices = SHARING.map((_, i) => SHARING.slice(0, i + 1))
   const sharing =
     choices
-      .filter((kinds) => heights === HEIGHTS || kinds.includes('pool'))
+      .filter((kinds) => heights !== WITH_IDLE_POOL || kinds.includes('pool'))
       .find(
         // Idle processors must not take the second level of the tracks.
         (kinds) =>
-          total(plan(folded, heights, kinds), 0) + (kinds.includes('pool') ? 0 : 2 * LEVEL) <=
+          total(plan(folded, heights, kinds), 0) +
+            (kinds.includes('pool') || heights === WITH_OTHER_USERS ? 0 : 2 * LEVEL) <=
           height,
       ) ?? SHARING
   const usual = plan(folded, heights, sharing)

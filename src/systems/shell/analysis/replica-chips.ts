@@ -2,7 +2,7 @@
 import type { Lesson, LessonRecord, RecordIndex } from '../../../analysis/api.ts'
 import { count, NONE } from '../../../analysis/api.ts'
 import { inDoubt, transactionsOf } from './transactions.ts'
-import { baseName } from './work.ts'
+import { baseName, directoryOf } from './work.ts'
 
 const NAME_CHARACTERS = 8
 
@@ -22,14 +22,15 @@ interface Server {
   shown: Omit<ReplicaState, 'host'>
 }
 
-function textOf({ versions }: Server, path: string): string {
+function textOf({ setup }: Lesson, { versions }: Server, path: string): string {
   const letters = [...baseName(path)]
   const name =
     letters.length > NAME_CHARACTERS
       ? `${letters.slice(0, NAME_CHARACTERS - 1).join('')}…`
       : letters.join('')
   const version = versions.get(path) ?? 0
-  return version > 0 ? `${name} v${version}` : `no ${name}`
+  const file = directoryOf(setup, path) + name
+  return version > 0 ? `${file} v${version}` : `no ${file}`
 }
 
 /** `names` are the replicas of one volume, and `changes` what they store while they serve. */
@@ -75,7 +76,11 @@ export function describeReplicas(
       if (Math.abs(server.versions.get(path) ?? 0) < newest && !voters.includes(server.name))
         server.behind.add(path)
       const file = [...server.behind].at(-1) ?? server.latest
-      const shown = { at: index, text: textOf(server, file), isStale: server.behind.size > 0 }
+      const shown = {
+        at: index,
+        text: textOf(lesson, server, file),
+        isStale: server.behind.size > 0,
+      }
       if (!file || (shown.text === server.shown.text && shown.isStale === server.shown.isStale))
         continue
       endChip(server, index)

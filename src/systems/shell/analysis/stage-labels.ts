@@ -5,6 +5,7 @@
  */
 import type { Lesson, MessageStyle, Packet, RecordIndex } from '../../../analysis/api.ts'
 import { hostName, NONE, programsOf } from '../../../analysis/api.ts'
+import { isSimulatedCommand } from '../../../trace/other-users.ts'
 import {
   isCommitProtocol,
   type Transaction,
@@ -91,6 +92,7 @@ export function stageLabeller(
       label,
       round: [hostName(trace, request.from), command, subject, attempt, label].join(),
       isQuiet: !isLabelled || isRestOfCatchUp || ALWAYS_QUIET.has(name),
+      isSimulated: isSimulatedCommand(command),
     }
   }
 }

@@ -44,6 +44,13 @@ const SERVER = {
   inside: [{ state: 'File', as: 'cells', width: 98 }, { state: 'Replica' }],
 } as const
 
+/** Among other users, a file has its directory too. */
+const SHARED_SERVER = {
+  ...SERVER,
+  width: 140,
+  inside: [{ ...SERVER.inside[0], width: 128 }, SERVER.inside[1]],
+} as const
+
 export const hostsOf = ({ setup }: Lesson, role: string): string[] =>
   setup.hosts.filter((host) => host.role === role).map(({ name }) => name)
 
@@ -98,7 +105,13 @@ function firstSite(
       width: 92,
       inside: [{ state: 'Choice', width: 86 }, { state: 'status' }],
     },
-    { ...SERVER, names: servers, label: 'File servers', countedBy: 'fileServers', tier: 1 },
+    {
+      ...(lesson.setup.otherUsers ? SHARED_SERVER : SERVER),
+      names: servers,
+      label: 'File servers',
+      countedBy: 'fileServers',
+      tier: 1,
+    },
     {
       names: named(/^L/),
       shape: 'printer',

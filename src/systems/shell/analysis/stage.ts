@@ -2,65 +2,21 @@
 
 import type { Chip, EntityId, Lesson, RecordIndex, Trace } from '../../../analysis/api.ts'
 import { cached, groupBy, NONE, pushTo, recordsOf } from '../../../analysis/api.ts'
+import { isSimulatedCommand } from '../../../trace/other-users.ts'
 import type { Activity } from './activity.ts'
 import { jobOfProcess, jobsOf, namesOwners, runsFrom, toneOfWork } from './jobs.ts'
 import { programName } from './owned-programs.ts'
 import type { ReplicaState } from './replica-chips.ts'
 import { describeRunServer } from './run-server.ts'
 import { hostsOf, planOf, secondSiteOf } from './stage-plan.ts'
+import { CRASHED, ON_STAGE, SCREEN_CHARACTERS, shortened } from './stage-rows.ts'
+import { describeScreens } from './stage-screens.ts'
 import { heardAt, transactionWithId } from './transactions.ts'
-import { baseName, isRemote, outputOf } from './work.ts'
+import { baseName, directoryOf, isRemote } from './work.ts'
 
-/** The rows are durable so that they can say that their machine has crashed. */
-const ON_STAGE = { stageOnly: true, durable: true }
-const CRASHED: Chip = { text: 'crashed', tone: 'loss' }
-const SCREEN_CHARACTERS = 12
 const PROCESSOR_CHARACTERS = 8
-
-function shortened(text: string, most: number): string {
-  const letters = [...text]
-  return letters.length > most ? `${letters.slice(0, most - 1).join('')}…` : text
-}
-
-/** A screen has two lines. The second continues the command, and when that ends, shows its last output. */
-function describeScreens(lesson: Lesson): void {
-  const workstations = hostsOf(lesson, 'workstation')
-  const show = (at: RecordIndex, host: string, row: string, text: string): void =>
-    lesson.row(
-      at,
-      host,
-      row,
-      [
-        {
-          text: shortened(text, SCREEN_CHARACTERS),
-          tone: row === 'Command' ? toneOfWork(lesson, host) : 'plain',
-        },
-      ],
-      ON_STAGE,
-    )
-  for (const host of workstations) show(0, host, 'Command', '$ _')
-  for (const record of lesson.records('commandBegun', 'commandEnded', 'crash', 'reboot')) {
-    const { type, index, host } = record
-    if (!workstations.includes(host)) continue
-    if (type === 'crash') {
-      lesson.row(index, host, 'Command', [CRASHED], ON_STAGE)
-      show(index, host, 'Output', '')
-    } else if (type === 'reboot') show(index, host, 'Command', '$ _')
-    else if (type === 'commandEnded') {
-      const last = outputOf(lesson.trace, record.command)
-        .findLast((each) => each.index < index)
-        ?.output.trim()
-        .split('\n')
-        .at(-1)
-      if (last) show(index, host, 'Output', last.replace(/^\S+: /, ''))
-    } else {
-      const line = `$ ${record.line} `
-      const end = Math.max(line.lastIndexOf(' ', SCREEN_CHARACTERS), line.indexOf(' ', 2))
-      show(index, host, 'Command', line.slice(0, end))
-      show(index, host, 'Output', line.slice(end).trim())
-    }
-  }
-}
+/** In real time, a shorter state would be a flash. */
+const FLEETING_NS = 2.5e8
 
 /** A shorter time between two file accesses is only the step from one to the next. */
 const LEAST_WORK_NS = 1e8
@@ -222,18 +178,21 @@ const writtenPaths = cached((trace: Trace) => {
 function describeServer(lesson: Lesson, name: string, states: readonly ReplicaState[]): void {
   const isAtSecondSite = secondSiteOf(lesson)?.machines.includes(name) ?? false
   const doubts = preparedAt(lesson, name).map(({ name: id, index }) => {
-    const { decisions = [] } = transactionWithId(lesson.trace, id) ?? {}
+    const { decisions = [], command = 0 } = transactionWithId(lesson.trace, id) ?? {}
     const writes = (writtenPaths(lesson.trace).get(id) ?? [])
       .filter((path) => isRemote(lesson.setup, path) === isAtSecondSite)
-      .map(baseName)
+      .map((path) => directoryOf(lesson.setup, path) + shortened(baseName(path), SCREEN_CHARACTERS))
     const decided = decisions.find((each) => each.host === name && each.name === id)
     return {
+      isFleeting:
+        isSimulatedCommand(command) &&
+        !!decided &&
+        decided.time - lesson.trace.time(index) < FLEETING_NS,
       from: index,
       heard: decided ? heardAt(lesson.trace, index, decided) : NONE,
       logging: decided?.decision === 'commit' ? 'committing' : 'aborting',
       to: decided?.index ?? NONE,
-      file:
-        writes.length <= 1 ? shortened(writes.join(), SCREEN_CHARACTERS) : `${writes.length} files`,
+      file: writes.length <= 1 ? writes.join() : `${writes.length} files`,
     }
   })
   const health = lesson
@@ -259,8 +218,9 @@ function describeServer(lesson: Lesson, name: string, states: readonly ReplicaSt
     const file: Chip = doubt?.file
       ? { text: doubt.file, tone: 'pending' }
       : { text, tone: isStale ? 'loss' : 'reply' }
-    lesson.row(at, name, 'File', [file], ON_STAGE)
-    lesson.row(at, name, 'Replica', condition ? [condition] : [], ON_STAGE)
+    const options = { ...ON_STAGE, isFleeting: !!doubt?.isFleeting }
+    lesson.row(at, name, 'File', [file], options)
+    lesson.row(at, name, 'Replica', condition ? [condition] : [], options)
   }
 }
 

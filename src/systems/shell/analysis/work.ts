@@ -18,6 +18,10 @@ import {
 
 export const baseName = (path: string): string => /[^/]+\/?$/.exec(path)?.[0] ?? path
 
+/** Other users have files of the same names, so a file then comes with its directory, as in `w3/note`. */
+export const directoryOf = ({ otherUsers }: LessonRun['setup'], path: string): string =>
+  (otherUsers && /([^/]+\/)[^/]+\/?$/.exec(path)?.[1]) || ''
+
 export const listOrCount = (names: readonly string[], noun: string): string =>
   names.length > 4 ? `${names.length} ${noun}` : names.join(', ').replace(/, (?=[^,]*$)/, ' and ')
 

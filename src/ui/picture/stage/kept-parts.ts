@@ -36,7 +36,7 @@ export function machineVersion(moment: Moment, node: LessonNode): unknown[] {
     const [from, to] = latest(history, moment.prefix)?.during ?? [0, 0]
     return Math.ceil(PROGRESS_STEPS * clamp((moment.time - from) / Math.max(1, to - from), 0, 1))
   })
-  return [changesSoFar(moment, node), ...progress]
+  return [changesSoFar(moment, node), moment.show.inside, ...progress]
 }
 
 const outlineChanges = cached((groups: readonly ProcessGroup[]): number[] =>

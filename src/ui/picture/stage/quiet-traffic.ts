@@ -8,6 +8,7 @@ import { clamp } from '../../../base/arithmetic.ts'
 import { cached } from '../../../base/cached.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { countWhile } from '../../../base/search.ts'
+import { NS_PER_MS } from '../../../base/time-units.ts'
 import { NONE } from '../../../trace/record.ts'
 import type { Moment } from '../moment.ts'
 import { type Box, boxAround, overlap, pathThrough, type Sketch } from '../sketch.ts'
@@ -24,11 +25,24 @@ interface Burst {
 
 const BRIGHTEST = 0.4
 
-const burstsOf = cached(({ trace, traffic }: LessonModel): Map<LessonNode, Burst[]> => {
+/** The ns in which the light swells or fades, and those for which it outlasts the last frame. */
+interface Glow {
+  readonly rampNs: number
+  readonly afterNs: number
+}
+
+const IN_SLOW_MOTION: Glow = { rampNs: SILENCE_NS, afterNs: 0 }
+/** Other users work in real time, in which a saved file would be a flash. */
+const IN_REAL_TIME: Glow = { rampNs: 400 * NS_PER_MS, afterNs: 800 * NS_PER_MS }
+
+const glowOf = ({ setup }: LessonModel): Glow => (setup.otherUsers ? IN_REAL_TIME : IN_SLOW_MOTION)
+
+const burstsOf = cached((model: LessonModel): Map<LessonNode, Burst[]> => {
+  const { trace, traffic } = model
   const bursts = new Map<LessonNode, Burst[]>()
   for (const { at, end, node, arrivals, onStage } of traffic.all) {
-    if (!onStage?.isQuiet || end === NONE) continue
-    const [from, to] = [trace.time(at), trace.time(end)]
+    if (!(onStage?.isQuiet || onStage?.isSimulated) || end === NONE) continue
+    const [from, to] = [trace.time(at), trace.time(end) + glowOf(model).afterNs]
     for (const machine of [node, ...arrivals.flatMap((each) => (each.lost ? [] : each.to))]) {
       const last = bursts.get(machine)?.at(-1)
       if (last && from - last.to < SILENCE_NS) last.to = Math.max(last.to, to)
@@ -38,10 +52,10 @@ const burstsOf = cached(({ trace, traffic }: LessonModel): Map<LessonNode, Burst
   return bursts
 })
 
-function brightnessAt(bursts: readonly Burst[], time: number): number {
+function brightnessAt(bursts: readonly Burst[], time: number, { rampNs }: Glow): number {
   const burst = bursts[countWhile(bursts, ({ from }) => from <= time) - 1]
   const fromEdge = burst ? Math.min(time - burst.from, burst.to - time) : 0
-  return BRIGHTEST * clamp(fromEdge / SILENCE_NS, 0, 1)
+  return BRIGHTEST * clamp(fromEdge / rampNs, 0, 1)
 }
 
 export function drawQuietTraffic(
@@ -55,7 +69,7 @@ export function drawQuietTraffic(
   const drops = [...layout.machines.values()].map((machine) => ({
     ...machine,
     side: sideOf(cuts, machine.node),
-    opacity: brightnessAt(burstsOf(model).get(machine.node) ?? [], time),
+    opacity: brightnessAt(burstsOf(model).get(machine.node) ?? [], time, glowOf(model)),
   }))
   const lit = drops.filter(({ opacity }) => opacity > 0)
   for (const each of lit)

@@ -1,7 +1,7 @@
 /** Looks up the state that a thing on the stage draws. */
 
 import { type Chip, chipText, chipTone, type Tone } from '../../../analysis/lesson/figure.ts'
-import type { RowState } from '../../../analysis/lesson/model.ts'
+import type { Row, RowState } from '../../../analysis/lesson/model.ts'
 import { rowOf } from '../../../analysis/lesson/row-of.ts'
 import { Intervals, latest } from '../../../analysis/lesson/sorted.ts'
 import { clamp } from '../../../base/arithmetic.ts'
@@ -37,6 +37,8 @@ const timersOf = cached(
     new Intervals((notes?.timers ?? []).map((each) => ({ ...each, at: each.from, end: each.to }))),
 )
 
+const lastingStates = cached(({ history }: Row) => history.filter(({ isFleeting }) => !isFleeting))
+
 const elapsed = (from: number, to: number, time: number): number =>
   clamp((time - from) / Math.max(1, to - from), 0, 1)
 
@@ -56,7 +58,7 @@ export function stateOfThing(moment: Moment, view: CardView, thing: Thing): Stat
 
 /** Undefined if the machine has no such state at this instant. */
 export function stateOf(
-  { model: { trace }, prefix, time }: Moment,
+  { model: { trace }, prefix, time, playback, show }: Moment,
   view: CardView,
   name: string,
 ): State | undefined {
@@ -68,7 +70,10 @@ export function stateOf(
   })
   const row = rowOf(node, name)
   if (row) {
-    const state = latest(row.history, prefix)
+    const state = latest(
+      playback === 'paced' && !show.inside ? lastingStates(row) : row.history,
+      prefix,
+    )
     if (!state) return undefined
     const { chips, total } = state
     return { values: chips.map(asValue), total, capacity: row.capacity, part: partOf(state, time) }

@@ -1,0 +1,50 @@
+/** The commands of a session, whoever has typed them. */
+import { cached } from '../../base/cached.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
+import { isSimulatedCommand } from '../../trace/other-users.ts'
+import { NONE, type RecordIndex } from '../../trace/record.ts'
+import type { Trace } from '../../trace/trace.ts'
+import { recordsOf } from '../lesson/records.ts'
+
+/** The last replies of a commit arrive this soon after its prompt. */
+export const LAST_REPLIES_NS = 50 * NS_PER_MS
+
+export interface TypedCommand {
+  readonly command: number
+  readonly host: string
+  readonly line: string
+  readonly at: RecordIndex
+  /** When the prompt returns or the workstation crashes. NONE if neither happens. */
+  end: RecordIndex
+  hasSucceeded: boolean
+}
+
+/** In the order in which they begin, without empty lines. */
+export const typedCommandsOf = cached((trace: Trace) => {
+  const all: TypedCommand[] = []
+  const running = new Map<string, TypedCommand>()
+  for (const record of recordsOf(trace, ['commandBegun', 'commandEnded', 'crash'])) {
+    const { type, host, index } = record
+    const current = running.get(host)
+    running.delete(host)
+    if (type === 'commandBegun' && record.line.trim() !== '') {
+      const { command, line } = record
+      const begun = { command, host, line: line.trim(), at: index, end: NONE, hasSucceeded: false }
+      all.push(begun)
+      running.set(host, begun)
+    } else if (current) {
+      current.end = index
+      current.hasSucceeded = type === 'commandEnded' && record.status === 0
+    }
+  }
+  const simulated = all.filter(({ command }) => isSimulatedCommand(command))
+  return {
+    own: all.filter(({ command }) => !isSimulatedCommand(command)),
+    simulated,
+    /** Those of the simulated users that end, in the order in which they do. */
+    results: simulated.filter(({ end }) => end !== NONE).sort((a, b) => a.end - b.end),
+  }
+})
+
+export const endNsOf = (trace: Trace, { end }: TypedCommand): number =>
+  end === NONE ? trace.simulatedNs : trace.time(end)

@@ -1,0 +1,69 @@
+/** Where other users work, a workstation's row has a bar for each command, with its time or its failure. */
+
+import { cached } from '../../base/cached.ts'
+import { taskKindOf } from '../../trace/other-users.ts'
+import type { LessonModel, LessonNode } from '../lesson/model.ts'
+import { ownerTone } from '../lesson/owners.ts'
+import { type TypedCommand, typedCommandsOf } from '../sandbox/typed-commands.ts'
+import { roughLength } from '../wording/numbers.ts'
+import { type Look, type Track, trackOf } from './track.ts'
+
+const LONGEST_NAME = 12
+
+/** A line such as `echo draft w2-1 > note` is known by its purpose, and any other long one by its program. */
+function nameOf(line: string): string {
+  const kind = taskKindOf(line)
+  if (kind === 'save' || kind === 'append' || kind === 'setup' || kind === 'pipeline') return kind
+  if (kind === 'edit') return 'make'
+  return line.length > LONGEST_NAME ? line.replace(/ .*/, '') : line
+}
+
+/** Such as `fails after 3.8 s: no quorum`, by the record at which the command begins. */
+const failuresOf = cached(
+  (work: LessonModel['work']) =>
+    new Map(work().operations.map(({ start, words }) => [start, words])),
+)
+
+function lookOf(model: LessonModel, command: TypedCommand, prefix: number): Look {
+  const { trace, setup, levels } = model
+  const { host, line, at, end, hasSucceeded } = command
+  const name = nameOf(line)
+  const opens = levels?.ofTopic(`command ${command.command}`)
+  const running = {
+    label: line,
+    tone: ownerTone(setup, host),
+    forms: [name],
+    ...(opens && { opens }),
+  }
+  if (end >= prefix) return running
+  const time = roughLength(trace.time(end) - trace.time(at))
+  if (hasSucceeded)
+    return { ...running, label: `${line} · done`, forms: [`${name} · ${time}`, name] }
+  const words = failuresOf(model.work).get(at) ?? ''
+  const verb =
+    trace.read(end).type === 'crash'
+      ? 'interrupted'
+      : words.startsWith('stopped')
+        ? 'stopped'
+        : 'fails'
+  const [, cause] = /^fails after .*?: (.*)/.exec(words) ?? []
+  const told = cause ? `${verb}: ${cause}` : verb
+  return {
+    ...running,
+    label: `${line} · ${told}`,
+    tone: 'loss',
+    forms: [...new Set([`${name} ${told}`, `${name} ${verb}`, `${name} ✗`, '✗'])],
+  }
+}
+
+/** A crash has its bar among the commands. */
+export function commandTrack(model: LessonModel, { name, host }: LessonNode): Track {
+  const { own, simulated } = typedCommandsOf(model.trace)
+  const bars = [
+    ...[...own, ...simulated].filter((each) => each.host === name),
+    ...model.outages.filter((each) => each.host === host),
+  ]
+  return trackOf(name, bars, (bar, prefix) =>
+    'line' in bar ? lookOf(model, bar, prefix) : { label: 'crashed', tone: 'loss' },
+  )
+}

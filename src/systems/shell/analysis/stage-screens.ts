@@ -1,0 +1,69 @@
+/** The two lines on each workstation's screen. */
+import type { Lesson, LessonRecord, RecordIndex, Tone } from '../../../analysis/api.ts'
+import { roughLength } from '../../../analysis/api.ts'
+import { INTERRUPTED } from '../records.ts'
+import { toneOfWork } from './jobs.ts'
+import { hostsOf } from './stage-plan.ts'
+import { CRASHED, ON_STAGE, SCREEN_CHARACTERS, shortened } from './stage-rows.ts'
+import { lineOf, outputOf } from './work.ts'
+
+type Ended = LessonRecord<'commandEnded'>
+
+const lastOutput = ({ trace }: Lesson, { command, index }: Ended): string | undefined =>
+  outputOf(trace, command)
+    .findLast((each) => each.index < index)
+    ?.output.trim()
+    .split('\n')
+    .at(-1)
+    ?.replace(/^\S+: /, '')
+
+/** How long a command has taken, or why it has failed. */
+function resultOf({ trace }: Lesson, { command, status, time }: Ended, begunNs: number): string {
+  if (status === 0) return `✓ ${roughLength(time - begunNs)}`
+  if (status === INTERRUPTED) return '✗ stopped'
+  const [reason = 'failed'] =
+    /No quorum|Locked|Conflict/.exec(
+      outputOf(trace, command)
+        .map(({ output }) => output)
+        .join(),
+    ) ?? []
+  return `✗ ${reason.toLowerCase()}`
+}
+
+/** The second line continues the command. When that ends, it shows the last output, or among other users the result. */
+export function describeScreens(lesson: Lesson): void {
+  const workstations = hostsOf(lesson, 'workstation')
+  const show = (
+    at: RecordIndex,
+    host: string,
+    row: string,
+    text: string,
+    tone: Tone = 'plain',
+  ): void =>
+    lesson.row(at, host, row, [{ text: shortened(text, SCREEN_CHARACTERS), tone }], ON_STAGE)
+  const showCommand = (at: RecordIndex, host: string, text: string): void =>
+    show(at, host, 'Command', text, toneOfWork(lesson, host))
+  const starts = new Map<string, number>()
+  for (const host of workstations) showCommand(0, host, '$ _')
+  for (const record of lesson.records('commandBegun', 'commandEnded', 'crash', 'reboot')) {
+    const { type, index, host } = record
+    if (!workstations.includes(host)) continue
+    if (type === 'crash') {
+      lesson.row(index, host, 'Command', [CRASHED], ON_STAGE)
+      show(index, host, 'Output', '')
+    } else if (type === 'reboot') showCommand(index, host, '$ _')
+    else if (type === 'commandBegun') {
+      const line = `$ ${record.line} `
+      const end = Math.max(line.lastIndexOf(' ', SCREEN_CHARACTERS), line.indexOf(' ', 2))
+      showCommand(index, host, line.slice(0, end))
+      show(index, host, 'Output', line.slice(end).trim())
+      starts.set(host, record.time)
+    } else if (lesson.setup.otherUsers && lineOf(lesson.trace, record.command).trim()) {
+      const result = resultOf(lesson, record, starts.get(host) ?? 0)
+      show(index, host, 'Output', result, record.status === 0 ? 'plain' : 'loss')
+    } else {
+      const last = lastOutput(lesson, record)
+      if (last) show(index, host, 'Output', last)
+    }
+  }
+}
