@@ -1,4 +1,4 @@
-/** While a session plays, most of its stage is the same from frame to frame, and so it is not drawn again. */
+/** While a run plays, most of its stage is the same from frame to frame, and so it is not drawn again. */
 
 import type { LessonNode } from '../../../analysis/lesson/model.ts'
 import type { ProcessGroup } from '../../../analysis/lesson/process-groups.ts'
@@ -9,7 +9,7 @@ import { countBelow } from '../../../base/search.ts'
 import type { Moment } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'
 
-/** A bar of progress is drawn again at each of this many steps. */
+/** While a session plays, a bar of progress is drawn again at each of this many steps. */
 const PROGRESS_STEPS = 200
 
 const rowsOf = cached(({ rows, stageRows = [] }: LessonNode) => [...rows, ...stageRows])
@@ -30,14 +30,22 @@ function changesSoFar({ prefix }: Moment, node: LessonNode): number {
   return changes ? countBelow(changes, prefix) : prefix
 }
 
-/** Values that change whenever the machine looks different. */
-export function machineVersion(moment: Moment, node: LessonNode): unknown[] {
+/** Values that change whenever the machine looks different. Undefined in a protocol, whose timers run all the time. */
+export function machineVersion(moment: Moment, node: LessonNode): unknown[] | undefined {
+  const { model, prefix, time, playback, highlights, show } = moment
+  if (model.setup.protocol) return undefined
   const progress = rowsOf(node).map(({ history }) => {
-    const [from, to] = latest(history, moment.prefix)?.during ?? [0, 0]
-    return Math.ceil(PROGRESS_STEPS * clamp((moment.time - from) / Math.max(1, to - from), 0, 1))
+    const [from, to] = latest(history, prefix)?.during ?? [0, 0]
+    const part = clamp((time - from) / Math.max(1, to - from), 0, 1)
+    return playback === 'paced' ? Math.ceil(PROGRESS_STEPS * part) / PROGRESS_STEPS : part
   })
-  return [changesSoFar(moment, node), moment.show.inside, ...progress]
+  const patterns = highlights.patterns.join('\n')
+  return [changesSoFar(moment, node), show.inside, patterns, playback, ...progress]
 }
+
+/** The headings and the groups' outlines are kept only while a session plays. */
+export const isSessionPlaying = ({ playback, highlights }: Moment): boolean =>
+  playback === 'paced' && highlights.patterns.length === 0
 
 const outlineChanges = cached((groups: readonly ProcessGroup[]): number[] =>
   groups
@@ -58,39 +66,44 @@ export function groupsVersion(moment: Moment): unknown[] {
   ]
 }
 
-interface Part extends Pick<Sketch, 'shapes' | 'targets' | 'drawn'> {
+interface Part extends Pick<Sketch, 'shapes' | 'targets' | 'highlights' | 'drawn'> {
   readonly version: readonly unknown[]
   readonly result: unknown
 }
 
 const parts = new WeakMap<object, Part>()
 
-/** Repeats what `draw` last added for `key`, which is a part of the layout, until its version changes. */
+/** Repeats what `draw` last added for `key`, which is a part of the layout, until its version changes. Without one, nothing is kept. */
 export function drawKept<T>(
   sketch: Sketch,
-  { playback, highlights, model }: Moment,
+  { model }: Moment,
   key: object,
-  versionNow: () => readonly unknown[],
+  versionNow: readonly unknown[] | undefined,
   draw: () => T,
 ): T {
-  if (playback !== 'paced' || highlights.patterns.length > 0) return draw()
-  const version = [model, ...versionNow()]
+  if (!versionNow) return draw()
+  const version = [model, ...versionNow]
   const last = parts.get(key)
   if (last?.version.every((value, i) => value === version[i])) {
     sketch.shapes.push(...last.shapes)
     sketch.targets.push(...last.targets)
+    sketch.highlights.push(...last.highlights)
     sketch.drawn.push(...last.drawn)
     return last.result as T
   }
-  const [shapes, targets, drawn] = [sketch.shapes, sketch.targets, sketch.drawn].map(
-    ({ length }) => length,
-  )
+  const [shapes, targets, highlights, drawn] = [
+    sketch.shapes,
+    sketch.targets,
+    sketch.highlights,
+    sketch.drawn,
+  ].map(({ length }) => length)
   const result = draw()
   parts.set(key, {
     version,
     result,
     shapes: sketch.shapes.slice(shapes),
     targets: sketch.targets.slice(targets),
+    highlights: sketch.highlights.slice(highlights),
     drawn: sketch.drawn.slice(drawn),
   })
   return result

@@ -31,7 +31,7 @@ import { drawContention } from './contention.ts'
 import { flightsAt } from './flights.ts'
 import { drawGroups } from './groups.ts'
 import { namedMachines } from './highlighted-machines.ts'
-import { drawKept, groupsVersion, machineVersion } from './kept-parts.ts'
+import { drawKept, groupsVersion, isSessionPlaying, machineVersion } from './kept-parts.ts'
 import { TYPE } from './kit.ts'
 import {
   LEAST_SCALE,
@@ -207,18 +207,14 @@ function messagesOffStage({ model, prefix }: Moment, { machines }: StageLayout):
 
 export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): void {
   const hasNetwork = moment.show.network !== false
-  const kept = <T>(key: object, version: () => unknown[], draw: () => T): T =>
+  const kept = <T>(key: object, version: unknown[] | undefined, draw: () => T): T =>
     drawKept(sketch, moment, key, version, draw)
-  const menus = kept(
-    layout.slots,
-    () => [],
-    () => drawHeadings(sketch, moment, layout),
+  const menus = kept(layout.slots, isSessionPlaying(moment) ? [] : undefined, () =>
+    drawHeadings(sketch, moment, layout),
   )
   const headings = sketch.shapes.length
-  kept(
-    layout,
-    () => groupsVersion(moment),
-    () => drawGroups(sketch, moment, layout),
+  kept(layout, isSessionPlaying(moment) ? groupsVersion(moment) : undefined, () =>
+    drawGroups(sketch, moment, layout),
   )
   drawSets(sketch, moment, layout)
   // The names of groups avoid the headings, and their outlines must not hide them.
@@ -235,10 +231,8 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
     sketch.rect(growBox(body, 2), { stroke: 'line-strong' }, 10)
   const background = sketch.shapes.length
   const states = [...layout.machines.values()].map((machine) =>
-    kept(
-      machine,
-      () => machineVersion(moment, machine.node),
-      () => drawMachine(sketch, moment, machine, layout.parts),
+    kept(machine, machineVersion(moment, machine.node), () =>
+      drawMachine(sketch, moment, machine, layout.parts),
     ),
   )
   drawProcesses(sketch, moment, layout)
