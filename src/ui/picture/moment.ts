@@ -7,6 +7,8 @@ import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
 import { positionAt } from '../../analysis/lesson/position.ts'
 import type { Subject } from '../../analysis/lesson/subject.ts'
 import { clamp } from '../../base/arithmetic.ts'
+import { cached } from '../../base/cached.ts'
+import { LruCache } from '../../base/lru-cache.ts'
 import { countWhile } from '../../base/search.ts'
 import type { NamedWait } from '../../document/story/pictures.ts'
 import type { Cause } from '../../experiment/explanation.ts'
@@ -122,7 +124,23 @@ export interface Moment {
   readonly highlights: Highlights
   readonly highlighted: ReadonlyMap<string, readonly Item[]>
   /** The same for all of a step's ties together. */
-  readonly reserved?: Pick<Moment, 'highlights' | 'highlighted'> | undefined
+  readonly reserved?: Matching | undefined
+}
+
+type Matching = Pick<Moment, 'highlights' | 'highlighted'>
+
+const MATCHINGS_KEPT = 8
+const matchingsOf = cached((_: LessonModel) => new LruCache<string, Matching>(MATCHINGS_KEPT))
+
+/** Every frame of a step asks for the same. */
+function matchingIn(model: LessonModel, patterns: string[], from: number, to: number): Matching {
+  const key = JSON.stringify(patterns.length > 0 && [patterns, from, to])
+  const known = matchingsOf(model).get(key)
+  if (known) return known
+  const highlights = new Highlights(patterns, model)
+  const matching = { highlights, highlighted: highlights.items(model, from, to) }
+  matchingsOf(model).set(key, matching)
+  return matching
 }
 
 export function momentOf(
@@ -143,10 +161,8 @@ export function momentOf(
   const begin = step?.first ?? step?.from
   const from = begin ? trace.prefix(begin) : 0
   const to = Math.max(prefix, step ? trace.prefix(end) : 0)
-  const matching = (patterns: readonly string[] = []): NonNullable<Moment['reserved']> => {
-    const highlights = new Highlights([...new Set([...patterns, ...(ofLook ?? [])])], model)
-    return { highlights, highlighted: highlights.items(model, from, to) }
-  }
+  const matching = (patterns: readonly string[] = []): Matching =>
+    matchingIn(model, [...new Set([...patterns, ...(ofLook ?? [])])], from, to)
   return {
     model,
     prefix,

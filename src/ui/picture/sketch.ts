@@ -373,13 +373,16 @@ export class Sketch {
 
   /** The first candidate that is inside the sketch and covers no text. */
   firstFree(candidates: readonly Box[]): Box | undefined {
+    const texts = this.shapes
+      .filter((shape) => shape.type === 'text')
+      .map(({ box }) => growBox(box, 2))
     return candidates.find(
       (box) =>
         box.x >= 0 &&
         box.y >= 0 &&
         box.x + box.width <= this.width &&
         box.y + box.height <= this.height &&
-        !this.shapes.some((shape) => shape.type === 'text' && overlap(growBox(shape.box, 2), box)),
+        !texts.some((text) => overlap(text, box)),
     )
   }
 }
