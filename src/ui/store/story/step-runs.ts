@@ -3,6 +3,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN, compareCursors } from '../../../analysis/cursors.ts'
 import { rangeStart, stepCursors } from '../../../analysis/story/story-steps.ts'
+import { cached } from '../../../base/cached.ts'
 import { bindDocument } from '../../../document/binding/bind.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import type { ScenarioDocument, StoryStep } from '../../../document/document.ts'
@@ -57,6 +58,14 @@ export function mainInputs(state: AppState, document: ScenarioDocument): RunInpu
   return (state.named === null ? shown : state.main) ?? defaultInputs(document)
 }
 
+/** Every frame asks whether they are prepared. */
+const namedRuns = cached((document: ScenarioDocument) =>
+  (document.runs ?? []).map(({ id }) => {
+    const inputs = namedInputs(document, id)
+    return { inputs, key: runKey(document, inputs) }
+  }),
+)
+
 /** The next run to prepare: one that a move or an explanation waits for, or else one that the lesson will need. */
 export function runToPrepare(state: AppState): RunInputs | undefined {
   const { document, prepared, needed } = state
@@ -65,17 +74,17 @@ export function runToPrepare(state: AppState): RunInputs | undefined {
   // A sandbox of operations is compared with no other run, and keeps the worker free for the next action.
   if (state.mode.kind === 'operations')
     return needed && !prepared.has(runKey(document, needed)) ? needed : undefined
-  const named = hasStory(state) ? (document.runs ?? []) : []
-  return [
+  const awaited = [
     needed ?? [],
     variedRival(state) ?? [],
     experiment?.baseline ?? [],
     experiment?.omissions.flatMap(({ inputs, summary }) => (summary === undefined ? inputs : [])) ??
       [],
-    named.map(({ id }) => namedInputs(document, id)),
   ]
     .flat()
     .find((inputs) => !prepared.has(runKey(document, inputs)))
+  if (awaited || !hasStory(state)) return awaited
+  return namedRuns(document).find(({ key }) => !prepared.has(key))?.inputs
 }
 
 /** Whether the page may show more when further runs are prepared. A step waits only for the runs that it names. */
