@@ -106,7 +106,7 @@ export default async function bench(): Promise<void> {
     for (const id of LESSONS) {
       await compare(async (site) => {
         const ms = await movingFrameMs(await openLesson(browser, site, id), playNextStep)
-        return [[`A frame of ${id}`, ms, 1.1]]
+        return [[`A frame of ${id}`, ms, 0.9]]
       })
       const page = await openLesson(browser, sites[0], id)
       // With its tabs and slider, even a short page has to scroll.

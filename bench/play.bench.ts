@@ -13,7 +13,7 @@ import { baseSite } from './released-site.ts'
 import { detail, limitedRatio, median, ratioRow } from './statistics.ts'
 
 const RAFT = 'Raft’s Sandbox'
-const LIMITS: Record<string, number> = { 'whole-system': 1, [RAFT]: 1 }
+const LIMITS: Record<string, number> = { 'whole-system': 0.9, [RAFT]: 0.9 }
 const PRESENTER_LIMIT = 1.2
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
 const CROWD = '100 workstations'

@@ -1,4 +1,4 @@
-/** The Timeline's rows of transactions and groups in a Sandbox, against the last release. Needs dist/. */
+/** The Timeline's rows of transactions and groups in a Sandbox, and its retries in an experiment, against the last release. Needs dist/. */
 import type { Browser } from '@playwright/test'
 import { LIMITS } from '../src/document/limits.ts'
 import { formatPreset } from '../src/share/preset.ts'
@@ -11,7 +11,9 @@ import { baseSite } from './released-site.ts'
 import { detail, limitedRatio, median } from './statistics.ts'
 
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
-const LIMIT = 1.05
+const FRAME_LIMIT = 0.9
+const ACTION_LIMIT = 1.05
+const RETRIES_LIMIT = 0.5
 const EARLIER_ACTIONS = 3
 
 interface Sandbox {
@@ -68,21 +70,43 @@ async function lastActionMs(browser: Browser, site: string, sandbox: Sandbox): P
   return used
 }
 
-const MEASURES = { 'A moving frame': frameMs, [`Action ${LIMITS.actions}`]: lastActionMs }
+/** C is down for eight seconds. By 6.5 s, its three participants have sent DECISION? more than a hundred times. */
+const RETRIES = signLink(
+  'p.two-phase-commit@3~fanOut=parallel!do=93.919108ms:crash:C!do=8s:reboot:C!t=6500000000!tab=timeline',
+)
+
+async function retriesFrameMs(browser: Browser, site: string): Promise<number> {
+  const page = await pageForFrames(browser, site + RETRIES)
+  await untilIdle(page)
+  return movingFrameMs(page, pressPlay)
+}
 
 export default async function bench(): Promise<void> {
   const other = baseSite()
   await withBrowser(['dist', other.folder], async (browser, sites) => {
-    for (const sandbox of SANDBOXES)
-      for (const [name, measure] of Object.entries(MEASURES)) {
-        const times: number[][] = [[], []]
-        for (let round = 0; round < ROUNDS; round++)
-          for (const [i, site] of sites.entries())
-            times[i].push(await measure(browser, site, sandbox))
-        const [now, before] = times.map(median)
-        const label = `${name} of ${sandbox.scenario.split('@')[0]}`
-        detail(label, `${now.toFixed(1)} ms (${other.name}: ${before.toFixed(1)} ms)`)
-        limitedRatio(`${label}, against ${other.name}`, now / before, LIMIT)
-      }
+    const compare = async (
+      label: string,
+      limit: number,
+      measure: (site: string) => Promise<number>,
+    ): Promise<void> => {
+      const times: number[][] = [[], []]
+      for (let round = 0; round < ROUNDS; round++)
+        for (const [i, site] of sites.entries()) times[i].push(await measure(site))
+      const [now, before] = times.map(median)
+      detail(label, `${now.toFixed(1)} ms (${other.name}: ${before.toFixed(1)} ms)`)
+      limitedRatio(`${label}, against ${other.name}`, now / before, limit)
+    }
+    for (const sandbox of SANDBOXES) {
+      const [id] = sandbox.scenario.split('@')
+      await compare(`A moving frame of ${id}`, FRAME_LIMIT, (site) =>
+        frameMs(browser, site, sandbox),
+      )
+      await compare(`Action ${LIMITS.actions} of ${id}`, ACTION_LIMIT, (site) =>
+        lastActionMs(browser, site, sandbox),
+      )
+    }
+    await compare('A frame with a hundred retries', RETRIES_LIMIT, (site) =>
+      retriesFrameMs(browser, site),
+    )
   })
 }
