@@ -83,7 +83,8 @@ test('menus cut the cable, save a file, repair a server and add machines, and th
   await page.keyboard.press('Enter')
   await expect(page.locator('[data-machine^="P"]')).toHaveCount(7)
   await expect(page.getByRole('region', { name: 'Terminal on W2' })).toContainText('echo draft')
-  await button(page, 'Take the guided tour').click()
+  await expect(app.story).not.toContainText('Does the build still finish?')
+  await app.place('Lesson').click()
   await expect(app.story).toContainText('Next begins a short tour.')
 })
 
@@ -98,9 +99,40 @@ test('the list of commands leaves the buttons whole, and one terminal leaves roo
   await expect(button(page, 'Parameters')).toBeInViewport({ ratio: 1 })
 
   await openSandbox(app, 'one-machine-image')
-  await button(page, 'Edit the paper').click()
-  await expect(app.story).toContainText('done in')
   await expect(app.story.getByText('How does W find')).toBeInViewport({ ratio: 1 })
+})
+
+test('other users work from result to result, a crash counts them, and a reload and a phone keep their rows', async ({
+  app,
+  page,
+}) => {
+  await openSandbox(app, 'whole-system')
+  await page.getByRole('switch', { name: 'Other users' }).click()
+  const rows = page.getByRole('list', { name: 'Other users' })
+  await expect(rows.getByRole('listitem')).toHaveCount(3)
+  await expect(button(page, 'Play')).toBeVisible()
+  await button(page, 'Skip ahead').click()
+  await expect(rows).toContainText('done in')
+  await button(page, 'W3').last().click()
+  const theirs = page.getByRole('region', { name: 'Terminal on W3' })
+  await expect(theirs).toContainText('You can only read.')
+  await expect(theirs.getByRole('textbox')).toHaveCount(0)
+
+  await button(page, 'The cable').click({ force: true })
+  await choose(page, 'Cut off F2, F3 and L1')
+  const effect = page.locator('.fault-effect')
+  await expect(effect).toContainText(/ended, and 1 has failed\. The first one affected was W/)
+  expect(await app.findings()).toEqual([])
+  const text = await rows.textContent()
+  await expect(page).toHaveURL(/otherUsers=on.*cable/)
+  await page.reload()
+  await expect(rows).toHaveText(text)
+
+  await page.setViewportSize(PHONE)
+  for (const each of [machine(page, 'F1'), rows]) await expect(each).toBeInViewport({ ratio: 0.99 })
+  await rows.getByRole('button').first().click()
+  await expect(page.getByRole('region', { name: 'Timeline' })).toBeVisible()
+  await expect(app.story).toContainText(/W\d runs “/)
 })
 
 test('Present keeps the machines’ size, and a phone has a whole Timeline or a terminal below them', async ({

@@ -8,7 +8,9 @@ import type {
   Parameter,
   ScenarioDocument,
 } from '../document/document.ts'
+import { withHorizonOf } from '../document/horizon.ts'
 import { namedMetrics } from '../document/story/story-parameters.ts'
+import { hasOtherUsers } from '../trace/other-users.ts'
 import type { ParameterValue, RunInputs } from '../trace/run-inputs.ts'
 import type { RunSummary } from '../trace/setup.ts'
 import type { Metrics } from './run-request.ts'
@@ -81,11 +83,16 @@ export function curveValues(parameter: Parameter): readonly ParameterValue[] {
     : sliderValues(parameter)
 }
 
-/** The present run, with its other values, its faults and its seed. */
-export const pointInputs = (inputs: RunInputs, key: string, value: ParameterValue): RunInputs => ({
-  ...inputs,
-  parameters: { ...inputs.parameters, [key]: value },
-})
+/** The present run, with its other values, its faults and its seed. Other users work briefly and alone, or each point would take many seconds. */
+export function pointInputs(inputs: RunInputs, key: string, value: ParameterValue): RunInputs {
+  const parameters = { ...inputs.parameters, [key]: value }
+  if (!hasOtherUsers(inputs.parameters)) return { ...inputs, parameters }
+  return {
+    ...withHorizonOf(inputs, undefined),
+    parameters: { ...parameters, otherUsers: 'brief', tour: 'off' },
+    interventions: [],
+  }
+}
 
 export const failedPoint = (
   value: ParameterValue,

@@ -22,11 +22,13 @@ export interface Asked {
 
 /** Gives each call that was carried out the next operation on its machine, preferably one with the call's text as its label. */
 export function askedIn(
-  { trace, work }: LessonModel,
+  { trace, work, setup }: LessonModel,
   entries: readonly Intervention[],
   missed: readonly string[],
 ): Asked[] {
-  const free = new Set(work().operations)
+  const free = new Set(
+    work().operations.filter(({ host }) => !setup.otherUsers?.hosts.includes(trace.nameOf(host))),
+  )
   const calls = entries.filter(isCall).map((call, i, all): Asked => {
     const host = missed.includes(formatIntervention(call)) ? NONE : trace.find(call.target)
     const later = [...free].filter(

@@ -9,6 +9,7 @@ import { NONE } from '../../trace/record.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { recordsOf } from '../lesson/records.ts'
 import { latest } from '../lesson/sorted.ts'
+import { endNsOf, LAST_REPLIES_NS, typedCommandsOf } from '../sandbox/typed-commands.ts'
 import { messagesOf } from './lane-tracks.ts'
 import { isTrack } from './run-tracks.ts'
 import { spansIn, type TimeRange } from './track.ts'
@@ -89,6 +90,7 @@ const framesOf = cached((model: LessonModel): Frame[] => {
 })
 
 export function frameAt(model: LessonModel, time: number): TimeRange {
+  if (model.setup.otherUsers) return busyFrameAt(model, time)
   const frames = framesOf(model)
   const frame = frames[Math.max(0, countWhile(frames, ({ since }) => since <= time) - 1)]
   return { from: frame?.from ?? 0, to: frame?.to ?? 0 }
@@ -121,6 +123,27 @@ export const isBuildAt = ({ sections, trace }: LessonModel, time: number): boole
 export function buildFrame({ from, to }: TimeRange, time: number): TimeRange | undefined {
   if (time >= to && (to - from > BUILD_NS || to - from < BUILD_NS / 2)) return undefined
   return slidingFrame(from, BUILD_NS, BUILD_NS / 2, Math.min(time, to))
+}
+
+/** How much of the past the Timeline shows while other users work, and the step in which it moves on. */
+export const RECENT_NS = 20_000 * NS_PER_MS
+const RECENT_STEP_NS = 4000 * NS_PER_MS
+/** Among other users, a command's own axis lasts this long at most. Their messages would crowd a longer one. */
+const LONGEST_OWN_NS = 500 * NS_PER_MS
+
+/** The recent past, except while a brief command of the real user has messages to show, as a saved file has. */
+function busyFrameAt({ trace, traffic, topics }: LessonModel, time: number): TimeRange {
+  const recent = slidingFrame(0, RECENT_NS + RECENT_STEP_NS, RECENT_STEP_NS, time)
+  const { own } = typedCommandsOf(trace)
+  const command = own[countWhile(own, ({ at }) => trace.time(at) <= time) - 1]
+  // A program that runs elsewhere or in the background usually takes seconds.
+  if (!command || /\bmake\b|[@&]/.test(command.line)) return recent
+  const [from, to] = [trace.time(command.at), endNsOf(trace, command)]
+  if (time > Math.min(to + LAST_REPLIES_NS, from + LONGEST_OWN_NS)) return recent
+  const hasMessages = traffic
+    .overlapping(command.at, trace.firstAt(Math.min(to, from + LONGEST_OWN_NS)), Infinity)
+    .some(({ at }) => topics.get(at)?.includes(`command ${command.command}`))
+  return (hasMessages && growingFrame({ from, to: Infinity }, Math.min(time, to))) || recent
 }
 
 /** From the first event of a topic to its last. */

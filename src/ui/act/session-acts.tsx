@@ -6,7 +6,7 @@ import { lessonModelOf } from '../picture/load-model.ts'
 import { endHeldPlayback, instantOnScreen } from '../store/action-menu.ts'
 import { commandsHere } from '../store/changes/offered-commands.ts'
 import { useAppStore } from '../store/context.ts'
-import { offersShell, shellHosts } from '../store/modes/shell.ts'
+import { offersShell, ownHosts } from '../store/modes/shell.ts'
 import { isDown } from './asking.ts'
 import { Acts } from './faults.tsx'
 import { jobToStop, migrationOf, runCommand, stopJob } from './session-commands.ts'
@@ -54,7 +54,7 @@ export function SessionActs({ place: { time, prefix }, machine }: Props): ReactE
         {item(migration.label, () => runCommand(store, migration))}
       </div>
     )
-  if (!shellHosts(state.run).includes(machine)) return null
+  if (!ownHosts(state.run).includes(machine)) return null
   const job = jobToStop(state, machine)
   const commands = occupyingLine(model, machine, prefix) ? [] : commandsHere(state)
   return (

@@ -9,7 +9,7 @@ import {
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState, Store } from '../store/app-state.ts'
 import type { SessionCommand } from '../store/changes/offered-commands.ts'
-import { shellHosts } from '../store/modes/shell.ts'
+import { ownHosts } from '../store/modes/shell.ts'
 import { shownState } from '../store/runs/held.ts'
 import { whenReady } from '../store/runs/when-ready.ts'
 import { isDown } from './asking.ts'
@@ -47,7 +47,7 @@ export function runCommand(
     const { run, cursor } = state
     const model = lessonModelOf(run)
     if (!run || !model) return
-    const shells = (chosen ? [chosen] : shellHosts(run))
+    const shells = (chosen ? [chosen] : ownHosts(run))
       .filter((host) => !isDown(state, host, cursor.time))
       .map((host) => ({ host, line: occupyingLine(model, host, run.trace.prefix(cursor)) }))
     const shell =
@@ -55,7 +55,11 @@ export function runCommand(
       shells.find(({ line }) => !line) ??
       shells[0]
     if (!shell)
-      return state.notify({ sentence: 'Every workstation is down. Select one to restart it.' })
+      return state.notify({
+        sentence: run.setup.otherUsers
+          ? 'Your workstation is down. Select it to restart it.'
+          : 'Every workstation is down. Select one to restart it.',
+      })
     if (shell.line)
       return state.notify({
         sentence: `${shell.host} is still running “${shell.line}”. Wait for it, or press Skip ahead or Stop.`,
@@ -70,7 +74,9 @@ export function jobToStop(state: AppState, host?: string): RunningJob | undefine
   const { run, cursor } = shownState(state)
   const model = lessonModelOf(run)
   const jobs = model ? runningJobs(model, model.trace.prefix(cursor)) : []
-  return jobs.findLast((job) => !host || job.host === host)
+  return jobs.findLast((job) =>
+    host ? job.host === host : !model?.setup.otherUsers?.hosts.includes(job.host),
+  )
 }
 
 export function stopJob(store: StoreApi<Store>, host?: string): void {

@@ -68,6 +68,9 @@ function listedMetrics(curve: Curve): MetricSpec[] {
 
 /** A Sandbox may lack the workload that the lesson's quantity measures. */
 export function usualQuantity(curve: Curve): MetricSpec {
+  // Only a run with other users has this metric, and the real user does nothing in its curve.
+  const build = allMetrics(curve).find(({ name }) => name === 'otherBuildMs')
+  if (build) return build
   const quantity = quantityOf(curve.document, curve.parameter.key, pointsInOrder(curve))
   if (curve.progress === 'simulating') return quantity
   const hasValues = (metric: MetricSpec): boolean =>

@@ -15,6 +15,7 @@ import {
   quantityOf,
   valueAtBend,
 } from '../../lab/parameter-curve.ts'
+import { hasOtherUsers } from '../../trace/other-users.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { SimulationClient } from '../../worker/client.ts'
 import type { RunView, Store } from '../store/app-state.ts'
@@ -178,17 +179,24 @@ export class CurveRuns {
     if (!run?.summary) return
     const results = this.resultsFor(run)
     const { points, recordsLeft } = results
-    const now = pointOf(run.inputs.parameters[parameter.key] ?? parameter.default, run.summary)
+    const value = run.inputs.parameters[parameter.key] ?? parameter.default
+    // With other users, the run on screen is longer than the curve's runs, and so is none of its points.
+    const isPoint = !hasOtherUsers(run.inputs.parameters)
+    const now = isPoint ? pointOf(value, run.summary) : points.get(value)
+    if (!now) return this.simulateSoon(run, value, false, delayMs)
     const start = startingValue(this.store.getState(), parameter.key) ?? parameter.default
-    const before = this.runAtHand(run, start)
+    const before = isPoint ? this.runAtHand(run, start) : undefined
     this.before = before
     if (before?.summary) points.set(start, pointOf(start, before.summary))
     points.set(now.value, now)
     const needsBefore =
-      this.side === 'own' && !before && points.get(start)?.failures[0]?.kind !== 'refused'
+      isPoint &&
+      this.side === 'own' &&
+      !before &&
+      points.get(start)?.failures[0]?.kind !== 'refused'
     const next = needsBefore
       ? start
-      : ([start, ...curveValues(parameter)].find((value) => !points.has(value)) ??
+      : ([start, ...curveValues(parameter)].find((each) => !points.has(each)) ??
         this.nextAtBend(results))
     const goesOn = next !== undefined && (needsBefore || recordsLeft > 0)
     this.curve.setState({
@@ -201,8 +209,17 @@ export class CurveRuns {
       points: new Map(points),
       progress: goesOn ? 'simulating' : next === undefined ? 'whole' : 'stopped',
     })
-    if (!goesOn || (this.isPaused && !needsBefore)) return
-    const timer = setTimeout(() => this.simulate(run, next, needsBefore), delayMs)
+    if (goesOn && (!this.isPaused || needsBefore))
+      this.simulateSoon(run, next, needsBefore, delayMs)
+  }
+
+  private simulateSoon(
+    run: RunView,
+    value: ParameterValue,
+    isBefore: boolean,
+    delayMs: number,
+  ): void {
+    const timer = setTimeout(() => this.simulate(run, value, isBefore), delayMs)
     this.cancel = () => clearTimeout(timer)
   }
 

@@ -12,6 +12,7 @@ import { ShowBoth } from '../experiment/show-both.tsx'
 import { offersSweep, sweepQuery } from '../lab/sweep-entry.ts'
 import type { AppState } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
+import { isBusy } from '../store/changes/other-users.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { experimentHere, placeOf } from '../store/modes/mode.ts'
 import { isEmptySandbox } from '../store/modes/operations.ts'
@@ -44,6 +45,8 @@ import { type Curve, CurveRuns, type Side } from './curve-runs.ts'
 import { canExplainValue, explainValue } from './explain-value.ts'
 import './parameter-card.css'
 
+const BRIEF_RUN = 'in a separate run of twenty seconds, without your actions'
+
 interface Props {
   readonly document: ScenarioDocument
   readonly parameter: Parameter
@@ -57,6 +60,7 @@ function hasOpenQuestion(state: AppState): boolean {
 }
 
 function reasonWithoutCard(state: AppState): string | null {
+  if (isBusy(state)) return null
   if (hasOpenQuestion(state))
     return 'The result is hidden until you have answered the lesson’s question.'
   return placeOf(state) === 'sandbox' && isEmptySandbox(state)
@@ -128,7 +132,8 @@ export function CardContent({ curve, rival, onSimulateRest }: ContentProps): Rea
   const metric = chosen ?? usual
   const isChanged = now.value !== startingValue
   const canExplain = useApp(canExplainValue) && isChanged
-  const canEnlarge = useApp(offersSweep)
+  const hasOthers = useApp(isBusy)
+  const canEnlarge = useApp(offersSweep) && !hasOthers
   const question = useApp((s) => sliderQuestionHere(s, parameter.key))
   const effect = effectHere(curve)
   const hasWords = pointsInOrder(curve).some(
@@ -151,7 +156,9 @@ export function CardContent({ curve, rival, onSimulateRest }: ContentProps): Rea
   return (
     <>
       <div className="card-answer">
-        <p className="card-note">{metric.label} (whole run)</p>
+        <p className="card-note">
+          {metric.label} ({hasOthers ? BRIEF_RUN : 'whole run'})
+        </p>
         {parameter.kind === 'number' && !hasWords ? (
           <>
             <CurvePlot

@@ -13,6 +13,7 @@ import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { beforeValue, startingValue } from '../store/changes/before.ts'
+import { isBusy } from '../store/changes/other-users.ts'
 import { setParameters } from '../store/changes/parameter-actions.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { placeOf } from '../store/modes/mode.ts'
@@ -31,7 +32,8 @@ function replacedValues(state: AppState): Values {
 /** A link or a suggestion changes a parameter without touching it. In a challenge, a curve could show the solution. */
 function cardHere(state: AppState): string | undefined {
   const { card, comparison, challenge } = state
-  if (challenge !== null || card === 'byHand') return undefined
+  if (challenge !== null || card === 'byHand' || card === 'otherUsers') return undefined
+  if (isBusy(state)) return card ?? 'pool'
   return (
     card ??
     (comparison?.kind === 'value'

@@ -31,11 +31,15 @@ export function Answer(): ReactElement | null {
   )
 }
 
-export function Questions({ children }: PropsWithChildren): ReactElement | null {
+/** The way back from an answer stays although the questions `areHidden`. */
+export function Questions({
+  areHidden = false,
+  children,
+}: PropsWithChildren<{ areHidden?: boolean }>): ReactElement | null {
   const store = useAppStore()
-  const questions = useApp((s) => s.document?.byHand?.questions)
+  const questions = useApp((s) => (areHidden ? undefined : s.document?.byHand?.questions))
   const own = useApp(sessionBeforeAnswer)
-  if (useApp(sandboxAnswerHere)) return null
+  if (useApp(sandboxAnswerHere) || (areHidden && !own)) return null
   return (
     <div className="sandbox-questions">
       {questions?.map((each) =>

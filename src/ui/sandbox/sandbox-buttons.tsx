@@ -2,6 +2,7 @@
 
 import type { PropsWithChildren, ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
+import { isBusy } from '../store/changes/other-users.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { isEmptySandbox } from '../store/modes/operations.ts'
 import { startAgain } from '../store/modes/places.ts'
@@ -10,8 +11,10 @@ import { whenReady } from '../store/runs/when-ready.ts'
 export function SandboxButtons({ children }: PropsWithChildren): ReactElement {
   const store = useAppStore()
   const { undo, setPane } = store.getState()
-  const isNew = useApp(isEmptySandbox)
-  const canUndo = useApp((s) => s.back !== null) || !isNew
+  const isEmpty = useApp(isEmptySandbox)
+  const canUndo = useApp((s) => s.back !== null) || !isEmpty
+  // Other users have worked in it, even if the real one has not.
+  const isNew = !useApp(isBusy) && isEmpty
   return (
     <div className="pane-buttons sandbox-buttons">
       <Button look="line" aria-disabled={!canUndo} onClick={undo}>

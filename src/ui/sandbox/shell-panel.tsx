@@ -15,8 +15,10 @@ import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { commandsHere } from '../store/changes/offered-commands.ts'
+import { isBusy } from '../store/changes/other-users.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { experimentHere } from '../store/modes/mode.ts'
+import { isEmptySandbox } from '../store/modes/operations.ts'
 import { explainFaults, resumeSession, sceneHere } from '../store/modes/shell.ts'
 import { shownState } from '../store/runs/held.ts'
 import { InvariantList } from '../story/invariant-list.tsx'
@@ -25,6 +27,7 @@ import { useTerminalTab } from '../story/system-panels.tsx'
 import { FoldingColumn } from './folding-column.tsx'
 import { LatestEvents, prefixOnScreen } from './latest-events.tsx'
 import { LatestReason } from './latest-reason.tsx'
+import { OtherUsers } from './other-users.tsx'
 import { Answer, Questions } from './questions.tsx'
 import { SandboxButtons } from './sandbox-buttons.tsx'
 import { LaterActions, YourOperations } from './your-operations.tsx'
@@ -83,6 +86,8 @@ function Session(): ReactElement {
   const advice = useApp(adviceHere)
   const isPresented = useApp((s) => s.presenting)
   const isPhone = useTerminalTab()
+  const hasOthers = useApp(isBusy)
+  const isNew = useApp(isEmptySandbox) && !hasOthers
   const isBrief = isPhone || isPresented
   return (
     <>
@@ -91,26 +96,27 @@ function Session(): ReactElement {
       <FoldingColumn className="session-text">
         <h2 className="aside">Your session</h2>
         {isPresented ? null : (
-          <Questions>
-            <TourButton />
-          </Questions>
+          <Questions areHidden={!isNew}>{isNew ? <TourButton /> : null}</Questions>
         )}
-        <YourOperations most={isBrief ? 1 : 3} />
+        <YourOperations most={isBrief || hasOthers ? 1 : 3} />
         <CommandCaption />
-        {isBrief ? <LatestReason /> : null}
+        {isBrief && !hasOthers ? <LatestReason /> : null}
+        <OtherUsers />
         {advice ? <p className="repair-advice">{advice}</p> : null}
         <InvariantList failedOnly />
         <LaterActions />
-        {isPresented ? null : <LatestEvents most={isPhone ? 0 : 2} least={2} />}
+        {isPresented || hasOthers ? null : <LatestEvents most={isPhone ? 0 : 2} least={2} />}
       </FoldingColumn>
-      {isPhone ? null : <LookInsideButton />}
+      {isPhone || hasOthers ? null : <LookInsideButton />}
     </>
   )
 }
 
-function ExplainButton(): ReactElement {
+/** An account follows one operation, and other users have hundreds. Their section tells what a fault does to them. */
+function ExplainButton(): ReactElement | null {
   const store = useAppStore()
   const isExplainable = useApp((s) => !experimentHere(s) && !userFaults(s).every(isTyped))
+  if (useApp(isBusy)) return null
   return (
     <Button
       look="line"
@@ -141,12 +147,13 @@ function ExplainedSession(): ReactElement {
 export function ShellPanel(): ReactElement {
   const isExplained = useApp((s) => experimentHere(s) !== null)
   const isPhone = useTerminalTab()
+  const isFull = useApp(isBusy) || isPhone
   return (
     <>
       {isExplained ? <ExplainedSession /> : <Session />}
       <SandboxButtons>
         <ExplainButton />
-        {isPhone && !isExplained ? <LookInsideButton isShort /> : null}
+        {isFull && !isExplained ? <LookInsideButton isShort /> : null}
       </SandboxButtons>
     </>
   )

@@ -23,6 +23,7 @@ import {
   useNeedsTerminals,
   useSideTerminals,
   useTerminalTab,
+  useUsersTab,
 } from '../story/system-panels.tsx'
 import { LessonBar } from '../transport/lesson-bar.tsx'
 import { Picture } from '../viewer/picture.tsx'
@@ -77,6 +78,7 @@ export function Lesson(): ReactElement {
   const terminalTab = isShellPhone
     ? { isShown: wantsTerminals, show: setWantsTerminals }
     : undefined
+  const usersTab = useUsersTab(isShellPhone, wantsTerminals)
   const isNarrow = useIsNarrow()
   const [hasControls, setHasControls] = useState(false)
   const phoneSizes = {
@@ -100,6 +102,7 @@ export function Lesson(): ReactElement {
       data-shell-phone={isShellPhone}
       data-inside={isInside}
       data-shows-terminal={wantsTerminals && !isInside}
+      data-shows-users={usersTab?.isShown}
       style={isShellPhone ? (phoneSizes as CSSProperties) : undefined}
     >
       <TopBar>
@@ -119,7 +122,7 @@ export function Lesson(): ReactElement {
         {isNarrow && kind === 'challenge' && !isShellPhone ? <ChallengeGoal /> : null}
         {hasVariables ? <Variables /> : null}
         {(mode === 'page' || isNarrow || hasSideTerminals || isInside) && !isMap ? (
-          <Tabs terminal={terminalTab} />
+          <Tabs terminal={terminalTab} users={usersTab} />
         ) : null}
         {isNarrow && hasControls && !isMap && !isShellPhone ? <TabDescription /> : null}
         {isMap ? (

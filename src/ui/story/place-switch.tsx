@@ -4,6 +4,7 @@ import { Button } from '../controls/button.tsx'
 import { loadWhatIf } from '../loading/parts.ts'
 import { Menu } from '../more/menu.tsx'
 import type { AppState } from '../store/app-state.ts'
+import { isBusy } from '../store/changes/other-users.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { type Place, placeOf } from '../store/modes/mode.ts'
 import { mayVisit, placesHere } from '../store/modes/places.ts'
@@ -34,10 +35,15 @@ function PlaceButton({ place, onChoose }: Props): ReactElement | null {
   const isOffered = useApp((s) => placesHere(s).includes(place))
   const isHere = useApp((s) => placeOf(s) === place)
   const isOpen = useApp((s) => mayVisit(s, place))
+  const hasOthers = useApp(isBusy)
   const refused = useApp((s) => s.refused)
   // A protocol without a story has a run, but no lesson.
   const label = useApp((s) => (place === 'lesson' && isOnlyCode(s) ? 'Run' : LABELS[place]))
-  const sentence = refused ?? 'The map would give the answer away. Reveal the answer first.'
+  const sentence =
+    refused ??
+    (hasOthers
+      ? '“What if?” simulates the run again for every fault, which would take too long with other users. Turn them off first.'
+      : 'The map would give the answer away. Reveal the answer first.')
   return isOffered ? (
     <Button
       aria-pressed={isHere}

@@ -1,10 +1,11 @@
 /** The terminal, in a scenario that has a shell. */
 
-import { type ReactNode, useSyncExternalStore } from 'react'
+import { type ReactNode, useState, useSyncExternalStore } from 'react'
 import { loadTerminal } from '../../registry/views.ts'
 import { isWindow, watchWindow } from '../controls/use-narrow.ts'
 import { part } from '../loading/part.tsx'
 import type { AppState } from '../store/app-state.ts'
+import { isBusy } from '../store/changes/other-users.ts'
 import { useApp } from '../store/context.ts'
 import { isAtTakeaway } from '../store/modes/mode.ts'
 import {
@@ -14,6 +15,7 @@ import {
   offersShell,
   PHONE_WINDOW,
 } from '../store/modes/shell.ts'
+import { hasClock } from '../store/playback/sandbox-clock.ts'
 import { stepHere } from '../store/story/steps.ts'
 import { useOpening } from './suggestions.tsx'
 
@@ -42,6 +44,17 @@ export function useTerminalTab(): boolean {
   // The third argument lets a test render the column to a string.
   useSyncExternalStore(watchWindow, isPhone, isPhone)
   return useApp((s) => hasTerminalTab(s))
+}
+
+/** A phone has room for the chart or for the other users' rows, and opens on the rows. */
+export function useUsersTab(
+  isPhone: boolean,
+  showsTerminal: boolean,
+): { isShown: boolean; show(isShown: boolean): void } | undefined {
+  const [isWanted, show] = useState(true)
+  const isOffered = useApp((s) => isPhone && isBusy(s) && hasClock(s) && s.inside === null)
+  const isTimeline = useApp((s) => s.tab === 'timeline')
+  return isOffered ? { isShown: isWanted && isTimeline && !showsTerminal, show } : undefined
 }
 
 export function SystemPanels({ hidden = false }: { readonly hidden?: boolean }): ReactNode {

@@ -62,7 +62,9 @@ export function framed(run: PictureRun, { timeRange, isLive }: Framing): FramedR
   const topic = step?.show?.topic
   const whole = topic ? rangeOfTopic(model, topic) : frameAt(model, cursor.time)
   const liveFrame = isBuildAt(model, cursor.time) ? buildFrame : growingFrame
-  const growing = isLive && !topic ? liveFrame(whole, cursor.time) : undefined
+  const ofSession = isLive && !topic ? liveFrame(whole, cursor.time) : undefined
+  // With other users, no frame depends on when a command ends.
+  const growing = model.setup.otherUsers && !topic ? whole : ofSession
   const frame = growing ?? whole
   const to: Cursor = { time: (timeRange ?? padRange(frame, [])).to, ordinal: -1 }
   return {

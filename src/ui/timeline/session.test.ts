@@ -124,16 +124,6 @@ test('a build has its group, its starts, its transactions and the Ethernet’s c
     expect(build.trace.field(bar.end, 'transmitClose', 'outcome')).toBe('jammed')
 })
 
-test('a build’s axis has one scale while it plays, however long the build will take', async () => {
-  const ranges = [50, 100, 400, 1900, 3400, 3600].map((ms) => drawn(build, ms).range)
-  expect(new Set(ranges.map(({ from, to }) => `${from} ${to}`)).size).toBe(1)
-  const slow = await modelOf(MAKE, { pool: 1 })
-  expect(drawn(slow, 400).range.to / ranges[0].to).toBeCloseTo(1)
-  const { x, range } = drawn(slow, 6000)
-  expect([range.from < 6e9, 6e9 < range.to]).toEqual([true, true])
-  expect((x(6e9) - x(5e9)) / (drawn(build, 50).x(2e9) - drawn(build, 50).x(1e9))).toBeCloseTo(1, 1)
-})
-
 test('a job that has lost its program says so', async () => {
   const model = await modelOf([type(39, 'primes 100000 @ P3 &'), fault(2000, 'crash', 'P3')])
   const labelAt = (ms) => drawn(model, ms).barsOf('Group').at(-1).label

@@ -20,9 +20,17 @@ import { hasShell } from '../story/system-panels.tsx'
 import { TimelineButtons } from '../timeline/buttons.tsx'
 import { useStageShare } from './stage-share.ts'
 
+/** A tab that takes the chart's place on a phone. */
+interface Cover {
+  readonly isShown: boolean
+  show(isShown: boolean): void
+}
+
 interface Props {
   /** Given if the terminal is one of the tabs. */
-  readonly terminal?: { readonly isShown: boolean; show(isShown: boolean): void } | undefined
+  readonly terminal?: Cover | undefined
+  /** Given if the other users' rows are. They leave no room for the tabs Messages and Wire. */
+  readonly users?: Cover | undefined
 }
 
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
@@ -77,10 +85,36 @@ function ProtocolButton({
   )
 }
 
-export function Tabs({ terminal }: Props): ReactElement {
+function UsersButton({ terminal, users }: Props): ReactElement | null {
+  const { setState } = useAppStore()
+  const choose = (): void => {
+    terminal?.show(false)
+    users?.show(true)
+    setState({ tab: 'timeline' })
+  }
+  return users ? (
+    <Button aria-pressed={users.isShown} onClick={choose}>
+      Users
+    </Button>
+  ) : null
+}
+
+function TimelineHint(): ReactElement {
+  const offersTransaction = useApp(showsTransaction)
+  return (
+    <span className="timeline-hint">
+      {offersTransaction ? <span>Select a transaction to look inside.</span> : null}
+      <span>
+        <b>▼</b> collision
+      </span>
+    </span>
+  )
+}
+
+export function Tabs({ terminal, users }: Props): ReactElement {
   const { setState } = useAppStore()
   const tab = useApp(tabHere)
-  const isWired = useApp(hasWireTab) || tab === 'wire'
+  const isWired = (useApp(hasWireTab) && !users) || tab === 'wire'
   const isShell = useApp(hasShell)
   const figure = useApp(
     (s) => isShell && tab === 'diagram' && (stepFocus(s).figures?.[0] ?? 'sequence'),
@@ -89,16 +123,17 @@ export function Tabs({ terminal }: Props): ReactElement {
     (s) => isShell && s.challenge !== null && s.document?.view?.figure === 'activity',
   )
   const isWholeSession = useApp((s) => s.mode.kind === 'shell' && s.inside === null)
-  const offersTransaction = useApp((s) => isWholeSession && showsTransaction(s))
+  const isCovered = terminal?.isShown || users?.isShown
   const isInvited = useApp((s) => s.mode.kind === 'story' && !!stepHere(s)?.try)
   const hasOneChart = useApp((s) => onlyTab(shownState(s)) !== undefined)
   const { stageShare = 0, hasTabsBelow = false } = useStageShare() ?? {}
   const button = (label: string, isOn: boolean, change: Partial<AppState>): ReactElement => (
     <Button
       title={DESCRIPTIONS[label]}
-      aria-pressed={isOn && !terminal?.isShown}
+      aria-pressed={isOn && !isCovered}
       onClick={({ currentTarget }) => {
         terminal?.show(false)
+        users?.show(false)
         setState(change)
         scrollToChart(currentTarget)
       }}
@@ -122,6 +157,7 @@ export function Tabs({ terminal }: Props): ReactElement {
           {isShell ? null : button('Diagram', tab === 'diagram', { tab: 'diagram', figure: null })}
           <ProtocolButton tab="rules" label="Rules" />
           <ProtocolButton tab="states" label="States" />
+          <UsersButton terminal={terminal} users={users} />
           {button('Timeline', tab === 'timeline', { tab: 'timeline' })}
           {terminal ? (
             <Button
@@ -134,22 +170,15 @@ export function Tabs({ terminal }: Props): ReactElement {
               Terminal
             </Button>
           ) : null}
-          {isShell ? figureButton('Messages', 'sequence') : null}
+          {isShell && !users ? figureButton('Messages', 'sequence') : null}
           {isWired ? button('Wire', tab === 'wire', { tab: 'wire' }) : null}
           {isShell ? figureButton('Files', 'replicas') : null}
           {/* A stored step or link may still show this figure. */}
           {figure === 'activity' || opensAtActivity ? figureButton('Activity', 'activity') : null}
         </>
       )}
-      {hasTabsBelow && isWholeSession && tab === 'timeline' ? (
-        <span className="timeline-hint">
-          {offersTransaction ? <span>Select a transaction to look inside.</span> : null}
-          <span>
-            <b>▼</b> collision
-          </span>
-        </span>
-      ) : null}
-      {tab === 'diagram' || isProtocolTab(tab) || terminal?.isShown ? null : <TimelineButtons />}
+      {hasTabsBelow && isWholeSession && tab === 'timeline' ? <TimelineHint /> : null}
+      {tab === 'diagram' || isProtocolTab(tab) || isCovered ? null : <TimelineButtons />}
     </div>
   )
 }

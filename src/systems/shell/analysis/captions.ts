@@ -2,9 +2,10 @@
 
 import type { EntityId, LessonRecord, LessonRun, Trace } from '../../../analysis/api.ts'
 import { cached, countWhile, hostName, pushTo, recordsOf } from '../../../analysis/api.ts'
-import { machinesIn } from '../../../trace/run-inputs.ts'
 import { FAULT, FILE_BYTES_MAX, INTERRUPTED, Rule } from '../records.ts'
+import { machines, ofFault } from './fault-captions.ts'
 import { jobOfProcess, jobsOfCommand, runsFrom } from './jobs.ts'
+import { isOwnRecord } from './own-records.ts'
 import { poolUseSentence } from './pool-use.ts'
 import { ofTransaction } from './transaction-captions.ts'
 import {
@@ -25,7 +26,6 @@ import {
   isBuild,
   isReplicated,
   lineOf,
-  listOrCount,
   outputOf,
   shortLabel,
 } from './work.ts'
@@ -64,6 +64,10 @@ type Captioned<K extends (typeof KINDS)[number] = (typeof KINDS)[number]> = Less
 const NEWS_NS = 2.5e7
 const MOST_SEARCHED = 400
 
+const ownRecordsOf = cached((trace: Trace) =>
+  indexOf(trace).records.filter((each) => isOwnRecord(trace, each)),
+)
+
 const indexOf = cached((trace: Trace) => {
   // An empty line, such as the one that opens a sandbox, is nothing to tell of.
   const records = recordsOf(trace, KINDS).filter((each) =>
@@ -94,8 +98,6 @@ const indexOf = cached((trace: Trace) => {
     cuts: only('cableCut', 'cableHealed', 'isolated', 'isolationEnded'),
   }
 })
-
-const machines = (names: readonly string[]): string => listOrCount(names, 'machines')
 
 function downAt(trace: Trace, prefix: number): string[] {
   const states = indexOf(trace).power.filter(({ index }) => index < prefix)
@@ -231,17 +233,6 @@ function ofBackgroundEnd(trace: Trace, { command, index }: Captioned<'textShown'
   return `${subject} has failed on ${job.owner}${error ? `: ${error}` : ''}.`
 }
 
-function ofFault(record: Captioned): string | null {
-  if (record.type === 'crash') return `${record.host} has crashed.`
-  if (record.type === 'reboot') return `${record.host} reboots.`
-  if (record.type === 'cableCut') return 'The cable is cut.'
-  if (record.type === 'isolated') {
-    const names = machinesIn(record.machines)
-    return `${machines(names)} ${names.length > 1 ? 'are' : 'is'} cut off from the other machines.`
-  }
-  return ['cableHealed', 'isolationEnded'].includes(record.type) ? 'The partition is healed.' : null
-}
-
 function sentenceOf(run: LessonRun, record: Captioned, prefix: number): string | null {
   const { trace } = run
   const { host } = record
@@ -375,7 +366,7 @@ function warningAt(run: LessonRun, prefix: number, sentence: string): string {
 /** The caption after `prefix` records: the latest thing that is still going on, or else the latest that happened. */
 export function captionAt(run: LessonRun, prefix: number): string {
   const { trace } = run
-  const { records } = indexOf(trace)
+  const records = run.setup.otherUsers ? ownRecordsOf(trace) : indexOf(trace).records
   const end = countWhile(records, ({ index }) => index < prefix)
   const now = trace.time(Math.max(0, Math.min(prefix, trace.length) - 1))
   const recent = records

@@ -2,6 +2,7 @@
 import { type PropsWithChildren, type ReactElement, useState } from 'react'
 import type { AppState } from '../../../ui/store/app-state.ts'
 import { hasTyped } from '../../../ui/store/changes/faults.ts'
+import { isBusy } from '../../../ui/store/changes/other-users.ts'
 import { useApp } from '../../../ui/store/context.ts'
 import { isOpeningLine } from '../../../ui/store/modes/operations.ts'
 import { hasBackgroundJob, isPaused } from '../../../ui/store/playback/sandbox-clock.ts'
@@ -11,6 +12,8 @@ import { captionAt } from '../analysis/captions.ts'
 
 const INVITATION =
   'Select a workstation for work to do, or any machine to crash it. In a terminal, help lists the commands.'
+
+const BUSY_INVITATION = 'Run a build beside the other users, or select any machine to crash it.'
 
 function captionHere(state: AppState): string | null {
   const { run, cursor } = state
@@ -42,11 +45,12 @@ export function CommandCaption(): ReactElement {
   const hasJob = useApp((s) => hasBackgroundJob(shownState(s)))
   const actions = useApp((s) => shownState(s).run?.inputs.interventions.length)
   const paused = useApp(isPaused)
+  const invitation = useApp(isBusy) ? BUSY_INVITATION : INVITATION
   return (
     <>
       <Narration key={actions} caption={caption} />
       <p className="told command-caption">
-        {caption ?? INVITATION}
+        {caption ?? invitation}
         {paused ? <b> The clock is paused.</b> : null}
         {hasJob && !paused ? <b> A job is in the background. Enter skips to its end.</b> : null}
       </p>

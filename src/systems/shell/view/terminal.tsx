@@ -9,6 +9,7 @@ import {
   useRef,
   useState,
 } from 'react'
+import { isSimulatedCommand } from '../../../trace/other-users.ts'
 import { Button } from '../../../ui/controls/button.tsx'
 import { lessonModelOf } from '../../../ui/picture/load-model.ts'
 import type { RunView } from '../../../ui/store/app-state.ts'
@@ -64,7 +65,7 @@ export function Terminal(): ReactElement | null {
     [run, count],
   )
   const { host: typedOn, time: typedAt } =
-    records.findLast(({ type }) => type === 'lineTyped') ?? {}
+    records.findLast((each) => each.type === 'lineTyped' && !isSimulatedCommand(each.command)) ?? {}
   useEffect(() => {
     if (typedOn && typedAt !== undefined) choose(typedOn)
   }, [typedOn, typedAt])
@@ -73,12 +74,19 @@ export function Terminal(): ReactElement | null {
   const isSilent = useIsRepeating(records) || isLesson
   if (!run) return null
   // The list of commands needs the room, until the next command.
-  const line = records.findLast((record) => record.type === 'commandBegun')?.line
+  const line = records.findLast(
+    (each): each is typeof each & { line: string } =>
+      each.type === 'commandBegun' && !isSimulatedCommand(each.command),
+  )?.line
   const isLarge = chosenLarge ?? line?.trim() === 'help'
   const hosts = shellHosts(run)
   const current = Math.max(0, hosts.indexOf(chosen))
   // Two are shown at once; where there is room for only one, the style sheet hides the other.
-  const shown = hosts.filter((_, i) => i === 0 || i === Math.max(1, current))
+  // The rows of other users take the room of the second.
+  const others = run.setup.otherUsers?.hosts
+  const shown = hosts.filter((_, i) =>
+    others ? i === current : i === 0 || i === Math.max(1, current),
+  )
   return (
     <div className="terminals" data-large={isLarge}>
       <CaptionBar>
@@ -90,7 +98,7 @@ export function Terminal(): ReactElement | null {
           {isLarge ? 'Shrink' : 'Enlarge'}
         </Button>
       </CaptionBar>
-      <div className="terminal-tabs" data-needed={comparing || hosts.length > 2}>
+      <div className="terminal-tabs" data-needed={comparing || !!others || hosts.length > 2}>
         {hosts.map((name, i) => (
           <button
             key={name}
@@ -135,7 +143,9 @@ function Screen({ run, host, records, isCurrent, isSilent, readOnly }: ScreenPro
   const store = useAppStore()
   const state = useMemo(() => terminalState(records, host), [records, host])
   const { length } = state.lines
-  const news = state.lines.slice(useOldLines(length, length, isSilent)).slice(-LINES_READ)
+  const isOccupied = run.setup.otherUsers?.hosts.includes(host)
+  const old = useOldLines(length, length, isSilent || isOccupied)
+  const news = state.lines.slice(old).slice(-LINES_READ)
   const screen = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     const element = screen.current
@@ -166,7 +176,10 @@ function Screen({ run, host, records, isCurrent, isSilent, readOnly }: ScreenPro
         {state.typedAhead.length > 0 ? (
           <p className="terminal-note">{state.typedAhead.join('\n')}</p>
         ) : null}
-        {readOnly ? null : <Prompt run={run} host={host} state={state} />}
+        {isOccupied ? (
+          <p className="terminal-note">Another user types here. You can only read.</p>
+        ) : null}
+        {readOnly || isOccupied ? null : <Prompt run={run} host={host} state={state} />}
       </div>
     </section>
   )

@@ -8,6 +8,7 @@ import { isTyped, type ParameterValue, type RunInputs } from '../../../trace/run
 import type { AppState, Comparison } from '../app-state.ts'
 import { answerHere } from '../modes/mode.ts'
 import { hasTyped, isGivenFault } from './faults.ts'
+import { isBusy } from './other-users.ts'
 import { isSameRun, parameterIn } from './values.ts'
 
 function startingValues(state: AppState): Values {
@@ -47,9 +48,9 @@ function beforeFaults(state: AppState): RunInputs | null {
   return withoutEntries({ ...inputs, parameters }, faults)
 }
 
-/** The second run of a comparison. A slider that passes its starting value keeps both pictures. */
+/** The second run of a comparison. A slider that passes its starting value keeps both pictures. With other users, half a picture would be unreadable. */
 export function comparedInputs(state: AppState, comparison = state.comparison): RunInputs | null {
-  if (!comparison) return null
+  if (!comparison || isBusy(state)) return null
   if (comparison.kind === 'linked') return comparison.inputs
   if (comparison.kind === 'faults') return beforeFaults(state)
   return beforeValue(state, comparison.key) ?? state.inputs
@@ -57,7 +58,7 @@ export function comparedInputs(state: AppState, comparison = state.comparison): 
 
 /** One comparison for each of the user's changes: the faults, and then the values from the latest. An answer's run is the author's. */
 export function comparisonsHere(state: AppState): Comparison[] {
-  if (answerHere(state)) return []
+  if (answerHere(state) || isBusy(state)) return []
   const keys = Object.keys({ ...startingValues(state), ...state.inputs?.parameters }).reverse()
   const ofValues = keys
     .filter((key) => beforeValue(state, key))

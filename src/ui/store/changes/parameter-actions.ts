@@ -5,6 +5,7 @@ import { BEGIN } from '../../../analysis/cursors.ts'
 import { bindDocument } from '../../../document/binding/bind.ts'
 import type { Values } from '../../../document/parameters.ts'
 import { isByHand } from '../../../trace/calls.ts'
+import { hasOtherUsers } from '../../../trace/other-users.ts'
 import type { ParameterValue } from '../../../trace/run-inputs.ts'
 import type { AppState, Notice, Store } from '../app-state.ts'
 import { changeRun } from '../modes/change-run.ts'
@@ -18,12 +19,13 @@ import {
   STORY,
 } from '../modes/mode.ts'
 import { modeWith } from '../modes/recognise.ts'
+import { shellHosts } from '../modes/shell.ts'
 import { playExperiment, showResult } from '../playback/experiment-playback.ts'
 import { endOf, jump, playTo } from '../playback/lesson-playback.ts'
 import { clockOf, goOnFrom, hasClock } from '../playback/sandbox-clock.ts'
 import { shownState } from '../runs/held.ts'
 import { removedMachineNotice } from '../runs/removed-machine.ts'
-import { afterRun } from '../runs/when-ready.ts'
+import { afterRun, whenReady } from '../runs/when-ready.ts'
 import { hasStory, showsCode } from '../scenario.ts'
 import { mainInputs, returnToPage, showStep } from '../story/step-runs.ts'
 import { pageHere, storyOf } from '../story/steps.ts'
@@ -31,6 +33,7 @@ import { beforeValue } from './before.ts'
 import { isByHandHere, watchTargets } from './by-hand.ts'
 import { watchOrder } from './entry-order.ts'
 import { hasTyped } from './faults.ts'
+import { isBusy, occupiedNotice } from './other-users.ts'
 import { earlierValuesOf } from './passing-values.ts'
 import {
   differingValues,
@@ -78,7 +81,10 @@ export function obstacleTo(store: StoreApi<Store>, values: Values): Notice | nul
   if (!next.ok) return { sentence: `${next.sentence} ${NOTHING_CHANGED}` }
   if (!run || !hasTyped(state)) return null
   const { parameters } = withValues(inputs, values)
-  return removedMachineNotice(store, { ...run, inputs }, next.bound, parameters)
+  return (
+    removedMachineNotice(store, { ...run, inputs }, next.bound, parameters) ??
+    (hasOtherUsers(parameters) ? occupiedNotice(store, shellHosts(run), parameters) : null)
+  )
 }
 
 /** A value stays through the steps unless it is the step's own. */
@@ -111,7 +117,18 @@ export function setParameter(store: StoreApi<Store>, key: string, value: Paramet
   const state = store.getState()
   if (key === 'byHand' && hasStory(state) && !state.base)
     state.visit(value === 'on' ? 'sandbox' : 'lesson')
-  else setParameters(store, { [key]: value })
+  else if (key === 'otherUsers' && value !== 'off' && hasStory(state) && !hasTyped(state)) {
+    // The lesson's captions are about a system without other users.
+    state.visit('sandbox')
+    whenReady(store, () => setParameters(store, { [key]: value }))
+  } else setParameters(store, { [key]: value })
+}
+
+/** Sharing shows only with several users, so every workstation gets one. */
+export function setOtherUsers(store: StoreApi<Store>, isOn: boolean): void {
+  const parameter = store.getState().document?.switches.find(({ key }) => key === 'workstations')
+  const all = parameter?.kind === 'number' && { workstations: parameter.max }
+  setParameters(store, isOn ? { otherUsers: 'on', ...all } : { otherUsers: 'off' })
 }
 
 /** Sets the values together, because one of them alone may be refused. */
@@ -150,8 +167,13 @@ export function setParameters(store: StoreApi<Store>, values: Values): void {
 /** A session's work that had finished is shown finished again, so that its new time can be read at once. */
 function keepFinished(store: StoreApi<Store>, before: AppState): void {
   const settledNs = hasClock(before) ? clockOf(before)?.settledNs : undefined
-  if (settledNs === undefined || before.cursor.time < settledNs) return
-  afterRun(store, () => goOnFrom(store, clockOf(store.getState())?.settledNs ?? settledNs))
+  // Other users go on working, so their run has no such end.
+  if (settledNs === undefined || isBusy(store.getState())) return
+  if (before.cursor.time < settledNs && !isBusy(before)) return
+  const latestNs = isBusy(before) ? before.cursor.time : Infinity
+  afterRun(store, () =>
+    goOnFrom(store, Math.min(latestNs, clockOf(store.getState())?.settledNs ?? settledNs)),
+  )
 }
 
 /** Stays on the step if the new run has its events, and otherwise explains the new run. */

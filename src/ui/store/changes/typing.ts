@@ -44,7 +44,8 @@ export function typeAtCursor(
     })
   // From the end of the run the worker can continue instead of starting over.
   const model = lessonModelOf(state.run)
-  const isIdle = model !== null && state.cursor.time >= lastEventNs(model)
+  const isIdle =
+    model !== null && !model.setup.otherUsers && state.cursor.time >= lastEventNs(model)
   const time = Math.ceil(Math.max(state.cursor.time, isIdle ? endOf(state).time : 0) / 1e6) * 1e6
   const line = { time, ...(fault ?? { action: 'type', target, text }) }
   const interventions = sortedByTime([...before, line])

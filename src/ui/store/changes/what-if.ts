@@ -13,16 +13,17 @@ import { hasStory, showsCode } from '../scenario.ts'
 import { isLessonRun } from '../story/pages.ts'
 import { questionHere } from '../story/questions.ts'
 import { hasTyped } from './faults.ts'
+import { isBusy } from './other-users.ts'
 import { isSameRun } from './values.ts'
 
 /** The map would give away a challenge or an exercise. */
 export const canMap = (state: AppState): boolean =>
   !!state.document && !state.document.exercise && hasStory(state)
 
-/** The map would also give away the answer to an open question. */
+/** The map would also give away the answer to an open question. With other users, each of its runs would take seconds. */
 export function offersMap(state: AppState): boolean {
   const { answers, refused } = state
-  if (!canMap(state) || refused !== null) return false
+  if (!canMap(state) || refused !== null || isBusy(state)) return false
   const question = questionHere(state)
   return !question || answers[question.id]?.revealed === true
 }

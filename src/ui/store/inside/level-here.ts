@@ -2,6 +2,9 @@
 
 import type { Level } from '../../../analysis/inside/level.ts'
 import { levelNamed, pathTo } from '../../../analysis/inside/levels.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { affectedCommandsOf } from '../../../analysis/sandbox/affected-commands.ts'
+import { typedCommandsOf } from '../../../analysis/sandbox/typed-commands.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { AppState } from '../app-state.ts'
 import { answerHere, isClocked, isOnPage } from '../modes/mode.ts'
@@ -60,13 +63,24 @@ export function grows(state: AppState, level: Level): boolean {
   return Math.max(cursor.time, isClocked(mode) ? mode.seenNs : 0, ...seen) < level.to
 }
 
+/** The command of another user that a fault has affected first, until the real user begins one. */
+function affectedLevel(model: LessonModel, prefix: number): string | undefined {
+  const affected =
+    model.setup.otherUsers && affectedCommandsOf(model).findLast(({ at }) => at < prefix)
+  const isOutdated = (at: number): boolean =>
+    typedCommandsOf(model.trace).own.some((each) => at < each.at && each.at < prefix)
+  return affected && !isOutdated(affected.at)
+    ? model.levels?.ofTopic(`command ${affected.command.command}`)
+    : undefined
+}
+
 /** The one level that the column offers. */
 export function offeredLevel(state: AppState): Level | undefined {
   const model = lessonModelOf(state.run)
   if (!model || state.other) return undefined
   const prefix = model.trace.prefix(state.cursor)
   const level = shownLevel(state)
-  if (!level) return findLevel(state, model.levels?.offered(prefix))
+  if (!level) return findLevel(state, affectedLevel(model, prefix) ?? model.levels?.offered(prefix))
   const inner = findLevel(state, level.inner(prefix))
   return inner && inner.from <= lastShownNs(state, level) ? inner : undefined
 }

@@ -11,6 +11,7 @@ import { isWindow } from '../../controls/use-narrow.ts'
 import type { AppState, RunView, Store } from '../app-state.ts'
 import { explanationHere } from '../changes/experiment.ts'
 import { hasTyped } from '../changes/faults.ts'
+import { isBusy } from '../changes/other-users.ts'
 import { resetFor } from '../fields.ts'
 import {
   canPageExperiment,
@@ -81,6 +82,10 @@ export const shellHosts = ({ setup }: RunView): string[] =>
     .filter(([, { program }]) => program === SHELL_PROGRAM)
     .map(([identity]) => identity.split('.')[0] as string)
 
+/** Those at which no simulated user sits. */
+export const ownHosts = (run: RunView): string[] =>
+  shellHosts(run).filter((host) => !run.setup.otherUsers?.hosts.includes(host))
+
 /** A session that starts again keeps the system that the user has set up. A scene's values are not the user's. */
 const sessionValues = (state: AppState): AppState['changes'] | undefined =>
   state.mode.kind === 'shell' && !sceneHere(state) ? state.inputs?.parameters : undefined
@@ -106,12 +111,12 @@ export function beginShell(store: StoreApi<Store>, along: Partial<AppState>): vo
     interventions,
   }
   const tab = sessionTab(store.getState())
-  // The user starts once every machine is up.
+  // The user starts once every machine is up, and not once the other users have finished.
   changeRun(
     store,
     inputs,
     { ...along, tab, mode: shellMode(null), named: null, cursor: BEGIN },
-    () => store.setState((state) => ({ cursor: endOf(state) })),
+    () => store.setState((state) => ({ cursor: isBusy(state) ? BEGIN : endOf(state) })),
   )
 }
 

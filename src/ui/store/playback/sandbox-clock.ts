@@ -17,6 +17,7 @@ import type { Operation } from '../../../trace/work.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { hasTyped } from '../changes/faults.ts'
+import { isBusy } from '../changes/other-users.ts'
 import { lastShownNs, levelHere } from '../inside/level-here.ts'
 import { skipLevel } from '../inside/level-playback.ts'
 import { updateMode } from '../modes/go.ts'
@@ -72,9 +73,9 @@ export const isPaused = ({ mode }: AppState): boolean => isClocked(mode) && mode
 /** Inside a level, the level's own pace takes the clock's place. */
 export const followsClock = (state: AppState): boolean => hasClock(state) && state.inside === null
 
-/** Whether the playback bar offers Pause. */
+/** Whether the playback bar offers Pause. With reduced motion, other users work only after Play. */
 export const isRunning = (state: AppState): boolean =>
-  followsClock(state) ? !isPaused(state) : state.playing
+  followsClock(state) && !(isBusy(state) && prefersNoAnimation()) ? !isPaused(state) : state.playing
 
 export const canAdvance = (state: AppState): boolean =>
   state.cursor.time < (clockOf(state)?.stopNs ?? 0)
@@ -155,7 +156,8 @@ function isPauseOver(state: AppState): boolean {
     mode.isPaused &&
     !mode.staysPaused &&
     !awaitsLinkCursor &&
-    !canAdvance(state)
+    !canAdvance(state) &&
+    !isBusy(state)
   )
 }
 
@@ -164,9 +166,9 @@ export function keepClockRunning(store: StoreApi<Store>): void {
   store.subscribe(() => {
     const state = store.getState()
     if (!followsClock(state) || state.playing || state.screen !== 'scenario') return
-    const isBusy = state.held !== null || state.waiting.length > 0 || !isReady(state)
+    const isChanging = state.held !== null || state.waiting.length > 0 || !isReady(state)
     const isCovered = state.pane === 'why' || state.dialog !== null || state.blank
-    if (isBusy || isCovered || state.refused !== null) return
+    if (isChanging || isCovered || state.refused !== null) return
     if (isPauseOver(state)) setPaused(store, false)
     else if (!isPaused(state) && !prefersNoAnimation() && canRun(state))
       store.setState({ playing: true })

@@ -7,6 +7,7 @@ import { isSame } from '../../picture/is-same.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { Comparison, RunView, Store } from '../app-state.ts'
 import { comparedInputs, comparisonsHere } from '../changes/before.ts'
+import { isBusy } from '../changes/other-users.ts'
 import { isSameRun } from '../changes/values.ts'
 import { cursorIn } from '../pictures/other-cursor.ts'
 import { withoutComparison } from './on-screen.ts'
@@ -16,7 +17,9 @@ export function compare(
   comparison: Comparison | null | undefined = comparisonsHere(store.getState())[0],
 ): void {
   const state = store.getState()
-  if (comparison === undefined)
+  if (comparison !== null && isBusy(state))
+    state.notify({ sentence: 'Two runs can be shown only without other users.' })
+  else if (comparison === undefined)
     state.notify({ sentence: 'There is only one run. Add a fault or change a parameter first.' })
   else if (!comparison) store.setState(withoutComparison(state))
   else if (!isSame(comparison, state.comparison)) store.setState({ comparison, selection: null })

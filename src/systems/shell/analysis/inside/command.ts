@@ -8,7 +8,7 @@ import { messageOf } from '../../../../analysis/inside/message.ts'
 import type { Item } from '../../../../analysis/lesson/model.ts'
 import { Intervals } from '../../../../analysis/lesson/sorted.ts'
 import { SILENCE_NS } from '../../../../analysis/sandbox/labelled-rounds.ts'
-import { lastEventNs, sessionPaceOf } from '../../../../analysis/sandbox/session-pace.ts'
+import { commandPaceOf, lastEventNs } from '../../../../analysis/sandbox/session-pace.ts'
 import { INTERRUPTED } from '../../records.ts'
 import { membersOf } from '../jobs.ts'
 import { truncateLabel } from '../tracks.ts'
@@ -193,6 +193,7 @@ export function commandLevel(
       messages[0]
     return firstTransactionOf(trace, command, prefix) ?? (first && messageOf(model, first.entity))
   }
+  const range = { from: begun.time, to: trace.time(extent[1]) }
   return {
     topic,
     kind: 'command',
@@ -202,14 +203,13 @@ export function commandLevel(
     about:
       'A command seems to run on one machine. Its programs and files may be on many, which work together by messages.',
     lesson: isBuild(trace, command) ? 'parallel-make' : undefined,
-    from: begun.time,
-    to: trace.time(extent[1]),
+    ...range,
     hasEnded: !ends.includes(NONE),
     hosts,
     events: joinClauses(trace, clauses, SILENCE_NS),
     inner,
     chart: () => commandChart(model, begun, hosts, extent, own, omitted),
     traffic: () => itemsOfTopic(model, model.traffic, topic, extent),
-    pace: () => sessionPaceOf(model),
+    pace: commandPaceOf(model, range, name),
   }
 }

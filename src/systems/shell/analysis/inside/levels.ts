@@ -2,6 +2,7 @@
 import type { Lesson } from '../../../../analysis/api.ts'
 import { countWhile } from '../../../../analysis/api.ts'
 import { levelName, type MovedData } from '../../../../analysis/inside/level.ts'
+import { isSimulatedCommand } from '../../../../trace/other-users.ts'
 import { startOf } from '../transactions.ts'
 import { commandTopic } from '../work.ts'
 import { commandLevel, firstTransactionOf } from './command.ts'
@@ -28,6 +29,7 @@ export function describeLevels(
 ): void {
   const { trace } = lesson
   const { typed, commands, transactions, byTopic } = namesOf(trace)
+  const own = typed.filter(({ command }) => !isSimulatedCommand(command))
   lesson.levels({
     named: (model, kind, entity) => {
       const name = levelName(kind, entity)
@@ -49,7 +51,7 @@ export function describeLevels(
       return MOVED_DATA[request]
     },
     offered: (prefix) => {
-      const latest = typed[countWhile(typed, ({ index }) => index < prefix) - 1]
+      const latest = own[countWhile(own, ({ index }) => index < prefix) - 1]
       if (!latest) return undefined
       const { command } = latest
       return firstTransactionOf(trace, command, prefix) ?? byTopic.get(commandTopic(command))

@@ -1,0 +1,198 @@
+// The page with other users: what the column, the clock and the Timeline say is compared with the trace.
+import { expect, test } from 'vitest'
+import { recordsOf } from '../../analysis/lesson/records.ts'
+import { affectedCommandsOf } from '../../analysis/sandbox/affected-commands.ts'
+import { faultEffectAt } from '../../analysis/sandbox/fault-effect.ts'
+import { loadSentence } from '../../analysis/sandbox/recent-load.ts'
+import { sessionPaceOf } from '../../analysis/sandbox/session-pace.ts'
+import { userRowAt } from '../../analysis/sandbox/user-rows.ts'
+import { frameAt } from '../../analysis/timeline/frames.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { testPage } from '../../testing/page/page.ts'
+import { trial } from '../../testing/runs/trial.ts'
+import { isSimulatedCommand } from '../../trace/other-users.ts'
+import { jobToStop } from '../../ui/act/session-commands.ts'
+import { loadLessonModel } from '../../ui/picture/load-model.ts'
+import { spokenEvents } from '../../ui/sandbox/latest-events.tsx'
+import { rowsHere } from '../../ui/sandbox/press-rows.ts'
+import { comparisonsHere } from '../../ui/store/changes/before.ts'
+import { setOtherUsers } from '../../ui/store/changes/parameter-actions.ts'
+import { offersMap } from '../../ui/store/changes/what-if.ts'
+import { linkOf, readLink } from '../../ui/store/links/link.ts'
+import { startAgain } from '../../ui/store/modes/places.ts'
+import { advanceClock, skipToResult } from '../../ui/store/playback/sandbox-clock.ts'
+import { captionAt } from './analysis/captions.ts'
+
+const document = libraryDocument('whole-system')
+const USERS = ['W2', 'W3', 'W4']
+const line = (ms, text, target = 'W1') => ({ time: ms * 1e6, action: 'type', target, text })
+const fault = (ms, action, target, amount?) => ({ time: ms * 1e6, action, target, amount })
+
+async function busy(seconds, ...actions) {
+  const run = trial(document, {
+    parameters: { ...document.sessionParameters, otherUsers: 'on', workstations: 4, pool: 4 },
+    interventions: [line(0, ''), ...actions],
+    horizonNs: seconds * 1e9,
+  })
+  const model = await loadLessonModel(run)
+  const prefixAt = (ms) => run.trace.firstAt(ms * 1e6 + 1)
+  const effectAt = (ms) => faultEffectAt(model, actions, ms * 1e6, prefixAt(ms))
+  return { ...run, model, prefixAt, effectAt }
+}
+
+const SAVE = line(5000, 'echo mine > note')
+const crashed = await busy(14, SAVE, fault(7000, 'crash', 'F1'), fault(12_000, 'crash', 'W3'))
+const cut = await busy(18, fault(7000, 'cut', 'cable', 350), fault(13_000, 'heal', 'cable'))
+
+test('each row has the user’s running command and last result, and nothing from the future', () => {
+  const seen = new Set()
+  for (const { trace, model, prefixAt } of [crashed, cut])
+    for (let ms = 0; ms < 14_000; ms += 130)
+      for (const host of USERS) {
+        const past = recordsOf(
+          trace,
+          ['commandBegun', 'commandEnded', 'crash'],
+          0,
+          prefixAt(ms) - 1,
+        )
+        const own = past.filter((each) => each.host === host)
+        const last = own.findLastIndex(
+          ({ type }, i) => type !== 'commandBegun' && own[i - 1]?.type === 'commandBegun',
+        )
+        const [begun, end] = [own[last - 1], own[last]]
+        const { running, activity, ended, result } = userRowAt(model, host, prefixAt(ms))
+        expect(running?.line).toBe(own.at(-1)?.line)
+        expect(activity).toMatch(running ? /^(runs on|in progress)/ : /^(is idle|is down)$/)
+        expect(activity === 'is down').toBe(own.at(-1)?.type === 'crash')
+        expect(ended?.line).toBe(begun?.line)
+        if (end?.type !== 'commandEnded') continue
+        const [, words, figure, unit] = /^(done in|fails after) ([\d.]+) (m?s)/.exec(result)
+        expect(words).toBe(end.status === 0 ? 'done in' : 'fails after')
+        expect((figure * (unit === 's' ? 1e9 : 1e6)) / (end.time - begun.time)).toBeCloseTo(1, 1)
+        seen.add(words)
+      }
+  expect(seen.size).toBe(2)
+})
+
+test('the load is that which the run’s metrics measure', () => {
+  for (const { model, summary } of [crashed, cut]) {
+    const seconds = summary.simulatedNs / 1e9
+    const figures = ['pool', 'disks', 'cable'].map((name) => summary.metrics[`${name}BusyPercent`])
+    expect(loadSentence(model, seconds).match(/\d+/g).map(Number)).toEqual([
+      seconds,
+      ...figures.map(Math.round),
+    ])
+    expect(Math.min(...figures)).toBeGreaterThan(1)
+  }
+})
+
+function countsIn({ trace }, fromMs, toMs) {
+  const ends = recordsOf(trace, ['commandEnded']).filter(
+    ({ command, time }) =>
+      isSimulatedCommand(command) && fromMs <= time / 1e6 && time / 1e6 <= toMs,
+  )
+  return [ends.length, ends.filter(({ status }) => status !== 0).length]
+}
+
+test('a crash of one file server fails no command, and delays the first that asks it', () => {
+  expect(crashed.effectAt(6999)).toBeUndefined()
+  expect(crashed.effectAt(7000)).toMatchObject({
+    detail: '',
+    counts: expect.stringMatching(/none of .* has ended/),
+  })
+  const [ended, failed] = countsIn(crashed, 7000, 11_900)
+  expect([ended > 0, failed]).toEqual([true, 0])
+  const { counts, affected } = crashed.effectAt(11_900)
+  expect(counts).toMatch(new RegExp(`^Since you crashed F1, ${ended} of .* none has failed\\.$`))
+  const skip = crashed.trace.notes.work.decisions.find(({ reason }) => /^F1 does not/.test(reason))
+  const joined = recordsOf(crashed.trace, ['commandJoined']).find(
+    (it) => it.entity === skip.process,
+  )
+  expect(affected.command).toBe(joined.command)
+  expect(crashed.effectAt(7700).detail).toMatch(/which is still running\.$/)
+})
+
+test('a workstation’s crash fails its user’s command', () => {
+  const { running } = userRowAt(crashed.model, 'W3', crashed.prefixAt(11_999))
+  expect(crashed.effectAt(12_001)).toMatchObject({
+    counts: 'Since you crashed W3, 1 of the other users’ commands has ended, and 1 has failed.',
+    affected: running,
+    failure: `Since you crashed W3, W3’s “${running.line}” has failed.`,
+  })
+})
+
+test('the failures of a partition are counted, and so are the results since its repair', () => {
+  const numbersIn = (sentence) => sentence.replace('none', 0).match(/\d+/g).map(Number)
+  const { counts, detail } = cut.effectAt(17_900)
+  expect(numbersIn(counts)).toEqual(countsIn(cut, 7000, 17_900))
+  expect(numbersIn(counts)[1]).toBeGreaterThan(2)
+  expect(detail).toMatch(/^Since you healed the partition, /)
+  expect(numbersIn(detail)).toEqual(countsIn(cut, 13_000, 17_900))
+})
+
+test('the clock runs in real time, except for the user’s command and the first that a fault affects', () => {
+  const { secondsAt } = sessionPaceOf(crashed.model)
+  const watched = (fromMs, ms) => secondsAt((fromMs + ms) * 1e6) - secondsAt(fromMs * 1e6)
+  const affectedMs = crashed.trace.time(affectedCommandsOf(crashed.model)[0].at) / 1e6
+  expect(watched(1000, 3900)).toBeCloseTo(3.9)
+  expect(watched(5000, 200)).toBeGreaterThan(4)
+  expect(watched(affectedMs, 600)).toBeGreaterThan(3)
+  expect(watched(9000, 2900)).toBeCloseTo(2.9)
+})
+
+test('the Timeline and the caption follow only the real user', () => {
+  const { model, prefixAt } = crashed
+  const lengthAt = (ms) => frameAt(model, ms * 1e6).to - frameAt(model, ms * 1e6).from
+  expect([2500, 5050, 6000].map(lengthAt)).toEqual([24e9, 150e6, 24e9])
+  const late = frameAt(model, 101e9)
+  expect([late.from <= 81e9, 101e9 <= late.to]).toEqual([true, true])
+  const captions = Array.from({ length: 690 }, (_, i) => captionAt(model, prefixAt(10 * i)))
+  expect(captions.join()).toMatch(/W1 .*has finished on W1/)
+  expect(captions.filter((each) => /W[234]|P\d/.test(each))).toEqual([])
+})
+
+async function sandbox() {
+  const page = testPage(libraryDocument, { plays: false })
+  await page.open(document)
+  await page.act((s) => s.visit('sandbox'))
+  return page
+}
+
+test('the switch seats three users, whose work is not the real user’s, and a link keeps the instant', async () => {
+  const { store, state, act } = await sandbox()
+  await act(() => setOtherUsers(store, true))
+  expect(state().run.setup.otherUsers.hosts).toEqual(USERS)
+  advanceClock(store, 6)
+  expect(state().cursor.time / 1e9).toBeCloseTo(6, 0)
+  expect([rowsHere(state()), spokenEvents(state()), jobToStop(state())]).toEqual([
+    [],
+    [],
+    undefined,
+  ])
+  expect([offersMap(state()), comparisonsHere(state())]).toEqual([false, []])
+
+  await act((s) => s.typeLine('W1', 'echo mine > note'))
+  skipToResult(store)
+  expect(rowsHere(state()).map(({ state }) => state)).toEqual(['done'])
+  skipToResult(store)
+  const { cursor, run } = state()
+  expect(recordsOf(run.trace, ['commandEnded']).map(({ time }) => time)).toContain(cursor.time)
+
+  const { opening } = await readLink(linkOf(state()), libraryDocument)
+  await act((s) => s.openRun(opening))
+  expect([state().cursor.time, state().notice]).toEqual([cursor.time, null])
+  await act(() => startAgain(store))
+  expect([state().cursor.time, state().run.setup.otherUsers.hosts]).toEqual([0, USERS])
+})
+
+test('no user is seated where the real one has typed, until that line is removed', async () => {
+  const { store, state, act } = await sandbox()
+  await act((s) => s.typeLine('W2', 'ls'))
+  await act(() => setOtherUsers(store, true))
+  expect([state().run.setup.otherUsers, state().notice.sentence]).toEqual([
+    undefined,
+    'Another user would sit at W2, where you have typed. Nothing was changed.',
+  ])
+  await act((s) => s.notice.action.run())
+  expect(state().run.setup.otherUsers.hosts).toEqual(USERS)
+})
