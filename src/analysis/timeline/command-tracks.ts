@@ -1,22 +1,12 @@
 /** Where other users work, a workstation's row has a bar for each command, with its time or its failure. */
 
 import { cached } from '../../base/cached.ts'
-import { taskKindOf } from '../../trace/other-users.ts'
 import type { LessonModel, LessonNode } from '../lesson/model.ts'
 import { ownerTone } from '../lesson/owners.ts'
 import { type TypedCommand, typedCommandsOf } from '../sandbox/typed-commands.ts'
+import { commandName } from '../wording/command-name.ts'
 import { roughLength } from '../wording/numbers.ts'
 import { type Look, type Track, trackOf } from './track.ts'
-
-const LONGEST_NAME = 12
-
-/** A line such as `echo draft w2-1 > note` is known by its purpose, and any other long one by its program. */
-function nameOf(line: string): string {
-  const kind = taskKindOf(line)
-  if (kind === 'save' || kind === 'append' || kind === 'setup' || kind === 'pipeline') return kind
-  if (kind === 'edit') return 'make'
-  return line.length > LONGEST_NAME ? line.replace(/ .*/, '') : line
-}
 
 /** Such as `fails after 3.8 s: no quorum`, by the record at which the command begins. */
 const failuresOf = cached(
@@ -27,7 +17,7 @@ const failuresOf = cached(
 function lookOf(model: LessonModel, command: TypedCommand, prefix: number): Look {
   const { trace, setup, levels } = model
   const { host, line, at, end, hasSucceeded } = command
-  const name = nameOf(line)
+  const name = commandName(line)
   const opens = levels?.ofTopic(`command ${command.command}`)
   const running = {
     label: line,

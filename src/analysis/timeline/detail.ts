@@ -85,21 +85,25 @@ const isBriefDoubt = (
   x(trace.time(end)) - x(trace.time(at)) < MESSAGE_WIDTH
 
 /** In a longer range, the messages of several users would hide their commands. */
-const USERS_DETAIL_NS = 2000 * NS_PER_MS
+export const USERS_DETAIL_NS = 2000 * NS_PER_MS
 
 /** The rows of the commands tell what a workstation's marks would. */
 function withoutUsersDetail(model: LessonModel, items: readonly Item[]): Item[] {
   const isKept = ({ type, node }: Item): boolean =>
     type === 'span' || (type === 'mark' && kindOf(model, node) !== 'workstation')
-  return poolByOwner(items.filter(isKept))
+  return items.filter(isKept)
 }
 
 /** A busy run is long, so only its items in the range are looked at. */
 function itemsFor(model: LessonModel, source: Intervals<Item>, range: TimeRange): readonly Item[] {
   const [length, isBusy] = [range.to - range.from, model.setup.otherUsers !== undefined]
   const all = isBusy ? spansIn(model.trace, source, range, NONE) : source.all
-  if (isBusy && length > USERS_DETAIL_NS) return withoutUsersDetail(model, all)
-  return length > BUILD_DETAIL_NS ? withFailedSearches(model, withoutFileTraffic(model, all)) : all
+  if (length <= BUILD_DETAIL_NS) return all
+  return poolByOwner(
+    isBusy && length > USERS_DETAIL_NS
+      ? withoutUsersDetail(model, all)
+      : withFailedSearches(model, withoutFileTraffic(model, all)),
+  )
 }
 
 /** The run in as much detail as the scale `x` leaves legible. A short commit becomes a mark on each server that votes for it. */

@@ -1,4 +1,4 @@
-/** Over many seconds, a processor's row says only for whom it works, and so needs one level however many programs share it. */
+/** Where several workstations share the pool, a processor's row says only for whom it works, and so needs one level however many programs share it. */
 
 import { groupBy } from '../../base/group-by.ts'
 import { joinWithAnd } from '../../base/words.ts'
@@ -39,7 +39,8 @@ function barOf({ at, end, owners, programs }: Stretch): Item {
   return { ...shared, tone: 'plain', bands, forms: [owners.join(', '), `${owners.length} users`] }
 }
 
-export function poolByOwner(items: readonly Item[]): Item[] {
+export function poolByOwner(items: readonly Item[]): readonly Item[] {
+  if (new Set(items.flatMap(({ worksFor }) => worksFor ?? [])).size < 2) return items
   const programs = groupBy(
     items.filter(({ worksFor }) => worksFor),
     ({ node }) => node,

@@ -37,7 +37,7 @@ export const jobTrack = cached((model: LessonModel): Track => {
   const processGroups = model.processGroups.filter(({ members: [first] }) =>
     starts.has(first?.at ?? NONE),
   )
-  return groupTracks({ ...model, processGroups })[0] ?? trackOf('Group', [], ownLook)
+  return groupTracks({ ...model, processGroups, since: 0 })[0] ?? trackOf('Group', [], ownLook)
 })
 
 /** A machine's bars without statuses such as “idle”. A program in the pool is filled, as its processor is on the stage. */

@@ -35,18 +35,20 @@ function formsAt(bar: Bar, { prefix, time }: Now): readonly string[] {
 export function labelInside(plot: Plot, bars: readonly Bar[]): Bar[] {
   return bars.filter((bar, i) => {
     const { box, level } = bar
+    // Even a short program must say whose it is.
+    const padding = bar.worksFor && box.width < NEAR_START + PADDING ? 1 : PADDING
     const size = clamp(box.height - 3, SMALLEST_TYPE, 14)
     const fitting = (now: Now, room: number): string | undefined =>
       formsAt(bar, now).find((form) => textWidth(form, Math.max(SMALLEST_TYPE, size - 1)) <= room)
     const last =
-      box.height >= size - 1 && box.width > 12 && fitting(plot.moment, box.width - 2 * PADDING)
+      box.height >= size - 1 && box.width > 12 && fitting(plot.moment, box.width - 2 * padding)
     if (!last) return true
-    const width = Math.min(box.width - 2 * PADDING, textWidth(last, size))
+    const width = Math.min(box.width - 2 * padding, textWidth(last, size))
     const [, y] = centreOf(box)
-    const spare = box.width - width - 2 * PADDING
+    const spare = box.width - width - 2 * padding
     const places = [Math.min(4, spare / 2), Math.min(NEAR_START, spare / 2), spare / 2, spare].map(
       (offset): Box => ({
-        x: box.x + PADDING + offset,
+        x: box.x + padding + offset,
         y: y - size / 2 + 2,
         width,
         height: size - 4,
@@ -60,14 +62,14 @@ export function labelInside(plot: Plot, bars: readonly Bar[]): Bar[] {
     if (!place) return true
     // A growing bar waits until it has room for “log COMMIT”, because “log” would only flash by. A timer must count down at once.
     const start = { ...plot.moment, prefix: bar.at + 1 }
-    const first = bar.due === undefined && fitting(start, box.x + box.width - PADDING - place.x)
+    const first = bar.due === undefined && fitting(start, box.x + box.width - padding - place.x)
     const least = first ? textWidth(first, Math.max(SMALLEST_TYPE, size - 1)) : 0
     plot.layers.during(bar.life, (sketch, now) => {
-      const reached = box.x + boxAt(plot, bar, now).width - PADDING
+      const reached = box.x + boxAt(plot, bar, now).width - padding
       // A label cannot wait for a distant place, so it travels there with the bar's end.
       const x =
-        place.x > box.x + PADDING + NEAR_START
-          ? clamp(reached - width, box.x + PADDING, place.x)
+        place.x > box.x + padding + NEAR_START
+          ? clamp(reached - width, box.x + padding, place.x)
           : place.x
       const room = reached - x + 0.01
       const text = fitting(now, room)

@@ -225,6 +225,8 @@ function barsOf(plot: Plot, { track, spans, levels }: Stack, y: number, height: 
         const matches = [...new Set(names.flatMap((name) => highlights.of(name, track.name)))]
         const isMinor =
           !!look.isSummary ||
+          // Beside its bar, an owner's name would stand on idle time, or seem to name the next bar.
+          !!look.worksFor ||
           end < span.end ||
           i < parts.length - 1 ||
           (look.isState ? end < prefix : own !== track && end > at)

@@ -1,7 +1,8 @@
 /** The rows of a shell session. They depend on the machines, the height and whether the command uses the pool, so none moves during a command. */
 
 import type { LessonNode } from '../../analysis/lesson/model.ts'
-import { isOwnerTone } from '../../analysis/lesson/owners.ts'
+import { hasOwners, isOwnerTone } from '../../analysis/lesson/owners.ts'
+import { USERS_DETAIL_NS } from '../../analysis/timeline/detail.ts'
 import { frameAt } from '../../analysis/timeline/frames.ts'
 import { runTracks } from '../../analysis/timeline/run-tracks.ts'
 import {
@@ -65,11 +66,15 @@ const WITH_IDLE_POOL: HeightsByKind = {
   pool: { own: THIN, shared: THIN },
   'file-server': { ...HEIGHTS['file-server'], own: [THIN[0], 30] },
 }
+/** A processor that several workstations share needs only one level. */
+const WITH_OWNERS: HeightsByKind = {
+  ...HEIGHTS,
+  pool: { own: [LEVEL, 20], shared: [4 * LEVEL, 6 * LEVEL] },
+}
 /** Among other users, the rows of the commands matter most, and none may move as the window does. */
 const WITH_OTHER_USERS: HeightsByKind = {
-  ...HEIGHTS,
+  ...WITH_OWNERS,
   workstation: { own: [LEVEL + 3, 24], shared: [4 * LEVEL, 4 * LEVEL] },
-  pool: { own: [LEVEL, 20], shared: [4 * LEVEL, 6 * LEVEL] },
 }
 /** Their transactions are then only marks. */
 const MARKS: Heights = [LEVEL + 1, 20]
@@ -103,11 +108,18 @@ function heightsIn(view: View): HeightsByKind {
       isOwnerTone(lookOf(span, 0).tone),
     )
   })
-  return hasProgram || pool.length === 0 ? HEIGHTS : WITH_IDLE_POOL
+  if (!hasProgram && pool.length > 0) return WITH_IDLE_POOL
+  return hasOwners(whole) ? WITH_OWNERS : HEIGHTS
 }
 
-function trackRow(view: View, name: string, track: Track, heights: Heights): Planned {
-  const fill = (): Unplaced => ({ type: 'track', name, stack: stackOf(view, track, Infinity) })
+function trackRow(
+  view: View,
+  name: string,
+  track: Track,
+  heights: Heights,
+  levels = Infinity,
+): Planned {
+  const fill = (): Unplaced => ({ type: 'track', name, stack: stackOf(view, track, levels) })
   return { heights, fill }
 }
 
@@ -122,6 +134,14 @@ function jobRow(view: View): Planned {
   )
   const needed = Math.min(levels, MOST_NAMED_JOBS) * LEVEL
   return trackRow(view, 'Group', track, levels > 1 ? [needed, Math.max(needed, JOBS[1])] : JOBS)
+}
+
+function transactionRow(view: View): Planned {
+  const { whole, range } = view
+  const { transactions } = runTracks(whole)
+  if (!whole.setup.otherUsers) return trackRow(view, 'Transactions', transactions, TRANSACTIONS)
+  const levels = range.to - range.from > USERS_DETAIL_NS ? 1 : Infinity
+  return trackRow(view, 'Transactions', transactions, MARKS, levels)
 }
 
 function networkRows(view: View): Planned[] {
@@ -191,17 +211,7 @@ function plan(view: View, heights: HeightsByKind, sharing: readonly MachineKind[
       ? sharedRow(view, kind, members, shared)
       : members.map((node) => ownRow(view, heights, node, members.length))
   })
-  return [
-    jobRow(view),
-    ...machines,
-    trackRow(
-      view,
-      'Transactions',
-      runTracks(whole).transactions,
-      whole.setup.otherUsers ? MARKS : TRANSACTIONS,
-    ),
-    ...networkRows(view),
-  ]
+  return [jobRow(view), ...machines, transactionRow(view), ...networkRows(view)]
 }
 
 const total = (rows: readonly Planned[], which: 0 | 1): number =>
@@ -225,7 +235,7 @@ export function sessionRows(view: View, top: number, height: number): Row[] {
         // Idle processors must not take the second level of the tracks.
         (kinds) =>
           total(plan(folded, heights, kinds), 0) +
-            (kinds.includes('pool') || heights === WITH_OTHER_USERS ? 0 : 2 * LEVEL) <=
+            (kinds.includes('pool') || heights !== HEIGHTS ? 0 : 2 * LEVEL) <=
           height,
       ) ?? SHARING
   const usual = plan(folded, heights, sharing)

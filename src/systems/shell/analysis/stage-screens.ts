@@ -1,6 +1,8 @@
 /** The two lines on each workstation's screen. */
 import type { Lesson, LessonRecord, RecordIndex, Tone } from '../../../analysis/api.ts'
 import { roughLength } from '../../../analysis/api.ts'
+import { commandName } from '../../../analysis/wording/command-name.ts'
+import { isSimulatedCommand } from '../../../trace/other-users.ts'
 import { INTERRUPTED } from '../records.ts'
 import { toneOfWork } from './jobs.ts'
 import { hostsOf } from './stage-plan.ts'
@@ -8,6 +10,15 @@ import { CRASHED, ON_STAGE, SCREEN_CHARACTERS, shortened } from './stage-rows.ts
 import { lineOf, outputOf } from './work.ts'
 
 type Ended = LessonRecord<'commandEnded'>
+
+/** A simulated user's command has the name of its bar. Only a name that was typed follows a prompt. */
+function linesOf({ command, line }: LessonRecord<'commandBegun'>): [string, string] {
+  const name = commandName(line)
+  if (isSimulatedCommand(command)) return [line.startsWith(name) ? `$ ${name}` : name, '']
+  const text = `$ ${line} `
+  const end = Math.max(text.lastIndexOf(' ', SCREEN_CHARACTERS), text.indexOf(' ', 2))
+  return [text.slice(0, end), text.slice(end).trim()]
+}
 
 const lastOutput = ({ trace }: Lesson, { command, index }: Ended): string | undefined =>
   outputOf(trace, command)
@@ -53,10 +64,9 @@ export function describeScreens(lesson: Lesson): void {
       show(index, host, 'Output', '')
     } else if (type === 'reboot') showCommand(index, host, '$ _')
     else if (type === 'commandBegun') {
-      const line = `$ ${record.line} `
-      const end = Math.max(line.lastIndexOf(' ', SCREEN_CHARACTERS), line.indexOf(' ', 2))
-      showCommand(index, host, line.slice(0, end))
-      show(index, host, 'Output', line.slice(end).trim())
+      const [first, second] = linesOf(record)
+      showCommand(index, host, first)
+      show(index, host, 'Output', second)
       starts.set(host, record.time)
     } else if (lesson.setup.otherUsers && lineOf(lesson.trace, record.command).trim()) {
       const result = resultOf(lesson, record, starts.get(host) ?? 0)

@@ -2,6 +2,7 @@
 
 import type { Tone } from '../../../analysis/lesson/figure.ts'
 import type { LessonNode } from '../../../analysis/lesson/model.ts'
+import { isOwnerTone } from '../../../analysis/lesson/owners.ts'
 import {
   hasLeftOutline,
   jobsAt,
@@ -94,8 +95,8 @@ function candidatesOf(moment: Moment): Candidate[] {
   return [...others, ...jobs]
 }
 
-/** Dark machines would vanish in a dark outline. */
-const fillOf = (tone: Tone): string => TONES[tone === 'strong' ? 'muted' : tone].fill
+/** The machines of a job have its workstation's colour, and would vanish in an outline of the same. */
+const fillOf = (tone: Tone): string => TONES[isOwnerTone(tone) ? 'muted' : tone].fill
 
 function rounded(corners: readonly Point[]): string {
   const curves = corners.map((corner, i) => {
