@@ -1,0 +1,119 @@
+import { expect, test } from 'vitest'
+import { levelNamed } from '../../analysis/inside/levels.ts'
+import { programsOf, recordsOf } from '../../analysis/lesson/records.ts'
+import { labelledRounds } from '../../analysis/sandbox/labelled-rounds.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { labelProblems } from '../../testing/audit/labels.ts'
+import { wordsOfSketch } from '../../testing/pictures/sketch-words.ts'
+import { trial } from '../../testing/runs/trial.ts'
+import { at, typed } from '../../testing/shell/session.ts'
+import { loadLessonModel } from '../picture/load-model.ts'
+import { sceneOf } from '../picture/scene.ts'
+import { timelineScale, timelineScenes } from './scene.ts'
+
+const LAPTOP = { width: 950, height: 340 }
+const [FAULT_NS, END_NS] = [14e9, 20e9]
+const parameters = { tour: 'off', workstations: 4, pool: 4, otherUsers: 'brief' }
+const model = await loadLessonModel(
+  trial(libraryDocument('whole-system'), {
+    parameters,
+    interventions: [typed(0, ''), at(FAULT_NS / 1e9, 'isolate', 'F2,F3')],
+  }),
+)
+const { trace } = model
+const before = (types, ns) => recordsOf(trace, types).filter(({ time }) => time < ns)
+const commands = before(['commandBegun'], END_NS).filter(({ line }) => line !== '')
+
+function timelineAt(time, shown = model) {
+  const runs = [{ model: shown, cursor: { time, ordinal: -1 } }]
+  const scale = timelineScale(runs, LAPTOP)
+  const size = { width: LAPTOP.width / scale, height: LAPTOP.height / scale }
+  const settings = { tab: 'timeline', timeRange: { from: 0, to: END_NS }, unfolded: [] }
+  const [panel] = timelineScenes()(runs, size, settings).panels
+  const barsOf = (row) => panel.sketch.targets.filter(({ bar }) => bar?.owner === row)
+  return { panel, barsOf, texts: panel.sketch.shapes.flatMap(({ text }) => text ?? []) }
+}
+
+function stageWordsAt(time, playback, show) {
+  const cursor = { time, ordinal: -1 }
+  const step = { to: cursor, figures: ['topology'], show }
+  return wordsOfSketch(sceneOf([{ model, cursor, playback }], step, LAPTOP)[0].sketch)
+}
+
+test('twenty seconds are legible, with a row for each user, processor and file server', () => {
+  for (const time of [7e9, END_NS]) {
+    const { panel } = timelineAt(time)
+    expect(panel.rows.map(({ name }) => name).join(' ')).toBe(
+      'Group W1 W2 W3 W4 P1 P2 P3 P4 RS, L1 F1 F2 F3 Transactions Ethernet',
+    )
+    expect(labelProblems(panel)).toEqual([])
+    expect(panel.sketch.targets.filter(({ path }) => path)).toEqual([])
+  }
+})
+
+test('each command has a bar that opens it, and that tells its result only once it has ended', () => {
+  const { barsOf, panel } = timelineAt(END_NS)
+  const results = commands.map(({ host, index, line, command, time }) => {
+    const ended = before(['commandEnded'], END_NS).find((each) => each.command === command)
+    const result = !ended ? '' : ended.status === 0 ? ' · done' : ' · fails: no quorum'
+    const bar = barsOf(host).find(({ record }) => record === index)
+    expect(bar.label).toBe(line + result)
+    expect(levelNamed(model, bar.level).from).toBe(time)
+    return result
+  })
+  expect(results).toContain(' · done')
+  expect(results).toContain(' · fails: no quorum')
+  expect(wordsOfSketch(panel.sketch)).toContain('fails: no quorum')
+  expect(timelineAt(FAULT_NS).texts.join()).not.toMatch(/fails|✗/)
+})
+
+test('a processor’s bars name the workstations whose programs it runs', () => {
+  const { barsOf } = timelineAt(END_NS)
+  const started = before(['taskBegun'], END_NS).filter(({ host }) => host.startsWith('P'))
+  const owners = started.map(({ host, index, command }) => {
+    const { host: owner } = commands.find((each) => each.command === command)
+    const bar = barsOf(host).find(({ record, bar }) => record <= index && index < bar.end)
+    expect(bar.label).toMatch(new RegExp(` for .*${owner}`))
+    expect(bar.level).toMatch(/^command:/)
+    return owner
+  })
+  expect(new Set(owners).size).toBe(3)
+})
+
+test('each build has a named bar, also if the model has only the latest messages', () => {
+  const builds = before(['taskBegun'], FAULT_NS).filter(
+    ({ entity }) => programsOf(trace).get(entity) === 'sh-make',
+  )
+  const { barsOf } = timelineAt(FAULT_NS, { ...model, since: trace.firstAt(FAULT_NS) })
+  const named = barsOf('Group').filter(({ label }) => /^W\d’s job “make/.test(label))
+  expect(builds.length).toBeGreaterThan(1)
+  expect(new Set(named.map(({ bar }) => bar.first)).size).toBe(builds.length)
+})
+
+test('another user’s messages have labels only inside their command', () => {
+  expect(labelledRounds(model).all.filter(({ end }) => trace.time(end) < FAULT_NS)).toEqual([])
+  const { index, host } = commands.find(({ line }) => line.startsWith('mkdir'))
+  const { level } = timelineAt(END_NS)
+    .barsOf(host)
+    .find(({ record }) => record === index)
+  const rounds = labelledRounds(model, { inside: level }).all
+  const prepares = rounds.filter(({ label }) => label === 'PREPARE')
+  expect(new Set(prepares.map(({ messages }) => messages[0].node.name))).toEqual(new Set([host]))
+})
+
+test('a server’s brief doubt is left out only while the stage plays, and its file has a directory', () => {
+  const { time } = before(['voted'], FAULT_NS).at(-1)
+  expect(stageWordsAt(time, 'paused')).toContain('in doubt')
+  expect(stageWordsAt(time, 'paced')).not.toContain('in doubt')
+  expect(stageWordsAt(time, 'paced')).toMatch(/File: (w\d|tmp)\/\S+ v\d/)
+})
+
+test('a workstation shows the time or the error of its latest command', () => {
+  const ended = before(['commandEnded'], END_NS)
+  const [success, failure] = [
+    ended.findLast(({ status }) => !status),
+    ended.find(({ status }) => status),
+  ]
+  expect(stageWordsAt(success.time)).toMatch(new RegExp(`${success.host}: .*; ✓ [\\d.]+ m?s`))
+  expect(stageWordsAt(failure.time)).toMatch(new RegExp(`${failure.host}: .*; ✗ no quorum`))
+})
