@@ -23,7 +23,7 @@ export const MARGIN = 12
 export const INDENT = 16
 export const AXIS_HEIGHT = 26
 export const LABEL_HEIGHT = 19
-export const NOT_TO_SCALE = 'not to scale'
+const NOT_TO_SCALE = 'not to scale'
 const TICK_GAP = 70
 /** A narrower fold has no room for its torn edges. */
 const LEAST_FOLD = 24
@@ -143,16 +143,57 @@ export function drawAxis(
   }
 }
 
-/** Has three digits, or enough to tell `time` from another that is `apart` from it: 1.134 s beside 1.135 s. */
+/** Has three digits, or more down to a microsecond: 1.134 s beside 1.135 s. */
 function tickText(time: number, apart: number): string {
   const [unit, ns] = time >= 1e9 ? ['s', 1e9] : time >= 1e6 ? ['ms', 1e6] : ['µs', 1e3]
-  const digits = clamp(-Math.floor(Math.log10(Math.min(apart, time / 100) / ns)), 0, 6)
+  const digits = clamp(
+    -Math.floor(Math.log10(Math.min(Math.max(apart, 1e3), time / 100) / ns)),
+    0,
+    6,
+  )
   return time === 0 ? '0' : `${(time / ns).toFixed(digits)} ${unit}`
 }
 
-/** A step's elastic axis names the times of events and the lengths of waits. Each appears when the cursor reaches it. */
-export function drawElasticAxis(plot: Plot, top: number, bottom: number): void {
-  const { sketch, layers, range, left, right, x, axis, moment } = plot
+export interface Tick {
+  readonly time: number
+  /** Its text has enough digits to tell it from a time that is this far away. */
+  readonly apart: number
+}
+
+/** Those that lie at least `gap` px after the one before. */
+export function spacedOut<T extends Pick<Tick, 'time'>>(
+  all: readonly T[],
+  x: Scale,
+  gap: number,
+): T[] {
+  const kept: T[] = []
+  for (const each of all) {
+    const last = kept.at(-1)
+    if (!last || x(each.time) - x(last.time) >= gap) kept.push(each)
+  }
+  return kept
+}
+
+function ticksOfStep({ axis: { events = [] }, range, x }: Plot): Tick[] {
+  const inView = events.filter((time) => range.from <= time && time <= range.to)
+  return spacedOut(
+    inView.map((time) => ({ time })),
+    x,
+    TICK_GAP,
+  ).map(({ time }, i, all) => ({
+    time,
+    apart: Math.min(time - (all[i - 1]?.time ?? -Infinity), (all[i + 1]?.time ?? Infinity) - time),
+  }))
+}
+
+/** An elastic axis names the times of events and the lengths of waits. Each appears when the cursor reaches it. */
+export function drawElasticAxis(
+  plot: Plot,
+  top: number,
+  bottom: number,
+  ticks = ticksOfStep(plot),
+): void {
+  const { sketch, layers, left, right, x, axis, moment } = plot
   const y = top + AXIS_HEIGHT - 4
   const recordAt = (time: number): number => moment.model.trace.firstAt(time + 1) - 1
   layers.from(0, () => {
@@ -166,12 +207,7 @@ export function drawElasticAxis(plot: Plot, top: number, bottom: number): void {
   })
   for (const fold of axis.folds)
     layers.from(recordAt(fold.from), () => drawFold(plot, fold, top, bottom, false))
-  const ticks: number[] = []
-  for (const time of axis.events ?? [])
-    if (time >= range.from && time <= range.to)
-      if (ticks.length === 0 || x(time) - x(ticks.at(-1) ?? 0) >= TICK_GAP) ticks.push(time)
-  for (const [i, time] of ticks.entries()) {
-    const apart = Math.min(time - (ticks[i - 1] ?? -Infinity), (ticks[i + 1] ?? Infinity) - time)
+  for (const { time, apart } of ticks) {
     const text = tickText(time, apart)
     const width = textWidth(text, 13)
     const middle: Point = [Math.max(left + width / 2 - 2, x(time)), top + 10]
@@ -196,7 +232,7 @@ export const formsOf = ({ label, forms }: Pick<Look, 'label' | 'forms'>): readon
 
 export const HEAD_COST = 3
 
-/** How much of the arrows a box hides. A head counts most, and an arrow of the label's own least. */
+/** How much of the arrows a box hides. A head counts most, and an arrow of the label's own least: YES would rather lie on its vote than on PREPARE. */
 export function costOf({ arrows }: Plot, box: Box, own: readonly Point[]): number {
   const covers = ([x, y]: Point, by: number): boolean =>
     x > box.x - by && x < box.x + box.width + by && y > box.y - by && y < box.y + box.height + by

@@ -3,13 +3,10 @@
 import type { SandboxView } from '../../../analysis/lesson/picture-mode.ts'
 import { type Axis, LINEAR, rangeOn, withInverse } from '../../../analysis/timeline/axis.ts'
 import type { TimeRange } from '../../../analysis/timeline/track.ts'
-import { moment as timeText } from '../../../analysis/wording/numbers.ts'
 import { cached } from '../../../base/cached.ts'
 import { countWhile } from '../../../base/search.ts'
 import { type ChosenRange, isZoomed } from '../../../share/chosen-range.ts'
-import { pathThrough } from '../../picture/sketch.ts'
-import { textWidth } from '../../picture/text.ts'
-import { AXIS_HEIGHT, MARGIN, NOT_TO_SCALE, type Plot } from '../plot.ts'
+import { type Plot, spacedOut, type Tick } from '../plot.ts'
 import { type Stretch, type Strip, stripUntil } from './strip.ts'
 
 /**
@@ -26,7 +23,6 @@ const HEADROOM = 64
 const TICK_DISTANCE = 2.2
 /** In px. Only a strip that has shrunk has closer ticks. */
 const LEAST_TICK_GAP = 52
-const TICK_SIZE = 14
 
 /** The playhead moves to the right until it is near the edge, and then the strip scrolls, or shrinks after Fit run. */
 export function windowAt(
@@ -62,32 +58,14 @@ const ticksOf = cached((strip: Strip): Stretch[] => {
   return ticks
 })
 
-/** An axis without one scale names the times of events, and is dashed wherever it shortens the time. */
-export function drawUnevenAxis(plot: Plot, strip: Strip, bottom: number): void {
-  const { sketch, past, left, x } = plot
-  const y = AXIS_HEIGHT - 4
-  const [now, ticks] = [x(past.to), ticksOf(strip)]
-  const begunBy = (at: number): number => countWhile(strip, ({ time }) => time <= at)
-  const stretches = strip.slice(Math.max(0, begunBy(past.from) - 1), begunBy(past.to))
-  const even = stretches.flatMap(({ time, isShortened }, i) => {
-    const end = stretches[i + 1]?.time ?? past.to
-    return isShortened ? [] : pathThrough([Math.max(left, x(time)), y], [x(end), y])
-  })
-  sketch.line([left, y], [now, y], { stroke: 'edge', weight: 1, dashed: true })
-  sketch.path(even.join(''), { stroke: 'ink-2', weight: 2.5 })
-  sketch.text([MARGIN, 10], NOT_TO_SCALE, { size: 12, ink: 'ink-3' })
+/** The times of the events that the axis names. None of them changes when a later one arrives. */
+export function ticksIn({ past, x }: Plot, strip: Strip): Tick[] {
+  const ticks = ticksOf(strip)
   const [first, end] = [past.from, past.to + 1].map((at) =>
     countWhile(ticks, ({ time }) => time < at),
   )
-  let previous = -Infinity
-  for (const { time, paceNs } of ticks.slice(first, end)) {
-    if (x(time) < previous + LEAST_TICK_GAP) continue
-    previous = x(time)
-    const precision = 10 ** Math.floor(Math.log10(paceNs))
-    const text = timeText(Math.round(time / precision) * precision)
-    sketch.line([x(time), y - 4], [x(time), bottom], { stroke: 'line', weight: 1 })
-    const box = { x: x(time), y: 3, width: textWidth(text, TICK_SIZE), height: TICK_SIZE }
-    if (sketch.firstFree([box])) sketch.text([x(time), 10], text, { size: TICK_SIZE, ink: 'ink-2' })
-  }
-  sketch.say('The axis is not to scale: where it is dashed, it shortens the time')
+  return spacedOut(ticks.slice(first, end), x, LEAST_TICK_GAP).map(({ time, paceNs }) => ({
+    time,
+    apart: paceNs,
+  }))
 }

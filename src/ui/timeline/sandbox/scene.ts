@@ -20,6 +20,7 @@ import { drawName, shadePartitions } from '../draw-rows.ts'
 import {
   AXIS_HEIGHT,
   drawAxis,
+  drawElasticAxis,
   drawPlayhead,
   INDENT,
   LABEL_HEIGHT,
@@ -29,7 +30,7 @@ import {
 } from '../plot.ts'
 import type { Row } from '../rows.ts'
 import type { TimelineScene } from '../scene.ts'
-import { drawUnevenAxis, windowAt } from './axis.ts'
+import { ticksIn, windowAt } from './axis.ts'
 import { drawSandboxMessages } from './messages.ts'
 import { nodesAt, sandboxRows } from './rows.ts'
 import { stripOf } from './strip.ts'
@@ -116,7 +117,7 @@ export function sandboxScene(
   const sketch = new Sketch(width, Math.max(height, last ? last.y + last.height / 2 : 0))
   const plot = plotOf(sketch, moment, range, x)
   const bottom = sketch.height - 2
-  if (axis.isElastic) drawUnevenAxis(plot, strip, bottom)
+  if (axis.isElastic) drawElasticAxis(plot, 0, bottom, ticksIn(plot, strip))
   else drawAxis(plot, [], 0, bottom)
   for (const row of rows) shadePartitions(plot, row)
   for (const row of rows) drawName(plot, row)

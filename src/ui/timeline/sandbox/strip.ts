@@ -16,8 +16,6 @@ export interface Stretch {
   readonly place: number
   /** The time that one unit of the strip stands for. */
   readonly paceNs: number
-  /** Its time is shortened, because nothing new is on its way. */
-  readonly isShortened: boolean
   /** The axis may name its start, because something happens there. */
   readonly isEvent: boolean
 }
@@ -102,14 +100,14 @@ function layOut(model: LessonModel, secondNs: number | undefined): Strip {
     if (transit)
       paceNs = Math.max(time < busyUntil ? paceNs : 0, transit / (secondNs ? PACED.crossing : 1))
     busyUntil = Math.max(busyUntil, time + (transit ?? 0))
-    if (time < busyUntil || isNew) add(time, { paceNs, isShortened: false, isEvent: isNew })
+    if (time < busyUntil || isNew) add(time, { paceNs, isEvent: isNew })
     const units = DOUBLING[isNew || time < busyUntil ? 'event' : 'repeat']
     const start = Math.max(busyUntil, isNew ? time + DOUBLING.event * paceNs : time)
     if (secondNs && start < next)
-      add(start, { paceNs: secondNs / PACED.second, isShortened: true, isEvent: start === time })
+      add(start, { paceNs: secondNs / PACED.second, isEvent: start === time })
     else
       for (let from = start, length = paceNs; from < next; from += length, length *= 2)
-        add(from, { paceNs: length / units, isShortened: true, isEvent: false })
+        add(from, { paceNs: length / units, isEvent: false })
   }
   return strip
 }
