@@ -3,6 +3,7 @@
 import { scaleLinear } from 'd3-scale'
 import type { Item } from '../../analysis/lesson/model.ts'
 import type { Axis } from '../../analysis/timeline/axis.ts'
+import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
 import { type Span, spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
 import { clamp, sum } from '../../base/arithmetic.ts'
 import type { Moment } from '../picture/moment.ts'
@@ -11,10 +12,10 @@ import { MOST_MESSAGES, type Row } from './rows.ts'
 const FOLD_WIDTH = 58
 /** Each fold needs this much of the picture's width. */
 export const ROOM_PER_FOLD = 190
-/** Waits are folded if the rest becomes this many times wider. They then have this share of the width between them. */
+/** Waits are folded if the rest becomes this many times wider, as 2 ms of messages do beside a timeout of 100 ms. They then share this part of the width. */
 const SQUEEZE = 3
 const WAITS_SHARE = 0.3
-/** In messages. */
+/** In messages. A lone request with its retransmissions keeps its waits. */
 const FEWEST_BESIDE_WAIT = 3
 
 export const lengthOf = ({ from, to }: TimeRange): number => to - from
@@ -52,7 +53,7 @@ function busyTimes(
   // A bar around all the messages, such as their command, says nothing about the time between them.
   const surrounds = ({ at, end }: Span): boolean =>
     messages.length > 1 && messages.every((each) => at < each.at && each.end < end)
-  if (items.length === MOST_MESSAGES || messages.length === 0) return [shared]
+  if (items.length === MOST_MESSAGES) return [shared]
   const isFutile = ({ type, tone, arrivals }: Item): boolean =>
     type === 'mark' ? tone === 'timer' : type === 'message' && arrivals.every(({ lost }) => lost)
   const isRetry = (item: Item): boolean =>
@@ -84,7 +85,7 @@ function busyTimes(
   ]
 }
 
-/** The gaps that are long beside all the rest of the range, and clearly longer than those that stay. */
+/** The gaps that are long beside the rest of the range, and clearly longer than those that stay: of 98, 3 and 2 ms, only the first. */
 function longGaps(busy: readonly TimeRange[], range: TimeRange, width: number): TimeRange[] {
   const gaps: TimeRange[] = []
   let reached = range.from
@@ -108,8 +109,20 @@ function longGaps(busy: readonly TimeRange[], range: TimeRange, width: number): 
     .sort((a, b) => a.from - b.from)
 }
 
+const hasMessages = (
+  { moment: { model, prefix }, offset }: Drawn,
+  { from, to }: TimeRange,
+): boolean =>
+  spansIn(
+    model.trace,
+    messagesOf(model),
+    { from: from + offset, to: to + offset },
+    MOST_MESSAGES,
+  ).some(({ at }) => at < prefix)
+
 /** The stretches in which all the runs are idle, or in which they only wait while that squeezes everything else. */
 export function foldsOf(runs: readonly Drawn[], range: TimeRange, width: number): Fold[] {
+  if (!runs.some((run) => hasMessages(run, range))) return []
   const busy = runs.flatMap((run) => busyTimes(run, range)).sort((a, b) => a.from - b.from)
   const idle = longGaps(busy, range, width)
   const waits = busy.filter(({ isWait }) => isWait)

@@ -74,6 +74,11 @@ test.each([
   expect(sketch.targets.flatMap((each) => (each.path ? each.label : [])).join()).toContain(label)
 })
 
+test('Fit run folds an idle start, although one of two runs has sent nothing yet', async () => {
+  const { state } = await userAt('multicast-or-unicast', `page=compare!question=time${FIT_RUN}`)
+  expect(wordsOfSketch(timelineOf(state()).panels[1].sketch)).toMatch(/The axis skips 4\d/)
+})
+
 const rowNamesOf = (state): string[] => timelineOf(state).panels[0].rows.map(({ name }) => name)
 
 test.each([
