@@ -13,7 +13,7 @@ import { type Bar, boxAt } from './bars.ts'
 import type { Now } from './layers.ts'
 import { costOf, findPlace, formsOf, LABEL_HEIGHT, type Plot, writeLabel } from './plot.ts'
 
-/** Equal labels that are closer than this are written once. */
+/** Equal labels that are closer than this are written once, such as “timeout” over five ticks. */
 const REPEAT_GAP = 120
 const PADDING = 4
 const TICK = 4

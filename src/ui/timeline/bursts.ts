@@ -7,7 +7,7 @@ import { formsOf, type Label } from './plot.ts'
 
 /** With more, arrows are thin and few of them have labels. */
 export const FEW_ARROWS = 40
-/** Equal messages that follow each other within this distance share a label. */
+/** Equal messages that follow each other within this distance share a label, such as “PREPARE × 3”. */
 export const BURST_GAP = 70
 
 /** An arrow, with the patterns of the step that highlight it. */

@@ -82,7 +82,7 @@ function matchesOf(
   return [...new Set(rows.flatMap((row) => names.flatMap((name) => highlights.of(name, row))))]
 }
 
-/** After a change that is too brief to label, the next would seem to be the only one. */
+/** After a change that is too brief to label, the next would seem to be the only one: “W3 leaves”, when W2 has just left too. */
 function withoutPartialNews<T extends PlacedStretch>(stretch: T, i: number, all: readonly T[]): T {
   const isPartial = i > 1 && (all[i - 1]?.box.width ?? 0) < LABELLED
   return isPartial && stretch.lastingWords ? { ...stretch, words: stretch.lastingWords } : stretch

@@ -86,7 +86,7 @@ function drawProcessors(plot: Plot, rows: readonly Row[], bottom: number): void 
   drawNote(plot, isIdle ? 'No events in this range' : 'The bars show busy processors', bottom)
 }
 
-/** Whether a mark only announces a bar: it has the bar's label, or its instant and its colour. */
+/** Whether a mark only announces a bar: it has the bar's label, as “log COMMIT” has, or its instant and its colour. */
 function announces(mark: Bar, bar: Bar): boolean {
   const distance = Math.abs(mark.box.x - bar.box.x)
   const isAlike = mark.tone === bar.tone && !['plain', 'muted'].includes(mark.tone)

@@ -134,6 +134,22 @@ test('a message that arrives just as its sender crashes is drawn', async () => {
   expect(sketch.targets.filter(({ path }) => path).map(({ record }) => record)).toContain(at)
 })
 
+test('a request is drawn in full if its answer is, however many attempts came before', async () => {
+  const runs = await runsAfter(
+    'name-lookup',
+    '1.103208224s:lose:O.mover/send2/SEND.1@F2',
+    1724562964,
+  )
+  const { axis } = sceneOf(runs, LAPTOP, null)
+  const items = withSubject(runs[0].model, runs[0].step.show).unfolded.all
+  const answers = items.filter(({ at, request }) => request !== undefined && !axis.repeats.has(at))
+  expect(items.some(({ at, label }) => label.startsWith('LOOKUP') && axis.repeats.has(at))).toBe(
+    true,
+  )
+  expect(answers.map(({ label }) => label)).toContain('FOUND')
+  expect(answers.filter(({ request }) => axis.repeats.has(request))).toEqual([])
+})
+
 test('To scale and a zoom survive in a link', async () => {
   const { follow, state } = pageUser({ plays: false })
   const { revision } = libraryDocument('two-phase-commit')

@@ -35,9 +35,9 @@ const MOST_ARROWS = 90
 const MOST_LABELS = 28
 /** With more, the signs of failure have no words. */
 const MOST_FAILURES = 8
-/** In a crowd, only the largest bursts have labels. */
+/** In a crowd, only the largest bursts have labels: “GET TASK × 35”, but not the one ALIVE? among them. */
 const CROWDED_LABELS = 8
-/** A label within this distance of an arrow is seen to belong to it. */
+/** A label within this distance of an arrow is seen to belong to it, as YES does beside the only vote. */
 const NEAR = 16
 /** Magnified this many times, the retransmissions of a wait are far enough apart to be drawn in full. */
 const CLOSE_UP = 3
@@ -134,6 +134,30 @@ const isOnOtherWorkstation = (
       !burst.some(({ item }) => item.node === node || item.arrivals.some(({ to }) => to === node)),
   )
 
+/** The centres that a label of some width may have. A leader line must not begin inside another label. */
+function placesFor(
+  plot: Plot,
+  burst: readonly TiedArrow[],
+  anchors: readonly Point[],
+  leaders: readonly Box[],
+): (width: number) => Point[] {
+  const freeAnchors = anchors.filter((anchor) => plot.sketch.firstFree([boxAround(anchor, 2, 2)]))
+  const onArrows = (width: number): Point[] =>
+    freeAnchors.flatMap(([x, y]): Point[] => {
+      const xs = bundleAt(plot, [x, y])
+      const away = width / 2 + 7
+      return [x, Math.max(x, ...xs) + away, Math.min(x, ...xs) - away]
+        .filter((each) => !leaders.some((other) => overlap(other, leaderBox([x, y], each))))
+        .map((each) => [each, y])
+    })
+  // Of three COMMITs that leave together, only the sign tells which one “COMMIT × 6” means.
+  const isRetried = burst.some(({ repeats }) => repeats.length > 0)
+  return (width: number): Point[] => {
+    const atSigns = placesAtFailure(plot.sketch, burst, width)
+    return isRetried ? [...atSigns, ...onArrows(width)] : [...onArrows(width), ...atSigns]
+  }
+}
+
 /** Places a label on its arrow, or beside the bundle that the arrow is in, with a leader line to it. */
 function labelBurst(
   plot: Plot,
@@ -149,16 +173,7 @@ function labelBurst(
   const look = labelOf(burst, areLost, plot.moment.prefix)
   const isStopped = areLost && burst.some(({ rays }) => rays.every(({ lost }) => lost))
   const anchors = isStopped ? [] : anchorsOf(burst, rows)
-  const places = (width: number): Point[] => [
-    ...anchors.flatMap(([x, y]): Point[] => {
-      const xs = bundleAt(plot, [x, y])
-      const away = width / 2 + 7
-      return [x, Math.max(x, ...xs) + away, Math.min(x, ...xs) - away]
-        .filter((each) => !leaders.some((other) => overlap(other, leaderBox([x, y], each))))
-        .map((each) => [each, y])
-    }),
-    ...placesAtFailure(plot.sketch, burst, width),
-  ]
+  const places = placesFor(plot, burst, anchors, leaders)
   const tips = burst.flatMap(({ rays }) => rays.map(({ tip }) => tip))
   const isSubject = burst.some((arrow) => arrow.isSubject)
   // Out of order, DECISION? could be taken for the name of the answer, unless it lies on its own arrow and no other.
@@ -171,7 +186,7 @@ function labelBurst(
   const box = misleads
     ? findPlace(plot, labelOf(burst, true, plot.moment.prefix), places, tips, isInOrder)
     : first
-  // Among tight rows, a label would hide the whole of a short arrow.
+  // Among tight rows, a label would hide the whole of a short arrow, such as the QUERY from A to M1.
   const hidesArrows =
     box && burst.length === 1 && areTight(rows) && costOf(plot, box, tips) >= HEAD_COST
   if (!box || (hidesArrows && !isSubject)) return undefined
@@ -191,8 +206,8 @@ function labelBurst(
   const isBeside =
     Math.abs(edge - x) < NEAR / 2 && bundleAt(plot, [middle, y], box.width / 2 + NEAR).length < 2
   if (edge === x || isBeside) return box
-  // Two leader lines that pass each other make their labels look swapped. A level has room to avoid that.
-  if (plot.moment.show.inside) leaders.push(leaderBox([x, y], edge))
+  // Two leader lines that pass each other make their labels look swapped.
+  leaders.push(leaderBox([x, y], edge))
   plot.layers.during(flight, (sketch, { prefix, time }) => {
     if (prefix <= flight.end && time < plot.past.to) return
     const { stroke } = TONES[look.tone === 'muted' ? 'plain' : look.tone]

@@ -28,7 +28,7 @@ function rangeOfFigure(
   return isTimed && figure.from < time ? { from: figure.from, to: time } : undefined
 }
 
-/** A range begins at its first message if only a long silence precedes that. */
+/** A range begins at its first message if only a long silence precedes that, such as 49 ms before a round trip of 2 ms. */
 function afterIdleStart({ model }: Moment, { from, to }: TimeRange): TimeRange {
   const { trace, unfolded, events } = model
   const first = unfolded.all[countBefore(unfolded, trace.firstAt(from))]

@@ -77,8 +77,10 @@ export function repeatsAmong(
   for (const [, ...later] of kinds)
     if (later.filter((item) => repeats.has(item)).length > (later.length * 3) / 4)
       for (const item of later) if (!subjects.has(item.at)) repeats.add(item)
-  // One record may be both a repeated timeout and a new message.
-  const news = new Set(messages.filter((item) => !repeats.has(item)).map(({ at }) => at))
+  // One record may be both a repeated timeout and a new message. The LOOKUP that FOUND answers at last is news too.
+  const news = new Set(
+    messages.filter((item) => !repeats.has(item)).flatMap(({ at, request }) => [at, request]),
+  )
   return new Set([...repeats].map(({ at }) => at).filter((at) => !news.has(at)))
 }
 

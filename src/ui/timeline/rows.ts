@@ -97,7 +97,7 @@ function rowsOfTracks(
     .filter(({ stack }) => spansIn(view.whole.trace, stack.track.spans, view.outer, 1).length > 0)
 }
 
-/** The processes that do most in the range, in their own order, and then the machine's resources. */
+/** The five processes that do most in the range, in their own order, and then the machine's resources. */
 export function partsOf(view: View, node: LessonNode): Unplaced[] {
   const machine = machineOf(view.whole, node)
   const activity = ({ stack }: Unplaced): number => stack?.spans?.length ?? Number.MAX_SAFE_INTEGER
@@ -153,7 +153,7 @@ export function inAuthorsOrder(
   return lanesFirst.length > 0 ? nodes.toSorted((a, b) => placeOf(a) - placeOf(b)) : nodes
 }
 
-/** Idle machines go first if room is short, and the highlighted ones last. */
+/** Idle machines go first if room is short, and the highlighted ones last: of twenty stations, the one that is “sending” stays. */
 function chooseNodes(view: View, height: number): LessonNode[] {
   const { moment, outer: range } = view
   const { model, highlighted, highlights } = moment
