@@ -3,7 +3,7 @@
 import { usePrinting } from '../controls/use-printing.ts'
 import { drawsRules } from '../picture/draws-rules.ts'
 import { LessonSvg } from '../picture/lesson-svg.tsx'
-import { LEAST_SHARE, NARROW, shareOf } from '../picture/stage/room.ts'
+import { shareOf } from '../picture/stage/room.ts'
 import { isOpeningSandbox } from '../store/modes/places.ts'
 import { shownState } from '../store/runs/held.ts'
 import './stage-place.css'
@@ -208,9 +208,7 @@ function MachinesAbove(props: MachinesProps): ReactElement {
   const grows = useIsNarrow() && !showsCode(state) && timed[0]?.model.sections.length === 0
   const { height, extra = 0 } = keptSize(grows ? timed : [], box)
   const growth = grows && box.width < PHONE_WIDTH ? height - box.height + TIMELINE_GROWTH : 0
-  // Beside a stage, the names of the rows would leave the Timeline's axis a third of the picture.
-  const isBeside = stage?.history === 'right' && timed.length === 1 && box.width >= NARROW
-  const stageShare = stage && (share?.stageShare ?? (isBeside ? LEAST_SHARE : shareOf(stage)))
+  const stageShare = stage && (share?.stageShare ?? shareOf(stage))
   const grown =
     stageShare && height > box.height
       ? { ...box, height: stageShare * (height - extra) }

@@ -10,7 +10,7 @@ import { LEAST_SCALE, LEGIBLE_SCALE, type StageLayout } from './layout.ts'
 import { mayBeTall, stageLayout } from './stage.ts'
 
 /** In a narrower picture the history is always below the stage. */
-export const NARROW = 560
+const NARROW = 560
 /** In a session's picture that is this many times wider than high, it is always beside the stage. */
 const FLAT = 2.2
 /** The part of such a picture's width that a stage has if it is usually above its history. */
@@ -20,7 +20,7 @@ const FLAT_SHARE = 0.45
 const PHONE_SCALE = 0.65
 
 /** A stage beside its history narrows to this part of the width before it gives way to cards. */
-export const LEAST_SHARE = 0.36
+const LEAST_SHARE = 0.36
 /** With the rules, it keeps the first of these parts in which it can be drawn. */
 const LEAST_WITH_RULES = [0.32, LEAST_SHARE, 0.5]
 /** Beside them, it narrows in such steps. */
