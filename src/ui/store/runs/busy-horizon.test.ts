@@ -20,6 +20,12 @@ const document = libraryDocument('whole-system')
 const parameters = { ...document.sessionParameters, otherUsers: 'on', workstations: 3 }
 const cursorAt = (seconds) => ({ time: seconds * SECOND, ordinal: -1 })
 
+/** The two paces add up different pasts, so their last digits differ. */
+const rounded = (data) =>
+  JSON.parse(
+    JSON.stringify(data, (_, value) => (typeof value === 'number' ? value.toFixed(4) : value)),
+  )
+
 async function busyPage() {
   const user = pageUser({ plays: false })
   const inputs = { ...defaultInputs(document), parameters, interventions: [typed(0, '')] }
@@ -85,10 +91,8 @@ test('the model of the last seconds draws and paces them as that of the whole ru
         ...sceneOf(runs, undefined, size),
         ...timelineScenes()(runs, size, view).panels,
       ]
-      return {
-        shapes: panels.map(({ sketch }) => sketch.shapes),
-        watched: (secondsAt(seconds * SECOND) - secondsAt(12 * SECOND)).toFixed(3),
-      }
+      const watched = secondsAt(seconds * SECOND) - secondsAt(12 * SECOND)
+      return rounded({ shapes: panels.map(({ sketch }) => sketch.shapes), watched })
     })
     expect(recent, `at ${seconds} s`).toEqual(whole)
   }
