@@ -33,7 +33,8 @@ const SANDBOXES: readonly Sandbox[] = [
     call: (index) => `C:run ${index + 1}`,
   },
   {
-    scenario: 'ordered-multicast@4',
+    // The last release refuses a link to a later revision than its own.
+    scenario: 'ordered-multicast@3',
     values: { rejoins: 'on' },
     button: /multicasts a message/,
     gapMs: 5,
