@@ -51,8 +51,8 @@ export class Departures {
   private readonly enteredNs = new Map<EntityId, number>()
   private readonly calledNs = new Map<EntityId, number>()
   private readonly endedNs = new Map<EntityId, number>()
-  /** By pair of host names: when a packet of an election was lost, unless a vote has got through since. */
-  private readonly lostNs = new Map<string, number>()
+  /** By pair of host names: when packets of an election were lost, since a vote last got through. */
+  private readonly lostNs = new Map<string, number[]>()
   private readonly electionPackets: { frame: EntityId; sender: EntityId; sentNs: number }[] = []
   /** The other packets that are sent during an election, with which a candidate fetches the longest history. */
   private readonly fetchPackets: { frame: EntityId; sentNs: number }[] = []
@@ -197,8 +197,10 @@ export class Departures {
       if (this.slowedNs(faults.hostOf(each), sinceNs, nowNs) >= intervalNs)
         return `${name} was slowed down`
     }
-    if ((this.lostNs.get(this.pairOf(member, peer)) ?? -1) >= sinceNs)
-      return `an election’s packet to or from ${limits.hostName(peer)} was lost`
+    // Every retransmission must have failed, so one loss explains nothing.
+    const losses = this.lostNs.get(this.pairOf(member, peer))?.filter((ns) => ns >= sinceNs) ?? []
+    if (losses.length >= Math.round(timeoutNs / intervalNs))
+      return `an election’s packets to or from ${limits.hostName(peer)} kept being lost`
     return this.delayOf([member, peer].flatMap(packetsOf), sinceNs, nowNs, intervalNs)
   }
 
@@ -214,8 +216,10 @@ export class Departures {
     const { context, lostNs } = this
     context.on(['lost', 'frameDropped'], ({ entity, receiver, time }) => {
       if (!ELECTION_PACKET.test(context.nameOf(entity))) return
-      for (const each of receiver < 0 ? this.limits.currentMembers() : [receiver])
-        lostNs.set(this.pairOf(entity, each), time)
+      for (const each of receiver < 0 ? this.limits.currentMembers() : [receiver]) {
+        const pair = this.pairOf(entity, each)
+        lostNs.set(pair, [...(lostNs.get(pair) ?? []), time])
+      }
     })
     context.on('packetIn', ({ entity, receiver }) => {
       if (lostNs.size > 0 && VOTE_PACKET.test(context.nameOf(entity)))

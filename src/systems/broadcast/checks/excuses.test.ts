@@ -89,6 +89,15 @@ test('only a partition as long as an election excuses giving up on a majority', 
   expect(after('114ms:isolate:R3').limits).toMatch(/no-majority: R2 left .*a partition cut it off/)
 })
 
+test('only the loss of every retransmission excuses giving up on a majority', () => {
+  const after = (...losses: string[]) =>
+    verdicts({}, ['30ms:crash:R1', ...losses], { inviteMs: 0.05, tries: 2 })
+  expect(after('227ms:lose:*/INVITE.*').violations).toContain('R3.member left the group for lack')
+  expect(after(...[1, 2, 3].map((copy) => `30ms:lose:R3*/INVITE.${copy}`)).limits).toMatch(
+    /no-majority: R2 left .*to or from R3 kept being lost/,
+  )
+})
+
 test('only the delay of an election’s packet excuses giving up on a majority', () => {
   const request = ['30ms:crash:R1', '0ms:delay:*/REQUEST.*=60000000']
   expect(verdicts({}, request, { inviteMs: 0.05, tries: 0 }).violations).toContain(
