@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Argument, ScenarioDocument } from '../../../document/document.ts'
 import { FakeRun } from '../../../testing/runs/fake-run.ts'
-import { records, trial } from '../../../testing/runs/trial.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { Intervention, ParameterValue } from '../../../trace/run-inputs.ts'
 import { DirectoryMode } from '../records.ts'
@@ -33,10 +33,7 @@ const crash: readonly Intervention[] = [
 test('all is well over a crash, and every check has looked', () => {
   const all = run({}, crash)
   expect(all.summary.violations).toEqual([])
-  const looked = records(all.trace, Kind.exercised).map((i) =>
-    all.trace.localName(all.trace.entity(i)),
-  )
-  for (const check of swapTheName.checks ?? []) expect(looked).toContain(check)
+  for (const check of swapTheName.checks ?? []) expect(all.summary.exercised).toContain(check)
 })
 
 describe('fails when its mechanism is off', () => {

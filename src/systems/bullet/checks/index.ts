@@ -1,6 +1,7 @@
 import { type Checker, checkPerInstance } from '../../../checks/api.ts'
 import { BY_DIRECTORY, BY_STORE } from '../records.ts'
 import { bytesNeverChange } from './bytes-never-change.ts'
+import { editAppliedOnce } from './edit-applied-once.ts'
 import { fileOperationsFinish } from './file-operations-finish.ts'
 import { namesCommitted } from './names-committed.ts'
 import { noLostUpdate } from './no-lost-update.ts'
@@ -14,8 +15,8 @@ export const checkers: readonly Checker[] = [
   ...[bytesNeverChange, oneVersionARead, savedSurvives, reachableKept].map((checker) =>
     checkPerInstance(BY_STORE, checker),
   ),
-  ...[noLostUpdate, namesCommitted, rollForwardIdempotent, replicasAgree].map((checker) =>
-    checkPerInstance(BY_DIRECTORY, checker),
+  ...[noLostUpdate, namesCommitted, rollForwardIdempotent, replicasAgree, editAppliedOnce].map(
+    (checker) => checkPerInstance(BY_DIRECTORY, checker),
   ),
   fileOperationsFinish,
 ]

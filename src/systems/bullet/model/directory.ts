@@ -16,6 +16,10 @@ export const directoryProgram = defineProgram({
       'for mutation tests: whether a swap is not compared again after catching up',
       'off',
     ),
+    remembers: arg.flag(
+      'off is a mutant: it refuses a repeated swap that another has followed, as if it had not been made',
+      'on',
+    ),
     partnerTimeoutSeconds: arg.number('how long a partner may be silent', 30),
     intentions: arg.oneOf(
       ['absolute', 'relative'],
@@ -33,6 +37,7 @@ export const directoryProgram = defineProgram({
       names: args.names,
       compares: args.compares,
       keepsPending: args.keepsPending,
+      forgets: !args.remembers,
       timeoutNs: Math.round(args.partnerTimeoutSeconds * 1e9),
       intentions: args.intentions,
     })

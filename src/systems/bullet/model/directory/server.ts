@@ -35,6 +35,8 @@ export interface DirectoryServing extends Keeping {
   readonly compares: boolean
   /** True is a mutant: after catching up, neither the server nor its partner compares a pending swap again. */
   readonly keepsPending?: boolean
+  /** True is a mutant: it does not recognize a repeated swap once another has followed. */
+  readonly forgets?: boolean
   /** How long a partner may be silent, ns. */
   readonly timeoutNs: number
 }
@@ -164,7 +166,9 @@ export class Directory {
       : undefined
     if (changed) {
       const current = this.file.get(changed.name)
-      const superseded = this.file.history.wasSuperseded(changed, current)
+      const superseded = this.serving.forgets
+        ? 'no'
+        : this.file.history.wasSuperseded(changed, current)
       if (superseded === 'yes') {
         yield* Executed(client)
         return yield* answer(message(Result.ok, this.file.updates), client)

@@ -123,6 +123,7 @@ export const swapTheName = scenarioDocument({
     'bytes-never-change',
     'one-version-a-read',
     'version-operations-finish',
+    'edit-applied-once',
   ],
   promisedWhen: { 'no-lost-update': [is('comparison', 'on')] },
   tolerates: [

@@ -57,5 +57,16 @@ export const entry: LibraryEntry = {
         '4116ms:pause:D1=8000000',
       ],
     }),
+    // E1's swap commits without an acknowledgement, and E2 saves before E1 sends it again.
+    mutant('recognizing a repeated swap', 'edit-applied-once', {
+      parameters: { editors: 2, servers: 1 },
+      args: { directory: { remembers: 'off' } },
+      faults: [
+        '3900ms:pause:E2=1000000',
+        '4118ms:crash:D1',
+        '4118ms:pause:E1=4000000',
+        '4500ms:reboot:D1',
+      ],
+    }),
   ],
 }
