@@ -23,8 +23,8 @@ export function cachedOpens(context: FoldContext, opened: (open: Opened) => void
   const replaced = diskDamage(context, ['replaced'])
   const receivedAt = new Map<EntityId, number>()
   const accessedAt = new Map<string, number>()
-  context.on('received', ({ receiver, index }) => receivedAt.set(receiver, index))
-  context.on('diskOpen', ({ entity, block, index }) => accessedAt.set(`${entity} ${block}`, index))
+  context.on('received', ({ receiver, time }) => receivedAt.set(receiver, time))
+  context.on('diskOpen', ({ entity, block, time }) => accessedAt.set(`${entity} ${block}`, time))
   // A store that runs into a damaged block of its file restarts the version numbers.
   const restarted = new Map<number, KnownLimit>()
   context.on('fileCommitted', ({ entity, file, version }) => {
