@@ -1,7 +1,7 @@
 /** Tracks the data that disks have lost. A damaged block explains nothing that a program does until it has been read. */
 
 import type { FoldContext } from '../trace/fold.ts'
-import type { EntityId } from '../trace/record.ts'
+import type { EntityId, RecordHead } from '../trace/record.ts'
 import { Faults } from './faults.ts'
 
 /** A disk that tears a write reports success. One that a crash interrupts reports nothing. */
@@ -18,7 +18,10 @@ export interface Damage {
   readonly says: string
   /** The blocks that have been written since. */
   readonly rewritten: Set<number>
-  isFound: boolean
+  /** When the lost block was last written, or when the whole disk was lost. */
+  readonly writtenNs: number
+  /** When a program last ran into it, or null if none has. */
+  foundNs: number | null
 }
 
 const WORDS: Readonly<Record<DamageKind, (disk: string, block: number | null) => string>> = {
@@ -35,40 +38,46 @@ export class DiskDamage {
 
   constructor(context: FoldContext, kinds: readonly DamageKind[] = MEDIA_FAILURES) {
     this.faults = new Faults(context)
-    const add = (kind: DamageKind, disk: EntityId, block: number | null = null): void => {
+    const writes = new Map<string, number>()
+    const add = (kind: DamageKind, at: RecordHead, block: number | null = null): void => {
       if (!kinds.includes(kind)) return
+      const { entity: disk, time } = at
       const says = WORDS[kind](context.nameOf(disk), block)
-      this.all.push({ disk, block, says, rewritten: new Set(), isFound: kind === 'failed' })
+      const writtenNs = block === null ? time : (writes.get(`${disk} ${block}`) ?? 0)
+      const foundNs = kind === 'failed' ? time : null
+      this.all.push({ disk, block, says, rewritten: new Set(), writtenNs, foundNs })
     }
-    context.on('diskLost', ({ entity }) => add('failed', entity))
-    context.on('diskReplaced', ({ entity }) => add('replaced', entity))
-    context.on('blockDecayed', ({ entity, block }) => add('decayed', entity, block))
-    context.on('blockTorn', ({ entity, block }) =>
-      add(this.faults.isDown(entity) ? 'interrupted' : 'torn', entity, block),
+    context.on('diskLost', (at) => add('failed', at))
+    context.on('diskReplaced', (at) => add('replaced', at))
+    context.on('blockDecayed', (at) => add('decayed', at, at.block))
+    context.on('blockTorn', (at) =>
+      add(this.faults.isDown(at.entity) ? 'interrupted' : 'torn', at, at.block),
     )
     const requests = new Map<EntityId, { readonly block: number; readonly isRead: boolean }>()
-    context.on('diskOpen', ({ entity, block, access }) =>
-      requests.set(entity, { block, isRead: access === 'read' }),
-    )
-    context.on('diskClose', ({ entity, outcome }) => {
+    context.on('diskOpen', ({ entity, block, access, time }) => {
+      requests.set(entity, { block, isRead: access === 'read' })
+      if (access !== 'read') writes.set(`${entity} ${block}`, time)
+    })
+    context.on('diskClose', ({ entity, outcome, time }) => {
       const { block = -1, isRead } = requests.get(entity) ?? {}
       for (const damage of this.all) {
         if (damage.disk !== entity || (damage.block ?? block) !== block) continue
-        if (isRead) damage.isFound ||= !damage.rewritten.has(block)
-        else if (outcome === 'done') damage.rewritten.add(block)
+        if (isRead && !damage.rewritten.has(block)) damage.foundNs = time
+        else if (!isRead && outcome === 'done') damage.rewritten.add(block)
       }
     })
   }
 
   /** The damage on an entity's host that a program has run into, oldest first. */
   found(entity: EntityId): Damage[] {
-    return this.onHostOf(entity).filter(({ isFound }) => isFound)
+    return this.onHostOf(entity).filter(({ foundNs }) => foundNs !== null)
   }
 
   /** Also what is still on the platter, for a check that looks at the disk itself. */
   present(entity: EntityId): Damage[] {
     return this.onHostOf(entity).filter(
-      ({ isFound, block, rewritten }) => isFound || block === null || !rewritten.has(block),
+      ({ foundNs, block, rewritten }) =>
+        foundNs !== null || block === null || !rewritten.has(block),
     )
   }
 

@@ -6,8 +6,10 @@ import { checkers as eden } from '../../systems/eden/checks/index.ts'
 import { answeredSurvives } from '../../systems/files/checks/answered-survives.ts'
 import { currentAtOpen } from '../../systems/files/checks/current-at-open.ts'
 import { checkers as optimistic } from '../../systems/optimistic/checks/index.ts'
+import { votersAreCurrent } from '../../systems/shell/checks/recovery.ts'
 import { DiskEnd, Kind } from '../../trace/kinds.ts'
 import { FakeRun } from '../runs/fake-run.ts'
+import { runVariant } from './variant.ts'
 
 const [READ, WRITE] = [0, 1]
 
@@ -115,9 +117,43 @@ test.each([
   const run = new FakeRun().check(currentAtOpen)
   run.emit(Kind.fileSaved, 'A.client', 0, 2).emit(Kind.blockDecayed, 'B.disk', decayed)
   access(run, READ, 8)
-  run.emit(Kind.received, 'A.client/send1', run.id('B.server'))
-  for (const how of [READ, WRITE]) access(run, how, 7)
+  run.at(1).emit(Kind.received, 'A.client/send1', run.id('B.server'))
+  for (const how of [READ, WRITE]) access(run.at(2), how, 7)
   run.emit(Kind.fileCommitted, 'B.server', 0, 1)
   run.emit(Kind.fileOpening, 'A.client', 0).emit(Kind.fileOpened, 'A.client', 0, 1)
   expect(outcomeOf(run)).toBe(outcome)
+})
+
+test.each([
+  [0, 'violated'],
+  [1, 'log-lost'],
+  [2, 'violated'],
+])(
+  'a server votes without the version in block 1, and block %i has decayed: %s',
+  (decayed, outcome) => {
+    const run = new FakeRun().check(votersAreCurrent)
+    const path = run.string('/a')
+    access(run, WRITE, 0)
+    run.at(1).emit(Kind.changeWrites, 'A.shell', 2, path)
+    access(run.at(2), WRITE, 1)
+    run.at(3).emit(Kind.replicaStored, 'B.replica', 2, path)
+    access(run.at(4), WRITE, 2)
+    run.emit(Kind.blockDecayed, 'B.disk', decayed).emit(Kind.crash, 'B')
+    access(run, READ, decayed)
+    run.emit(Kind.replicaRejoined, 'B.replica')
+    expect(outcomeOf(run)).toBe(outcome)
+  },
+)
+
+test.each([
+  ['its last log record', 18, 25_000, {}, 'only-copy-lost'],
+  ['another file’s log record', 16, 9000, { omit: 'break' }, 'close-to-open'],
+])('/notes is read stale after the decay of %s', (_, block, decayMs, args, outcome) => {
+  const { violations, limits = [] } = runVariant('andrew-or-nfs', {
+    parameters: { files: 2 },
+    overrides: { args: { 'volume-server': args } },
+    faults: [`${decayMs}ms:decay:S/disk=${block}`, `${decayMs}ms:reboot:S`],
+  })
+  const found = [...violations.map(({ check }) => check), ...limits.map(({ limit }) => limit)]
+  expect([...new Set(found)]).toEqual([outcome])
 })

@@ -2,7 +2,8 @@
 
 import type { Checker, EntityId, FoldContext, KnownLimit, RecordOf } from '../../../checks/api.ts'
 import { programOf } from '../../../checks/api.ts'
-import { diskDamage, hostOf, report, serverOf } from '../../files/checks/limits.ts'
+import { hostOf, report, serverOf } from '../../files/checks/limits.ts'
+import { volumeDamage } from './volume-damage.ts'
 
 interface Write {
   readonly writer: EntityId
@@ -75,7 +76,7 @@ export const closeToOpen: Checker = {
   says: 'An open returns the contents of the last completed close, or of a concurrent one.',
   start(context, verdict) {
     const limits = voidCallbacks(context)
-    const damage = diskDamage(context, ['decayed', 'torn', 'replaced'])
+    const damage = volumeDamage(context)
     observeReads(context, ({ entity, digest, path, index }, begun, writes) => {
       const source = writes.findLast((each) => each.digest === digest)
       if (!source) return
@@ -87,7 +88,7 @@ export const closeToOpen: Checker = {
         args?.design === 'afs-2' && begun - newer.ended < Number(args.callbackSeconds) * 1e9
       report(
         verdict,
-        (isUnexpired ? limits.get(entity) : null) ?? damage(serverOf(context, entity)),
+        (isUnexpired ? limits.get(entity) : null) ?? damage(serverOf(context, entity), path),
         `${context.nameOf(entity)} read a stale copy of ${path}.`,
         index,
       )
@@ -100,7 +101,7 @@ export const wholeContents: Checker = {
   label: 'contents come from one close',
   says: 'A read never returns a partly written file or a mixture of several writes.',
   start(context, verdict) {
-    const damage = diskDamage(context, ['decayed', 'torn', 'replaced'])
+    const damage = volumeDamage(context)
     observeReads(context, ({ entity, digest, path, index }, begun, writes) => {
       verdict.exercised()
       if (writes.some((each) => each.digest === digest)) return
@@ -112,7 +113,7 @@ export const wholeContents: Checker = {
             limit: 'write-in-place',
             says: `NFS writes block by block, and ${hostOf(context, inPlace.writer)}’s write ${inPlace.ended >= begun ? 'had not completed' : 'had overlapped another'}.`,
           }
-        : damage(serverOf(context, entity))
+        : damage(serverOf(context, entity), path)
       report(
         verdict,
         known,

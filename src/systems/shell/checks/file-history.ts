@@ -16,6 +16,15 @@ interface Proposal {
   readonly client: EntityId
   readonly reads: Versions
   readonly writes: Versions
+  readonly timeNs: number
+}
+
+interface Commit {
+  readonly version: number
+  readonly name: string
+  readonly proposedNs: number
+  /** Its coordinator, and then its voters. */
+  readonly hosts: readonly EntityId[]
 }
 
 export class FileHistory {
@@ -24,20 +33,22 @@ export class FileHistory {
   /** By command: the file-server group of its shell, which identifies an instance of the system. */
   private readonly systems = new Map<number, string>()
   private readonly commands = new Map<EntityId, number>()
-  private readonly latest = new Map<string, { version: number; hosts: Set<EntityId> }>()
-  private readonly isDamaged: (host: EntityId) => boolean
+  private readonly latest = new Map<string, Commit>()
+  /** By host and transaction name. A host has logged all of a transaction by then. */
+  private readonly decidedNs = new Map<string, number>()
+  private readonly hasLost: ReturnType<typeof lostWrites>
   /** After a replica has moved, the servers that voted are no longer the ones that hold the files. */
   private hasMoved = false
 
   constructor(context: FoldContext, onCommit?: (proposal: Proposal, at: RecordHead) => void) {
     this.context = context
     this.faults = new Faults(context)
-    this.isDamaged = damagedHosts(context)
+    this.hasLost = lostWrites(context)
     this.followProcesses()
     const proposals = new Map<string, Proposal>()
     let current: Proposal | undefined
-    context.on('changeProposed', ({ entity, coordinator, transaction }) => {
-      current = { client: entity, reads: [], writes: [] }
+    context.on('changeProposed', ({ entity, coordinator, transaction, time }) => {
+      current = { client: entity, reads: [], writes: [], timeNs: time }
       proposals.set(`${this.faults.hostOf(coordinator)} T${transaction}`, current)
     })
     context.on(['changeReads', 'changeWrites'], ({ type, version, path }) =>
@@ -54,12 +65,18 @@ export class FileHistory {
       const host = this.faults.hostOf(at.entity)
       const name = context.localName(at.entity)
       const proposal = proposals.get(`${host} ${name}`)
+      this.decidedNs.set(`${host} ${name}`, at.time)
       if (!proposal || at.decision !== 'commit') return
       proposals.delete(`${host} ${name}`)
       onCommit?.(proposal, at)
-      const hosts = new Set([host, ...(voters.get(name) ?? [])])
+      const hosts = [...new Set([host, ...(voters.get(name) ?? [])])]
       for (const [path, version] of proposal.writes)
-        this.latest.set(this.key(proposal.client, path), { version, hosts })
+        this.latest.set(this.key(proposal.client, path), {
+          version,
+          name,
+          proposedNs: proposal.timeNs,
+          hosts,
+        })
     })
     const replicas = new Map<EntityId, number>()
     context.on('replicaAssigned', ({ entity, replica }) => {
@@ -96,7 +113,7 @@ export class FileHistory {
     return this.latest.get(this.key(client, path))?.version
   }
 
-  /** A violation, unless every server that logged the file's last commit has lost data, or one has and so has its coordinator. */
+  /** A violation, unless every server that logged the file's last commit has lost a part of it, or one has and so has its coordinator. */
   report(
     verdict: Verdict,
     client: EntityId,
@@ -104,9 +121,11 @@ export class FileHistory {
     says: string,
     because: RecordIndex,
   ): void {
-    const hosts = [...(this.latest.get(this.key(client, path))?.hosts ?? [])]
-    const lost = hosts.filter(this.isDamaged)
-    const damaged = this.context.setup.hosts.map(({ entity }) => entity).filter(this.isDamaged)
+    const { hosts = [], name, proposedNs = 0 } = this.latest.get(this.key(client, path)) ?? {}
+    const hasLostIt = (host: EntityId): boolean =>
+      this.hasLost(host, proposedNs, this.decidedNs.get(`${host} ${name}`))
+    const lost = hosts.filter(hasLostIt)
+    const damaged = this.context.setup.hosts.map(({ entity }) => entity).filter(hasLostIt)
     const isCoordinatorLost = lost.length > 0 && lost[0] === hosts[0]
     if (lost.length >= (isCoordinatorLost ? 2 : Math.max(1, hosts.length - 1)))
       verdict.assumptionFailed(logLost(this.context, says, lost, because))
@@ -116,10 +135,15 @@ export class FileHistory {
   }
 }
 
-/** Whether a host has found that its disk lost data that was written successfully, which a power failure never causes. */
-export function damagedHosts(context: FoldContext): (host: EntityId) => boolean {
+/** Whether a host has found that its disk lost something that it wrote successfully between two instants. A power failure never causes that. */
+export function lostWrites(
+  context: FoldContext,
+): (host: EntityId, fromNs: number, toNs?: number) => boolean {
   const damage = new DiskDamage(context)
-  return (host) => damage.found(host).length > 0
+  return (host, fromNs, toNs = Number.POSITIVE_INFINITY) =>
+    damage
+      .found(host)
+      .some(({ block, writtenNs }) => writtenNs >= fromNs && (block === null || writtenNs <= toNs))
 }
 
 export const logLost = (

@@ -1,20 +1,18 @@
 import type { Checker, EntityId, FoldContext, KnownLimit, RecordOf } from '../../../checks/api.ts'
 import { checkPerInstance, programOf } from '../../../checks/api.ts'
-import { diskDamage, report } from '../../files/checks/limits.ts'
+import { volumeDamage } from '../../andrew/checks/volume-damage.ts'
+import { report } from '../../files/checks/limits.ts'
 
-/** Whether the disk of the service that a record names has lost data. */
+/** Whether the disk of the service that a record names has lost that file. */
 function serviceDamage(
   context: FoldContext,
 ): (at: RecordOf<'sampleRead' | 'sampleFound'>) => KnownLimit | null {
-  const damage = diskDamage(context, ['decayed', 'torn', 'replaced'])
-  return ({ entity, path }) =>
-    damage(
-      String(
-        programOf(context, entity)?.args[
-          path.replace(/:.*/, '').replace('whole-file', 'wholeFile')
-        ],
-      ),
-    )
+  const damage = volumeDamage(context)
+  return ({ entity, path }) => {
+    const [service = '', file = ''] = path.split(':')
+    const server = programOf(context, entity)?.args[service.replace('whole-file', 'wholeFile')]
+    return damage(String(server), file)
+  }
 }
 
 const sameContents: Checker = {
