@@ -115,7 +115,10 @@ export function drawPhases(
     const after = names.find((each) => textWidth(each, 13) <= sketch.width - right - 2 * PADDING)
     if (i === 0 && !label && after)
       sketch.text([right + PADDING, 20], after, { size: 13, bold: true, ink: 'ink-2' })
-    if (text && (label || isWanted)) sketch.drawn.push({ type: 'phase', phase })
+    // A bar's short form may use other words, such as “outcomes differ”, and the picture's words must have those.
+    const told = (phase.forms && (label || (i === 0 && after))) || text
+    if (text && (label || isWanted))
+      sketch.drawn.push({ type: 'phase', phase: { ...phase, text: told } })
     right = x - GAP
     if (right < start) return
   }
