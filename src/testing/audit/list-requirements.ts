@@ -28,7 +28,14 @@ const stopsListedIn = ({ screen }: Given): string[] =>
     .map(({ at, machine }) => `the loss at ${machine} in record ${at}`)
 
 /** The crash, partition or failed link that stops a message. The trace names all but a crash and a cut cable. */
-function obstacleOf(model: LessonModel, { at, to, lost }: Item['arrivals'][number]): RecordIndex {
+function obstacleOf(
+  model: LessonModel,
+  { item, at, to, lost, isLostAtSender }: Item['arrivals'][number] & { readonly item: Item },
+): RecordIndex {
+  if (isLostAtSender)
+    return (
+      model.outages.findLast((each) => each.host === item.node.host && each.at < at)?.at ?? NONE
+    )
   const named = model.trace.because(at)
   if (named !== NONE) return model.trace.kind(named) === Kind.intervention ? NONE : named
   const crashes = model.outages.filter(({ host }) => lost === 'host down' && host === to.host)
