@@ -302,3 +302,10 @@ test.each(['violation', 'tolerated', 'no effect'])(
     ])
   },
 )
+
+test.each([
+  ['a call whose lookup is interrupted', 'lost-reply', '666951ns:crash:A'],
+  ['a message that is lost in its sender’s crash', 'nested-transactions', '95.780532ms:reboot:W'],
+])('%s passes', async (_, id, faults) => {
+  expect(audit(await examined(id, faults))).toEqual([])
+})

@@ -1,6 +1,6 @@
 /** The calls to an account: what each returns, and how often it is executed. */
 
-import type { EntityId, Fate, Lesson, WorkDraft } from '../../../analysis/api.ts'
+import type { EntityId, Fate, Lesson, RecordIndex, WorkDraft } from '../../../analysis/api.ts'
 import {
   argumentsOf,
   countWhile,
@@ -130,13 +130,20 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
   const notesOf = groupBy(lesson.records('note'), ({ entity }) => entity)
   const harmful = addServerReasons(lesson, work)
   let erased: { readonly label: string; readonly at: number }[] = []
+  /** By client: the lookup with which its next call begins. */
+  const lookups = new Map<EntityId, RecordIndex>()
   for (const { index, entity, name, host, contents } of lesson.records('sendOpen')) {
     const process = trace.parentOf(entity)
     if (!clients.has(process)) continue
     const close = trace.closeOf(index)
     const isAnswered = close !== NONE && trace.field(close, 'sendClose', 'result') === 'replied'
     // A lookup that fails stands for the call that it prevents.
-    if (isAnswered && name.startsWith('getpid')) continue
+    if (isAnswered && name.startsWith('getpid')) {
+      lookups.set(process, index)
+      continue
+    }
+    const start = lookups.get(process) ?? index
+    lookups.delete(process)
     const { operation = 'add', amount = 5 } = argumentsOf(lesson, process)
     const notes = isDeclared(lesson, process) ? [] : (notesOf.get(process) ?? [])
     const asked = notes[countWhile(notes, (each) => each.index < index) - 1]
@@ -174,7 +181,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       executions.length > 1
         ? receiptsOf.get(entity)?.at(-1)
         : ((isAnswered ? duplicate : undefined) ?? last)
-    work.operation(asked ?? index, Math.max(crash?.index ?? close, last?.index ?? 0), entity, {
+    work.operation(asked ?? start, Math.max(crash?.index ?? close, last?.index ?? 0), entity, {
       ...fate,
       ...(asked && isAnswered && { result: String(value) }),
       label,
