@@ -159,5 +159,8 @@ export function sandboxRows(
     0,
     begun.reduce((rest, row) => rest - fixedHeight(row), reserved),
   )
-  return placeRows(rows, top + spare, height - spare)
+  // The spare room lies below the tracks, so that T1 stays where it is when T2 begins.
+  return placeRows(rows, top + spare, height - spare).map((row, i) =>
+    i < begun.length ? { ...row, y: row.y - spare } : row,
+  )
 }

@@ -89,6 +89,18 @@ test('a phone has room for the name of the transactions’ row', async () => {
   expect(textsOf(timelineAt(90, { width: 390 }).panels[0].sketch)).toContain('Transaction')
 })
 
+test('T1 stays where it is when T2 begins', async () => {
+  const { timelineAt } = await sandbox('two-phase-commit', [
+    '60ms:call:C:run 1',
+    '64ms:call:D:run 2',
+  ])
+  const [before, after] = [63, 66].map((ms) =>
+    timelineAt(ms).panels[0].sketch.targets.filter(({ bar }) => bar?.owner === 'Transaction'),
+  )
+  expect([before.length, after.length]).toEqual([1, 2])
+  expect(after[0].box.y).toBeCloseTo(before[0].box.y)
+})
+
 test('without a constant pace, the Timeline only scrolls, and says that it is not to scale', async () => {
   const { timelineAt } = await sandbox('two-phase-commit', [...COMMIT, '66ms:crash:P1'])
   const scenes = [64.5, 65, 67, 90].map((ms) => timelineAt(ms))
