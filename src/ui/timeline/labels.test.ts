@@ -126,12 +126,16 @@ test('after a crash in a ring, a narrow chart names the new ring’s messages, a
 })
 
 test('a message that arrives just as its sender crashes is drawn', async () => {
-  const probe = await runsAfter('two-phase-commit', '138ms:crash:P2', 770024659)
-  const { trace, unfolded } = probe[0].model
-  const { at, end } = unfolded.all.findLast(({ label }) => label === 'YES')
-  const runs = await runsAfter('two-phase-commit', `${trace.time(end)}ns:crash:P3`, 770024659)
-  const [{ sketch }] = sceneOf(runs, LAPTOP, null).panels
-  expect(sketch.targets.filter(({ path }) => path).map(({ record }) => record)).toContain(at)
+  const { follow, state } = pageUser({ plays: false })
+  const { revision } = libraryDocument('two-phase-commit')
+  const faults = 'do=78.5ms:crash:P3!do=1.1s:reboot:P3!do=1.134740478s:crash:C'
+  await follow(
+    signLink(
+      `p.two-phase-commit@${revision}~fanOut=parallel!${faults}!t=1753537458!step=participant-failure!experiment=2`,
+    ),
+  )
+  const [{ sketch }] = sceneOf(pictureRuns(state()), LAPTOP, null).panels
+  expect(sketch.targets.filter(({ path }) => path).map(({ label }) => label)).toContain('COMMITTED')
 })
 
 test('a request is drawn in full if its answer is, however many attempts came before', async () => {
