@@ -42,7 +42,7 @@ function lookOf(model: LessonModel, command: TypedCommand, prefix: number): Look
     ...running,
     label: `${line} · ${told}`,
     tone: 'loss',
-    forms: [...new Set([`${name} ${told}`, `${name} ${verb}`, `${name} ✗`, '✗'])],
+    forms: [...new Set([`${name} ${told}`, `${name} ${verb}`, `${name} ✗`, verb, '✗'])],
   }
 }
 

@@ -74,7 +74,8 @@ const WITH_OWNERS: HeightsByKind = {
 /** Among other users, the rows of the commands matter most, and none may move as the window does. */
 const WITH_OTHER_USERS: HeightsByKind = {
   ...WITH_OWNERS,
-  workstation: { own: [LEVEL + 3, 24], shared: [4 * LEVEL, 4 * LEVEL] },
+  workstation: { own: [LEVEL + 2, 24], shared: [4 * LEVEL, 4 * LEVEL] },
+  'file-server': { ...HEIGHTS['file-server'], own: [LEVEL, THIN[1]] },
 }
 /** Their transactions are then only marks. */
 const MARKS: Heights = [LEVEL + 1, 20]

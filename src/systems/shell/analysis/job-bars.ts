@@ -17,7 +17,7 @@ function namesOfJob(lesson: Lesson, { owner, number, line }: Job): [string, ...s
   const whose = namesOwners(lesson) ? `${owner}’s ` : ''
   const job = `${whose}job${number ? ` ${number}` : ''}`
   const program = line.replace(/^time /, '').replace(/ .*/, '')
-  const brief = number ? job : `${whose}“${program}”`
+  const brief = number ? job : whose ? `${owner}: ${program}` : `“${program}”`
   return [`${job} ${quoted(line)}`, brief, ...(whose ? [owner] : [])]
 }
 
