@@ -12,9 +12,12 @@ export function ownerTone({ hosts }: RunSetup, workstation: string): Tone {
   return OWNER_TONES[(place - 1) % OWNER_TONES.length] ?? 'strong'
 }
 
-/** Whether the jobs have the colours of their workstations. */
-export const hasOwners = ({ processGroups }: LessonModel): boolean =>
-  processGroups.some(({ tone = 'group' }) => isOwnerTone(tone))
+/** Whether the model has the jobs of several workstations, each in its colour. The chart of one command has not. */
+export const hasOwners = ({ processGroups, whole }: LessonModel): boolean =>
+  !whole && processGroups.some(({ tone = 'group' }) => isOwnerTone(tone))
+
+/** Whether the model has the work of all users of a busy system, unlike the chart of one command. */
+export const hasAllUsers = ({ setup, whole }: LessonModel): boolean => !!setup.otherUsers && !whole
 
 export const isOwnerTone = (tone: Tone): boolean =>
   tone === 'strong' || OWNER_TONES.some((each) => each === tone)

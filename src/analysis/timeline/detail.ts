@@ -5,6 +5,7 @@ import { NS_PER_MS } from '../../base/time-units.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
+import { hasAllUsers } from '../lesson/owners.ts'
 import { Intervals, latest } from '../lesson/sorted.ts'
 import { poolByOwner } from './pool-by-owner.ts'
 import { isTrack } from './run-tracks.ts'
@@ -96,7 +97,7 @@ function withoutUsersDetail(model: LessonModel, items: readonly Item[]): Item[] 
 
 /** A busy run is long, so only its items in the range are looked at. */
 function itemsFor(model: LessonModel, source: Intervals<Item>, range: TimeRange): readonly Item[] {
-  const [length, isBusy] = [range.to - range.from, model.setup.otherUsers !== undefined]
+  const [length, isBusy] = [range.to - range.from, hasAllUsers(model)]
   const all = isBusy ? spansIn(model.trace, source, range, NONE) : source.all
   if (length <= BUILD_DETAIL_NS) return all
   return poolByOwner(

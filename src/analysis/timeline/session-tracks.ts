@@ -5,6 +5,7 @@ import { NONE } from '../../trace/record.ts'
 import type { RunSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { LessonModel, LessonNode } from '../lesson/model.ts'
+import { hasAllUsers } from '../lesson/owners.ts'
 import { commandTrack } from './command-tracks.ts'
 import { groupTracks } from './group-tracks.ts'
 import { laneTracks } from './lane-tracks.ts'
@@ -42,8 +43,7 @@ export const jobTrack = cached((model: LessonModel): Track => {
 
 /** A machine's bars without statuses such as “idle”. A program in the pool is filled, as its processor is on the stage. */
 export function programTrack(model: LessonModel, node: LessonNode): Track {
-  if (model.setup.otherUsers && kindOf(model, node) === 'workstation')
-    return commandTrack(model, node)
+  if (hasAllUsers(model) && kindOf(model, node) === 'workstation') return commandTrack(model, node)
   const { name, spans, lookOf } = laneTracks(model)(node).bars
   const isFilled = kindOf(model, node) === 'pool'
   const shown = spans.all.filter((span) => {

@@ -21,7 +21,7 @@ import type { Plot } from './plot.ts'
 
 /** With more spans in view, a track is a histogram. */
 export const MOST_SPANS = 240
-/** With more, only the bars that are wide enough to be hit can be selected. */
+/** With more, only the bars that open a level or are wide enough to be hit can be selected. */
 const MOST_TARGETS = 30
 const MOST_LEVELS = 3
 /** Declared bars never share a place. If they need more levels than this, they are a histogram. */
@@ -260,7 +260,8 @@ export function drawStack(plot: Plot, stack: Stack, y: number, height: number): 
   const bars = barsOf(plot, stack, y, height)
   const isNarrow = ({ box, level }: Bar): boolean => box.width < NARROW || level !== undefined
   for (const bar of bars) {
-    const isTarget = bars.length <= MOST_TARGETS || bar.box.width >= 2 * NARROW
+    const opens = bar.opens !== undefined || (bar.stages !== undefined && !bar.isSummary)
+    const isTarget = opens || bars.length <= MOST_TARGETS || bar.box.width >= 2 * NARROW
     if (isTarget || !isNarrow(bar))
       plot.layers.during(bar.life, (sketch, now) => {
         const box = boxAt(plot, bar, now)

@@ -90,6 +90,26 @@ test('each build has a named bar, also if the model has only the latest messages
   expect(new Set(named.map(({ bar }) => bar.first)).size).toBe(builds.length)
 })
 
+test('inside another user’s build, the chart has its arrows, and nobody else’s commands', () => {
+  const { level: inside } = timelineAt(FAULT_NS)
+    .barsOf('Group')
+    .find(({ label }) => /“make/.test(label))
+  const cursor = { time: levelNamed(model, inside).to, ordinal: -1 }
+  const runs = [{ model, cursor, step: { to: cursor, show: { inside } } }]
+  const settings = { tab: 'timeline', timeRange: null, unfolded: [] }
+  const { targets } = timelineScenes()(runs, LAPTOP, settings).panels[0].sketch
+  expect(targets.map(({ label }) => label)).toContain('RUN cc')
+  const opened = targets.flatMap(({ level = '' }) => (level.startsWith('command:') ? level : []))
+  expect(new Set(opened)).toEqual(new Set([inside]))
+})
+
+test('every transaction can be opened, however narrow its mark', () => {
+  const marks = timelineAt(END_NS).barsOf('Transaction')
+  const commits = before(['changeProposed'], FAULT_NS)
+  expect(commits.length).toBeGreaterThan(10)
+  expect(new Set(marks.map(({ level }) => level)).size).toBeGreaterThanOrEqual(commits.length)
+})
+
 test('another user’s messages have labels only inside their command', () => {
   expect(labelledRounds(model).all.filter(({ end }) => trace.time(end) < FAULT_NS)).toEqual([])
   const { index, host } = commands.find(({ line }) => line.startsWith('mkdir'))

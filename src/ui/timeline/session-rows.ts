@@ -1,7 +1,7 @@
 /** The rows of a shell session. They depend on the machines, the height and whether the command uses the pool, so none moves during a command. */
 
 import type { LessonNode } from '../../analysis/lesson/model.ts'
-import { hasOwners, isOwnerTone } from '../../analysis/lesson/owners.ts'
+import { hasAllUsers, hasOwners, isOwnerTone } from '../../analysis/lesson/owners.ts'
 import { USERS_DETAIL_NS } from '../../analysis/timeline/detail.ts'
 import { frameAt } from '../../analysis/timeline/frames.ts'
 import { runTracks } from '../../analysis/timeline/run-tracks.ts'
@@ -100,7 +100,7 @@ const commandRange = ({ whole, outer }: View): TimeRange => ({
 /** A crash is no work. */
 function heightsIn(view: View): HeightsByKind {
   const { whole } = view
-  if (whole.setup.otherUsers) return WITH_OTHER_USERS
+  if (hasAllUsers(whole)) return WITH_OTHER_USERS
   const range = commandRange(view)
   const pool = nodesOfModel(whole).filter((node) => kindOf(whole, node) === 'pool')
   const hasProgram = pool.some((node) => {
@@ -127,11 +127,11 @@ function trackRow(
 /** Every job of the command has a level that is high enough for its name. */
 function jobRow(view: View): Planned {
   const track = jobTrack(view.whole)
-  const { otherUsers } = view.whole.setup
+  const others = hasAllUsers(view.whole) && view.whole.setup.otherUsers
   // Each user may start a job at any time.
   const levels = Math.max(
     stackOf({ ...view, range: commandRange(view) }, track).levels,
-    otherUsers ? otherUsers.hosts.length + 1 : 0,
+    others ? others.hosts.length + 1 : 0,
   )
   const needed = Math.min(levels, MOST_NAMED_JOBS) * LEVEL
   return trackRow(view, 'Group', track, levels > 1 ? [needed, Math.max(needed, JOBS[1])] : JOBS)
@@ -140,7 +140,7 @@ function jobRow(view: View): Planned {
 function transactionRow(view: View): Planned {
   const { whole, range } = view
   const { transactions } = runTracks(whole)
-  if (!whole.setup.otherUsers) return trackRow(view, 'Transactions', transactions, TRANSACTIONS)
+  if (!hasAllUsers(whole)) return trackRow(view, 'Transactions', transactions, TRANSACTIONS)
   const levels = range.to - range.from > USERS_DETAIL_NS ? 1 : Infinity
   return trackRow(view, 'Transactions', transactions, MARKS, levels)
 }

@@ -11,6 +11,8 @@ import type { Sketch } from '../sketch.ts'
 
 /** While a session plays, a bar of progress is drawn again at each of this many steps. */
 const PROGRESS_STEPS = 200
+/** Other users' programs run in real time, and would pass a step in every frame. A bar is about this many pixels long. */
+const REAL_TIME_STEPS = 40
 
 const rowsOf = cached(({ rows, stageRows = [] }: LessonNode) => [...rows, ...stageRows])
 
@@ -34,10 +36,11 @@ function changesSoFar({ prefix }: Moment, node: LessonNode): number {
 export function machineVersion(moment: Moment, node: LessonNode): unknown[] | undefined {
   const { model, prefix, time, playback, highlights, show } = moment
   if (model.setup.protocol) return undefined
+  const steps = model.setup.otherUsers ? REAL_TIME_STEPS : PROGRESS_STEPS
   const progress = rowsOf(node).map(({ history }) => {
     const [from, to] = latest(history, prefix)?.during ?? [0, 0]
     const part = clamp((time - from) / Math.max(1, to - from), 0, 1)
-    return playback === 'paced' ? Math.ceil(PROGRESS_STEPS * part) / PROGRESS_STEPS : part
+    return playback === 'paced' ? Math.ceil(steps * part) / steps : part
   })
   const patterns = highlights.patterns.join('\n')
   return [changesSoFar(moment, node), show.inside, patterns, playback, ...progress]

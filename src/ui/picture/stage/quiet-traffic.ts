@@ -24,6 +24,8 @@ interface Burst {
 }
 
 const BRIGHTEST = 0.4
+/** The eye tells no more apart, and each change makes the browser paint the stage again. */
+const SHADES = 8
 
 /** The ns in which the light swells or fades, and those for which it outlasts the last frame. */
 interface Glow {
@@ -55,7 +57,7 @@ const burstsOf = cached((model: LessonModel): Map<LessonNode, Burst[]> => {
 function brightnessAt(bursts: readonly Burst[], time: number, { rampNs }: Glow): number {
   const burst = bursts[countWhile(bursts, ({ from }) => from <= time) - 1]
   const fromEdge = burst ? Math.min(time - burst.from, burst.to - time) : 0
-  return BRIGHTEST * clamp(fromEdge / rampNs, 0, 1)
+  return (BRIGHTEST * Math.ceil(SHADES * clamp(fromEdge / rampNs, 0, 1))) / SHADES
 }
 
 export function drawQuietTraffic(
