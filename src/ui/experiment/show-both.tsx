@@ -3,7 +3,7 @@ import type { MouseEvent, ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
 import { isNarrowWindow } from '../controls/use-narrow.ts'
 import type { AppState } from '../store/app-state.ts'
-import { beforeValue, comparisonsHere } from '../store/changes/before.ts'
+import { canCompareValue, comparisonsHere } from '../store/changes/before.ts'
 import { isBusy } from '../store/changes/other-users.ts'
 import { useApp } from '../store/context.ts'
 import { scrollToPicture } from '../story/page-scrolling.ts'
@@ -20,7 +20,7 @@ const isComparing = ({ comparison }: AppState, key: string | undefined): boolean
 export function ShowBoth({ parameter: key, look = 'line' }: Props): ReactElement | null {
   const compare = useApp((s) => s.compare)
   const isShown = useApp((s) => isComparing(s, key))
-  const hasChange = useApp((s) => Boolean(key ? beforeValue(s, key) : comparisonsHere(s)[0]))
+  const hasChange = useApp((s) => Boolean(key ? canCompareValue(s, key) : comparisonsHere(s)[0]))
   if (useApp(isBusy) || (!isShown && !hasChange)) return null
   const show = ({ currentTarget }: MouseEvent): void => {
     compare(key ? { kind: 'value', key } : undefined)

@@ -1,5 +1,7 @@
 /** The one meaning of “before”. It follows from the present run alone, so a link gives the same pair. */
 
+import { cached } from '../../../base/cached.ts'
+import { bindDocument } from '../../../document/binding/bind.ts'
 import { changedParameters, type Values } from '../../../document/parameters.ts'
 import { namedInputs } from '../../../document/story/pictures.ts'
 import { withoutEntries } from '../../../experiment/session-baseline.ts'
@@ -7,6 +9,7 @@ import { isByHand, isCall } from '../../../trace/calls.ts'
 import { isTyped, type ParameterValue, type RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState, Comparison } from '../app-state.ts'
 import { answerHere } from '../modes/mode.ts'
+import { removedNameFinder } from '../runs/removed-machine.ts'
 import { hasTyped, isGivenFault } from './faults.ts'
 import { isBusy } from './other-users.ts'
 import { isSameRun, parameterIn } from './values.ts'
@@ -37,6 +40,30 @@ export function beforeValue(state: AppState, key: string): RunInputs | null {
   }
 }
 
+/** By the earlier parameters. The page asks in every frame. */
+const lacksMachineCache = cached((_: RunInputs) => new Map<string, boolean>())
+
+/** Whether the user's actions need a machine that the run from before lacks, as a line that was typed on an added workstation does. */
+function lacksMachine({ document, inputs }: AppState, { parameters }: RunInputs): boolean {
+  if (!document || !inputs?.interventions.length) return false
+  const [known, key] = [lacksMachineCache(inputs), JSON.stringify(parameters)]
+  if (!known.has(key)) {
+    const now = bindDocument(document, inputs.parameters)
+    const before = bindDocument(document, parameters)
+    known.set(
+      key,
+      now.ok && before.ok && inputs.interventions.some(removedNameFinder(now.bound, before.bound)),
+    )
+  }
+  return !!known.get(key)
+}
+
+/** Whether a parameter has been changed, and its starting value can run the same actions. */
+export function canCompareValue(state: AppState, key: string): boolean {
+  const before = beforeValue(state, key)
+  return before !== null && !lacksMachine(state, before)
+}
+
 /** The same values and operations without the user's faults and repairs. Null if there are none. */
 function beforeFaults(state: AppState): RunInputs | null {
   const { document, inputs } = state
@@ -53,7 +80,8 @@ export function comparedInputs(state: AppState, comparison = state.comparison): 
   if (!comparison || isBusy(state)) return null
   if (comparison.kind === 'linked') return comparison.inputs
   if (comparison.kind === 'faults') return beforeFaults(state)
-  return beforeValue(state, comparison.key) ?? state.inputs
+  const before = beforeValue(state, comparison.key)
+  return before && lacksMachine(state, before) ? null : (before ?? state.inputs)
 }
 
 /** One comparison for each of the user's changes: the faults, and then the values from the latest. An answer's run is the author's. */
@@ -61,7 +89,7 @@ export function comparisonsHere(state: AppState): Comparison[] {
   if (answerHere(state) || isBusy(state)) return []
   const keys = Object.keys({ ...startingValues(state), ...state.inputs?.parameters }).reverse()
   const ofValues = keys
-    .filter((key) => beforeValue(state, key))
+    .filter((key) => canCompareValue(state, key))
     .map((key): Comparison => ({ kind: 'value', key }))
   return beforeFaults(state) ? [{ kind: 'faults' }, ...ofValues] : ofValues
 }

@@ -8,6 +8,7 @@ import { type Panel, sceneOf } from '../../picture/scene.ts'
 import { pageSettings } from '../../timeline/authored-runs.ts'
 import { type TimelineScene, timelineScenes } from '../../timeline/scene.ts'
 import { pictureRuns } from '../pictures/step-focus.ts'
+import { comparisonsHere } from './before.ts'
 
 const LAPTOP = { width: 1006, height: 640 }
 const PHONE = { width: 390, height: 420 }
@@ -119,4 +120,17 @@ test('alike pictures offer their first difference, also when a value changes bes
   expect(notice.sentence).toMatch(/same events until/)
   await act(() => notice.action.run())
   expect(state().cursor.time).toBeGreaterThan(cursor.time)
+})
+
+test.each([
+  ['workstations', 3, 'W3', 'ls'],
+  ['pool', 9, 'W1', 'hostname @ P9'],
+])('%s=%i is compared only until a line needs the new machine', async (key, value, host, line) => {
+  await visit('whole-system', `~fanOut=parallel~dirtyKBps=80~${key}=${value}!do=0ns:type:W1:ls`)
+  expect(comparisonsHere(state())).toEqual([{ kind: 'value', key }])
+  await act((s) => s.compare())
+  expect(state().other).not.toBeNull()
+  await act((s) => s.typeLine(host, line))
+  expect(comparisonsHere(state())).toEqual([])
+  expect([state().other, state().notice]).toEqual([null, null])
 })

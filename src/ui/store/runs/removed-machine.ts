@@ -27,6 +27,16 @@ const namesUsedBy = (action: Intervention): string[] => [
   ...(isTyped(action) ? (action.text ?? '').split(/[\s@;|&]/) : []),
 ]
 
+/** Returns a function that finds a machine or cable that an action needs, and that only the first system has. */
+export function removedNameFinder(
+  system: System,
+  other: System,
+): (action: Intervention) => string | undefined {
+  const kept = namesIn(other)
+  const removed = namesIn(system).filter((name) => !kept.includes(name))
+  return (action) => namesUsedBy(action).find((name) => removed.includes(name))
+}
+
 /** Null if no action of the run on screen needs a machine or a cable that the other system lacks. */
 export function removedMachineNotice(
   store: StoreApi<Store>,
@@ -34,10 +44,7 @@ export function removedMachineNotice(
   other: System,
   parameters: RunInputs['parameters'],
 ): Notice | null {
-  const kept = namesIn(other)
-  const removed = namesIn(shown.setup).filter((name) => !kept.includes(name))
-  const neededBy = (action: Intervention): string | undefined =>
-    namesUsedBy(action).find((name) => removed.includes(name))
+  const neededBy = removedNameFinder(shown.setup, other)
   const [action, ...more] = shown.inputs.interventions.filter(neededBy)
   const machine = action && neededBy(action)
   if (!action || !machine) return null
