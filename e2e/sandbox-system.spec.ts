@@ -99,6 +99,8 @@ test('the list of commands leaves the buttons whole, and one terminal leaves roo
   await expect(button(page, 'Parameters')).toBeInViewport({ ratio: 1 })
 
   await openSandbox(app, 'one-machine-image')
+  await button(page, 'Edit the paper').click()
+  await expect(app.story).toContainText('done in')
   await expect(app.story.getByText('How does W find')).toBeInViewport({ ratio: 1 })
 })
 
