@@ -7,9 +7,16 @@ import { drawnTimeline } from '../store/pictures/timeline-zoom.ts'
 
 /** In px. */
 const LEAST_MOVE = 0.5
+/** Among other users there are events in every frame, and the playhead takes about three frames to move this far. */
+const LEAST_BUSY_MOVE = 1.5
 
 const eventsPassed = ({ model, cursor }: PictureRun): number =>
   countBelow(model.events, model.trace.prefix(cursor))
+
+const isNear = (run: PictureRun, old: PictureRun, moved: number): boolean =>
+  run.model.setup.otherUsers
+    ? moved < LEAST_BUSY_MOVE
+    : moved < LEAST_MOVE && eventsPassed(run) === eventsPassed(old)
 
 /** During a session's playback, returns the last runs until an event happens or the playhead moves visibly. */
 export function useVisibleChange(
@@ -24,8 +31,7 @@ export function useVisibleChange(
     run.model === old?.model &&
     run.step?.show?.topic === old.step?.show?.topic &&
     run.step?.show?.inside === old.step?.show?.inside &&
-    eventsPassed(run) === eventsPassed(old) &&
-    Math.abs(drawn.x(run.cursor.time) - drawn.x(old.cursor.time)) < LEAST_MOVE
+    isNear(run, old, Math.abs(drawn.x(run.cursor.time) - drawn.x(old.cursor.time)))
   const mayKeep = isLive && isPlaying && runs.length === kept.current.length
   if (!mayKeep || !runs.every((run, i) => looksAlike(run, kept.current[i]))) kept.current = runs
   return kept.current
