@@ -35,7 +35,7 @@ function countWords(results: readonly TypedCommand[]): string {
   const failed = results.filter(({ hasSucceeded }) => !hasSucceeded).length
   if (results.length === 0) return 'none of the other users’ commands has ended'
   const ended = `${results.length} of the other users’ commands ${results.length > 1 ? 'have' : 'has'} ended`
-  return `${ended}, and ${haveOf(failed)} failed`
+  return `${ended}, and ${failed > 1 && failed === results.length ? 'all have' : haveOf(failed)} failed`
 }
 
 const nameOf = ({ host, line }: TypedCommand): string => `${host}’s “${line}”`
