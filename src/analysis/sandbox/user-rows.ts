@@ -41,7 +41,7 @@ function withoutCommand(model: LessonModel, host: string, prefix: number): strin
   )
   if (isDown) return 'is down'
   return trace.time(Math.max(0, prefix - 1)) > (setup.otherUsers?.untilNs ?? 0)
-    ? 'has stopped working'
+    ? 'has left'
     : 'is idle'
 }
 

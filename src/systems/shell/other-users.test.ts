@@ -196,3 +196,11 @@ test('no user is seated where the real one has typed, until that line is removed
   await act((s) => s.notice.action.run())
   expect(state().run.setup.otherUsers.hosts).toEqual(USERS)
 })
+
+test('the parameter leads from the lesson to the Sandbox, whose clock the users keep running', async () => {
+  const { state, act, open } = testPage(libraryDocument, { plays: false })
+  await open(document)
+  await act((s) => s.setParameter('otherUsers', 'on'))
+  expect(state()).toMatchObject({ mode: { kind: 'shell' }, tab: 'timeline', changes: {} })
+  expect([state().run.setup.otherUsers.hosts, state().playing]).toEqual([['W2'], true])
+})

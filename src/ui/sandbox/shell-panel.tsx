@@ -86,7 +86,7 @@ function Session(): ReactElement {
   const advice = useApp(adviceHere)
   const isPresented = useApp((s) => s.presenting)
   const isPhone = useTerminalTab()
-  const hasOthers = useApp(isBusy)
+  const hasOthers = useApp((s) => isBusy(s) || isBusy(shownState(s)))
   const isNew = useApp(isEmptySandbox) && !hasOthers
   // A single question is a hint for getting started, whereas several are worked through.
   const hasOneQuestion = useApp((s) => s.document?.byHand?.questions?.length === 1)
@@ -98,7 +98,9 @@ function Session(): ReactElement {
       <FoldingColumn className="session-text">
         <h2 className="aside">Your session</h2>
         {isPresented ? null : (
-          <Questions areHidden={hasOneQuestion && !isNew}>{isNew ? <TourButton /> : null}</Questions>
+          <Questions areHidden={hasOneQuestion && !isNew}>
+            {isNew ? <TourButton /> : null}
+          </Questions>
         )}
         <YourOperations most={isBrief || hasOthers ? 1 : 3} />
         <CommandCaption />

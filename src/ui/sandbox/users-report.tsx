@@ -88,7 +88,7 @@ function Workload({ untilNs }: { readonly untilNs: number }): ReactElement {
   const length = seconds % 60 === 0 ? `${seconds / 60} minutes` : `${seconds} seconds`
   return (
     <p className="users-workload">
-      Their workload is invented, and {hasStopped ? 'has stopped' : 'stops'} after {length}.{' '}
+      Their workload is invented, and {hasStopped ? 'stopped' : 'stops'} after {length}.{' '}
       {hasLargePool ? (
         <Button
           className="text-button"

@@ -7,11 +7,13 @@ import { Button } from '../controls/button.tsx'
 import { LevelPath } from '../inside/level-path.tsx'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState } from '../store/app-state.ts'
+import { isBusy } from '../store/changes/other-users.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { onlyTab } from '../store/inside/level-here.ts'
 import { isProtocolTab, type ProtocolTab } from '../store/pictures/protocol-tabs.ts'
 import { stepFocus } from '../store/pictures/step-focus.ts'
 import { coversProtocol, hasTab, tabHere, withholdsProtocol } from '../store/pictures/tab.ts'
+import { hasClock } from '../store/playback/sandbox-clock.ts'
 import { shownState } from '../store/runs/held.ts'
 import { hasWireTab } from '../store/runs/on-screen.ts'
 import { stepHere } from '../store/story/steps.ts'
@@ -29,7 +31,7 @@ interface Cover {
 interface Props {
   /** Given if the terminal is one of the tabs. */
   readonly terminal?: Cover | undefined
-  /** Given if the other users' rows are. They leave no room for the tabs Messages and Wire. */
+  /** Given if the other users' rows are. */
   readonly users?: Cover | undefined
 }
 
@@ -114,7 +116,9 @@ function TimelineHint(): ReactElement {
 export function Tabs({ terminal, users }: Props): ReactElement {
   const { setState } = useAppStore()
   const tab = useApp(tabHere)
-  const isWired = (useApp(hasWireTab) && !users) || tab === 'wire'
+  // In real time, single messages and frames would only flash by.
+  const isRealTime = useApp((s) => isBusy(s) && hasClock(s) && s.inside === null)
+  const isWired = (useApp(hasWireTab) && !isRealTime) || tab === 'wire'
   const isShell = useApp(hasShell)
   const figure = useApp(
     (s) => isShell && tab === 'diagram' && (stepFocus(s).figures?.[0] ?? 'sequence'),
@@ -170,7 +174,9 @@ export function Tabs({ terminal, users }: Props): ReactElement {
               Terminal
             </Button>
           ) : null}
-          {isShell && !users ? figureButton('Messages', 'sequence') : null}
+          {isShell && (!isRealTime || figure === 'sequence')
+            ? figureButton('Messages', 'sequence')
+            : null}
           {isWired ? button('Wire', tab === 'wire', { tab: 'wire' }) : null}
           {isShell ? figureButton('Files', 'replicas') : null}
           {/* A stored step or link may still show this figure. */}

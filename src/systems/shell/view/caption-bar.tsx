@@ -13,7 +13,7 @@ import { captionAt } from '../analysis/captions.ts'
 const INVITATION =
   'Select a workstation for work to do, or any machine to crash it. In a terminal, help lists the commands.'
 
-const BUSY_INVITATION = 'Run a build beside the other users, or select any machine to crash it.'
+const BUSY_INVITATION = 'Run a build, or select any machine to crash it.'
 
 function captionHere(state: AppState): string | null {
   const { run, cursor } = state

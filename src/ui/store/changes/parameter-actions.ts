@@ -147,6 +147,8 @@ export function setParameters(store: StoreApi<Store>, values: Values): void {
     ...keptAfter(state, values),
     earlierValues: earlierValuesOf(state),
     comparison: comparisonAfter(state, values),
+    // Only the Timeline can be read in real time.
+    ...(hasOtherUsers(values) && hasClock(state) && { tab: 'timeline', timeRange: null }),
     ...(explainsKeptValues(state) && { mode: STORY }),
     ...(notice?.sentence.endsWith(NOTHING_CHANGED) && { notice: null }),
   })
