@@ -94,7 +94,7 @@ function firstSite(
     {
       ...(namesOwners(lesson) ? SHARED_PROCESSOR : PROCESSOR),
       names: pool,
-      ...(isCrowd && { crowd }),
+      ...(isCrowd && { crowd, namedBy: 'Owner in brief' }),
     },
     ...screens.slice(1),
     {

@@ -1,6 +1,6 @@
 /** The stage of the whole system: commands on the screens, programs in the pool, and files on the servers. */
 
-import type { Chip, EntityId, Lesson, RecordIndex, Trace } from '../../../analysis/api.ts'
+import type { Chip, EntityId, Lesson, RecordIndex, Tone, Trace } from '../../../analysis/api.ts'
 import { cached, groupBy, NONE, pushTo, recordsOf } from '../../../analysis/api.ts'
 import { isSimulatedCommand } from '../../../trace/other-users.ts'
 import type { Activity } from './activity.ts'
@@ -65,13 +65,20 @@ function interruptedWorkOf(
   return whole && [read.time, read.time + whole[1] - whole[0]]
 }
 
-/** Whose programs a processor runs. Three names would not fit. */
-const ownersText = (owners: readonly string[]): string =>
-  owners.length > 2
-    ? `${owners.length} users`
-    : owners.length > 1
-      ? owners.join(', ')
-      : `for ${owners[0]}`
+/** Whose programs a processor runs. Three names would not fit, and a member of a crowd has room for one. */
+function describeOwners(
+  lesson: Lesson,
+  at: RecordIndex,
+  processor: string,
+  owners: readonly string[],
+  tone: Tone = 'plain',
+): void {
+  const [first, second, third] = owners
+  const show = (row: string, text: string): void =>
+    lesson.row(at, processor, row, first ? [{ text, tone }] : [], ON_STAGE)
+  show('Owner', third ? `${owners.length} users` : second ? owners.join(', ') : `for ${first}`)
+  show('Owner in brief', second ? `${first}+` : `${first}`)
+}
 
 function describeProcessors(lesson: Lesson, programs: readonly Activity[]): void {
   const { trace, setup } = lesson
@@ -116,14 +123,7 @@ function describeProcessors(lesson: Lesson, programs: readonly Activity[]): void
       const isDown = power.findLast(({ index }) => index <= at)?.type === 'crash'
       lesson.row(at, name, 'Program', [isDown ? CRASHED : chip], ON_STAGE)
       const owners = [...new Set(started.flatMap(({ owner }) => owner ?? []))].sort()
-      if (namesOwners(lesson))
-        lesson.row(
-          at,
-          name,
-          'Owner',
-          owners[0] ? [{ ...chip, text: ownersText(owners) }] : [],
-          ON_STAGE,
-        )
+      if (namesOwners(lesson)) describeOwners(lesson, at, name, owners, chip.tone)
       lesson.row(at, name, 'Progress', [], {
         ...ON_STAGE,
         ...(running?.during && started.length <= 1 && { during: running.during }),

@@ -22,6 +22,9 @@ import type { PlacedMachine } from './layout.ts'
 import { nameOf, ringTimerOf } from './slots.ts'
 import { stateOf, stateOfThing } from './state.ts'
 
+/** Two lines of this type fit in a member of a crowd. */
+const SHARED_TYPE = 14
+
 /** A disk that takes its colour from its own state survives its machine's crash. */
 const showsCrash = ({ part, shape, colour }: MachineSet, { status }: CardView): boolean =>
   status?.power === 'crash' && !(part && shape === 'server' && colour)
@@ -99,14 +102,19 @@ function drawShape(
   } as const
   const [x, y] = centreOf(box)
   const newName = namedBy && stateOf(moment, view, namedBy)?.values.at(-1)?.text
-  const name = newName ? `${newName} (${node.name})` : nameOf(slot.set, node)
+  const name = newName && !crowd ? `${newName} (${node.name})` : nameOf(slot.set, node)
   if (!crowd)
     sketch.text(slot.name, name, {
       ...style,
       size: shape === 'node' ? LARGE_TYPE : TYPE + 3,
     })
-  else if (textWidth(slot.nodes.at(-1)?.name ?? '', TYPE) <= style.room)
-    sketch.text([x, y - 3], node.name, { ...style, size: TYPE })
+  else if (textWidth(slot.nodes.at(-1)?.name ?? '', TYPE) <= style.room) {
+    // In a crowd, the second name has a line of its own.
+    const size = newName ? SHARED_TYPE : TYPE
+    sketch.text([x, y - (newName ? 7 : 3)], node.name, { ...style, size })
+    if (newName)
+      sketch.text([x, y + 8], newName, { ...style, size, ink: TONES[hue?.tone ?? 'plain'].ink })
+  }
   // The things beside a crowd are those of its first machine.
   const things =
     node === slot.nodes[0] ? drawState(sketch, moment, machine, view, tone === 'strong') : []
