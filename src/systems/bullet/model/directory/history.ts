@@ -20,6 +20,8 @@ export class History {
   wasSuperseded({ name, before, after }: Swap, current: Row): 'yes' | 'no' | 'unknown' {
     const seen = this.of(name)
     const hasSeenBase = [...seen.values()].some((versions) => isSame(versions, before))
+    // It has seen every swap, but not the base. So it is behind its partner, which may have made this swap too.
+    if (!hasSeenBase && seen.size > current.swaps) return 'unknown'
     let isPossible = false
     for (let swaps = 1; swaps < current.swaps; swaps++) {
       const [from, to] = [seen.get(swaps - 1), seen.get(swaps)]

@@ -198,3 +198,17 @@ describe('a swap that commits without an acknowledgement', () => {
     })
   })
 })
+
+test('a server that has missed the base of a swap does not say that the swap has failed', () => {
+  const faults = [
+    '3.9s:isolate:D2',
+    '38.65s:heal:cable',
+    '38.6512s:reboot:D1',
+    '38.78s:isolate:D1',
+    '45.5s:heal:cable',
+  ]
+  const { trace, summary } = run({}, faults.map(parseFault))
+  const notes = records(trace, Kind.note, /^E2/).map((i) => trace.string(trace.b(i)))
+  expect(notes.at(-1)).toBe('Outcome unknown: perhaps already done')
+  expect(summary).toMatchObject({ violations: [], metrics: { editsKept: 'E1, E2' } })
+})
