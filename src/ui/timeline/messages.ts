@@ -177,9 +177,12 @@ function labelBurst(
   const tips = burst.flatMap(({ rays }) => rays.map(({ tip }) => tip))
   const isSubject = burst.some((arrow) => arrow.isSubject)
   // Out of order, DECISION? could be taken for the name of the answer, unless it lies on its own arrow and no other.
+  // The plot lists no arrows in a crowd, where every place lies on several.
   const isClear = (box: Box): boolean =>
     isSubject ||
-    (anchors.some((anchor) => overlap(box, boxAround(anchor, 1, 1))) && costOf(plot, box, tips) < 1)
+    (plot.arrows.length > 0 &&
+      anchors.some((anchor) => overlap(box, boxAround(anchor, 1, 1))) &&
+      costOf(plot, box, tips) < 1)
   const first =
     findPlace(plot, look, places, tips, isInOrder) ?? findPlace(plot, look, places, tips, isClear)
   const misleads = isTightSession && !!first && isOnOtherWorkstation(plot, first, burst, rows)
