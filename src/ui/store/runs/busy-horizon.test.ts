@@ -36,6 +36,8 @@ async function busyPage() {
 test('a busy run is simulated a little ahead of the cursor, until its users are turned off', async () => {
   const { act, store, state, secondsSimulated } = await busyPage()
   expect(secondsSimulated()).toBe(12)
+  // The lesson's runs would take the worker from this one.
+  expect(state().prepared.size).toBe(0)
   await act((s) => s.typeLine('W1', 'ls'))
   await act(() => store.setState({ cursor: cursorAt(8) }))
   expect(secondsSimulated()).toBe(12)
