@@ -6,6 +6,7 @@ import { namedInputs, runKey } from '../../../document/story/pictures.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { userFaults } from '../changes/faults.ts'
+import { isBusy } from '../changes/other-users.ts'
 import { withBusyHorizon } from '../runs/busy-horizon.ts'
 import { isRunComplete } from '../runs/on-screen.ts'
 import { syncQuestion } from '../story/questions.ts'
@@ -43,7 +44,8 @@ function keptRuns(state: AppState, document: ScenarioDocument, mode: Mode): AppS
   const keys = [
     ...(document.runs ?? []).map(({ id }) => namedInputs(document, id)),
     ...marked.flatMap(({ inputs, back }) => [inputs, back?.inputs]),
-    state.back?.inputs,
+    // A run with other users takes up to 50 MB, so a second Undo simulates it again.
+    isBusy(state) ? undefined : state.back?.inputs,
     experimentHere({ mode })?.baseline,
   ].flatMap((each) => (each ? runKey(document, each) : []))
   return new Map([...state.prepared].filter(([key]) => keys.includes(key)))

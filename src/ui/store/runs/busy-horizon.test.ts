@@ -45,6 +45,8 @@ test('a busy run is simulated a little ahead of the cursor, until its users are 
   expect([secondsSimulated(), state().cursor]).toEqual([32, cursorAt(12)])
   await act((s) => s.intervene(at(3, 'crash', 'F1')))
   expect(secondsSimulated()).toBe(13)
+  await act((s) => s.typeLine('W1', 'pwd'))
+  expect(state().prepared.size).toBe(1)
   await act((s) => s.setParameter('otherUsers', 'off'))
   expect(state().inputs.horizonNs).toBeUndefined()
 })
