@@ -74,6 +74,15 @@ function limitReporter(
   }
 }
 
+function startMetrics(
+  context: FoldContext,
+  metrics: readonly Metric[],
+): { readonly name: string; readonly read: ReturnType<Metric['start']> }[] {
+  return metrics
+    .filter(({ appliesTo }) => appliesTo?.(context.setup) ?? true)
+    .map((metric) => ({ name: metric.name, read: metric.start(context) }))
+}
+
 export function watch(
   sim: Simulation,
   context: FoldContext,
@@ -119,9 +128,7 @@ export function watch(
       },
     })
   })
-  const readers = metrics
-    .filter(({ appliesTo }) => appliesTo?.(context.setup) ?? true)
-    .map((metric) => ({ name: metric.name, read: metric.start(context) }))
+  const readers = startMetrics(context, metrics)
   return {
     violations,
     limits,

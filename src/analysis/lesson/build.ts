@@ -211,6 +211,10 @@ function builtInFigures(
 const leavesMachine = ({ node, arrivals, underWayTo = [] }: Item): boolean =>
   underWayTo.length > 0 || arrivals.some(({ to }) => to.host !== node.host)
 
+/** The Timeline of a busy run shows its bars much further back than its messages. */
+const recentItems = ({ since = 0, setup }: LessonRun, { items }: Draft): DraftItem[] =>
+  items.filter(({ type, at, end = at }) => end >= since || (setup.otherUsers && type !== 'message'))
+
 export function buildLessonModel(
   run: LessonRun,
   descriptions: readonly LessonDescription[],
@@ -230,10 +234,7 @@ export function buildLessonModel(
   fillChips(run.trace, draft.occupants, (where) => nodes.find(where, 'card'))
   const cards = nodes.all.filter((node) => nodes.has(node, 'card'))
   const { since = 0 } = run
-  // The Timeline of a busy run shows its bars much further back than its messages.
-  const recent = draft.items.filter(
-    ({ type, at, end = at }) => end >= since || (run.setup.otherUsers && type !== 'message'),
-  )
+  const recent = recentItems(run, draft)
   const laneOf = (where: DraftItem['where']): LessonNode | undefined => nodes.find(where, 'lane')
   const described = resolve(run, recent, laneOf, outages)
   const lanes = lanesOf(run, nodes, described, outages)

@@ -127,6 +127,11 @@ const sentenceCalls = (draft: Draft): Pick<Lesson, 'event' | 'phrases'> => ({
   },
 })
 
+const recordCalls = ({ trace, since }: LessonRun): Pick<Lesson, 'records' | 'recentRecords'> => ({
+  records: (...types) => recordsOf(trace, types),
+  recentRecords: (...types) => recordsOf(trace, types, since),
+})
+
 export function lessonFor(run: LessonRun, draft: Draft): Lesson {
   const { items } = draft
   return {
@@ -136,8 +141,7 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
     ...transactionCalls(draft),
     ...sentenceCalls(draft),
     packets: packetsOf(run),
-    records: (...types) => recordsOf(run.trace, types),
-    recentRecords: (...types) => recordsOf(run.trace, types, run.since),
+    ...recordCalls(run),
     processes: (...programs): EntityId[] =>
       [...programsOf(run.trace)].filter(([, name]) => programs.includes(name)).map(([id]) => id),
     node: (where, options) => draft.nodes.push({ where, ...options }),
