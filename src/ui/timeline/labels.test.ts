@@ -1,17 +1,19 @@
 // A label or a number on the Timeline claims no other time or order than the run's.
 import { expect, test } from 'vitest'
 import { withSubject } from '../../analysis/lesson/subject.ts'
+import { sum } from '../../base/arithmetic.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { signLink } from '../../share/signed.ts'
 import { slidesOf } from '../../testing/library/slides.ts'
 import { pageUser } from '../../testing/page/page-user.ts'
 import { placeCauses } from '../picture/cause-places.ts'
 import type { PictureRun } from '../picture/moment.ts'
-import { overlap } from '../picture/sketch.ts'
+import { overlap, Sketch } from '../picture/sketch.ts'
 import { linkedViewpoint } from '../store/links/viewpoint.ts'
 import { withCauses } from '../store/pictures/experiment-focus.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { type TimelinePanel, type TimelineScene, timelineScenes } from './scene.ts'
+import { labelStretches } from './stretch-labels.ts'
 
 const FIT_RUN = { from: 0, to: 1, fitsRun: true }
 const LAPTOP = { width: 1118, height: 350 }
@@ -193,4 +195,25 @@ test('an omitted row returns for a miss that upright arrows hide, and for a high
   expect(rowsOf(withHighlight('Ethernet: SUSPEND'))).toEqual(['Ethernet'])
   const missed = await runsAfter('job-as-a-group', '79ms:isolate:W2', 2e9)
   expect([rowsOf(missed, true), rowsOf(missed)]).toEqual([['Multicast'], []])
+})
+
+test('neighbouring stretches that have room only for the same words say them once', () => {
+  const said = (widths: readonly number[]): string[] => {
+    const sketch = new Sketch(1000, 22)
+    const stretches = widths.map((width, i) => ({
+      at: i,
+      tone: 'reply' as const,
+      words: [`committed at D; ${['P1, P2, P3', 'P2, P3', 'P3'][i]} in doubt`, 'committed at D'],
+      box: { x: sum(widths.slice(0, i)), y: 0, width, height: 22 },
+    }))
+    labelStretches(sketch, stretches, {
+      name: undefined,
+      lastResorts: [],
+      groupNames: [],
+      room: undefined,
+    })
+    return sketch.shapes.filter((shape) => shape.type === 'text').map(({ text }) => text)
+  }
+  expect(said([120, 40, 120])).toEqual(['committed at D'])
+  expect(said([60, 60, 400])).toEqual(['committed at D', 'committed at D; P3 in doubt'])
 })

@@ -53,7 +53,7 @@ function between(
 const briefLabel = ({ box, words }: PlacedStretch): Label | undefined =>
   between(words.slice(-1), sizeIn(box), box.x, endOf(box))
 
-/** Where a label that ends at `x` can begin without covering a border or the words of a stretch. */
+/** Where a label that ends at `x` can begin without covering a border or the words of a stretch, such as “voting”. */
 function freeFrom(stretches: readonly PlacedStretch[], x: number): number {
   const last = stretches.findLast(({ box }) => box.x < x - PADDING)
   const label = last && briefLabel(last)
@@ -62,7 +62,7 @@ function freeFrom(stretches: readonly PlacedStretch[], x: number): number {
 
 const firstClause = (text: string): string => text.split(/[;:] |, which /)[0] ?? text
 
-/** Where a claim about the stretch at `x` began to hold, which may be in an earlier stretch. */
+/** Where a claim about the stretch at `x` began to hold. “committed at C” dates from the commit, although P2 has heard of it since. */
 function startOf(claim: string, earlier: readonly PlacedStretch[], x: number): number {
   const lastWithout = earlier.findLastIndex(
     ({ words }) => !words.some((text) => text === claim || firstClause(text) === claim),
@@ -70,7 +70,10 @@ function startOf(claim: string, earlier: readonly PlacedStretch[], x: number): n
   return earlier[lastWithout + 1]?.box.x ?? x
 }
 
-/** It stands inside its stretch, or after it, or else before it with an arrow. An arrow dates its words, so it points only at news. */
+/**
+ * It stands inside its stretch, or after it, or else before it with an arrow. An arrow dates its words, so it points only at news:
+ * “then blocked →” may point at C's crash, but “committed at C →” not at the later time when P2 hears of it.
+ */
 function latestLabel(
   { box, words }: PlacedStretch,
   earlier: readonly PlacedStretch[],
@@ -98,7 +101,7 @@ function latestLabel(
       const start = startOf(text, earlier, box.x)
       return after(forms.slice(-1), start) ?? before(own.slice(-1), room.left, start)
     }
-    // After a bar that still grows, a long form would give way to a short one as soon as that fits inside.
+    // After a bar that still grows, “blocked: C is down” would give way to “blocked” as soon as that fits inside.
     const following = name ? forms : forms.slice(-1)
     const hasRoomAfter = after(forms.slice(0, 1)) !== undefined
     const outside =
@@ -142,14 +145,55 @@ function write(
 export const holds = (box: Box, text: string): boolean =>
   between([text], sizeIn(box), box.x, endOf(box)) !== undefined
 
-/** Returns where the bar or its label ends. */
-export function labelStretches(
+/** The longest of a stretch's words that it has room for, or else the shortest. */
+const shownWords = ({ box, words }: PlacedStretch): string | undefined =>
+  words.find((text) => holds(box, text)) ?? words.at(-1)
+
+const lookAlike = (a: PlacedStretch, b: PlacedStretch): boolean =>
+  a.tone === b.tone && a.isProvisional === b.isProvisional && shownWords(a) === shownWords(b)
+
+/** One stretch without the border between the two, and with the words that are true of both. */
+function join(sketch: Sketch, first: PlacedStretch, second: PlacedStretch): PlacedStretch {
+  const { box, tone, words } = second
+  sketch.rect({ ...growBox(box, -1), x: box.x - 2, width: 4 }, { fill: TONES[tone].fill }, 0)
+  return {
+    ...first,
+    box: { ...first.box, width: endOf(box) - first.box.x },
+    words: first.words.filter((text) => words.includes(text)),
+    lastingWords: first.lastingWords?.filter((text) => second.lastingWords?.includes(text)),
+  }
+}
+
+/** “committed at D” is said once, although each participant that hears of it begins a stretch. */
+function joinAlike(
   sketch: Sketch,
   stretches: readonly PlacedStretch[],
   labelling: Labelling,
+): PlacedStretch[] {
+  const [earlier, latest] = [stretches.slice(0, -1), stretches.at(-1) as PlacedStretch]
+  const text = latestLabel(latest, earlier, labelling)?.text ?? ''
+  // Outside its own box, the latest stretch may have room to say more.
+  const saysMore = latest.words.some(
+    (each) => !earlier.at(-1)?.words.includes(each) && text.includes(each),
+  )
+  const joined: PlacedStretch[] = []
+  for (const [i, stretch] of stretches.entries()) {
+    const previous = stretches[i - 1]
+    const isSame = previous && lookAlike(previous, stretch) && !(stretch === latest && saysMore)
+    joined.push(isSame ? join(sketch, joined.pop() as PlacedStretch, stretch) : stretch)
+  }
+  return joined
+}
+
+/** Returns where the bar or its label ends. */
+export function labelStretches(
+  sketch: Sketch,
+  all: readonly PlacedStretch[],
+  labelling: Labelling,
 ): number {
-  const latest = stretches.at(-1)
-  if (!latest || latest.box.height < SMALLEST_TYPE - 1) return 0
+  if ((all.at(-1)?.box.height ?? 0) < SMALLEST_TYPE - 1) return 0
+  const stretches = joinAlike(sketch, all, labelling)
+  const latest = stretches.at(-1) as PlacedStretch
   const last = latestLabel(latest, stretches.slice(0, -1), labelling)
   const limit = Math.min(latest.box.x, last?.x ?? latest.box.x)
   const { groupNames } = labelling
@@ -161,41 +205,12 @@ export function labelStretches(
     ...groupNames,
     ...words,
   ]
-  let taken = 0
-  let previous = ''
-  for (const [i, stretch] of stretches.slice(0, -1).entries()) {
-    const { box, words, tone } = stretch
-    if (box.x < taken) continue
-    // Short stretches share the words that are true of them all, up to one that has room to say more.
-    const different = stretches.find(
-      (each, n) =>
-        n > i &&
-        (each.words.at(-1) !== words.at(-1) ||
-          each.tone !== tone ||
-          between(
-            each.words.slice(0, -1),
-            sizeIn(box),
-            each.box.x,
-            Math.min(limit, endOf(each.box)),
-          )),
-    )
-    const label =
-      between(
-        stretch === widest ? withName(stretch) : words,
-        sizeIn(box),
-        box.x,
-        Math.min(limit, endOf(box)),
-      ) ?? between(words.slice(-1), sizeIn(box), box.x, Math.min(limit, different?.box.x ?? limit))
-    // “committed at D” is said once and has no inner borders, although each acknowledgement begins a stretch.
-    const isSaid = label?.text === previous
-    previous = label?.text ?? ''
-    if (isSaid)
-      sketch.rect({ ...growBox(box, -1), x: box.x - 2, width: 4 }, { fill: TONES[tone].fill }, 0)
-    if (!label || isSaid) continue
-    write(sketch, stretch, label)
-    taken = label.x + label.width
+  for (const stretch of stretches.slice(0, -1)) {
+    const { box, words } = stretch
+    const forms = stretch === widest ? withName(stretch) : words
+    const label = between(forms, sizeIn(box), box.x, Math.min(limit, endOf(box)))
+    if (label) write(sketch, stretch, label)
   }
-  const isSaid = last?.text === previous && stretches.at(-2)?.tone === latest.tone
-  if (last && !isSaid) write(sketch, latest, last)
+  if (last) write(sketch, latest, last)
   return Math.max(endOf(latest.box), last ? last.x + last.width : 0)
 }
