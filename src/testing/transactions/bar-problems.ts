@@ -91,7 +91,9 @@ function problemsIn(
     (each) => each.stroke && each.box.x === box.x && each.box.width === box.width,
   )
   if (outline && !!outline.dashed !== isDashed) problems.push('is wrongly dashed or solid')
-  if (isCommitted && outline?.stroke === 'loss') problems.push('is red after its commit')
+  const isSplit = says.test('outcomes differ')
+  if (isCommitted && outline && (outline.stroke === 'loss') !== isSplit)
+    problems.push(isSplit ? 'is not red although its outcomes differ' : 'is red after its commit')
   if (attempt.parent && stretchesOf(sketch, attempt.parent)[0]?.box.y >= box.y)
     problems.push('is not under its parent')
   return problems

@@ -111,7 +111,7 @@ function wordsFor(state: CommitState, circumstances: Circumstances): BarState {
   if (committedAt && abortedAt.size > 0) {
     const committed = new Set([committedAt, ...sitesIn(state, 'committed')])
     const both = `committed at ${listOf([...committed])}; aborted at ${listOf([...abortedAt])}`
-    return revealing('timer', clauses(both, outage, waiting), both, 'outcomes differ')
+    return revealing('loss', clauses(both, outage, waiting), both, 'outcomes differ')
   }
   // The site's own log and status show its commit, so a question withholds only who is still in doubt.
   if (committedAt)
