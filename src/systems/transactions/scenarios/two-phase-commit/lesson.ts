@@ -219,7 +219,7 @@ export const lesson: Lesson = {
         ),
       ],
       reveal: {
-        historyFrom: { kind: 'crash' },
+        historyFrom: { ms: 77.5 },
         from: { kind: 'crash' },
         to: FORGOTTEN,
         show: { lanes: ['C', 'P3'] },
