@@ -118,7 +118,7 @@ function labelPlace(
 const leaderBox = ([x, y]: Point, to: number): Box =>
   boxAround([(x + to) / 2, y], Math.abs(x - to), LABEL_HEIGHT)
 
-/** On the row of another workstation, a label that does not name its sender would seem to be that user's. */
+/** On the row of W2, the label of W1's READ would seem to be W2's own unless it names its sender. */
 const isOnOtherWorkstation = (
   { moment }: Plot,
   box: Box,
@@ -176,15 +176,11 @@ function labelBurst(
   const places = placesFor(plot, burst, anchors, leaders)
   const tips = burst.flatMap(({ rays }) => rays.map(({ tip }) => tip))
   const isSubject = burst.some((arrow) => arrow.isSubject)
-  // Out of order, DECISION? could be taken for the name of the answer, unless it lies on its own arrow and no other.
-  // The plot lists no arrows in a crowd, where every place lies on several.
-  const isClear = (box: Box): boolean =>
-    isSubject ||
-    (plot.arrows.length > 0 &&
-      anchors.some((anchor) => overlap(box, boxAround(anchor, 1, 1))) &&
-      costOf(plot, box, tips) < 1)
+  // Out of order, DECISION? could be taken for the name of the answer. Only a step's subject and a level's messages need a name even so.
+  const needsName = isSubject || !!plot.moment.show.inside
   const first =
-    findPlace(plot, look, places, tips, isInOrder) ?? findPlace(plot, look, places, tips, isClear)
+    findPlace(plot, look, places, tips, isInOrder) ??
+    (needsName ? findPlace(plot, look, places, tips) : undefined)
   const misleads = isTightSession && !!first && isOnOtherWorkstation(plot, first, burst, rows)
   const box = misleads
     ? findPlace(plot, labelOf(burst, true, plot.moment.prefix), places, tips, isInOrder)
@@ -209,7 +205,7 @@ function labelBurst(
   const isBeside =
     Math.abs(edge - x) < NEAR / 2 && bundleAt(plot, [middle, y], box.width / 2 + NEAR).length < 2
   if (edge === x || isBeside) return box
-  // Two leader lines that pass each other make their labels look swapped.
+  // Two leader lines that pass each other make their labels, such as COMMIT and ACK, look swapped.
   leaders.push(leaderBox([x, y], edge))
   plot.layers.during(flight, (sketch, { prefix, time }) => {
     if (prefix <= flight.end && time < plot.past.to) return
