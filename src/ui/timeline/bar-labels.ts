@@ -91,7 +91,7 @@ export function labelInside(plot: Plot, bars: readonly Bar[]): Bar[] {
   })
 }
 
-/** Marks on one tick share a label, because labels above and below it would suggest an order of their own. */
+/** Marks on one tick share a label, such as “deliver A1, deliver B1”, because labels above and below it would suggest an order of their own. */
 export function inOrder(marks: readonly Bar[]): Bar[] {
   const ticks: Bar[][] = []
   for (const mark of marks) {
@@ -219,7 +219,7 @@ function placeAround(
 const repeats = (written: Iterable<Bar>, { label, box }: Bar): boolean =>
   [...written].some((each) => each.label === label && Math.abs(each.box.x - box.x) < REPEAT_GAP)
 
-/** A series with a silent gap would read as another order, so the label before a gap says that more follow. */
+/** A series with a silent gap would read as another order, so the label before a gap says that more follow: “deliver A1, …”. */
 function labelAround(plot: Plot, bars: readonly Bar[], isNearNextRow: boolean): void {
   const places = new Map<Bar, Box>()
   const add = (bar: Bar): void => {

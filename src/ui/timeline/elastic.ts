@@ -19,9 +19,9 @@ import { lengthOf, ROOM_PER_FOLD } from './scale.ts'
 
 /** In px, before the axis is fitted to the chart: a slanting arrow, the time between two events, and a named wait. */
 const WIDTHS = { arrow: 34, gap: 12, wait: 66 }
-/** A long sentence on a mark must not take the room of several messages. */
+/** A long label, such as “timeout: suspects R4”, must not take the room of several messages. */
 const WIDEST_LABEL = 110
-/** The margins. A step often ends just as a transaction's state begins, whose words then stand after it. */
+/** The margins. A step often ends just as a transaction's state begins, whose words, such as “aborted”, then stand after it. */
 const MARGINS = { before: 14, after: 36, outcome: 140 }
 /** After zooming out, this many events before the range have room too. */
 const EARLIER = 150
@@ -53,7 +53,7 @@ const roomFor = (label: Label): number =>
 const timeOf = ({ moment, range }: ElasticRun, record: number): number =>
   Math.min(range.to, record < moment.prefix ? moment.model.trace.time(record) : range.to)
 
-/** A message needs room for its label unless its round has had that. A mark's label reaches to the next mark of its lane. */
+/** A message needs room for its label unless its round has had that, as the second PREPARE has. A mark's label reaches to the next mark of its lane. */
 function demandsOfEvents(run: ElasticRun, items: readonly Item[]): Demand[] {
   return items.map((item, i) => {
     const from = timeOf(run, item.at)
@@ -205,7 +205,7 @@ function spread(run: ElasticRun, chartWidth: number): Axis | undefined {
   return { place, folds, isElastic: true, events, repeats }
 }
 
-/** The room after the range, of which a transaction's last stretch may have a part already. */
+/** The room after the range. A last stretch that is 100 px long already needs only 40 more for “committed at C”. */
 function marginAfter(run: ElasticRun, { place }: Axis): number {
   const widths = run.rows
     .flatMap(({ stack }) => stack?.spans ?? [])

@@ -75,7 +75,7 @@ export function rangeOfStep(moment: Moment, given: PictureStep | undefined): Tim
   return rangeOfFigure(moment, given, prefix, to) ?? afterIdleStart(moment, { from, to })
 }
 
-/** The range, from the first request of every round that it has a message of. */
+/** The range, from the first request of every round that it has a message of: a YES brings its PREPARE. */
 export function withWholeRounds({ model, show }: Moment, range: TimeRange): TimeRange {
   const { trace } = model
   const messages = spansIn(trace, messagesOf(model), range, MOST_MESSAGES + 1)

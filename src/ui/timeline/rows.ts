@@ -97,7 +97,7 @@ function rowsOfTracks(
     .filter(({ stack }) => spansIn(view.whole.trace, stack.track.spans, view.outer, 1).length > 0)
 }
 
-/** The five processes that do most in the range, in their own order, and then the machine's resources. */
+/** The five processes that do most in the range, in their own order, and then the machine's resources, such as its disk. */
 export function partsOf(view: View, node: LessonNode): Unplaced[] {
   const machine = machineOf(view.whole, node)
   const activity = ({ stack }: Unplaced): number => stack?.spans?.length ?? Number.MAX_SAFE_INTEGER

@@ -35,7 +35,7 @@ export interface Drawn {
   readonly fitsRun?: boolean | undefined
 }
 
-/** Messages, work and timers that fire take time that matters. Of a state, only its changes do. */
+/** Messages, work and timers that fire take time that matters. Of a state such as “crashed”, only the start and the end do. */
 function busyTimes(
   { moment: { model, prefix }, rows, offset, fitsRun }: Drawn,
   shared: TimeRange,
@@ -62,7 +62,7 @@ function busyTimes(
       items.some(
         ({ at, node, label }) => at < item.at && node === item.node && label === item.label,
       ))
-  // Without an exchange beside it, the wait is what there is to see.
+  // Without an exchange beside it, the wait is what there is to see, as when one SEND is lost five times.
   const mayFold = messages.filter((item) => !isRetry(item)).length >= FEWEST_BESIDE_WAIT
   return [
     ...items.flatMap((item) => timesOf(item, item.type === 'message', mayFold && isRetry(item))),
@@ -120,7 +120,7 @@ const hasMessages = (
     MOST_MESSAGES,
   ).some(({ at }) => at < prefix)
 
-/** The stretches in which all the runs are idle, or in which they only wait while that squeezes everything else. */
+/** The stretches in which all the runs are idle, or only wait while that squeezes everything else: 600 ms of retries after a vote of 3 ms. */
 export function foldsOf(runs: readonly Drawn[], range: TimeRange, width: number): Fold[] {
   if (!runs.some((run) => hasMessages(run, range))) return []
   const busy = runs.flatMap((run) => busyTimes(run, range)).sort((a, b) => a.from - b.from)
@@ -137,7 +137,7 @@ export function foldsOf(runs: readonly Drawn[], range: TimeRange, width: number)
   const gain = (folds: readonly Fold[]): number =>
     lengthOf(range) / (lengthOf(range) - total(folds))
   const folds = gain(all) > SQUEEZE * gain(idle) ? all : idle
-  // A step that asks for a time axis keeps it whole for as long as its events can be told apart.
+  // A step that asks for a time axis keeps it whole while its events can be told apart: 30 ms of work beside a gap of 100, but not 10.
   const isTimed = runs.some(({ moment }) => moment.show.axis === 'time')
   return isTimed && gain(folds) < 2 * SQUEEZE ? [] : folds
 }
