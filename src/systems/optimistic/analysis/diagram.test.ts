@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest'
+import { chipText, hostName } from '../../../analysis/api.ts'
+import { recordsOf } from '../../../analysis/lesson/records.ts'
+import { latest } from '../../../analysis/lesson/sorted.ts'
+import { faultsIn } from '../../../testing/experiments/experiment-text.ts'
 import { figureOf } from '../../../testing/pictures/lesson-run.ts'
 import { trial } from '../../../testing/runs/trial.ts'
+import { loadLessonModel } from '../../../ui/picture/load-model.ts'
 import { optimisticPages } from '../scenarios/optimistic-pages/document.ts'
 
 test.each([
@@ -37,3 +42,19 @@ test.each(['same-page', 'write-skew', 'random', undefined])(
     expect(new Set(roots.map(({ id }) => pagesUnder(id)))).toEqual(new Set([20]))
   },
 )
+
+test('the newest version has both bookings, although a lost reply makes F hear of v1 after v2', async () => {
+  const interventions = faultsIn('379.34309ms:lose:F.files/send7/REPLY.1')
+  const run = trial(optimisticPages, { parameters: { rounds: 1 }, interventions })
+  const commits = recordsOf(run.trace, ['treeCommitted'])
+  expect(commits.map(({ client }) => hostName(run.trace, client))).toEqual(['C2', 'C1'])
+  const { stageRows } = (await loadLessonModel(run)).cards.find(({ name }) => name === 'F')
+  const { history } = stageRows.find(({ label }) => label === 'Newest')
+  for (const { index } of commits)
+    expect(latest(history, index + 1).chips.map(chipText)).toEqual([
+      'p0 = 1',
+      'p1 = 1',
+      'p10 = 1',
+      'p11 = 1',
+    ])
+})

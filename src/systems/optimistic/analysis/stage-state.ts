@@ -1,6 +1,6 @@
 /** What the stage draws: each clerk's read and write sets, and the same pages in the newest version. */
 import type { Chip, EntityId, Lesson, Tone } from '../../../analysis/api.ts'
-import { countWhile, isRunByHand } from '../../../analysis/api.ts'
+import { countWhile, hostName, isRunByHand, servedExchanges } from '../../../analysis/api.ts'
 import { linksOf } from './links.ts'
 import { firstOf, isLeaf, type TreeState } from './trees.ts'
 
@@ -13,6 +13,7 @@ const OUTCOMES: Record<TreeState['outcome'], Chip> = {
   committed: { text: 'committed', tone: 'reply' },
   aborted: { text: 'aborted', tone: 'loss' },
 }
+const LINK_REQUESTS: readonly string[] = ['test-and-set', 'set successor']
 const ON_STAGE = { stageOnly: true }
 
 const pageChip = (leaf: string, seats: number, tone: Tone): Chip => ({
@@ -53,27 +54,44 @@ export function describeSets(lesson: Lesson, histories: Histories): void {
     }
 }
 
-/** A version has its clerk's writes, over the contents of the version that it succeeds. */
-export function describeNewestVersion(lesson: Lesson, histories: Histories): void {
+const leavesAt = (history: readonly TreeState[], at: number) =>
+  leavesOf(history[countWhile(history, ({ index }) => index <= at) - 1])
+
+/** By root block, in the order of their links. A version has its clerk's writes, over the contents of the version that it succeeds. */
+function versionsOf(lesson: Lesson, histories: Histories): Map<number, Contents> {
+  const { trace, packets } = lesson
+  const served = servedExchanges(lesson)
+  const byClerk = new Map([...histories].map(([clerk, all]) => [hostName(trace, clerk), all]))
+  const requests = packets.filter(({ code, isReply }) => !isReply && LINK_REQUESTS.includes(code))
   const versions = new Map<number, Contents>([[0, new Map()]])
-  const predecessors = new Map(linksOf(lesson).map(({ successor, block }) => [successor, block]))
-  let newest: Contents = new Map()
+  for (const { block, successor } of linksOf(lesson)) {
+    const request = requests.find(({ text }) => Number(text) === successor)
+    if (!request) continue
+    const clerk = hostName(trace, served({ entity: request.from, index: request.sent }))
+    const contents = new Map(versions.get(block))
+    for (const [leaf, { value, isWritten }] of leavesAt(byClerk.get(clerk) ?? [], request.sent))
+      if (isWritten) contents.set(leaf, value)
+    versions.set(successor, contents)
+  }
+  return versions
+}
+
+/** If a reply is lost, the server may hear of v2's commit before v1's. The newest version is then still v2. */
+export function describeNewestVersion(lesson: Lesson, histories: Histories): void {
+  const versions = versionsOf(lesson, histories)
+  const roots = [...versions.keys()]
+  let place = 0
   for (const server of lesson.processes('tree-server'))
     lesson.row(0, server, 'Newest', [], ON_STAGE)
   for (const record of lesson.records('treeFlagged', 'treeCommitted')) {
-    const leavesNow = (history: readonly TreeState[] = []) =>
-      leavesOf(history[countWhile(history, ({ index }) => index <= record.index) - 1])
-    if (record.type === 'treeCommitted') {
-      const contents = new Map(versions.get(predecessors.get(record.root) ?? -1) ?? newest)
-      for (const [leaf, { value, isWritten }] of leavesNow(histories.get(record.client)))
-        if (isWritten) contents.set(leaf, value)
-      versions.set(record.root, contents)
-      newest = contents
-    }
+    if (record.type === 'treeCommitted') place = Math.max(place, roots.indexOf(record.root))
+    const newest = versions.get(roots[place] as number) as Contents
     // A user's earlier writes stay in view.
     const used = new Set([
       ...(isRunByHand(lesson) ? newest.keys() : []),
-      ...[...histories.values()].flatMap((each) => leavesNow(each).map(([leaf]) => leaf)),
+      ...[...histories.values()].flatMap((each) =>
+        leavesAt(each, record.index).map(([leaf]) => leaf),
+      ),
     ])
     const chips = [...used].map((leaf) =>
       pageChip(leaf, newest.get(leaf) ?? 0, newest.has(leaf) ? 'group' : 'plain'),
