@@ -9,6 +9,7 @@ import { levelName } from '../inside/level.ts'
 import { isCutOff, ONLY_FRAMES_BLOCKED, passesSignals } from '../lesson/cable.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { indexesOf, recordsOf } from '../lesson/records.ts'
+import { machineNamer } from '../lesson/work.ts'
 import { listOf } from '../wording/member-lists.ts'
 import { frameShort, isAnswer, packetType } from '../wording/names.ts'
 import { groupTracks } from './group-tracks.ts'
@@ -61,9 +62,10 @@ function partitionBars(model: LessonModel): Bar[] {
     const names = setup.hosts
       .filter(({ entity }) => isCutOff({ ...model, partitions: [partition] }, entity, at + 1))
       .map(({ name }) => name)
-    const label =
-      names.length > 0 ? `${listOf(names)} cut off` : `${trace.localName(network)} is cut`
-    return { at, end, label, tone: 'loss' }
+    if (names.length === 0)
+      return { at, end, label: `${trace.localName(network)} is cut`, tone: 'loss' }
+    const label = `${listOf(names.map(machineNamer(model.whole ?? model)))} cut off`
+    return { at, end, label, alias: `${listOf(names)} cut off`, tone: 'loss' }
   })
 }
 

@@ -217,3 +217,8 @@ test('neighbouring stretches that have room only for the same words say them onc
   expect(said([120, 40, 120])).toEqual(['committed at D'])
   expect(said([60, 60, 400])).toEqual(['committed at D', 'committed at D; P3 in doubt'])
 })
+
+test('a partition’s bar calls a machine as its row does', async () => {
+  const [panel] = sceneOf(await runsAfter('intentions-list', '1.533s:isolate:A', 2.2e9)).panels
+  expect(textsInRow(panel, 'Partition').map(({ text }) => text)).toEqual(['Client cut off'])
+})
