@@ -220,13 +220,15 @@ const repeats = (written: Iterable<Bar>, { label, box }: Bar): boolean =>
   [...written].some((each) => each.label === label && Math.abs(each.box.x - box.x) < REPEAT_GAP)
 
 /** A series with a silent gap would read as another order, so the label before a gap says that more follow: “deliver A1, …”. */
-function labelAround(plot: Plot, bars: readonly Bar[], isNearNextRow: boolean): void {
+function labelAround(plot: Plot, bars: readonly Bar[], closeRow: readonly Bar[] | undefined): void {
   const places = new Map<Bar, Box>()
+  const unplaced: Bar[] = []
   const add = (bar: Bar): void => {
-    // Below its row, one label of a series would seem to belong to the next row's.
-    const staysAbove =
-      isNearNextRow && bar.matches.length === 0 && bars.some((each) => areInSeries(each, bar))
-    const place = placeAround(plot, bar, staysAbove, places.values())
+    // Below its row, P3's “unilateral abort” would seem to belong to the next row's machine.
+    const place =
+      placeAround(plot, bar, !!closeRow, places.values()) ??
+      (bar.matches.length > 0 ? placeAround(plot, bar, false, places.values()) : undefined)
+    if (!place && !bars.some((each) => areInSeries(each, bar))) unplaced.push(bar)
     if (place) return void places.set(bar, place)
     const previous = [...places.keys()].findLast((each) => areInSeries(each, bar))
     if (!previous || previous.matches.length > 0 || formsOf(previous)[0]?.endsWith('…')) return
@@ -238,14 +240,15 @@ function labelAround(plot: Plot, bars: readonly Bar[], isNearNextRow: boolean): 
     plot.layers.during(life, (sketch, { prefix }) =>
       writeLabel(sketch, place, { ...lookAt(prefix), matches }),
     )
+  if (closeRow) labelBeside(plot, unplaced, closeRow)
 }
 
-/** Labels marks and short bars from above or below, or from the side if the other bars of their `row` are given. */
+/** Labels marks and short bars from above or below, or from the side. `row` has all bars of their row if its neighbours are close. */
 export function labelBeside(
   plot: Plot,
   bars: readonly Bar[],
   row?: readonly Bar[],
-  isNearNextRow = false,
+  staysInRow = !!row,
 ): void {
   const { model, show, time, prefix: laidOut } = plot.moment
   // A bar that a level's growing axis cuts off is not short. A label beside it would vanish when the axis grows.
@@ -253,7 +256,7 @@ export function labelBeside(
     end >= laidOut && time < (levelNamed(model, show.inside)?.to ?? 0)
   const wanted = bars.filter((each) => !each.isMinor && !isCutOff(each)).slice(-40)
   const written: Bar[] = []
-  if (!row) labelAround(plot, wanted, isNearNextRow)
+  if (!row || !staysInRow) labelAround(plot, wanted, row)
   else
     for (const bar of wanted)
       if (!repeats(written, bar) && labelInRow(plot, bar, row)) written.push(bar)

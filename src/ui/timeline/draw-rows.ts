@@ -123,6 +123,12 @@ function drawSent(plot: Plot, { node, y, edge }: Row): void {
   drawHistogram(plot, sent, y + (edge && edge + 4), edge ? 6 : 14, 'request')
 }
 
+/** Whether a label below a row would stand where the next lane's labels do. */
+export function isNearNextLane(rows: readonly Row[], i: number): boolean {
+  const { height, bar } = rows[i] as Row
+  return !!rows[i + 1]?.node && height < bar + 2 * LABEL_HEIGHT
+}
+
 export function drawRows(
   plot: Plot,
   rows: readonly Row[],
@@ -171,10 +177,10 @@ export function drawRows(
       // Between close rows or a session's stacked programs, a label would seem to belong to the neighbour.
       const isStacked = model.overview && new Set(bars[i]?.map(({ box }) => box.y)).size > 2
       const least = Math.max(1.7 * LABEL_HEIGHT, model.overview ? bar + LABEL_HEIGHT : 0)
-      const row =
-        isStacked || height < least ? [...(bars[i] ?? []), ...(marks[i] ?? [])] : undefined
-      const isNearNextRow = !!rows[i + 1]?.node && height < bar + 2 * LABEL_HEIGHT
-      labelBeside(plot, around[i]?.filter(isWanted) ?? [], row, isNearNextRow)
+      const staysInRow = isStacked || height < least
+      const isClose = staysInRow || isNearNextLane(rows, i)
+      const row = isClose ? [...(bars[i] ?? []), ...(marks[i] ?? [])] : undefined
+      labelBeside(plot, around[i]?.filter(isWanted) ?? [], row, staysInRow)
     }
   }
   label(isMarked)

@@ -1,6 +1,7 @@
 /** What a folded lane shows of its machine's parts. */
 
 import type { LessonNode } from '../../analysis/lesson/model.ts'
+import { latest } from '../../analysis/lesson/sorted.ts'
 import { laneTracks } from '../../analysis/timeline/lane-tracks.ts'
 import type { MachineTracks } from '../../analysis/timeline/machine-tracks.ts'
 import { type Span, spansIn, type TimeRange, type Track } from '../../analysis/timeline/track.ts'
@@ -41,34 +42,26 @@ export function extrasOf(
         .filter(({ end }) => end === at)
         .map((span) => [span, machine.timers()]),
     )
-  // A lesson may already draw an access, under a better name.
+  // A lesson may already draw an access under a better name, such as “read ahead”. Its bar then has nearly the same ends.
   const drawn = spansIn(trace, model.unfolded, range, MOST_SEARCHED).filter(
     (item) => item.type === 'span' && (item.node.host === node.host || item.node.host === NONE),
   )
-  const isNear = (a: number, b: number): boolean =>
-    Math.abs(
-      trace.time(Math.min(a, trace.length - 1)) - trace.time(Math.min(b, trace.length - 1)),
-    ) <
-    (range.to - range.from) / 50
+  const apart = (a: number, b: number): number =>
+    Math.abs(trace.time(Math.min(a, trace.length - 1)) - trace.time(Math.min(b, trace.length - 1)))
   const isNew = ([{ at, end }]: [Span, Track]): boolean =>
-    !drawn.some((item) => isNear(item.at, at) && isNear(item.end, end))
-  // A write has the name of the mark that stands for it in the diagram.
+    !drawn.some((item) => apart(item.at, at) + apart(item.end, end) < apart(at, end))
+  // A forced write has the name of the mark that asks for it, such as “log COMMIT”. “journal on disk” ends a write, and names none.
   const named = ([span, track]: [Span, Track]): [Span, Track] => {
-    const isWrite = trace.field(span.at, 'diskOpen', 'access') === 'write'
-    const label = fewOf(marks)
-      .filter(([{ at }]) => isWrite && at < span.at && isNear(at, span.at))
-      .map(([mark]) => marks.lookOf(mark, 0))
-      .findLast(({ tone }) => tone === 'strong')?.label
+    const previous = latest(track.spans.all, span.at)?.at ?? 0
+    const [mark, another] = marks.spans
+      .overlapping(previous, span.at, MOST_SEARCHED)
+      .filter(({ at }) => previous < at && trace.kind(at) === Kind.logForced)
+    const { forms } = track.lookOf(span, 0)
+    const label = forms && mark && !another && marks.lookOf(mark, 0).label
     if (!label) return [span, track]
     const lookOf: Track['lookOf'] = (each, prefix) => {
       const look = track.lookOf(each, prefix)
-      return look.tone === 'strong'
-        ? {
-            ...look,
-            label,
-            ...(look.forms && { forms: [label, ...look.forms] }),
-          }
-        : look
+      return look.tone === 'strong' ? { ...look, label, forms: [label, ...forms] } : look
     }
     return [span, { ...track, lookOf }]
   }

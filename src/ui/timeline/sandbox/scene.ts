@@ -16,7 +16,7 @@ import { widest } from '../../picture/text.ts'
 import type { Settings } from '../arrange.ts'
 import { inOrder, labelBeside, labelInside } from '../bar-labels.ts'
 import { drawStack, stackOf } from '../bars.ts'
-import { drawName, shadePartitions } from '../draw-rows.ts'
+import { drawName, isNearNextLane, shadePartitions } from '../draw-rows.ts'
 import {
   AXIS_HEIGHT,
   drawAxis,
@@ -72,7 +72,13 @@ function drawEvents(plot: Plot, rows: readonly Row[]): void {
   for (const [i, { height }] of rows.entries()) {
     const [own = []] = marks[i] ?? []
     // Between close rows, a label would seem to belong to the neighbour.
-    labelBeside(plot, inOrder(own), height < 1.7 * LABEL_HEIGHT ? own : undefined)
+    const staysInRow = height < 1.7 * LABEL_HEIGHT
+    const row = staysInRow
+      ? own
+      : isNearNextLane(rows, i)
+        ? [...(bars[i] ?? []), ...own]
+        : undefined
+    labelBeside(plot, inOrder(own), row, staysInRow)
   }
 }
 
