@@ -1,6 +1,13 @@
 /** The calls to an account: what each returns, and how often it is executed. */
 
-import type { EntityId, Fate, Lesson, RecordIndex, WorkDraft } from '../../../analysis/api.ts'
+import type {
+  EntityId,
+  Fate,
+  Lesson,
+  LessonRecord,
+  RecordIndex,
+  WorkDraft,
+} from '../../../analysis/api.ts'
 import {
   argumentsOf,
   countWhile,
@@ -121,29 +128,45 @@ function addServerReasons(lesson: Lesson, work: WorkDraft): Set<EntityId> {
   return harmful
 }
 
-export function describeWork(lesson: Lesson, work: WorkDraft): void {
+interface CallSend {
+  readonly send: LessonRecord<'sendOpen'>
+  /** Its lookup, if it needs one, and otherwise the Send itself. */
+  readonly start: RecordIndex
+  readonly close: RecordIndex
+  readonly isAnswered: boolean
+}
+
+/** The Send of each call. A lookup that fails stands for the call that it prevents. */
+function callSends(lesson: Lesson): CallSend[] {
   const { trace } = lesson
   const clients = new Set(lesson.processes('account-client'))
+  const lookups = new Map<EntityId, RecordIndex>()
+  return lesson.records('sendOpen').flatMap((send) => {
+    const process = trace.parentOf(send.entity)
+    if (!clients.has(process)) return []
+    const close = trace.closeOf(send.index)
+    const isAnswered = close !== NONE && trace.field(close, 'sendClose', 'result') === 'replied'
+    if (isAnswered && send.name.startsWith('getpid')) {
+      lookups.set(process, send.index)
+      return []
+    }
+    const start = lookups.get(process) ?? send.index
+    lookups.delete(process)
+    return { send, start, close, isAnswered }
+  })
+}
+
+export function describeWork(lesson: Lesson, work: WorkDraft): void {
+  const { trace } = lesson
   const executionsOf = groupBy(lesson.records('executed'), ({ entity }) => entity)
   const receiptsOf = groupBy(lesson.records('received'), ({ entity }) => entity)
   const duplicatesOf = groupBy(lesson.records('duplicate'), ({ entity }) => trace.parentOf(entity))
   const notesOf = groupBy(lesson.records('note'), ({ entity }) => entity)
   const harmful = addServerReasons(lesson, work)
   let erased: { readonly label: string; readonly at: number }[] = []
-  /** By client: the lookup with which its next call begins. */
-  const lookups = new Map<EntityId, RecordIndex>()
-  for (const { index, entity, name, host, contents } of lesson.records('sendOpen')) {
+  for (const { send, start, close, isAnswered } of callSends(lesson)) {
+    const { index, entity, host, contents } = send
     const process = trace.parentOf(entity)
-    if (!clients.has(process)) continue
-    const close = trace.closeOf(index)
-    const isAnswered = close !== NONE && trace.field(close, 'sendClose', 'result') === 'replied'
-    // A lookup that fails stands for the call that it prevents.
-    if (isAnswered && name.startsWith('getpid')) {
-      lookups.set(process, index)
-      continue
-    }
-    const start = lookups.get(process) ?? index
-    lookups.delete(process)
     const { operation = 'add', amount = 5 } = argumentsOf(lesson, process)
     const notes = isDeclared(lesson, process) ? [] : (notesOf.get(process) ?? [])
     const asked = notes[countWhile(notes, (each) => each.index < index) - 1]
