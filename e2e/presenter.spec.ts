@@ -396,3 +396,12 @@ test('the notes fill the window beside the next picture, which has the user’s 
   await page.keyboard.press('PageDown')
   await expect(app.picture.locator('[data-machine] > title')).toHaveText(foretold)
 })
+
+test('the Timeline’s buttons leave Exit on a small projector', async ({ app, page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 })
+  await app.openLesson('two-phase-commit')
+  await page.getByRole('button', { name: 'Timeline', exact: true }).click()
+  await page.getByRole('button', { name: 'Present', exact: true }).click()
+  await expect(button(page, 'To scale')).toBeAttached()
+  await expect(button(page, 'Exit')).toBeInViewport({ ratio: 1 })
+})
