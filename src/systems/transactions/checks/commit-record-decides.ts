@@ -52,7 +52,7 @@ export const commitRecordDecides: Checker = {
           logs.report(
             verdict,
             entity,
-            `${context.nameOf(entity)} is aborted in spite of its commit record.`,
+            `${context.nameOf(entity)} is aborted, although the coordinator’s disk has a COMMIT record.`,
             index,
           )
       }
