@@ -58,17 +58,31 @@ function styleOf(
     return { label: `retry ${text}`, dashed: true }
   if (type === 'UNORDERED') return { label: `DATA ${text}`, tone: toneOfUpdate(text) }
   if (type === 'BROADCAST') return `DATA ${text}`
-  if (type === 'VOTE' || type === 'JOIN') return { label: type, tone: 'reply' }
+  if (['VOTE', 'JOIN', 'STATUS'].includes(type)) return { label: type, tone: 'reply' }
   return ['ACCEPT', 'ACK'].includes(type) ? `${type} ${number}` : `${type} ${text}`.trim()
+}
+
+/** From the first SYNC that a member leaves unanswered until it is suspected. Without that housekeeping, the suspicion would have no cause. */
+function silencesOf(lesson: Lesson): [from: number, to: number][] {
+  return lesson.records('suspected').map(({ entity, suspect, index }) => {
+    const before = lesson.packets.filter(({ sent }) => sent < index)
+    const answer = before.findLastIndex(({ type, from }) => type === 'STATUS' && from === suspect)
+    const first = before
+      .slice(answer + 1)
+      .find(({ type, from }) => type === 'SYNC' && from === entity)
+    return [first?.sent ?? index, index]
+  })
 }
 
 function nameMessages(lesson: Lesson): void {
   const texts = new Map(lesson.records('broadcast').map(({ entity, message }) => [entity, message]))
+  const silences = silencesOf(lesson)
   const firstSent = new Map<string, number>()
   lesson.nameMessages((packet) => {
     const { program, type, exchange, from, sent } = packet
     if (!PROGRAMS.includes(program)) return undefined
-    if (HOUSEKEEPING.includes(type)) return null
+    const isInSilence = silences.some(([first, end]) => first <= sent && sent < end)
+    if (HOUSEKEEPING.includes(type) && !isInSilence) return null
     const named = styleOf(packet, texts.get(exchange) ?? '')
     const style = typeof named === 'string' ? { label: named } : named
     // Packets of one type and exchange can carry different numbers, and then neither repeats the other.
