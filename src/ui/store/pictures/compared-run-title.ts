@@ -1,6 +1,9 @@
+import { withDiagramNames } from '../../../analysis/lesson/diagram-names.ts'
+import { machineNamer } from '../../../analysis/lesson/work.ts'
 import {
   driftWords,
   jumpWords,
+  targetEntity,
   targetName,
 } from '../../../analysis/wording/describe-intervention.ts'
 import { duration } from '../../../analysis/wording/durations.ts'
@@ -13,6 +16,7 @@ import { EntityType } from '../../../trace/entities.ts'
 import type { ActionName } from '../../../trace/kinds.ts'
 import { NONE } from '../../../trace/record.ts'
 import { formatIntervention, type Intervention, isTyped } from '../../../trace/run-inputs.ts'
+import { lessonModelOf } from '../../picture/load-model.ts'
 import type { PictureRun } from '../../picture/moment.ts'
 import type { AppState, RunView } from '../app-state.ts'
 import {
@@ -81,12 +85,14 @@ function whenWords({ action, time }: Intervention): string {
 }
 
 /** As a person says it: an address in a trace is none. */
-function nameOf({ trace }: RunView, fault: Intervention): string {
+function nameOf(run: RunView, fault: Intervention): string {
   const { target } = fault
   if (/^cable/.test(target)) return 'The cable'
-  const entity = trace.find(target)
+  const [{ trace }, model] = [run, lessonModelOf(run)]
+  const entity = targetEntity(trace, fault)
+  const name = targetName(trace, fault, machineNamer(model))
   const isHost = entity !== NONE && trace.typeOf(entity) === EntityType.host
-  return isHost ? target : capital(targetName(trace, fault))
+  return isHost ? name : capital(withDiagramNames(model, entity, name))
 }
 
 /** It only stops the lesson's script, and is no action of the user's. */
