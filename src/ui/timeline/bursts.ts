@@ -50,11 +50,11 @@ export function burstsOf({ model, show }: Moment, arrows: readonly TiedArrow[]):
   return bursts
 }
 
-/** `ACK × 6` counts one sender's equal messages, and `DATA D1 and 8 more` any others. */
+/** `ACK × 6` counts one sender's equal messages. `DATA D1, …` only says that similar ones follow. */
 function withRepeats(item: Item, repeats: readonly Item[]): string[] {
   const areEqual = repeats.every(({ node, label }) => node === item.node && label === item.label)
-  const count = areEqual ? `× ${repeats.length + 1}` : `and ${repeats.length} more`
-  return [...formsOf(item).map((form) => `${form} ${count}`), `${item.label}, …`]
+  const counted = areEqual ? formsOf(item).map((form) => `${form} × ${repeats.length + 1}`) : []
+  return [...counted, ...formsOf(item).map((form) => `${form}, …`)]
 }
 
 /** It counts the messages that are sent before `prefix`. */

@@ -94,6 +94,14 @@ function announces(mark: Bar, bar: Bar): boolean {
   return mark.label === bar.label ? distance < reach : isAlike && distance < 1 && !!bar.isState
 }
 
+/** The first “timeout” stands for its repeats, and the partition's own bar says “cut off”. */
+function isSaid({ axis, moment: { model } }: Plot, rows: readonly Row[], mark: Bar): boolean {
+  const partitions = rows.some(({ name }) => name === 'Partition') ? model.partitions : []
+  return (
+    !!axis.repeats?.has(mark.at) || partitions.some(({ at, end }) => [at, end].includes(mark.at))
+  )
+}
+
 /** A protocol's timers are marks too, unless they would hide the rest. */
 function drawMarks(plot: Plot, { node, y, bar }: Row, withNotes: boolean): Bar[] {
   const { model } = plot.moment
@@ -167,7 +175,7 @@ export function drawRows(
     const [own = [], unlabelled = [], all = []] = [marks[i], short[i], bars[i]]
     const inside = all.filter((bar) => !unlabelled.includes(bar))
     const kept = own.filter(
-      (mark) => !plot.axis.repeats?.has(mark.at) && !inside.some((bar) => announces(mark, bar)),
+      (mark) => !isSaid(plot, rows, mark) && !inside.some((bar) => announces(mark, bar)),
     )
     const rest = unlabelled.filter((bar) => !kept.some((mark) => announces(mark, bar)))
     return node ? [...inOrder(kept), ...rest] : []

@@ -123,7 +123,7 @@ test('after a crash in a ring, a narrow chart names the new ring’s messages, a
   const runs = await runsAfter('token-site', '55ms:crash:R1', 2153962875)
   const [panel] = sceneOf(runs, { width: 700, height: 700 }, null).panels
   const texts = textsOf(panel).map(({ text }) => text)
-  expect(texts.join('|')).toMatch(/DATA \w+ and \d+ more.*REFORM.*NEW-LIST/)
+  expect(texts.join('|')).toMatch(/DATA \w+, ….*REFORM.*NEW-LIST/)
   expect(texts.filter((text) => /^(Ethernet|2 known)/.test(text))).toEqual([])
 })
 

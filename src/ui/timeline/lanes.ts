@@ -1,6 +1,7 @@
 /** The rows of the Timeline on which the user can act. */
 import { LANE_DEPTH as depth, type Lane } from '../picture/lanes.ts'
 import type { PictureRun } from '../picture/moment.ts'
+import { type Box, overlap } from '../picture/sketch.ts'
 import type { Row } from './rows.ts'
 import type { TimelineScene } from './scene.ts'
 import { middleOf } from './shared-rows.ts'
@@ -13,6 +14,8 @@ export function lanesOfTimeline(
   const xOf: Lane['xOf'] = (_, time) => (time < range.from || time > range.to ? undefined : x(time))
   const timeAt = (place: number): number | null =>
     place > playhead ? null : Math.max(0, Math.round(x.invert(place)))
+  const hidesLabel = (box: Box): boolean =>
+    !!panels[0]?.sketch.shapes.some((shape) => shape.type === 'text' && overlap(shape.box, box))
   // A level of a shared row belongs to a bar's machine until the next bar begins.
   const lanesOfBars = (row: Row): Lane[] => {
     const bars = (row.stack?.spans ?? [])
@@ -42,6 +45,7 @@ export function lanesOfTimeline(
           y,
           height: overview ? height : undefined,
           depth,
+          hidesLabel,
           left,
           right: right + 10,
           timeAt,

@@ -308,8 +308,9 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
     const written: [sent: number, Box][] = []
     const placed: LabelPlace[] = []
     const leaders: Box[] = []
+    // A message that the step names or the user has struck, such as a dropped SET, is labelled first.
     const rank = (burst: readonly TiedArrow[]): number =>
-      burst.some(({ isSubject }) => isSubject)
+      burst.some(({ isSubject, at }) => isSubject || moment.show.history?.entries.includes(at))
         ? Number.MAX_SAFE_INTEGER
         : burst[0]?.item.tone === 'muted'
           ? -1

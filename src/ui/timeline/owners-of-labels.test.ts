@@ -3,19 +3,29 @@ import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { signLink } from '../../share/signed.ts'
 import { pageUser } from '../../testing/page/page-user.ts'
+import type { PictureRun } from '../picture/moment.ts'
+import { comparedRunTitle } from '../store/pictures/compared-run-title.ts'
 import { withCauses } from '../store/pictures/experiment-focus.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
-import { type TimelinePanel, timelineScenes } from './scene.ts'
+import { lanesOfTimeline } from './lanes.ts'
+import { type TimelinePanel, type TimelineScene, timelineScenes } from './scene.ts'
 
 const LAPTOP = { width: 1118, height: 370 }
 
-async function panelOf(lesson: string, link: string): Promise<TimelinePanel> {
+async function runsOf(lesson: string, link: string): Promise<readonly PictureRun[]> {
   const { follow, state } = pageUser({ plays: false })
   await follow(signLink(`p.${lesson}@${libraryDocument(lesson).revision}${link}!tab=timeline`))
-  const runs = withCauses(state(), pictureRuns(state()))
-  return timelineScenes()(runs, LAPTOP, { tab: 'timeline', timeRange: null, unfolded: [] })
-    .panels[0]
+  return withCauses(state(), pictureRuns(state()))
 }
+
+const sceneOf = (runs: readonly PictureRun[]): TimelineScene =>
+  timelineScenes()(runs, LAPTOP, { tab: 'timeline', timeRange: null, unfolded: [] })
+
+const panelOf = async (lesson: string, link: string): Promise<TimelinePanel> =>
+  sceneOf(await runsOf(lesson, link)).panels[0]
+
+const textsOf = ({ sketch }: TimelinePanel) =>
+  sketch.shapes.filter((shape) => shape.type === 'text')
 
 const barsOf = ({ rows }: TimelinePanel, row: string): string[] =>
   rows
@@ -34,16 +44,17 @@ test('a write is named after the mark that asks for it, and not after one that e
   expect(barsOf(votes, 'P2')).toContain('log PREPARED')
 })
 
-test('among close rows, no mark is labelled below its own', async () => {
-  const { rows, sketch } = await panelOf(
+test('among close rows, no mark is labelled below its own, and no handle hides a label', async () => {
+  const runs = await runsOf(
     'coordinator-in-doubt',
     '~crashPoint=after-one-decision~fanOut=parallel~participant=impatient!do=1.096266263s:isolate:P2!t=5870048400!step=timeout!experiment=3',
   )
-  const owners = sketch.shapes
-    .filter((shape) => shape.type === 'text')
-    .filter(({ text }) => text.startsWith('unilateral abort'))
-    .map(({ at }) => rows.find(({ y }) => y >= at[1] - 1).name)
+  const scene = sceneOf(runs)
+  const [panel] = scene.panels
+  const aborts = textsOf(panel).filter(({ text }) => text === 'unilateral abort')
+  const owners = aborts.map(({ at }) => panel.rows.find(({ y }) => y >= at[1] - 1).name)
   expect(owners.sort()).toEqual(['P2', 'P3'])
+  expect(lanesOfTimeline(runs[0], scene)[0].hidesLabel(aborts[0].box)).toBe(true)
 })
 
 test('each participant’s forced write is drawn, however long the range is', async () => {
@@ -52,4 +63,35 @@ test('each participant’s forced write is drawn, however long the range is', as
     '~fanOut=parallel!do=76.924059ms:crash:C!do=78.5ms:crash:P3!do=1.1s:reboot:P3!t=1735098280!step=participant-failure!experiment=3',
   )
   for (const row of ['P1', 'P2', 'P3']) expect(barsOf(panel, row), row).toContain('log PREPARED')
+})
+
+test('a dropped message has its label', async () => {
+  const panel = await panelOf(
+    'optimistic-pages',
+    '~rounds=1!do=379.34309ms:lose:F.files/send7/REPLY.1!t=840249728!step=test-and-set!experiment=3',
+  )
+  expect(textsOf(panel).map(({ text }) => text)).toContain('SET C1')
+})
+
+test('the SYNCs that a crashed member leaves unanswered are drawn, with the other’s answers', async () => {
+  const panel = await panelOf(
+    'ordered-multicast',
+    '~happens=sequencer-crashes~letters=2~lossPercent=0~replicas=4!do=616.928077ms:crash:R2!t=50741680054!step=failure!experiment=3',
+  )
+  expect(textsOf(panel).map(({ text }) => text)).toEqual(
+    expect.arrayContaining(['SYNC × 10', 'STATUS × 10', 'suspects R2']),
+  )
+})
+
+test('Show both calls a dropped message as its arrow does', async () => {
+  const { revision } = libraryDocument('half-done-work')
+  const { follow, state } = pageUser({ plays: false })
+  await follow(
+    signLink(
+      `p.half-done-work@${revision}~failAtMs=0~recovery=replay!do=150.231326ms:lose:C.client/send6/SEND.1!t=296354164!step=buffered!experiment=3`,
+    ),
+  )
+  const { run, document } = state()
+  const without = { ...run, inputs: { ...run.inputs, interventions: [] } }
+  expect(comparedRunTitle(run, without, document)).toBe('CREDIT from C to F is lost')
 })
