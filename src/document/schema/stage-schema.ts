@@ -54,7 +54,10 @@ export const machineSet: Schema<MachineSet> = objectOf({
   width: optional(length, 'The width of each. A letter is about 10 wide.'),
   crowd: optional(list(length, 2, 2), 'Draws them small, in one box of this width and height.'),
   colour: optional(label, 'The state whose tone fills the shape; `status` by default.'),
-  namedBy: optional(label, 'The state that holds a new name. The old one follows it in brackets.'),
+  namedBy: optional(
+    label,
+    'The state that holds a new name. The old one follows it in brackets. In a `crowd`, the new name is a second line under the old one.',
+  ),
   inside: optional(list(thing, 6), 'The state that is drawn under the name.'),
   outside: optional(list(thing, 6), 'The state that is drawn beside the shape, the nearest first.'),
   side: optional(oneOf(SIDES), 'Where that is. By default it faces away from the messages.'),
