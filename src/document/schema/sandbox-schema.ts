@@ -125,8 +125,8 @@ export const byHand = objectOf({
     'The buttons of the side column. By default, they ask for the first three operations.',
   ),
   questions: optional(
-    list(variant([[isType('string'), sentence]], answeredQuestion), 2),
-    'What the user is invited to find out.',
+    list(variant([[isType('string'), sentence]], answeredQuestion), 6),
+    'What the user is invited to find out. The column has room for two. Those whose `values` have other users are listed under “Things to try” instead, while those users are on.',
   ),
   reasons: optional(
     list(sentence, 24),

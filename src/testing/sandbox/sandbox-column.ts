@@ -2,8 +2,10 @@
 import { sliceOf } from '../../analysis/lesson/slice.ts'
 import { decisionsAt } from '../../analysis/lesson/work.ts'
 import { reasonsOf } from '../../analysis/sandbox/deciding-reasons.ts'
+import { faultEffectAt } from '../../analysis/sandbox/fault-effect.ts'
 import { eventSentences } from '../../analysis/sandbox/named-events.ts'
 import { askedIn } from '../../analysis/sandbox/operation-rows.ts'
+import { userRowAt } from '../../analysis/sandbox/user-rows.ts'
 import { withoutMarks } from '../../analysis/wording/marks.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { Values } from '../../document/parameters.ts'
@@ -12,13 +14,26 @@ import { libraryDocument } from '../../registry/catalogue.ts'
 import { formatIntervention } from '../../share/interventions.ts'
 import { lessonModelOf } from '../../ui/picture/load-model.ts'
 import { deadEndHere } from '../../ui/sandbox/dead-ends.ts'
-import { eventsSoFar } from '../../ui/sandbox/latest-events.tsx'
+import { eventsSoFar, prefixOnScreen } from '../../ui/sandbox/latest-events.tsx'
 import { clockNote } from '../../ui/sandbox/operations-panel.tsx'
 import { rowsHere } from '../../ui/sandbox/press-rows.ts'
 import { violationsHere } from '../../ui/sandbox/warnings.tsx'
 import type { AppState } from '../../ui/store/app-state.ts'
+import { userFaults } from '../../ui/store/changes/faults.ts'
 import { showAnswer } from '../../ui/store/modes/sandbox-answer.ts'
 import { testPage } from '../page/page.ts'
+
+function otherUsersOf(state: AppState): string[] {
+  const [model, prefix] = [lessonModelOf(state.run), prefixOnScreen(state)]
+  const hosts = model?.setup.otherUsers?.hosts
+  if (!hosts) return []
+  const results = hosts.flatMap((host) => {
+    const { ended, result } = userRowAt(model, host, prefix)
+    return ended ? `${host}: “${ended.line}” ${result}` : []
+  })
+  const effect = faultEffectAt(model, userFaults(state), state.cursor.time, prefix)
+  return effect ? [...results, `${effect.counts} ${effect.detail}`] : results
+}
 
 export function columnOf(state: AppState): string[] {
   const advice = deadEndHere(state)
@@ -27,6 +42,7 @@ export function columnOf(state: AppState): string[] {
       `${label}: ${words}`,
       ...reasons.map((reason) => `↳ ${reason}`),
     ]),
+    ...otherUsersOf(state),
     ...violationsHere(state).map(({ heading, reason }) => `✕ ${heading} ${reason}`),
     ...(advice ? [advice.says, `[${advice.label ?? 'Start again'}]`] : []),
     ...eventsSoFar(state).map(({ sentence }) => sentence),

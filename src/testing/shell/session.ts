@@ -11,7 +11,11 @@ export const at = (seconds, action, target, rest = {}) => ({
 })
 export const typed = (seconds, text, host = 'W1') => at(seconds, 'type', host, { text })
 
-export function session(interventions, parameters = {}, { seed = 1, mutate = undefined } = {}) {
+export function session(
+  interventions,
+  parameters = {},
+  { seed = 1, mutate = undefined, horizonNs = undefined } = {},
+) {
   const commands = new Map()
   const notes = []
   const notices = []
@@ -22,6 +26,7 @@ export function session(interventions, parameters = {}, { seed = 1, mutate = und
     seed,
     interventions,
     parameters: { tour: 'off', ...parameters },
+    ...(horizonNs && { horizonNs }),
   }
   const observer = (context) => {
     const { observe, stringOf } = context

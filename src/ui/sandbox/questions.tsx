@@ -1,11 +1,15 @@
 /** A sandbox's questions, or the one whose answer is being shown. */
 import type { PropsWithChildren, ReactElement } from 'react'
+import { useShallow } from 'zustand/react/shallow'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
+import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { sandboxAnswerHere } from '../store/modes/mode.ts'
 import {
   answerValuesSentence,
+  columnQuestions,
+  type Question,
   returnToSession,
   sessionBeforeAnswer,
   showAnswer,
@@ -31,33 +35,41 @@ export function Answer(): ReactElement | null {
   )
 }
 
+export function QuestionList({
+  select,
+}: {
+  readonly select: (state: AppState) => Question[]
+}): ReactElement[] {
+  const store = useAppStore()
+  return useApp(useShallow(select)).map((each) =>
+    typeof each === 'string' ? (
+      <p key={each}>{each}</p>
+    ) : (
+      <p key={each.question}>
+        {each.question}{' '}
+        <Button
+          className="text-button"
+          aria-description={each.question}
+          onClick={movingFocus(() => whenReady(store, () => showAnswer(store, each)))}
+        >
+          Show an answer
+        </Button>
+      </p>
+    ),
+  )
+}
+
 /** The way back from an answer stays although the questions `areHidden`. */
 export function Questions({
   areHidden = false,
   children,
 }: PropsWithChildren<{ areHidden?: boolean }>): ReactElement | null {
   const store = useAppStore()
-  const questions = useApp((s) => (areHidden ? undefined : s.document?.byHand?.questions))
   const own = useApp(sessionBeforeAnswer)
   if (useApp(sandboxAnswerHere) || (areHidden && !own)) return null
   return (
     <div className="sandbox-questions">
-      {questions?.map((each) =>
-        typeof each === 'string' ? (
-          <p key={each}>{each}</p>
-        ) : (
-          <p key={each.question}>
-            {each.question}{' '}
-            <Button
-              className="text-button"
-              aria-description={each.question}
-              onClick={movingFocus(() => whenReady(store, () => showAnswer(store, each)))}
-            >
-              Show an answer
-            </Button>
-          </p>
-        ),
-      )}
+      {areHidden ? null : <QuestionList select={columnQuestions} />}
       {own ? (
         <p>
           <Button className="text-button" onClick={movingFocus(() => returnToSession(store))}>

@@ -19,6 +19,7 @@ import { isBusy } from '../store/changes/other-users.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { experimentHere } from '../store/modes/mode.ts'
 import { isEmptySandbox } from '../store/modes/operations.ts'
+import { columnQuestions } from '../store/modes/sandbox-answer.ts'
 import { explainFaults, resumeSession, sceneHere } from '../store/modes/shell.ts'
 import { shownState } from '../store/runs/held.ts'
 import { InvariantList } from '../story/invariant-list.tsx'
@@ -89,7 +90,7 @@ function Session(): ReactElement {
   const hasOthers = useApp((s) => isBusy(s) || isBusy(shownState(s)))
   const isNew = useApp(isEmptySandbox) && !hasOthers
   // A single question is a hint for getting started, whereas several are worked through.
-  const hasOneQuestion = useApp((s) => s.document?.byHand?.questions?.length === 1)
+  const hasOneQuestion = useApp((s) => columnQuestions(s).length === 1)
   const isBrief = isPhone || isPresented
   return (
     <>

@@ -8,10 +8,12 @@ import { MenuButton } from '../act/menu-button.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { bringIntoView } from '../controls/keep-in-view.ts'
+import { QuestionList } from '../sandbox/questions.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { leftExperiment, returnToExperiment } from '../store/modes/experiment.ts'
 import { experimentHere } from '../store/modes/mode.ts'
+import { busyQuestions } from '../store/modes/sandbox-answer.ts'
 import { sceneHere } from '../store/modes/shell.ts'
 import { hasStory, showsCode } from '../store/scenario.ts'
 import { isAsking } from '../store/story/questions.ts'
@@ -104,6 +106,8 @@ export function SuggestionsButton({ look }: { readonly look?: 'line' }): ReactEl
 export function SuggestionList(): ReactElement | null {
   const store = useAppStore()
   const left = useApp(leftExperiment)
+  // A scene would send the other users away.
+  const hasQuestions = useApp((s) => busyQuestions(s).length > 0)
   if (!useApp((s) => s.listsSuggestions && s.run !== null)) return null
   return (
     <div
@@ -118,7 +122,11 @@ export function SuggestionList(): ReactElement | null {
           Back to your experiment
         </Button>
       ) : null}
-      <SuggestionButtons select={allSuggestions} />
+      {hasQuestions ? (
+        <QuestionList select={busyQuestions} />
+      ) : (
+        <SuggestionButtons select={allSuggestions} />
+      )}
       <Makefiles />
       <MenuButton look="line" />
       <small>You can also select any machine or message in the picture.</small>

@@ -1,12 +1,15 @@
 /** Plays the session that answers one of a sandbox's questions, in place of the user's own. */
 import type { StoreApi } from 'zustand/vanilla'
+import { BEGIN } from '../../../analysis/cursors.ts'
 import { NS_PER_US } from '../../../base/time-units.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import type { AnsweredQuestion } from '../../../document/schema/sandbox-schema.ts'
+import { hasOtherUsers } from '../../../trace/other-users.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { sortedByTime } from '../changes/added.ts'
+import { isBusy } from '../changes/other-users.ts'
 import { describeValues, differingValues } from '../changes/values.ts'
 import { type PlacedStep, placeStep } from '../changes/written-steps.ts'
 import { resetFor } from '../fields.ts'
@@ -19,6 +22,20 @@ import { returnTo, updateMode } from './go.ts'
 import { isClocked } from './mode.ts'
 import { isOpeningLine } from './operations.ts'
 import { openingLines } from './shell.ts'
+
+export type Question = AnsweredQuestion | string
+
+const isAboutOthers = (question: Question): boolean =>
+  typeof question !== 'string' && hasOtherUsers(question.values ?? {})
+
+export const columnQuestions = ({ document }: AppState): Question[] =>
+  document?.byHand?.questions?.filter((each) => !isAboutOthers(each)) ?? []
+
+/** The users' rows fill the column, so the questions about them are among the things to try. */
+export const busyQuestions = (state: AppState): Question[] =>
+  isClocked(state.mode) && isBusy(state)
+    ? (state.document?.byHand?.questions?.filter(isAboutOthers) ?? [])
+    : []
 
 /** An answer is written for the author's values and seed, whatever the user has chosen. */
 function emptySession(
@@ -45,6 +62,10 @@ export function showAnswer(store: StoreApi<Store>, question: AnsweredQuestion): 
   const mode = { ...before.mode, isPaused: false, seenNs: 0, answer: { question, endNs: 0 } }
   const along = { ...resetFor('place'), ...resetFor('sandbox'), named: null, mode, back }
   const empty = emptySession(before, document, question)
+  // Other users never rest, and their run is simulated only a few seconds beyond the cursor.
+  const hasOthers = hasOtherUsers(empty.parameters)
+  const alongAt = (time: number): Partial<AppState> =>
+    hasOthers ? { ...along, cursor: { ...BEGIN, time } } : along
 
   function refuse(problem: string): void {
     const notice = { sentence: `This answer cannot be shown: ${problem.replace(/\.$/, '')}.` }
@@ -65,9 +86,9 @@ export function showAnswer(store: StoreApi<Store>, question: AnsweredQuestion): 
     if (state.inputs?.interventions !== inputs.interventions) return
     if (!clock || state.refused !== null) return refuse(state.refused ?? 'its run has no picture')
     const isShell = mode.kind === 'shell'
-    const startNs = isShell ? clock.model.trace.simulatedNs : clock.readyNs
+    const startNs = isShell && !hasOthers ? clock.model.trace.simulatedNs : clock.readyNs
     const previous = placed.at(-1) ?? { ns: startNs, actions: [] }
-    const restNs = restAfter(state, clock, previous.ns)
+    const restNs = hasOthers ? previous.ns : restAfter(state, clock, previous.ns)
     const step = question.steps[placed.length]
     if (!step) return play(placed[0]?.ns ?? startNs, restNs)
     // A step has an instant of its own, as a press has.
@@ -75,10 +96,10 @@ export function showAnswer(store: StoreApi<Store>, question: AnsweredQuestion): 
     if (typeof next === 'string') return refuse(next)
     const interventions = sortedByTime([...inputs.interventions, ...next.actions])
     const longer = { ...(isShell ? inputs : withHorizonAt(state, inputs, next.ns)), interventions }
-    changeRun(store, longer, along, () => placeNext(longer, [...placed, next]))
+    changeRun(store, longer, alongAt(next.ns), () => placeNext(longer, [...placed, next]))
   }
 
-  changeRun(store, empty, along, () => placeNext(empty, []))
+  changeRun(store, empty, alongAt(0), () => placeNext(empty, []))
 }
 
 /** Says how an answer's parameters differ from those of the session that it has replaced. Empty if they do not. */

@@ -15,6 +15,7 @@ import {
 } from '../shared.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
+import { SHARING_QUESTIONS } from './other-users.ts'
 import { parameters } from './parameters.ts'
 import { PROJECT } from './project.ts'
 
@@ -191,6 +192,7 @@ export const wholeSystem = scenarioDocument({
           '“make -B” succeeds',
         ],
       },
+      ...SHARING_QUESTIONS,
     ],
   },
   view: { wireTab: true, figure: 'activity' },
