@@ -43,6 +43,25 @@ function withoutFileTraffic(model: LessonModel, items: readonly Item[]): Item[] 
   })
 }
 
+const isCommitRound = ({ label }: Item): boolean => label === 'PREPARE'
+
+/** Two arrows stand for all of a build's file traffic: its first read, and the round that begins its first commit. */
+function withFirstFileTraffic(
+  model: LessonModel,
+  all: readonly Item[],
+  kept: readonly Item[],
+): Item[] {
+  const arrows = all.filter(({ type, isReply }) => type === 'message' && !isReply)
+  const firsts = [...groupBy(arrows, ({ at }) => latest(model.sections, at + 1))]
+    .filter(([section]) => section?.figure === 'activity' && !hasAllUsers(model))
+    .flatMap(([, own]) => [
+      own.find(({ label }) => label.startsWith('READ')),
+      own.find(isCommitRound),
+    ])
+    .flatMap((item) => (item && !item.arrivals.some(({ lost }) => lost) ? item : []))
+  return [...new Set([...kept, ...firsts])].sort((a, b) => a.at - b.at)
+}
+
 /** A build that cannot find its file servers sends nothing else, so its stopped multicasts tell why it fails. */
 function withFailedSearches({ sections, unfolded }: LessonModel, items: readonly Item[]): Item[] {
   const sectionOf = ({ at }: Item) => latest(sections, at + 1)
@@ -103,7 +122,7 @@ function itemsFor(model: LessonModel, source: Intervals<Item>, range: TimeRange)
   return poolByOwner(
     isBusy && length > USERS_DETAIL_NS
       ? withoutUsersDetail(model, all)
-      : withFailedSearches(model, withoutFileTraffic(model, all)),
+      : withFirstFileTraffic(model, all, withFailedSearches(model, withoutFileTraffic(model, all))),
   )
 }
 
@@ -123,6 +142,7 @@ export function atScale(
   const byTransaction = groupBy(items, ({ at }) =>
     topics.get(at)?.find((topic) => topic.startsWith('transaction ')),
   )
+  const isInBuild = ({ at }: Item): boolean => latest(model.sections, at + 1)?.figure === 'activity'
   const summarised = (own: Item[]): Item[] => {
     const bar = own.find(({ node }) => isTrack(node))
     const first = bar?.stages?.find(({ at }) => trace.kind(at) === Kind.changeProposed)?.at
@@ -134,7 +154,7 @@ export function atScale(
     return own.flatMap((item): Item[] => {
       const fails = item.tone === 'loss' || item.arrivals.some(({ lost }) => lost)
       if (item.at < first || item === bar || fails) return [item]
-      if (item.type !== 'span') return []
+      if (item.type !== 'span') return isInBuild(item) && isCommitRound(item) ? [item] : []
       if (!isBriefDoubt(model, item, x)) return [item]
       const stages = [
         { at: item.at, text: `${label} · prepared`, phase, tone: 'timer' as const },

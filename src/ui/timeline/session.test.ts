@@ -118,7 +118,12 @@ test('a build has its group, its starts, its transactions and the Ethernet’s c
     'Group W1 W2 P1 P2 P3 P4 P5 P6 P7 P8 RS, L1 F1 F2 F3 Transactions Ethernet',
   )
   expect(barsOf('Group').at(-1).label).toMatch(/^job “make” · W1, P2, P5 \(/)
-  expect(arrows.map(({ label }) => label)).toEqual(Array(5).fill('RUN cc'))
+  expect(arrows.map(({ label }) => label)).toEqual([
+    'READ 13 files: 6 absent',
+    ...Array(4).fill('RUN cc'),
+    'PREPARE',
+    'RUN cc',
+  ])
   expect(barsOf('Ethernet').length).toBeGreaterThan(0)
   for (const { bar } of barsOf('Ethernet'))
     expect(build.trace.field(bar.end, 'transmitClose', 'outcome')).toBe('jammed')
@@ -258,8 +263,9 @@ test('the largest system fits, and each RUN leads to its compiler in the pool’
     expect(overflow).toBeCloseTo(0)
     expect(labelProblems(panel)).toEqual([])
     expect(names).toEqual(expect.arrayContaining(['P1–P16', 'Transactions', 'Ethernet 2']))
-    expect(arrows).toHaveLength(5)
-    for (const { record, path } of arrows) {
+    const starts = arrows.filter(({ label }) => label.startsWith('RUN'))
+    expect([starts.length, arrows.length]).toEqual([5, 7])
+    for (const { record, path } of starts) {
       expect(path.match(/M/g)).toHaveLength(1)
       const [{ to, at }] = model.overview.all.find((each) => each.at === record).arrivals
       const [, y] = panel.sketch.tips.get(at)
@@ -343,14 +349,14 @@ const blocked = await modelOf([type(39, 'make -B'), CUT, type(1953, 'make -B')])
 describe('two builds without a quorum', () => {
   test.each([LAPTOP, PHONE])('in $width px, all compilers are blocked and fail', (box) => {
     const { arrows, barsOf } = drawn(blocked, 1950, box)
-    expect(arrows.filter(({ label }) => /READ/.test(label))).toHaveLength(8)
+    expect(arrows.filter(({ label }) => /READ/.test(label))).toHaveLength(1 + 8)
     for (const name of ['P1', 'P2', 'P4', 'P6']) expect(barsOf(name).at(-1).label).toBe('fails')
   })
 
   test('the second shows each search stopped once, and no marks of the first', () => {
     const { arrows, barsOf } = drawn(blocked, 3000)
-    expect(arrows.map(({ label }) => label)).toEqual(Array(4).fill('LOCATE'))
-    for (const { path } of arrows) expect(path.match(/M/g)).toHaveLength(2)
+    expect(arrows.map(({ label }) => label)).toEqual(['READ src', ...Array(4).fill('LOCATE')])
+    for (const { path } of arrows.slice(1)) expect(path.match(/M/g)).toHaveLength(2)
     expect(barsOf('W1').map(({ label }) => label)).toEqual(['make -B', 'fails: no quorum'])
   })
 
@@ -363,7 +369,8 @@ describe('two builds without a quorum', () => {
 test('on one processor, each RUN ends at the bar that it starts', async () => {
   const model = await modelOf(MAKE, { pool: 1 })
   const { arrows, barsOf, panel } = drawn(model, 12_000)
-  const bars = arrows.map(({ record }) => {
+  const starts = arrows.filter(({ label }) => label.startsWith('RUN'))
+  const bars = starts.map(({ record }) => {
     const [{ at }] = model.overview.all.find((each) => each.at === record).arrivals
     const [, y] = panel.sketch.tips.get(at)
     return barsOf('P1').findIndex(
