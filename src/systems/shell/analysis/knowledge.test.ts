@@ -219,3 +219,8 @@ test.each([
     expect(captionAt(model, model.trace.length)).toBe(`“${line}” has finished on W1.${use}`)
   },
 )
+
+test('a build that lacks a processor does not blame make’s limit for its time', async () => {
+  const model = await modelOf([typed(0.039, 'make -B'), at(1, 'crash', 'P4')])
+  expect(captionAt(model, model.trace.length)).toMatch(/has finished on W1\. P4 is down\.$/)
+})

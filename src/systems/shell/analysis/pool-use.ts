@@ -1,6 +1,6 @@
 /** How much of the pool a build has used, which tells why more processors do not always help. */
 import type { LessonRun, Trace } from '../../../analysis/api.ts'
-import { cached, count, recordsOf } from '../../../analysis/api.ts'
+import { cached, count, NONE, recordsOf } from '../../../analysis/api.ts'
 import { type Job, jobsOfCommand, runsFrom } from './jobs.ts'
 
 const creations = cached((trace: Trace) => recordsOf(trace, ['processCreated']))
@@ -18,11 +18,25 @@ function limitOf(trace: Trace, { members }: Job): number {
   return end < 0 ? later.length : end
 }
 
-/** Empty unless the command is a build whose speed depends on its limit or on the size of the pool. */
+/** Whether one of the machines is down at any time during the job. */
+function lacksMachine(
+  trace: Trace,
+  machines: readonly string[],
+  { members: [leader] }: Job,
+): boolean {
+  const power = recordsOf(trace, ['crash', 'reboot'], 0, leader.to)
+  return machines.some((name) => {
+    const own = power.filter(({ host }) => host === name)
+    return own.some(({ type }, i) => type === 'crash' && (own[i + 1]?.index ?? NONE) > leader.from)
+  })
+}
+
+/** Empty unless the command is a build whose speed depends on its limit or on the size of the pool, and not on a crash or on other users. */
 export function poolUseSentence({ trace, setup }: LessonRun, command: number): string {
   const job = jobsOfCommand(trace, command).findLast((each) => limitOf(trace, each) > 0)
   if (!job) return ''
   const pool = setup.hosts.filter(({ role }) => role === 'pool').map(({ name }) => name)
+  if (setup.otherUsers || lacksMachine(trace, pool, job)) return ''
   const runs = job.members
     .filter(({ host }) => pool.includes(host))
     .map((each) => ({ from: runsFrom(trace, each), to: each.to }))
