@@ -8,7 +8,12 @@ import { isEmptySandbox } from '../store/modes/operations.ts'
 import { startAgain } from '../store/modes/places.ts'
 import { whenReady } from '../store/runs/when-ready.ts'
 
-export function SandboxButtons({ children }: PropsWithChildren): ReactElement {
+interface Props {
+  /** A button that goes away when it is pressed. Anywhere else, a second press would hit Undo or Start again. */
+  readonly last?: ReactElement | null
+}
+
+export function SandboxButtons({ children, last }: PropsWithChildren<Props>): ReactElement {
   const store = useAppStore()
   const { undo, setPane } = store.getState()
   const isEmpty = useApp(isEmptySandbox)
@@ -31,6 +36,7 @@ export function SandboxButtons({ children }: PropsWithChildren): ReactElement {
       <Button look="line" onClick={() => setPane('parameters')}>
         Parameters
       </Button>
+      {last}
     </div>
   )
 }

@@ -106,10 +106,12 @@ function Session(): ReactElement {
         <YourOperations most={isBrief || hasOthers ? 1 : 3} />
         <CommandCaption />
         {isBrief && !hasOthers ? <LatestReason /> : null}
+        {/* The users' section fills the column, and would push this out of view. */}
+        {hasOthers ? <LaterActions most={1} /> : null}
         <OtherUsers />
         {advice ? <p className="repair-advice">{advice}</p> : null}
         <InvariantList failedOnly />
-        <LaterActions />
+        {hasOthers ? null : <LaterActions />}
         {isPresented || hasOthers ? null : <LatestEvents most={isPhone ? 0 : 2} least={2} />}
       </FoldingColumn>
       {isPhone || hasOthers ? null : <LookInsideButton />}
@@ -156,9 +158,8 @@ export function ShellPanel(): ReactElement {
   return (
     <>
       {isExplained ? <ExplainedSession /> : <Session />}
-      <SandboxButtons>
+      <SandboxButtons last={isFull && !isExplained ? <LookInsideButton isShort /> : null}>
         <ExplainButton />
-        {isFull && !isExplained ? <LookInsideButton isShort /> : null}
       </SandboxButtons>
     </>
   )

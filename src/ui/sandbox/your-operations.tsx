@@ -1,12 +1,13 @@
 /** The user's operations at the instant on screen, and the actions that are still to come. */
 
 import { type PropsWithChildren, type ReactElement, useState } from 'react'
+import { useShallow } from 'zustand/react/shallow'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { actionWords } from '../../analysis/sandbox/event-lines.ts'
 import { shortTime } from '../../analysis/wording/numbers.ts'
 import { NS_PER_US } from '../../base/time-units.ts'
 import { HELD_US } from '../../trace/calls.ts'
-import { formatIntervention, type Intervention } from '../../trace/run-inputs.ts'
+import { formatIntervention, type Intervention, isTyped } from '../../trace/run-inputs.ts'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
@@ -21,7 +22,8 @@ import { ActionControls, type OwnAction, useOwnActions } from '../story/done.tsx
 import { allOf, ListHeader } from './folding-column.tsx'
 import { type PressRow, rowsHere, runHere } from './press-rows.ts'
 
-const MOST_LATER = 3
+/** An empty line only lets time pass. */
+const isTypedLine = (action: Intervention): boolean => isTyped(action) && !!action.text?.trim()
 
 function Row({ row, children }: PropsWithChildren<{ row: PressRow }>): ReactElement {
   const { label, state, outcomes, reasons, laterReasons, age } = row
@@ -51,9 +53,11 @@ function Row({ row, children }: PropsWithChildren<{ row: PressRow }>): ReactElem
 function AllActions({
   rows,
   actions,
+  laterLines,
 }: {
   readonly rows: readonly PressRow[]
   readonly actions: readonly OwnAction[]
+  readonly laterLines: readonly Intervention[]
 }): ReactElement[] {
   const calls = new Set(rows.flatMap(({ parts }) => parts.map(({ call }) => call)))
   const ofRows = rows.map((row, i) => {
@@ -87,7 +91,18 @@ function AllActions({
       )
       return { time: action.what.time, index: action.index, element }
     })
-  return [...ofRows, ...others]
+  const lines = laterLines.map(({ time, target, text }, i) => {
+    const element = (
+      // biome-ignore lint/suspicious/noArrayIndexKey: lines can be equal
+      <tr key={`line ${i}`}>
+        <th scope="row">
+          At {shortTime(time)} you type “{text}” on {target}
+        </th>
+      </tr>
+    )
+    return { time, index: actions.length, element }
+  })
+  return [...ofRows, ...others, ...lines]
     .sort((a, b) => a.time - b.time || a.index - b.index)
     .map(({ element }) => element)
 }
@@ -97,7 +112,9 @@ export function YourOperations({ most = 6 }: { readonly most?: number }): ReactE
   const actions = useOwnActions()
   const isBesideCard = useApp((s) => s.pane === 'parameters')
   const [showsAll, setShowsAll] = useState(false)
-  const total = actions.length + rows.filter(({ parts }) => !parts[0]?.call).length
+  const laterLines = useApp(useShallow((s) => laterActions(s).filter(isTypedLine)))
+  const total =
+    actions.length + laterLines.length + rows.filter(({ parts }) => !parts[0]?.call).length
   if (total === 0 && rows.length === 0) return null
   const hasMore = total > 1 || actions.length > 0 || showsAll
   return (
@@ -114,7 +131,7 @@ export function YourOperations({ most = 6 }: { readonly most?: number }): ReactE
         <table aria-label="Your operations">
           <tbody>
             {showsAll ? (
-              <AllActions rows={rows} actions={actions} />
+              <AllActions rows={rows} actions={actions} laterLines={laterLines} />
             ) : (
               // biome-ignore lint/suspicious/noArrayIndexKey: operations can be equal, and hold no state
               rows.map((row, i) => (row.age < most ? <Row key={i} row={row} /> : null))
@@ -127,7 +144,7 @@ export function YourOperations({ most = 6 }: { readonly most?: number }): ReactE
 }
 
 /** What the user did after the instant on screen. It happens again unless it is removed. */
-export function LaterActions(): ReactElement | null {
+export function LaterActions({ most = 3 }: { readonly most?: number }): ReactElement | null {
   const store = useAppStore()
   const model = useApp((s) => lessonModelOf(runHere(s)))
   useApp((s) => s.inputs)
@@ -137,16 +154,16 @@ export function LaterActions(): ReactElement | null {
     <section className="later-actions" aria-label="Later actions">
       <ul>
         {laterActions(store.getState())
-          .slice(0, MOST_LATER)
+          .slice(0, most)
           .map((action, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: actions can be equal, and hold no state
             <li key={i}>
               <Bold text={`At ${shortTime(action.time)} ${actionWords(model, action)}.`} />
             </li>
           ))}
-        {count > MOST_LATER ? (
+        {count > most ? (
           <li>
-            There {count - MOST_LATER > 1 ? 'are' : 'is'} {count - MOST_LATER} more.
+            There {count - most > 1 ? 'are' : 'is'} {count - most} more.
           </li>
         ) : null}
       </ul>
