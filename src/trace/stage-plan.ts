@@ -54,6 +54,8 @@ export interface MachineSet {
   readonly crowd?: readonly number[]
   readonly colour?: string
   readonly namedBy?: string
+  /** A state whose values colour a strip along the machine's foot. Only a system's own plan has it. */
+  readonly stripes?: string
   readonly inside?: readonly Thing[]
   readonly outside?: readonly Thing[]
   readonly side?: Side

@@ -163,8 +163,6 @@ export interface RowOptions extends Durability {
   readonly stageOnly?: boolean
   /** It only names what the stage draws below it, so Details leave it out. */
   readonly isHeading?: boolean
-  /** It would only flash by in real time, so the stage leaves it out while it plays outside a level. */
-  readonly isFleeting?: boolean
   /** How many chips the row can ever hold. The stage's cells then account for exactly that many. */
   readonly capacity?: number
   /** For a timer or a progress bar on the stage: the ns at which it begins and ends. */

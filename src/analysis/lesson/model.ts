@@ -26,7 +26,6 @@ export interface RowState extends Timed {
   readonly chips: readonly Chip[]
   readonly total: number
   readonly isHeading?: boolean
-  readonly isFleeting?: boolean
   /** The ns between which a timer drains or a task progresses. */
   readonly during?: readonly [from: number, to: number]
 }

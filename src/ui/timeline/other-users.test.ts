@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
 import { levelNamed } from '../../analysis/inside/levels.ts'
 import { programsOf, recordsOf } from '../../analysis/lesson/records.ts'
+import { rowOf } from '../../analysis/lesson/row-of.ts'
+import { latest } from '../../analysis/lesson/sorted.ts'
 import { labelledRounds } from '../../analysis/sandbox/labelled-rounds.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { labelProblems } from '../../testing/audit/labels.ts'
@@ -136,4 +138,31 @@ test('a workstation shows the time or the error of its latest command', () => {
   ]
   expect(stageWordsAt(success.time)).toMatch(new RegExp(`${success.host}: .*; ✓ [\\d.]+ m?s`))
   expect(stageWordsAt(failure.time)).toMatch(new RegExp(`${failure.host}: .*; ✗ no quorum`))
+})
+
+test('the printer says for whom it prints, and a shared processor has no one user’s colour', async () => {
+  const lines = [typed(0, ''), typed(1, 'lpr main.c'), typed(3, 'primes 100000 @ P1')]
+  const shared = await loadLessonModel(
+    trial(libraryDocument('whole-system'), {
+      parameters: { ...parameters, pool: 1 },
+      interventions: lines,
+      horizonNs: 8e9,
+    }),
+  )
+  const historyOf = (machine, row) =>
+    rowOf(
+      shared.cards.find(({ name }) => name === machine),
+      row,
+    ).history
+  const [printing] = recordsOf(shared.trace, ['printBegun'])
+  expect(latest(historyOf('L1', 'Owner'), printing.index + 1).chips).toMatchObject([
+    { text: 'for W1' },
+  ])
+  const states = historyOf('P1', 'Owner').filter(({ chips }) => /^W1, W\d/.test(chips[0]?.text))
+  expect(states.length).toBeGreaterThan(0)
+  for (const { at } of states) {
+    expect(latest(historyOf('P1', 'Program'), at + 1).chips).toMatchObject([{ tone: 'plain' }])
+    const stripes = latest(historyOf('P1', 'Shared by'), at + 1).chips.map(({ tone }) => tone)
+    expect(stripes).toEqual(['strong', expect.stringMatching(/^owner/)])
+  }
 })

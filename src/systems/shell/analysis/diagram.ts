@@ -137,7 +137,7 @@ function describePrograms(lesson: Lesson): Activity[] {
   for (const { from, to, process, host, label, ending } of all) {
     const topic = commandTopic(commandOf(lesson.trace, process, from))
     lesson.chip(from, to, process, chipLabel(label), { tone: 'group' })
-    lesson.span(from, to, host, chipLabel(label), programStyle(lesson, process, label))
+    lesson.span(from, to, host, chipLabel(label), programStyle(lesson, process, from, label))
     lesson.topic(from, topic)
     // A crash is drawn already, and nobody killed the programs that end with it.
     if (

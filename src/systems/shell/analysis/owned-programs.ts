@@ -1,19 +1,48 @@
 /** How the bar of a program says whose it is. */
-import type { EntityId, Lesson } from '../../../analysis/api.ts'
-import { hostName } from '../../../analysis/api.ts'
+import type { EntityId, Lesson, RecordIndex, Trace } from '../../../analysis/api.ts'
+import { countWhile, hostName, NONE } from '../../../analysis/api.ts'
 import type { SpanOptions } from '../../../analysis/lesson/description.ts'
+import { indexesOf } from '../../../analysis/lesson/records.ts'
 import { namesOf } from './inside/names.ts'
-import { jobOfProcess, namesOwners, toneOfWork } from './jobs.ts'
-import { baseName, commandTopic } from './work.ts'
+import { type Job, jobOfProcess, namesOwners, toneOfWork } from './jobs.ts'
+import { baseName, commandOf, commandTopic } from './work.ts'
 
 /** A compiler is known by its file, and any other program by its name. */
 export const programName = (label: string): string =>
   baseName(label.replace(/^cc (-\S+ )*/, '').replace(/ .*/, ''))
 
+/** A printer's process is in no job. It works for the sender of the request that it has just received. */
+function clientOf(trace: Trace, server: EntityId, at: RecordIndex): EntityId {
+  const requests = indexesOf(trace, 'received')
+  for (let i = countWhile(requests, (each) => each < at) - 1; i >= 0; i--) {
+    const { entity, receiver } = trace.read(requests[i] ?? NONE, 'received')
+    if (receiver === server) return trace.parentOf(entity)
+  }
+  return NONE
+}
+
+/** The command for which a program begins at a record, and the workstation on which that was typed. */
+export function ownerOf(
+  { trace }: Lesson,
+  process: EntityId,
+  at: RecordIndex,
+): Pick<Job, 'owner' | 'command'> | undefined {
+  if (!indexesOf(trace, 'printBegun').includes(at)) return jobOfProcess(trace, process)
+  const client = clientOf(trace, process, at)
+  if (client === NONE) return undefined
+  const command = commandOf(trace, client, at)
+  return jobOfProcess(trace, client) ?? { owner: hostName(trace, client), command }
+}
+
 /** On its own workstation, a program's owner goes without saying. */
-export function programStyle(lesson: Lesson, process: EntityId, label: string): SpanOptions {
+export function programStyle(
+  lesson: Lesson,
+  process: EntityId,
+  from: RecordIndex,
+  label: string,
+): SpanOptions {
   const { trace } = lesson
-  const job = namesOwners(lesson) ? jobOfProcess(trace, process) : undefined
+  const job = namesOwners(lesson) ? ownerOf(lesson, process, from) : undefined
   if (!job || job.owner === hostName(trace, process)) return { tone: 'muted' }
   const { owner, command } = job
   const opens = namesOf(trace).byTopic.get(commandTopic(command))

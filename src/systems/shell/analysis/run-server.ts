@@ -10,11 +10,13 @@ export function describeLoads(lesson: Lesson): void {
     const loads = tables.get(record.host) ?? new Map<EntityId, number>()
     tables.set(record.host, loads)
     if (record.type === 'crash') loads.clear()
-    else {
-      loads.set(lesson.trace.parentOf(record.manager), record.load)
-      const busy = [...loads.values()].filter((load) => load > 0).length
-      lesson.status(record, record.host, busy > 0 ? `${busy} busy` : '')
-    }
+    else loads.set(lesson.trace.parentOf(record.manager), record.load)
+    const busy = [...loads.values()].filter((load) => load > 0).length
+    const text = busy > 0 ? `${busy} busy` : ''
+    if (record.type !== 'crash') lesson.status(record, record.host, text)
+    // Unlike a status, a row can leave out the counts that would only flash by.
+    if (lesson.setup.otherUsers && record.host === 'RS')
+      lesson.row(record.index, record.host, 'Load', text ? [text] : [], { stageOnly: true })
   }
 }
 

@@ -35,6 +35,7 @@ const PROCESSOR = {
 /** Where several workstations use the pool, a processor also says whose program it runs. */
 const SHARED_PROCESSOR = {
   ...PROCESSOR,
+  stripes: 'Shared by',
   inside: [PROCESSOR.inside[0], { state: 'Owner', width: 62 }, PROCESSOR.inside[1]],
 } as const
 const SERVER = {
@@ -103,7 +104,11 @@ function firstSite(
       label: 'Run server',
       tier,
       width: 92,
-      inside: [{ state: 'Choice', width: 86 }, { state: 'status' }],
+      ...(lesson.setup.otherUsers && { colour: 'Load' }),
+      inside: [
+        { state: 'Choice', width: 86 },
+        { state: lesson.setup.otherUsers ? 'Load' : 'status' },
+      ],
     },
     {
       ...(lesson.setup.otherUsers ? SHARED_SERVER : SERVER),
@@ -118,7 +123,9 @@ function firstSite(
       label: 'Printer',
       tier,
       width: 76,
-      inside: [{ state: 'Program' }],
+      ...(namesOwners(lesson)
+        ? { colour: 'Program', inside: [{ state: 'Program' }, { state: 'Owner' }] }
+        : { inside: [{ state: 'Program' }] }),
     },
   ]
 }

@@ -2,10 +2,9 @@
 
 import type { Chip, EntityId, Lesson, RecordIndex, Tone, Trace } from '../../../analysis/api.ts'
 import { cached, groupBy, NONE, pushTo, recordsOf } from '../../../analysis/api.ts'
-import { isSimulatedCommand } from '../../../trace/other-users.ts'
 import type { Activity } from './activity.ts'
 import { jobOfProcess, jobsOf, namesOwners, runsFrom, toneOfWork } from './jobs.ts'
-import { programName } from './owned-programs.ts'
+import { ownerOf, programName } from './owned-programs.ts'
 import type { ReplicaState } from './replica-chips.ts'
 import { describeRunServer } from './run-server.ts'
 import { hostsOf, planOf, secondSiteOf } from './stage-plan.ts'
@@ -15,8 +14,6 @@ import { heardAt, transactionWithId } from './transactions.ts'
 import { baseName, directoryOf, isRemote } from './work.ts'
 
 const PROCESSOR_CHARACTERS = 8
-/** In real time, a shorter state would be a flash. */
-const FLEETING_NS = 2.5e8
 
 /** A shorter time between two file accesses is only the step from one to the next. */
 const LEAST_WORK_NS = 1e8
@@ -78,6 +75,8 @@ function describeOwners(
     lesson.row(at, processor, row, first ? [{ text, tone }] : [], ON_STAGE)
   show('Owner', third ? `${owners.length} users` : second ? owners.join(', ') : `for ${first}`)
   show('Owner in brief', second ? `${first}+` : `${first}`)
+  const sharers = second ? owners.map((text) => ({ text, tone: toneOfWork(lesson, text) })) : []
+  lesson.row(at, processor, 'Shared by', sharers, ON_STAGE)
 }
 
 function describeProcessors(lesson: Lesson, programs: readonly Activity[]): void {
@@ -96,7 +95,8 @@ function describeProcessors(lesson: Lesson, programs: readonly Activity[]): void
         const during =
           workOf(lesson, stays.get(firstStayOf(each)) ?? []) ??
           interruptedWorkOf(lesson, each, programs)
-        return { ...each, joined: from, left: to, during, owner: job?.owner }
+        const owner = ownerOf(lesson, each.process ?? NONE, each.from)?.owner
+        return { ...each, joined: from, left: to, during, owner }
       })
     const unstarted = members.filter((each) => each.host === name && runsFrom(trace, each) === NONE)
     const power = lesson.records('crash', 'reboot').filter(({ host }) => host === name)
@@ -110,6 +110,7 @@ function describeProcessors(lesson: Lesson, programs: readonly Activity[]): void
       const started = present.filter(({ from }) => from <= at)
       const running = started.at(-1) ?? present.at(-1)
       const isReady = running || unstarted.some(({ from, to }) => from <= at && at < to)
+      const owners = [...new Set(started.flatMap(({ owner }) => owner ?? []))].sort()
       const chip: Exclude<Chip, string> =
         running && running.from <= at
           ? {
@@ -117,12 +118,12 @@ function describeProcessors(lesson: Lesson, programs: readonly Activity[]): void
                 started.length > 1
                   ? `runs ${started.length}`
                   : shortened(programName(running.label), PROCESSOR_CHARACTERS),
-              tone: toneOfWork(lesson, running.owner),
+              // A shared processor must not have the colour of one of its users.
+              tone: owners.length > 1 ? 'plain' : toneOfWork(lesson, running.owner),
             }
           : { text: isReady ? 'ready' : 'idle', tone: 'plain' }
       const isDown = power.findLast(({ index }) => index <= at)?.type === 'crash'
       lesson.row(at, name, 'Program', [isDown ? CRASHED : chip], ON_STAGE)
-      const owners = [...new Set(started.flatMap(({ owner }) => owner ?? []))].sort()
       if (namesOwners(lesson)) describeOwners(lesson, at, name, owners, chip.tone)
       lesson.row(at, name, 'Progress', [], {
         ...ON_STAGE,
@@ -178,16 +179,12 @@ const writtenPaths = cached((trace: Trace) => {
 function describeServer(lesson: Lesson, name: string, states: readonly ReplicaState[]): void {
   const isAtSecondSite = secondSiteOf(lesson)?.machines.includes(name) ?? false
   const doubts = preparedAt(lesson, name).map(({ name: id, index }) => {
-    const { decisions = [], command = 0 } = transactionWithId(lesson.trace, id) ?? {}
+    const { decisions = [] } = transactionWithId(lesson.trace, id) ?? {}
     const writes = (writtenPaths(lesson.trace).get(id) ?? [])
       .filter((path) => isRemote(lesson.setup, path) === isAtSecondSite)
       .map((path) => directoryOf(lesson.setup, path) + shortened(baseName(path), SCREEN_CHARACTERS))
     const decided = decisions.find((each) => each.host === name && each.name === id)
     return {
-      isFleeting:
-        isSimulatedCommand(command) &&
-        !!decided &&
-        decided.time - lesson.trace.time(index) < FLEETING_NS,
       from: index,
       heard: decided ? heardAt(lesson.trace, index, decided) : NONE,
       logging: decided?.decision === 'commit' ? 'committing' : 'aborting',
@@ -218,9 +215,8 @@ function describeServer(lesson: Lesson, name: string, states: readonly ReplicaSt
     const file: Chip = doubt?.file
       ? { text: doubt.file, tone: 'pending' }
       : { text, tone: isStale ? 'loss' : 'reply' }
-    const options = { ...ON_STAGE, isFleeting: !!doubt?.isFleeting }
-    lesson.row(at, name, 'File', [file], options)
-    lesson.row(at, name, 'Replica', condition ? [condition] : [], options)
+    lesson.row(at, name, 'File', [file], ON_STAGE)
+    lesson.row(at, name, 'Replica', condition ? [condition] : [], ON_STAGE)
   }
 }
 

@@ -20,7 +20,7 @@ import { boltOn, cornerOf, drawBody, drawBolt, drawTimerRing, TIMER_RING } from 
 import { type Drawing, drawThing, LARGE_TYPE, TYPE } from './kit.ts'
 import type { PlacedMachine } from './layout.ts'
 import { nameOf, ringTimerOf } from './slots.ts'
-import { stateOf, stateOfThing } from './state.ts'
+import { stateOf, stateOfThing, type Value } from './state.ts'
 
 /** Two lines of this type fit in a member of a crowd. */
 const SHARED_TYPE = 14
@@ -73,6 +73,15 @@ function drawState(
   return drawings
 }
 
+/** A strip along the machine's foot, with a part in the colour of each value. */
+function drawStripes(sketch: Sketch, box: Box, values: readonly Value[] = []): void {
+  const [inset, height] = [box.width / 10, box.height / 8]
+  const width = (box.width - 2 * inset) / values.length
+  const y = box.y + box.height - 2.1 * height
+  for (const [i, { tone }] of values.entries())
+    sketch.rect({ x: box.x + inset + i * width, y, width, height }, { fill: TONES[tone].stroke }, 1)
+}
+
 function drawShape(
   sketch: Sketch,
   moment: Moment,
@@ -80,7 +89,7 @@ function drawShape(
   view: CardView,
 ): DrawnMachine {
   const { node, box, slot } = machine
-  const { shape = 'node', colour = 'status', crowd, namedBy } = slot.set
+  const { shape = 'node', colour = 'status', crowd, namedBy, stripes } = slot.set
   const isDown = showsCrash(slot.set, view)
   const hue = stateOf(moment, view, colour)?.values.at(-1)
   const tone = isDown ? 'crashed' : (hue?.tone ?? 'plain')
@@ -94,6 +103,7 @@ function drawShape(
     tone,
     crowd ? box.width / 64 : 1,
   )
+  if (stripes && !crowd) drawStripes(sketch, box, stateOf(moment, view, stripes)?.values)
   const style = {
     bold: true,
     anchor: 'middle',

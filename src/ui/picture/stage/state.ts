@@ -1,9 +1,10 @@
 /** Looks up the state that a thing on the stage draws. */
 
 import { type Chip, chipText, chipTone, type Tone } from '../../../analysis/lesson/figure.ts'
-import type { Row, RowState } from '../../../analysis/lesson/model.ts'
+import type { RowState } from '../../../analysis/lesson/model.ts'
 import { rowOf } from '../../../analysis/lesson/row-of.ts'
 import { Intervals, latest } from '../../../analysis/lesson/sorted.ts'
+import { lastingStatesOf } from '../../../analysis/sandbox/readable-states.ts'
 import { clamp } from '../../../base/arithmetic.ts'
 import { cached } from '../../../base/cached.ts'
 import { NONE } from '../../../trace/record.ts'
@@ -37,8 +38,6 @@ const timersOf = cached(
     new Intervals((notes?.timers ?? []).map((each) => ({ ...each, at: each.from, end: each.to }))),
 )
 
-const lastingStates = cached(({ history }: Row) => history.filter(({ isFleeting }) => !isFleeting))
-
 const elapsed = (from: number, to: number, time: number): number =>
   clamp((time - from) / Math.max(1, to - from), 0, 1)
 
@@ -58,11 +57,11 @@ export function stateOfThing(moment: Moment, view: CardView, thing: Thing): Stat
 
 /** Undefined if the machine has no such state at this instant. */
 export function stateOf(
-  { model: { trace }, prefix, time, playback, show }: Moment,
+  { model, prefix, time, playback, show }: Moment,
   view: CardView,
   name: string,
 ): State | undefined {
-  const { node, match } = view
+  const [{ trace, setup }, { node, match }] = [model, view]
   const asValue = (chip: Chip): Value => ({
     text: chipText(chip),
     tone: chipTone(chip),
@@ -71,7 +70,9 @@ export function stateOf(
   const row = rowOf(node, name)
   if (row) {
     const state = latest(
-      playback === 'paced' && !show.inside ? lastingStates(row) : row.history,
+      setup.otherUsers && playback === 'paced' && !show.inside
+        ? lastingStatesOf(model.whole ?? model)(row)
+        : row.history,
       prefix,
     )
     if (!state) return undefined
