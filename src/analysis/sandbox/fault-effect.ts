@@ -1,15 +1,19 @@
 /** Counts how the simulated users' commands have ended since the latest fault. It names a cause only where the trace shows one. */
+import { cached } from '../../base/cached.ts'
 import { countWhile } from '../../base/search.ts'
 import { joinWithAnd } from '../../base/words.ts'
 import { isRepair } from '../../trace/actions.ts'
 import { type Intervention, isTyped, machinesIn } from '../../trace/run-inputs.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { duration } from '../wording/durations.ts'
-import { affectedCommandsOf } from './affected-commands.ts'
+import { affectedCommandsOf, meetingsOf } from './affected-commands.ts'
+import { programsAt } from './command-programs.ts'
 import { endNsOf, type TypedCommand, typedCommandsOf } from './typed-commands.ts'
 
 export interface FaultEffect {
   readonly counts: string
+  /** What has become of each user's work, a line for each. The real user has one only if there is something to tell. */
+  readonly byUser: string
   /** The counts since a repair, or else what became of the first command that the fault has affected. */
   readonly detail: string
   /** The command that the detail names. */
@@ -25,6 +29,8 @@ function pastWords({ action, target }: Intervention): string {
   if (action === 'cut') return 'you cut the cable'
   if (action === 'isolate') return `you cut off ${joinWithAnd(machinesIn(target))}`
   if (action === 'heal') return 'you healed the partition'
+  if (action === 'slow') return `you changed the speed of ${target}`
+  if (action === 'pause') return `you paused ${target}`
   return isRepair(action) ? 'your repair' : 'your latest fault'
 }
 
@@ -45,6 +51,39 @@ function affectedWords({ trace }: LessonModel, command: TypedCommand, prefix: nu
   if (command.end >= prefix) return `${first}, which is still running.`
   const time = duration(endNsOf(trace, command) - trace.time(command.at))
   return `${first}, which ${command.hasSucceeded ? 'succeeded in' : 'failed after'} ${time}.`
+}
+
+const meetingsByFault = cached((model: LessonModel) => {
+  const byFault = new Map<number, Set<TypedCommand>>()
+  for (const { faultNs, command } of meetingsOf(model))
+    byFault.set(faultNs, (byFault.get(faultNs) ?? new Set()).add(command))
+  return byFault
+})
+
+/** Such as `W4 lost “cc -c parse.c”; 3 done (1 delayed), 0 failed.` A command that meets the fault and still succeeds is delayed. */
+function userLines(model: LessonModel, fault: Intervention, prefix: number): string[] {
+  const { trace, setup, outages } = model
+  const { all } = typedCommandsOf(trace)
+  const start = trace.firstAt(fault.time)
+  const crashed = outages.flatMap(({ host, at }) =>
+    at < prefix && trace.time(at) === fault.time ? trace.nameOf(host) : [],
+  )
+  const lost = programsAt(trace, start).filter(({ host }) => crashed.includes(host))
+  const met = meetingsByFault(model).get(fault.time)
+  const workstations = setup.hosts.filter(({ role }) => role === 'workstation')
+  return workstations.flatMap(({ name }) => {
+    const own = all.filter(({ host }) => host === name)
+    const ended = own.filter(({ end }) => start <= end && end < prefix)
+    const done = ended.filter(({ hasSucceeded }) => hasSucceeded)
+    const delayed = done.filter((each) => met?.has(each)).length
+    const programs = lost.filter(({ command }) => own.some((each) => each.command === command))
+    const isSimulated = setup.otherUsers?.hosts.includes(name)
+    if (!isSimulated && ended.length + programs.length === 0) return []
+    const what = programs.length > 1 ? `${programs.length} programs` : `“${programs[0]?.line}”`
+    const loss = programs.length > 0 ? ` lost ${what};` : ':'
+    const counts = `${done.length} done${delayed > 0 ? ` (${delayed} delayed)` : ''}, ${ended.length - done.length} failed`
+    return `${isSimulated ? name : 'You'}${loss} ${counts}.`
+  })
 }
 
 /** `actions` are those that took effect, in order. Undefined before the first fault. */
@@ -73,6 +112,7 @@ export function faultEffectAt(
   const failed = since(fault).find(({ hasSucceeded }) => !hasSucceeded)
   const shared = {
     counts: `Since ${pastWords(fault)}, ${countWords(since(fault))}.`,
+    byUser: userLines(model, fault, prefix).join('\n'),
     failure: failed ? `Since ${pastWords(fault)}, ${nameOf(failed)} has failed.` : '',
   }
   if (latest !== fault) {

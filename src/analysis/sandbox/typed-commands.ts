@@ -39,6 +39,7 @@ export const typedCommandsOf = cached((trace: Trace) => {
   }
   const simulated = all.filter(({ command }) => isSimulatedCommand(command))
   return {
+    all,
     own: all.filter(({ command }) => !isSimulatedCommand(command)),
     simulated,
     /** Those of the simulated users that end, in the order in which they do. */

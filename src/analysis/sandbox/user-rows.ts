@@ -2,8 +2,10 @@
 import { cached } from '../../base/cached.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { countWhile } from '../../base/search.ts'
+import { joinWithAnd } from '../../base/words.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { duration } from '../wording/durations.ts'
+import { programsAt } from './command-programs.ts'
 import { rowOf } from './operation-rows.ts'
 import { endNsOf, type TypedCommand, typedCommandsOf } from './typed-commands.ts'
 
@@ -45,6 +47,18 @@ function withoutCommand(model: LessonModel, host: string, prefix: number): strin
     : 'is idle'
 }
 
+/** A program goes on after its workstation's crash, until its host finds out. */
+function orphanWords(
+  { trace }: LessonModel,
+  commands: readonly TypedCommand[],
+  prefix: number,
+): string {
+  const hosts = programsAt(trace, prefix)
+    .filter((each) => commands.some(({ command, end }) => command === each.command && end < prefix))
+    .map(({ host }) => host)
+  return hosts.length > 0 ? `, with orphans on ${joinWithAnd([...new Set(hosts)].sort())}` : ''
+}
+
 export function userRowAt(model: LessonModel, host: string, prefix: number): UserRow {
   const commands = indexOf(model).commands.get(host) ?? []
   const count = countWhile(commands, ({ end }) => end < prefix)
@@ -52,7 +66,9 @@ export function userRowAt(model: LessonModel, host: string, prefix: number): Use
   const running = next && next.at < prefix ? next : undefined
   return {
     running,
-    activity: running ? wordsOf(model, running, prefix) : withoutCommand(model, host, prefix),
+    activity: running
+      ? wordsOf(model, running, prefix)
+      : withoutCommand(model, host, prefix) + orphanWords(model, commands, prefix),
     ended,
     result: ended ? wordsOf(model, ended, prefix) : '',
   }

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { recordsOf } from '../../analysis/lesson/records.ts'
 import { affectedCommandsOf } from '../../analysis/sandbox/affected-commands.ts'
 import { faultEffectAt } from '../../analysis/sandbox/fault-effect.ts'
+import { lastingStatesOf } from '../../analysis/sandbox/readable-states.ts'
 import { loadSentence } from '../../analysis/sandbox/recent-load.ts'
 import { sessionPaceOf } from '../../analysis/sandbox/session-pace.ts'
 import { userRowAt } from '../../analysis/sandbox/user-rows.ts'
@@ -22,6 +23,7 @@ import { linkOf, readLink } from '../../ui/store/links/link.ts'
 import { startAgain } from '../../ui/store/modes/places.ts'
 import { advanceClock, skipToResult } from '../../ui/store/playback/sandbox-clock.ts'
 import { captionAt } from './analysis/captions.ts'
+import { commandOf } from './analysis/work.ts'
 
 const document = libraryDocument('whole-system')
 const USERS = ['W2', 'W3', 'W4']
@@ -34,7 +36,7 @@ async function busy(seconds, ...actions) {
     interventions: [line(0, ''), ...actions],
     horizonNs: seconds * 1e9,
   })
-  const model = await loadLessonModel(run)
+  const model = await loadLessonModel({ ...run, inputs: { interventions: actions } })
   const prefixAt = (ms) => run.trace.firstAt(ms * 1e6 + 1)
   const effectAt = (ms) => faultEffectAt(model, actions, ms * 1e6, prefixAt(ms))
   return { ...run, model, prefixAt, effectAt }
@@ -62,8 +64,10 @@ test('each row has the user’s running command and last result, and nothing fro
         const [begun, end] = [own[last - 1], own[last]]
         const { running, activity, ended, result } = userRowAt(model, host, prefixAt(ms))
         expect(running?.line).toBe(own.at(-1)?.line)
-        expect(activity).toMatch(running ? /^(runs on|in progress)/ : /^(is idle|is down)$/)
-        expect(activity === 'is down').toBe(own.at(-1)?.type === 'crash')
+        expect(activity).toMatch(
+          running ? /^(runs on|in progress)/ : /^(is idle|is down)($|, with orphans)/,
+        )
+        expect(activity.startsWith('is down')).toBe(own.at(-1)?.type === 'crash')
         expect(ended?.line).toBe(begun?.line)
         if (end?.type !== 'commandEnded') continue
         const [, words, figure, unit] = /^(done in|fails after) ([\d.]+) (m?s)/.exec(result)
@@ -203,4 +207,97 @@ test('the parameter leads from the lesson to the Sandbox, whose clock the users 
   await act((s) => s.setParameter('otherUsers', 'on'))
   expect(state()).toMatchObject({ mode: { kind: 'shell' }, tab: 'timeline', changes: {} })
   expect([state().run.setup.otherUsers.hosts, state().playing]).toEqual([['W2'], true])
+})
+
+test('a fault of a processor, a message or a disk names the first command that meets it, and slows the clock for that one', async () => {
+  const { trace, model } = cut
+  const begun = recordsOf(trace, ['taskBegun']).find(({ host }) => host.startsWith('P'))
+  const proposed = recordsOf(trace, ['changeProposed']).find(({ time }) => time > 2e9)
+  const writer = commandOf(trace, proposed.entity, proposed.index)
+  const request = model.traffic.all.find(
+    ({ at, label }) => at > proposed.index && /^PREPARE/.test(label),
+  )
+  const [startMs, writeMs] = [Math.ceil(begun.time / 1e6), Math.floor(proposed.time / 1e6)]
+  const disk = trace.nameOf(model.setup.hosts.find(({ name }) => name === 'F1').disks[0].entity)
+  for (const [action, command] of [
+    [fault(startMs, 'slow', begun.host, 10), begun.command],
+    [fault(writeMs, 'pause', 'F1', 500_000), writer],
+    [fault(writeMs, 'lose', trace.nameOf(request.entity)), writer],
+    [fault(writeMs, 'tear', disk), writer],
+    [fault(writeMs, 'interrupt', disk), writer],
+    [fault(100, 'pause', 'F1', 1000), undefined],
+  ]) {
+    const run = await busy(Math.ceil(action.time / 1e9) + 1, action)
+    const { affected } = run.effectAt(action.time / 1e6 + 900)
+    expect.soft([action.action, affected?.command]).toEqual([action.action, command])
+    if (!affected) continue
+    const { secondsAt } = sessionPaceOf(run.model)
+    const ns = run.trace.time(affectedCommandsOf(run.model)[0].at)
+    expect(secondsAt(ns + 1e6) - secondsAt(ns)).toBeGreaterThan(0.003)
+  }
+})
+
+test('each user’s line counts their own commands, and names the program that a crash took', async () => {
+  const { trace, model } = cut
+  const begun = recordsOf(trace, ['taskBegun']).find(({ host }) => host.startsWith('P'))
+  const { host: owner } = recordsOf(trace, ['commandBegun']).find(
+    (it) => it.command === begun.command,
+  )
+  const ms = Math.ceil(begun.time / 1e6) + 300
+  const lost = await busy(
+    12,
+    fault(ms, 'crash', begun.host),
+    fault(ms + 2000, 'reboot', begun.host),
+  )
+  const linesAt = (run, ms) => run.effectAt(ms).byUser.split('\n')
+  expect(linesAt(lost, ms + 1)).toEqual(
+    USERS.map(
+      (name) => `${name}${name === owner ? ` lost “${begun.line}”;` : ':'} 0 done, 0 failed.`,
+    ),
+  )
+  expect(linesAt(lost, 11_900).filter((each) => /lost|delayed/.test(each))).toEqual([
+    expect.stringMatching(`^${owner} lost .*1 delayed`),
+  ])
+  const ends = recordsOf(model.trace, ['commandEnded']).filter(
+    ({ time }) => 7e9 <= time && time <= 12.9e9,
+  )
+  const count = (name, hasFailed) =>
+    ends.filter(({ host, status }) => host === name && !!status === hasFailed).length
+  expect(linesAt(cut, 12_900).map((each) => each.replace(/ \(.*\)/, ''))).toEqual(
+    USERS.map((name) => `${name}: ${count(name, false)} done, ${count(name, true)} failed.`),
+  )
+})
+
+test('a crashed workstation’s row names the processors that still run its programs', () => {
+  const hosts = recordsOf(crashed.trace, ['taskBegun', 'taskEnded'], 0, crashed.prefixAt(12_000))
+  const { running } = userRowAt(crashed.model, 'W3', crashed.prefixAt(11_999))
+  const open = hosts.filter(
+    ({ entity, command, host }) =>
+      command === running.command &&
+      host !== 'W3' &&
+      hosts.filter((it) => it.entity === entity).length === 1,
+  )
+  const { activity } = userRowAt(crashed.model, 'W3', crashed.prefixAt(12_001))
+  expect(activity).toMatch(/^is down, with orphans on P/)
+  expect(activity.match(/P\d/g)).toEqual([...new Set(open.map(({ host }) => host))].sort())
+})
+
+test('while the stage plays, no state lasts too briefly to be read', () => {
+  const { model, trace } = crashed
+  const { secondsAt } = sessionPaceOf(model)
+  const rows = model.cards.flatMap(({ stageRows = [] }) => stageRows)
+  const shortest = (states) =>
+    Math.min(
+      ...states
+        .slice(2)
+        .map(({ at }, i) => secondsAt(trace.time(at)) - secondsAt(trace.time(states[i + 1].at))),
+    )
+  expect(Math.min(...rows.map(({ history }) => shortest(history)))).toBeLessThan(0.05)
+  expect(Math.min(...rows.map(lastingStatesOf(model)).map(shortest))).toBeGreaterThanOrEqual(0.4)
+  const disk = model.cards
+    .find(({ name }) => name === 'F2')
+    .stageRows.find(({ label }) => label === 'Replica')
+  // The user's own commit is slowed down, so its doubt stays.
+  const doubts = lastingStatesOf(model)(disk).filter(({ chips }) => chips[0]?.text === 'in doubt')
+  expect(Math.floor(trace.time(doubts[0].at) / 1e9)).toBe(5)
 })

@@ -1,9 +1,9 @@
 /** The simulated users at the instant on screen: a row for each, the load that they cause, and the effect of a fault. */
 import { type ReactElement, useMemo } from 'react'
-import { useShallow } from 'zustand/react/shallow'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { ownerTone } from '../../analysis/lesson/owners.ts'
 import { faultEffectAt } from '../../analysis/sandbox/fault-effect.ts'
+import { renewedNs } from '../../analysis/sandbox/readable-states.ts'
 import { loadSentence } from '../../analysis/sandbox/recent-load.ts'
 import type { TypedCommand } from '../../analysis/sandbox/typed-commands.ts'
 import { userRowAt } from '../../analysis/sandbox/user-rows.ts'
@@ -12,6 +12,7 @@ import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { inkOf } from '../picture/tones.ts'
+import type { AppState } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { countOf } from '../store/changes/machine-counts.ts'
 import { setParameters } from '../store/changes/parameter-actions.ts'
@@ -30,14 +31,21 @@ interface Props {
   readonly model: LessonModel
 }
 
+/** While the clock runs, the words change only as often as they can be read. */
+function readablePrefix(state: AppState, model: LessonModel): number {
+  if (!state.playing) return prefixOnScreen(state)
+  const { time } = shownState(state).cursor
+  const ns = renewedNs(model, time)
+  return ns < time ? model.trace.firstAt(ns) : prefixOnScreen(state)
+}
+
 /** It has two lines at all times, so that nothing moves while the clock runs. */
 function User({ model, host }: Props & { readonly host: string }): ReactElement {
   const store = useAppStore()
   const open = ({ command }: TypedCommand): void =>
     whenReady(store, () => lookInside(store, model.levels?.ofTopic(`command ${command}`)))
-  const { running, activity, ended, result } = useApp(
-    useShallow((s) => userRowAt(model, host, prefixOnScreen(s))),
-  )
+  const prefix = useApp((s) => readablePrefix(s, model))
+  const { running, activity, ended, result } = userRowAt(model, host, prefix)
   const line = (command: TypedCommand | undefined): ReactElement | null =>
     command ? (
       <button type="button" title={`Look inside “${command.line}”`} onClick={() => open(command)}>
@@ -50,6 +58,7 @@ function User({ model, host }: Props & { readonly host: string }): ReactElement 
       <p data-outcome={running && 'waiting'}>
         {line(running)} <span title={activity}>{activity}</span>
       </p>
+      <small>{ended ? 'last' : ''}</small>
       <p data-outcome={ended?.hasSucceeded ? 'done' : 'failed'}>
         {line(ended)} <span title={result}>{result}</span>
       </p>
@@ -66,17 +75,22 @@ function FaultEffect({ model }: Props): ReactElement | null {
   const store = useAppStore()
   const run = useApp((s) => shownState(s).run)
   const actions = useMemo(() => userFaults({ ...store.getState(), run }), [store, run])
-  const effect = useApp(
-    useShallow((s) => faultEffectAt(model, actions, shownState(s).cursor.time, prefixOnScreen(s))),
+  const prefix = useApp((s) => readablePrefix(s, model))
+  // A paused clock stands at the instant of the fault, which has no record yet.
+  const latestNs = useApp(
+    (s) => actions.findLast(({ time }) => time <= shownState(s).cursor.time)?.time ?? -1,
   )
+  const effect = faultEffectAt(model, actions, latestNs, prefix)
   if (!effect) return null
-  const { counts, detail, affected, failure } = effect
+  const { counts, byUser, detail, affected, failure } = effect
   return (
-    <p className="fault-effect">
+    <div className="fault-effect">
       <AnnounceText text={affected ? detail : ''} />
       <AnnounceText text={failure} />
-      {counts} {detail}
-    </p>
+      <p>{counts}</p>
+      <p className="effect-by-user">{byUser}</p>
+      <p>{detail}</p>
+    </div>
   )
 }
 
@@ -89,12 +103,14 @@ function Workload({ untilNs }: { readonly untilNs: number }): ReactElement {
   return (
     <p className="users-workload">
       Their workload is invented, and {hasStopped ? 'stopped' : 'stops'} after {length}.{' '}
+      {hasStopped ? '“Start again” brings them back.' : 'The clock slows down for your commands.'}{' '}
+      Switch them off to get “Explain”.{' '}
       {hasLargePool ? (
         <Button
           className="text-button"
           onClick={movingFocus(() => setParameters(store, { pool: SHARED_POOL }))}
         >
-          Make them share a pool of four
+          Replay the session with a pool of four
         </Button>
       ) : null}
     </p>

@@ -63,12 +63,12 @@ export function grows(state: AppState, level: Level): boolean {
   return Math.max(cursor.time, isClocked(mode) ? mode.seenNs : 0, ...seen) < level.to
 }
 
-/** The command of another user that a fault has affected first, until the real user begins one. */
+/** The command of another user that a fault has affected first, unless the real user has had one running since then. */
 function affectedLevel(model: LessonModel, prefix: number): string | undefined {
   const affected =
     model.setup.otherUsers && affectedCommandsOf(model).findLast(({ at }) => at < prefix)
   const isOutdated = (at: number): boolean =>
-    typedCommandsOf(model.trace).own.some((each) => at < each.at && each.at < prefix)
+    typedCommandsOf(model.trace).own.some((each) => at < each.end && each.at < prefix)
   return affected && !isOutdated(affected.at)
     ? model.levels?.ofTopic(`command ${affected.command.command}`)
     : undefined
