@@ -158,7 +158,8 @@ function checkState(model, jobs, time, cursor) {
   for (const host of POOL) {
     const own = running.filter(({ entries }) => entries.some(runsOn(host)))
     const owners = [...new Set(own.map(({ owner }) => owner))].sort()
-    const text = owners.length > 2 ? `${owners.length} users` : owners.join(', ')
+    const text =
+      { 3: `W${owners.map((name) => name[1])}`, 4: '4 users' }[owners.length] ?? owners.join(', ')
     expect(stage.ownersOn(host).replace('for ', ''), host).toBe(text)
     if (owners.length === 1) expect(stage.toneOf(host)).toBe(COLOURS[owners[0]])
   }

@@ -62,7 +62,7 @@ function interruptedWorkOf(
   return whole && [read.time, read.time + whole[1] - whole[0]]
 }
 
-/** Whose programs a processor runs. Three names would not fit, and a member of a crowd has room for one. */
+/** Whose programs a processor runs. Three names fit only as “W1,3,4”, and a member of a crowd has room for one. */
 function describeOwners(
   lesson: Lesson,
   at: RecordIndex,
@@ -73,7 +73,8 @@ function describeOwners(
   const [first, second, third] = owners
   const show = (row: string, text: string): void =>
     lesson.row(at, processor, row, first ? [{ text, tone }] : [], ON_STAGE)
-  show('Owner', third ? `${owners.length} users` : second ? owners.join(', ') : `for ${first}`)
+  const many = owners.length > 3 ? `${owners.length} users` : owners.join().replaceAll(',W', ',')
+  show('Owner', third ? many : second ? owners.join(', ') : `for ${first}`)
   show('Owner in brief', second ? `${first}+` : `${first}`)
   const sharers = second ? owners.map((text) => ({ text, tone: toneOfWork(lesson, text) })) : []
   lesson.row(at, processor, 'Shared by', sharers, ON_STAGE)

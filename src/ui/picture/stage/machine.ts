@@ -75,9 +75,9 @@ function drawState(
 
 /** A strip along the machine's foot, with a part in the colour of each value. */
 function drawStripes(sketch: Sketch, box: Box, values: readonly Value[] = []): void {
-  const [inset, height] = [box.width / 10, box.height / 8]
+  const [inset, height] = [box.width / 10, box.height / 10]
   const width = (box.width - 2 * inset) / values.length
-  const y = box.y + box.height - 2.1 * height
+  const y = box.y + box.height - 2 * height
   for (const [i, { tone }] of values.entries())
     sketch.rect({ x: box.x + inset + i * width, y, width, height }, { fill: TONES[tone].stroke }, 1)
 }
