@@ -12,9 +12,10 @@ import {
 import { isSimulatedCommand } from '../../../trace/other-users.ts'
 import { Button } from '../../../ui/controls/button.tsx'
 import { lessonModelOf } from '../../../ui/picture/load-model.ts'
-import type { RunView } from '../../../ui/store/app-state.ts'
+import type { AppState, RunView } from '../../../ui/store/app-state.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { lookInside } from '../../../ui/store/inside/entering.ts'
+import { levelHere } from '../../../ui/store/inside/level-here.ts'
 import { isOnPage } from '../../../ui/store/modes/mode.ts'
 import { shellHosts } from '../../../ui/store/modes/shell.ts'
 import { Announce, useOldLines } from '../../../ui/story/announce.tsx'
@@ -50,6 +51,14 @@ function useIsRepeating(records: ScreenProps['records']): boolean {
   return isInside || (left.records === records && left.inputs === inputs)
 }
 
+/** The simulated user whose command, transaction or message is open. */
+function userInside(state: AppState): string | undefined {
+  const [run, level] = [state.run, levelHere(state)]
+  if (!run?.setup.otherUsers || !level) return undefined
+  const host = shellHosts(run).find((name) => level.hosts.includes(run.trace.find(name)))
+  return run.setup.otherUsers.hosts.find((name) => name === host)
+}
+
 export function Terminal(): ReactElement | null {
   const comparing = useApp((s) => s.other !== null)
   const [isOther, setOther] = useState(false)
@@ -69,6 +78,7 @@ export function Terminal(): ReactElement | null {
   useEffect(() => {
     if (typedOn && typedAt !== undefined) choose(typedOn)
   }, [typedOn, typedAt])
+  const visited = useApp(userInside)
   // A lesson's own output would be heard before the page's title.
   const isLesson = useApp(isOnPage)
   const isSilent = useIsRepeating(records) || isLesson
@@ -80,7 +90,7 @@ export function Terminal(): ReactElement | null {
   )?.line
   const isLarge = chosenLarge ?? line?.trim() === 'help'
   const hosts = shellHosts(run)
-  const current = Math.max(0, hosts.indexOf(chosen))
+  const current = Math.max(0, hosts.indexOf(visited ?? chosen))
   // Two are shown at once; where there is room for only one, the style sheet hides the other.
   // The rows of other users take the room of the second.
   const others = run.setup.otherUsers?.hosts
@@ -104,7 +114,8 @@ export function Terminal(): ReactElement | null {
             key={name}
             type="button"
             aria-pressed={i === current}
-            onClick={() => choose(name)}
+            aria-disabled={visited !== undefined && name !== visited}
+            onClick={() => visited ?? choose(name)}
           >
             {name}
           </button>
