@@ -18,8 +18,8 @@ async function runsOf(lesson: string, link: string): Promise<readonly PictureRun
   return withCauses(state(), pictureRuns(state()))
 }
 
-const sceneOf = (runs: readonly PictureRun[]): TimelineScene =>
-  timelineScenes()(runs, LAPTOP, { tab: 'timeline', timeRange: null, unfolded: [] })
+const sceneOf = (runs: readonly PictureRun[], size = LAPTOP): TimelineScene =>
+  timelineScenes()(runs, size, { tab: 'timeline', timeRange: null, unfolded: [] })
 
 const panelOf = async (lesson: string, link: string): Promise<TimelinePanel> =>
   sceneOf(await runsOf(lesson, link)).panels[0]
@@ -65,12 +65,15 @@ test('each participant’s forced write is drawn, however long the range is', as
   for (const row of ['P1', 'P2', 'P3']) expect(barsOf(panel, row), row).toContain('log PREPARED')
 })
 
-test('a dropped message has its label', async () => {
-  const panel = await panelOf(
+test('a dropped message has its label, although its neighbours take the room for one', async () => {
+  const runs = await runsOf(
     'optimistic-pages',
     '~rounds=1!do=379.34309ms:lose:F.files/send7/REPLY.1!t=840249728!step=test-and-set!experiment=3',
   )
-  expect(textsOf(panel).map(({ text }) => text)).toContain('SET C1')
+  const unlabelled = [900, 950, 1000, 1050, 1100, 1150].filter((width) =>
+    textsOf(sceneOf(runs, { width, height: 326 }).panels[0]).every(({ text }) => text !== 'SET C1'),
+  )
+  expect(unlabelled).toEqual([])
 })
 
 test('the SYNCs that a crashed member leaves unanswered are drawn, with the other’s answers', async () => {
