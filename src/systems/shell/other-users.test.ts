@@ -1,9 +1,11 @@
 // The page with other users: what the column, the clock and the Timeline say is compared with the trace.
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../analysis/lesson/records.ts'
+import { rowOf } from '../../analysis/lesson/row-of.ts'
+import { latest } from '../../analysis/lesson/sorted.ts'
 import { affectedCommandsOf } from '../../analysis/sandbox/affected-commands.ts'
 import { faultEffectAt } from '../../analysis/sandbox/fault-effect.ts'
-import { lastingStatesOf } from '../../analysis/sandbox/readable-states.ts'
+import { lastingPrefix } from '../../analysis/sandbox/readable-states.ts'
 import { loadSentence } from '../../analysis/sandbox/recent-load.ts'
 import { sessionPaceOf } from '../../analysis/sandbox/session-pace.ts'
 import { userRowAt } from '../../analysis/sandbox/user-rows.ts'
@@ -282,22 +284,30 @@ test('a crashed workstation’s row names the processors that still run its prog
   expect(activity.match(/P\d/g)).toEqual([...new Set(open.map(({ host }) => host))].sort())
 })
 
-test('while the stage plays, no state lasts too briefly to be read', () => {
+test('while the stage plays, each machine holds one true state for long enough to be read', () => {
   const { model, trace } = crashed
-  const { secondsAt } = sessionPaceOf(model)
-  const rows = model.cards.flatMap(({ stageRows = [] }) => stageRows)
-  const shortest = (states) =>
-    Math.min(
-      ...states
-        .slice(2)
-        .map(({ at }, i) => secondsAt(trace.time(at)) - secondsAt(trace.time(states[i + 1].at))),
+  const { secondsAt, timeAt } = sessionPaceOf(model)
+  const frames = Array.from({ length: Math.floor(20 * secondsAt(14e9)) }, (_, i) =>
+    trace.firstAt(timeAt(i / 20)),
+  )
+  const textAt = (node, row, prefix) => latest(rowOf(node, row).history, prefix)?.chips[0]?.text
+  for (const node of model.cards) {
+    const held = frames.map((prefix) => lastingPrefix(model, node, prefix))
+    const starts = held.flatMap((prefix, i) => (i > 0 && prefix !== held[i - 1] ? i : []))
+    for (const [i, start] of starts.slice(1).entries())
+      expect(start - starts[i]).toBeGreaterThanOrEqual(7)
+    expect(held.filter((prefix, i) => prefix > Math.max(1, frames[i]))).toEqual([])
+  }
+  // Only the user's own commit is slowed down, so only its doubt is seen.
+  const server = model.cards.find(({ name }) => name === 'F2')
+  const doubtsAt = (prefixes) =>
+    new Set(
+      prefixes.flatMap((at) =>
+        textAt(server, 'Replica', at) === 'in doubt' && trace.time(at) < 7e9
+          ? Math.floor(trace.time(at) / 1e9)
+          : [],
+      ),
     )
-  expect(Math.min(...rows.map(({ history }) => shortest(history)))).toBeLessThan(0.05)
-  expect(Math.min(...rows.map(lastingStatesOf(model)).map(shortest))).toBeGreaterThanOrEqual(0.4)
-  const disk = model.cards
-    .find(({ name }) => name === 'F2')
-    .stageRows.find(({ label }) => label === 'Replica')
-  // The user's own commit is slowed down, so its doubt stays.
-  const doubts = lastingStatesOf(model)(disk).filter(({ chips }) => chips[0]?.text === 'in doubt')
-  expect(Math.floor(trace.time(doubts[0].at) / 1e9)).toBe(5)
+  expect(doubtsAt(frames).size).toBeGreaterThan(1)
+  expect(doubtsAt(frames.map((at) => lastingPrefix(model, server, at)))).toEqual(new Set([5]))
 })

@@ -4,7 +4,7 @@ import { type Chip, chipText, chipTone, type Tone } from '../../../analysis/less
 import type { RowState } from '../../../analysis/lesson/model.ts'
 import { rowOf } from '../../../analysis/lesson/row-of.ts'
 import { Intervals, latest } from '../../../analysis/lesson/sorted.ts'
-import { lastingStatesOf } from '../../../analysis/sandbox/readable-states.ts'
+import { lastingPrefix } from '../../../analysis/sandbox/readable-states.ts'
 import { clamp } from '../../../base/arithmetic.ts'
 import { cached } from '../../../base/cached.ts'
 import { NONE } from '../../../trace/record.ts'
@@ -69,11 +69,10 @@ export function stateOf(
   })
   const row = rowOf(node, name)
   if (row) {
+    const isHeld = setup.otherUsers && playback === 'paced' && !show.inside
     const state = latest(
-      setup.otherUsers && playback === 'paced' && !show.inside
-        ? lastingStatesOf(model.whole ?? model)(row)
-        : row.history,
-      prefix,
+      row.history,
+      isHeld ? lastingPrefix(model.whole ?? model, node, prefix) : prefix,
     )
     if (!state) return undefined
     const { chips, total } = state
