@@ -118,12 +118,8 @@ test('a build has its group, its starts, its transactions and the Ethernet’s c
     'Group W1 W2 P1 P2 P3 P4 P5 P6 P7 P8 RS, L1 F1 F2 F3 Transactions Ethernet',
   )
   expect(barsOf('Group').at(-1).label).toMatch(/^job “make” · W1, P2, P5 \(/)
-  expect(arrows.map(({ label }) => label)).toEqual([
-    'READ 13 files: 6 absent',
-    ...Array(4).fill('RUN cc'),
-    'PREPARE',
-    'RUN cc',
-  ])
+  const expected = ['READ 13 files: 6 absent', ...Array(4).fill('RUN cc'), 'PREPARE', 'RUN cc']
+  expect(arrows.map(({ label }) => label)).toEqual(expected)
   expect(barsOf('Ethernet').length).toBeGreaterThan(0)
   for (const { bar } of barsOf('Ethernet'))
     expect(build.trace.field(bar.end, 'transmitClose', 'outcome')).toBe('jammed')
