@@ -1,4 +1,5 @@
 /** Links that name a page of a library lesson, in place of a run and an instant. */
+import { withHorizonOf } from '../document/horizon.ts'
 import type { LessonPage } from '../document/story/pages.ts'
 import { type LinkState, USUAL_VIEW } from './state.ts'
 
@@ -16,7 +17,7 @@ export function mayNamePage(link: LinkState): boolean {
 export function linkToPage(link: LinkState, page: LessonPage): LinkState {
   const { inputs, lecture, practice, selection, selectedIn, view } = link
   return {
-    inputs: { ...inputs, parameters: {}, seed: 1, interventions: [] },
+    inputs: withHorizonOf({ ...inputs, parameters: {}, seed: 1, interventions: [] }, undefined),
     cursor: { time: 0, ordinal: 0 },
     page,
     ...(lecture && { lecture }),
