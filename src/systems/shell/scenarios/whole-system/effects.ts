@@ -38,6 +38,12 @@ export const effects: readonly Effect[] = [
     'In parallel, the file servers write their logs at the same time, so each commit ends sooner. But commits are only a small part of a build.',
   ),
   whenSet(
+    'otherUsers',
+    'brief',
+    [falls('commandsRun')],
+    'Simulated users take the place of the lesson’s commands. Their commands are counted apart from yours.',
+  ),
+  whenSet(
     'tour',
     'off',
     [falls('commandsRun')],

@@ -5,6 +5,7 @@ import { ON_TOUR } from '../shared.ts'
 import { whatIf } from './cases.ts'
 import { BUILD_WITHOUT_F2, challenges } from './challenges.ts'
 import { notes } from './notes.ts'
+import { SHARED_STEP, SHARED_SYSTEM } from './other-users.ts'
 import { KILLED_JOB, SCENES, STALE_REPLICA } from './scenes.ts'
 import { PLAIN_BUILD, STEPS_INSIDE } from './steps-inside.ts'
 
@@ -55,14 +56,19 @@ export const lesson: Lesson = {
     run('kill', 'A job is killed', { interventions: KILLED_JOB }),
     run('build', 'F1 crashes during the build'),
     PLAIN_BUILD,
+    SHARED_SYSTEM,
   ],
   story: [
     step('start', 'Many machines, one system', {
-      at: { ms: 0 },
+      historyFrom: PLACING,
+      at: { ms: 3100 },
       text: 'Users type at the workstations. A **processor pool** does their heavy work, and the file servers keep copies of their files.\n\nThe machines share only a network, yet they act as one computer.',
       note: 'Why a pool, and not a faster computer on each desk? A user needs little processor time while typing, and a great deal during a build. Private processors would mostly stand idle, whereas a pool lends many to whoever needs them now. The workstation keeps the interactive work, which must respond at once.',
-      suggestions: [{ label: 'Run the build', action: 'type', target: 'W1', text: 'make' }],
-      figures: ['disks'],
+      suggestions: [
+        { label: 'Run the build', action: 'type', target: 'W1', text: 'make', at: { ms: 0 } },
+      ],
+      figures: ['sequence'],
+      show: { lanes: ['W1', 'P*'], messages: ['make -j4', 'cc *'] },
     }),
     step('write', 'Every write is a transaction', {
       from: { kind: 'packetOut', entity: 'W1.coordinator/*' },
@@ -162,6 +168,7 @@ export const lesson: Lesson = {
       figures: ['disks'],
     }),
     ...STEPS_INSIDE,
+    SHARED_STEP,
   ],
   predictions: [
     {

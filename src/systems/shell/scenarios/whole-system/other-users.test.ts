@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { loadSentence } from '../../../../analysis/sandbox/recent-load.ts'
+import { userRowAt } from '../../../../analysis/sandbox/user-rows.ts'
 import { libraryDocument } from '../../../../registry/catalogue.ts'
 import { testPage } from '../../../../testing/page/page.ts'
 import { pageAfter } from '../../../../testing/sandbox/sandbox-column.ts'
@@ -8,7 +9,7 @@ import { lessonModelOf } from '../../../../ui/picture/load-model.ts'
 import { setOtherUsers } from '../../../../ui/store/changes/parameter-actions.ts'
 import { busyQuestions, columnQuestions } from '../../../../ui/store/modes/sandbox-answer.ts'
 import { wholeSystem } from './document.ts'
-import { SHARING_QUESTIONS } from './other-users.ts'
+import { SHARED_STEP, SHARING_QUESTIONS } from './other-users.ts'
 
 const [POOL, MAJORITY, LOCK] = SHARING_QUESTIONS
 const SECOND = 1e9
@@ -64,4 +65,25 @@ test('the three questions are offered only among other users, and stay out of th
   expect([busyQuestions(state()), columnQuestions(state()).length]).toEqual([[], 1])
   await act(() => setOtherUsers(store, true))
   expect(busyQuestions(state())).toEqual(SHARING_QUESTIONS)
+})
+
+test('the lesson’s step shows three builds, and a line there joins them', async () => {
+  const { state, act, open } = testPage(libraryDocument, { plays: false })
+  await open(wholeSystem, { page: { step: SHARED_STEP.id } })
+  const { run, cursor } = state()
+  const lineOn = (host) =>
+    userRowAt(lessonModelOf(run), host, run.trace.prefix(cursor)).running.line
+  expect(['W2', 'W3', 'W4'].map(lineOn)).toEqual(Array(3).fill('make -B'))
+  await act((s) => s.applySuggestion(SHARED_STEP.suggestions[0]))
+  expect(state().inputs.interventions).toEqual([typed(cursor.time / SECOND, 'make')])
+  expect(busyQuestions(state())).toEqual(SHARING_QUESTIONS)
+})
+
+test('the first page shows a build, yet a line there begins a new session', async () => {
+  const { state, act, open } = testPage(libraryDocument, { plays: false })
+  await open(wholeSystem, { page: { step: 'start' } })
+  expect(state().cursor.time).toBeGreaterThan(2 * SECOND)
+  await act((s) => s.typeLine('W2', 'ls'))
+  expect(state().inputs.interventions).toEqual([typed(0, 'ls', 'W2')])
+  expect(state().inputs.parameters).toEqual(wholeSystem.sessionParameters)
 })
