@@ -177,6 +177,17 @@ class Gestures {
   }
 }
 
+/** Returns the function that stops it. A closure of the hook would keep the first picture's run alive. */
+function listenOn(
+  svg: SVGSVGElement | null,
+  surface: () => Surface,
+  show: (pointer: Pointer | null) => void,
+): () => void {
+  const listening = new AbortController()
+  if (svg) new Gestures(svg, surface, show).listen(listening.signal)
+  return () => listening.abort()
+}
+
 export function usePointer(
   svg: RefObject<SVGSVGElement | null>,
   pointing: Pointing,
@@ -184,10 +195,6 @@ export function usePointer(
 ): Pointer | null {
   const [pointer, setPointer] = useState<Pointer | null>(null)
   const surface = useEffectEvent((): Surface => ({ pointing, byHand }))
-  useEffect(() => {
-    const listening = new AbortController()
-    if (svg.current) new Gestures(svg.current, () => surface(), setPointer).listen(listening.signal)
-    return () => listening.abort()
-  }, [svg])
+  useEffect(() => listenOn(svg.current, surface, setPointer), [svg])
   return pointer
 }

@@ -8,6 +8,7 @@ import {
   Suspense,
   type SVGProps,
   useLayoutEffect,
+  useMemo,
   useRef,
   useState,
 } from 'react'
@@ -162,6 +163,14 @@ const HiddenList = lazy(async () => ({ default: (await import('./hidden-list.tsx
 
 const WITH_DETAILS: readonly Target['type'][] = ['machine', 'chip', 'message', 'event']
 
+type KeptButtons = WeakMap<Target, { index: number; element: ReactElement }>
+
+/** A model keeps its targets. If they kept their buttons for ever, its handlers would keep the run before it alive, and so on. */
+function useKeptButtons({ onPick, selection }: Props): KeptButtons {
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the buttons are made with these
+  return useMemo(() => new WeakMap(), [onPick, selection])
+}
+
 export function Targets(props: Props): ReactElement {
   const { panel, onPick, isReadOnly } = props
   const targets = panel.sketch.targets.filter(({ type, list, printed }) =>
@@ -170,9 +179,7 @@ export function Targets(props: Props): ReactElement {
       : onPick || (list ? printed : type !== 'part'),
   )
   const [opened, setOpened] = useState<{ entity: string; anchor: Anchor }>()
-  const [known] = useState(
-    () => new WeakMap<Target, { inputs: unknown[]; element: ReactElement }>(),
-  )
+  const known = useKeptButtons(props)
   // A kept button outlives the list of targets with which it was made.
   const latest = useRef(targets)
   useLayoutEffect(() => {
@@ -245,12 +252,10 @@ export function Targets(props: Props): ReactElement {
   }
   // React skips an element that it has seen. An arrow's button needs the latest panel to find its receiver.
   const keptButton = (target: Target, i: number): ReactElement => {
-    const inputs = [i, onPick, props.selection]
     const last = known.get(target)
-    if (last && !target.path && last.inputs.every((each, n) => each === inputs[n]))
-      return last.element
+    if (last?.index === i && !target.path) return last.element
     const element = button(target, i)
-    known.set(target, { inputs, element })
+    known.set(target, { index: i, element })
     return element
   }
   return (

@@ -1,9 +1,30 @@
 /** Tells the inspector which bar the selection is, also when the selection comes from a link. */
-import { useCallback, useLayoutEffect, useRef } from 'react'
+import { type RefObject, useCallback, useLayoutEffect, useRef } from 'react'
 import type { PictureProps } from '../picture/lesson-svg.tsx'
 import type { Picked } from '../picture/targets.tsx'
 import { useAppStore } from '../store/context.ts'
 import type { TimelineScene } from './scene.ts'
+
+// These two hooks keep their closures for good, so they must not share the variables of the first scene.
+
+/** “Why?” depends on the bar and changes the picture, so the bar must not vanish between two pictures. */
+function useBarClearedOnLeaving(): void {
+  const store = useAppStore()
+  useLayoutEffect(() => () => store.setState({ selectedBar: null }), [store])
+}
+
+function useLatestPick(
+  latest: RefObject<PictureProps['onPick']>,
+  row: RefObject<string | undefined>,
+): (picked: Picked) => void {
+  return useCallback(
+    (picked) => {
+      row.current = picked.bar?.owner
+      latest.current?.(picked)
+    },
+    [latest, row],
+  )
+}
 
 /** Returns an `onPick` that keeps its identity. */
 export function usePicking(
@@ -35,10 +56,6 @@ export function usePicking(
       selectedBar: { title: `${isNamed ? '' : `${owner}: `}${label}`, at, end, name },
     })
   }, [store, owner, label, at, end, name])
-  // “Why?” depends on the bar and changes the picture, so the bar must not vanish between two pictures.
-  useLayoutEffect(() => () => store.setState({ selectedBar: null }), [store])
-  return useCallback((picked) => {
-    row.current = picked.bar?.owner
-    latest.current?.(picked)
-  }, [])
+  useBarClearedOnLeaving()
+  return useLatestPick(latest, row)
 }

@@ -15,6 +15,7 @@ import {
   useRef,
 } from 'react'
 import { detailsOf } from '../../analysis/lesson/details.ts'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { stageOf } from '../../analysis/lesson/subject.ts'
 import { LaneGestures } from '../act/lane-gestures.tsx'
 import { pick } from '../act/pick.ts'
@@ -93,8 +94,18 @@ const detailed = ({ model, cursor, title, isReadOnly = false }: PictureRun): Pic
 const withStageShare = (run: PictureRun, share: StageShare | undefined): PictureRun =>
   run.step && share ? { ...run, step: { ...run.step, show: { ...run.step.show, ...share } } } : run
 
-export function Picture(): ReactElement {
+/** A kept callback keeps the variables of its function alive. In a component, they would include earlier runs. */
+function usePick(model: LessonModel | null): (picked: Picked) => void {
   const store = useAppStore()
+  return useCallback((picked) => void (model && pick(store, model, picked)), [store, model])
+}
+
+function usePrepare(): (box: PictureBox) => ReturnType<typeof prepareNextPages> {
+  const store = useAppStore()
+  return useCallback((box) => prepareNextPages(store, box), [store])
+}
+
+export function Picture(): ReactElement {
   const live = useApp((s) => s)
   // The held picture follows the tabs, because a long run may take a while.
   const state = { ...shownState(live), tab: live.tab, presenting: live.presenting }
@@ -102,10 +113,7 @@ export function Picture(): ReactElement {
   const model = lessonModelOf(state.run)
   usePlots()
   const share = useStageShare()
-  const onPick = useCallback(
-    (picked: Picked) => void (model && pick(store, model, picked)),
-    [store, model],
-  )
+  const onPick = usePick(model)
   if (isOpeningSandbox(live)) return <p className="picture-wait">Starting the Sandbox…</p>
   if (!model || (awaitsExplanation(state) && state.refused === null))
     return <p className="picture-wait">{state.refused ?? 'Simulating…'}</p>
@@ -127,7 +135,7 @@ function PictureOfTab({
   const magnifying = useMagnifying()
   const isPrinting = usePrinting()
   const isOneColumn = useIsOneColumn()
-  const prepare = useCallback((box: PictureBox) => prepareNextPages(store, box), [store])
+  const prepare = usePrepare()
   const tab = tabHere(state)
   if (tab === 'diagram' && state.pane === 'run' && state.figure === null)
     return (
