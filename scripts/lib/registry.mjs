@@ -43,7 +43,7 @@ const specifier = ({ name }, file) => JSON.stringify(`../../systems/${name}/${fi
 function exportsOf(system, file, names) {
   const text = read(join(system.folder, file))
   const found = names.filter((name) =>
-    new RegExp(`^export (const |(async )?function |\\{[^}]*\\b)${name}\\b`, 'm').test(text),
+    new RegExp(`^export (const |(async )?function\\*? |\\{[^}]*\\b)${name}\\b`, 'm').test(text),
   )
   if (found.length > 0) return found
   throw new Error(`src/systems/${system.name}/${file} must export “${names.join('” or “')}”.`)

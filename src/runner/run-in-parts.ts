@@ -4,6 +4,7 @@
  */
 
 import { LruCache } from '../base/lru-cache.ts'
+import { atOnce } from '../base/parts.ts'
 import { bindDocument } from '../document/binding/bind.ts'
 import type { BoundScenario } from '../document/binding/bound.ts'
 import { earliestEndNs } from '../document/by-hand.ts'
@@ -284,11 +285,7 @@ export function runToEnd(
   options: RunOptions,
   sink: RunSink = {},
 ): RunSummary {
-  const run = runInParts(registry, document, inputs, options, sink)
-  for (;;) {
-    const { done, value } = run.next()
-    if (done) return value
-  }
+  return atOnce(runInParts(registry, document, inputs, options, sink))
 }
 
 /** This run's figure over that of the same run with some parameters turned otherwise. */

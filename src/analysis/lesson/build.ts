@@ -1,5 +1,6 @@
 /** Builds the Lesson view's model from a finished run and the descriptions that apply to it. */
 
+import { atOnce, type Parts } from '../../base/parts.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
@@ -215,17 +216,32 @@ const leavesMachine = ({ node, arrivals, underWayTo = [] }: Item): boolean =>
 const recentItems = ({ since = 0, setup }: LessonRun, { items }: Draft): DraftItem[] =>
   items.filter(({ type, at, end = at }) => end >= since || (setup.otherUsers && type !== 'message'))
 
-export function buildLessonModel(
+export const buildLessonModel = (
   run: LessonRun,
   descriptions: readonly LessonDescription[],
-): LessonModel {
+): LessonModel => atOnce(buildInParts(run, descriptions))
+
+export function* buildInParts(
+  run: LessonRun,
+  descriptions: readonly LessonDescription[],
+): Parts<LessonModel> {
   const draft = new Draft()
   const lesson = lessonFor(run, draft)
-  for (const describe of descriptions) describe(lesson)
+  yield
+  for (const describe of descriptions) {
+    const parts = describe(lesson)
+    if (typeof parts === 'object') yield* parts
+    yield
+  }
   const added = [draft.nodes, draft.items, draft.rules, draft.rows, draft.statuses]
   if (added.every(({ length }) => length === 0)) splitLocalLanes(lesson)
   addDefaults(lesson, draft)
   numberTransactions(run, draft)
+  yield
+  return modelOf(run, lesson, draft)
+}
+
+function modelOf(run: LessonRun, lesson: Lesson, draft: Draft): LessonModel {
   const cuts = partitionsOf(lesson)
   const partitions = draft.stage?.secondSite ? acrossSites(cuts, run.setup) : cuts
   const outages = outagesOf(lesson)

@@ -1,5 +1,6 @@
 /** How a system describes its protocol to the Lesson view. See docs/writing-a-system.md. */
 
+import type { Parts } from '../../base/parts.ts'
 import type { MessageCode } from '../../registry/protocols.ts'
 import type { RecordName, RecordOf } from '../../trace/named-record.ts'
 import type { EntityId, RecordHead, RecordIndex } from '../../trace/record.ts'
@@ -14,8 +15,8 @@ import type { Item, Phrases } from './model.ts'
 import type { ProcessGroup } from './process-groups.ts'
 import type { WorkDescription } from './work.ts'
 
-/** Called once for a finished run. Calls on `lesson` may come in any order. */
-export type LessonDescription = (lesson: Lesson) => void
+/** Called once for a finished run. Calls on `lesson` may come in any order. A slow one may yield between its parts. */
+export type LessonDescription = ((lesson: Lesson) => void) | ((lesson: Lesson) => Parts<void>)
 
 /** An entity or its full name. It is drawn on the nearest node that contains it, usually its host. */
 export type Where = EntityId | string

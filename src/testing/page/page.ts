@@ -36,6 +36,8 @@ export function testPage(find = libraryDocument, { plays = true } = {}) {
       for (const run of [state().run, secondRunOf(state())])
         if (run?.summary) await loadLessonModel(run)
       await importsSettled()
+      // The model of a longer run is built in slices.
+      await whenIdle()
       if (!plays || before !== state() || !state().playing) continue
       // A sandbox's clock may never stop, so it goes only as far as anything new happens.
       if (state().inside) advanceClock(store, 1000)

@@ -3,13 +3,8 @@
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { cached } from '../../base/cached.ts'
 import { LruCache } from '../../base/lru-cache.ts'
-import {
-  atStepEnd,
-  finish,
-  isPhoneWidth,
-  type Search,
-  searchLegibleSize,
-} from './legible-height.ts'
+import { atOnce, type Parts } from '../../base/parts.ts'
+import { atStepEnd, isPhoneWidth, searchLegibleSize } from './legible-height.ts'
 import { type PictureRun, withBeside } from './moment.ts'
 import type { PictureSize, Size } from './scene.ts'
 import { searchTrimmedSize } from './trimmed-height.ts'
@@ -37,7 +32,7 @@ function keyOf({ model, plots, beside: _beside, ...values }: PictureRun): unknow
 }
 
 /** The machines keep their height after an action. So does a history, unless it gains a lane or its bar of phases. */
-function* searchSandboxSize(run: PictureRun, box: Size): Search<PictureSize> {
+function* searchSandboxSize(run: PictureRun, box: Size): Parts<PictureSize> {
   const { setup, lanes, cards, phases } = run.model
   const { figures, show } = run.step ?? {}
   const machines = show?.keepsLanes ? [...cards, ...lanes] : lanes
@@ -59,7 +54,7 @@ function* searchSandboxSize(run: PictureRun, box: Size): Search<PictureSize> {
 function* searchNewSize(
   runs: readonly PictureRun[],
   { shrinks, ...box }: PictureBox,
-): Search<PictureSize> {
+): Parts<PictureSize> {
   const [run, second] = runs
   if (run?.step?.show?.mode === 'sandbox' && !second) return yield* searchSandboxSize(run, box)
   const legible = yield* searchLegibleSize(runs, box)
@@ -67,7 +62,7 @@ function* searchNewSize(
 }
 
 /** It ends at once if the size is known. */
-export function* searchSize(shown: readonly PictureRun[], box: PictureBox): Search<PictureSize> {
+export function* searchSize(shown: readonly PictureRun[], box: PictureBox): Parts<PictureSize> {
   const { width, height, shrinks = false } = box
   if (!shown[0] || !isPhoneWidth(box)) return { width, height }
   const runs = atStepEnd(shown)
@@ -79,4 +74,4 @@ export function* searchSize(shown: readonly PictureRun[], box: PictureBox): Sear
 }
 
 export const keptSize = (runs: readonly PictureRun[], box: PictureBox): PictureSize =>
-  finish(searchSize(runs, box))
+  atOnce(searchSize(runs, box))

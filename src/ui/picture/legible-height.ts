@@ -6,6 +6,7 @@ import { indexesOf } from '../../analysis/lesson/records.ts'
 import { clamp, sum } from '../../base/arithmetic.ts'
 import { cached } from '../../base/cached.ts'
 import { LruCache } from '../../base/lru-cache.ts'
+import { atOnce, type Parts } from '../../base/parts.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
 import { contentOf } from './content.ts'
@@ -35,16 +36,6 @@ const LEAST_DEPTH = 70
 /** The figures below a stage begin with this height (px). */
 const LEAST_BELOW = 165
 const STAGES_KEPT = 16
-
-/** It yields after each trial drawing, so that it can be carried out in short slices. */
-export type Search<Result> = Generator<void, Result, void>
-
-export function finish<Result>(search: Search<Result>): Result {
-  for (;;) {
-    const { done, value } = search.next()
-    if (done) return value
-  }
-}
 
 type Part = (panels: readonly Panel[]) => readonly Panel[]
 const WHOLE: Part = (panels) => panels.filter(({ name }) => name !== QUOTED_RULES)
@@ -113,7 +104,7 @@ function stageTypeOf(runs: readonly PictureRun[]): number | undefined {
   return decides ? LEGIBLE.figures : LEGIBLE.stages
 }
 
-function* drawnAt(runs: readonly PictureRun[], size: PictureSize, part: Part): Search<Drawn> {
+function* drawnAt(runs: readonly PictureRun[], size: PictureSize, part: Part): Parts<Drawn> {
   const zoom = scaleFor(size)
   const view = part === STAGE || part === STAGE_AND_FIGURE ? MACHINES_ONLY : AT_REST
   const panels = part(sceneOf(runs, undefined, sizeBeforeZoom(size, zoom), view))
@@ -130,8 +121,8 @@ function* drawnAt(runs: readonly PictureRun[], size: PictureSize, part: Part): S
 }
 
 /** The least height at which a part is as whole and as legible as the width allows. */
-function* leastHeight(runs: readonly PictureRun[], box: PictureSize, part: Part): Search<number> {
-  const drawnWith = (added: number): Search<Drawn> =>
+function* leastHeight(runs: readonly PictureRun[], box: PictureSize, part: Part): Parts<number> {
+  const drawnWith = (added: number): Parts<Drawn> =>
     drawnAt(
       runs,
       {
@@ -172,7 +163,7 @@ const showsRules = ({ step }: PictureRun): boolean => step?.figures?.join() === 
 const stageHeightsOf = cached((_: PictureRun['model']) => new LruCache<string, number>(STAGES_KEPT))
 
 /** The height that a step's machines are laid out for, which its experiments ask for again. A figure beside them is part of their stage. */
-function* stageHeight(run: PictureRun, box: Size): Search<number> {
+function* stageHeight(run: PictureRun, box: Size): Parts<number> {
   const { model, cursor, title, step = { to: cursor } } = run
   const { first, highlight, look, figures, show, placed, isQuestion } = step
   const key = JSON.stringify([
@@ -200,7 +191,7 @@ function beforeActions({ model: { trace } }: PictureRun): Cursor {
 }
 
 /** The height that the machines are laid out for. No action may change it, so it is that of the step, or of the run's beginning. */
-function* steadyHeight(run: PictureRun, box: Size): Search<number | undefined> {
+function* steadyHeight(run: PictureRun, box: Size): Parts<number | undefined> {
   const { step } = run
   const seating = step?.show?.seating
   // A session's figures come and go with its commands, and must stay in view beneath the stage.
@@ -262,7 +253,7 @@ export function* searchLegibleSize(
   runs: readonly PictureRun[],
   given: Size,
   kept?: number,
-): Search<PictureSize> {
+): Parts<PictureSize> {
   const [run, second] = runs
   if (!run || !isPhoneWidth(given)) return given
   const box = { ...withQuotedRules(run, given), grows: true }
@@ -281,7 +272,7 @@ export function* searchLegibleSize(
 }
 
 export const legibleSize = (runs: readonly PictureRun[], box: Size): PictureSize =>
-  finish(searchLegibleSize(runs, box))
+  atOnce(searchLegibleSize(runs, box))
 
 function runAtStepEnd({ model, step, title, plots }: PictureRun): PictureRun {
   // Outside the story's steps there are no highlights, and `to` moves with the cursor.

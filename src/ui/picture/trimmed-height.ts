@@ -5,8 +5,9 @@ import { isStep } from '../../analysis/lesson/picture-mode.ts'
 import { cursorAt, positionAt } from '../../analysis/lesson/position.ts'
 import { sum } from '../../base/arithmetic.ts'
 import { cached } from '../../base/cached.ts'
+import type { Parts } from '../../base/parts.ts'
 import { drawsRules } from './draws-rules.ts'
-import { type Search, sizeBeforeZoom } from './legible-height.ts'
+import { sizeBeforeZoom } from './legible-height.ts'
 import { DIAGRAM_CHROME } from './machines-room.ts'
 import type { PictureRun } from './moment.ts'
 import { losesNothing } from './panel-losses.ts'
@@ -60,7 +61,7 @@ export function* searchTrimmedSize(
   runs: readonly PictureRun[],
   box: Size,
   legible: PictureSize,
-): Search<PictureSize> {
+): Parts<PictureSize> {
   if (!legible.grows || !runs.every(isWithinStep) || drawsRules(runs)) return legible
   const zoom = scaleFor(legible)
   const drawnAt = (frame: readonly PictureRun[], size: PictureSize): Panel[] =>

@@ -329,10 +329,12 @@ function describeMessages(lesson: Lesson): void {
   })
 }
 
-export function describeLesson(lesson: Lesson): void {
+/** It yields, because a session with other users is described again while it plays. */
+export function* describeLesson(lesson: Lesson): Generator<void, void> {
   lesson.omit('variables', 'groups', 'timeouts', 'duplicates')
   if (isLarge(lesson)) lesson.omit('housekeeping')
   describeMessages(lesson)
+  yield
   describeMachines(lesson)
   describeLoads(lesson)
   const { trace } = lesson
@@ -345,6 +347,7 @@ export function describeLesson(lesson: Lesson): void {
   describeHints(lesson)
   describeJobs(lesson)
   describeTracks(lesson)
+  yield
   const talking = describeOwners(lesson)
   const replicas = replicaFigure(lesson, servers)
   const written = lesson.records('replicaStored').filter(whileServing(lesson))
@@ -363,9 +366,11 @@ export function describeLesson(lesson: Lesson): void {
     for (const { name, role } of lesson.setup.hosts)
       if (role === 'workstation' || role === 'file-server') lesson.node(name, { lane: true })
   }
+  yield
   const programs = describePrograms(lesson)
   if (isLarge(lesson)) describeStage(lesson, programs, states)
   else describeSmallStage(lesson)
+  yield
   lesson.work((work) => {
     describeReasons(lesson, work, programs)
     describeCommandWork(lesson, work)

@@ -1,6 +1,8 @@
 /** Moves a sandbox's horizon on ahead of the cursor. The longer run takes the place of the shorter without stopping the clock. */
 
 import type { StoreApi } from 'zustand/vanilla'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import type { Parts } from '../../../base/parts.ts'
 import { furthestHorizonNs } from '../../../document/horizon.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import { loadLessonModel } from '../../picture/load-model.ts'
@@ -9,6 +11,7 @@ import { clockOf, hasClock, isPaused } from '../playback/sandbox-clock.ts'
 import { longerBusyRun } from './busy-horizon.ts'
 import { eventScale } from './event-scale.ts'
 import { recentFrom } from './models.ts'
+import { inSlices } from './slices.ts'
 import { isReady } from './when-ready.ts'
 
 /** The run is extended when less than this much of it is left to watch. */
@@ -33,15 +36,28 @@ function extended(state: AppState): RunInputs | null {
   return (longer.horizonNs ?? 0) > end ? longer : null
 }
 
+/** Also computes what the first frame would ask of the model, because the picture is moving meanwhile. */
+function* withClock(building: Parts<LessonModel>, state: AppState): Parts<LessonModel> {
+  const model = yield* building
+  yield
+  model.work()
+  yield
+  clockOf(state)
+  yield
+  return model
+}
+
 export function extendHorizon(store: StoreApi<Store>): void {
   /** The inputs whose extension has been asked for. */
   let extending: RunInputs | null = null
   const show = async (shorter: RunInputs, run: RunView): Promise<void> => {
-    const since = recentFrom({ ...store.getState(), run })
-    const scale = eventScale(await loadLessonModel({ ...run, since }))
+    const longer = { ...store.getState(), run }
+    const model = await loadLessonModel({ ...run, since: recentFrom(longer) }, (building) =>
+      inSlices(withClock(building, longer)),
+    )
     const state = store.getState()
     if (state.inputs === shorter && hasClock(state))
-      store.setState({ inputs: run.inputs, run, scale })
+      store.setState({ inputs: run.inputs, run, scale: eventScale(model) })
   }
   store.subscribe(() => {
     const state = store.getState()

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { whenIdle, workOn } from './slices.ts'
+import { inSlices, whenIdle, workOn } from './slices.ts'
 
 test('each piece of work is done to its end, and all get their turns', async () => {
   const done: string[] = []
@@ -57,4 +57,17 @@ test('work that fails holds up no other', async () => {
   expect(done).toBe(true)
   expect(told).toHaveBeenCalledWith(new Error('no trace'))
   told.mockRestore()
+})
+
+test('other work runs between the parts of a computation, whose result or error is passed on', async () => {
+  const order = []
+  function* parts(finish) {
+    workOn(() => void order.push('other'))
+    yield
+    order.push('second part')
+    return finish()
+  }
+  expect(await inSlices(parts(() => 7))).toBe(7)
+  expect(order).toEqual(['other', 'second part'])
+  await expect(inSlices(parts(() => JSON.parse('{')))).rejects.toThrow(SyntaxError)
 })

@@ -3,6 +3,8 @@
  * indexed without holding the page up.
  */
 
+import type { Parts } from '../../../base/parts.ts'
+
 /** Does a part of what there is to do, well below a millisecond of it; says whether there is more. */
 export type Work = () => boolean
 
@@ -22,6 +24,22 @@ export function workOn(work: Work): void {
     channel.port1.onmessage = slice
   }
   channel.port2.postMessage(null)
+}
+
+/** Lets frames and inputs through between the parts of a computation. */
+export function inSlices<T>(parts: Parts<T>): Promise<T> {
+  return new Promise((resolve, reject) =>
+    workOn(() => {
+      try {
+        const part = parts.next()
+        if (part.done) resolve(part.value)
+        return !part.done
+      } catch (error) {
+        reject(error)
+        return false
+      }
+    }),
+  )
 }
 
 const idlers: (() => void)[] = []
