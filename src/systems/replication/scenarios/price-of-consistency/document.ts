@@ -158,7 +158,8 @@ export const priceOfConsistency = scenarioDocument({
   promisedWhen: {
     'reads-latest': INTERSECTING_QUORUMS,
     linearizable: [...INTERSECTING_QUORUMS, is('writeBack', 'on')],
-    'serves-only-when-current': [isNot('scheme', 'lazy'), is('catchUp', 'on')],
+    // With quorums, a restarted replica serves at once and relies on being compared with others, which R = 1 does not do.
+    'serves-only-when-current': [isNot('scheme', 'lazy'), is('catchUp', 'on'), atLeast('r', 2)],
   },
   swept: { fanOut: ['sequential', 'parallel'] },
   tolerates: [

@@ -58,6 +58,19 @@ describe('a replica that restarts', () => {
     expect(broken({ ...back, catchUp: 'off' })).toEqual([])
     expect(broken({ ...alone, catchUp: 'on' })).toEqual([])
   })
+  test('with its disk: read alone by a quorum of one, so nothing is promised', () => {
+    const isPromised = (parameters: ParameterValues) =>
+      bindDocument(priceOfConsistency, parameters).bound.promised['serves-only-when-current']
+    const interventions = ['360ms:crash:S1', '2.63s:reboot:S1'].map(parseFault)
+    const parameters = { r: 1, writeBack: 'on', fanOut: 'parallel' }
+    const { summary } = trial(priceOfConsistency, { seed: 12001, parameters, interventions })
+    expect(summary.violations.map(({ check }) => check)).toContain('serves-only-when-current')
+    expect([parameters, {}, { scheme: 'available-copies' }].map(isPromised)).toEqual([
+      false,
+      true,
+      true,
+    ])
+  })
   test('with a new one: unsafe to a quorum, until it has caught up', () => {
     const empty = { happens: 'comes-back-empty' }
     expect(broken({ ...empty, catchUp: 'off' }).sort()).toEqual([
