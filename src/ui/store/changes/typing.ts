@@ -1,7 +1,6 @@
 /** A typed line is an intervention at the cursor. What it causes plays message by message. */
 
 import type { StoreApi } from 'zustand'
-import { BEGIN } from '../../../analysis/cursors.ts'
 import { indexesOf } from '../../../analysis/lesson/records.ts'
 import { lastEventNs } from '../../../analysis/sandbox/session-pace.ts'
 import { countWhile } from '../../../base/search.ts'
@@ -15,7 +14,6 @@ import { changeRun } from '../modes/change-run.ts'
 import { beforeLine, sessionTab } from '../modes/shell.ts'
 import { endOf } from '../playback/lesson-playback.ts'
 import { showConsequences } from '../playback/sandbox-clock.ts'
-import { openingCommand } from '../story/opening-command.ts'
 import { sortedByTime } from './added.ts'
 import { isGivenFault } from './faults.ts'
 
@@ -34,9 +32,7 @@ export function typeAtCursor(
   text: string,
   fault?: TypedFault,
 ): void {
-  const shown = store.getState()
-  // Any line in place of the opening command begins a new session too.
-  const state = openingCommand(shown) ? { ...shown, cursor: BEGIN } : shown
+  const state = store.getState()
   // Typing takes over from a named run, as it does from the tour.
   const before =
     state.inputs?.interventions.filter(
@@ -62,7 +58,7 @@ export function typeAtCursor(
       inputs,
       {
         ...along,
-        ...beforeLine(shown),
+        ...beforeLine(state),
         cursor,
         tab: sessionTab(state),
         ...(fault && stayingInside(state)),

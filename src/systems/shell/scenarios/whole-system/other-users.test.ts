@@ -78,12 +78,3 @@ test('the lesson’s step shows three builds, and a line there joins them', asyn
   expect(state().inputs.interventions).toEqual([typed(cursor.time / SECOND, 'make')])
   expect(busyQuestions(state())).toEqual(SHARING_QUESTIONS)
 })
-
-test('the first page shows a build, yet a line there begins a new session', async () => {
-  const { state, act, open } = testPage(libraryDocument, { plays: false })
-  await open(wholeSystem, { page: { step: 'start' } })
-  expect(state().cursor.time).toBeGreaterThan(2 * SECOND)
-  await act((s) => s.typeLine('W2', 'ls'))
-  expect(state().inputs.interventions).toEqual([typed(0, 'ls', 'W2')])
-  expect(state().inputs.parameters).toEqual(wholeSystem.sessionParameters)
-})
