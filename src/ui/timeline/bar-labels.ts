@@ -197,6 +197,18 @@ function continued(bar: Bar, next: Bar): Bar {
   }
 }
 
+/** Whether a label would seem to name another bar of its row, as “debit on disk” would above the credit's write that follows it. */
+function isOverAnotherBar({ filled }: Plot, { box: own }: Bar, label: Box): boolean {
+  const [[x], [middle]] = [centreOf(own), centreOf(label)]
+  const spans = (box: Box, place: number, margin = 0): boolean =>
+    box.x + margin < place && place < box.x + box.width - margin
+  const inRow = filled.filter((box) => box !== own && overlap({ ...box, x: own.x }, own))
+  return (
+    Math.abs(middle - x) > CLEARANCE &&
+    inRow.some((box) => spans(box, middle) && !spans(box, x, CLEARANCE))
+  )
+}
+
 function placeAround(
   plot: Plot,
   bar: Bar,
@@ -213,7 +225,7 @@ function placeAround(
       return staysAbove ? [above] : [above, [x + (isCall ? width / 2 + HANDLE : dx), y + away]]
     })
   const signs = [...plot.signs, ...[...taken].map((box) => growBox(box, -2))]
-  return findPlace({ ...plot, signs }, bar, places)
+  return findPlace({ ...plot, signs }, bar, places, [], (box) => !isOverAnotherBar(plot, bar, box))
 }
 
 const repeats = (written: Iterable<Bar>, { label, box }: Bar): boolean =>

@@ -1,5 +1,6 @@
 /** Groups the arrows that share a label, and words that label. */
 import type { Item } from '../../analysis/lesson/model.ts'
+import type { Axis } from '../../analysis/timeline/axis.ts'
 import type { Moment } from '../picture/moment.ts'
 import type { Arrow } from './arrows.ts'
 import { isLost, sendersOf } from './lost-labels.ts'
@@ -58,7 +59,12 @@ function withRepeats(item: Item, repeats: readonly Item[]): string[] {
 }
 
 /** It counts the messages that are sent before `prefix`. */
-export function labelOf(all: readonly TiedArrow[], namesSenders: boolean, prefix: number): Label {
+export function labelOf(
+  axis: Axis,
+  all: readonly TiedArrow[],
+  namesSenders: boolean,
+  prefix: number,
+): Label {
   const burst = all.filter(({ at }, i) => i === 0 || at < prefix)
   const repeats = burst.flatMap((arrow) => arrow.repeats).filter(({ at }) => at < prefix)
   const sender = namesSenders ? sendersOf(burst) : ''
@@ -67,7 +73,10 @@ export function labelOf(all: readonly TiedArrow[], namesSenders: boolean, prefix
   const name = isUniform ? item.label : kindName(item)
   // Beside one participant's arrow, “YES × 3” would seem to be three votes of its own.
   const isCounted = burst.length > 1 && burst.every((each) => each.item.node === item.node)
-  const label = isCounted ? `${name} × ${burst.length}` : name
+  // Above six attempts to reach P2, a “COMMIT × 2” that goes to P1 and P3 would seem to be two attempts to reach P1.
+  const isAmbiguous =
+    !!axis.repeats?.size && burst.some((each) => each.item.arrivals[0]?.to !== item.arrivals[0]?.to)
+  const label = isCounted && !isAmbiguous ? `${name} × ${burst.length}` : name
   // Beside the sign that stops several senders, there may be no room for their names.
   const bare = namesSenders && burst.length > 1 && !isCounted && burst.every(isLost) ? [label] : []
   const forms = repeats.length > 0 ? withRepeats(item, repeats) : formsOf({ label })

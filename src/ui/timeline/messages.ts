@@ -158,6 +158,21 @@ function placesFor(
   }
 }
 
+/** Whether a label would seem to name another arrow of its colour, as CREDIT would if it lay only on HISTORY. */
+function isOnAnotherArrow(
+  box: Box,
+  burst: readonly TiedArrow[],
+  all: readonly TiedArrow[],
+): boolean {
+  const { label, tone } = (burst[0] as TiedArrow).item
+  const isUnder = ({ rays }: TiedArrow): boolean =>
+    rays.some(({ line }) => crosses(line, centreOf(box)[1]) && touches(box, line))
+  return (
+    !burst.some(isUnder) &&
+    all.some((arrow) => arrow.item.tone === tone && arrow.item.label !== label && isUnder(arrow))
+  )
+}
+
 /** Places a label on its arrow, or beside the bundle that the arrow is in, with a leader line to it. */
 function labelBurst(
   plot: Plot,
@@ -166,11 +181,12 @@ function labelBurst(
   placed: LabelPlace[],
   leaders: Box[],
   isInOrder: (box: Box) => boolean,
+  arrows: readonly TiedArrow[],
 ): Box | undefined {
   if (burst[0]?.item.isUnlabelled) return undefined
   const isTightSession = !!plot.moment.model.overview && areTight(rows)
   const areLost = isTightSession && burst.every(isLost)
-  const look = labelOf(burst, areLost, plot.moment.prefix)
+  const look = labelOf(plot.axis, burst, areLost, plot.moment.prefix)
   const isStopped = areLost && burst.some(({ rays }) => rays.every(({ lost }) => lost))
   const anchors = isStopped ? [] : anchorsOf(burst, rows)
   const places = placesFor(plot, burst, anchors, leaders)
@@ -178,12 +194,14 @@ function labelBurst(
   const isSubject = burst.some((arrow) => arrow.isSubject)
   // Out of order, DECISION? could be taken for the name of the answer. Only a step's subject and a level's messages need a name even so.
   const needsName = isSubject || !!plot.moment.show.inside
+  const isOwn = (box: Box): boolean => !isOnAnotherArrow(box, burst, arrows)
+  const isBest = (box: Box): boolean => isInOrder(box) && isOwn(box)
   const first =
-    findPlace(plot, look, places, tips, isInOrder) ??
-    (needsName ? findPlace(plot, look, places, tips) : undefined)
+    findPlace(plot, look, places, tips, isBest) ??
+    (needsName ? findPlace(plot, look, places, tips, isOwn) : undefined)
   const misleads = isTightSession && !!first && isOnOtherWorkstation(plot, first, burst, rows)
   const box = misleads
-    ? findPlace(plot, labelOf(burst, true, plot.moment.prefix), places, tips, isInOrder)
+    ? findPlace(plot, labelOf(plot.axis, burst, true, plot.moment.prefix), places, tips, isBest)
     : first
   // Among tight rows, a label would hide the whole of a short arrow, such as the QUERY from A to M1.
   const hidesArrows =
@@ -195,7 +213,7 @@ function labelBurst(
   const end = Math.max(flight.end, burst[0]?.repeats.at(-1)?.at ?? 0)
   plot.layers.during({ ...flight, end }, (sketch, now) => {
     const place = placeAt(now)
-    if (place) writeLabel(sketch, place, labelOf(burst, areLost || misleads, now.prefix))
+    if (place) writeLabel(sketch, place, labelOf(plot.axis, burst, areLost || misleads, now.prefix))
   })
   const [middle, level] = centreOf(box)
   const [[x, y] = [middle, level]] = anchors
@@ -321,7 +339,7 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
       const box =
         burst.some(({ isSubject }) => isSubject && i < MOST_LABELS) ||
         (i < most && (!isCrowded || burst.length > 1))
-          ? labelBurst(plot, burst, rows, placed, leaders, keepsOrder(sent, written))
+          ? labelBurst(plot, burst, rows, placed, leaders, keepsOrder(sent, written), arrows)
           : undefined
       if (box) written.push([sent, box])
       for (const [n, arrow] of burst.entries())
