@@ -43,9 +43,10 @@ export function extrasOf(
         .map((span) => [span, machine.timers()]),
     )
   // A lesson may already draw an access under a better name, such as “read ahead”. Its bar then has nearly the same ends.
-  const drawn = spansIn(trace, model.unfolded, range, MOST_SEARCHED).filter(
-    (item) => item.type === 'span' && (item.node.host === node.host || item.node.host === NONE),
-  )
+  // A wait such as “in doubt” is no access, even if a write fills most of it.
+  const drawn = spansIn(trace, model.unfolded, range, MOST_SEARCHED)
+    .filter(({ type, tone }) => type === 'span' && tone !== 'timer')
+    .filter((item) => item.node.host === node.host || item.node.host === NONE)
   const apart = (a: number, b: number): number =>
     Math.abs(trace.time(Math.min(a, trace.length - 1)) - trace.time(Math.min(b, trace.length - 1)))
   const isNew = ([{ at, end }]: [Span, Track]): boolean =>

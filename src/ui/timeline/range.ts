@@ -1,12 +1,15 @@
 /** The range of time that the Timeline opens on. */
 
 import { nowAt } from '../../analysis/lesson/figure.ts'
+import type { Item } from '../../analysis/lesson/model.ts'
 import { isStep } from '../../analysis/lesson/picture-mode.ts'
+import { latest } from '../../analysis/lesson/sorted.ts'
 import { roundsOf } from '../../analysis/timeline/frames.ts'
 import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
 import { countBefore, spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
 import { clamp } from '../../base/arithmetic.ts'
 import { countBelow } from '../../base/search.ts'
+import { Kind } from '../../trace/kinds.ts'
 import type { Moment, PictureStep } from '../picture/moment.ts'
 import { MOST_MESSAGES } from './rows.ts'
 
@@ -75,6 +78,13 @@ export function rangeOfStep(moment: Moment, given: PictureStep | undefined): Tim
   return rangeOfFigure(moment, given, prefix, to) ?? afterIdleStart(moment, { from, to })
 }
 
+/** A round begins with the forced write that its first request has waited for, as PREPARE does for “log COLLECTING”. */
+function startOfRound({ trace, unfolded }: Moment['model'], first: Item): number {
+  const previous = latest(unfolded.all, first.at)
+  const isForced = previous?.node === first.node && trace.kind(previous.at) === Kind.logForced
+  return isForced ? previous.at : first.at
+}
+
 /** The range, from the first request of every round that it has a message of: a YES brings its PREPARE. */
 export function withWholeRounds({ model, show }: Moment, range: TimeRange): TimeRange {
   const { trace } = model
@@ -84,8 +94,9 @@ export function withWholeRounds({ model, show }: Moment, range: TimeRange): Time
   const arriving = messages.filter(({ end }) => end >= trace.firstAt(range.from + 1))
   // A step in which nothing is sent is about the messages that arrive. An experiment keeps a COMMITTED that arrives as its sender crashes.
   const ofStep = sent.length > 0 ? sent : arriving
-  const starts = (isStep(show) || model.overview ? ofStep : messages).map((item) =>
-    trace.time((roundsOf(model)(item)[0] ?? item).at),
-  )
+  const isComposed = isStep(show) || model.overview
+  const starts = (isComposed ? ofStep : messages)
+    .map((item) => roundsOf(model)(item)[0] ?? item)
+    .map((first) => trace.time(isComposed ? first.at : startOfRound(model, first)))
   return { from: Math.min(range.from, ...starts), to: range.to }
 }
