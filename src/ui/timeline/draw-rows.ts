@@ -1,10 +1,12 @@
 /** The Timeline of one run: its rows, with bars, arrows, marks and labels in that order. */
+
 import { isCutOff } from '../../analysis/lesson/cable.ts'
 import type { Item } from '../../analysis/lesson/model.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
 import { laneTracks, messagesOf } from '../../analysis/timeline/lane-tracks.ts'
 import { countBefore, spansIn } from '../../analysis/timeline/track.ts'
 import { count } from '../../analysis/wording/numbers.ts'
+import { joinWithAnd } from '../../base/words.ts'
 import { fits } from '../picture/text.ts'
 import { inOrder, labelBeside, labelInside } from './bar-labels.ts'
 import { type Bar, drawHistogram, drawStack, stackOf } from './bars.ts'
@@ -131,6 +133,17 @@ function drawSent(plot: Plot, { node, y, edge }: Row): void {
   drawHistogram(plot, sent, y + (edge && edge + 4), edge ? 6 : 14, 'request')
 }
 
+/** A multicast that no machine receives has no arrow. Without a note, a member that sends 88 INVITEs would look silent. */
+function noteUndrawn(plot: Plot, messages: readonly Item[], bottom: number): void {
+  const undrawn = messages.filter(
+    ({ at, arrivals, underWayTo }) =>
+      at < plot.moment.prefix && arrivals.length === 0 && !underWayTo?.length,
+  )
+  const senders = joinWithAnd([...new Set(undrawn.map(({ node }) => node.name))])
+  const note = `Not drawn: messages from ${senders} that nobody has received`
+  if (undrawn[0]) plot.layers.from(undrawn[0].at, () => drawNote(plot, note, bottom))
+}
+
 /** Whether a label below a row would stand where the next lane's labels do. */
 export function isNearNextLane(rows: readonly Row[], i: number): boolean {
   const { height, bar } = rows[i] as Row
@@ -203,4 +216,5 @@ export function drawRows(
       )
   labelMessages()
   label((bar) => !isMarked(bar))
+  if (!isDense) noteUndrawn(plot, messages, bottom)
 }

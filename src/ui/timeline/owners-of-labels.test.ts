@@ -84,6 +84,57 @@ test('the SYNCs that a crashed member leaves unanswered are drawn, with the othe
   expect(textsOf(panel).map(({ text }) => text)).toEqual(
     expect.arrayContaining(['SYNC × 10', 'STATUS × 10', 'suspects R2']),
   )
+  const syncs = panel.sketch.targets.filter(({ label, path }) => path && label === 'SYNC')
+  expect(syncs[0].description).toMatch(/does not reach R2/)
+  expect(textsOf(panel).map(({ text }) => text)).toContain(
+    'Not drawn: messages from R4 that nobody has received',
+  )
+})
+
+test('in a low chart, no label stands over the next write or on the next request', async () => {
+  const runs = await runsOf(
+    'half-done-work',
+    '~failAtMs=0~recovery=replay!do=150.231326ms:lose:C.client/send6/SEND.1!t=296354164!step=buffered!experiment=3',
+  )
+  const seen = new Set<string>()
+  for (const width of [800, 850, 900, 950, 1000])
+    for (const height of [150, 170, 190]) {
+      const { panels, x } = sceneOf(runs, { width, height })
+      const { trace, unfolded } = runs[0].model
+      const placesOf = (name: string): number[] => {
+        const { at, end } = unfolded.all.findLast(({ label }) => label === name)
+        return [x(trace.time(at)), x(trace.time(end))]
+      }
+      const [[debit], [from, to]] = [placesOf('debit on disk'), placesOf('HISTORY')]
+      for (const { text, box } of textsOf(panels[0])) {
+        const [left, right] = [box.x, box.x + box.width]
+        seen.add(text)
+        if (text === 'debit on disk') expect(left, `${width} × ${height}`).toBeLessThan(debit - 10)
+        if (text === 'CREDIT') expect(right, `${width} × ${height}`).toBeLessThan((from + to) / 2)
+      }
+    }
+  expect([...seen]).toEqual(expect.arrayContaining(['debit on disk', 'CREDIT']))
+})
+
+test('where a count means attempts, one message to each of two receivers has none', async () => {
+  const runs = await runsOf(
+    'coordinator-in-doubt',
+    '~crashPoint=after-one-decision~fanOut=parallel~participant=impatient!do=1.096266263s:isolate:P2!do=5.8700484s:heal:cable!t=5870048400!step=timeout!experiment=3',
+  )
+  const [panel] = sceneOf(runs, { width: 850, height: 320 }).panels
+  const commits = textsOf(panel).filter(({ text }) => text.startsWith('COMMIT'))
+  expect(commits.map(({ text }) => text).sort()).toEqual(['COMMIT', 'COMMIT × 6'])
+})
+
+test('the write before a round has its bar, and so has one that fills a wait', async () => {
+  const panel = await panelOf(
+    'commit-bill',
+    '~fanOut=parallel~participants=2~variant=presumed-commit!do=806.31011ms:crash:P2!do=838.810456ms:reboot:P2!t=917340382!step=presume!experiment=5',
+  )
+  expect(
+    ['C', 'P1', 'P2'].flatMap((row) => barsOf(panel, row)).filter((label) => /^log/.test(label)),
+  ).toEqual(['log COLLECTING', 'log COMMIT', 'log PREPARED', 'log PREPARED'])
+  expect(barsOf(panel, 'P2').filter((label) => label.startsWith('disk write'))).toHaveLength(2)
 })
 
 test('Show both calls a dropped message as its arrow does', async () => {

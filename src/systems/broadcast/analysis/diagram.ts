@@ -63,15 +63,26 @@ function styleOf(
 }
 
 /** From the first SYNC that a member leaves unanswered until it is suspected. Without that housekeeping, the suspicion would have no cause. */
-function silencesOf(lesson: Lesson): [from: number, to: number][] {
+function silencesOf(lesson: Lesson): [from: number, to: number, suspect: EntityId][] {
   return lesson.records('suspected').map(({ entity, suspect, index }) => {
     const before = lesson.packets.filter(({ sent }) => sent < index)
     const answer = before.findLastIndex(({ type, from }) => type === 'STATUS' && from === suspect)
     const first = before
       .slice(answer + 1)
       .find(({ type, from }) => type === 'SYNC' && from === entity)
-    return [first?.sent ?? index, index]
+    return [first?.sent ?? index, index, suspect]
   })
+}
+
+/** A crashed member's interface listens to no group, so the trace has no loss of the SYNC that it leaves unanswered. */
+function missedBy(lesson: Lesson, suspect: EntityId, { arrivals }: Packet): Packet['arrivals'] {
+  const host = hostName(lesson.trace, suspect)
+  const at = arrivals.find(({ lost }) => !lost)?.at
+  if (at === undefined || arrivals.some(({ to }) => hostName(lesson.trace, to) === host)) return []
+  const power = lesson
+    .records('crash', 'reboot')
+    .findLast((record) => record.host === host && record.index < at)
+  return power?.type === 'crash' ? [{ to: suspect, at, lost: 'host down' }] : []
 }
 
 function nameMessages(lesson: Lesson): void {
@@ -81,14 +92,16 @@ function nameMessages(lesson: Lesson): void {
   lesson.nameMessages((packet) => {
     const { program, type, exchange, from, sent } = packet
     if (!PROGRAMS.includes(program)) return undefined
-    const isInSilence = silences.some(([first, end]) => first <= sent && sent < end)
-    if (HOUSEKEEPING.includes(type) && !isInSilence) return null
+    const [, , suspect] = silences.find(([first, end]) => first <= sent && sent < end) ?? []
+    if (HOUSEKEEPING.includes(type) && suspect === undefined) return null
     const named = styleOf(packet, texts.get(exchange) ?? '')
     const style = typeof named === 'string' ? { label: named } : named
     // Packets of one type and exchange can carry different numbers, and then neither repeats the other.
     const key = `${from} ${exchange} ${style.label}`
     if (!firstSent.has(key)) firstSent.set(key, sent)
-    return { dashed: packet.isRetransmission && firstSent.get(key) !== sent, ...style }
+    const isProbe = type === 'SYNC' && packet.isMulticast && suspect !== undefined
+    const missed = isProbe ? { missed: missedBy(lesson, suspect, packet) } : {}
+    return { dashed: packet.isRetransmission && firstSent.get(key) !== sent, ...missed, ...style }
   })
 }
 
