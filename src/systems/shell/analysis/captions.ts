@@ -5,6 +5,7 @@ import { cached, countWhile, hostName, pushTo, recordsOf } from '../../../analys
 import { FAULT, FILE_BYTES_MAX, INTERRUPTED, Rule } from '../records.ts'
 import { machines, ofFault } from './fault-captions.ts'
 import { jobOfProcess, jobsOfCommand, runsFrom } from './jobs.ts'
+import { ofThaw, quotedProgram } from './migration-captions.ts'
 import { isOwnRecord } from './own-records.ts'
 import { poolUseSentence } from './pool-use.ts'
 import { ofTransaction } from './transaction-captions.ts'
@@ -262,9 +263,9 @@ function sentenceOf(run: LessonRun, record: Captioned, prefix: number): string |
     case 'migrationBegun':
       return `${host} copies the program’s memory to ${hostName(trace, record.destination)}, while the program keeps running.`
     case 'guestFrozen':
-      return `${host} freezes the program to copy the rest of its state.`
+      return `${host} freezes ${quotedProgram(trace, record.entity)} to copy the rest of its state.`
     case 'guestThawed':
-      return `The program continues on ${host}, in the same process group.`
+      return ofThaw(trace, record)
     case 'printBegun':
       return `${host} prints the file ${baseName(record.file)}.`
     case 'replicaCaughtUp':

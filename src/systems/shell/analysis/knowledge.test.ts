@@ -95,8 +95,8 @@ test('a program’s memory is said to be copied only from the first round to the
   expect(prefixes.map((prefix) => captionAt(model, prefix))).toEqual([
     'W1 asks for the program to be moved to P5.',
     'P1 copies the program’s memory to P5, while the program keeps running.',
-    'P1 freezes the program to copy the rest of its state.',
-    'The program continues on P5, in the same process group.',
+    'P1 freezes “primes 100000” to copy the rest of its state.',
+    '“primes 100000” continues on P5, still in the process group of W1’s job 1.',
   ])
 })
 
