@@ -13,7 +13,7 @@ import { describeLevels } from './inside/levels.ts'
 import { describeJobs } from './job-bars.ts'
 import { jobsOf } from './jobs.ts'
 import { labelWithAlias, messageNamer, toneOfReply } from './message-names.ts'
-import { programStyle } from './owned-programs.ts'
+import { describeFreezes, programStyle } from './owned-programs.ts'
 import { finalArrivals } from './relayed.ts'
 import { describeReplicas, type ReplicaState } from './replica-chips.ts'
 import { describeLoads } from './run-server.ts'
@@ -67,7 +67,6 @@ function describeMove(lesson: Lesson, source: Activity, { host, index }: LessonR
   const last = lesson.packets.findLast(({ type, sent }) => type === 'DATA' && sent < index)
   const sent = Math.min(index, Math.max(source.to, last?.arrivals[0]?.at ?? 0))
   const style = { label: `MOVE ${chipLabel(source.label)}`, tone: 'group' } as const
-  lesson.span(source.to, index, source.host, 'frozen', { tone: 'pending' })
   lesson.message(sent, source.host, [{ to: host, at: index }], style)
   if (isLarge(lesson)) lesson.summary(sent, source.host, [{ to: host, at: index }], style)
 }
@@ -133,6 +132,7 @@ function describePrograms(lesson: Lesson): Activity[] {
     }
   }
   describeIdle(lesson, all)
+  describeFreezes(lesson, all)
   const crashes = lesson.records('crash')
   for (const { from, to, process, host, label, ending } of all) {
     const topic = commandTopic(commandOf(lesson.trace, process, from))

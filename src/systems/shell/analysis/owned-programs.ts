@@ -3,6 +3,7 @@ import type { EntityId, Lesson, RecordIndex, Trace } from '../../../analysis/api
 import { countWhile, hostName, NONE } from '../../../analysis/api.ts'
 import type { SpanOptions } from '../../../analysis/lesson/description.ts'
 import { indexesOf } from '../../../analysis/lesson/records.ts'
+import type { Activity } from './activity.ts'
 import { namesOf } from './inside/names.ts'
 import { type Job, jobOfProcess, namesOwners, toneOfWork } from './jobs.ts'
 import { baseName, commandOf, commandTopic } from './work.ts'
@@ -51,5 +52,21 @@ export function programStyle(
     tone: toneOfWork(lesson, owner),
     forms: [`${owner}: ${label}`, `${owner}: ${programName(label)}`, owner],
     ...(opens && { opens }),
+  }
+}
+
+/** Where other programs go on running, the bar of a migration's freeze says which one is frozen. */
+export function describeFreezes(lesson: Lesson, programs: readonly Activity[]): void {
+  for (const { continues: source, host, from: thawed } of programs) {
+    if (!source || source.host === host) continue
+    const isShared = programs.some(
+      (each) => each.host === source.host && each.from < thawed && each.to > source.to,
+    )
+    const job = namesOwners(lesson) && jobOfProcess(lesson.trace, source.process ?? NONE)
+    const label = isShared ? `${job ? `${job.owner}: ` : ''}${source.label} frozen` : 'frozen'
+    lesson.span(source.to, thawed, source.host, label, {
+      tone: 'pending',
+      ...(isShared && { alias: 'frozen' }),
+    })
   }
 }

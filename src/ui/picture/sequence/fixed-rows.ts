@@ -11,6 +11,7 @@ import type { Moment } from '../moment.ts'
 import type { Size } from '../scene.ts'
 import { type Lane, nodesOf, TRACK_PITCH } from './lanes.ts'
 import { FOOTER } from './layout.ts'
+import { withSharedBars } from './shared-bars.ts'
 import { concurrentSpans } from './window.ts'
 
 /** Consecutive sections that have the same rows. */
@@ -144,7 +145,8 @@ function modelOf({ model, show }: Moment, { at, end, nodes }: Page, height: numb
   const shared = sharedLanes(model, lanes, height * (show.lanes ? SQUEEZE : 1))
   const kept = (items: Intervals<Item>): Intervals<Item> => {
     const onLanes = among(itemsIn(items, at, end), (node) => lanes.includes(node))
-    return new Intervals(shared.reduce(mergeSpans, onLanes))
+    const onPage = withSharedBars(onLanes).filter((item) => item.at < end && item.end >= at)
+    return new Intervals(shared.reduce(mergeSpans, onPage))
   }
   return {
     ...model,
