@@ -19,7 +19,7 @@ import type { Row } from './rows.ts'
 import { rowAt } from './shared-rows.ts'
 
 /** Among tight rows, a longer arrowhead would reach into the next. */
-const SMALL_HEAD = 7
+export const SMALL_HEAD = 7
 
 export interface Arrow extends Span {
   readonly item: Item

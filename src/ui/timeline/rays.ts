@@ -5,6 +5,7 @@ import type { Item, LessonNode } from '../../analysis/lesson/model.ts'
 import { clamp } from '../../base/arithmetic.ts'
 import { type Ray, SHORTEST_ARROW } from '../picture/sequence/arrows.ts'
 import { along, type Point } from '../picture/sketch.ts'
+import { SMALL_HEAD } from './arrows.ts'
 import type { Now } from './layers.ts'
 import type { Plot } from './plot.ts'
 import type { Row } from './rows.ts'
@@ -41,6 +42,19 @@ function edgeAt({ stack, bar }: Row, record: number, side: number): number {
   return Math.max(0, ...reaches)
 }
 
+/** Where a session's bars touch, the head of an arrow from P2 to P4 would lie in P3's bar, so it goes into P4's. */
+function depthIn(rows: readonly Row[], sender: Row, receiver: Row, record: number): number {
+  const side = Math.sign(receiver.y - sender.y)
+  const edge = edgeAt(receiver, record, -side)
+  const isInOtherBar = rows.some((row) => {
+    const reach = edgeAt(row, record, side)
+    const gap = (receiver.y - row.y) * side - edge - reach
+    const isBetween = (row.y - sender.y) * side > sender.height / 2 && gap > -1
+    return isBetween && reach > 0 && gap < SMALL_HEAD
+  })
+  return isInOtherBar && edge > 0 ? SMALL_HEAD + 1 : 0
+}
+
 /** A multicast is one frame, so a cut stops it once, however many receivers lie beyond. */
 function stoppedOnce(rays: readonly Ray[]): Ray[] {
   const lengthOf = ({ line: [from, to] }: Ray): number => Math.abs(to[1] - from[1])
@@ -69,8 +83,9 @@ export function raysOf(plot: Plot, item: Item, rows: readonly Row[], { prefix, t
       destiny === 'cut off' ? boundaryOf(plot, rows, sender, receiver, arrival.at) : undefined
     const boundary = arrival.isLostAtSender ? sender.y + (side * sender.height) / 2 : cut
     const edge = edgeAt(receiver, arrival.at, -side)
+    const depth = model.overview ? depthIn(rows, sender, receiver, arrival.at) : 0
     // Among narrow rows, the sign must stay nearer to its receiver than to the next row.
-    const short = destiny ? Math.min(edge + SHORT, receiver.height * 0.4) : edge
+    const short = destiny ? Math.min(edge + SHORT, receiver.height * 0.4) : edge - depth
     const to: Point = [plot.x(arrives), boundary ?? receiver.y - side * short]
     const shareAt = (ns: number): number => clamp((ns - sent) / Math.max(1, arrives - sent), 0, 1)
     const hasEnded = arrival.at < prefix && arrives <= plot.range.to
