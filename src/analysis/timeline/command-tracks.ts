@@ -3,6 +3,7 @@
 import { cached } from '../../base/cached.ts'
 import type { LessonModel, LessonNode } from '../lesson/model.ts'
 import { ownerTone } from '../lesson/owners.ts'
+import { jobsAt } from '../lesson/process-groups.ts'
 import { type TypedCommand, typedCommandsOf } from '../sandbox/typed-commands.ts'
 import { commandName } from '../wording/command-name.ts'
 import { roughLength } from '../wording/numbers.ts'
@@ -13,6 +14,12 @@ const failuresOf = cached(
   (work: LessonModel['work']) =>
     new Map(work().operations.map(({ start, words }) => [start, words])),
 )
+
+/** The prompt returns while a background job still runs, so the command's time is not that of its program. */
+const leavesJob = (model: LessonModel, { host, at, end }: TypedCommand): boolean =>
+  jobsAt(model, end).some(
+    ({ job, members: [leader] }) => job?.number && job.owner === host && (leader?.at ?? 0) > at,
+  )
 
 function lookOf(model: LessonModel, command: TypedCommand, prefix: number): Look {
   const { trace, setup, levels } = model
@@ -26,6 +33,8 @@ function lookOf(model: LessonModel, command: TypedCommand, prefix: number): Look
     ...(opens && { opens }),
   }
   if (end >= prefix) return running
+  if (hasSucceeded && leavesJob(model, command))
+    return { ...running, label: `${line} · started`, forms: [`${name} started`, name] }
   const time = roughLength(trace.time(end) - trace.time(at))
   if (hasSucceeded)
     return { ...running, label: `${line} · done`, forms: [`${name} · ${time}`, name] }

@@ -4,10 +4,10 @@ import { roughLength } from '../../../analysis/api.ts'
 import { commandName } from '../../../analysis/wording/command-name.ts'
 import { isSimulatedCommand } from '../../../trace/other-users.ts'
 import { INTERRUPTED } from '../records.ts'
-import { toneOfWork } from './jobs.ts'
+import { jobsOfCommand, toneOfWork } from './jobs.ts'
 import { hostsOf } from './stage-plan.ts'
 import { CRASHED, ON_STAGE, SCREEN_CHARACTERS, shortened } from './stage-rows.ts'
-import { lineOf, outputOf } from './work.ts'
+import { endNoticeOf, lineOf, outputOf } from './work.ts'
 
 type Ended = LessonRecord<'commandEnded'>
 
@@ -29,8 +29,15 @@ const lastOutput = ({ trace }: Lesson, { command, index }: Ended): string | unde
     ?.replace(/^\S+: /, '')
 
 /** How long a command has taken, or why it has failed. */
-function resultOf({ trace }: Lesson, { command, status, time }: Ended, begunNs: number): string {
-  if (status === 0) return `✓ ${roughLength(time - begunNs)}`
+function resultOf(
+  { trace }: Lesson,
+  { command, status, time, index }: Ended,
+  begunNs: number,
+): string {
+  const leavesJob = jobsOfCommand(trace, command).some(
+    ({ number, members: [leader] }) => number && leader.to > index,
+  )
+  if (status === 0) return `✓ ${leavesJob ? 'started' : roughLength(time - begunNs)}`
   if (status === INTERRUPTED) return '✗ stopped'
   const [reason = 'failed'] =
     /No quorum|Locked|Conflict/.exec(
@@ -41,7 +48,7 @@ function resultOf({ trace }: Lesson, { command, status, time }: Ended, begunNs: 
   return `✗ ${reason.toLowerCase()}`
 }
 
-/** The second line continues the command. When that ends, it shows the last output, or among other users the result. */
+/** The second line continues the command. When that ends, it shows the last output, or among other users the result. The end of a background job replaces either. */
 export function describeScreens(lesson: Lesson): void {
   const workstations = hostsOf(lesson, 'workstation')
   const show = (
@@ -55,10 +62,23 @@ export function describeScreens(lesson: Lesson): void {
   const showCommand = (at: RecordIndex, host: string, text: string): void =>
     show(at, host, 'Command', text, toneOfWork(lesson, host))
   const starts = new Map<string, number>()
+  const busy = new Set<string>()
   for (const host of workstations) showCommand(0, host, '$ _')
-  for (const record of lesson.records('commandBegun', 'commandEnded', 'crash', 'reboot')) {
+  for (const record of lesson.records(
+    'commandBegun',
+    'commandEnded',
+    'textShown',
+    'crash',
+    'reboot',
+  )) {
     const { type, index, host } = record
     if (!workstations.includes(host)) continue
+    if (type === 'textShown') {
+      if (endNoticeOf(record) && !busy.has(host)) show(index, host, 'Output', record.output.trim())
+      continue
+    }
+    if (type === 'commandBegun') busy.add(host)
+    else busy.delete(host)
     if (type === 'crash') {
       lesson.row(index, host, 'Command', [CRASHED], ON_STAGE)
       show(index, host, 'Output', '')
