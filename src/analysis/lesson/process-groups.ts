@@ -34,6 +34,8 @@ export interface ShellJob {
   readonly line: string
   /** A simulated user has typed it. */
   readonly isSimulated: boolean
+  /** The topics of the commands that start it or migrate one of its programs. */
+  readonly topics: readonly string[]
 }
 
 export interface ProcessGroup extends Pick<DeclaredBar, 'shortNames' | 'isAmongOthers'> {

@@ -4,6 +4,7 @@ import type { GroupMember, Lesson, RecordIndex, Stage } from '../../../analysis/
 import { joinWithAnd, NONE } from '../../../analysis/api.ts'
 import { listOf } from '../../../analysis/wording/member-lists.ts'
 import { isSimulatedCommand } from '../../../trace/other-users.ts'
+import { migrationsIn } from './inside/migrations.ts'
 import { hasBar, type Job, jobsOf, jobsOfCommand, namesOwners, toneOfWork } from './jobs.ts'
 import { trackOf, truncateLabel } from './tracks.ts'
 import { commandTopic, lineOf, shortLabel } from './work.ts'
@@ -83,6 +84,8 @@ export function describeJobs(lesson: Lesson): void {
     earlierEnd = Math.max(earlierEnd, to)
     for (const each of members) lesson.member(each.from, each.to, each.process, name, mark)
     const stays = members.map(({ from: at, to: end, host }) => ({ at, end, host }))
+    const movers = migrationsIn(lesson.trace, command).flatMap(({ commands }) => commands)
+    const topics = [command, ...movers].map(commandTopic)
     lesson.processGroup({
       name,
       tone,
@@ -92,7 +95,7 @@ export function describeJobs(lesson: Lesson): void {
       members: stays,
       aliases: (at, end) => formerLabels(lesson, name, stays, at, end),
       formerName: `job ${mark} ${quoted(lineOf(lesson.trace, command))}`,
-      job: { owner, number, line, isSimulated: isSimulatedCommand(command) },
+      job: { owner, number, line, isSimulated: isSimulatedCommand(command), topics },
     })
     const stages = stagesOf(job, name).map((stage): Stage => ({ ...stage, tone }))
     lesson.span(from, to, laneFor(from, to), name, { stages, tone, durable: true })

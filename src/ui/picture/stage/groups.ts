@@ -61,13 +61,12 @@ function membersByGroup({ model, prefix }: Moment): Map<string, LessonNode[]> {
  * may highlight several.
  */
 function outlinedJobs(moment: Moment, running: readonly ProcessGroup[]): ProcessGroup[] {
-  const { model, highlights, selectedBar, show } = moment
+  const { highlights, selectedBar, show } = moment
   const highlighted = running.filter(({ name }) => highlights.of(name).length > 0)
   if (highlighted.length > 0) return highlighted
   const isSelected = ({ name, members }: ProcessGroup): boolean =>
     name === selectedBar?.name && membersAt(members, selectedBar.at).length > 0
-  const isOpen = ({ members: [leader] }: ProcessGroup): boolean =>
-    !!show.topic && !!model.topics.get(leader?.at ?? 0)?.includes(show.topic)
+  const isOpen = ({ job }: ProcessGroup): boolean => !!job?.topics.includes(show.topic ?? '')
   const chosen =
     running.find(isSelected) ??
     running.findLast(isOpen) ??
