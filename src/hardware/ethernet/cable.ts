@@ -224,7 +224,8 @@ export class Cable extends Channel {
   ): { reason: number; because: RecordIndex } | null {
     const { front, tail, whole } = arrival
     for (const other of this.waves) {
-      if (other === wave) continue
+      // A station that loses its power in the instant at which it begins has sent nothing.
+      if (other === wave || other.end === other.begin) continue
       const there = this.arrival(other, station, this.scratch2)
       if (there.front < tail && there.tail > front) {
         const own = other.station === station.index

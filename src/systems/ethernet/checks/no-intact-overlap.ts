@@ -86,7 +86,7 @@ export const noIntactOverlap: Checker = {
       if (!own || metre === undefined || own.end === Number.POSITIVE_INFINITY) return
       const there = travel(own.metre, metre)
       for (const other of signals) {
-        if (other === own) continue
+        if (other === own || other.end === other.begin) continue
         const [from, to] = presence(other, metre)
         if (to - from <= slack && partitions.length > 0) continue
         if (from >= own.end + there - slack || to <= own.begin + there + slack) continue
