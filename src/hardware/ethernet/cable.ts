@@ -21,6 +21,12 @@ import { OracleAccess } from './oracle-access.ts'
 import { Waiting } from './waiting.ts'
 import { type Arrival, arrivalAt, type Line, type Partition, travelNs, type Wave } from './wave.ts'
 
+/**
+ * Each delay is rounded to a nanosecond, so two hops of 43 ns can beat one of 87 ns. On a cable without a gap between frames,
+ * a frame that follows another's tail would then seem to overlap it.
+ */
+const ROUNDING_NS = 1
+
 interface Reception {
   readonly wave: Wave
   readonly station: NetDevice
@@ -227,7 +233,7 @@ export class Cable extends Channel {
       // A station that loses its power in the instant at which it begins has sent nothing.
       if (other === wave || other.end === other.begin) continue
       const there = this.arrival(other, station, this.scratch2)
-      if (there.front < tail && there.tail > front) {
+      if (there.front < tail - ROUNDING_NS && there.tail > front + ROUNDING_NS) {
         const own = other.station === station.index
         return {
           reason: own ? DamageReason.ownTransmission : DamageReason.collision,

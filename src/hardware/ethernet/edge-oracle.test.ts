@@ -120,8 +120,7 @@ class EdgeEthernet {
     tap.own = signal
     this.say(tap, `begins ${job.name}/try${job.tries}`)
     const crossing = [...tap.heard.keys()]
-    for (const other of crossing) tap.heard.set(other, false)
-    tap.heard.set(signal, true)
+    this.hear(tap, signal)
     for (const each of this.taps) {
       if (each === tap) continue
       this.at(this.now + this.distance(tap, each), FRONT, () => this.front(each, signal))
@@ -134,10 +133,16 @@ class EdgeEthernet {
     return Math.round(Math.abs(one.metre - other.metre) * this.physics.nsPerMetre)
   }
 
+  /** Signals damage each other if they are still together a nanosecond later, which rounded delays cannot explain. */
+  private hear(tap: Tap, signal: Signal): void {
+    tap.heard.set(signal, true)
+    this.at(this.now + 1, FRONT, () => {
+      if (tap.heard.size > 1) for (const each of tap.heard.keys()) tap.heard.set(each, false)
+    })
+  }
+
   private front(tap: Tap, signal: Signal): void {
-    const clean = tap.heard.size === 0
-    for (const other of tap.heard.keys()) tap.heard.set(other, false)
-    tap.heard.set(signal, clean)
+    this.hear(tap, signal)
     if (tap.state === 'sending') this.collide(tap)
   }
 

@@ -218,7 +218,7 @@ test('Look inside does not name a copy by its later outcome', async () => {
 })
 
 test('a station’s frame owes nothing to its earlier frames, and it does not rest between them', async () => {
-  await visit('ethernet-under-load@3!page=captured')
+  await visit('ethernet-under-load@4!page=captured')
   const { host, statuses } = model().cards.find(({ name }) => name === 'S2')
   const prefix = model().trace.prefix(state().cursor)
   const { at } = statuses.findLast((each) => each.text === 'deferring' && each.at < prefix)

@@ -45,7 +45,8 @@ export const noIntactOverlap: Checker = {
     let longest = 0
     const partitions = watchPartitions(context)
     // A repeater may delay a signal less when it follows another frame; that difference is not an overlap.
-    const slack = repeaters.length * repeaterNs
+    // Nor is the nanosecond that rounded delays can add.
+    const slack = repeaters.length * repeaterNs + 1
     const travel = (from: number, to: number) => {
       const between = repeaters.filter((metre) => from < metre !== to < metre).length
       return Math.round(Math.abs(from - to) * nsPerMetre) + between * repeaterNs

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
+import { parseFault } from '../../../../search/mutants.ts'
 import { readExperiment } from '../../../../testing/experiments/experiment-text.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { ethernetCollision } from './document.ts'
 
 test.each([
@@ -23,3 +25,21 @@ test.each([
     expect(operations).toEqual(fates.map((fate) => expect.stringContaining(fate)))
   },
 )
+
+test('a frame that follows another’s tail does not damage it, although delays are rounded', () => {
+  const parameters = { cableMetres: 2450, stations: 4, network: 'eth3' }
+  expect(trial(ethernetCollision, { seed: 9491, parameters }).summary).toMatchObject({
+    violations: [],
+    metrics: { silentLosses: 0 },
+  })
+})
+
+test('a station that crashes in the instant at which it begins to send damages no frame', () => {
+  const restarts = ['S2', 'S1', 'S1'].map((station) => `925.855345ms:reboot:${station}`)
+  const { summary } = trial(ethernetCollision, {
+    seed: 4501,
+    parameters: { stations: 4, start: 'random' },
+    interventions: ['0ns:crash:S2', '0ns:crash:S1', ...restarts].map(parseFault),
+  })
+  expect(summary).toMatchObject({ violations: [], metrics: { silentLosses: 0 } })
+})

@@ -79,7 +79,7 @@ const EIGHTHS = Object.fromEntries(Array.from({ length: 9 }, (_, i) => [String(i
 
 export const ethernetUnderLoad = scenarioDocument({
   id: 'ethernet-under-load',
-  revision: 3,
+  revision: 4,
   title: 'Ethernet under load',
   subtitle: 'Does it collapse?',
   section: 'Communication',

@@ -42,7 +42,7 @@ const twins: readonly ProcessSpec[] = TWINS.map((host) => ({
 
 export const multicastOrUnicast = scenarioDocument({
   id: 'multicast-or-unicast',
-  revision: 5,
+  revision: 6,
   title: 'Multicast and unicast',
   subtitle: 'One frame instead of n',
   section: 'Process groups',
