@@ -124,8 +124,9 @@ test('other users work from result to result, a crash counts them, and a reload 
   await choose(page, 'Cut off F2, F3 and L1')
   const effect = page.locator('.fault-effect')
   await expect(effect).toContainText(
-    /ended, and 1 has failed\.[\s\S]*W\d: 0 done, 1 failed\.[\s\S]*The first one affected was W/,
+    /ended, and 1 has failed\.[\s\S]*W\d: 1 failed\.[\s\S]*The first one affected was W/,
   )
+  await expect(effect).toBeInViewport({ ratio: 0.99 })
   expect(await app.findings()).toEqual([])
   const text = await rows.textContent()
   await expect(page).toHaveURL(/otherUsers=on.*cable/)

@@ -1,4 +1,4 @@
-/** Counts how the simulated users' commands have ended since the latest fault. It names a cause only where the trace shows one. */
+/** Counts how the simulated users' commands have ended since the first fault, and since the latest action. It names a cause only where the trace shows one. */
 import { cached } from '../../base/cached.ts'
 import { countWhile } from '../../base/search.ts'
 import { joinWithAnd } from '../../base/words.ts'
@@ -12,18 +12,18 @@ import { endNsOf, type TypedCommand, typedCommandsOf } from './typed-commands.ts
 
 export interface FaultEffect {
   readonly counts: string
-  /** What has become of each user's work, a line for each. The real user has one only if there is something to tell. */
+  /** What has become of each user's work since the first fault, a line for each who has something to tell. */
   readonly byUser: string
-  /** The counts since a repair, or else what became of the first command that the fault has affected. */
+  /** The counts since the latest fault or repair. After a single fault, what became of the first command that it has affected. */
   readonly detail: string
   /** The command that the detail names. */
   readonly affected: TypedCommand | undefined
-  /** The first failure since the fault. Unlike the counts, it does not change with every result. */
+  /** The first failure since the latest fault. Unlike the counts, it does not change with every result. */
   readonly failure: string
 }
 
 /** It follows the word “Since”. */
-function pastWords({ action, target }: Intervention): string {
+function pastWords({ action, target }: Intervention, which: 'first' | 'latest' = 'latest'): string {
   if (action === 'crash') return `you crashed ${target}`
   if (action === 'reboot') return `you restarted ${target}`
   if (action === 'cut') return 'you cut the cable'
@@ -31,17 +31,22 @@ function pastWords({ action, target }: Intervention): string {
   if (action === 'heal') return 'you healed the partition'
   if (action === 'slow') return `you changed the speed of ${target}`
   if (action === 'pause') return `you paused ${target}`
-  return isRepair(action) ? 'your repair' : 'your latest fault'
+  return isRepair(action) ? 'your repair' : `your ${which} fault`
 }
 
 const haveOf = (number: number): string =>
   number === 0 ? 'none has' : number === 1 ? '1 has' : `${number} have`
 
+const countOf = (commands: readonly TypedCommand[], outcome: TypedCommand['outcome']): number =>
+  commands.filter((each) => each.outcome === outcome).length
+
 function countWords(results: readonly TypedCommand[]): string {
-  const failed = results.filter(({ hasSucceeded }) => !hasSucceeded).length
+  const [failed, interrupted] = [countOf(results, 'failed'), countOf(results, 'interrupted')]
   if (results.length === 0) return 'none of the other users’ commands has ended'
   const ended = `${results.length} of the other users’ commands ${results.length > 1 ? 'have' : 'has'} ended`
-  return `${ended}, and ${failed > 1 && failed === results.length ? 'all have' : haveOf(failed)} failed`
+  const failures = `${failed > 1 && failed === results.length ? 'all have' : haveOf(failed)} failed`
+  if (interrupted === 0) return `${ended}, and ${failures}`
+  return `${ended}, ${failed > 0 ? `${failures}, ` : ''}and ${haveOf(interrupted)} been interrupted`
 }
 
 const nameOf = ({ host, line }: TypedCommand): string => `${host}’s “${line}”`
@@ -49,40 +54,49 @@ const nameOf = ({ host, line }: TypedCommand): string => `${host}’s “${line}
 function affectedWords({ trace }: LessonModel, command: TypedCommand, prefix: number): string {
   const first = `The first one affected was ${nameOf(command)}`
   if (command.end >= prefix) return `${first}, which is still running.`
+  if (command.outcome === 'interrupted') return `${first}, which was interrupted.`
   const time = duration(endNsOf(trace, command) - trace.time(command.at))
-  return `${first}, which ${command.hasSucceeded ? 'succeeded in' : 'failed after'} ${time}.`
+  return `${first}, which ${command.outcome === 'done' ? 'succeeded in' : 'failed after'} ${time}.`
 }
 
-const meetingsByFault = cached((model: LessonModel) => {
-  const byFault = new Map<number, Set<TypedCommand>>()
-  for (const { faultNs, command } of meetingsOf(model))
-    byFault.set(faultNs, (byFault.get(faultNs) ?? new Set()).add(command))
-  return byFault
-})
+const commandsMeetingFaults = cached(
+  (model: LessonModel) => new Set(meetingsOf(model).map(({ command }) => command)),
+)
 
-/** Such as `W4 lost “cc -c parse.c”; 3 done (1 delayed), 0 failed.` A command that meets the fault and still succeeds is delayed. */
-function userLines(model: LessonModel, fault: Intervention, prefix: number): string[] {
+/** Such as `3 done (1 delayed), 1 failed`. A command that meets a fault and still succeeds is delayed. */
+function tallyOf(model: LessonModel, ended: readonly TypedCommand[]): string {
+  const met = ended.filter((each) => commandsMeetingFaults(model).has(each))
+  const delayed = countOf(met, 'done')
+  return (['done', 'failed', 'interrupted'] as const)
+    .flatMap((outcome) => {
+      const number = countOf(ended, outcome)
+      const note = outcome === 'done' && delayed > 0 ? ` (${delayed} delayed)` : ''
+      return number > 0 ? `${number} ${outcome}${note}` : []
+    })
+    .join(', ')
+}
+
+/** Such as `W4 lost “cc -c parse.c”; 3 done.` What a user's own workstation ran is interrupted, and not known to be lost. */
+function userLines(model: LessonModel, results: readonly TypedCommand[], prefix: number): string[] {
   const { trace, setup, outages } = model
-  const { all } = typedCommandsOf(trace)
-  const start = trace.firstAt(fault.time)
-  const crashed = outages.flatMap(({ host, at }) =>
-    at < prefix && trace.time(at) === fault.time ? trace.nameOf(host) : [],
-  )
-  const lost = programsAt(trace, start).filter(({ host }) => crashed.includes(host))
-  const met = meetingsByFault(model).get(fault.time)
-  const workstations = setup.hosts.filter(({ role }) => role === 'workstation')
-  return workstations.flatMap(({ name }) => {
-    const own = all.filter(({ host }) => host === name)
-    const ended = own.filter(({ end }) => start <= end && end < prefix)
-    const done = ended.filter(({ hasSucceeded }) => hasSucceeded)
-    const delayed = done.filter((each) => met?.has(each)).length
-    const programs = lost.filter(({ command }) => own.some((each) => each.command === command))
-    const isSimulated = setup.otherUsers?.hosts.includes(name)
-    if (!isSimulated && ended.length + programs.length === 0) return []
-    const what = programs.length > 1 ? `${programs.length} programs` : `“${programs[0]?.line}”`
-    const loss = programs.length > 0 ? ` lost ${what};` : ':'
-    const counts = `${done.length} done${delayed > 0 ? ` (${delayed} delayed)` : ''}, ${ended.length - done.length} failed`
-    return `${isSimulated ? name : 'You'}${loss} ${counts}.`
+  const { simulated } = typedCommandsOf(trace)
+  const struck = outages
+    .filter(({ at }) => at < prefix)
+    .flatMap(({ host, at }) =>
+      programsAt(trace, trace.firstAt(trace.time(at))).filter(
+        (program) => program.host === trace.nameOf(host),
+      ),
+    )
+  return (setup.otherUsers?.hosts ?? []).flatMap((name) => {
+    const isOwn = ({ host }: TypedCommand): boolean => host === name
+    const lost = struck.filter(
+      ({ host, command }) =>
+        host !== name && simulated.some((each) => isOwn(each) && each.command === command),
+    )
+    const tally = tallyOf(model, results.filter(isOwn))
+    if (lost.length === 0) return tally ? `${name}: ${tally}.` : []
+    const what = lost.length > 1 ? `${lost.length} programs` : `“${lost[0]?.line}”`
+    return `${name} lost ${what}${tally && `; ${tally}`}.`
   })
 }
 
@@ -101,21 +115,21 @@ export function faultEffectAt(
     outages.some(
       ({ host, at }) => trace.nameOf(host) === action.target && trace.time(at) === action.time,
     )
-  const [fault, latest] = [past.findLast(isFault), past.at(-1)]
-  if (!fault || !latest) return undefined
+  const [first, fault, latest] = [past.find(isFault), past.findLast(isFault), past.at(-1)]
+  if (!first || !fault || !latest) return undefined
   const { results } = typedCommandsOf(trace)
   const since = (action: Intervention): TypedCommand[] =>
     results.slice(
       countWhile(results, ({ end }) => trace.time(end) < action.time),
       countWhile(results, ({ end }) => end < prefix),
     )
-  const failed = since(fault).find(({ hasSucceeded }) => !hasSucceeded)
+  const failed = since(fault).find(({ outcome }) => outcome === 'failed')
   const shared = {
-    counts: `Since ${pastWords(fault)}, ${countWords(since(fault))}.`,
-    byUser: userLines(model, fault, prefix).join('\n'),
+    counts: `Since ${pastWords(first, 'first')}, ${countWords(since(first))}.`,
+    byUser: userLines(model, since(first), prefix).join('\n'),
     failure: failed ? `Since ${pastWords(fault)}, ${nameOf(failed)} has failed.` : '',
   }
-  if (latest !== fault) {
+  if (latest !== first) {
     const words = countWords(since(latest)).replace('the other users’ commands', 'them')
     return { ...shared, detail: `Since ${pastWords(latest)}, ${words}.`, affected: undefined }
   }

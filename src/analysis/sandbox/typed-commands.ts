@@ -16,7 +16,8 @@ export interface TypedCommand {
   readonly at: RecordIndex
   /** When the prompt returns or the workstation crashes. NONE if neither happens. */
   end: RecordIndex
-  hasSucceeded: boolean
+  /** How it ends. One that its workstation's crash interrupts may or may not have had its effect. */
+  outcome: 'done' | 'failed' | 'interrupted' | undefined
 }
 
 /** In the order in which they begin, without empty lines. */
@@ -29,12 +30,13 @@ export const typedCommandsOf = cached((trace: Trace) => {
     running.delete(host)
     if (type === 'commandBegun' && record.line.trim() !== '') {
       const { command, line } = record
-      const begun = { command, host, line: line.trim(), at: index, end: NONE, hasSucceeded: false }
+      const begun = { command, host, line: line.trim(), at: index, end: NONE, outcome: undefined }
       all.push(begun)
       running.set(host, begun)
     } else if (current) {
       current.end = index
-      current.hasSucceeded = type === 'commandEnded' && record.status === 0
+      if (type === 'commandEnded') current.outcome = record.status === 0 ? 'done' : 'failed'
+      else current.outcome = 'interrupted'
     }
   }
   const simulated = all.filter(({ command }) => isSimulatedCommand(command))

@@ -2,7 +2,6 @@
 import { cached } from '../../base/cached.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { countWhile } from '../../base/search.ts'
-import { joinWithAnd } from '../../base/words.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { duration } from '../wording/durations.ts'
 import { programsAt } from './command-programs.ts'
@@ -12,7 +11,7 @@ import { endNsOf, type TypedCommand, typedCommandsOf } from './typed-commands.ts
 export interface UserRow {
   /** The command that is running. */
   readonly running: TypedCommand | undefined
-  /** Such as `runs on P3`, or without a command `is down`. */
+  /** `in progress`, or without a command such as `is down`. Only the stage says where programs run, because it renews its words at other instants. */
   readonly activity: string
   /** The last command that has ended. It stays until the next one has. */
   readonly ended: TypedCommand | undefined
@@ -25,15 +24,15 @@ const indexOf = cached((model: LessonModel) => ({
   operations: new Map(model.work().operations.map((each) => [each.start, each])),
 }))
 
-/** The words of the real user's rows. A model of the recent past has none for an older command. */
-function wordsOf(model: LessonModel, command: TypedCommand, prefix: number): string {
+/** A result in the words of the real user's rows. A model of the recent past has none for an older command. */
+function resultOf(model: LessonModel, command: TypedCommand, prefix: number): string {
   const { trace } = model
   const operation = indexOf(model).operations.get(command.at)
   if (operation)
     return rowOf(model, { time: 0, operation }, { prefix, isSettled: false }, false).words
-  if (command.end >= prefix) return 'in progress'
+  if (command.outcome === 'interrupted') return 'interrupted'
   const time = duration(endNsOf(trace, command) - trace.time(command.at))
-  return `${command.hasSucceeded ? 'done in' : 'fails after'} ${time}`
+  return `${command.outcome === 'done' ? 'done in' : 'fails after'} ${time}`
 }
 
 function withoutCommand(model: LessonModel, host: string, prefix: number): string {
@@ -53,10 +52,10 @@ function orphanWords(
   commands: readonly TypedCommand[],
   prefix: number,
 ): string {
-  const hosts = programsAt(trace, prefix)
-    .filter((each) => commands.some(({ command, end }) => command === each.command && end < prefix))
-    .map(({ host }) => host)
-  return hosts.length > 0 ? `, with orphans on ${joinWithAnd([...new Set(hosts)].sort())}` : ''
+  const hasOrphans = programsAt(trace, prefix).some((each) =>
+    commands.some(({ command, end }) => command === each.command && end < prefix),
+  )
+  return hasOrphans ? ', with orphans' : ''
 }
 
 export function userRowAt(model: LessonModel, host: string, prefix: number): UserRow {
@@ -67,9 +66,9 @@ export function userRowAt(model: LessonModel, host: string, prefix: number): Use
   return {
     running,
     activity: running
-      ? wordsOf(model, running, prefix)
+      ? 'in progress'
       : withoutCommand(model, host, prefix) + orphanWords(model, commands, prefix),
     ended,
-    result: ended ? wordsOf(model, ended, prefix) : '',
+    result: ended ? resultOf(model, ended, prefix) : '',
   }
 }

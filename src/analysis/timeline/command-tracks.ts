@@ -23,7 +23,7 @@ const leavesJob = (model: LessonModel, { host, at, end }: TypedCommand): boolean
 
 function lookOf(model: LessonModel, command: TypedCommand, prefix: number): Look {
   const { trace, setup, levels } = model
-  const { host, line, at, end, hasSucceeded } = command
+  const { host, line, at, end, outcome } = command
   const name = commandName(line)
   const opens = levels?.ofTopic(`command ${command.command}`)
   const running = {
@@ -33,18 +33,14 @@ function lookOf(model: LessonModel, command: TypedCommand, prefix: number): Look
     ...(opens && { opens }),
   }
   if (end >= prefix) return running
-  if (hasSucceeded && leavesJob(model, command))
+  if (outcome === 'done' && leavesJob(model, command))
     return { ...running, label: `${line} · started`, forms: [`${name} started`, name] }
   const time = roughLength(trace.time(end) - trace.time(at))
-  if (hasSucceeded)
+  if (outcome === 'done')
     return { ...running, label: `${line} · done`, forms: [`${name} · ${time}`, name] }
   const words = failuresOf(model.work).get(at) ?? ''
   const verb =
-    trace.read(end).type === 'crash'
-      ? 'interrupted'
-      : words.startsWith('stopped')
-        ? 'stopped'
-        : 'fails'
+    outcome === 'interrupted' ? 'interrupted' : words.startsWith('stopped') ? 'stopped' : 'fails'
   const [, cause] = /^fails after .*?: (.*)/.exec(words) ?? []
   const told = cause ? `${verb}: ${cause}` : verb
   return {

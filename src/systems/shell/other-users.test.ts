@@ -66,9 +66,7 @@ test('each row has the user’s running command and last result, and nothing fro
         const [begun, end] = [own[last - 1], own[last]]
         const { running, activity, ended, result } = userRowAt(model, host, prefixAt(ms))
         expect(running?.line).toBe(own.at(-1)?.line)
-        expect(activity).toMatch(
-          running ? /^(runs on|in progress)/ : /^(is idle|is down)($|, with orphans)/,
-        )
+        expect(activity).toMatch(running ? /^in progress$/ : /^(is idle|is down)(, with orphans)?$/)
         expect(activity.startsWith('is down')).toBe(own.at(-1)?.type === 'crash')
         expect(ended?.line).toBe(begun?.line)
         if (end?.type !== 'commandEnded') continue
@@ -118,12 +116,20 @@ test('a crash of one file server fails no command, and delays the first that ask
   expect(crashed.effectAt(7700).detail).toMatch(/which is still running\.$/)
 })
 
-test('a workstation’s crash fails its user’s command', () => {
-  const { running } = userRowAt(crashed.model, 'W3', crashed.prefixAt(11_999))
-  expect(crashed.effectAt(12_001)).toMatchObject({
-    counts: 'Since you crashed W3, 1 of the other users’ commands has ended, and 1 has failed.',
-    affected: running,
-    failure: `Since you crashed W3, W3’s “${running.line}” has failed.`,
+test('a workstation’s crash interrupts its user’s command, which is neither lost nor failed', async () => {
+  const { trace } = cut
+  const proposed = recordsOf(trace, ['changeProposed']).find(({ time }) => time > 2e9)
+  const ms = Math.ceil(proposed.time / 1e6)
+  const { line, host } = recordsOf(trace, ['commandBegun']).find(
+    ({ command }) => command === commandOf(trace, proposed.entity, proposed.index),
+  )
+  const run = await busy(4, fault(ms, 'crash', host))
+  expect(recordsOf(run.trace, ['commandEnded']).filter((it) => it.host === host)).toEqual([])
+  expect(run.effectAt(ms + 1)).toMatchObject({
+    counts: `Since you crashed ${host}, 1 of the other users’ commands has ended, and 1 has been interrupted.`,
+    byUser: `${host}: 1 interrupted.`,
+    detail: `The first one affected was ${host}’s “${line}”, which was interrupted.`,
+    failure: '',
   })
 })
 
@@ -239,7 +245,7 @@ test('a fault of a processor, a message or a disk names the first command that m
   }
 })
 
-test('each user’s line counts their own commands, and names the program that a crash took', async () => {
+test('each user’s line counts their own commands, and keeps the program that an earlier crash took', async () => {
   const { trace, model } = cut
   const begun = recordsOf(trace, ['taskBegun']).find(({ host }) => host.startsWith('P'))
   const { host: owner } = recordsOf(trace, ['commandBegun']).find(
@@ -249,14 +255,16 @@ test('each user’s line counts their own commands, and names the program that a
   const lost = await busy(
     12,
     fault(ms, 'crash', begun.host),
+    fault(ms + 10, 'crash', 'L1'),
+    line(ms + 20, 'pwd'),
     fault(ms + 2000, 'reboot', begun.host),
   )
   const linesAt = (run, ms) => run.effectAt(ms).byUser.split('\n')
-  expect(linesAt(lost, ms + 1)).toEqual(
-    USERS.map(
-      (name) => `${name}${name === owner ? ` lost “${begun.line}”;` : ':'} 0 done, 0 failed.`,
-    ),
-  )
+  for (const later of [1, 200])
+    expect(linesAt(lost, ms + later)).toEqual([`${owner} lost “${begun.line}”.`])
+  const { counts, detail } = lost.effectAt(ms + 1900)
+  expect(counts).toMatch(`Since you crashed ${begun.host}, ${countsIn(lost, ms, ms + 1900)[0]} of`)
+  expect(detail).toMatch(/^Since you crashed L1, /)
   expect(linesAt(lost, 11_900).filter((each) => /lost|delayed/.test(each))).toEqual([
     expect.stringMatching(`^${owner} lost .*1 delayed`),
   ])
@@ -266,11 +274,16 @@ test('each user’s line counts their own commands, and names the program that a
   const count = (name, hasFailed) =>
     ends.filter(({ host, status }) => host === name && !!status === hasFailed).length
   expect(linesAt(cut, 12_900).map((each) => each.replace(/ \(.*\)/, ''))).toEqual(
-    USERS.map((name) => `${name}: ${count(name, false)} done, ${count(name, true)} failed.`),
+    USERS.map((name) =>
+      `${name}: ${count(name, false)} done, ${count(name, true)} failed.`.replace(
+        / 0 done,|, 0 failed/,
+        '',
+      ),
+    ).filter((each) => !each.endsWith(': 0 failed.')),
   )
 })
 
-test('a crashed workstation’s row names the processors that still run its programs', () => {
+test('a crashed workstation’s row tells that its programs still run', () => {
   const hosts = recordsOf(crashed.trace, ['taskBegun', 'taskEnded'], 0, crashed.prefixAt(12_000))
   const { running } = userRowAt(crashed.model, 'W3', crashed.prefixAt(11_999))
   const open = hosts.filter(
@@ -280,8 +293,7 @@ test('a crashed workstation’s row names the processors that still run its prog
       hosts.filter((it) => it.entity === entity).length === 1,
   )
   const { activity } = userRowAt(crashed.model, 'W3', crashed.prefixAt(12_001))
-  expect(activity).toMatch(/^is down, with orphans on P/)
-  expect(activity.match(/P\d/g)).toEqual([...new Set(open.map(({ host }) => host))].sort())
+  expect([open.length > 0, activity]).toEqual([true, 'is down, with orphans'])
 })
 
 test('while the stage plays, each machine holds one true state for long enough to be read', () => {

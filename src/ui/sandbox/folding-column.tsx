@@ -22,7 +22,7 @@ function fold(column: HTMLElement): void {
 function newestIn(column: HTMLElement): (Element | null)[] {
   if (column.querySelector('[aria-expanded="true"]')) return [null, null]
   const row = column.querySelector('[data-fold="row 0"]')
-  return [column.querySelector('.sandbox-events') ?? row, row]
+  return [column.querySelector('.sandbox-events, .fault-effect') ?? row, row]
 }
 
 export function FoldingColumn({

@@ -59,7 +59,7 @@ function User({ model, host }: Props & { readonly host: string }): ReactElement 
         {line(running)} <span title={activity}>{activity}</span>
       </p>
       <small>{ended ? 'last' : ''}</small>
-      <p data-outcome={ended?.hasSucceeded ? 'done' : 'failed'}>
+      <p data-outcome={ended?.outcome === 'done' ? 'done' : 'failed'}>
         {line(ended)} <span title={result}>{result}</span>
       </p>
     </li>
@@ -104,7 +104,6 @@ function Workload({ untilNs }: { readonly untilNs: number }): ReactElement {
     <p className="users-workload">
       Their workload is invented, and {hasStopped ? 'stopped' : 'stops'} after {length}.{' '}
       {hasStopped ? '“Start again” brings them back.' : 'The clock slows down for your commands.'}{' '}
-      Switch them off to get “Explain”.{' '}
       {hasLargePool ? (
         <Button
           className="text-button"
