@@ -23,7 +23,7 @@ export interface FaultEffect {
 }
 
 /** It follows the word “Since”. */
-function pastWords({ action, target }: Intervention, which: 'first' | 'latest' = 'latest'): string {
+function pastWords({ action, target }: Intervention): string {
   if (action === 'crash') return `you crashed ${target}`
   if (action === 'reboot') return `you restarted ${target}`
   if (action === 'cut') return 'you cut the cable'
@@ -31,7 +31,7 @@ function pastWords({ action, target }: Intervention, which: 'first' | 'latest' =
   if (action === 'heal') return 'you healed the partition'
   if (action === 'slow') return `you changed the speed of ${target}`
   if (action === 'pause') return `you paused ${target}`
-  return isRepair(action) ? 'your repair' : `your ${which} fault`
+  return isRepair(action) ? 'your repair' : 'your latest fault'
 }
 
 const haveOf = (number: number): string =>
@@ -124,8 +124,10 @@ export function faultEffectAt(
       countWhile(results, ({ end }) => end < prefix),
     )
   const failed = since(fault).find(({ outcome }) => outcome === 'failed')
+  // To name the first of several faults would seem to blame it for what the others do.
+  const start = first === fault ? pastWords(first) : 'your first fault'
   const shared = {
-    counts: `Since ${pastWords(first, 'first')}, ${countWords(since(first))}.`,
+    counts: `Since ${start}, ${countWords(since(first))}.`,
     byUser: userLines(model, since(first), prefix).join('\n'),
     failure: failed ? `Since ${pastWords(fault)}, ${nameOf(failed)} has failed.` : '',
   }

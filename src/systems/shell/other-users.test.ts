@@ -263,7 +263,7 @@ test('each user’s line counts their own commands, and keeps the program that a
   for (const later of [1, 200])
     expect(linesAt(lost, ms + later)).toEqual([`${owner} lost “${begun.line}”.`])
   const { counts, detail } = lost.effectAt(ms + 1900)
-  expect(counts).toMatch(`Since you crashed ${begun.host}, ${countsIn(lost, ms, ms + 1900)[0]} of`)
+  expect(counts).toMatch(`Since your first fault, ${countsIn(lost, ms, ms + 1900)[0]} of`)
   expect(detail).toMatch(/^Since you crashed L1, /)
   expect(linesAt(lost, 11_900).filter((each) => /lost|delayed/.test(each))).toEqual([
     expect.stringMatching(`^${owner} lost .*1 delayed`),
