@@ -30,6 +30,12 @@ const NARROW = { width: 390, height: 400 }
 const withoutName = (text: string): string =>
   text.replace(/^(\w+’s )?(job( \d+)? ?)?(“.*”)?( · |$)|^.* · /, '')
 
+/** A narrow bar says only “W3: make”. That claims no members, but it must be the owner and the program of the bar's whole label. */
+function isShortName(text: string, label: string): boolean {
+  const [, owner, program] = /^(\w+)’s job[ \d]*“([^ ”]+)/.exec(label) ?? []
+  return text === `${owner}: ${program}`
+}
+
 function stretchesAt(
   model: LessonModel,
   from: number,
@@ -49,7 +55,7 @@ function stretchesAt(
       const [x, y] = shape.at
       const isInside =
         x > box.x + 3 && x < box.x + box.width && Math.abs(y - box.y - box.height / 2) < 1
-      return isInside ? withoutName(shape.text) : []
+      return isInside && !isShortName(shape.text, label) ? withoutName(shape.text) : []
     })
     const name = /^(\w+’s )?job /.test(label) ? 'job' : bar.owner
     return { name, at: record, end: bar.end, label: withoutName(label), texts }
