@@ -25,7 +25,7 @@ export function lanesOfTimeline(
         start: Math.max(left, x(trace.time(at))),
       }))
       .filter(({ start }) => start <= playhead)
-    return bars.map(({ level, name, start }, i) => ({
+    const lanes = bars.map(({ level, name, start }, i) => ({
       machine: name,
       y: middleOf(row, level),
       height: row.bar + 2,
@@ -35,6 +35,8 @@ export function lanesOfTimeline(
       timeAt,
       xOf,
     }))
+    // A bar that stands for several processors is no one machine's.
+    return lanes.filter(({ machine }) => row.members?.some(({ name }) => name === machine))
   }
   return (panels[0]?.rows ?? []).flatMap((row) => {
     const { type, node, members, y, height } = row

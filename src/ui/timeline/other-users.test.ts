@@ -11,6 +11,7 @@ import { trial } from '../../testing/runs/trial.ts'
 import { at, typed } from '../../testing/shell/session.ts'
 import { loadLessonModel } from '../picture/load-model.ts'
 import { sceneOf } from '../picture/scene.ts'
+import { overlap } from '../picture/sketch.ts'
 import { timelineScale, timelineScenes } from './scene.ts'
 
 const LAPTOP = { width: 950, height: 340 }
@@ -165,4 +166,30 @@ test('the printer says for whom it prints, and a shared processor has no one use
     const stripes = latest(historyOf('P1', 'Shared by'), at + 1).chips.map(({ tone }) => tone)
     expect(stripes).toEqual(['strong', expect.stringMatching(/^owner/)])
   }
+})
+
+test('in a large pool, bars that would be too thin for words are joined, and name their workstations', async () => {
+  const large = await loadLessonModel(
+    trial(libraryDocument('whole-system'), {
+      parameters: { ...parameters, pool: 16 },
+      interventions: [typed(0, ''), at(13, 'crash', 'P16')],
+    }),
+  )
+  const { panel, barsOf } = timelineAt(FAULT_NS, large)
+  const bars = barsOf('P1–P16')
+  const owners = new Map(
+    recordsOf(large.trace, ['commandBegun']).map(({ command, host }) => [command, host]),
+  )
+  const started = recordsOf(large.trace, ['taskBegun']).filter(
+    ({ host, time }) => host.startsWith('P') && time < FAULT_NS,
+  )
+  expect(started.length).toBeGreaterThan(bars.length)
+  for (const { index, command } of started) {
+    const around = bars.filter(({ record, bar }) => record <= index && index < bar.end)
+    expect(around.map(({ label }) => label)).toContain(`programs for ${owners.get(command)}`)
+  }
+  const texts = panel.sketch.shapes.filter(({ type }) => type === 'text')
+  for (const { label, box } of bars.filter(({ box }) => box.width > 30))
+    expect(texts.find((each) => overlap(each.box, box))?.text).toContain(label.slice(-2))
+  expect(barsOf('P16').map(({ label }) => label)).toEqual(['crashed'])
 })

@@ -18,7 +18,7 @@ import { NS_PER_MS } from '../../base/time-units.ts'
 import { networksOf } from '../../trace/networks.ts'
 import { NONE } from '../../trace/record.ts'
 import { rangeName } from '../picture/alike.ts'
-import { stackOf } from './bars.ts'
+import { type Stack, stackOf } from './bars.ts'
 import {
   EVERYTHING,
   fixedHeight,
@@ -29,7 +29,7 @@ import {
   type Unplaced,
   type View,
 } from './rows.ts'
-import { sharedStack } from './shared-rows.ts'
+import { byCommand, sharedStack } from './shared-rows.ts'
 
 /** The least height of a level whose bars have labels. */
 const LEVEL = 13
@@ -192,12 +192,19 @@ function sharedRow(
   heights: Heights,
 ): Planned {
   const name = kind === 'other' ? members.map((each) => each.name).join(', ') : rangeName(members)
+  // In a shorter range, arrows lead to the bars of single programs.
+  const hasNoArrows = hasAllUsers(view.whole) && view.range.to - view.range.from > USERS_DETAIL_NS
+  const stackIn = (height: number): Stack => {
+    const stack = sharedStack(view, members, Math.min(SHARED_LEVELS, levelsIn(height)))
+    const isTooThin = kind === 'pool' && stack.levels > levelsIn(height)
+    return hasNoArrows && isTooThin ? byCommand(stack, name) : stack
+  }
   const fill = (height: number): Unplaced => ({
     type: 'lane',
     name: kind === 'other' && members.length > 2 ? 'Others' : name,
     members,
     fold: { id: EVERYTHING, isOpen: false },
-    stack: sharedStack(view, members, Math.min(SHARED_LEVELS, levelsIn(height))),
+    stack: stackIn(height),
   })
   return { heights, fill }
 }

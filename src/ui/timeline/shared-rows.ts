@@ -2,9 +2,16 @@
 import type { LessonNode } from '../../analysis/lesson/model.ts'
 import { laneTracks } from '../../analysis/timeline/lane-tracks.ts'
 import { programTrack } from '../../analysis/timeline/session-tracks.ts'
-import { ownLook, type Span, spansIn, type Track, trackOf } from '../../analysis/timeline/track.ts'
+import {
+  type Look,
+  ownLook,
+  type Span,
+  spansIn,
+  type Track,
+  trackOf,
+} from '../../analysis/timeline/track.ts'
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
-import { MOST_SPANS, type Stack } from './bars.ts'
+import { levelsInOrder, MOST_SPANS, type Stack } from './bars.ts'
 import type { Row, View } from './rows.ts'
 
 const withMachineName = (track: Track): Track => ({
@@ -40,6 +47,29 @@ export function sharedStack(
     return [span, level, track] as const
   })
   return { track: trackOf('', [], ownLook), spans, levels: last.length }
+}
+
+/** Where a shared row's bars are too thin for words, the programs that run together for one command become one bar, which names their workstation. */
+export function byCommand(stack: Stack, name: string): Stack {
+  const bars: [Span, Track][] = []
+  const latest = new Map<string, { at: RecordIndex; end: RecordIndex } & Look>()
+  const programs = trackOf(name, [], ownLook)
+  for (const [span, , track] of stack.spans ?? []) {
+    const { worksFor, opens, tone } = track.lookOf(span, span.at)
+    const open = latest.get(`${worksFor} ${opens}`)
+    if (!worksFor) bars.push([span, track])
+    else if (open && span.at <= open.end) open.end = Math.max(open.end, span.end)
+    else {
+      const label = `programs for ${worksFor}`
+      const look = { label, tone, worksFor, forms: [label, worksFor], ...(opens && { opens }) }
+      const bar = { at: span.at, end: span.end, ...look }
+      latest.set(`${worksFor} ${opens}`, bar)
+      bars.push([bar, programs])
+    }
+  }
+  const levels = levelsInOrder(bars.map(([span]) => span))
+  const spans = bars.map(([span, track], i) => [span, levels[i] ?? 0, track] as const)
+  return { ...stack, spans, levels: Math.max(0, ...levels) + 1 }
 }
 
 export const middleOf = ({ y, bar, stack }: Row, level: number): number =>
