@@ -172,7 +172,7 @@ async function run({ registry, derivedMetrics }: Simulator, request: RunMessage)
       type: 'done',
       runId,
       summary: { ...summary, metrics },
-      ...(resting?.runId === runId ? { resumable: true } : {}),
+      ...(resting?.runId === runId && resting.resume ? { resumable: true } : {}),
     })
   } catch (error) {
     if (!(error instanceof BadInput)) console.error(error)
