@@ -192,8 +192,8 @@ function labelBurst(
   const places = placesFor(plot, burst, anchors, leaders)
   const tips = burst.flatMap(({ rays }) => rays.map(({ tip }) => tip))
   const isSubject = burst.some((arrow) => arrow.isSubject)
-  // Out of order, DECISION? could be taken for the name of the answer. Only a step's subject and a level's messages need a name even so.
-  const needsName = isSubject || !!plot.moment.show.inside
+  // Out of order, DECISION? could be taken for the name of the answer. Only a level's messages need a name even so.
+  const needsName = !!plot.moment.show.inside
   const isOwn = (box: Box): boolean => !isOnAnotherArrow(box, burst, arrows)
   const isBest = (box: Box): boolean => isInOrder(box) && isOwn(box)
   const first =
