@@ -17,11 +17,15 @@ export class History {
    * Whether the swap was made, and another has replaced its version since. A server that starts with the third version
    * of a name cannot tell who made the second.
    */
-  wasSuperseded({ name, before, after }: Swap, current: Row): 'yes' | 'no' | 'unknown' {
+  wasSuperseded(
+    { name, before, after }: Swap,
+    current: Row,
+    hasPartner: boolean,
+  ): 'yes' | 'no' | 'unknown' {
     const seen = this.of(name)
     const hasSeenBase = [...seen.values()].some((versions) => isSame(versions, before))
     // It has seen every swap, but not the base. So it is behind its partner, which may have made this swap too.
-    if (!hasSeenBase && seen.size > current.swaps) return 'unknown'
+    if (hasPartner && !hasSeenBase && seen.size > current.swaps) return 'unknown'
     let isPossible = false
     for (let swaps = 1; swaps < current.swaps; swaps++) {
       const [from, to] = [seen.get(swaps - 1), seen.get(swaps)]

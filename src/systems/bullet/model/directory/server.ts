@@ -168,7 +168,7 @@ export class Directory {
       const current = this.file.get(changed.name)
       const superseded = this.serving.forgets
         ? 'no'
-        : this.file.history.wasSuperseded(changed, current)
+        : this.file.history.wasSuperseded(changed, current, this.serving.hasPartner)
       if (superseded === 'yes') {
         yield* Executed(client)
         return yield* answer(message(Result.ok, this.file.updates), client)
