@@ -31,8 +31,9 @@ test('sampled points have the metrics and violations that `sim run` reports', {
       ...inputs.interventions.flatMap((each) => ['--at', formatIntervention(each)]),
     ]
     const report = JSON.parse((await run(words)).text)
+    // A run lacks the metrics that do not apply to it, such as those of other users. The command prints them as null.
     for (const { name } of document.metrics.filter(({ kind }) => kind === 'run'))
-      expect(metrics[name], `${name} of ${words.join(' ')}`).toBe(report.metrics[name])
+      expect(metrics[name] ?? null, `${name} of ${words.join(' ')}`).toBe(report.metrics[name])
     const violations = failures.filter(({ kind }) => kind === 'violation')
     expect(violations.map(({ check }) => check)).toEqual(
       report.violations.map(({ check }) => check),
