@@ -12,7 +12,7 @@ import { scenarioDocument } from '../../../../document/document.ts'
 
 export const document = scenarioDocument({
   id: 'server-mix',
-  revision: 2,
+  revision: 3,
   title: 'How many workstations for one server?',
   section: 'Communication',
   minutes: 2,
