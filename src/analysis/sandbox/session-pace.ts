@@ -134,7 +134,7 @@ function busyPaceOf(model: LessonModel): Pace {
   return paceAmongUsers(model, [...pendingOf(model), ...affected], labelledRounds(model).all)
 }
 
-/** Inside a command, the clock slows down for that one, whoever has typed it. */
+/** Inside a command, the clock slows down for that command, even if a simulated user has typed it. */
 export function commandPaceOf(model: LessonModel, range: TimeRange, level: string): () => Pace {
   if (!model.setup.otherUsers) return () => sessionPaceOf(model)
   let pace: Pace | undefined

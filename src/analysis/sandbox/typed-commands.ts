@@ -1,4 +1,4 @@
-/** The commands of a session, whoever has typed them. */
+/** The commands of a session, of the real user and of the simulated ones. */
 import { cached } from '../../base/cached.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
 import { isSimulatedCommand } from '../../trace/other-users.ts'

@@ -15,6 +15,6 @@ export const AHEAD_NS = {
 export const BEHIND_NS = {
   needed: 2 * NS_PER_SECOND,
   first: 4 * NS_PER_SECOND,
-  /** Whoever has gone back once is likely to go further. */
+  /** A user who has gone back once is likely to go further. */
   later: 30 * NS_PER_SECOND,
 }
