@@ -61,6 +61,7 @@ export const SLOW = [
   'testing/reference/reference.',
   'testing/release/',
   'testing/transactions/',
+  'testing/users-work/',
   'text-pages.',
   'tidy.',
   'trace/named-record.',
