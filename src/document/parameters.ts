@@ -1,6 +1,15 @@
 /** Resolves parameter values, and the bindings, terms and conditions that depend only on them. */
+import type { NumberRule } from '../base/typed-number.ts'
 import type { ParameterValue } from '../trace/run-inputs.ts'
-import type { Bound, Comparator, Condition, Parameter, ScenarioDocument, Term } from './document.ts'
+import type {
+  Bound,
+  Comparator,
+  Condition,
+  NumberParameter,
+  Parameter,
+  ScenarioDocument,
+  Term,
+} from './document.ts'
 import { either, quoteValue, Refusal } from './refusal.ts'
 
 export type Values = Readonly<Record<string, ParameterValue>>
@@ -39,9 +48,14 @@ function accept(given: Parameter, value: ParameterValue, place: string): Paramet
   const number = written ? Number(value) : value
   if (typeof number !== 'number' || !(number >= given.min && number <= given.max))
     throw new Refusal(place, `${range}, not ${plainly(value)}`)
-  if (Number.isInteger(given.step) && Number.isInteger(given.min) && !Number.isInteger(number))
+  if (numberRuleOf(given).isWhole && !Number.isInteger(number))
     throw new Refusal(place, `${range} in whole numbers, not ${plainly(value)}`)
   return number
+}
+
+/** What a field for this parameter takes. */
+export function numberRuleOf({ label, unit, min, max, step }: NumberParameter): NumberRule {
+  return { label, unit, min, max, isWhole: Number.isInteger(step) && Number.isInteger(min) }
 }
 
 const NUMBERS_MAX = 24
