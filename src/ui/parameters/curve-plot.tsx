@@ -126,6 +126,8 @@ export function CurvePlot(
     (point) => marks.filter((mark) => mark.point === point),
   )
   const ordered = [...new Set([...chief, ...marks])]
+  // Before the plot has a size, all labels would have one place, and so one key.
+  const labels = em > 0 ? labelsOf([...ordered, ...rivals.toReversed()], width, em) : []
   const select = ({ clientX, clientY, currentTarget }: MouseEvent): void => {
     const { left, top } = currentTarget.getBoundingClientRect()
     // The height decides only between points that lie close together on the axis.
@@ -150,7 +152,7 @@ export function CurvePlot(
         {marks.slice(1).map((to, i) => (
           <Segment key={String(to.point.value)} from={marks[i] as Mark} to={to} curve={curve} />
         ))}
-        {labelsOf([...ordered, ...rivals.toReversed()], width, em).map(({ text, x, y, role }) => (
+        {labels.map(({ text, x, y, role }) => (
           <text key={`${x} ${y} ${text}`} x={x} y={y} data-role={role}>
             {text}
           </text>
