@@ -7,6 +7,7 @@ import {
   type RunResults,
   withSeeds,
 } from './run-request.ts'
+import { errorOf } from './run-result.ts'
 
 export type Measure =
   /** A metric of one run; `per` divides by another metric of it, `times` multiplies. */
@@ -45,7 +46,8 @@ export function evaluateMeasure(measure: Measure, seed: number, results: RunResu
   for (const run of runsOf(measure)) {
     const result = results.get(keyOf({ ...run, seed }))
     if (!result) return { state: 'unknown' }
-    if ('sentence' in result) return { state: 'failed', sentence: result.sentence }
+    const sentence = errorOf(result)
+    if (sentence !== null) return { state: 'failed', sentence }
     const value = valueIn(measure, result.metrics)
     if (value === null)
       return { state: 'failed', sentence: `This run has no numeric value for ${measure.metric}.` }

@@ -13,7 +13,7 @@ import { namedMetrics } from '../document/story/story-parameters.ts'
 import { hasOtherUsers } from '../trace/other-users.ts'
 import type { ParameterValue, RunInputs } from '../trace/run-inputs.ts'
 import type { RunSummary } from '../trace/setup.ts'
-import type { Metrics } from './run-request.ts'
+import { failedResult, type RunResult, resultOfRun } from './run-result.ts'
 import { metricsOf } from './sweep.ts'
 
 /** A point's run keeps no trace, but its checks must run. */
@@ -21,17 +21,8 @@ export const CURVE_LEVEL = 'summaries'
 
 const INTERVALS = 6
 
-export interface Failure {
-  readonly kind: 'refused' | 'unfinished' | 'violation' | 'assumption failed'
-  readonly sentence: string
-  readonly check?: string
-}
-
-export interface CurvePoint {
+export interface CurvePoint extends RunResult {
   readonly value: ParameterValue
-  /** Empty if the run was refused or did not finish. */
-  readonly metrics: Metrics
-  readonly failures: readonly Failure[]
 }
 
 export const metricsNamedBy = ({ when }: Effect): string[] =>
@@ -98,21 +89,12 @@ export const failedPoint = (
   value: ParameterValue,
   kind: 'refused' | 'unfinished',
   sentence: string,
-): CurvePoint => ({ value, metrics: {}, failures: [{ kind, sentence }] })
+): CurvePoint => ({ value, ...failedResult(kind, sentence) })
 
-export function pointOf(value: ParameterValue, summary: RunSummary): CurvePoint {
-  const { error, endReason, metrics, violations, limits = [] } = summary
-  if (error) return failedPoint(value, 'unfinished', `Line ${error.line}: ${error.message}`)
-  if (endReason !== 'quiescent' && endReason !== 'time')
-    return failedPoint(value, 'unfinished', 'The simulator stopped this run before its end.')
-  const failuresOf = (kind: Failure['kind'], reports: typeof violations): Failure[] =>
-    reports.map(({ check, says }) => ({ kind, check, sentence: says }))
-  const failures = [
-    ...failuresOf('violation', violations),
-    ...failuresOf('assumption failed', limits),
-  ]
-  return { value, metrics, failures }
-}
+export const pointOf = (value: ParameterValue, summary: RunSummary): CurvePoint => ({
+  value,
+  ...resultOfRun(summary),
+})
 
 /**
  * The position halfway across the first gap in which a flat stretch ends or begins. A straight line there would

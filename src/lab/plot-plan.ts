@@ -130,7 +130,7 @@ export function boundPoints(
   return xs.flatMap((x) => {
     const at = runs.find((each) => each.x === x)
     const result = at && results.get(keyOf({ ...at.run, seed }))
-    const y = result && 'metrics' in result ? result.metrics[metric] : null
+    const y = result?.metrics[metric]
     return typeof y === 'number' ? [{ x, y }] : []
   })
 }

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { judge } from './expected.ts'
 import { isEnforced, type LabRow, resultOf } from './row.ts'
-import { keyOf, type RunResult } from './run-request.ts'
+import { keyOf } from './run-request.ts'
+import { failedResult, type RunResult } from './run-result.ts'
 import { canEnforce } from './tags.ts'
 
 const run = { scenario: 'trial', parameters: {} }
@@ -27,8 +28,8 @@ const results = (...values: (number | string)[]) =>
     values.map((value, i) => [
       keyOf({ ...run, seed: i + 1 }),
       typeof value === 'string'
-        ? { sentence: value }
-        : { metrics: { m: value, n: 50 }, fingerprint: '' },
+        ? failedResult('refused', value)
+        : { metrics: { m: value, n: 50 }, failures: [] },
     ]),
   )
 
@@ -119,7 +120,7 @@ describe('a row', () => {
     const to = { scenario: 'trial', parameters: { other: 1 } }
     const ratio = row({ seeds: [1], measure: { of: 'ratio', run, to, metric: 'm' } })
     const both = results(6)
-    both.set(keyOf({ ...to, seed: 1 }), { metrics: { m: 4 }, fingerprint: '' })
+    both.set(keyOf({ ...to, seed: 1 }), { metrics: { m: 4 }, failures: [] })
     expect(resultOf(ratio, results(6)).verdict).toBeNull()
     expect(resultOf(ratio, both).values).toEqual([1.5])
     const less = { of: 'difference', run, to, metric: 'm' } as const

@@ -2,7 +2,7 @@
 import type { ScenarioDocument } from '../document/document.ts'
 import { changedParameters, type Values, valuesOf } from '../document/parameters.ts'
 import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
-import type { RunSummary } from '../trace/setup.ts'
+import type { RunResult } from './run-result.ts'
 
 export interface RunConfig {
   readonly scenario: string
@@ -13,20 +13,8 @@ export interface RunConfig {
 
 export interface RunRequest extends RunConfig {
   readonly seed: number
-  /** Runs the invariant checkers, which doubles the cost. Without them no violations are counted. */
+  /** Runs the checks, which costs time. Without them no violations are counted. */
   readonly checks?: boolean
-}
-
-export type Metrics = Readonly<Record<string, number | string | null>>
-/** A run's metrics, or an error message. */
-export type RunResult =
-  | { readonly metrics: Metrics; readonly fingerprint: string }
-  | { readonly sentence: string }
-
-/** A run stopped by a limit or an internal error has no valid metrics. */
-export function resultOfRun({ endReason, metrics, fingerprint }: RunSummary): RunResult {
-  if (endReason === 'quiescent' || endReason === 'time') return { metrics, fingerprint }
-  return { sentence: `This run did not finish: ${endReason}.` }
 }
 
 /** By `keyOf`. */

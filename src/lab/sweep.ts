@@ -14,6 +14,7 @@ import {
   seedsUpTo,
   withSeeds,
 } from './run-request.ts'
+import { errorOf } from './run-result.ts'
 import { type Spread, spreadOf } from './spread.ts'
 
 export const SWEEP_LIMITS = { points: 200, seeds: 100, runs: SWEEP_RUNS_MAX } as const
@@ -198,12 +199,9 @@ function pointRequests({ metric, seeds }: SweepPlan, run: RunConfig): readonly R
 /** Omits points with pending runs. */
 export function seriesOf(plan: SweepPlan, results: RunResults): readonly SweepPoint[] {
   return plan.runs.flatMap((run, i) => {
-    const all = pointRequests(plan, run).map((request) => results.get(keyOf(request)))
-    if (all.some((result) => result === undefined)) return []
-    const failed = all.find((result) => result && 'sentence' in result)
-    const values = all.map((result) =>
-      result && 'metrics' in result ? (result.metrics[plan.metric.name] ?? null) : null,
-    )
+    const all = pointRequests(plan, run).flatMap((request) => results.get(keyOf(request)) ?? [])
+    if (all.length < plan.seeds.length) return []
+    const values = all.map(({ metrics }) => metrics[plan.metric.name] ?? null)
     const numbersOnly = values.filter((value) => typeof value === 'number')
     return [
       {
@@ -211,7 +209,7 @@ export function seriesOf(plan: SweepPlan, results: RunResults): readonly SweepPo
         run,
         values,
         spread: spreadOf(numbersOnly),
-        sentence: failed && 'sentence' in failed ? failed.sentence : null,
+        sentence: all.map(errorOf).find((sentence) => sentence !== null) ?? null,
       },
     ]
   })

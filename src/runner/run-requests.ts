@@ -2,8 +2,9 @@
 
 import type { ScenarioDocument } from '../document/document.ts'
 import { BadInput } from '../engine/assert.ts'
-import type { RunRequest, RunResult, RunResults } from '../lab/run-request.ts'
-import { distinct, keyOf, resultOfRun, runInputsOf } from '../lab/run-request.ts'
+import type { RunRequest, RunResults } from '../lab/run-request.ts'
+import { distinct, keyOf, runInputsOf } from '../lab/run-request.ts'
+import { failedResult, type RunResult, resultOfRun } from '../lab/run-result.ts'
 import { runScenario } from './run.ts'
 
 export function runRequest(request: RunRequest, document: ScenarioDocument): RunResult {
@@ -12,7 +13,7 @@ export function runRequest(request: RunRequest, document: ScenarioDocument): Run
     const inputs = runInputsOf(request, document)
     return resultOfRun(runScenario(document, inputs, { level: 'nothing', checks }))
   } catch (error) {
-    if (error instanceof BadInput) return { sentence: error.message }
+    if (error instanceof BadInput) return failedResult('refused', error.message)
     throw error
   }
 }

@@ -9,7 +9,7 @@ import {
 } from '../document/binding/crash-points.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { BadInput } from '../engine/assert.ts'
-import { resultOfRun } from '../lab/run-request.ts'
+import { errorOf, resultOfRun } from '../lab/run-result.ts'
 import { runScenario } from '../runner/run.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
 import {
@@ -75,12 +75,12 @@ export function crashPointAt(
     limits: { eventsMax: EVENTS_MAX },
   })
   const broken = [...new Set(summary.violations.map(({ check }) => check))].sort()
-  const answer = resultOfRun(summary)
-  if ('sentence' in answer) return { index, state: null, broken, sentence: answer.sentence }
+  const sentence = errorOf(resultOfRun(summary))
+  if (sentence !== null) return { index, state: null, broken, sentence }
   const limits = summary.limits && {
     limits: [...new Set(summary.limits.map(({ limit }) => limit))].sort(),
   }
-  return { index, state: answer.metrics[plan.outcome] ?? null, broken, ...limits }
+  return { index, state: summary.metrics[plan.outcome] ?? null, broken, ...limits }
 }
 
 /** `alive` is told after each, for whoever waits. */

@@ -6,13 +6,8 @@
 import { defaultInputs } from '../document/default-inputs.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import type { FaultPoint } from '../experiment/fault-points.ts'
-import {
-  keyOf,
-  type RunRequest,
-  type RunResult,
-  resultOfRun,
-  runInputsOf,
-} from '../lab/run-request.ts'
+import { keyOf, type RunRequest, runInputsOf } from '../lab/run-request.ts'
+import { failedResult, type RunResult, resultOfRun } from '../lab/run-result.ts'
 import {
   type CheckResult,
   type Counterexample,
@@ -21,6 +16,7 @@ import {
   type Tally,
 } from '../search/results/check.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
+import type { CheckSetup } from '../trace/setup.ts'
 import type { FaultOutcome } from '../what-if/results/windows.ts'
 import { mapWorkerFor } from './client-lesson.ts'
 import type {
@@ -55,17 +51,25 @@ export function runAll(
   size = poolSize(),
 ): () => void {
   const tasks = jobs.map(({ request, document }): Task => {
-    const level = request.checks ? 'summaries' : 'nothing'
     const inputs = runInputsOf(request, document)
     const answered = (answer: RunResult): void => listener.answered(keyOf(request), answer)
+    let checks: readonly CheckSetup[] = []
     return {
-      message: { type: 'run', runId: 1, inputs, document, level },
+      message: {
+        type: 'run',
+        runId: 1,
+        inputs,
+        document,
+        level: 'nothing',
+        checks: request.checks,
+      },
       onMessage: (message) => {
-        if (message.type === 'done') answered(resultOfRun(message.summary))
-        else if (message.type === 'failed') answered({ sentence: message.sentence })
+        if (message.type === 'setup') checks = message.setup.checks
+        else if (message.type === 'done') answered({ ...resultOfRun(message.summary), checks })
+        else if (message.type === 'failed') answered(failedResult('refused', message.sentence))
         return message.type === 'done' || message.type === 'failed'
       },
-      failed: (sentence) => answered({ sentence }),
+      failed: (sentence) => answered(failedResult('unfinished', sentence)),
     }
   })
   return start(tasks, () => listener.ended(), size)

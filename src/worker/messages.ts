@@ -17,6 +17,8 @@ export type ToWorker =
       readonly inputs: RunInputs
       readonly document: ScenarioDocument
       readonly level: RecordingLevel
+      /** Runs the checks even at the level `nothing`. */
+      readonly checks?: boolean | undefined
       /** Also computes the metrics that need a sweep around this run. */
       readonly derived?: boolean
       /** The worker stays within a few chunks of those that the page has acknowledged. */

@@ -127,7 +127,11 @@ async function summaryOf(
       registry,
       request.document,
       request.inputs,
-      { level: request.level, ...(request.level === 'everything' ? { limits: RECORDED } : {}) },
+      {
+        level: request.level,
+        ...(request.checks && { checks: true }),
+        ...(request.level === 'everything' ? { limits: RECORDED } : {}),
+      },
       sink,
     )
   let heartbeatAt = performance.now() + HEARTBEAT_MS

@@ -1,6 +1,7 @@
 /** Runs the sweep that a link to the lab holds. */
 import Papa from 'papaparse'
-import { keyOf, resultOfRun, runInputsOf } from '../../lab/run-request.ts'
+import { keyOf, runInputsOf } from '../../lab/run-request.ts'
+import { resultOfRun } from '../../lab/run-result.ts'
 import { planSweep, seriesOf, sweepCsv, sweepRequests } from '../../lab/sweep.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { parseIntervention } from '../../share/interventions.ts'

@@ -1,13 +1,8 @@
 /** Runs lab requests in a worker pool and caches the results. */
 
 import type { ScenarioDocument } from '../../document/document.ts'
-import {
-  distinct,
-  keyOf,
-  type RunRequest,
-  type RunResult,
-  type RunResults,
-} from '../../lab/run-request.ts'
+import { distinct, keyOf, type RunRequest, type RunResults } from '../../lab/run-request.ts'
+import type { RunResult } from '../../lab/run-result.ts'
 import { runAll } from '../../worker/client-pool.ts'
 
 export interface LabProgress {

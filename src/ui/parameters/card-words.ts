@@ -9,11 +9,11 @@ import { inWords } from '../../experiment/table.ts'
 import {
   type CurvePoint,
   curveValues,
-  type Failure,
   metricsNamedBy,
   quantityOf,
 } from '../../lab/parameter-curve.ts'
 import { unitOfMetric } from '../../lab/plot-plan.ts'
+import { type Failure, nameFailure } from '../../lab/run-result.ts'
 import { metricsOf } from '../../lab/sweep.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { figuresOfRun } from '../store/story/page-text.ts'
@@ -131,24 +131,11 @@ export function furtherMetrics(
   return others.filter((each) => hasChanged(curve, each)).slice(0, MOST_FURTHER_METRICS)
 }
 
-const FAILURE_NAMES: Readonly<Record<Failure['kind'], string>> = {
-  refused: 'Refused',
-  unfinished: 'Unfinished',
-  violation: 'Violated',
-  'assumption failed': 'Assumption failed',
-}
-
-/** The kind of a failure, and the check's name or the reason. */
-export function failureWords(
+export const failureWords = (
   { run, before }: Curve,
-  { kind, check, sentence }: Failure,
-): [name: string, subject: string] {
-  const found = [...run.setup.checks, ...(before?.setup.checks ?? [])].find(
-    ({ id }) => id === check,
-  )
-  const isGoal = kind === 'violation' && found?.kind === 'liveness'
-  return [isGoal ? 'Goal not met' : FAILURE_NAMES[kind], found ? `“${found.label}”` : sentence]
-}
+  failure: Failure,
+): [name: string, subject: string] =>
+  nameFailure(failure, [...run.setup.checks, ...(before?.setup.checks ?? [])])
 
 export interface Verdict {
   readonly isFailure: boolean

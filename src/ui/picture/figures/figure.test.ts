@@ -3,6 +3,7 @@ import { buildLessonModel } from '../../../analysis/lesson/build.ts'
 import { cursorAt } from '../../../analysis/lesson/position.ts'
 import { planPlot, plotRequests } from '../../../lab/plot-plan.ts'
 import { keyOf } from '../../../lab/run-request.ts'
+import { failedResult } from '../../../lab/run-result.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { slideProblems } from '../../../testing/library/slides.ts'
 import { wordsOfSketch } from '../../../testing/pictures/sketch-words.ts'
@@ -89,13 +90,13 @@ test('a sweep is drawn as the means of its first metric, or else says why it fai
     new Map(plotRequests(plan).map((each) => [keyOf(each), result(each)]))
   const { series } = sweepFigure(
     plan,
-    resultsOf(({ seed }) => ({ metrics: { [plan.metrics[0].name]: seed } })),
+    resultsOf(({ seed }) => ({ metrics: { [plan.metrics[0].name]: seed }, failures: [] })),
   )
   expect(series[0].points).toEqual(plan.lines[0].sweeps[0].values.map((x) => [x, 2]))
   expect(
     sweepFigure(
       plan,
-      resultsOf(() => ({ sentence: 'It failed.' })),
+      resultsOf(() => failedResult('refused', 'It failed.')),
     ).fields[0].text,
   ).toBe('It failed.')
 })

@@ -8,7 +8,7 @@ vi.mock('../../../worker/client-pool.ts', () => ({
   runAll: vi.fn((jobs, { answered, ended }) => {
     for (const { request, document } of jobs) {
       const metrics = Object.fromEntries(document.metrics.map(({ name }, i) => [name, i + 1]))
-      answered(keyOf(request), { metrics, fingerprint: '' })
+      answered(keyOf(request), { metrics, failures: [] })
     }
     ended()
     return () => {}
