@@ -9,6 +9,15 @@ const NUMERALS = new Map([
   ['3', 'three'],
 ])
 
+/** These give British and American words one form, as in “neighbours”, “synchronise”, “analysed”, “centre” and “defence”. */
+const SPELLINGS: readonly (readonly [RegExp, string])[] = [
+  [/(\w{3})our(?=s?\b|hood|ing|ed|al)/g, '$1or'],
+  [/(\w{3}[iy])s(?=ation|ab|e[drs]?\b|ing)/g, '$1z'],
+  [/(\w{2})tre(s?)\b/g, '$1ter$2'],
+  [/(def|lic)ence/g, '$1ense'],
+  [/dgment/g, 'dgement'],
+]
+
 /** Without capitals, accents and possessives. */
 const folded = (text: string): string =>
   text
@@ -22,9 +31,7 @@ export const wordsOf = (text: string): string[] => divided(folded(text))
 
 /** The telling words, in one spelling. */
 export function tokenize(text: string): string[] {
-  const plain = folded(text)
-    .replace(/is(ation|ed|ab)/g, 'iz$1')
-    .replaceAll('dgment', 'dgement')
+  const plain = SPELLINGS.reduce((each, [from, to]) => each.replace(from, to), folded(text))
   const words = divided(plain).map((word) => NUMERALS.get(word) ?? word)
   const telling = words.filter((word) => !STOP_WORDS.has(word))
   return telling.length > 0 ? telling : words

@@ -41,6 +41,21 @@ test.each([
   }
 })
 
+test.each([
+  ['neighbour', 'neighbor'],
+  ['neighbours', 'neighbors'],
+  ['behaviour', 'behavior'],
+  ['synchronise', 'synchronize'],
+  ['analysed', 'analyzed'],
+  ['centre', 'center'],
+  ['defence', 'defense'],
+  ['marshalling', 'marshaling'],
+  ['acknowledgement', 'acknowledgment'],
+])('“%s” and “%s” find the same lessons', (british, american) => {
+  expect(search(british).ids).not.toEqual([])
+  expect(search(american)).toEqual({ ...search(british), approximate: false })
+})
+
 test('every lesson is the first result for its title, and is found by its id and terms', () => {
   for (const { id, title, terms } of searchable) {
     expect(search(title).ids[0], title).toBe(id)
