@@ -56,7 +56,6 @@ export interface GalleryEntry {
   readonly id: string
   readonly revision: number
   readonly title: string
-  readonly subtitle: string
   readonly minutes: number
   /** One parameter selects between a faulty and a correct variant. */
   readonly pair: boolean
@@ -107,7 +106,6 @@ export const gallery: readonly GalleryEntry[] = entries.map(
     id: document.id,
     revision: document.revision,
     title: document.title,
-    subtitle: document.subtitle ?? '',
     minutes: document.minutes,
     pair: document.pair !== undefined,
     hasSandbox: hasSandbox(document),

@@ -5,7 +5,6 @@ import { Button } from '../controls/button.tsx'
 import { cardsOf, fetchAhead } from '../loading/library.ts'
 import { useAppStore } from '../store/context.ts'
 import { linkTo, linkToSandbox } from '../store/links/plain-links.ts'
-import { TextLink } from '../text-page/text-link.tsx'
 import { LEAD } from '../thumbs/film.ts'
 import { Thumb } from '../thumbs/thumb.tsx'
 import { selectPath, shortCourse } from './path.ts'
@@ -23,7 +22,7 @@ export function Shelf({
   readonly title: string
   readonly about: string
   readonly entries: readonly GalleryEntry[]
-  /** What stands under a card in place of the link to its text. */
+  /** What stands under a card. */
   readonly footOf?: (id: string) => ReactNode
   /** Shown under the title. */
   readonly children?: ReactNode
@@ -50,7 +49,7 @@ export function Shelf({
                 Sandbox
               </a>
             ) : null}
-            {footOf?.(entry.id) ?? <TextLink id={entry.id} />}
+            {footOf?.(entry.id)}
           </li>
         ))}
       </ul>
@@ -126,13 +125,9 @@ export function ScenarioLink({
 
 function Summary({ entry }: { readonly entry: GalleryEntry }): ReactElement {
   return (
-    <>
-      <p className="scn-asks">{entry.asks}</p>
-      <p className="scn-subtitle">
-        {entry.subtitle}
-        <span className="num">{entry.minutes} min</span>
-      </p>
-    </>
+    <p className="scn-asks">
+      {entry.asks} <span className="num">{entry.minutes} min</span>
+    </p>
   )
 }
 
@@ -143,21 +138,15 @@ function Card({ entry }: { readonly entry: GalleryEntry }): ReactElement {
       <div>
         <h3>{entry.title}</h3>
         <Summary entry={entry} />
-        <span className="tags">
-          {entry.alsoMakes ? (
-            <span className="tagp">
-              <FileSign />
-              {makesWords(entry)}
-            </span>
-          ) : null}
-        </span>
+        {entry.alsoMakes ? (
+          <span className="tagp">
+            <FileSign />
+            Your own makefile, or {entry.alsoMakes}’s
+          </span>
+        ) : null}
       </div>
     </ScenarioLink>
   )
-}
-
-function makesWords({ alsoMakes }: GalleryEntry): string {
-  return alsoMakes ? `Your own makefile, or ${alsoMakes}’s` : ''
 }
 
 function FileSign(): ReactElement {

@@ -76,6 +76,13 @@ function AllLessons(): ReactElement {
   const { keeps, tasks } = filter
   return (
     <>
+      <nav className="lecture-row" aria-label="All lectures">
+        {lectures.map(({ id, title }, i) => (
+          <LectureLink key={id} id={id}>
+            {i + 1}. {title}
+          </LectureLink>
+        ))}
+      </nav>
       {tasks && <Tasks entries={cardsOf(lectures.flatMap(lessonsOf))} only={tasks} />}
       {lectures.map((lecture, i) => (
         <Shelf
