@@ -128,12 +128,12 @@ for (const id of ['two-phase-commit', 'raft-log', 'whole-system', 'ethernet-unde
   }) => {
     await page.goto(`lessons/${id}/`)
     for (const summary of await page.locator('summary').all()) await summary.press('Enter')
-    const picture = page.locator('figure').first().locator('svg:visible')
-    await expect(picture).toHaveAttribute('width', '840')
+    const picture = page.locator('figure').first().locator('> div:visible')
+    await expect(picture).toHaveClass('wide')
     expect(await app.findings()).toEqual([])
     await page.setViewportSize(PHONE)
     await page.emulateMedia({ colorScheme: 'dark' })
-    await expect(picture).toHaveAttribute('width', `${PHONE.width}`)
+    await expect(picture).toHaveClass('narrow')
     await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark')
     expect(await app.findings()).toEqual([])
     await page.setViewportSize({ ...PHONE, width: 320 })
@@ -146,7 +146,8 @@ test('the gallery, the opening frame and the Notes lead to the text, and Run thi
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await app.open()
-  await page.locator('li:has(> #scn-two-phase-commit)').getByRole('link', AS_TEXT).click()
+  await page.getByRole('link', { name: 'All lessons as text' }).first().click()
+  await page.getByRole('link', { name: 'Two-phase commit', exact: true }).click()
   await expect(page).toHaveTitle('Two-phase commit · One Machine')
   const answer = page.locator('.question details figure').first()
   const isShown = () => answer.evaluate((figure) => figure.checkVisibility())
@@ -209,7 +210,8 @@ test('a picture whose arrows have no room for their numbers tells their order', 
   )
 })
 
-test('without its style sheet, a page of text shows each picture once, in the same colours', async ({
+test('in a reader view, a page of text shows each picture once, with the same shapes and colours', async ({
+  app,
   page,
 }) => {
   const colours = () =>
@@ -221,11 +223,18 @@ test('without its style sheet, a page of text shows each picture once, in the sa
           .join(),
       ),
     )
+  await page.setViewportSize(PHONE)
   await page.goto('lessons/two-phase-commit/')
   const styled = await colours()
   expect(styled.length).toBeGreaterThan(3)
-  await page.locator('link[rel=stylesheet]').evaluate((link) => link.remove())
+  await page
+    .locator('link[rel=stylesheet], [hidden], [aria-hidden=true]')
+    .evaluateAll((all) => all.map((each) => each.remove()))
+  await page
+    .locator('[class]')
+    .evaluateAll((all) => all.map((each) => each.removeAttribute('class')))
   expect(await colours()).toEqual(styled)
+  expect(await app.tooWide()).toBe(0)
 })
 
 test('a result from the notes shows its sentence, and leads to it', async ({ app, page }) => {

@@ -17,8 +17,17 @@ const compact = (markup: string): string =>
       attribute.replace(/(\.\d\d)\d+/g, '$1'),
     )
 
+/**
+ * A browser's reader view deletes whatever is hidden from screen readers, so here only the picture's role hides its shapes.
+ * That view has no style sheet either, but a picture without a size of its own still takes the width of the text.
+ */
+const forReaderView = (markup: string): string =>
+  markup
+    .replaceAll('<g aria-hidden="true"', '<g')
+    .replace(/ width="[^"]*" height="[^"]*"(?= viewBox=)/g, '')
+
 const draw = async (source: TextPageSource): Promise<string> =>
-  compact(renderToStaticMarkup(await simulatedPage(source)))
+  forReaderView(compact(renderToStaticMarkup(await simulatedPage(source))))
 
 const send = (reply: TextPageReply): unknown => process.send?.(reply)
 

@@ -11,7 +11,7 @@ import { markedLink } from './passage.ts'
 /** The way from a lesson's page of text to the live page. */
 export const SITE = '../../'
 
-/** The picture is drawn for both widths, and the style sheet shows one. Without it, the wide one shows. */
+/** The picture is drawn for both widths, and the style sheet shows one. Without it, as in a reader view, the narrow one shows, which is legible at any width. */
 export function Figure({ state, name, landing, picture, sameAs }: Illustration): ReactElement {
   const label = hasMotion(state) ? 'Run this' : 'Open this'
   const href = SITE + markedLink(linkOf(state), landing)
@@ -29,10 +29,10 @@ export function Figure({ state, name, landing, picture, sameAs }: Illustration):
     )
   return (
     <figure aria-label={`The picture of ${name}`}>
-      <div className="narrow" hidden>
+      <div className="narrow">
         <Drawing {...narrowPicture(picture)} />
       </div>
-      <div className="wide">
+      <div className="wide" hidden>
         <Drawing {...picture} />
       </div>
       <details className="words">
@@ -42,7 +42,7 @@ export function Figure({ state, name, landing, picture, sameAs }: Illustration):
         <WordsHtml sections={wordsOf(picture.panels)} heading="h4" />
       </details>
       <figcaption>
-        <span className="on-paper">The picture of {name}</span>
+        <span className="on-paper">The picture of {name}. </span>
         {link}
       </figcaption>
     </figure>
