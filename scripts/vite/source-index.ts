@@ -1,14 +1,14 @@
 /** The page of text that follows the two source documents, and leads from each claim to its lesson. */
 import type { ScenarioDocument } from '../../src/document/document.ts'
 import type { ShownClaim } from '../../src/registry/sources.ts'
-import { linkToSlider, linkToStep } from '../../src/ui/store/links/plain-links.ts'
+import { linkToStep } from '../../src/ui/store/links/plain-links.ts'
 import { escapeHtml, type Preview } from './previews.ts'
 import type { Library } from './print-library.ts'
 
 export const SOURCE_INDEX = {
   title: 'Index to the sources',
   description:
-    'One Machine implements a survey of 1988 and the abstract of a paper of 1985. This page gives their claims in our own words, and each link opens the step or slider that shows one.',
+    'One Machine implements a survey of 1988 and the abstract of a paper of 1985. This page gives their claims in our own words, and each link opens the step or parameter that shows one.',
   path: 'lessons/sources/',
 } satisfies Preview
 
@@ -18,14 +18,22 @@ const LIMITS =
 const remark = (heading: string, text: string | undefined): string =>
   text ? `<p class="remark"><strong>${heading}</strong> ${escapeHtml(text)}</p>` : ''
 
+/** An open question would withhold what the claim has just stated. */
+export function linkOfClaim({ step, parameter }: ShownClaim, document: ScenarioDocument): string {
+  const question = document.story.find(({ id }) => id === step)?.ask
+  return linkToStep(document, step, {
+    ...(question && { question, answer: 'shown' }),
+    ...(parameter && { pane: 'parameters', card: parameter }),
+  })
+}
+
 function itemOf(claim: ShownClaim, document: ScenarioDocument): string {
-  const { step, slider } = claim
-  const place = slider
-    ? `the slider “${document.switches.find(({ key }) => key === slider)?.label}”`
+  const { step, parameter } = claim
+  const place = parameter
+    ? `the parameter “${document.switches.find(({ key }) => key === parameter)?.label}”`
     : `“${document.story.find(({ id }) => id === step)?.title}”`
-  const link = slider ? linkToSlider(document, step, slider) : linkToStep(document, step)
   return `<li>${escapeHtml(claim.text)}<br>
-<a href="../../${link}">${escapeHtml(`${document.title}, ${place}`)}</a>
+<a href="../../${linkOfClaim(claim, document)}">${escapeHtml(`${document.title}, ${place}`)}</a>
 ${remark('The simulation disagrees.', claim.disagreement)}${remark('Basis:', claim.basis)}</li>`
 }
 

@@ -30,9 +30,10 @@ export interface Claim {
   readonly position: number
   /** A sentence of our own. */
   readonly text: string
+  /** If the step asks a question, the link opens its answer. */
   readonly step: string
   /** The key of a parameter, whose card the link opens at that step. */
-  readonly slider?: string
+  readonly parameter?: string
   /** Where the simulation says otherwise. src/registry/sources.test.ts compares it with the run. */
   readonly disagreement?: string
   /** The invented, fitted or borrowed inputs on which the result rests. */

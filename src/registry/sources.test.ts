@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
+import { linkOfClaim } from '../../scripts/vite/source-index.ts'
 import { activeSteps } from '../document/story/active-steps.ts'
 import { namedInputs } from '../document/story/pictures.ts'
+import { decodeLink } from '../share/link.ts'
 import { trial } from '../testing/runs/trial.ts'
 import { entries, libraryDocument, sources } from './catalogue.ts'
 
@@ -23,15 +25,29 @@ test('every claim has a place of its own in a section, and no section is empty',
   expect(sections.filter((section) => section.claims.length === 0)).toEqual([])
 })
 
-test('every claim names a step that its lesson shows, and only a slider that it has', () => {
-  for (const { lesson, step, slider } of claims) {
+test('every claim names a step that its lesson shows, and only a parameter that it has', () => {
+  for (const { lesson, step, parameter } of claims) {
     const document = libraryDocument(lesson)
     expect(
       activeSteps(document).map(({ id }) => id),
       lesson,
     ).toContain(step)
-    if (slider)
-      expect(document.switches.find(({ key }) => key === slider)?.kind, lesson).toBe('number')
+    if (parameter)
+      expect(
+        document.switches.map(({ key }) => key),
+        lesson,
+      ).toContain(parameter)
+  }
+})
+
+test('no link of the index opens a question without its answer', () => {
+  const asking = claims.filter(
+    ({ lesson, step }) => libraryDocument(lesson).story.find(({ id }) => id === step).ask,
+  )
+  expect(asking.length).toBeGreaterThan(3)
+  for (const claim of asking) {
+    const { page } = decodeLink(linkOfClaim(claim, libraryDocument(claim.lesson))).state
+    expect(page, claim.text).toMatchObject({ step: claim.step, isAnswer: true })
   }
 })
 
@@ -57,7 +73,8 @@ test('the runs bear out the claims about quantities', () => {
 
   const call = metricsOf('where-the-millisecond-goes', 'ethernet')
   expect(call.hardwareMs).toBeLessThan(call.nullRpcMs / 2)
-  expect(call.messagesPerSecond).toBeGreaterThan(1000)
+  expect(call.nullRpcMs).toBeCloseTo(1.4, 1)
+  expect(call.messagesPerSecond / 1000).toBeCloseTo(1.4, 1)
 
   const [hosted, bare] = ['hosted', 'micro'].map(
     (run) => metricsOf('hosted-or-bare', run).invocationMs,

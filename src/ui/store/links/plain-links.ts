@@ -65,21 +65,13 @@ export const linkToPractice = ({
 }: Pick<ScenarioDocument, 'id' | 'revision'>): string =>
   signLink(`p.${formatPreset({ scenario: `${id}@${revision}`, practice: 'new' })}`)
 
-/** The link to a step of a library lesson, as that step is today. */
+/** The link to a step of a library lesson, as that step is today. Further fields may open its answer or a parameter's card. */
 export const linkToStep = (
   { id, revision }: Pick<ScenarioDocument, 'id' | 'revision'>,
   step: string,
-): string => signLink(`p.${formatPreset({ scenario: `${id}@${revision}`, page: step })}`)
-
-/** The link to a step at which a parameter's card is open. */
-export const linkToSlider = (
-  { id, revision }: Pick<ScenarioDocument, 'id' | 'revision'>,
-  step: string,
-  key: string,
+  further: Parameters<typeof formatPreset>[0] = {},
 ): string =>
-  signLink(
-    `p.${formatPreset({ scenario: `${id}@${revision}`, page: step, pane: 'parameters', card: key })}`,
-  )
+  signLink(`p.${formatPreset({ scenario: `${id}@${revision}`, page: step, ...further })}`)
 
 /** A guess at the scenario of a link, good enough to prefetch its document. */
 export function scenarioIn(hash: string): string {

@@ -29,7 +29,7 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'structure',
-      position: 7,
+      position: 8,
       text: 'Andrew’s file system is designed to serve many users.',
       step: 'scaling',
       basis: 'The processor costs are fitted to published measurements.',

@@ -30,13 +30,13 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'fault-tolerance',
-      position: 13,
+      position: 17,
       text: 'An immutable object is easy to replicate, because its copies never change.',
       step: 'copied',
     },
     {
       section: 'structure',
-      position: 10,
+      position: 11,
       text: 'Immutable versions are one way to keep caches consistent.',
       step: 'own-copy',
     },

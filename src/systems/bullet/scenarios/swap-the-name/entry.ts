@@ -30,7 +30,7 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'fault-tolerance',
-      position: 14,
+      position: 18,
       text: 'An update then points a name at a new object, so only the name service must make changes atomically.',
       step: 'problem',
     },

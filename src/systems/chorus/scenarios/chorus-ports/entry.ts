@@ -21,7 +21,7 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'future',
-      position: 7,
+      position: 8,
       text: 'Programs will name services and objects, and never use network addresses.',
       step: 'locate',
     },

@@ -32,15 +32,23 @@ export const entry: LibraryEntry = {
     },
     {
       section: 'communication',
-      position: 3,
+      position: 4,
       text: 'A message is one block of data, which may need several packets.',
       step: 'whole',
     },
     {
       section: 'communication',
-      position: 4,
+      position: 5,
       text: 'Buffers are harder to manage for a circuit than for messages, because its reads and writes cut across packets.',
       step: 'packets',
+    },
+    {
+      section: 'communication',
+      position: 3,
+      text: 'Circuits suit streams of data, as in file transfer and remote login.',
+      step: 'window',
+      basis:
+        'The step shows how a circuit paces a stream. The lesson does not compare applications.',
     },
   ],
   mutants: [

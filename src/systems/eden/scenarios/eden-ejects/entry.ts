@@ -24,9 +24,15 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'future',
-      position: 5,
+      position: 6,
       text: 'Systems will be built from objects, as Eden is.',
       step: 'activate',
+    },
+    {
+      section: 'future',
+      position: 7,
+      text: 'In the service model, a client asks a server to operate on an object for it.',
+      step: 'checkpoint',
     },
   ],
   mutants: [

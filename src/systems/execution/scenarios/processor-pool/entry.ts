@@ -34,7 +34,7 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'parallelism',
-      position: 6,
+      position: 7,
       text: 'A pool lends its processors to whichever jobs need them, and leaves the workstations to their users.',
       step: 'shared',
       basis:

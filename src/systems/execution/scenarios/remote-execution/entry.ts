@@ -31,9 +31,15 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'parallelism',
-      position: 7,
+      position: 8,
       text: 'An application can run on another machine than the workstation that shows its output.',
       step: 'shown',
+    },
+    {
+      section: 'future',
+      position: 9,
+      text: 'A workstation will mainly serve for interaction, while programs run and files lie elsewhere.',
+      step: 'room',
     },
   ],
   mutants: [

@@ -34,7 +34,7 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'structure',
-      position: 5,
+      position: 6,
       text: 'The disk is becoming the bottleneck, while cheap memory allows large caches.',
       step: 'hit-and-miss',
       basis: 'The hit ratios come from an invented workload.',

@@ -37,7 +37,7 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'structure',
-      position: 9,
+      position: 10,
       text: 'File systems are moving towards large caches, which they must keep consistent.',
       step: 'told',
     },

@@ -20,13 +20,13 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'future',
-      position: 2,
+      position: 3,
       text: 'Gateways will keep intruders out of a local network.',
       step: 'denied',
     },
     {
       section: 'future',
-      position: 3,
+      position: 4,
       text: 'Gateways will also keep a local accident from spreading.',
       step: 'storm',
     },

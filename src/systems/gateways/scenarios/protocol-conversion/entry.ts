@@ -22,7 +22,7 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'future',
-      position: 4,
+      position: 5,
       text: 'Gateways will convert between a fast local protocol and one that suits long distances.',
       step: 'convert',
     },

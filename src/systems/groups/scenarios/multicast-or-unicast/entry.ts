@@ -36,6 +36,14 @@ export const entry: LibraryEntry = {
       text: 'Sending to a group gives an application the use of the network’s multicast.',
       step: 'one-frame',
     },
+    {
+      section: 'v-abstract',
+      position: 9,
+      text: 'The paper also reports how well groups perform.',
+      step: 'compare',
+      basis:
+        'We have only its abstract, so these times come from our model of the V kernel, and not from the paper.',
+    },
   ],
   mutants: [
     mutant('the retransmission limit', 'queries-finish', {

@@ -40,7 +40,7 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'communication',
-      position: 9,
+      position: 11,
       text: 'In a message transaction, a client sends a request, and a server does the work and replies.',
       step: 'blocked',
     },

@@ -44,7 +44,7 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'communication',
-      position: 10,
+      position: 12,
       text: 'Most communication fits requests and replies, even the question whether a machine is still alive.',
       step: 'pending',
     },

@@ -30,7 +30,7 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'communication',
-      position: 5,
+      position: 6,
       text: 'Software takes most of a small message’s time, so a local network needs very simple protocols.',
       step: 'leg',
       basis:
@@ -38,10 +38,11 @@ export const entry: LibraryEntry = {
     },
     {
       section: 'communication',
-      position: 7,
+      position: 9,
       text: 'The best protocols carry over a thousand small messages a second on an Ethernet.',
-      step: 'scheduling',
-      basis: 'This follows from the survey’s times, which the run takes as inputs.',
+      step: 'request',
+      basis:
+        'Two messages in 1.4 ms are about 1,400 a second. This follows from the survey’s times, which the run takes as inputs.',
     },
   ],
   mutants: [withoutTimeout('800us:crash:S')],

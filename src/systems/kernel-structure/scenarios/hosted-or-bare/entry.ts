@@ -29,11 +29,19 @@ export const entry: LibraryEntry = {
     },
     {
       section: 'structure',
-      position: 2,
+      position: 3,
       text: 'A small kernel on bare hardware, with its services in processes, is about ten times as fast.',
       step: 'saved',
       basis:
         'The run’s ratio comes from those invented costs, so it illustrates the claim and is no evidence for it.',
+    },
+    {
+      section: 'structure',
+      position: 2,
+      text: 'It is hard to tell how much of that slowness is due to Unix.',
+      step: 'costs',
+      basis:
+        'The bars can tell the costs apart only because we invented them. A real system’s total time does not divide itself up.',
     },
   ],
   mutants: [

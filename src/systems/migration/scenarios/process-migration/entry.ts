@@ -41,7 +41,9 @@ export const entry: LibraryEntry = {
       section: 'v-abstract',
       position: 2,
       text: 'The kernel also manages these processes and their memory.',
-      step: 'team',
+      step: 'thawed',
+      basis:
+        'We show this only in a migration, in which the kernels copy an address space, and stop and resume its processes.',
     },
   ],
   mutants: [

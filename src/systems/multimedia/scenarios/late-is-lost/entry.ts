@@ -31,9 +31,11 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'future',
-      position: 10,
-      text: 'Compression, fast networks and better kernels will let a distributed system carry video and voice in real time.',
-      step: 'problem',
+      position: 12,
+      text: 'Compression, fast networks and better kernels already let a distributed system carry video and voice in real time.',
+      step: 'priority',
+      basis:
+        'This step shows the kernel’s part. Earlier steps show the network’s delays and compression.',
     },
   ],
   mutants: [

@@ -21,7 +21,7 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'future',
-      position: 11,
+      position: 13,
       text: 'Multimedia will need file systems that meet deadlines.',
       step: 'buffers',
     },

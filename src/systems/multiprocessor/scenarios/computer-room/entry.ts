@@ -25,16 +25,16 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'future',
-      position: 8,
+      position: 10,
       text: 'The machines of a processor farm will be multiprocessors whose caches are kept coherent.',
       step: 'snoop',
     },
     {
       section: 'future',
-      position: 9,
+      position: 11,
       text: 'Machines must stand close together to keep communication fast.',
       step: 'snoop',
-      slider: 'distanceMetres',
+      parameter: 'distanceMetres',
       disagreement:
         'Within a building, distance hardly matters. The signal’s travel time doubles the time of a call only at over 100 km.',
       basis:

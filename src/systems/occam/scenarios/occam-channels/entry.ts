@@ -22,7 +22,7 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'parallelism',
-      position: 5,
+      position: 6,
       text: 'Occam was made for parallel programs, which run on networks of Transputers.',
       step: 'problem',
     },

@@ -27,9 +27,9 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'structure',
-      position: 8,
+      position: 9,
       text: 'Amoeba structures its files so that optimistic concurrency control is cheap.',
-      step: 'validate',
+      step: 'sharing',
     },
   ],
   mutants: [

@@ -44,12 +44,12 @@ export const entry: LibraryEntry = {
     {
       section: 'fault-tolerance',
       position: 1,
-      text: 'Files need copies on several servers if they are to remain usable while one is down.',
-      step: 'committed',
+      text: 'Files need copies on several servers if they are to remain usable while some cannot be reached.',
+      step: 'refused',
     },
     {
       section: 'fault-tolerance',
-      position: 11,
+      position: 15,
       text: 'It is hard to keep copies consistent and also cheap to use.',
       step: 'overlap',
     },

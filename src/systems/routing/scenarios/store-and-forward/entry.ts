@@ -34,9 +34,15 @@ export const entry: LibraryEntry = {
     },
     {
       section: 'future',
-      position: 1,
+      position: 2,
       text: 'Connecting two sites across the world will resemble placing a telephone call.',
       step: 'setup',
+    },
+    {
+      section: 'future',
+      position: 1,
+      text: 'Wide-area networks will share one scheme of addresses.',
+      step: 'datagram',
     },
   ],
   mutants: [

@@ -28,7 +28,7 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'communication',
-      position: 12,
+      position: 14,
       text: 'A remote procedure call hides a request and its reply behind an ordinary call, whose arguments travel in a message.',
       step: 'unmarshal',
     },

@@ -23,14 +23,6 @@ export const entry: LibraryEntry = {
   ],
   code: ['security/model/capabilities/capability.ts', 'security/model/capabilities/server.ts'],
   moment: { step: 'refused', says: 'The check no longer matches the changed rights.' },
-  claims: [
-    {
-      section: 'future',
-      position: 6,
-      text: 'In the service model, a client asks a server to operate on an object for it.',
-      step: 'create',
-    },
-  ],
   mutants: [
     mutant.withoutFaults('the check field', 'rights-shrink', {
       parameters: { checkField: 'off' },

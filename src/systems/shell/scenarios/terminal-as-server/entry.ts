@@ -20,7 +20,7 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'communication',
-      position: 11,
+      position: 13,
       text: 'A terminal can be a server, from which programs on different machines ask for their input.',
       step: 'ask',
     },

@@ -26,11 +26,11 @@ export const entry: LibraryEntry = {
       section: 'introduction',
       position: 5,
       text: 'A file stays available after a crash, because other servers have copies.',
-      step: 'crash',
+      step: 'behind',
     },
     {
       section: 'introduction',
-      position: 6,
+      position: 7,
       text: 'A job can be divided among processes that run at the same time and exchange messages.',
       step: 'make',
     },

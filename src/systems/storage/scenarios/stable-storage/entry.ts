@@ -35,7 +35,7 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'fault-tolerance',
-      position: 12,
+      position: 16,
       text: 'Stable storage uses copies of a disk block to make its writes atomic.',
       step: 'always-one',
     },

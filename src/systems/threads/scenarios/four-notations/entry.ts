@@ -32,8 +32,17 @@ export const entry: LibraryEntry = {
     {
       section: 'parallelism',
       position: 4,
-      text: 'Conventional languages such as Ada, Modula-2+ and Algol 68 can express parallel processes.',
-      step: 'problem',
+      text: 'Conventional languages, such as Ada, can express parallel processes.',
+      step: 'rendezvous',
+    },
+    {
+      section: 'parallelism',
+      position: 5,
+      text: 'Other languages use parallelism internally, to run faster.',
+      step: 'rendezvous',
+      parameter: 'notation',
+      basis:
+        'Choose “implicit parallelism” to see a sum that divides itself. We invented the cost of a fork.',
     },
   ],
   mutants: [

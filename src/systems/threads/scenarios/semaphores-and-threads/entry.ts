@@ -23,13 +23,13 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'structure',
-      position: 3,
+      position: 4,
       text: 'Communication blocks, and a program gets its parallelism from threads in one address space.',
       step: 'overlap',
     },
     {
       section: 'structure',
-      position: 4,
+      position: 5,
       text: 'These threads synchronize with semaphores.',
       step: 'p',
     },

@@ -20,18 +20,24 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'communication',
-      position: 6,
+      position: 8,
       text: 'With a slow protocol, a file transfer gets only a small part of a fast network’s bandwidth.',
       step: 'idle',
-      slider: 'protocolMicros',
+      parameter: 'protocolMicros',
     },
     {
       section: 'communication',
-      position: 8,
+      position: 10,
       text: 'On an Ethernet, the best protocols move about 5 Mb/s, and TCP/IP at most 3 Mb/s.',
       step: 'ask-layered',
       basis:
         'We fitted the costs to these two figures, and the layered protocol is not TCP/IP itself.',
+    },
+    {
+      section: 'communication',
+      position: 7,
+      text: 'The faster the network is, the more the protocol’s overhead matters.',
+      step: 'ask-upgrade',
     },
   ],
   mutants: [

@@ -35,9 +35,9 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'fault-tolerance',
-      position: 10,
+      position: 14,
       text: 'Such a service can be efficient, and Camelot is an example.',
-      step: 'presumed-abort',
+      step: 'delay',
     },
   ],
   mutants: [

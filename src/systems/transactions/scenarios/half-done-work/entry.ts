@@ -29,15 +29,27 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'fault-tolerance',
-      position: 2,
+      position: 3,
       text: 'A crash interrupts work, and recovery must find out how far it had got.',
       step: 'problem',
     },
     {
       section: 'fault-tolerance',
-      position: 3,
+      position: 5,
       text: 'An atomic transaction leaves either all of its actions done or none.',
       step: 'buffered',
+    },
+    {
+      section: 'introduction',
+      position: 6,
+      text: 'After a crash, interrupted work can be redone without leaving anything inconsistent.',
+      step: 'power',
+    },
+    {
+      section: 'fault-tolerance',
+      position: 4,
+      text: 'The system can help by reducing the number of states that a crash can leave.',
+      step: 'first-write',
     },
   ],
   mutants: [

@@ -33,15 +33,29 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'fault-tolerance',
-      position: 6,
+      position: 9,
       text: 'An intentions list records the changes first, and one flag commits them.',
       step: 'flag',
     },
     {
       section: 'fault-tolerance',
-      position: 7,
+      position: 10,
       text: 'If a crash interrupts a committed list, it is safe to apply the whole list again.',
       step: 'crash-again',
+    },
+    {
+      section: 'fault-tolerance',
+      position: 11,
+      text: 'Recovery discards a list that was not committed.',
+      step: 'before-flag',
+    },
+    {
+      section: 'fault-tolerance',
+      position: 2,
+      text: 'After a power failure, a file system must recover quickly.',
+      step: 'again',
+      basis:
+        'This recovery needs only the flag and the list. We do not simulate a slower one that checks the whole disk.',
     },
   ],
   mutants: [

@@ -26,7 +26,7 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'fault-tolerance',
-      position: 8,
+      position: 12,
       text: 'With nested transactions, a part can fail while the whole goes on.',
       step: 'child-aborts',
     },

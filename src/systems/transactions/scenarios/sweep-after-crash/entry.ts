@@ -29,13 +29,13 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'fault-tolerance',
-      position: 4,
+      position: 6,
       text: 'Each action carries the identifier of its transaction.',
       step: 'tag',
     },
     {
       section: 'fault-tolerance',
-      position: 9,
+      position: 13,
       text: 'The operating system can offer transactions as a basic service, as QuickSilver does.',
       step: 'sweep',
     },

@@ -47,9 +47,15 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'fault-tolerance',
-      position: 5,
-      text: 'A commit makes all the actions permanent, and an abort undoes them all.',
+      position: 7,
+      text: 'A commit makes all the actions permanent.',
       step: 'instant',
+    },
+    {
+      section: 'fault-tolerance',
+      position: 8,
+      text: 'An abort undoes them all.',
+      step: 'aborted',
     },
   ],
   mutants: [

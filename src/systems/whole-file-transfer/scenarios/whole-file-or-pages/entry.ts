@@ -28,7 +28,7 @@ export const entry: LibraryEntry = {
   claims: [
     {
       section: 'structure',
-      position: 6,
+      position: 7,
       text: 'Andrew spares its servers by moving whole files, which works because most files are small.',
       step: 'times',
       basis:
