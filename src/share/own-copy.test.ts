@@ -29,7 +29,7 @@ test('drops only the parts that no longer load', () => {
 
 test('reports an error of the code with its place', () => {
   const { problem } = ownCopy(LESSON, newProtocol.replace('self.number = 1', 'self.number = one'))
-  expect(problem).toMatchObject({ line: 7, column: 22, endColumn: 25 })
+  expect(problem).toMatchObject({ line: 9, column: 22, endColumn: 25 })
 })
 
 test('reports a mistake in the arguments of a stage with its line', () => {

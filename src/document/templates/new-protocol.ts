@@ -4,6 +4,8 @@ export const newProtocol = `"""My protocol"""
 
 
 class Client(Node):
+    durable = ["number"]
+
     def init(self):
         self.number = 1
         self.done = False
@@ -44,14 +46,14 @@ class Server(Node):
 @always
 def at_most_once():
     """No request is executed twice"""
-    client = states(Client)[0]
-    return all(s.total <= client.number for s in states(Server))
+    clients = states(Client)  # The running ones; a fault may leave none.
+    return all(s.total <= c.number for s in states(Server) for c in clients)
 
 
 @eventually
 def termination():
     """The client finishes"""
-    return states(Client)[0].done
+    return all(c.done for c in states(Client, crashed=True))
 
 
 faults(loss=True, duplication=True, reordering=True, reboot=[Server])
