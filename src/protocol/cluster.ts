@@ -149,13 +149,15 @@ export class Cluster {
   }
 
   /** Ends the run with an author's error. */
-  fail(error: unknown, where: string): never {
+  fail(error: unknown, where: string, remedy = ''): never {
     if (!(error instanceof PythonError)) throw error
     const { line, message, variables, calls } = error
     this.error = { line, message, variables, calls, where, time: this.sim.now }
     this.hasHitLimit = error instanceof LimitError || error.type === 'OverflowError'
     this.hasHitCallLimit = error instanceof CallLimitError
     this.listener.failed?.(this.error)
+    // The remedy is not recorded, so that released runs keep their checksums.
+    if (remedy) this.error = { ...this.error, message: `${message} ${remedy}` }
     throw new AssertionFailure(describeError(error))
   }
 

@@ -1,9 +1,12 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { bindDocument } from '../document/binding/bind.ts'
+import { parseFault } from '../search/mutants.ts'
 import { ProtocolTrials } from '../search/protocol-trials.ts'
 import { sweepSize } from '../testing/harness/sweep-size.ts'
 import { knownBugs } from '../testing/protocols/counterexamples.ts'
 import { documentFrom } from '../testing/protocols/planted.ts'
+import { trial } from '../testing/runs/trial.ts'
+import { USERS_WORK } from '../testing/users-work/users-work.ts'
 import { EVERYTHING, Invariants } from './invariants.ts'
 
 const { checkSafety } = Invariants.prototype
@@ -77,4 +80,15 @@ def holds():
   const evaluations = vi.spyOn(Invariants.prototype, 'holds')
   expect(new ProtocolTrials(bindDocument(document).bound).replay(1, [])).toBe(failure)
   expect(evaluations).toHaveBeenCalledTimes(failure ? 2 : 1)
+})
+
+test('an invariant that indexes a crashed node keeps its error, and is told the remedy', () => {
+  const errorIn = (text) =>
+    trial(documentFrom(text), { interventions: [parseFault('1ms:crash:C')] }).summary.error?.message
+  const { text } = USERS_WORK.find(({ name }) => name === 'chain.py')
+  expect(errorIn(text)).toBe(
+    'The index 0 is out of range: the list has length 0. states(Client) leaves out C while it is down. Write states(Client, crashed=True) to include it.',
+  )
+  expect(errorIn(text.replace('states(Client)', 'states(Client, crashed=True)'))).toBeUndefined()
+  expect(errorIn(text.replace('states(Client)[0]', 'states(Client)[1]'))).not.toContain('crashed')
 })

@@ -6,6 +6,7 @@ import { truthy } from '../python/operations.ts'
 import type { Value } from '../python/values.ts'
 import type { Cluster } from './cluster.ts'
 import type { Goal, Invariant, NodeClass } from './model.ts'
+import { crashedNodeRemedy } from './side-evaluation.ts'
 import { Violation } from './violation.ts'
 
 /** What an invariant can depend on, besides the 16 bits of the classes. Histories may share a bit. */
@@ -109,7 +110,8 @@ export class Invariants {
     else this.onViolation(invariant)
   }
 
-  private holds({ id, test, marking }: Goal): boolean {
+  private holds(goal: Goal): boolean {
+    const { id, test, marking } = goal
     const { cluster } = this
     cluster.read = 0
     cluster.nonLinearizable = null
@@ -120,7 +122,8 @@ export class Invariants {
     } catch (error) {
       // Marking's lines are not in the editor.
       if (marking && error instanceof PythonError) error.line = 1
-      return cluster.fail(error, id)
+      const isMistake = !marking && error instanceof PythonError && error.type !== null
+      return cluster.fail(error, id, isMistake ? crashedNodeRemedy(cluster, goal) : '')
     }
   }
 }

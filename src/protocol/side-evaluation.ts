@@ -3,7 +3,7 @@ import { PythonError } from '../python/errors.ts'
 import { truthy } from '../python/operations.ts'
 import type { Value } from '../python/values.ts'
 import type { Cluster } from './cluster.ts'
-import type { Invariant } from './model.ts'
+import type { Goal, Invariant } from './model.ts'
 import { Violation } from './violation.ts'
 
 /** The steps that are left for one purpose in one run. */
@@ -25,9 +25,22 @@ export const evaluateAside = (
 export const complaintAside = (cluster: Cluster, invariant: Invariant): string | null =>
   aside(cluster, invariant, { steps: 0 }, {}, (its) => (its instanceof Violation ? its.text : null))
 
+/** The remedy for an invariant that raises an error only because `states` leaves out a node that is down. Empty otherwise. */
+export function crashedNodeRemedy(cluster: Cluster, goal: Goal): string {
+  let remedy = ''
+  const states: Cluster['states'] = (kind, withCrashed) => {
+    const down = kind.nodes.find(({ place }) => !cluster.machines[place]?.isRunning)
+    const { name } = kind.cls
+    if (down && !withCrashed)
+      remedy ||= `states(${name}) leaves out ${down.name} while it is down. Write states(${name}, crashed=True) to include it.`
+    return cluster.states(kind, true)
+  }
+  return aside(cluster, goal, { steps: 0 }, { states }, () => remedy) ?? ''
+}
+
 function aside<T>(
   cluster: Cluster,
-  { test }: Invariant,
+  { test }: Goal,
   budget: Budget,
   changes: Changes,
   convert: (result: Value) => T,
