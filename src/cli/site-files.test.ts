@@ -71,6 +71,7 @@ test.each(['/lessons/nope/', '/%23s=1p.paxos@1', '/%', '/..%2fbeside.txt', '/.hi
 
 test('a folder gets its final slash', async () => {
   expect((await get('/lessons')).headers.get('location')).toBe('/lessons/')
+  expect((await get('/lessons?path=rpc')).headers.get('location')).toBe('/lessons/?path=rpc')
 })
 
 test.each(REMOVED)('%s is an error only while it cannot be read', async (name) => {

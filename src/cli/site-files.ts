@@ -62,8 +62,10 @@ export function siteFiles(site: string): RequestListener {
     const { url = '', headers } = request
     const path = decodeLeniently(url.replace(/[?#].*/, ''))
     // A page of text has relative links, which need the final slash of its address.
-    if (paths.has(`${path}/index.html`))
-      return response.writeHead(302, { location: encodeURI(`${path}/`) }).end()
+    if (paths.has(`${path}/index.html`)) {
+      const location = encodeURI(`${path}/`) + new URL(`http://site/${url}`).search
+      return response.writeHead(302, { location }).end()
+    }
     const names = [path.replace(/\/$/, '/index.html'), `${path}.html`]
     const found = names.find((name) => paths.has(name))
     const type = TYPES[extname(found ?? NOT_FOUND)] ?? 'application/octet-stream'
