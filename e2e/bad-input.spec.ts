@@ -62,7 +62,9 @@ test('a partition must be within the cable', async ({ app }) => {
   const cut = dialog.getByRole('button', { name: 'Cut the cable', exact: true })
   for (const typed of ['', 'here', '-1', 'NaN', '1e400', '999999']) {
     await metre.fill(typed)
-    await expect(dialog.getByText(/^Write a number from 0 to \d+\.$/)).toBeVisible()
+    await expect(
+      dialog.getByText(/^“Cut the cable” takes a whole number from 0 to [\d,]+ m/),
+    ).toBeVisible()
     await expect(cut).toBeDisabled()
   }
   await metre.fill('3')

@@ -17,7 +17,7 @@ test('a station has no processor, but its backoff can be chosen', async ({ app, 
   await expect(dialog).toContainText('is a load generator and has no processor')
   await choose(page, /^Back$/)
   await slots.fill('2')
-  await expect(dialog.getByText('Write a number from 0 to 1.')).toBeVisible()
+  await expect(dialog.getByText(/takes a whole number from 0 to 1\b.*, not “2”/)).toBeVisible()
   await slots.fill('0')
   await slots.press('Enter')
   await expect

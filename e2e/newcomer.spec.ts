@@ -52,7 +52,7 @@ test('a fault asks how much, by keyboard alone, and the link keeps it', async ({
   await expect(field).toBeFocused()
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.type('0')
-  await expect(dialog.getByText('Write a number from 1 to 100 %.')).toBeVisible()
+  await expect(dialog.getByText('takes a number from 1 to 100 %, not “0”.')).toBeVisible()
   await page.keyboard.press('Enter')
   await expect(dialog).toBeVisible()
   await page.keyboard.press('ControlOrMeta+a')

@@ -10,17 +10,18 @@ test.each([
   ['5', 'delay', by, 5000],
   [' 0.25 ', 'delay', by, 250],
   ['1,5', 'delay', by, 1500],
+  ['1,000 ms', 'delay', by, 1_000_000],
   ['50', 'slow', to, 50],
 ] as const)('%j to %s is counted as a link does', (typed, action, amount, value) => {
-  expect(readAmount(typed, action, amount)).toEqual({ value, problem: null })
+  expect(readAmount(typed, 'Act', action, amount)).toEqual({ value, problem: null })
 })
 
 test.each([
-  ['', 'delay', by, 'Write a number from 0.001 to 1,000,000 ms.'],
-  ['soon', 'delay', by, 'Write a number from 0.001 to 1,000,000 ms.'],
-  ['0', 'pause', by, 'Write a number from 0.001 to 1,000,000 ms.'],
-  ['101', 'slow', to, 'Write a number from 1 to 100 %.'],
+  ['', 'delay', by, 'Act takes a number from 0.001 to 1,000,000 ms.'],
+  ['soon', 'delay', by, 'Act takes a number from 0.001 to 1,000,000 ms, not “soon”.'],
+  ['0', 'pause', by, 'Act takes a number from 0.001 to 1,000,000 ms, not “0”.'],
+  ['101', 'slow', to, 'Act takes a number from 1 to 100 %, not “101”.'],
   ['10', 'slow', to, 'It would change nothing: S already runs at 10 %.'],
 ] as const)('%j to %s is refused in a sentence', (typed, action, amount, problem) => {
-  expect(readAmount(typed, action, amount)).toEqual({ value: null, problem })
+  expect(readAmount(typed, 'Act', action, amount)).toEqual({ value: null, problem })
 })

@@ -1,7 +1,7 @@
 /** An act of which one says how much: Enter in the field does it too. */
 import { type FormEvent, type ReactElement, useId } from 'react'
 import type { ChosenAmount, FaultChoice } from '../../analysis/faults/fault-menu.ts'
-import { groupDigits } from '../../analysis/wording/numbers.ts'
+import { readNumber } from '../../base/typed-number.ts'
 import { ACTION_TABLE } from '../../trace/actions.ts'
 import type { ActionName } from '../../trace/kinds.ts'
 import { endHeldPlayback } from '../store/action-menu.ts'
@@ -21,18 +21,21 @@ interface Reading {
 }
 
 /** What was typed, held against the range that a link's intervention has. */
-export function readAmount(typed: string, action: ActionName, amount: ChosenAmount): Reading {
+export function readAmount(
+  typed: string,
+  label: string,
+  action: ActionName,
+  amount: ChosenAmount,
+): Reading {
   const rule = ACTION_TABLE[action].amount
-  const { unit, counts, idle } = amount
+  const { counts, idle } = amount
+  // The words after a field may go on, as in “slots (0–7)”.
+  const [unit] = amount.unit.split(' ')
   const min = (rule?.min ?? 0) / counts
   const max = amount.most ?? (rule?.max ?? 1e9) / counts
   const no = (problem: string): Reading => ({ value: null, problem })
-  const number = Number(typed.trim().replace(',', '.'))
-  if (typed.trim() === '' || !(number >= min && number <= max))
-    return no(
-      `Write a number from ${min} to ${groupDigits(max)}${amount.most === undefined ? ` ${unit}` : ''}.`,
-    )
-  if (amount.most !== undefined && !Number.isInteger(number)) return no('Write a whole number.')
+  const number = readNumber(typed, { label, unit, min, max, isWhole: amount.most !== undefined })
+  if (typeof number === 'string') return no(number)
   if (idle && number === idle.amount) return no(`It would change nothing: ${idle.vain}.`)
   // A link writes what it counts in whole numbers.
   return { value: Math.round(number * counts), problem: null }
@@ -42,7 +45,12 @@ export function ActWithAmount({ choice, amount }: Props): ReactElement {
   const store = useAppStore()
   const id = useId()
   const typed = useApp((s) => s.lastArguments[choice.label]) ?? String(amount.usual)
-  const { value, problem } = readAmount(typed, choice.intervention.action, amount)
+  const { value, problem } = readAmount(
+    typed,
+    `“${choice.label}”`,
+    choice.intervention.action,
+    amount,
+  )
   const act = (event: FormEvent): void => {
     event.preventDefault()
     if (value === null) return

@@ -4,7 +4,16 @@ import type { StoreApi } from 'zustand/vanilla'
 import { namedEventsOf } from '../../analysis/lesson/lane-events.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { NS_PER_US } from '../../base/time-units.ts'
-import { downSentence, type Offer, type Offers, offersOf, parseCall } from '../../trace/calls.ts'
+import { readNumber } from '../../base/typed-number.ts'
+import {
+  downSentence,
+  isDecimal,
+  type Offer,
+  type OfferedArgument,
+  type Offers,
+  offersOf,
+  parseCall,
+} from '../../trace/calls.ts'
 import { lineProblem } from '../../trace/terminal.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { endHeldPlayback } from '../store/action-menu.ts'
@@ -61,6 +70,23 @@ export function isDown({ run }: AppState, machine: string, time: number): boolea
   )
 }
 
+/** A number is rewritten as a call has it. Any other word is left for `parseCall` to judge. */
+export function writtenArgument(
+  argument: OfferedArgument,
+  typed: string,
+): string | { readonly problem: string } {
+  const { name, usual, range, type, choices, takesAnyWord } = argument
+  const word = typed.trim()
+  const isNumber = !choices && (range !== undefined || type === 'decimal')
+  if (isNumber && word !== usual && !(range ? /^[+-]?\d+$/.test(word) : isDecimal(word))) {
+    const [min, max] = range ?? []
+    const number = readNumber(word, { label: `“${name}”`, min, max, isWhole: type !== 'decimal' })
+    if (typeof number === 'number') return String(number)
+    if (!takesAnyWord) return { problem: number }
+  }
+  return /^\S+$/.test(word) ? word : { problem: `Write one word for “${name}”.` }
+}
+
 /** Without a time, it follows the previous entry, however soon after that it is asked for. */
 export function ask(
   store: StoreApi<Store>,
@@ -76,9 +102,11 @@ export function ask(
     ({ isOptional, usual, choices }, i) =>
       (!choices && /^\S+$/.test(usual)) || !isOptional || words[i] !== usual,
   )
-  const given = words.slice(0, needed + 1).map((word) => word.trim())
-  const bad = offer.args[given.findIndex((word) => !/^\S+$/.test(word))]
-  if (bad) return refuse(`Write one word for “${bad.name}”.`)
+  const given = offer.args
+    .slice(0, Math.min(words.length, needed + 1))
+    .map((argument, i) => writtenArgument(argument, words[i] ?? ''))
+  const bad = given.find((word) => typeof word !== 'string')
+  if (bad) return refuse(bad.problem)
   endHeldPlayback(store)
   whenReady(store, () => {
     finishEntry(store)

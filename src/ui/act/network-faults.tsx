@@ -108,7 +108,7 @@ export function CableCut({ place }: { readonly place: Place }): ReactElement | n
   const usual = middleMetre(network)
   const amount = { unit: 'm', usual, counts: 1, joined: 'at', most: network.metres }
   const [cut] = cableMenu(place, usual).choices
-  const { value } = readAmount(typed ?? String(usual), 'cut', amount)
+  const { value } = readAmount(typed ?? String(usual), CUT, 'cut', amount)
   return (
     <>
       <Acts choices={cut ? [{ ...cut, label: CUT, amount }] : []} />

@@ -44,22 +44,26 @@ export function TimeSteps({ menu, model, machine }: Props): ReactElement {
     </Button>
   )
   const [earlier, later] = [stops.findLast((t) => t < menu.time), stops.find((t) => t > menu.time)]
+  const reading = typed === null ? menu.time : readTime(typed, 'Time')
   return (
-    <div className="field-line">
-      {step('Earlier', 'ArrowLeft', '‹', earlier)}
-      <input
-        className="link-text"
-        aria-label="Time"
-        value={typed ?? formatTime(Math.round(menu.time / precision) * precision)}
-        aria-invalid={typed !== null && typeof readTime(typed) === 'string'}
-        onBlur={() => setTyped(null)}
-        onChange={({ target: { value } }) => {
-          const time = readTime(value)
-          setTyped(value)
-          if (typeof time === 'number') moveTo(time)
-        }}
-      />
-      {step('Later', 'ArrowRight', '›', later)}
-    </div>
+    <>
+      <div className="field-line">
+        {step('Earlier', 'ArrowLeft', '‹', earlier)}
+        <input
+          className="link-text"
+          aria-label="Time"
+          value={typed ?? formatTime(Math.round(menu.time / precision) * precision)}
+          aria-invalid={typeof reading === 'string'}
+          onBlur={() => setTyped(null)}
+          onChange={({ target: { value } }) => {
+            const time = readTime(value, 'Time')
+            setTyped(value)
+            if (typeof time === 'number') moveTo(time)
+          }}
+        />
+        {step('Later', 'ArrowRight', '›', later)}
+      </div>
+      {typeof reading === 'string' ? <p role="status">{reading}</p> : null}
+    </>
   )
 }

@@ -1,12 +1,14 @@
 /** The fields that say when a challenge's goal is reached. */
+
 import { type ReactElement, useMemo, useState } from 'react'
 import { type AnnotatedChallenge, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
 import { isMetricError } from '../../trace/script.ts'
 import { Button } from '../controls/button.tsx'
-import { SelectField, TextField } from '../controls/fields.tsx'
+import { SelectField } from '../controls/fields.tsx'
 import { useApp } from '../store/context.ts'
 import { FAILED, namedValues, offeredChecks, VIOLATED } from './goals.ts'
 import { COMPARISONS, typedValue, useMetrics } from './metrics.ts'
+import { ValueField } from './value-field.tsx'
 
 interface Props {
   readonly challenge: AnnotatedChallenge
@@ -65,6 +67,7 @@ function useKnownValues(metric: string): string[] {
 
 function ResultFields({ challenge, onChange }: Props): ReactElement {
   const known = useKnownValues(challenge.metric)
+  const result = useMetrics().values[challenge.metric]
   return (
     <>
       <div className="form-row">
@@ -74,10 +77,10 @@ function ResultFields({ challenge, onChange }: Props): ReactElement {
           options={COMPARISONS}
           onChange={(is) => onChange({ ...challenge, is })}
         />
-        <TextField
-          label="Value"
+        <ValueField
           value={challenge.value}
-          maxLength={TEXT_LIMITS.value}
+          metric={challenge.metric}
+          result={result}
           onChange={(value) => onChange({ ...challenge, value })}
         />
       </div>

@@ -1,4 +1,5 @@
 /** A question. The teacher marks the correct choice, or says what each claims about the run, which then decides. */
+
 import type { ReactElement } from 'react'
 import { passes } from '../../analysis/story/predictions.ts'
 import { moment, valueWords } from '../../analysis/wording/numbers.ts'
@@ -14,6 +15,7 @@ import { isSame } from '../picture/is-same.ts'
 import { useApp } from '../store/context.ts'
 import { deciderOf, EMPTY_CHOICE, keyOf, suggestedChoices, useDeciders } from './deciders.ts'
 import { COMPARISONS } from './metrics.ts'
+import { ValueField } from './value-field.tsx'
 
 interface Props {
   readonly question: AnnotatedQuestion
@@ -69,7 +71,7 @@ export function QuestionForm({ question, time, isMarked, onChange }: Props): Rea
       ) : null}
       {isCorrect.map((each, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: choices are never reordered
-        <Choice key={i} index={i} isCorrect={each} question={question} onChange={onChange} />
+        <Choice key={i} index={i} isCorrect={each} {...{ question, result, onChange }} />
       ))}
       {correct === 1 || !key ? null : (
         <p role="alert">
@@ -121,9 +123,13 @@ function ReadAt({ time, until, value, set }: ReadAtProps): ReactElement {
   )
 }
 
-type ChoiceProps = Omit<Props, 'time'> & { readonly index: number; readonly isCorrect: boolean }
+type ChoiceProps = Omit<Props, 'time'> & {
+  readonly index: number
+  readonly isCorrect: boolean
+  readonly result: unknown
+}
 
-function Choice({ question, onChange, index, isCorrect }: ChoiceProps): ReactElement {
+function Choice({ question, onChange, index, isCorrect, result }: ChoiceProps): ReactElement {
   const { correct, ...unmarked } = question
   const { choices } = question
   const choice: (typeof choices)[number] = choices[index] ?? EMPTY_CHOICE
@@ -158,11 +164,11 @@ function Choice({ question, onChange, index, isCorrect }: ChoiceProps): ReactEle
             options={COMPARISONS}
             onChange={(is) => change({ is })}
           />
-          <TextField
-            label="Value"
+          <ValueField
             value={choice.value}
+            metric={question.metric}
+            result={result}
             placeholder={question.invariant && 'violated or holds'}
-            maxLength={TEXT_LIMITS.value}
             onChange={(value) => change({ value })}
           />
         </div>

@@ -130,12 +130,7 @@ function OpenChallenge({ document, challenge }: ChallengeProps): ReactElement {
       {isWithheld ? null : <Results />}
       <div className="form-row">
         {seed === challenge.seed ? null : (
-          <NumberField
-            label="Seed"
-            value={seed}
-            most={Number.MAX_SAFE_INTEGER}
-            onChange={(value) => change({ seed: value })}
-          />
+          <NumberField label="Seed" value={seed} onChange={(value) => change({ seed: value })} />
         )}
         {document.story.length > 0 ? (
           <Button look="line" onClick={leave}>

@@ -1,5 +1,7 @@
 /** Labelled form fields. */
+
 import { type ReactElement, type Ref, useState } from 'react'
+import { readNumber } from '../../base/typed-number.ts'
 import './fields.css'
 
 interface Field<T> {
@@ -13,17 +15,21 @@ interface TextProps extends Field<string> {
   readonly rows?: number
   readonly placeholder?: string | undefined
   readonly ref?: Ref<HTMLTextAreaElement>
+  readonly onBlur?: () => void
+  /** What is wrong with the text. */
+  readonly problem?: string | undefined
 }
 
 /** Text beyond `maxLength` is kept in the field and reported, because a browser would cut a paste silently. */
 export function TextField(props: TextProps): ReactElement {
-  const { label, value, onChange, maxLength, rows, placeholder, ref } = props
+  const { label, value, onChange, maxLength, rows, placeholder, ref, onBlur, problem } = props
   const [long, setLong] = useState<string | null>(null)
   const text = long?.slice(0, maxLength) === value ? long : value
   const shared = {
     value: text,
     placeholder,
-    'aria-invalid': text.length > maxLength,
+    onBlur,
+    'aria-invalid': text.length > maxLength || problem !== undefined,
     onChange: ({ target }: { target: { value: string } }) => {
       setLong(target.value)
       onChange(target.value.slice(0, maxLength))
@@ -41,31 +47,35 @@ export function TextField(props: TextProps): ReactElement {
           Only the first {maxLength} of these {text.length} characters are kept.
         </p>
       ) : null}
+      {problem ? <p role="alert">{problem}</p> : null}
     </div>
   )
 }
 
 /** A whole number from 0. Anything else stays in the field, marked, and is not passed on. */
-export function NumberField(props: Field<number> & { readonly most: number }): ReactElement {
+export function NumberField(props: Field<number> & { readonly most?: number }): ReactElement {
   const { label, value, onChange, most } = props
-  const [invalid, setInvalid] = useState<string | null>(null)
+  const [typed, setTyped] = useState<string | null>(null)
+  const read = (text: string): number | string =>
+    readNumber(text, { label, min: 0, max: most, isWhole: true })
+  const reading = typed === null ? value : read(typed)
   return (
     <div className="form-field">
       <label>
         <span>{label}</span>
         <input
           inputMode="numeric"
-          value={invalid ?? value}
-          aria-invalid={invalid !== null}
-          onBlur={() => setInvalid(null)}
+          value={typed ?? value}
+          aria-invalid={typeof reading === 'string'}
+          onBlur={() => setTyped(null)}
           onChange={({ target }) => {
-            const valid = /^\d+$/.test(target.value) && Number(target.value) <= most
-            setInvalid(valid ? null : target.value)
-            if (valid) onChange(Number(target.value))
+            const number = read(target.value)
+            setTyped(target.value)
+            if (typeof number === 'number') onChange(number)
           }}
         />
       </label>
-      {invalid ? <p role="alert">Type a whole number from 0 to {most}.</p> : null}
+      {typeof reading === 'string' ? <p role="alert">{reading}</p> : null}
     </div>
   )
 }

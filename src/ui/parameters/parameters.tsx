@@ -3,9 +3,15 @@
 import { type ReactElement, useEffect, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { unitFor } from '../../analysis/wording/numbers.ts'
+import { readNumber, readNumbers } from '../../base/typed-number.ts'
 import { applicableParameters } from '../../document/by-hand.ts'
-import type { ChoiceParameter, NumberParameter, Parameter } from '../../document/document.ts'
-import { type Values, valuesOf } from '../../document/parameters.ts'
+import type {
+  ChoiceParameter,
+  NumberParameter,
+  Parameter,
+  ScenarioDocument,
+} from '../../document/document.ts'
+import { numberRuleOf, type Values, valuesOf } from '../../document/parameters.ts'
 import { Refusal } from '../../document/refusal.ts'
 import { storyParameters } from '../../document/story/story-parameters.ts'
 import { isByHand } from '../../trace/calls.ts'
@@ -138,13 +144,33 @@ function ParameterLine({ its, value, pair }: LineProps<Parameter>): ReactElement
 function ListLine({ its, value, pair }: LineProps<ChoiceParameter>): ReactElement {
   const own = its.values.some((each) => each.value === value) ? '' : String(value)
   const values = own === '' ? its.values : [...its.values, { value: own, label: 'your own' }]
-  const label = `${its.label}: your own, from ${its.numbers?.min} to ${its.numbers?.max}`
   return (
     <>
       <ChoiceLine its={{ ...its, values }} value={value} pair={pair} />
-      <TypedLine its={{ ...its, label }} value={own} pair={pair} />
+      <TypedLine its={its} value={own.replaceAll(',', ', ')} pair={pair} />
     </>
   )
+}
+
+/** The value as a link has it. An empty field means the default. Throws a `Refusal` that names the parameter by its label. */
+export function typedValue(
+  document: ScenarioDocument,
+  its: Parameter,
+  text: string,
+): ParameterValue {
+  if (text.trim() === '') return its.default
+  const read =
+    its.kind === 'number'
+      ? readNumber(text, numberRuleOf(its))
+      : readNumbers(text, { ...its.numbers, label: its.label, isWhole: true })
+  if (typeof read === 'string') throw new Refusal('', read)
+  const value = typeof read === 'number' ? read : read.join()
+  try {
+    return valuesOf(document, { [its.key]: value })[its.key] ?? value
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    throw new Refusal('', `${its.label}${error.message.slice(its.key.length)}.`)
+  }
 }
 
 /** A text field, whose value applies on Enter or when it loses the focus. */
@@ -159,7 +185,7 @@ function TypedLine({ its, value }: LineProps<Parameter>): ReactElement {
     setTyped(null)
     if (!document || text === own) return
     try {
-      setParameter(its.key, valuesOf(document, { [its.key]: text || its.default })[its.key] ?? text)
+      setParameter(its.key, typedValue(document, its, text))
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
       setTyped(text)
@@ -172,6 +198,9 @@ function TypedLine({ its, value }: LineProps<Parameter>): ReactElement {
         <span className="switch-name">
           {its.label}
           {its.kind === 'number' && its.unit ? ` (${its.unit})` : ''}
+          {its.kind === 'choice'
+            ? `: your own, from ${its.numbers?.min} to ${its.numbers?.max}`
+            : ''}
         </span>
         <input
           type="text"

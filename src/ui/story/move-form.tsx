@@ -1,5 +1,7 @@
 /** Moves one of the user's operations or faults to another time. */
+
 import { type FormEvent, type ReactElement, useState } from 'react'
+import { readNumber } from '../../base/typed-number.ts'
 import { formatTime, parseTime } from '../../share/interventions.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
@@ -17,8 +19,13 @@ interface Props {
 const SHOWN_DIGITS = 5
 
 /** A number without a unit is in ms. A string says what is wrong. */
-export const readTime = (typed: string): number | string =>
-  parseTime(typed.replace(',', '.').replace(/(?<=\d)\s*$/, 'ms'))
+export function readTime(typed: string, label: string): number | string {
+  const unit = /[nuµμm]?s(?=\s*$)/i.exec(typed)?.[0] ?? 'ms'
+  const number = readNumber(typed, { label, unit, min: 0 })
+  if (typeof number === 'string') return number
+  const time = parseTime(`${number}${unit}`)
+  return typeof time === 'string' ? `${label}: ${time}.` : time
+}
 
 /** The first field in `pane` whose time has been typed, but not applied. */
 export const unmovedField = (pane: HTMLElement | null): HTMLElement | null =>
@@ -28,11 +35,11 @@ export function MoveForm({ what, index, name }: Props): ReactElement {
   const store = useAppStore()
   const rounded = formatTime(Number(what.time.toPrecision(SHOWN_DIGITS)))
   const [typed, setTyped] = useState(rounded)
-  const time = typed === rounded ? what.time : readTime(typed)
+  const time = typed === rounded ? what.time : readTime(typed, 'New time')
   const move = (event: FormEvent): void => {
     event.preventDefault()
     const { cut: _cut, ...rest } = what
-    if (typeof time === 'string') store.getState().notify({ sentence: `${time}.` })
+    if (typeof time === 'string') store.getState().notify({ sentence: time })
     else editIntervention(store, index, { ...rest, time })
   }
   return (

@@ -3,6 +3,7 @@
 import { type FormEvent, type ReactElement, useState } from 'react'
 import { guessIsClose, type RunAnswer, wantsNumber } from '../../analysis/story/predictions.ts'
 import { valueWords } from '../../analysis/wording/numbers.ts'
+import { readNumber } from '../../base/typed-number.ts'
 import type { Prediction } from '../../document/document.ts'
 import { isPlain } from '../../document/story/pictures.ts'
 import { Bold } from '../controls/bold.tsx'
@@ -148,8 +149,8 @@ function NumberAnswer({ question, answer, runs }: AnswerProps): ReactElement {
   const value = runs?.value ?? null
   const keep = (event: FormEvent): void => {
     event.preventDefault()
-    const guess = Number(typed.replace(',', '.'))
-    if (typed.trim() === '' || !Number.isFinite(guess)) return
+    const guess = readNumber(typed, { label: 'Your estimate', unit })
+    if (typeof guess === 'string') return store.getState().notify({ sentence: guess })
     store.getState().guess(guess)
     store.getState().reveal()
   }
