@@ -6,6 +6,7 @@ import { valuesOf } from '../document/parameters.ts'
 import { scriptWarnings } from '../document/script/script-warnings.ts'
 import { mainSteps } from '../document/story/pictures.ts'
 import { gatewayWarnings } from '../document/validate/gateway-warnings.ts'
+import { sliderWarnings } from '../document/validate/slider-warnings.ts'
 import { BadInput } from '../engine/assert.ts'
 import { DISSECTOR } from '../export/dissector.ts'
 import { pcapng } from '../export/pcapng.ts'
@@ -140,6 +141,7 @@ function warningsOf(
   return [
     ...scriptWarnings(document, interventions),
     ...gatewayWarnings(document, parameters),
+    ...sliderWarnings(document),
     ...warnings,
     ...ofLesson,
     ...(cutShort ? [{ place: 'call', says: cutShort }] : []),

@@ -6,6 +6,7 @@ import { scriptWarnings } from '../../document/script/script-warnings.ts'
 import { runKey, runOfStep } from '../../document/story/pictures.ts'
 import { gatewayWarnings } from '../../document/validate/gateway-warnings.ts'
 import { ignoredFields } from '../../document/validate/ignored-fields.ts'
+import { sliderWarnings } from '../../document/validate/slider-warnings.ts'
 import { hasEndedNormally } from '../../experiment/warnings/lesson.ts'
 import { runsForWarnings, scenarioWarnings } from '../../experiment/warnings/scenario.ts'
 import { formatIntervention, type RunInputs } from '../../trace/run-inputs.ts'
@@ -43,6 +44,7 @@ export function warningsOf(text: string, state: Shown): readonly Problem[] {
   const mistakes = [
     ...scriptWarnings(state.document),
     ...gatewayWarnings(state.document, run.inputs.parameters),
+    ...sliderWarnings(state.document),
     ...ignoredFields(state.document),
     ...(summary.warnings ?? []),
   ].map(({ place, says }) => warn(place, says))
