@@ -1,13 +1,19 @@
 import type { ReactElement } from 'react'
+import { cached } from '../../base/cached.ts'
 import { Button } from '../controls/button.tsx'
 import { UpdateNotice } from '../loading/update-offer.tsx'
-import type { AppState } from '../store/app-state.ts'
+import type { AppState, Notice } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { needsUpdate } from '../store/links/needs-update.ts'
 
 /** A notice is meant for the lecturer, so it is projected only if there is no presenter's window. */
 export const notifiesPresenter = ({ presenting, presenterWindow }: AppState): boolean =>
   presenting && presenterWindow !== null
+
+let noticeCount = 0
+
+/** A live region announces only what enters it, so a notice that repeats a sentence gets a paragraph of its own. */
+const numberOf = cached((_: Notice): number => ++noticeCount)
 
 /** One sentence to the reader, with a way on. */
 export function NoticeBar(): ReactElement {
@@ -21,7 +27,7 @@ export function NoticeBar(): ReactElement {
           {isOutdated ? (
             <UpdateNotice key={notice.sentence} sentence={notice.sentence} />
           ) : (
-            <p>{notice.sentence}</p>
+            <p key={numberOf(notice)}>{notice.sentence}</p>
           )}
           {notice.action ? (
             <Button look="line" onClick={notice.action.run}>
