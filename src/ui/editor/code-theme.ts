@@ -23,6 +23,10 @@ export const layout = EditorView.theme({
     pointerEvents: 'none',
   },
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.5' },
+  // The page's rule for fields on a touch screen does not reach into the shadow root.
+  '@media (pointer: coarse)': {
+    '.cm-scroller, .cm-textfield': { fontSize: 'max(16px, 1em) !important' },
+  },
   '.cm-content': { padding: '8px 0', caretColor: 'var(--ink) !important' },
   '.cm-gutters': { backgroundColor: 'var(--paper)', color: 'var(--ink-3)', border: 'none' },
   '.cm-activeLineGutter': { backgroundColor: 'var(--sunken)', color: 'var(--ink)' },
