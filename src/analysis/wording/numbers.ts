@@ -24,6 +24,8 @@ export function figure(value: number): string {
   if (!Number.isFinite(value)) return String(value)
   if (Number.isInteger(value)) return groupDigits(value)
   const size = value < 0 ? -value : value
+  // Five decimals would show a bit error rate of 0.000002 as 0.
+  if (size < 1e-4) return significant(value, 3)
   const places = size >= 1000 ? 0 : size >= 100 ? 1 : size >= 10 ? 2 : size >= 0.1 ? 3 : 5
   return trimmed(value, places)
 }
@@ -31,6 +33,16 @@ export function figure(value: number): string {
 /** Rounds to three significant digits for prose (2.544066 → 2.54). Integers are unchanged. */
 export function brief(value: number): number {
   return Number.isInteger(value) || !Number.isFinite(value) ? value : Number(value.toPrecision(3))
+}
+
+/** Below this many decimals lie only the rounding errors of arithmetic. */
+const DECIMALS_MAX = 12
+
+/** `2.54`, `1,014`, `0.000002`: this many significant digits, and at least the whole part. */
+export function significant(value: number, digits: number): string {
+  if (!Number.isFinite(value)) return String(value)
+  const exponent = Number(value.toExponential().split('e')[1])
+  return trimmed(value, Math.max(0, Math.min(DECIMALS_MAX, digits - 1 - exponent)))
 }
 
 function trimmed(value: number, places: number): string {

@@ -1,7 +1,7 @@
 /** What a parameter's card says about its runs. */
 import { authoredWords, isNotable } from '../../analysis/metrics-view.ts'
 import { fillKnownSentences } from '../../analysis/story/placeholders.ts'
-import { brief, valueWords } from '../../analysis/wording/numbers.ts'
+import { significant, unitFor } from '../../analysis/wording/numbers.ts'
 import { joinWithAnd } from '../../base/words.ts'
 import type { Effect, MetricSpec, Parameter } from '../../document/document.ts'
 import { effectOf } from '../../experiment/effects.ts'
@@ -19,9 +19,16 @@ import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { figuresOfRun } from '../store/story/page-text.ts'
 import type { Curve } from './curve-runs.ts'
 
+const USUAL_DIGITS = 3
+/** Results that agree in this many digits differ only by the rounding errors of their sums. */
+const MOST_DIGITS = 12
+
+const numberWords = (value: number, unit: string, digits: number): string =>
+  `${significant(value, digits)} ${unitFor(value, unit)}`.trim()
+
 export const settingWords = (parameter: Parameter, value: ParameterValue): string =>
   parameter.kind === 'number'
-    ? valueWords(Number(value), parameter.unit)
+    ? numberWords(Number(value), parameter.unit, MOST_DIGITS)
     : (parameter.values.find((each) => each.value === value)?.label ?? String(value))
 
 export const isMeasured = ({ metrics }: CurvePoint, { name }: MetricSpec): boolean =>
@@ -30,12 +37,13 @@ export const isMeasured = ({ metrics }: CurvePoint, { name }: MetricSpec): boole
 export function resultWords(
   { metrics, failures: [failure] }: CurvePoint,
   metric: MetricSpec,
+  digits = USUAL_DIGITS,
 ): string {
   const value = metrics[metric.name] ?? null
   if (value === null) return failure && !failure.check ? failure.kind : 'not measured'
   return typeof value === 'string'
     ? (authoredWords(metric, value) ?? inWords(value))
-    : valueWords(brief(value), unitOfMetric(metric))
+    : numberWords(value, unitOfMetric(metric), digits)
 }
 
 export const pointsInOrder = ({ points }: Curve): CurvePoint[] =>
@@ -78,22 +86,33 @@ export function usualQuantity(curve: Curve): MetricSpec {
   return [quantity, ...listedMetrics(curve)].find(hasValues) ?? quantity
 }
 
-export function hasChanged(curve: Curve, metric: MetricSpec): boolean {
+/** The fewest digits that tell the result before from the present one. Undefined if they are equal. */
+function distinguishingDigits(curve: Curve, metric: MetricSpec): number | undefined {
   const before = pointBefore(curve)
-  return !!before && resultWords(before, metric) !== resultWords(curve.now, metric)
+  if (!before) return undefined
+  const differsIn = (digits: number): boolean =>
+    resultWords(before, metric, digits) !== resultWords(curve.now, metric, digits)
+  if (!differsIn(MOST_DIGITS)) return undefined
+  let digits = USUAL_DIGITS
+  while (!differsIn(digits)) digits++
+  return digits
 }
+
+export const hasChanged = (curve: Curve, metric: MetricSpec): boolean =>
+  distinguishingDigits(curve, metric) !== undefined
 
 /** `31.6 s → 23.6 s`, or `stays at 31.6 s`. */
 export function changeWords(curve: Curve, metric: MetricSpec): string {
   const before = pointBefore(curve)
-  const now = resultWords(curve.now, metric)
-  if (before && hasChanged(curve, metric)) return `${resultWords(before, metric)} → ${now}`
+  const digits = distinguishingDigits(curve, metric)
+  const now = resultWords(curve.now, metric, digits)
+  if (before && digits) return `${resultWords(before, metric, digits)} → ${now}`
   if (!before || !isMeasured(before, metric)) return now
   return typeof before.metrics[metric.name] === 'number' ? `stays at ${now}` : `${now}, as before`
 }
 
 /** The author's effect that is true of the two runs, with this run's values in its text. */
-export function effectHere({ document, run, before }: Curve): Effect | undefined {
+export function effectHere({ document, measured: run, before }: Curve): Effect | undefined {
   if (!run.summary || !before?.summary) return undefined
   const effect = effectOf(
     document,
@@ -127,8 +146,10 @@ export function furtherMetrics(
 ): MetricSpec[] {
   const others = listedMetrics(curve).filter((each) => each !== plotted)
   if (effect) return others.filter(({ name }) => metricsNamedBy(effect).includes(name))
-  if (hasChanged(curve, plotted)) return []
-  return others.filter((each) => hasChanged(curve, each)).slice(0, MOST_FURTHER_METRICS)
+  const isEvident = (metric: MetricSpec): boolean =>
+    distinguishingDigits(curve, metric) === USUAL_DIGITS
+  if (isEvident(plotted)) return []
+  return others.filter(isEvident).slice(0, MOST_FURTHER_METRICS)
 }
 
 export const failureWords = (

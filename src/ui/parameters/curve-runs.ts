@@ -1,4 +1,5 @@
 /** Simulates the runs of a parameter's curve one after another, and only while the picture waits for nothing. */
+
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { cached } from '../../base/cached.ts'
 import { LruCache } from '../../base/lru-cache.ts'
@@ -16,13 +17,14 @@ import {
   valueAtBend,
 } from '../../lab/parameter-curve.ts'
 import { hasOtherUsers } from '../../trace/other-users.ts'
-import type { ParameterValue } from '../../trace/run-inputs.ts'
+import type { ParameterValue, RunInputs } from '../../trace/run-inputs.ts'
 import { SimulationClient } from '../../worker/client.ts'
 import type { RunView, Store } from '../store/app-state.ts'
 import { startingValue } from '../store/changes/before.ts'
 import { NOTHING_CHANGED, obstacleTo } from '../store/changes/parameter-actions.ts'
-import { differingValues, isSameRun } from '../store/changes/values.ts'
-import { secondRunOf } from '../store/pictures/step-focus.ts'
+import { differingValues, isSameRun, withoutKeys, withValues } from '../store/changes/values.ts'
+import { figuresHere, secondRunOf } from '../store/pictures/step-focus.ts'
+import { fixedByPlot } from '../store/pictures/sweep-plots.ts'
 import { collect } from '../store/runs/run-view.ts'
 import { asSentence } from '../store/runs/runs.ts'
 import { isReady } from '../store/runs/when-ready.ts'
@@ -39,6 +41,8 @@ export interface Curve {
   readonly document: ScenarioDocument
   readonly parameter: Parameter
   readonly run: RunView
+  /** The run of the present point. Beside a plot it has the plot's values, and otherwise it is `run`. */
+  readonly measured: RunView
   readonly now: CurvePoint
   readonly startingValue: ParameterValue
   /** The run at the starting value. An author's sentence may depend on its trace. */
@@ -71,6 +75,14 @@ function rivalOf(state: Store, { key, kind }: Parameter): RunView | null {
   return key in differingValues(document, run.inputs, rival.inputs) ? null : rival
 }
 
+/** Beside a plot, the card's runs are like the plot's, so that both give the same number for the same values. */
+function measuredInputs(state: Store, { inputs }: RunView, { key }: Parameter): RunInputs {
+  if (!state.document?.sweeps) return inputs
+  const fixed = fixedByPlot(state.document, figuresHere(state))
+  const plotted = withValues(inputs, withoutKeys(fixed, [key, ...Object.keys(state.changes)]))
+  return isSameRun(state.document, inputs, plotted) ? inputs : plotted
+}
+
 const isShown = (state: Store): boolean => isReady(state) && state.refused === null && !state.held
 
 export class CurveRuns {
@@ -81,7 +93,9 @@ export class CurveRuns {
   private readonly parameter: Parameter
   private readonly side: Side
   private run: RunView | null = null
-  private before: RunView | undefined
+  private inputs: RunInputs | null = null
+  /** The runs that were simulated with their traces: at the present value, and at the starting value. */
+  private traced: readonly (RunView | undefined)[] = []
   private isPaused = false
   private cancel: (() => void) | null = null
 
@@ -108,8 +122,10 @@ export class CurveRuns {
           ? state.run
           : rivalOf(state, this.parameter)
       if (isSettled && !run) this.curve.setState(null)
-      if (run === this.run) return
+      const inputs = run && measuredInputs(state, run, this.parameter)
+      if (run === this.run && (inputs === run?.inputs) === (this.inputs === run?.inputs)) return
       this.run = run
+      this.inputs = inputs
       this.advance(QUIET_MS)
     }
     const unsubscribe = this.store.subscribe(follow)
@@ -132,8 +148,12 @@ export class CurveRuns {
     this.advance()
   }
 
-  private keyAt({ inputs }: RunView, value: ParameterValue): string {
-    return runKey(this.document, pointInputs(inputs, this.parameter.key, value))
+  private inputsAt({ inputs }: RunView, value: ParameterValue): RunInputs {
+    return pointInputs(this.inputs ?? inputs, this.parameter.key, value)
+  }
+
+  private keyAt(run: RunView, value: ParameterValue): string {
+    return runKey(this.document, this.inputsAt(run, value))
   }
 
   /** The parameter's own value is no part of the key, so dragging its slider keeps the results. */
@@ -152,7 +172,7 @@ export class CurveRuns {
   private runAtHand(run: RunView, value: ParameterValue): RunView | undefined {
     const { other, prepared } = this.store.getState()
     const key = this.keyAt(run, value)
-    return [run, this.before, other ?? undefined, prepared.get(key) ?? undefined].find(
+    return [run, ...this.traced, other ?? undefined, prepared.get(key) ?? undefined].find(
       (each) => each?.summary && runKey(this.document, each.inputs) === key,
     )
   }
@@ -182,18 +202,19 @@ export class CurveRuns {
     const value = run.inputs.parameters[parameter.key] ?? parameter.default
     // With other users, the run on screen is longer than the curve's runs, and so is none of its points.
     const isPoint = !hasOtherUsers(run.inputs.parameters)
-    const now = isPoint ? pointOf(value, run.summary) : points.get(value)
+    const isRefused = (each: ParameterValue): boolean =>
+      points.get(each)?.failures[0]?.kind === 'refused'
+    const measured = isPoint ? this.runAtHand(run, value) : undefined
+    if (isPoint && !measured && !isRefused(value))
+      return this.simulateSoon(run, value, true, delayMs)
+    const now = measured?.summary ? pointOf(value, measured.summary) : points.get(value)
     if (!now) return this.simulateSoon(run, value, false, delayMs)
     const start = startingValue(this.store.getState(), parameter.key) ?? parameter.default
     const before = isPoint ? this.runAtHand(run, start) : undefined
-    this.before = before
+    this.traced = [measured, before]
     if (before?.summary) points.set(start, pointOf(start, before.summary))
     points.set(now.value, now)
-    const needsBefore =
-      isPoint &&
-      this.side === 'own' &&
-      !before &&
-      points.get(start)?.failures[0]?.kind !== 'refused'
+    const needsBefore = isPoint && this.side === 'own' && !before && !isRefused(start)
     const next = needsBefore
       ? start
       : ([start, ...curveValues(parameter)].find((each) => !points.has(each)) ??
@@ -203,6 +224,7 @@ export class CurveRuns {
       document,
       parameter,
       run,
+      measured: measured ?? run,
       now,
       startingValue: start,
       before,
@@ -216,17 +238,17 @@ export class CurveRuns {
   private simulateSoon(
     run: RunView,
     value: ParameterValue,
-    isBefore: boolean,
+    isTraced: boolean,
     delayMs: number,
   ): void {
-    const timer = setTimeout(() => this.simulate(run, value, isBefore), delayMs)
+    const timer = setTimeout(() => this.simulate(run, value, isTraced), delayMs)
     this.cancel = () => clearTimeout(timer)
   }
 
-  private simulate(run: RunView, value: ParameterValue, isBefore: boolean): void {
+  private simulate(run: RunView, value: ParameterValue, isTraced: boolean): void {
     const { document, parameter } = this
     const results = this.resultsFor(run)
-    const inputs = pointInputs(run.inputs, parameter.key, value)
+    const inputs = this.inputsAt(run, value)
     let stop: (() => void) | undefined
     const cancel = (): void => {
       stop?.()
@@ -242,11 +264,11 @@ export class CurveRuns {
     const client = clients[this.side]
     const obstacle = this.side === 'own' && obstacleTo(this.store, { [parameter.key]: value })
     if (obstacle) return failed(obstacle.sentence.replace(` ${NOTHING_CHANGED}`, ''))
-    const keep = (before: RunView): void => {
-      this.before = before
-      if (before.summary) add(pointOf(value, before.summary))
+    const keep = (traced: RunView): void => {
+      this.traced = [...this.traced, traced]
+      if (traced.summary) add(pointOf(value, traced.summary))
     }
-    stop = isBefore
+    stop = isTraced
       ? client.run(
           { inputs, document, level: 'everything' },
           { ...collect(inputs, document, keep, failed), isEarly: true },

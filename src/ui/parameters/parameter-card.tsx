@@ -147,17 +147,26 @@ export function CardContent({ curve, rival, onSimulateRest }: ContentProps): Rea
   }
   const enlarge = (): void =>
     store.getState().openLab(
-      sweepQuery(store.getState(), {
-        switch: parameter.key,
-        metric: metric.name,
-        values: sweptValues(curve),
-      }),
+      sweepQuery(
+        { ...store.getState(), inputs: curve.measured.inputs },
+        {
+          switch: parameter.key,
+          metric: metric.name,
+          values: sweptValues(curve),
+        },
+      ),
     )
   return (
     <>
       <div className="card-answer">
         <p className="card-note">
-          {metric.label} ({hasOthers ? BRIEF_RUN : 'whole run'})
+          {metric.label} (
+          {hasOthers
+            ? BRIEF_RUN
+            : curve.measured === curve.run
+              ? 'whole run'
+              : 'in a run like the plot’s'}
+          )
         </p>
         {parameter.kind === 'number' && !hasWords ? (
           <>

@@ -37,6 +37,10 @@ export function takenByPlot(document: ScenarioDocument, name: string, values: Va
   )
 }
 
+/** The values that the first plot among the figures gives to all of its runs, such as their length. */
+export const fixedByPlot = (document: ScenarioDocument, names: readonly string[]): Values =>
+  sweepOf(document, names.find(isPlot) ?? '')?.set ?? {}
+
 const valuesKey = (document: ScenarioDocument, name: string, values: Values): string =>
   String(Object.entries(takenByPlot(document, name, values)).sort())
 

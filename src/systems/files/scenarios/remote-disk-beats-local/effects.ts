@@ -4,6 +4,7 @@ import {
   falls,
   follows,
   measured,
+  opposes,
   rises,
   stays,
   whenChanged,
@@ -11,28 +12,44 @@ import {
 } from '../../../../document/authoring/effect-parts.ts'
 import { atLeast, is } from '../../../../document/authoring/shorthand.ts'
 
+/** The picture ends with W’s last page, so the effects measure D only until then. */
 export const effects: readonly Effect[] = [
   whenSet(
     'readAhead',
     'on',
-    [falls('pageMs')],
+    [falls('concurrentPageMs')],
     'F reads the next page while this one travels, so the disk and the network work at the same time.',
   ),
   whenSet(
     'readAhead',
     'off',
-    [rises('pageMs')],
+    [rises('concurrentPageMs')],
     'F starts its disk only when a READ arrives, so the disk is idle while the messages travel.',
   ),
   whenChanged(
     'readAhead',
-    [stays('pageMs'), differs('readAheadHits'), atLeast('clients', 5)],
+    [stays('concurrentPageMs'), differs('readAheadHits'), atLeast('clients', 5)],
     'The other clients keep F’s disk busy anyway, so there is little idle time for read-ahead to use.',
   ),
   whenChanged(
     'clients',
     [follows('concurrentPageMs')],
     'All diskless clients share F’s disk, so D’s reads queue behind the others’. W’s own disk serves nobody else.',
+  ),
+  whenChanged(
+    'remoteDiskMs',
+    [follows('concurrentPageMs')],
+    'Every page that F does not have in memory costs one access of its disk, and any other client’s request waits for that too.',
+  ),
+  whenChanged(
+    'network',
+    [differs('concurrentPageMs'), is('readAhead', 'off')],
+    'Without read-ahead, F’s disk is idle while the messages travel, so their time is added to every page.',
+  ),
+  whenChanged(
+    'neighboursAtMs',
+    [opposes('concurrentPageMs')],
+    'D has F’s disk to itself until the other clients begin.',
   ),
   whenChanged(
     'localDiskMs',
@@ -42,7 +59,7 @@ export const effects: readonly Effect[] = [
   whenSet(
     'access',
     'random',
-    [measured('pageMs'), falls('readAheadHits')],
+    [measured('concurrentPageMs'), falls('readAheadHits')],
     'F cannot predict the next READ, so it reads nothing ahead. Every miss costs the disk’s time plus the network’s.',
   ),
   whenSet(

@@ -12,14 +12,20 @@ import {
   whenRaised,
   whenSet,
 } from '../../../../document/authoring/effect-parts.ts'
-import { is } from '../../../../document/authoring/shorthand.ts'
+import { atLeast, atMost, is } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(
     'segments',
     'off',
-    [rises('framesPerPage')],
+    [rises('framesPerPage'), atMost('pageBytes', 1024)],
     'The page needs a transfer of its own, which adds a round trip to the request and its reply.',
+  ),
+  whenSet(
+    'segments',
+    'off',
+    [measured('framesPerPage'), atLeast('pageBytes', 1025)],
+    'A page of more than 1 KB needs a transfer of its own either way, so no round trip is added. That transfer now carries the first kilobyte too.',
   ),
   whenSet(
     'segments',
