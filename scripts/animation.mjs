@@ -1,4 +1,4 @@
-// npm run animation: films the README's second picture. Needs ImageMagick's `convert`.
+// npm run animation: films the README's first picture. Needs ImageMagick's `convert`.
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -9,15 +9,15 @@ import { findBrowser } from './lib/browser.mjs'
 import { BROWSER_FLAGS } from './lib/browser-flags.mjs'
 import { root } from './lib/project.mjs'
 
-const FRAME_MS = 700
-const MOST_FRAMES = 240
+const FRAME_MS = 250
+/** The film begins once the users have filled some of the Timeline. */
+const SKIPPED_FRAMES = 40
+const FRAMES = 70
 const MENU_FRAMES = 3
-/** After the build, the film looks inside a transaction, a message and a frame. */
-const LEVELS = 3
-/** What the user does during the build: the frame, the machine and the entry of its menu. */
+/** What the user does meanwhile: the frame, the machine and the entry of its menu. */
 const ACTIONS = [
-  [38, 'F1', 'Crash it'],
-  [50, 'F1', 'Restart it'],
+  [16, 'F1', 'Crash it'],
+  [46, 'F1', 'Restart it'],
 ]
 
 await build({ root, logLevel: 'error' })
@@ -34,38 +34,31 @@ try {
   await page.clock.install()
   await page.goto(server.resolvedUrls?.local[0] ?? '')
   await page.getByRole('link', { name: 'Sandbox of The whole system' }).first().click()
-  const settled = page.locator('[data-activity="shell"] [data-settled="true"]')
-  await settled.waitFor()
-  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 10_000)
+  await page.getByRole('switch', { name: 'Other users' }).click()
+  await page.getByRole('list', { name: 'Other users' }).waitFor()
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 2000)
   /** @type {string[]} */
   const film = []
-  /** @param {string} delay in hundredths of a second */
-  const shoot = async (delay) => {
+  /** @param {number} shownMs */
+  const shoot = async (shownMs) => {
     await page.clock.runFor(FRAME_MS)
     const path = join(folder, `${film.length}.png`)
     await page.screenshot({ path, animations: 'disabled' })
-    film.push('-delay', delay, `${path}[900x]`)
+    film.push('-delay', `${shownMs}x1000`, `${path}[1000x]`)
   }
-  await page.getByRole('button', { name: 'Run the build' }).click()
-  for (let frame = 0; frame < 5 || (await settled.count()) === 0; frame++) {
-    if (frame === MOST_FRAMES) throw new Error(`The build takes more than ${MOST_FRAMES} frames.`)
+  for (let frame = 0; frame < SKIPPED_FRAMES; frame++) await shoot(FRAME_MS)
+  film.length = 0
+  for (let frame = 0; frame < FRAMES; frame++) {
     const [, machine, name] = ACTIONS.find(([at]) => at === frame) ?? []
     if (machine) {
       await page.locator(`[data-machine="${machine}"] > rect`).first().click({ force: true })
-      for (let i = 0; i < MENU_FRAMES; i++) await shoot('30')
+      for (let i = 0; i < MENU_FRAMES; i++) await shoot(FRAME_MS)
       await page.getByRole('button', { name: `${name}` }).click()
+      await page.locator('[aria-busy="false"]').first().waitFor()
     }
-    await shoot('20')
+    await shoot(FRAME_MS)
   }
-  await shoot('150')
-  for (let level = 0; level < LEVELS; level++) {
-    await page.getByRole('button', { name: /^Look inside/ }).click()
-    do await shoot('20')
-    while ((await settled.count()) === 0)
-    await shoot('250')
-  }
-  await page.getByRole('navigation', { name: 'Levels' }).getByRole('button').first().click()
-  await shoot('200')
+  await shoot(2000)
   // A reader who has turned animations off sees only the first frame, so the film opens on its last.
   film.unshift(...film.splice(-3))
   // Colours are reduced last, so that a frame stores only the pixels that change.
