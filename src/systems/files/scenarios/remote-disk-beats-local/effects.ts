@@ -42,11 +42,6 @@ export const effects: readonly Effect[] = [
     'Every page that F does not have in memory costs one access of its disk, and any other client’s request waits for that too.',
   ),
   whenChanged(
-    'network',
-    [differs('concurrentPageMs'), is('readAhead', 'off')],
-    'Without read-ahead, F’s disk is idle while the messages travel, so their time is added to every page.',
-  ),
-  whenChanged(
     'neighboursAtMs',
     [opposes('concurrentPageMs')],
     'D has F’s disk to itself until the other clients begin.',
