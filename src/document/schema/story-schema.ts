@@ -211,6 +211,12 @@ export const picture = {
   ),
 }
 
+/** Each page chooses for itself, because an answer or a takeaway may share its picture with a step. */
+export const onPhone = optional(
+  oneOf(['machines', 'figures'] as const),
+  'The only part of the picture that an upright phone draws until Views is pressed.',
+)
+
 export const tie = objectOf({
   sentence: required(prose, 'The first words of a sentence of the text.'),
   at: required(instant, 'The event at which the sentence appears.'),
@@ -306,6 +312,7 @@ export const storyStep = objectOf({
     'Suggestions under the step’s caption, in place of the document’s.',
   ),
   ...picture,
+  onPhone,
   tab: optional(tab, 'The tab that opens with the step. By default, the user’s tab stays.'),
   try: optional(
     text(300),
@@ -365,7 +372,7 @@ export const prediction = objectOf({
   because: optional(prose, 'The explanation shown with the answer.'),
   premise: optional(list(fact, 8, 1), 'Ignored; older files may have it.'),
   reveal: optional(
-    objectOf({ to: instant, ...picture, ...voice }),
-    '`to`, the instant up to which the answering run is played, any of a step’s picture fields, and `ties` and `keywords` for `because`.',
+    objectOf({ to: instant, ...picture, onPhone, ...voice }),
+    '`to`, the instant up to which the answering run is played, any of a step’s picture fields, `onPhone`, and `ties` and `keywords` for `because`.',
   ),
 })

@@ -10,7 +10,7 @@ import {
   required,
   variant,
 } from './base-schemas.ts'
-import { instant, picture, prose } from './story-schema.ts'
+import { instant, onPhone, picture, prose } from './story-schema.ts'
 
 export const sliderQuestion = objectOf({
   question: required(label, 'The text on the button.'),
@@ -31,6 +31,7 @@ export const takeaway = objectOf({
     ),
     'The id of a step whose picture is repeated, or `at` with a step’s `run` and picture fields.',
   ),
+  onPhone,
   slider: optional(
     sliderQuestion,
     'A question that a slider answers. It opens that parameter’s card.',

@@ -26,6 +26,8 @@ export type Picture = Pick<
   | 'invariants'
 >
 
+export type PicturePart = NonNullable<StoryStep['onPhone']>
+
 export type NamedWait = NonNullable<Picture['waits']>[number]
 
 /** What a link calls the last page of a lesson, if that has a picture of its own. */

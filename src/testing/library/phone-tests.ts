@@ -7,6 +7,7 @@ import { answerPicture, stepPicture } from '../../document/story/pictures.ts'
 import { practiceRound } from '../../document/story/practice-round.ts'
 import { sampleOf } from '../harness/sweep-size.ts'
 import { demonstratedRuns } from './demonstration-problems.ts'
+import { countPhoneChoices, problemsOfPhoneChoices } from './phone-part-requirements.ts'
 import { answeringRun, cachedPool } from './practice-problems.ts'
 import { phoneProblems, slideOf, slidesOf } from './slides.ts'
 
@@ -20,6 +21,13 @@ export function testPhonePictures(document: ScenarioDocument, entry: LibraryEntr
         expect.soft(phoneProblems({ runs }), `${need.rule}.${kind}`).toEqual([])
       }
   })
+
+  if (countPhoneChoices(document) > 0)
+    test('the part that a phone keeps has all that the text points at', async () => {
+      const pages = Object.entries(await problemsOfPhoneChoices(document))
+      expect(pages).toHaveLength(countPhoneChoices(document))
+      for (const [name, problems] of pages) expect.soft(problems, name).toEqual([])
+    })
 
   if (entry.practice)
     test('a phone draws each practice question and its answer whole', async () => {

@@ -3,6 +3,7 @@ import { type CSSProperties, type ReactElement, useEffect, useLayoutEffect, useR
 import { useSize } from '../controls/use-size.ts'
 import { keptSize, type PictureBox } from './kept-size.ts'
 import { LessonSvg, type PictureProps } from './lesson-svg.tsx'
+import { heightOfPart } from './picture-part.ts'
 import { AT_REST, type Size, scaleFor, type View } from './scene.ts'
 import { type Enlarging, useEnlarging } from './use-enlarging.ts'
 import { useGestures } from './use-view.ts'
@@ -54,7 +55,9 @@ export function LessonPicture({
   const size = scrolls ? keptSize(props.runs, { width, height, shrinks }) : { width, height, grows }
   useEffect(() => prepare?.({ width, height, shrinks }), [prepare, width, height, shrinks])
   const scale = isStrip ? scaleFor({ ...size, height: size.height * STRIPS }) : props.scale
-  const overflows = size.height > box.height
+  const part = size.grows ? props.part : undefined
+  const drawnHeight = heightOfPart(props.runs, size, part)
+  const overflows = drawnHeight > box.height
   const figures = props.runs.map(({ step }) => step?.figures).join()
   // biome-ignore lint/correctness/useExhaustiveDependencies: other figures start at the top
   useLayoutEffect(() => void ref.current?.scrollTo({ top: 0 }), [figures])
@@ -62,19 +65,19 @@ export function LessonPicture({
     <div
       ref={ref}
       className="lesson-drawing"
-      style={{ ...fixed, '--drawn-height': `${size.height}px` } as CSSProperties}
+      style={{ ...fixed, '--drawn-height': `${drawnHeight}px` } as CSSProperties}
       data-overflows={overflows}
-      data-shrunk={size.height < box.height}
+      data-shrunk={drawnHeight < box.height}
       data-zoomed={pageZoom > 1}
       data-enlarged={!!enlargement}
       tabIndex={overflows ? 0 : undefined}
     >
       <div
         ref={inner}
-        style={size.height === box.height ? undefined : { width, height: size.height }}
+        style={drawnHeight === box.height ? undefined : { width, height: drawnHeight }}
       >
         {size.width > 0 && size.height > 0 && (
-          <LessonSvg {...props} size={size} view={view} enlargement={enlargement} scale={scale} />
+          <LessonSvg {...props} {...{ size, view, enlargement, scale, part }} />
         )}
       </div>
       {(view !== AT_REST || enlargement) && (

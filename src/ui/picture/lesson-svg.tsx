@@ -1,6 +1,15 @@
 /** The picture at a given size. It can be rendered to a string. */
 
-import { memo, type ReactElement, type ReactNode, type RefObject, useEffect, useState } from 'react'
+import {
+  memo,
+  type ReactElement,
+  type ReactNode,
+  type RefObject,
+  useEffect,
+  useMemo,
+  useState,
+} from 'react'
+import type { PicturePart } from '../../document/story/pictures.ts'
 import { CauseMarks } from './cause-marks.tsx'
 import { type Enlargement, viewBoxOf } from './enlargement.ts'
 import { withoutSigns } from './footnote.ts'
@@ -8,6 +17,7 @@ import { keepLast } from './last-scene.ts'
 import { sizeBeforeZoom } from './legible-height.ts'
 import type { PictureRun, PictureStep } from './moment.ts'
 import { Passages } from './passages.tsx'
+import { heightOfPart, panelsOfPart } from './picture-part.ts'
 import { AT_REST, type Panel, type PictureSize, scaleFor, sceneOf, type View } from './scene.ts'
 import { Shapes } from './shapes.tsx'
 import { useShownPanels } from './shown-panels.ts'
@@ -26,6 +36,8 @@ export interface PictureProps {
   readonly overlay?: (svg: RefObject<SVGSVGElement | null>, panels: readonly Panel[]) => ReactNode
   /** Magnifies text and lines. By default it follows the size. */
   readonly scale?: number | undefined
+  /** The only part that is drawn of a phone's picture. */
+  readonly part?: PicturePart | undefined
 }
 
 const KeptShapes = memo(Shapes)
@@ -46,6 +58,7 @@ export function LessonSvg({
   view,
   enlargement,
   describe,
+  part,
   scale = scaleFor(size),
 }: PictureProps & {
   readonly size: PictureSize
@@ -56,14 +69,16 @@ export function LessonSvg({
 }): ReactElement {
   const [layOut] = useState(() => keepLast(sceneOf))
   const inner = sizeBeforeZoom(size, scale)
-  const { width, height } = inner
+  const height = heightOfPart(runs, size, part)
+  const frame = { width: inner.width, height: height / scale }
   const unknown = runs
     .flatMap(({ model, step: own = step }) =>
       (own?.figures ?? []).filter((name) => !model.figures.has(name)),
     )
     .find((name) => !/^(sequence|topology|plot:.*)$/.test(name))
-  const panels = layOut(runs, step, inner, { ...(view ?? AT_REST), event })
-  const ref = useSliding(runs, panels, JSON.stringify([size, view]))
+  const whole = layOut(runs, step, inner, { ...(view ?? AT_REST), event })
+  const panels = useMemo(() => panelsOfPart(whole, part), [whole, part])
+  const ref = useSliding(runs, panels, JSON.stringify([size, view, part]))
   useShownPanels(ref, panels)
   useEffect(() => {
     const layout = { runs, step, event, size, enlargement, scale, ...(view && { view }) }
@@ -104,13 +119,13 @@ export function LessonSvg({
       aria-label="Lesson picture"
       className="self-styled"
       width={size.width}
-      height={size.height}
-      viewBox={viewBoxOf(inner, enlargement)}
+      height={height}
+      viewBox={viewBoxOf(frame, enlargement)}
       data-highlights={JSON.stringify(runs.flatMap((run) => (run.step ?? step)?.highlight ?? []))}
       data-unknown-figure={unknown}
     >
       {describe ? <desc>{describe(panels)}</desc> : null}
-      <rect width={width} height={height} fill="var(--surface)" />
+      <rect {...frame} fill="var(--surface)" />
       {panels.map(draw)}
       <CauseMarks panels={panels} runs={runs} />
       {overlay?.(ref, panels)}

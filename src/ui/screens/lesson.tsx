@@ -129,7 +129,7 @@ export function Lesson(): ReactElement {
           <MapPicture />
         ) : hasDocument ? (
           <WithWords>
-            <Picture />
+            <Picture isWhole={hasControls || wantsTerminals} />
           </WithWords>
         ) : (
           <p className="picture-wait">The run appears when the code has no errors.</p>

@@ -17,6 +17,7 @@ import {
 import { detailsOf } from '../../analysis/lesson/details.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { stageOf } from '../../analysis/lesson/subject.ts'
+import type { PicturePart } from '../../document/story/pictures.ts'
 import { LaneGestures } from '../act/lane-gestures.tsx'
 import { pick } from '../act/pick.ts'
 import { useIsNarrow, useIsOneColumn } from '../controls/use-narrow.ts'
@@ -26,6 +27,7 @@ import { loadTimeline } from '../loading/parts.ts'
 import { withoutExtraFigure } from '../picture/composition.ts'
 import { keptSize, type PictureBox } from '../picture/kept-size.ts'
 import { lanesOfDiagram } from '../picture/lanes.ts'
+import { isPhoneWidth } from '../picture/legible-height.ts'
 import { LessonPicture } from '../picture/lesson-picture.tsx'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { PHONE_WIDTH } from '../picture/machines-room.ts'
@@ -37,6 +39,7 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { viewDiagram } from '../store/pictures/diagram-view.ts'
 import { withCauses } from '../store/pictures/experiment-focus.ts'
 import { prepareNextPages } from '../store/pictures/next-picture.ts'
+import { phonePartHere } from '../store/pictures/phone-part.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { tabHere } from '../store/pictures/tab.ts'
 import { useMagnifying } from '../store/pictures/use-magnifying.ts'
@@ -105,7 +108,8 @@ function usePrepare(): (box: PictureBox) => ReturnType<typeof prepareNextPages> 
   return useCallback((box) => prepareNextPages(store, box), [store])
 }
 
-export function Picture(): ReactElement {
+/** `isWhole` says that a phone's user has asked for more than the page's own part of the picture. */
+export function Picture({ isWhole }: { readonly isWhole: boolean }): ReactElement {
   const live = useApp((s) => s)
   // The held picture follows the tabs, because a long run may take a while.
   const state = { ...shownState(live), tab: live.tab, presenting: live.presenting }
@@ -120,23 +124,25 @@ export function Picture(): ReactElement {
   const runs = withCauses(state, pictureRuns(state, model)).map((run) => withStageShare(run, share))
   return (
     <RunSwitch {...{ state, runs, selection, onPick }}>
-      {(drawn) => <PictureOfTab state={state} {...drawn} />}
+      {(drawn) => <PictureOfTab state={state} isWhole={isWhole} {...drawn} />}
     </RunSwitch>
   )
 }
 
 function PictureOfTab({
   state,
+  isWhole,
   runs,
   selection,
   onPick,
-}: DrawnRuns & { readonly state: AppState }): ReactElement {
+}: DrawnRuns & { readonly state: AppState; readonly isWhole: boolean }): ReactElement {
   const store = useAppStore()
   const magnifying = useMagnifying()
   const isPrinting = usePrinting()
   const isOneColumn = useIsOneColumn()
   const prepare = usePrepare()
   const tab = tabHere(state)
+  const phonePart = isOneColumn && !isWhole && !isPrinting ? phonePartHere(state) : undefined
   if (tab === 'diagram' && state.pane === 'run' && state.figure === null)
     return (
       <LessonPicture
@@ -161,6 +167,7 @@ function PictureOfTab({
         scrolls
         shrinks={isOneColumn && !showsCode(state) && !isPrinting}
         prepare={prepare}
+        part={phonePart}
         overlay={(svg, panels) =>
           runs[0] && !runs[0].isReadOnly ? (
             <LaneGestures
@@ -184,7 +191,7 @@ function PictureOfTab({
   const timed = withoutExtraFigure(runs)
   return (
     <MachinesAbove
-      {...{ state: { ...state, selection }, timed, onPick }}
+      {...{ state: { ...state, selection }, timed, onPick, phonePart }}
       isEnlarged={state.presenting && tab === 'timeline'}
     >
       <div className="timeline-place">
@@ -199,12 +206,13 @@ interface MachinesProps extends PropsWithChildren {
   readonly timed: readonly PictureRun[]
   /** Whether cards may take the room of the network. */
   readonly isEnlarged: boolean
+  readonly phonePart: PicturePart | undefined
   onPick(picked: Picked): void
 }
 
 /** The machines in a drawing of their own, above or beside another. */
 function MachinesAbove(props: MachinesProps): ReactElement {
-  const { state, timed, isEnlarged, onPick, children } = props
+  const { state, timed, isEnlarged, phonePart, onPick, children } = props
   const magnifying = useMagnifying()
   const share = useStageShare()
   const figure = timed.length === 1 ? timed.map(ownFigure)[0] : undefined
@@ -221,15 +229,17 @@ function MachinesAbove(props: MachinesProps): ReactElement {
     stageShare && height > box.height
       ? { ...box, height: stageShare * (height - extra) }
       : undefined
+  const stageHeight = stageShare && (grown?.height ?? stageShare * box.height)
+  const omitted = (phonePart === 'figures' && isPhoneWidth(box) && stageHeight) || 0
   return (
     <div
       ref={ref}
       className="stage-and-timeline"
-      style={{ '--growth': `${growth}px` } as CSSProperties}
+      style={{ '--growth': `${growth - omitted}px` } as CSSProperties}
       data-staged={stage !== undefined}
       data-history={timed.length === 1 && stage?.history}
     >
-      {replacesCards(state) ? null : (
+      {replacesCards(state) || omitted > 0 ? null : (
         <div
           className="machines-place"
           data-figure={figure}

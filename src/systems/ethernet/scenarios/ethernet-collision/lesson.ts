@@ -207,6 +207,7 @@ export const lesson: Lesson = {
     picture: 'through',
     sources:
       'The protocol is from Metcalfe and Boggs (1976), with the slot time, jam signal and attempt limit of 10 Mb/s Ethernet. S2 starts at the last possible moment, which is the worst case.',
+    onPhone: 'figures',
     text: '**CSMA/CD**: listen before sending, stop on a collision, and retry after a random backoff. Detection works only if a frame outlasts a round trip, hence Ethernet’s minimum frame size.',
     slider: {
       question: 'From what cable length does a collision go unnoticed?',

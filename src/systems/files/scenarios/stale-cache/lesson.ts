@@ -120,6 +120,7 @@ export const lesson: Lesson = {
       at: { ms: 3899 },
       formerlyAt: [{ ms: 4900 }],
       show: ALL_LANES,
+      onPhone: 'machines',
       text: 'All three workstations now have version 1 and a callback. F is **stateful**: its memory holds a table of these callbacks.',
       note: 'A callback gives silence a meaning, and so anything else that causes silence misleads the workstation. F could keep the table on disk, but then each fetch would need a disk write. The alternative is to let a crash erase the table, and to make sure that the workstations then stop relying on their callbacks.',
       keywords: { 'version 1': 'version 1' },
@@ -273,6 +274,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Validate, or be called back',
     picture: 'told',
+    onPhone: 'figures',
     text: 'Either clients validate their copies, or the server calls back. With a callback, an open needs no message, but a crash can make the server forget its promises.',
     today:
       'An NFSv4 server also calls its clients back. But its promise is a lease, which expires unless the client renews it.',

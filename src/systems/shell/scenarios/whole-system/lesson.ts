@@ -73,6 +73,7 @@ export const lesson: Lesson = {
       from: { kind: 'packetOut', entity: 'W1.coordinator/*' },
       at: { kind: 'forgotten' },
       when: [ON_TOUR],
+      onPhone: 'figures',
       text: 'In the chart, each line is a machine, each arrow is a message, and time runs to the right.\n\nW1 asks the file servers to PREPARE to save a note. Each says YES, and is in doubt until it hears the decision. COMMIT tells them to save it, and each acknowledges with ACK. This is **two-phase commit**, and the all-or-nothing change is a **transaction**, here T1.',
       note: 'If W1 simply sent the note to each server, a crash halfway could leave a change that some readers see and others do not. So the servers first put the change on their disks without showing it. Their YES is a promise to keep it if W1 says so. Only when all who take part have promised may W1 decide to commit. A server is **in doubt** between its promise and the decision, and keeps the file locked.',
       ties: [
@@ -126,6 +127,7 @@ export const lesson: Lesson = {
       at: ALL_COMPILING,
       when: [ON_TOUR],
       assumes: [is('runServers', 1), atLeast('pool', 4)],
+      onPhone: 'machines',
       text: 'The run server picks an idle processor for each compiler. Any will do, because all see the same files. Now four files compile at once, and the group spans five machines. The option -j4 allows no more, so a larger pool would be no faster.',
       try: '\n\nTo crash a machine or drop a message yourself, select it in the picture.',
       ties: [{ sentence: 'Now four', at: { ...COMPILING, nth: 4 } }],
@@ -139,6 +141,7 @@ export const lesson: Lesson = {
       at: CRASH,
       figures: ['sequence'],
       show: { ...FIRST_RESULT, messages: ['make -j4', 'cc *'] },
+      onPhone: 'machines',
       text: 'The last write reached every copy of the note. Now F1 crashes, before any compiler has saved its result.',
       note: 'Two-phase commit needs a YES from every participant, but not every server has to be a participant. A compiler that gets no answer from F1 goes on with the servers that do answer, provided that they are a majority. It need not know whether F1 has crashed or is merely cut off, because only one side of a partition can have a majority. The crash does cost time, since silence is noticed only by a timeout.',
       keywords: { 'F1 crashes': 'crashed' },
@@ -196,6 +199,7 @@ export const lesson: Lesson = {
       reveal: {
         from: PROPOSED,
         to: FIRST_RESULT_SAVED,
+        onPhone: 'figures',
         show: FIRST_RESULT,
         ties: [
           {
@@ -226,6 +230,7 @@ export const lesson: Lesson = {
     },
     sources:
       'The structure is the typical system of Mullender’s 1988 survey, and the kernel follows V. The shell, the file servers and their costs are our own design, and are not fitted to measurements.',
+    onPhone: 'machines',
     text: 'The user types one command, and names no machine.\n\nA **process group** holds the job together across the pool. **Transactions** on a **majority** of the file servers save its results despite a crash.',
     today: 'Kubernetes also runs a job on a pool of machines that the user does not name.',
     omits: 'Users, permissions and program loading. The compiler only writes a checksum.',

@@ -10,7 +10,7 @@ export const PLAIN_BUILD = run('plain-build', 'A build without a fault', {
   interventions: [{ time: 100_500_000, action: 'type', target: 'W1', text: 'make' }],
 })
 
-const IN_BUILD = { run: PLAIN_BUILD.id, when: [ON_TOUR] }
+const IN_BUILD = { run: PLAIN_BUILD.id, when: [ON_TOUR], onPhone: 'figures' } as const
 const PREPARE = 'W1.coordinator-call1/send1'
 const FRAME = `${PREPARE}/SEND.1`
 const SENT = { kind: 'transmitOpen', entity: `${FRAME}/*` }

@@ -88,6 +88,7 @@ export const lesson: Lesson = {
       from: SECOND_PUT,
       at: { ms: 322 },
       ...CHART,
+      onPhone: 'machines',
       text: 'To save time, S writes 70 to both disks at once.',
       note: 'Two copies help only if one event cannot damage both. A crash interrupts every write that is in progress, so two simultaneous writes can fail together. The dangerous interval is short: a crash while the disks are still finding the block would leave both old copies intact. Stable storage takes longer, in order to have no such interval at all.',
       suggestions: [
@@ -113,6 +114,7 @@ export const lesson: Lesson = {
       from: SECOND_PUT,
       at: { ms: 322 },
       ...CHART,
+      onPhone: 'machines',
       text: 'S again writes one disk after the other, and will crash. Cleanup will find two good copies that differ. The blocks have no timestamps.',
       note: 'Either value would be atomic, because StablePut had not returned. What matters is that Cleanup makes the copies equal. Otherwise a reader would get 70 from disk 1 today, and 100 from disk 2 after disk 1 had decayed.\n\nWith this rule, the write takes effect at the moment when disk 1 has a complete new copy.',
       suggestions: [{ label: 'Do not compare good copies', set: { cleanupCompares: 'off' } }],
@@ -240,6 +242,7 @@ export const lesson: Lesson = {
       ...CHART,
       highlight: ['S: Disk 1'],
     },
+    onPhone: 'machines',
     text: 'Two checksummed copies, written one after the other, make a write atomic. Unless both copies go bad, recovery has a complete value to restore.',
     sources:
       'The operations follow Lampson and Sturgis, “Crash Recovery in a Distributed Data Storage System” (1979). The limits of three reads and sixteen writes are this model’s own. So is confirming a value that only one disk has taken: the textbook’s stable write goes on until both have it.',

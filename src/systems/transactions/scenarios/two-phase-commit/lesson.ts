@@ -161,6 +161,7 @@ export const lesson: Lesson = {
       historyFrom: BEGUN,
       from: { ms: 77.5 },
       at: { kind: 'crash' },
+      onPhone: 'machines',
       text: 'This time all vote YES, and then P3 crashes. Only its log survives.',
       note: 'After a restart, a participant acts on its log alone. With no PREPARED record it has promised nothing, so it aborts. With PREPARED and a decision, it carries out that decision. With PREPARED alone it is in doubt, so it takes its locks again and asks C. The diagram draws only the first COMMIT to P3.',
       highlight: ['P3: Log'],
@@ -172,6 +173,7 @@ export const lesson: Lesson = {
       historyFrom: BEGUN,
       from: { ms: 77.5 },
       at: { ms: 81 },
+      onPhone: 'figures',
       text: 'Again all vote YES. C crashes before it sends a decision, and stays down.',
       note: 'Two runs look the same to a participant. In one, C logged COMMIT and crashed. In the other, C crashed a moment earlier, and will answer “aborted” after its restart. Neither a timeout nor a peer that is also in doubt can tell them apart. So the participant must wait, and so must every transaction that needs its locks.\n\nThis is why some systems replicate the coordinator with a consensus protocol.',
       keywords: { YES: 'YES', crashes: 'crashed' },
@@ -312,6 +314,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'One log record decides for all',
     picture: { run: 'commit', from: BEGUN, at: FORGOTTEN, highlight: ['C: log COMMIT'] },
+    onPhone: 'figures',
     text: 'Participants prepare and vote in phase 1, and one record in the coordinator’s log decides for all. The price is that a participant in doubt blocks while the coordinator is down.',
     today:
       'PostgreSQL can be a participant: after PREPARE TRANSACTION, it keeps its locks until it is told the decision.',
