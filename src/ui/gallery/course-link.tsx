@@ -1,7 +1,10 @@
 import type { ReactElement, ReactNode } from 'react'
+import { useAppStore } from '../store/context.ts'
+import { linkTo } from '../store/links/plain-links.ts'
+import { courseLessons } from './course-places.ts'
 import { selectPath, shortCourse } from './path.ts'
 
-/** Opens the hash `to` within the short course, without loading the page again. */
+/** Opens the hash `to` within the short course, without loading the page again. A lesson opens as it does from its card. */
 export function CourseLink({
   to,
   className,
@@ -11,6 +14,8 @@ export function CourseLink({
   readonly className?: string
   readonly children: ReactNode
 }): ReactElement {
+  const store = useAppStore()
+  const lesson = courseLessons.find((each) => linkTo(each) === to)
   return (
     <a
       className={className}
@@ -19,7 +24,8 @@ export function CourseLink({
         if (event.ctrlKey || event.metaKey || event.shiftKey) return
         event.preventDefault()
         selectPath(shortCourse.id)
-        location.hash = to
+        if (lesson) store.getState().open(lesson.id)
+        else location.hash = to
       }}
     >
       {children}

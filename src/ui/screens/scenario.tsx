@@ -4,13 +4,13 @@ import { Announcements } from '../story/announcements.tsx'
 import { RunProgress } from '../viewer/run-progress.tsx'
 import { Lesson } from './lesson.tsx'
 import { useEarlyLoading } from './use-early-loading.ts'
+import { useOpeningMotion } from './use-opening-motion.ts'
 import { usePrint } from './use-print.ts'
-import { useRunThis } from './use-run-this.ts'
 
 export function Scenario(): ReactElement {
   useEarlyLoading()
   usePrint()
-  useRunThis()
+  useOpeningMotion()
   return (
     <>
       <Lesson />

@@ -192,6 +192,8 @@ export interface AppState {
   readonly awaitsLinkCursor: boolean
   /** A link leads into the Sandbox once the lesson’s run has arrived. */
   readonly awaitsSandbox: boolean
+  /** The user has chosen this lesson, whose first step plays once it is on screen. A link opens at rest. */
+  readonly awaitsFirstMotion: boolean
   /** The page that is being opened, until its run has arrived. */
   readonly awaitedPage: LessonPage | null
   readonly approach: Approach | null

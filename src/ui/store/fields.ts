@@ -80,6 +80,7 @@ const FIELDS = {
   pinned: { initial: 0, ...POSITION },
   awaitsLinkCursor: { initial: false, ...OF_SCENARIO },
   awaitsSandbox: { initial: false, resets: ['opening', 'transition'] },
+  awaitsFirstMotion: { initial: false, ...OF_SCENARIO },
   awaitedPage: { initial: null, ...OF_SCENARIO, link: 'source' },
   caption: { initial: null, ...OF_SCENARIO },
   hiddenFrom: { initial: null, ...OF_SCENARIO },

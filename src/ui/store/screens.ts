@@ -97,8 +97,10 @@ function open(store: StoreApi<Store>, find: FindScenario, id: string): void {
     store.setState({ screen: 'gallery' })
     return notify({ sentence: `There is no scenario “${id}”. Choose one below.` })
   }
-  const start = (document: ScenarioDocument): void =>
+  const start = (document: ScenarioDocument): void => {
     openRun({ document, authored: false, inputs: defaultInputs(document), tab: 'diagram' })
+    store.setState(({ embed }) => ({ awaitsFirstMotion: !embed }))
+  }
   if (!(found instanceof Promise)) return start(found)
   const { screen, document: before } = store.getState()
   // The user may have navigated away meanwhile.

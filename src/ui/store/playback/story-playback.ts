@@ -10,6 +10,7 @@ import { explanationHere } from '../changes/experiment.ts'
 import { userFaults } from '../changes/faults.ts'
 import { answerStart, leaveAnswer } from '../modes/answer.ts'
 import { answerHere, experimentHere, isAtTakeaway } from '../modes/mode.ts'
+import { whenReady } from '../runs/when-ready.ts'
 import { hasStory, showsCode } from '../scenario.ts'
 import { showsPage } from '../story/lecture-part.ts'
 import { isAnswerShown, questionHere } from '../story/questions.ts'
@@ -44,13 +45,22 @@ function playStep(store: StoreApi<Store>, index: number): void {
   showStep(store, index, 1, after)
 }
 
-/** A lesson opens at the end of its first step, so nobody has seen that step's motion yet. */
+/** A link opens a lesson at the end of its first step, so its user has not seen that step's motion yet. */
 function isAfterOpeningMotion(state: AppState): boolean {
   const { cursor } = state
   const index = currentStep(state)
   const isAtFirst =
     !answerHere(state) && index === stepOrder(state)[0] && sideOfStep(state) === 'at'
   return isAtFirst && !questionHere(state) && motionStart(state, index, cursor).time < cursor.time
+}
+
+/** Once a lesson has opened on its first step, plays that as Next plays any other. */
+export function playFirstStep(store: StoreApi<Store>): void {
+  store.setState({ awaitsFirstMotion: false })
+  whenReady(store, () => {
+    const state = store.getState()
+    if (hasMotion(state)) showStep(store, currentStep(state), 1)
+  })
 }
 
 /** False if the story has nothing ahead of the cursor, so that the run itself is to be played. */
