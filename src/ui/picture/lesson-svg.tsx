@@ -36,6 +36,8 @@ export interface PictureProps {
   readonly overlay?: (svg: RefObject<SVGSVGElement | null>, panels: readonly Panel[]) => ReactNode
   /** Magnifies text and lines. By default it follows the size. */
   readonly scale?: number | undefined
+  /** No label has larger type than this (px). */
+  readonly largestLabel?: number | undefined
   /** The only part that is drawn of a phone's picture. */
   readonly part?: PicturePart | undefined
 }
@@ -59,6 +61,7 @@ export function LessonSvg({
   enlargement,
   describe,
   part,
+  largestLabel = Number.POSITIVE_INFINITY,
   scale = scaleFor(size),
 }: PictureProps & {
   readonly size: PictureSize
@@ -94,6 +97,7 @@ export function LessonSvg({
       transform={`translate(${panel.x} ${panel.y}) scale(${panel.scale})`}
     >
       <KeptShapes
+        largestType={largestLabel / (scale * panel.scale)}
         sketch={
           onPick
             ? panel.sketch
@@ -109,7 +113,7 @@ export function LessonSvg({
         selection={event ? { entity: event } : selection}
         onPick={onPick}
       />
-      <Passages shapes={panel.sketch.shapes} />
+      <Passages shapes={panel.sketch.shapes} largestType={largestLabel / (scale * panel.scale)} />
     </g>
   )
   return (

@@ -34,17 +34,17 @@ const lineElement = ({ at: [x, y], size, spans, text, full }: Line, key: number)
 )
 
 const Passage = memo(
-  ({ lines }: { readonly lines: readonly Line[] }) => (
+  ({ lines, size }: { readonly lines: readonly Line[]; readonly size: number }) => (
     <text
       data-passage={lines[0]?.passage?.id}
-      fontSize={lines[0]?.size}
+      fontSize={size}
       direction={lines[0]?.passage?.direction}
     >
       {lines.map(lineElement)}
     </text>
   ),
   // The lines of a passage are made together.
-  (before, now) => before.lines[0] === now.lines[0],
+  (before, now) => before.lines[0] === now.lines[0] && before.size === now.size,
 )
 
 /** A click that selects no words belongs to the target beneath them. */
@@ -93,7 +93,13 @@ function followDrag({ currentTarget: group, button }: Click): void {
   listen('dragstart', () => dragging.abort())
 }
 
-export function Passages({ shapes }: { readonly shapes: readonly Shape[] }): ReactElement | null {
+export function Passages({
+  shapes,
+  largestType,
+}: {
+  readonly shapes: readonly Shape[]
+  readonly largestType: number
+}): ReactElement | null {
   const all = shapes.filter((shape): shape is Line => 'passage' in shape)
   if (all.length === 0) return null
   return (
@@ -107,7 +113,7 @@ export function Passages({ shapes }: { readonly shapes: readonly Shape[] }): Rea
       onMouseDown={followDrag}
     >
       {[...groupBy(all, ({ passage }) => passage?.id)].map(([id, lines]) => (
-        <Passage key={id} lines={lines} />
+        <Passage key={id} lines={lines} size={Math.min(largestType, lines[0]?.size ?? 0)} />
       ))}
     </g>
   )

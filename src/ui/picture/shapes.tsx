@@ -52,20 +52,26 @@ function element(shape: Shape, key: number | string, event?: number): ReactEleme
   )
 }
 
+/** A smaller label keeps its place, and so fits wherever the larger one did. */
+const withTypeUpTo = (shape: Shape, size: number): Shape =>
+  shape.type === 'text' && shape.size > size ? { ...shape, size } : shape
+
 type Known = Map<number | string, readonly [Shape, ReactElement]>
 
 /** Shapes with one id are told apart by their type and order. */
 function elements(
   shapes: readonly Shape[],
   known: Known,
+  largestType: number,
   events?: Sketch['events'],
 ): (ReactElement | null)[] {
   if (known.size > 4 * shapes.length) known.clear()
   // React skips an element that it has seen, and most shapes stay as they are from frame to frame.
-  const kept = (shape: Shape, key: number | string): ReactElement => {
+  const kept = (given: Shape, key: number | string): ReactElement => {
+    const shape = withTypeUpTo(given, largestType)
     const last = known.get(key)
     if (last && isSame(last[0], shape)) return last[1]
-    const made = element(shape, key, events?.get(shape)?.record)
+    const made = element(shape, key, events?.get(given)?.record)
     known.set(key, [shape, made])
     return made
   }
@@ -84,8 +90,11 @@ function elements(
 
 export function Shapes({
   sketch,
+  largestType = Number.POSITIVE_INFINITY,
 }: {
   readonly sketch: Pick<Sketch, 'width' | 'shapes' | 'highlights'> & Partial<Pick<Sketch, 'events'>>
+  /** In the sketch's own units. */
+  readonly largestType?: number | undefined
 }): ReactElement {
   const [known] = useState<Known>(() => new Map())
   const marker = ({ box, matches }: Sketch['highlights'][number], key: number): ReactElement => (
@@ -101,7 +110,7 @@ export function Shapes({
       strokeLinejoin="round"
       textRendering="geometricPrecision"
     >
-      {elements(sketch.shapes, known, sketch.events)}
+      {elements(sketch.shapes, known, largestType, sketch.events)}
       {sketch.highlights.map(marker)}
     </g>
   )

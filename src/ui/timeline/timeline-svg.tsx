@@ -16,6 +16,7 @@ import { Shapes } from '../picture/shapes.tsx'
 import { useShownPanels } from '../picture/shown-panels.ts'
 import { Targets } from '../picture/targets.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
+import { useLargestLabel } from '../store/pictures/use-largest-label.ts'
 import { endOnScreen } from '../store/runs/on-screen.ts'
 import { FoldButtons } from './fold-buttons.tsx'
 import { lanesOfTimeline } from './lanes.ts'
@@ -33,9 +34,11 @@ interface Props extends Pick<PictureProps, 'runs' | 'selection' | 'onPick'> {
 
 const KeptShapes = memo(Shapes)
 
-const shapesOf = (layers: TimelinePanel['layers']): ReactNode =>
+const shapesOf = (layers: TimelinePanel['layers'], largestType: number): ReactNode =>
   // biome-ignore lint/suspicious/noArrayIndexKey: a layer keeps its index
-  layers.map((layer, i) => (layer?.shapes.length ? <KeptShapes key={i} sketch={layer} /> : null))
+  layers.map((layer, i) =>
+    layer?.shapes.length ? <KeptShapes key={i} sketch={layer} largestType={largestType} /> : null,
+  )
 
 /** Targets are invisible unless selected, so during playback they are renewed only when one is added. */
 const KeptTargets = memo<
@@ -55,7 +58,8 @@ function StickyAxes({
   scene,
   scale,
   width,
-}: Pick<Props, 'scene' | 'scale' | 'width'>): ReactElement[] {
+  largestType,
+}: Pick<Props, 'scene' | 'scale' | 'width'> & { readonly largestType: number }): ReactElement[] {
   return scene.panels.map(({ comparedRun, y, top, sketch, layers, background }) => (
     <div
       key={comparedRun}
@@ -69,7 +73,7 @@ function StickyAxes({
         height={(AXIS_HEIGHT - 3) * scale}
         viewBox={`0 ${top} ${width / scale} ${AXIS_HEIGHT - 3}`}
       >
-        {shapesOf(layers.slice(0, background))}
+        {shapesOf(layers.slice(0, background), largestType)}
       </svg>
     </div>
   ))
@@ -87,6 +91,7 @@ export function TimelineSvg({
   const store = useAppStore()
   const { panels, range, left, x, height } = scene
   const isPlaying = useApp((s) => s.playing)
+  const largestType = (useLargestLabel() ?? Number.POSITIVE_INFINITY) / scale
   const pick = usePicking(scene, { selection, onPick })
   const ref = useRef<SVGSVGElement>(null)
   useSlide(ref, scene, !!scene.playhead)
@@ -102,7 +107,7 @@ export function TimelineSvg({
   return (
     <>
       <FoldButtons scene={scene} scale={scale} />
-      {scrolls ? <StickyAxes scene={scene} scale={scale} width={width} /> : null}
+      {scrolls ? <StickyAxes {...{ scene, scale, width, largestType }} /> : null}
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: the playback bar moves the cursor by keyboard */}
       <svg
         ref={ref}
@@ -123,9 +128,11 @@ export function TimelineSvg({
             aria-label={panel.name}
             transform={`translate(0 ${panel.y})`}
           >
-            {shapesOf(panel.layers.slice(0, panel.background))}
+            {shapesOf(panel.layers.slice(0, panel.background), largestType)}
             <g>
-              <g className="timeline-events">{shapesOf(panel.layers.slice(panel.background))}</g>
+              <g className="timeline-events">
+                {shapesOf(panel.layers.slice(panel.background), largestType)}
+              </g>
             </g>
             <KeptTargets
               isReadOnly={runs[i]?.isReadOnly}

@@ -42,6 +42,7 @@ import { prepareNextPages } from '../store/pictures/next-picture.ts'
 import { phonePartHere } from '../store/pictures/phone-part.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { tabHere } from '../store/pictures/tab.ts'
+import { useLargestLabel } from '../store/pictures/use-largest-label.ts'
 import { useMagnifying } from '../store/pictures/use-magnifying.ts'
 import { usePlots } from '../store/pictures/use-plots.ts'
 import { replacesCards, showsCode } from '../store/scenario.ts'
@@ -137,7 +138,7 @@ function PictureOfTab({
   onPick,
 }: DrawnRuns & { readonly state: AppState; readonly isWhole: boolean }): ReactElement {
   const store = useAppStore()
-  const magnifying = useMagnifying()
+  const magnifying = { ...useMagnifying(), largestLabel: useLargestLabel() }
   const isPrinting = usePrinting()
   const isOneColumn = useIsOneColumn()
   const prepare = usePrepare()
@@ -213,7 +214,7 @@ interface MachinesProps extends PropsWithChildren {
 /** The machines in a drawing of their own, above or beside another. */
 function MachinesAbove(props: MachinesProps): ReactElement {
   const { state, timed, isEnlarged, phonePart, onPick, children } = props
-  const magnifying = useMagnifying()
+  const magnifying = { ...useMagnifying(), largestLabel: useLargestLabel() }
   const share = useStageShare()
   const figure = timed.length === 1 ? timed.map(ownFigure)[0] : undefined
   const stage = figure || !timed[0] ? undefined : stageOf(timed[0].model, timed[0].step?.show)

@@ -5,6 +5,7 @@ import { viewBoxOf } from '../picture/enlargement.ts'
 import type { Size } from '../picture/scene.ts'
 import { Shapes } from '../picture/shapes.tsx'
 import { type Enlarging, useEnlarging } from '../picture/use-enlarging.ts'
+import { useLargestLabel } from '../store/pictures/use-largest-label.ts'
 import type { MapDiagram } from './map-diagram.ts'
 
 const KeptShapes = memo(Shapes)
@@ -43,6 +44,7 @@ export function MapDrawing({
 }: Props): ReactElement {
   const { enlargement, onChange } = enlarging
   useEnlarging(ref, enlarging)
+  const largestLabel = useLargestLabel()
   return (
     <div
       ref={ref}
@@ -61,7 +63,10 @@ export function MapDrawing({
           {...size}
           viewBox={viewBoxOf(diagram.sketch, enlargement)}
         >
-          <KeptShapes sketch={diagram.sketch} />
+          <KeptShapes
+            sketch={diagram.sketch}
+            largestType={largestLabel && (largestLabel * diagram.sketch.width) / size.width}
+          />
           {children}
         </svg>
       ) : null}
