@@ -55,8 +55,7 @@ export function LessonPicture({
   const size = scrolls ? keptSize(props.runs, { width, height, shrinks }) : { width, height, grows }
   useEffect(() => prepare?.({ width, height, shrinks }), [prepare, width, height, shrinks])
   const scale = isStrip ? scaleFor({ ...size, height: size.height * STRIPS }) : props.scale
-  const part = size.grows ? props.part : undefined
-  const drawnHeight = heightOfPart(props.runs, size, part)
+  const drawnHeight = heightOfPart(props.runs, size, props.part)
   const overflows = drawnHeight > box.height
   const figures = props.runs.map(({ step }) => step?.figures).join()
   // biome-ignore lint/correctness/useExhaustiveDependencies: other figures start at the top
@@ -77,7 +76,7 @@ export function LessonPicture({
         style={drawnHeight === box.height ? undefined : { width, height: drawnHeight }}
       >
         {size.width > 0 && size.height > 0 && (
-          <LessonSvg {...props} {...{ size, view, enlargement, scale, part }} />
+          <LessonSvg {...props} size={size} view={view} enlargement={enlargement} scale={scale} />
         )}
       </div>
       {(view !== AT_REST || enlargement) && (

@@ -30,6 +30,7 @@ import { Picture } from '../viewer/picture.tsx'
 import { WithWords } from '../viewer/picture-words.tsx'
 import { declaredShare, phoneGrowth, SESSION_GROWTH } from '../viewer/stage-share.ts'
 import { TabDescription, Tabs } from '../viewer/tabs.tsx'
+import { usePhonePart } from '../viewer/use-phone-part.ts'
 import { usePointerActivity, usePresentation } from './use-presentation.ts'
 import './lesson-screen.css'
 import './story-column.css'
@@ -81,6 +82,7 @@ export function Lesson(): ReactElement {
   const usersTab = useUsersTab(isShellPhone, wantsTerminals)
   const isNarrow = useIsNarrow()
   const [hasControls, setHasControls] = useState(false)
+  const phonePart = usePhonePart(hasControls || wantsTerminals)
   const phoneSizes = {
     '--stage-share': useApp(declaredShare) ?? 0,
     '--session-growth': SESSION_GROWTH,
@@ -122,14 +124,14 @@ export function Lesson(): ReactElement {
         {isNarrow && kind === 'challenge' && !isShellPhone ? <ChallengeGoal /> : null}
         {hasVariables ? <Variables /> : null}
         {(mode === 'page' || isNarrow || hasSideTerminals || isInside) && !isMap ? (
-          <Tabs terminal={terminalTab} users={usersTab} />
+          <Tabs terminal={terminalTab} users={usersTab} hidesChart={phonePart === 'machines'} />
         ) : null}
         {isNarrow && hasControls && !isMap && !isShellPhone ? <TabDescription /> : null}
         {isMap ? (
           <MapPicture />
         ) : hasDocument ? (
           <WithWords>
-            <Picture isWhole={hasControls || wantsTerminals} />
+            <Picture phonePart={phonePart} />
           </WithWords>
         ) : (
           <p className="picture-wait">The run appears when the code has no errors.</p>

@@ -27,7 +27,6 @@ import { loadTimeline } from '../loading/parts.ts'
 import { withoutExtraFigure } from '../picture/composition.ts'
 import { keptSize, type PictureBox } from '../picture/kept-size.ts'
 import { lanesOfDiagram } from '../picture/lanes.ts'
-import { isPhoneWidth } from '../picture/legible-height.ts'
 import { LessonPicture } from '../picture/lesson-picture.tsx'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { PHONE_WIDTH } from '../picture/machines-room.ts'
@@ -39,7 +38,6 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { viewDiagram } from '../store/pictures/diagram-view.ts'
 import { withCauses } from '../store/pictures/experiment-focus.ts'
 import { prepareNextPages } from '../store/pictures/next-picture.ts'
-import { phonePartHere } from '../store/pictures/phone-part.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { tabHere } from '../store/pictures/tab.ts'
 import { useLargestLabel } from '../store/pictures/use-largest-label.ts'
@@ -109,8 +107,11 @@ function usePrepare(): (box: PictureBox) => ReturnType<typeof prepareNextPages> 
   return useCallback((box) => prepareNextPages(store, box), [store])
 }
 
-/** `isWhole` says that a phone's user has asked for more than the page's own part of the picture. */
-export function Picture({ isWhole }: { readonly isWhole: boolean }): ReactElement {
+interface PictureProps {
+  readonly phonePart?: PicturePart | undefined
+}
+
+export function Picture({ phonePart }: PictureProps): ReactElement {
   const live = useApp((s) => s)
   // The held picture follows the tabs, because a long run may take a while.
   const state = { ...shownState(live), tab: live.tab, presenting: live.presenting }
@@ -125,25 +126,24 @@ export function Picture({ isWhole }: { readonly isWhole: boolean }): ReactElemen
   const runs = withCauses(state, pictureRuns(state, model)).map((run) => withStageShare(run, share))
   return (
     <RunSwitch {...{ state, runs, selection, onPick }}>
-      {(drawn) => <PictureOfTab state={state} isWhole={isWhole} {...drawn} />}
+      {(drawn) => <PictureOfTab state={state} phonePart={phonePart} {...drawn} />}
     </RunSwitch>
   )
 }
 
 function PictureOfTab({
   state,
-  isWhole,
+  phonePart,
   runs,
   selection,
   onPick,
-}: DrawnRuns & { readonly state: AppState; readonly isWhole: boolean }): ReactElement {
+}: DrawnRuns & PictureProps & { readonly state: AppState }): ReactElement {
   const store = useAppStore()
   const magnifying = { ...useMagnifying(), largestLabel: useLargestLabel() }
   const isPrinting = usePrinting()
   const isOneColumn = useIsOneColumn()
   const prepare = usePrepare()
   const tab = tabHere(state)
-  const phonePart = isOneColumn && !isWhole && !isPrinting ? phonePartHere(state) : undefined
   if (tab === 'diagram' && state.pane === 'run' && state.figure === null)
     return (
       <LessonPicture
@@ -202,12 +202,11 @@ function PictureOfTab({
   )
 }
 
-interface MachinesProps extends PropsWithChildren {
+interface MachinesProps extends PropsWithChildren, PictureProps {
   readonly state: AppState
   readonly timed: readonly PictureRun[]
   /** Whether cards may take the room of the network. */
   readonly isEnlarged: boolean
-  readonly phonePart: PicturePart | undefined
   onPick(picked: Picked): void
 }
 
@@ -231,7 +230,7 @@ function MachinesAbove(props: MachinesProps): ReactElement {
       ? { ...box, height: stageShare * (height - extra) }
       : undefined
   const stageHeight = stageShare && (grown?.height ?? stageShare * box.height)
-  const omitted = (phonePart === 'figures' && isPhoneWidth(box) && stageHeight) || 0
+  const omitted = (phonePart === 'figures' && stageHeight) || 0
   return (
     <div
       ref={ref}

@@ -33,6 +33,8 @@ interface Props {
   readonly terminal?: Cover | undefined
   /** Given if the other users' rows are. */
   readonly users?: Cover | undefined
+  /** A phone draws only the machines, so no tab is chosen. */
+  readonly hidesChart?: boolean
 }
 
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
@@ -113,7 +115,7 @@ function TimelineHint(): ReactElement {
   )
 }
 
-export function Tabs({ terminal, users }: Props): ReactElement {
+export function Tabs({ terminal, users, hidesChart }: Props): ReactElement {
   const { setState } = useAppStore()
   const tab = useApp(tabHere)
   // In real time, single messages and frames would only flash by.
@@ -127,7 +129,7 @@ export function Tabs({ terminal, users }: Props): ReactElement {
     (s) => isShell && s.challenge !== null && s.document?.view?.figure === 'activity',
   )
   const isWholeSession = useApp((s) => s.mode.kind === 'shell' && s.inside === null)
-  const isCovered = terminal?.isShown || users?.isShown
+  const isCovered = terminal?.isShown || users?.isShown || hidesChart
   const isInvited = useApp((s) => s.mode.kind === 'story' && !!stepHere(s)?.try)
   const hasOneChart = useApp((s) => onlyTab(shownState(s)) !== undefined)
   const { stageShare = 0, hasTabsBelow = false } = useStageShare() ?? {}
