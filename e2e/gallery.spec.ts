@@ -266,6 +266,30 @@ test('the Start here card plays until it is paused, and not if motion is reduced
   expect(await changes()).toBe(false)
 })
 
+test('a card plays its lesson’s first step, and a reload opens that at rest', async ({
+  app,
+  page,
+}) => {
+  await app.open()
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  // Every frame is noted, because the finished step must not flash up first.
+  await page.evaluate(() => {
+    globalThis.balances = new Set()
+    new MutationObserver(() => {
+      const disks = document.querySelector('[data-stage]')?.textContent
+      if (disks) globalThis.balances.add(/70/.test(disks.replace('StablePut 70', '')) ? 70 : 100)
+    }).observe(document.body, { subtree: true, childList: true, characterData: true })
+  })
+  await page.locator('#scn-stable-storage').click()
+  await page.getByRole('button', { name: 'Pause' }).waitFor()
+  for (const faster of ']]') await page.keyboard.press(faster)
+  await app.settled()
+  expect(await page.evaluate(() => [...globalThis.balances])).toEqual([100, 70])
+  await page.reload()
+  await app.picture.locator('[data-stage]').waitFor()
+  await expect(app.picture.getByText('70', { exact: true })).toHaveCount(2, { timeout: 100 })
+})
+
 test('a card shows its lesson’s picture, and tasks and related lessons can be found', async ({
   app,
   page,

@@ -17,14 +17,13 @@ const machine = (page, name) =>
     .first()
 
 /** In px on the screen. */
-const smallestLabel = (page) =>
+const labelSizes = (page) =>
   page
-    .locator('.lesson-drawing text')
+    .locator('.picture-place svg text')
     .evaluateAll((labels) =>
-      Math.min(
-        ...labels.map((its) => parseFloat(getComputedStyle(its).fontSize) * its.getScreenCTM().a),
-      ),
+      labels.map((its) => parseFloat(getComputedStyle(its).fontSize) * its.getScreenCTM().a),
     )
+const smallestLabel = async (page) => Math.min(...(await labelSizes(page)))
 
 /** In a narrow window, the main button scrolls until the end of the page is above the foot. */
 const readUntilInView = (page, last) =>
@@ -92,6 +91,32 @@ for (const [mode, width, height] of [
     if (mode.includes('phone'))
       await readUntilInView(page, app.story.getByText('Practise', { exact: true }))
   })
+
+test('no label is larger than the heading, unless the picture is enlarged or presented', async ({
+  app,
+  page,
+}) => {
+  const excess = async () => {
+    const size = await page.locator('h1').evaluate((its) => getComputedStyle(its).fontSize)
+    return Math.max(...(await labelSizes(page))) - parseFloat(size)
+  }
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await app.openLesson('price-of-consistency')
+  await expect.poll(excess).toBeCloseTo(0, 1)
+  await page.setViewportSize({ width: 2560, height: 1440 })
+  await expect.poll(excess).toBeCloseTo(0, 1)
+  await page.keyboard.press('z')
+  // Twice the heading's size would be the limited type, enlarged.
+  await expect.poll(excess).toBeGreaterThan(60)
+  await page.getByRole('button', { name: 'Reset view' }).click()
+  await page.keyboard.press('p')
+  await expect.poll(excess).toBeGreaterThan(10)
+  await page.keyboard.press('p')
+  await app.openLesson('lost-reply')
+  await app.tab('Timeline')
+  await page.locator('.timeline text').first().waitFor()
+  await expect.poll(excess).toBeCloseTo(0, 1)
+})
 
 test('under a high picture, a phone shows the sentence that plays, and then leads to the text', async ({
   app,

@@ -93,9 +93,9 @@ export class AppPage {
   async scenario(title: RegExp | string, by: 'pointer' | 'key' = 'pointer'): Promise<void> {
     const outsideCourse = this.page.locator('a:not(.course a)')
     const card = this.page.getByRole('link', { name: title }).and(outsideCourse).first()
+    await this.page.emulateMedia({ reducedMotion: 'reduce' })
     if (by === 'key') await card.press('Enter')
     else await card.click()
-    await this.page.emulateMedia({ reducedMotion: 'reduce' })
     await this.settled()
   }
 

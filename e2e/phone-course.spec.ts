@@ -29,6 +29,25 @@ test('a suggestion that lies just under the foot comes into view without a press
   await expect(page.locator('.lesson-drawing svg')).toBeInViewport({ ratio: 0.97 })
 })
 
+test('Raft’s ring fits with its sentence, and Views adds the chart without resizing it', async ({
+  app,
+  page,
+}) => {
+  await app.openLink(linkToPage('raft-election', 'timers'))
+  const parts = app.picture.locator('[role="graphics-object"]')
+  const ring = app.picture.locator('[data-stage]')
+  await expect(parts).toHaveCount(1)
+  expect(await readToEnd(page)).toEqual({ presses: 0, hidesOffer: false })
+  await expect(page.locator('.lesson-drawing svg')).toBeInViewport({ ratio: 0.99 })
+  const { height } = await ring.boundingBox()
+  await button(page, 'Views').click()
+  await expect(parts).toHaveCount(2)
+  expect((await ring.boundingBox()).height).toBeCloseTo(height, 1)
+  await button(page, 'Views').click()
+  await page.setViewportSize(TURNED_PHONE)
+  await expect(parts).toHaveCount(2)
+})
+
 test('the rules follow their introduction, and one press skips them for a challenge and the Sandbox', async ({
   app,
   page,

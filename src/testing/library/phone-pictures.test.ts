@@ -1,6 +1,8 @@
 // A narrow picture must not say something else than a wide one.
 import { expect, test } from 'vitest'
+import { libraryDocument } from '../../registry/catalogue.ts'
 import { slideOf } from './lesson-pages.ts'
+import { problemsOfPhoneChoices } from './phone-part-requirements.ts'
 import { phonePanels } from './slides.ts'
 
 const shapesOf = async (lesson, step) =>
@@ -52,4 +54,17 @@ test('“cut off” does not follow the label of the message that arrives', asyn
     ({ text, box }) => text === 'cut off' && box.x < arrived.x + arrived.width + arrived.height,
   )
   expect(following).toEqual([])
+})
+
+test('a choice that leaves out what a sentence points at is found', async () => {
+  const lesson = libraryDocument('two-phase-commit')
+  const wrong = { yes: 'figures', instant: 'machines' }
+  const story = lesson.story.map((step) =>
+    step.id in wrong ? { ...step, onPhone: wrong[step.id] } : step,
+  )
+  expect(await problemsOfPhoneChoices({ ...lesson, story })).toMatchObject({
+    // The first is lit only on the way, between two ties.
+    yes: ['“P*: Log” is not among the figures', '“C: Votes” is not among the figures'],
+    instant: ['“log COMMIT” is not among the machines'],
+  })
 })

@@ -35,8 +35,8 @@ interface Props extends Pick<PictureProps, 'runs' | 'selection' | 'onPick'> {
 const KeptShapes = memo(Shapes)
 
 const shapesOf = (layers: TimelinePanel['layers'], largestType: number): ReactNode =>
-  // biome-ignore lint/suspicious/noArrayIndexKey: a layer keeps its index
   layers.map((layer, i) =>
+    // biome-ignore lint/suspicious/noArrayIndexKey: a layer keeps its index
     layer?.shapes.length ? <KeptShapes key={i} sketch={layer} largestType={largestType} /> : null,
   )
 

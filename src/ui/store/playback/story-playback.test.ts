@@ -10,12 +10,32 @@ import { pictureRuns } from '../pictures/step-focus.ts'
 import { isAnswerShown, questionHere } from '../story/questions.ts'
 import { sideOfStep, stepHere } from '../story/steps.ts'
 import { finishApproach, playLesson, readingSeconds } from './lesson-playback.ts'
+import { playFirstStep } from './story-playback.ts'
 
 async function opened(id = 'two-phase-commit') {
   const page = testPage()
   await page.open(libraryDocument(id))
   return { ...page, place: () => `${sideOfStep(page.state())} ${stepHere(page.state())?.id}` }
 }
+
+test('a chosen lesson plays its first step, and Next ends that motion without skipping the text', async () => {
+  const { store, state, act, place } = await opened()
+  expect(state().awaitsFirstMotion).toBe(false)
+  await act((s) => s.open('two-phase-commit'))
+  expect(state().awaitsFirstMotion).toBe(true)
+  playFirstStep(store)
+  expect([place(), state().playing, state().awaitsFirstMotion]).toEqual([
+    'before problem',
+    true,
+    false,
+  ])
+  state().storyStep(1)
+  expect([place(), state().playing]).toEqual(['at problem', false])
+
+  store.setState({ embed: true })
+  await act((s) => s.open('two-phase-commit'))
+  expect(state().awaitsFirstMotion).toBe(false)
+})
 
 test('Play moves as Next does, leaves time to read, goes on to other runs, and stops at a question', async () => {
   const { store, state, act, place } = await opened()
