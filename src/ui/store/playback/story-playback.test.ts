@@ -5,6 +5,7 @@ import { playbackProblems } from '../../../testing/library/playback-requirements
 import { testPage } from '../../../testing/page/page.ts'
 import { withoutExtraFigure } from '../../picture/composition.ts'
 import { experimentIndex } from '../changes/experiment.ts'
+import { linkOf } from '../links/link.ts'
 import { answerHere, isAtTakeaway } from '../modes/mode.ts'
 import { pictureRuns } from '../pictures/step-focus.ts'
 import { isAnswerShown, questionHere } from '../story/questions.ts'
@@ -23,7 +24,10 @@ test('a chosen lesson plays its first step, and Next ends that motion without sk
   expect(state().awaitsFirstMotion).toBe(false)
   await act((s) => s.open('two-phase-commit'))
   expect(state().awaitsFirstMotion).toBe(true)
+  const link = linkOf(state())
   playFirstStep(store)
+  playLesson(store, 0.5)
+  expect(linkOf(state())).toBe(link)
   expect([place(), state().playing, state().awaitsFirstMotion]).toEqual([
     'before problem',
     true,

@@ -6,6 +6,7 @@ import { defaultInputs } from '../../../document/default-inputs.ts'
 import { activeSteps, stepIndex } from '../../../document/story/active-steps.ts'
 import { type LessonPage, lessonInputs, pageIndex } from '../../../document/story/pages.ts'
 import { isComposed, TAKEAWAY } from '../../../document/story/pictures.ts'
+import type { Cursor } from '../../../trace/cursor.ts'
 import type { AppState, Opening, Store } from '../app-state.ts'
 import { isSameRun } from '../changes/values.ts'
 import { leaveAnswer, showAnswer } from '../modes/answer.ts'
@@ -16,7 +17,7 @@ import { hasStory } from '../scenario.ts'
 import { showsPage } from './lecture-part.ts'
 import { ownQuestionsHere } from './own-words.ts'
 import { mainInputs, showStep, showTakeaway } from './step-runs.ts'
-import { currentStep, storyOf } from './steps.ts'
+import { currentStep, stepOrder, storyOf } from './steps.ts'
 
 /** Whether the run on screen is one of the lesson's own, or the answer to a question about one. */
 export function isLessonRun(state: AppState): boolean {
@@ -26,14 +27,21 @@ export function isLessonRun(state: AppState): boolean {
   return isSameRun(document, inputs, lessonInputs(document, named))
 }
 
-/** The page at whose resting place the cursor stands, or to which a link is on its way. */
+/** Whoever copies the address of a lesson that has just opened means the lesson, and not an instant of its first motion. */
+function cursorOfLink(state: AppState): Cursor {
+  const { playing, approach, cursor } = state
+  return playing && approach && approach.storyStep === stepOrder(state)[0] ? approach.to : cursor
+}
+
+/** The page at whose resting place the cursor stands, or to which a link or the first motion is on its way. */
 export function restingPage(state: AppState): LessonPage | null {
-  const { cursor, storySteps, awaitedPage } = state
+  const { storySteps, awaitedPage } = state
+  const cursor = cursorOfLink(state)
   const answer = answerHere(state)
   if (!isLessonRun(state) || storyOf(state).length === 0) return null
   if (awaitedPage) return awaitedPage
   if (isAtTakeaway(state)) return { step: TAKEAWAY }
-  const index = currentStep({ ...state, approach: null })
+  const index = currentStep({ ...state, cursor, approach: null })
   const step = answer?.storyStep ?? storyOf(state)[index]
   const rest = answer ? answer.to : storySteps[index]
   if (!step || !rest || compareCursors(cursor, rest) !== 0) return null
