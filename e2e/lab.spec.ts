@@ -77,15 +77,17 @@ test('runs its rows by keyboard, says what the headless lab says, and keeps that
   await expect(line).toContainText('published')
   await expect(line).toContainText('met')
   await app.scenario(/^Open this run/)
+  await expect(page.getByText(/^This is the run of .* with seed 1\. Simulated: /)).toBeVisible()
   await page.goBack()
-  await page.getByLabel('Find a figure or a source').fill('exchange 8 MHz')
+  await expect(page.getByLabel('Find a figure or a source')).toHaveValue('exchange 8 MHz')
   await expect(done(page)).toBeVisible()
 })
 
-test('a sweep from its link: plot, points that open their runs, a file', async ({ app }) => {
+test('a sweep runs by itself from its link, is saved, and a point opens the end of its run', async ({
+  app,
+}) => {
   const { page } = app
   await app.open(SWEEP)
-  await page.getByRole('button', { name: 'Run this sweep' }).click()
   await expect(done(page)).toBeVisible()
   const points = page.getByRole('link', { name: /^Frame loss .*Open this run$/ })
   await expect(points).toHaveCount(3)
@@ -94,21 +96,45 @@ test('a sweep from its link: plot, points that open their runs, a file', async (
   const file = await download
   expect(file.suggestedFilename()).toBe('lost-reply-lossPercent-exchangeMs.csv')
   const text = await readFile(await file.path(), 'utf8')
-  expect(text.split('\n')[0]).toBe(
-    '\uFEFFlossPercent,mean,sd,min,max,runs,note,seed 1,seed 2,seed 3',
-  )
+  expect(text).toMatch(/^\uFEFFlossPercent,mean,sd,min,max,runs,note,seed 1,seed 2,seed 3,measure,/)
   expect(text.trim().split('\n')).toHaveLength(4)
+  const picture = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Save as SVG' }).click()
+  const svg = await readFile(await (await picture).path(), 'utf8')
+  expect(svg).toMatch(/versus frame loss.*Requests: 20/s)
+  expect(svg).not.toContain('var(')
   expect(await app.findings()).toEqual([])
   await points.last().focus()
   await page.keyboard.press('Enter')
   await app.settled()
-  expect(page.url()).toContain('lossPercent=20')
+  expect(page.url()).toMatch(/lossPercent=20.*t=[1-9].*card=lossPercent/)
+  await expect(page.getByText(/^This is the plot’s run for Frame loss 20 %/)).toBeVisible()
+})
+
+test('a sweep’s form keeps what is typed, loses a fault on request, and outlasts a visit to another view', async ({
+  app,
+  page,
+}) => {
+  await app.open(`${SWEEP}&do=5ms:crash:S`)
+  await page.getByText('Other parameters', { exact: false }).first().click()
+  const requests = page.getByRole('textbox', { name: /^Requests/ })
+  await requests.fill('')
+  await requests.pressSequentially('3')
+  await page.getByRole('textbox', { name: /^Values/ }).fill('12,4,8')
+  await page.getByRole('button', { name: 'Remove: At 5 ms, crash S' }).click()
+  await page.getByRole('link', { name: 'Reference values' }).click()
+  await page.getByRole('button', { name: 'Outside tolerance' }).click()
+  await expect(page.getByText(/figures still to be run/)).toBeVisible()
+  await expect(page.getByRole('progressbar', { name: 'Runs done' })).toBeVisible()
+  await page.getByRole('link', { name: 'Parameter sweep' }).click()
+  await expect(page.getByRole('textbox', { name: /^Values/ })).toHaveValue('4, 8, 12')
+  await expect(page.getByText(/Requests: 3\).*No faults are added/)).toBeVisible()
 })
 
 const ABSENT = [
   ['a scenario', 'scenario=nothing', /There is no scenario “nothing” here/],
   ['a parameter', 'scenario=lost-reply&switch=colour', /no parameter “colour”/],
-  ['a value', 'scenario=lost-reply&switch=lossPercent&values=0..99', /takes 0 to 30/],
+  ['a value', 'scenario=lost-reply&switch=lossPercent&values=0..99', /^Frame loss takes 0 to 30/],
   ['a range', 'scenario=lost-reply&switch=lossPercent&values=%00', /is not a range/],
   ['a metric', 'scenario=lost-reply&switch=lossPercent&metric=beauty', /no metric “beauty”/],
   ['seeds', 'scenario=lost-reply&switch=lossPercent&seeds=x', /Seeds must be a whole number/],
@@ -125,10 +151,9 @@ test('a lesson leads to the parameter sweep, whose fields write its link, and th
   await scenario.selectOption('message-exchange')
   await page.getByRole('combobox', { name: 'Parameter' }).selectOption('clock')
   await page.getByRole('combobox', { name: 'Metric' }).selectOption('exchangeMs')
-  await page.getByRole('spinbutton', { name: 'Seeds' }).fill('1')
-  await page.getByRole('button', { name: 'Run this sweep' }).click()
+  await page.getByRole('textbox', { name: 'Seeds' }).fill('1')
   await expect(done(page)).toBeVisible()
-  await expect(page.getByRole('link', { name: /Processor clock 8: 3.18 ms/ })).toBeVisible()
+  await expect(page.getByRole('link', { name: /^Processor clock 8 MHz: 3.18 ms/ })).toBeVisible()
   await expect(page).toHaveURL(/#lab\?.*scenario=message-exchange&switch=clock.*seeds=1/)
   await page.getByRole('link', { name: 'Back to the lesson' }).click()
   await expect(page.getByRole('button', { name: 'Timeline', pressed: true })).toBeVisible()

@@ -2,12 +2,14 @@
 
 import type { ScenarioDocument } from '../document/document.ts'
 import { BadInput } from '../engine/assert.ts'
+import { sweepChart } from '../lab/chart.ts'
+import { chartCsv, plotCsv } from '../lab/chart-csv.ts'
 import { runsOf } from '../lab/measure.ts'
-import { type PlotPlan, planPlot, plotCsv, plotRequests, plotSeries } from '../lab/plot-plan.ts'
+import { type PlotPlan, planPlot, plotRequests, plotSeries } from '../lab/plot-plan.ts'
 import { type LabRow, rowRequests } from '../lab/row.ts'
 import { labRows } from '../lab/rows.ts'
 import type { RunResults } from '../lab/run-request.ts'
-import { planSweep, type SweepPoint, seriesOf, sweepCsv, sweepRequests } from '../lab/sweep.ts'
+import { planSweep, type SweepPoint, seriesOf, sweepRequests } from '../lab/sweep.ts'
 import { tableCsv, tableRow } from '../lab/table.ts'
 import { library, libraryDocument, measured } from '../registry/catalogue.ts'
 import { runRequests } from '../runner/run-requests.ts'
@@ -84,8 +86,7 @@ export function sweep(argv: readonly string[], reading: Reading): Printed {
   const { values, seeds } = { ...words, seeds: words.seeds ?? DEFAULT_SEEDS }
   const plan = planSweep(scenario, { key, values, metric, seeds, set: words.set })
   const results = runRequests(sweepRequests(plan), () => scenario)
-  const series = seriesOf(plan, results)
-  if (words.csv) return { text: sweepCsv(plan, series), status: 0 }
+  if (words.csv) return { text: chartCsv(sweepChart(scenario, plan), results), status: 0 }
   const text = json({
     scenario: plan.scenario,
     revision: plan.revision,
@@ -94,7 +95,7 @@ export function sweep(argv: readonly string[], reading: Reading): Printed {
     metric: plan.metric.name,
     seeds: plan.seeds,
     set: plan.set,
-    points: series.map(pointOf),
+    points: seriesOf(plan, results).map(pointOf),
   })
   return { text, status: 0 }
 }
@@ -110,7 +111,7 @@ function namedSweep(scenario: ScenarioDocument, name: string, words: SweepArgume
     throw new BadInput('A plot has its own parameters and metrics: give --plot and --seeds alone.')
   const plan = planPlot(scenario, name, words.seeds ?? undefined)
   const results = runRequests(plotRequests(plan), () => scenario)
-  if (words.csv) return { text: plotCsv(plan, results), status: 0 }
+  if (words.csv) return { text: plotCsv(scenario, plan, results), status: 0 }
   return { text: json(plotJson(plan, results)), status: 0 }
 }
 

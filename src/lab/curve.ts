@@ -1,69 +1,60 @@
-/** A plot of simulated points with reference lines. */
-import type { Category } from '../analysis/wording/provenance.ts'
-import { evaluateMeasure, type Measure, requestsOf, runsOf } from './measure.ts'
-import type { RunConfig, RunRequest, RunResults } from './run-request.ts'
-import { type Spread, spreadOf } from './spread.ts'
+/** A published plot: simulated lines beside the values of a paper. */
+import { type Category, provenanceLabel } from '../analysis/wording/provenance.ts'
+import type { MetricSpec, ScenarioDocument } from '../document/document.ts'
+import type { Values } from '../document/parameters.ts'
+import { type Chart, type ChartAxis, documentOf, type Reference } from './chart.ts'
+import { plainRun, seedsUpTo } from './run-request.ts'
 
-export interface Curve {
+interface Description {
   readonly id: string
   readonly title: string
   readonly about: string
   readonly category: Category
-  readonly x: Axis
-  readonly y: Axis
-  readonly lines: readonly CurveLine[]
-  readonly published: readonly PublishedLine[]
+  readonly x: ChartAxis
+  readonly y: Pick<ChartAxis, 'label' | 'unit'>
+  readonly published: readonly (Required<Reference> & { readonly tag: string })[]
 }
-export interface Axis {
-  readonly label: string
-  readonly unit: string
-  /** Use a base-2 logarithmic scale. */
-  readonly doubling?: boolean
-}
-export interface CurveLine {
+
+export interface Curve extends Chart, Description {}
+
+/** Null where this build lacks one of its scenarios, or the scenario does not measure it. */
+export type CurveOf = (documents: readonly ScenarioDocument[]) => Curve | null
+
+/** The lines of one plot have the same metric and seeds. */
+interface Line {
   readonly name: string
-  readonly seeds: readonly number[]
-  readonly points: readonly { readonly x: number; readonly measure: Measure }[]
-}
-export interface PublishedLine {
-  readonly name: string
-  readonly source: string
-  readonly tag: string
-  /** A formula is drawn as a line, readings as marks of their own. */
-  readonly kind: 'formula' | 'readings'
-  readonly points: readonly { readonly x: number; readonly y: number }[]
+  readonly metric: string
+  readonly xs: readonly number[]
+  readonly run: (x: number) => { readonly scenario: string; readonly parameters: Values }
+  readonly seeds?: number
 }
 
-export interface CurvePoint {
-  readonly x: number
-  readonly run: RunConfig
-  readonly spread: Spread | null
-  readonly sentence: string | null
-}
-
-export function curveRequests({ lines }: Curve): readonly RunRequest[] {
-  return lines.flatMap(({ points, seeds }) =>
-    points.flatMap(({ measure }) => requestsOf(measure, seeds)),
-  )
-}
-
-/** Omits points with pending runs. */
-export function curvePoints(
-  { points, seeds }: CurveLine,
-  results: RunResults,
-): readonly CurvePoint[] {
-  return points.flatMap(({ x, measure }) => {
-    const values = seeds.map((seed) => evaluateMeasure(measure, seed, results))
-    if (values.some(({ state }) => state === 'unknown')) return []
-    const failed = values.find((value) => value.state === 'failed')
-    const numbers = values.flatMap((value) => (value.state === 'measured' ? [value.value] : []))
-    return [
-      {
-        x,
-        run: runsOf(measure)[0] as RunConfig,
-        spread: failed ? null : spreadOf(numbers),
-        sentence: failed?.state === 'failed' ? failed.sentence : null,
-      },
-    ]
-  })
+export function curveOf(lines: readonly Line[], description: Description): CurveOf {
+  return (documents) => {
+    const first = lines[0] as Line
+    const ids = new Set(lines.flatMap(({ xs, run }) => xs.map((x) => run(x).scenario)))
+    const used = documents.filter(
+      ({ id, metrics }) => ids.has(id) && metrics.some(({ name }) => name === first.metric),
+    )
+    if (used.length < ids.size) return null
+    const metric: MetricSpec = { name: first.metric, kind: 'run', ...description.y }
+    const seeds = seedsUpTo(first.seeds ?? 1)
+    return {
+      ...description,
+      documents: used,
+      fileStem: description.id,
+      metric,
+      seeds,
+      lines: lines.map(({ name, xs, run }) => {
+        const runs = xs
+          .map(run)
+          .map((each) => plainRun(documentOf({ documents: used }, each), each.parameters))
+        return { name, values: xs, runs, metric, seeds, checks: false }
+      }),
+      references: description.published.map((each) => ({
+        ...each,
+        name: `${provenanceLabel(each.tag)}: ${each.name}`,
+      })),
+    }
+  }
 }

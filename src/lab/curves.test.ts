@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { provenanceLabel } from '../analysis/wording/provenance.ts'
-import { library, libraryDocument } from '../registry/catalogue.ts'
+import { library, libraryDocument, measured } from '../registry/catalogue.ts'
 import { runRequests } from '../runner/run-requests.ts'
 import { sweepCases } from '../testing/harness/sweep-size.ts'
-import { curvePoints, curveRequests } from './curve.ts'
 import { metcalfeBoggs } from './curves/ethernet.ts'
 import { labCurves } from './curves.ts'
 import { labRows } from './rows.ts'
+import { seriesOf, sweepRequests } from './sweep.ts'
 import { formatCertainty } from './tags.ts'
 
 test.each([
@@ -32,23 +32,27 @@ test('another simulator’s output is never labelled as published', () => {
   }
 })
 
+test('a row names its hardware in words, and the Andrew benchmark’s rows name the paper’s machines', () => {
+  const rows = labRows([...library, ...measured])
+  const labels = new Set(rows.flatMap(({ network, clock }) => [network, clock]))
+  expect([...labels].filter((label) => /^[a-z\d-]*$/.test(label))).toEqual(['none'])
+  const ofAndrew = rows.filter(({ source }) => source.startsWith('Howard'))
+  expect(ofAndrew.find(({ figure }) => figure.includes('Sun-2s'))?.clock).toBe('Sun-2')
+  expect(ofAndrew.filter(({ clock }) => !clock.includes('Sun'))).toEqual([])
+})
+
 test('omits a curve whose scenario is missing', () => {
   expect(labCurves([]).length).toBe(0)
 })
 
 describe.each(labCurves(library).map((curve) => [curve.id, curve] as const))('%s', (_, curve) => {
-  const first = {
-    ...curve,
-    lines: curve.lines.map((line) => ({ ...line, seeds: [1], points: sweepCases(line.points) })),
-  }
-
   test('has a number for every point', () => {
-    const results = runRequests(curveRequests(first), libraryDocument)
-    for (const line of first.lines) {
-      const points = curvePoints(line, results)
-      expect(points.map(({ x, sentence }) => [x, sentence])).toEqual(
-        line.points.map(({ x }) => [x, null]),
-      )
+    for (const whole of curve.lines) {
+      const places = sweepCases([...whole.values.keys()])
+      const [values, runs] = [whole.values, whole.runs].map((all) => places.map((i) => all[i]))
+      const line = { ...whole, seeds: [1], values, runs }
+      const points = seriesOf(line, runRequests(sweepRequests(line), libraryDocument))
+      expect(points.map(({ x, spread }) => [x, spread?.count])).toEqual(values.map((x) => [x, 1]))
     }
   })
 
@@ -62,7 +66,7 @@ test('two clients saturate the server’s processor', () => {
   const curve = labCurves(library).find(({ id }) => id === 'server-throughput')
   const line = curve?.lines[0]
   if (!curve || !line) throw new Error('There is no curve of the server’s throughput.')
-  const points = curvePoints(line, runRequests(curveRequests(curve), libraryDocument))
+  const points = seriesOf(line, runRequests(sweepRequests(line), libraryDocument))
   const rates = points.map(({ spread }) => spread?.mean ?? 0)
   expect(rates[1]).toBeGreaterThan((rates[0] as number) * 1.3)
   expect(Math.max(...rates.slice(1)) / Math.min(...rates.slice(1))).toBeLessThan(1.01)

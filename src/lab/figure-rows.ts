@@ -5,6 +5,7 @@ import type { Figure, ScenarioDocument } from '../document/document.ts'
 import type { Values } from '../document/parameters.ts'
 import type { Expected } from './expected.ts'
 import { paperOf } from './papers.ts'
+import { settingWords } from './parameter-curve.ts'
 import { type LabRow, NO_TOLERANCE } from './row.ts'
 import { plainRun, seedsUpTo } from './run-request.ts'
 
@@ -42,6 +43,7 @@ function figureRow(document: ScenarioDocument, figure: Figure): LabRow {
     calibrated: isCalibrated(figure),
     measure: { of: 'run', run, metric: figure.metric },
     seeds: seedsUpTo(SEEDS[document.id] ?? 1),
+    scenarioTitle: document.title,
     ...hardwareOf(document, run.parameters),
     note: figure.note ?? '',
     ...(figure.tolerancePercent === undefined
@@ -88,6 +90,8 @@ const NETWORKS: Readonly<Record<string, string>> = {
   eth3: 'Ethernet, 2.94 Mb/s',
   'paper-1976': 'Ideal Ethernet, 3 Mb/s',
   eth10: 'Ethernet, 10 Mb/s',
+  fddi10k: 'FDDI with 10 KB frames (hypothetical)',
+  wan: 'Leased line, 56 kb/s',
 }
 const CLOCKS: Readonly<Record<string, string>> = {
   sun8: 'SUN, 8 MHz',
@@ -96,9 +100,14 @@ const CLOCKS: Readonly<Record<string, string>> = {
   camelot: 'Camelot, IBM RT',
   survey: 'the survey’s budget',
   amoeba: 'Amoeba, 68020',
+  'amoeba-rpc': 'Amoeba RPC, 68020',
+  rpc84: 'Cedar RPC, Dorado',
 }
 
-/** Labels of a run's network and processor presets. */
+/**
+ * Labels of a run's network and processors. A scenario that lets the user choose its hardware sets the processors' speeds
+ * itself: the Andrew benchmark runs on “Sun-2”, although its kernels have Amoeba's costs.
+ */
 export function hardwareOf(
   document: ScenarioDocument,
   parameters: Values,
@@ -107,9 +116,14 @@ export function hardwareOf(
   if (!bind.ok) return { network: '', clock: '' }
   const { network, hosts } = bind.bound
   const processors = [...new Set(hosts.map(({ processor }) => CLOCKS[processor] ?? processor))]
+  const hardware = document.switches.find(
+    ({ kind, label }) => kind === 'choice' && label === 'Hardware',
+  )
   return {
     network:
       hosts.length === 1 ? 'none: one machine' : (NETWORKS[network.preset] ?? network.preset),
-    clock: processors.join(' and '),
+    clock: hardware
+      ? settingWords(hardware, parameters[hardware.key] ?? hardware.default)
+      : processors.join(' and '),
   }
 }

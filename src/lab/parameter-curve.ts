@@ -1,6 +1,6 @@
 /** The curve under a parameter: the quantity that it shows, the values that it tries, and what each run contributes. */
 import { isNotable } from '../analysis/metrics-view.ts'
-import { brief } from '../analysis/wording/numbers.ts'
+import { brief, significant, unitFor } from '../analysis/wording/numbers.ts'
 import type {
   Effect,
   MetricSpec,
@@ -24,6 +24,17 @@ const INTERVALS = 6
 export interface CurvePoint extends RunResult {
   readonly value: ParameterValue
 }
+
+/** Results that agree in this many digits differ only by the rounding errors of their sums. */
+export const MOST_DIGITS = 12
+
+export const numberWords = (value: number, unit: string, digits: number): string =>
+  `${significant(value, digits)} ${unitFor(value, unit)}`.trim()
+
+export const settingWords = (parameter: Parameter, value: ParameterValue): string =>
+  parameter.kind === 'number'
+    ? numberWords(Number(value), parameter.unit, MOST_DIGITS)
+    : (parameter.values.find((each) => each.value === value)?.label ?? String(value))
 
 export const metricsNamedBy = ({ when }: Effect): string[] =>
   when.flatMap((each) => ('metric' in each ? each.metric : []))

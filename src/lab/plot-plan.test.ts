@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { library } from '../registry/catalogue.ts'
 import { runRequests } from '../runner/run-requests.ts'
 import { replyImplosion } from '../systems/groups/scenarios/reply-implosion/document.ts'
-import { planPlot, plotCsv, plotRequests, plotSeries } from './plot-plan.ts'
+import { plotCsv } from './chart-csv.ts'
+import { planPlot, plotRequests, plotSeries } from './plot-plan.ts'
 
 const own = library.flatMap((document) =>
   (document.sweeps ?? []).map(({ id }) => [document.id, id, document] as const),
@@ -75,12 +76,14 @@ describe('the waiting time in a larger group', () => {
   })
 
   test('is written as CSV: a row for each point of each line of each measure', () => {
-    const [head, ...rows] = plotCsv(plan, results).trim().split('\n')
+    const [head, ...rows] = plotCsv(replyImplosion, plan, results).trim().split('\n')
     expect(head).toBe(
-      'measure,unit,members,nicBuffers,jitter,mean,sd,min,max,runs,of,note,seed 1,seed 2,seed 3',
+      'measure,unit,members,nicBuffers,jitter,mean,sd,min,max,runs,of,note,seed 1,seed 2,seed 3,line,measure label,parameter label,parameter unit,scenario,revision,fixed values,added faults,seeds,checked,failures',
     )
     expect(rows).toHaveLength(3 * 6 * 7)
-    expect(rows[7 * 6]).toMatch(/^kthReplyMs,ms,4,2,off,,,,,0,3,,,,$/)
+    expect(rows[7 * 6]).toMatch(
+      /^kthReplyMs,ms,4,2,off,,,,,0,3,,,,,"2 buffers, no jitter",.*,Not measured in 3 of 3 runs$/,
+    )
   })
 })
 

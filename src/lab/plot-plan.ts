@@ -11,7 +11,6 @@ import type {
 import { valuesOf } from '../document/parameters.ts'
 import { either, Refusal } from '../document/refusal.ts'
 import type { ParameterValue } from '../trace/run-inputs.ts'
-import { type Cell, csv } from './csv.ts'
 import {
   distinct,
   keyOf,
@@ -58,7 +57,12 @@ export interface PlotPlan {
 }
 
 /** Throws a `Refusal` on bad input. `seeds` overrides the document's count. */
-export function planPlot(document: ScenarioDocument, id: string, seeds?: number): PlotPlan {
+export function planPlot(
+  document: ScenarioDocument,
+  id: string,
+  seeds?: number,
+  checks = false,
+): PlotPlan {
   const sweeps = document.sweeps ?? []
   const part = sweeps.find((each) => each.id === id)
   if (!part) {
@@ -81,6 +85,7 @@ export function planPlot(document: ScenarioDocument, id: string, seeds?: number)
         metric,
         seeds: seeds ?? part.seeds,
         set: { ...part.set, ...set },
+        checks,
       }),
     )
     const name = axes
@@ -176,30 +181,4 @@ export function plotSeries(
 
 export function unitOfMetric({ unit, name }: MetricSpec): string {
   return unit ?? unitOf(name)
-}
-
-/** One row per point, line and metric; `runs` counts the seeds with a numeric result. */
-export function plotCsv(plan: PlotPlan, results: RunResults): string {
-  const { parameter, axes, metrics, seeds, lines } = plan
-  const spreads = ['mean', 'sd', 'min', 'max', 'runs', 'of', 'note']
-  const head = ['measure', 'unit', parameter.key, ...axes.map(({ key }) => key), ...spreads]
-  const rows = metrics.flatMap((metric, i) =>
-    lines.flatMap((line) =>
-      plotSeries(line, i, results).map(({ x, spread, sentence, values }): Cell[] => [
-        metric.name,
-        unitOfMetric(metric),
-        x,
-        ...line.at,
-        spread?.mean ?? null,
-        spread?.sd ?? null,
-        spread?.min ?? null,
-        spread?.max ?? null,
-        spread?.count ?? 0,
-        seeds.length,
-        sentence,
-        ...values,
-      ]),
-    ),
-  )
-  return csv([...head, ...seeds.map((seed) => `seed ${seed}`)], rows)
 }

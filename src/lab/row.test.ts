@@ -19,6 +19,7 @@ const row = (change: Partial<LabRow> = {}): LabRow => ({
   measure: { of: 'run', run, metric: 'm' },
   seeds: [1, 2],
   network: '',
+  scenarioTitle: '',
   clock: '',
   note: '',
   ...change,

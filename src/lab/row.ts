@@ -23,6 +23,7 @@ export interface LabRow {
   readonly calibrated: boolean
   readonly measure: Measure
   readonly seeds: readonly number[]
+  readonly scenarioTitle: string
   readonly network: string
   readonly clock: string
   readonly note: string

@@ -58,6 +58,7 @@ function complete(row: SetRow, document: ScenarioDocument): LabRow {
     calibrated: calibrated ?? false,
     measure,
     seeds: seedsUpTo(row.seeds ?? 1),
+    scenarioTitle: document.title,
     ...hardwareOf(document, run.parameters),
     note: row.note ?? '',
   }

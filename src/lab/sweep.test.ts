@@ -2,14 +2,9 @@ import { describe, expect, test } from 'vitest'
 import { runRequests } from '../runner/run-requests.ts'
 import { messageExchange } from '../systems/ipc/scenarios/message-exchange/document.ts'
 import { programLoad } from '../systems/ipc/scenarios/program-load/document.ts'
-import {
-  planSweep,
-  type SweepOptions,
-  seriesOf,
-  sweepCsv,
-  sweepRequests,
-  sweepValues,
-} from './sweep.ts'
+import { sweepChart } from './chart.ts'
+import { chartCsv } from './chart-csv.ts'
+import { planSweep, type SweepOptions, seriesOf, sweepRequests, sweepValues } from './sweep.ts'
 
 const asked = (change: Partial<SweepOptions> = {}): SweepOptions => ({
   key: 'clients',
@@ -79,8 +74,8 @@ describe('a sweep', () => {
   })
 
   test('is written as CSV, a line for each point and a column for each seed', () => {
-    const [head, ...lines] = sweepCsv(plan, seriesOf(plan, results)).trim().split('\n')
-    expect(head).toBe('clients,mean,sd,min,max,runs,note,seed 1,seed 2')
+    const [head, ...lines] = chartCsv(sweepChart(messageExchange, plan), results).trim().split('\n')
+    expect(head).toMatch(/^clients,mean,sd,min,max,runs,note,seed 1,seed 2,measure,unit,/)
     expect(lines).toHaveLength(3)
     expect(lines[0]?.split(',').map(Number).slice(0, 2)).toEqual([1, expect.any(Number)])
   })

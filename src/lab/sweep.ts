@@ -1,10 +1,10 @@
 /** Parameter sweeps: one metric at each value of one parameter, over several seeds. */
+import type { PointDetails } from '../analysis/lesson/figure.ts'
 import type { MetricSpec, Parameter, ScenarioDocument } from '../document/document.ts'
 import { type Values, valuesOf } from '../document/parameters.ts'
 import { either, Refusal } from '../document/refusal.ts'
 import { SWEEP_RUNS_MAX } from '../document/validate/validate-sweeps.ts'
 import type { Intervention, ParameterValue } from '../trace/run-inputs.ts'
-import { csv } from './csv.ts'
 import {
   keyOf,
   plainRun,
@@ -14,7 +14,7 @@ import {
   seedsUpTo,
   withSeeds,
 } from './run-request.ts'
-import { errorOf } from './run-result.ts'
+import { errorOf, type RunResult } from './run-result.ts'
 import { type Spread, spreadOf } from './spread.ts'
 
 export const SWEEP_LIMITS = { points: 200, seeds: 100, runs: SWEEP_RUNS_MAX } as const
@@ -32,22 +32,31 @@ export interface SweepOptions {
   readonly interventions?: readonly Intervention[]
   /** The fixed parameters. */
   readonly set: Values
+  /** Whether the runs are checked even if the metric does not need it. */
+  readonly checks?: boolean
 }
 
-export interface SweepPlan {
+/** The runs of one line: for each value a run, which is made with each seed. */
+export interface SeriesPlan {
+  readonly values: readonly ParameterValue[]
+  readonly runs: readonly RunConfig[]
+  readonly metric: MetricSpec
+  readonly seeds: readonly number[]
+  readonly checks: boolean
+}
+
+export interface SweepPlan extends SeriesPlan {
   readonly scenario: string
   readonly revision: number
   readonly parameter: Parameter
-  readonly values: readonly ParameterValue[]
-  readonly metric: MetricSpec
-  readonly seeds: readonly number[]
   readonly set: Values
-  readonly runs: readonly RunConfig[]
 }
 
 export interface SweepPoint {
   readonly x: ParameterValue
   readonly run: RunConfig
+  /** One per seed. */
+  readonly results: readonly RunResult[]
   /** One value per seed; a metric may be text. */
   readonly values: readonly (number | string | null)[]
   readonly spread: Spread | null
@@ -99,6 +108,7 @@ export function planSweep(document: ScenarioDocument, asked: SweepOptions): Swee
     values,
     metric: metricNamed(document, asked.metric),
     seeds: seedsUpTo(seeds).map((seed) => seed - 1 + firstSeed),
+    checks: asked.checks === true || asked.metric === 'invariantViolations',
     set: plainRun(document, set).parameters,
     runs: values.map((value) => ({
       ...plainRun(document, { ...set, [asked.key]: value }),
@@ -184,20 +194,18 @@ function wholeRange({ min, max, step }: Parameter & { kind: 'number' }): readonl
 
 const short = (text: string) => (text.length > 40 ? `${text.slice(0, 40)}…` : text)
 
-export function sweepRequests(plan: SweepPlan): readonly RunRequest[] {
+export function sweepRequests(plan: SeriesPlan): readonly RunRequest[] {
   return plan.runs.flatMap((run) => pointRequests(plan, run))
 }
 
 /** One for each seed. */
-function pointRequests({ metric, seeds }: SweepPlan, run: RunConfig): readonly RunRequest[] {
+function pointRequests({ checks, seeds }: SeriesPlan, run: RunConfig): readonly RunRequest[] {
   const requests = withSeeds(run, seeds)
-  return metric.name === 'invariantViolations'
-    ? requests.map((request) => ({ ...request, checks: true }))
-    : requests
+  return checks ? requests.map((request) => ({ ...request, checks })) : requests
 }
 
 /** Omits points with pending runs. */
-export function seriesOf(plan: SweepPlan, results: RunResults): readonly SweepPoint[] {
+export function seriesOf(plan: SeriesPlan, results: RunResults): readonly SweepPoint[] {
   return plan.runs.flatMap((run, i) => {
     const all = pointRequests(plan, run).flatMap((request) => results.get(keyOf(request)) ?? [])
     if (all.length < plan.seeds.length) return []
@@ -207,6 +215,7 @@ export function seriesOf(plan: SweepPlan, results: RunResults): readonly SweepPo
       {
         x: plan.values[i] as ParameterValue,
         run,
+        results: all,
         values,
         spread: spreadOf(numbersOnly),
         sentence: all.map(errorOf).find((sentence) => sentence !== null) ?? null,
@@ -215,19 +224,20 @@ export function seriesOf(plan: SweepPlan, results: RunResults): readonly SweepPo
   })
 }
 
-export function sweepCsv(plan: SweepPlan, series: readonly SweepPoint[]): string {
-  const head = [plan.parameter.key, 'mean', 'sd', 'min', 'max', 'runs', 'note']
-  return csv(
-    [...head, ...plan.seeds.map((seed) => `seed ${seed}`)],
-    series.map(({ x, spread, sentence, values }) => [
-      x,
-      spread?.mean ?? null,
-      spread?.sd ?? null,
-      spread?.min ?? null,
-      spread?.max ?? null,
-      spread?.count ?? 0,
-      sentence,
-      ...values,
-    ]),
-  )
+/**
+ * How a point is marked, so that a mean of the few runs that succeeded does not look like a good result. The note
+ * `8 of 10, ✕ 7` says that eight runs gave a result, and that seven failed.
+ */
+export function detailsOf({ spread, results, values }: SweepPoint): PointDetails {
+  const all = results.length
+  const measured = values.filter((value) => value !== null).length
+  const failed = results.filter(({ failures }) => failures.length > 0).length
+  const counts = [measured < all && `${measured} of ${all}`, failed > 0 && `✕ ${failed}`]
+  return {
+    range: [spread?.min ?? 0, spread?.max ?? 0],
+    hollow: spread !== null && spread.count < all,
+    failed: failed > 0,
+    missing: spread === null,
+    note: all > 1 ? counts.filter(Boolean).join(', ') : '',
+  }
 }

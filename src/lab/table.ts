@@ -158,7 +158,7 @@ export function tableCsv(rows: readonly TableRow[]): string {
   )
 }
 
-function parameterWords(parameters: Readonly<Record<string, unknown>>): string {
+export function parameterWords(parameters: Readonly<Record<string, unknown>>): string {
   return Object.entries(parameters)
     .map(([key, value]) => `${key}=${value}`)
     .join(' ')

@@ -130,13 +130,17 @@ export interface Axis {
   readonly doubling?: boolean | undefined
   /** Of x: ticks only at integers. */
   readonly whole?: boolean
-  /** Of x: the names of the values 0, 1, 2 and so on. */
-  readonly names?: readonly string[] | undefined
 }
 export interface PointDetails {
   /** The ends of a range bar. */
   readonly range: readonly [number, number]
   readonly hollow?: boolean | undefined
+  /** It is crossed out. */
+  readonly failed?: boolean
+  /** It has no value, so it has no symbol, and the line has a gap. */
+  readonly missing?: boolean
+  /** A few words beside it, such as `1 of 10`. */
+  readonly note?: string | undefined
 }
 export interface Plot {
   readonly type: 'plot'

@@ -107,9 +107,9 @@ export function targetEntity(trace: Trace, { target, time }: Intervention): Enti
   return name.includes('*') ? struckFrame(trace, name, time) : trace.find(name)
 }
 
-/** The display name of an intervention's target, or its identifier if the run has no such entity. */
+/** The display name of an intervention's target, or its identifier if there is no run, or it has no such entity. */
 export function targetName(
-  trace: Trace,
+  trace: Trace | null,
   what: Intervention,
   nameOf = (machine: string): string => machine,
 ): string {
@@ -118,15 +118,15 @@ export function targetName(
   if (action === 'fire') return timerWords(target)
   if (actsOn(action, 'link')) return linkWords(target)
   const [name = '', tap] = target.split('@')
-  const entity = targetEntity(trace, what)
+  const entity = trace ? targetEntity(trace, what) : NONE
   const unknown = name === '*' ? 'the next message' : name
-  const object = entity === NONE ? unknown : entityTitle(trace, entity)
+  const object = !trace || entity === NONE ? unknown : entityTitle(trace, entity)
   return tap ? `${object} at ${tap}` : nameOf(object)
 }
 
 /** Describes an intervention by the user or by the scenario. */
 export function actWords(
-  trace: Trace,
+  trace: Trace | null,
   what: Intervention,
   who: 'you' | 'the scenario' = 'you',
   nameOf?: (machine: string) => string,

@@ -1,5 +1,5 @@
 /** Curves of the papers on the Ethernet. */
-import { type CurveOf, curveOf } from '../curve-line.ts'
+import { type CurveOf, curveOf } from '../curve.ts'
 import { MIX_BANDS } from '../mix-bands.ts'
 
 const scenario = 'ethernet-under-load'

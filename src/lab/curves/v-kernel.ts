@@ -1,5 +1,5 @@
 /** Curves of V’s papers. */
-import { type CurveOf, curveOf } from '../curve-line.ts'
+import { type CurveOf, curveOf } from '../curve.ts'
 import { CLOCKS, FORMULAS, penalty, penaltyRun, TABLE } from '../sets/v-penalty.ts'
 
 const PAPER = 'Cheriton and Zwaenepoel 1983'

@@ -1,8 +1,10 @@
 /** Runs the sweep that a link to the lab holds. */
 import Papa from 'papaparse'
+import { sweepChart } from '../../lab/chart.ts'
+import { chartCsv } from '../../lab/chart-csv.ts'
 import { keyOf, runInputsOf } from '../../lab/run-request.ts'
 import { resultOfRun } from '../../lab/run-result.ts'
-import { planSweep, seriesOf, sweepCsv, sweepRequests } from '../../lab/sweep.ts'
+import { planSweep, seriesOf, sweepRequests } from '../../lab/sweep.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { parseIntervention } from '../../share/interventions.ts'
 import { formIn } from '../../ui/lab/sweep-query.ts'
@@ -19,7 +21,9 @@ export function sweepAt(link: string) {
     return [keyOf(request), resultOfRun(summary)] as const
   })
   const series = seriesOf(plan, new Map(results))
-  const [columns] = Papa.parse<string[]>(sweepCsv(plan, series)).data
+  const [columns] = Papa.parse<string[]>(
+    chartCsv(sweepChart(document, plan), new Map(results)),
+  ).data
   const points = series.map(({ x, values }) => ({ x, values }))
   return { form, revision: document.revision, columns, points }
 }

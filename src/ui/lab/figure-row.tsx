@@ -1,15 +1,16 @@
 /** One reference value and its simulated result. */
 import type { ReactElement } from 'react'
+import { valueWords } from '../../analysis/wording/numbers.ts'
 import { provenanceLabel } from '../../analysis/wording/provenance.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { runsOf } from '../../lab/measure.ts'
 import { hasTolerance, isEnforced, type LabRow, type RowResult, resultOf } from '../../lab/row.ts'
-import type { RunResults } from '../../lab/run-request.ts'
+import { keyOf, type RunResults } from '../../lab/run-request.ts'
 import { formatTolerance } from '../../lab/table.ts'
 import { Deviation } from './deviation.tsx'
 import { formatMean, formatPercent, formatReference, formatSpread } from './format.ts'
+import { RunLink } from './run-link.tsx'
 import { ROLE } from './table-roles.ts'
-import { runLink } from './use-lab.ts'
 
 interface Props {
   readonly row: LabRow
@@ -25,7 +26,9 @@ export function FigureRow({ row, results, documents }: Props): ReactElement {
       <th scope="row" {...ROLE.name}>
         <b>{row.figure}</b>
         <span className="row-place">
-          {row.clock === 'none' ? row.network : `${row.network}, ${row.clock}`}
+          {[row.scenarioTitle, row.network, row.clock]
+            .filter((each) => each !== 'none')
+            .join(' · ')}
         </span>
         <span className="row-source">
           {[`${row.source}.`, row.note, row.notEnforcedReason].filter(Boolean).join(' ')}
@@ -60,15 +63,33 @@ export function FigureRow({ row, results, documents }: Props): ReactElement {
         {hasTolerance(row) ? <small>{formatTolerance(row.expected)}</small> : null}
       </td>
       <td {...ROLE.cell} data-head="Run">
-        {runsOf(row.measure).map((run, i, { length }) => (
-          <a key={JSON.stringify(run)} className="run-link" href={runLink(run, 1, documents)}>
-            {length > 1 ? `Open run ${i + 1}` : 'Open this run'}
-            <span className="aside">: {row.figure}</span>
-          </a>
-        ))}
+        <RunLinks row={row} results={results} documents={documents} />
       </td>
     </tr>
   )
+}
+
+function RunLinks({ row, results, documents }: Props): ReactElement[] {
+  const [value] = resultOf(row, results).values
+  const simulated = value === undefined ? '' : `Simulated: ${valueWords(value, row.unit)}. `
+  return runsOf(row.measure).flatMap((config, i, { length }) => {
+    const document = documents.find(({ id }) => id === config.scenario)
+    const run = { ...config, seed: 1 }
+    const which = length > 1 ? `run ${i + 1}` : 'the run'
+    return document ? (
+      <RunLink
+        key={keyOf(run)}
+        className="run-link"
+        to={{ document, run, endNs: results.get(keyOf(run))?.endNs }}
+        sentence={`This is ${which} of “${row.figure}”, with seed 1. ${simulated}Reference: ${formatReference(row.expected, row.unit)}.`}
+      >
+        {length > 1 ? `Open run ${i + 1}` : 'Open this run'}
+        <span className="aside">: {row.figure}</span>
+      </RunLink>
+    ) : (
+      []
+    )
+  })
 }
 
 function Verdict({

@@ -3,7 +3,6 @@
 import { figure, rangeWords, valueWords } from '../../analysis/wording/numbers.ts'
 import type { Expected } from '../../lab/expected.ts'
 import type { Spread } from '../../lab/spread.ts'
-import type { SweepPoint } from '../../lab/sweep.ts'
 
 export function formatReference(expected: Expected, unit: string): string {
   switch (expected.is) {
@@ -32,13 +31,4 @@ export function formatPercent(percent: number): string {
   const size = Math.abs(percent)
   if (size < 0.005) return 'equal'
   return `${percent < 0 ? '−' : '+'}${figure(Number(size.toFixed(size < 1 ? 2 : 1)))} %`
-}
-
-/** A point of a plot in its table, which says how many of the seeds gave a value. */
-export function formatCell(point: SweepPoint | undefined, seeds: number): string {
-  if (!point) return '–'
-  if (point.sentence !== null) return point.sentence
-  if (!point.spread) return `none of ${seeds}`
-  const { mean, count } = point.spread
-  return count === seeds ? figure(mean) : `${figure(mean)} (${count} of ${seeds})`
 }

@@ -30,8 +30,12 @@ export class LabRuns {
   }
   readonly snapshot = (): LabProgress => this.now
 
-  /** Runs the uncached requests, cancelling any batch in progress. */
-  start(requests: readonly RunRequest[], documents: readonly ScenarioDocument[]): void {
+  /** Runs the uncached requests, cancelling any batch in progress. After `limitMs` it stops, and keeps what it has. */
+  start(
+    requests: readonly RunRequest[],
+    documents: readonly ScenarioDocument[],
+    limitMs?: number,
+  ): void {
     this.cancel()
     const jobs = distinct(requests).flatMap((request) => {
       const document = documents.find(({ id }) => id === request.scenario)
@@ -41,6 +45,7 @@ export class LabRuns {
     this.done = 0
     this.all = jobs.length
     this.notify()
+    const limit = limitMs && setTimeout(() => this.cancel(), limitMs)
     this.abort = runAll(jobs, {
       answered: (key, result) => {
         this.results.set(key, result)
@@ -48,6 +53,7 @@ export class LabRuns {
         this.timer ??= setTimeout(() => this.notify(), THROTTLE_MS)
       },
       ended: () => {
+        clearTimeout(limit)
         this.abort = null
         this.all = 0
         this.notify()

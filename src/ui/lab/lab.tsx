@@ -9,6 +9,7 @@ import { Figures } from './figures.tsx'
 import { labRuns } from './lab-runs.ts'
 import { Sweep } from './sweep.tsx'
 import { useDocuments } from './use-lab.ts'
+import { lastQueryOf, usePlace } from './use-place.ts'
 import './lab.css'
 
 export const VIEWS = [
@@ -29,6 +30,9 @@ export function Lab(): ReactElement {
   const documents = useDocuments()
   const view = viewIn(query)
   useEffect(() => () => labRuns.cancel(), [])
+  usePlace(view, query, documents !== null)
+  const queryOf = (other: View): string =>
+    other === view ? query : (lastQueryOf(other) ?? (other === 'curves' ? '' : `view=${other}`))
   return (
     <div className="lab">
       <header className="top lab-top">
@@ -41,7 +45,7 @@ export function Lab(): ReactElement {
             <a
               key={each.view}
               className="btn"
-              href={labLink(each.view === 'curves' ? '' : `view=${each.view}`)}
+              href={labLink(queryOf(each.view))}
               aria-current={each.view === view ? 'page' : undefined}
             >
               {each.label}
@@ -64,7 +68,7 @@ export function Lab(): ReactElement {
         ) : typeof documents === 'string' ? (
           <p>{documents}</p>
         ) : view === 'figures' ? (
-          <Figures documents={documents} />
+          <Figures documents={documents} query={query} />
         ) : view === 'curves' ? (
           <Curves documents={documents} />
         ) : (

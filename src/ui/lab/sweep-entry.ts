@@ -1,7 +1,26 @@
 /** The way from a lesson to the lab's sweep of the run on screen. */
-import { changedParameters } from '../../document/parameters.ts'
+import { changedParameters, type Values } from '../../document/parameters.ts'
 import { formatIntervention } from '../../share/interventions.ts'
+import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { AppState } from '../store/app-state.ts'
+import { differingValues } from '../store/changes/values.ts'
+
+export interface SecondLine {
+  /** The values in which a second line differs from the first. */
+  readonly second: Values
+  /** The second line's faults and operations, unless they are the first's. */
+  readonly secondActions: readonly string[] | null
+}
+
+/** An empty `do2` says that the second line has no faults, although the first may. */
+export function appendSecondLine(
+  query: URLSearchParams,
+  { second, secondActions }: SecondLine,
+): void {
+  for (const [key, value] of Object.entries(second)) query.append('set2', `${key}:${value}`)
+  if (secondActions?.length === 0) query.set('do2', '')
+  for (const action of secondActions ?? []) query.append('do2', action)
+}
 
 /** The lab knows only the library's scenarios, and cannot run them on to a Sandbox's horizon. */
 export const offersSweep = ({
@@ -14,10 +33,11 @@ export const offersSweep = ({
 }: AppState): boolean =>
   !(authored || base || embed || presenting || inputs?.horizonNs) && !!document?.switches.length
 
-/** The sweep has the run's values, faults and seed, so its points lie on the card's curve. */
+/** The sweep has the run's values, faults and seed, so its points lie on the card's curve. `rival` is the run of the card's second curve. */
 export function sweepQuery(
   { document, inputs, card }: AppState,
   subject?: { switch: string; metric: string; values: string },
+  rival?: RunInputs,
 ): string {
   if (!document || !inputs) return ''
   const query = new URLSearchParams({
@@ -29,6 +49,14 @@ export function sweepQuery(
   query.set('firstSeed', String(inputs.seed))
   for (const [key, value] of Object.entries(changedParameters(document, inputs.parameters)))
     query.append('set', `${key}:${value}`)
-  for (const each of inputs.interventions) query.append('do', formatIntervention(each))
+  const actions = inputs.interventions.map(formatIntervention)
+  for (const action of actions) query.append('do', action)
+  if (rival) {
+    const its = rival.interventions.map(formatIntervention)
+    appendSecondLine(query, {
+      second: differingValues(document, rival, inputs),
+      secondActions: its.join() === actions.join() ? null : its,
+    })
+  }
   return query.toString()
 }

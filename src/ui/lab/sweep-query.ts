@@ -1,16 +1,28 @@
 /** Converts between the sweep form and its URL query, filling in defaults. */
 
 import type { ScenarioDocument } from '../../document/document.ts'
+import type { Values } from '../../document/parameters.ts'
 import { metricsOf, type SweepOptions } from '../../lab/sweep.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
+import { appendSecondLine, type SecondLine } from './sweep-entry.ts'
 
-export interface SweepForm extends SweepOptions {
+export interface SweepForm extends SweepOptions, SecondLine {
   readonly scenario: string
   /** The faults and operations of every run, as links write them. */
   readonly actions: readonly string[]
 }
 
-const DEFAULT_SEEDS = 3
+export const DEFAULT_SEEDS = 3
+
+/** Each is written as `key:value`. */
+function valuesIn(written: readonly string[]): Values {
+  const values: Record<string, ParameterValue> = {}
+  for (const each of written) {
+    const at = each.indexOf(':')
+    if (at > 0) values[each.slice(0, at)] = each.slice(at + 1)
+  }
+  return values
+}
 
 export function formIn(query: string, documents: readonly ScenarioDocument[]): SweepForm {
   const params = new URLSearchParams(query)
@@ -18,11 +30,6 @@ export function formIn(query: string, documents: readonly ScenarioDocument[]): S
   const document = documents.find(({ id }) => id === named)
   const first = document ?? (documents[0] as ScenarioDocument)
   const defaultParameter = first.switches.find(({ kind }) => kind === 'number') ?? first.switches[0]
-  const set: Record<string, ParameterValue> = {}
-  for (const each of params.getAll('set')) {
-    const at = each.indexOf(':')
-    if (at > 0) set[each.slice(0, at)] = each.slice(at + 1)
-  }
   return {
     scenario: named ?? first.id,
     key: params.get('switch') ?? defaultParameter?.key ?? '',
@@ -31,7 +38,9 @@ export function formIn(query: string, documents: readonly ScenarioDocument[]): S
     seeds: Number(params.get('seeds') ?? DEFAULT_SEEDS),
     firstSeed: Number(params.get('firstSeed') ?? 1),
     actions: params.getAll('do'),
-    set,
+    set: valuesIn(params.getAll('set')),
+    second: valuesIn(params.getAll('set2')),
+    secondActions: params.has('do2') ? params.getAll('do2').filter(Boolean) : null,
   }
 }
 
@@ -44,5 +53,6 @@ export function queryOf(form: SweepForm): string {
   for (const [name, value] of Object.entries(set)) params.append('set', `${name}:${value}`)
   if (firstSeed !== 1) params.set('firstSeed', String(firstSeed))
   for (const action of actions) params.append('do', action)
+  appendSecondLine(params, form)
   return params.toString()
 }

@@ -1,35 +1,28 @@
 /** What a parameter's card says about its runs. */
 import { authoredWords, isNotable } from '../../analysis/metrics-view.ts'
 import { fillKnownSentences } from '../../analysis/story/placeholders.ts'
-import { significant, unitFor } from '../../analysis/wording/numbers.ts'
 import { joinWithAnd } from '../../base/words.ts'
-import type { Effect, MetricSpec, Parameter } from '../../document/document.ts'
+import type { Effect, MetricSpec } from '../../document/document.ts'
 import { effectOf } from '../../experiment/effects.ts'
 import { inWords } from '../../experiment/table.ts'
 import {
   type CurvePoint,
   curveValues,
+  MOST_DIGITS,
   metricsNamedBy,
+  numberWords,
   quantityOf,
+  settingWords,
 } from '../../lab/parameter-curve.ts'
 import { unitOfMetric } from '../../lab/plot-plan.ts'
 import { type Failure, nameFailure } from '../../lab/run-result.ts'
 import { metricsOf } from '../../lab/sweep.ts'
-import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { figuresOfRun } from '../store/story/page-text.ts'
 import type { Curve } from './curve-runs.ts'
 
 const USUAL_DIGITS = 3
-/** Results that agree in this many digits differ only by the rounding errors of their sums. */
-const MOST_DIGITS = 12
 
-const numberWords = (value: number, unit: string, digits: number): string =>
-  `${significant(value, digits)} ${unitFor(value, unit)}`.trim()
-
-export const settingWords = (parameter: Parameter, value: ParameterValue): string =>
-  parameter.kind === 'number'
-    ? numberWords(Number(value), parameter.unit, MOST_DIGITS)
-    : (parameter.values.find((each) => each.value === value)?.label ?? String(value))
+export { settingWords }
 
 export const isMeasured = ({ metrics }: CurvePoint, { name }: MetricSpec): boolean =>
   (metrics[name] ?? null) !== null

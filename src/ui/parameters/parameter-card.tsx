@@ -154,6 +154,7 @@ export function CardContent({ curve, rival, onSimulateRest }: ContentProps): Rea
           metric: metric.name,
           values: sweptValues(curve),
         },
+        rival?.measured.inputs,
       ),
     )
   return (

@@ -2,9 +2,9 @@
 
 import { type ScaleContinuousNumeric, scaleLinear, scaleLog } from 'd3-scale'
 import { curveLinear, curveStepAfter, line } from 'd3-shape'
-import type { Plot, Tone } from '../../../analysis/lesson/figure.ts'
+import type { Plot, PointDetails, Tone } from '../../../analysis/lesson/figure.ts'
 import { figure } from '../../../analysis/wording/numbers.ts'
-import { distinctAscending } from '../../../base/arithmetic.ts'
+import { clamp, distinctAscending } from '../../../base/arithmetic.ts'
 import { type Box, boxAround, centreOf, type Point, type Sketch } from '../sketch.ts'
 import { textWidth, widest } from '../text.ts'
 import { seriesTone, TONES } from '../tones.ts'
@@ -40,6 +40,7 @@ const SYMBOLS = [
 const SYMBOL_ROOM = 12
 
 const CROSS = 'm-7 0h14m-7 -7v14'
+const FAILURE_CROSS = 'm-7 -7l14 14m0 -14l-14 14'
 const LEGEND_LINE = 22
 
 function scaleOf([min, max]: Point, range: Point): Scale {
@@ -56,8 +57,7 @@ function linearAxisOf(plot: Plot, range: Point): { x: Scale; ticks?: readonly nu
 }
 
 function xAxisOf(plot: Plot, range: Point): { x: Scale; ticks?: readonly number[] } {
-  const { names, doubling } = plot.x
-  if (names) return { x: scaleLinear([-0.5, names.length - 0.5], range), ticks: [...names.keys()] }
+  const { doubling } = plot.x
   const xs = plot.series.flatMap(({ points }) => (doubling ? points.map(([x]) => x) : []))
   const ticks = distinctAscending(xs)
   const [first = 0, last = 0] = [ticks[0], ticks.at(-1)]
@@ -124,7 +124,7 @@ export function drawPlot(whole: PlotCanvas, plot: Plot): ((point: Point) => Poin
     sketch.line([left, y(tick)], [right, y(tick)], { stroke: 'line', weight: 1 })
     sketch.text([left - 6, y(tick)], figure(tick), { size: 12, ink: 'ink-2', anchor: 'end' })
   }
-  drawXAxis({ ...whole, box }, x, bottom, (value) => plot.x.names?.[value] ?? figure(value), xTicks)
+  drawXAxis({ ...whole, box }, x, bottom, figure, xTicks)
   const place = (point: Point): Point => [x(point[0]), y(point[1])]
   const series = plot.series.map((each, i) => ({
     ...each,
@@ -149,12 +149,37 @@ function drawLine(
   const { stroke, dashed } = TONES[tone]
   const path = line<Point>().curve(stepped ? curveStepAfter : curveLinear)
   const weight = highlights?.ofName(label).length ? 4 : 2.25
-  if (!crosses) sketch.path(path(points.map(place)) ?? '', { stroke, dashed, weight })
+  const through = (has: (point: Partial<PointDetails>) => boolean): string =>
+    path.defined((_, i) => has(details[i] ?? {}))(points.map(place)) ?? ''
+  const isSound = ({ hollow, failed, missing }: Partial<PointDetails>): boolean =>
+    !(hollow || failed || missing)
+  // The solid line covers this one, which then shows only beside the points that are not sound.
+  if (!details.every(isSound))
+    sketch.path(
+      through(({ missing }) => !missing),
+      { stroke, dashed: true },
+    )
+  if (!crosses) sketch.path(through(isSound), { stroke, dashed, weight })
   details.forEach(({ range: [least, most] }, i) => {
     const at = points[i]?.[0] ?? 0
     const [[x, low], [, high]] = [place([at, least]), place([at, most])]
     if (least < most) sketch.path(`M${x - 4} ${low}h8m-4 0V${high}m-4 0h8`, { stroke })
   })
+}
+
+function drawPoint(sketch: Sketch, [x, y]: Point, series: Series, index: number): void {
+  const { hollow, failed, missing, note } = series.details?.[index] ?? {}
+  if (failed) sketch.path(`M${x} ${y}${FAILURE_CROSS}`, { stroke: 'loss', weight: 2 })
+  if (!missing) drawSymbol(sketch, [x, y], series, hollow)
+  if (!note) return
+  const width = textWidth(note, 12, false)
+  const centre = clamp(x, width / 2, sketch.width - width / 2 - 1)
+  const box = sketch.firstFree([-17, 17].map((dy) => boxAround([centre, y + dy], width, 12)))
+  const ink = failed ? 'loss-ink' : 'ink'
+  if (!box) return
+  // An error bar must not run through the note.
+  sketch.rect(box, { fill: 'surface' }, 0)
+  sketch.text(centreOf(box), note, { size: 12, ink, anchor: 'middle' })
 }
 
 function drawPoints(
@@ -166,12 +191,11 @@ function drawPoints(
 ): void {
   const lastOf = ({ points }: Series): number => points.at(-1)?.[1] ?? 0
   for (const each of plot.legend ? series : series.toSorted((a, b) => lastOf(b) - lastOf(a))) {
-    const { points, label, tone, dots, details } = each
+    const { points, label, tone, dots } = each
     const last = points.at(-1)
     if (!last) continue
     const marked = dots ? points : plot.legend ? [] : [last]
-    for (const [i, point] of marked.entries())
-      drawSymbol(sketch, place(point), each, details?.[i]?.hollow)
+    for (const [i, point] of marked.entries()) drawPoint(sketch, place(point), each, i)
     const [x, y] = place(last)
     const width = Math.min(labelRoom - SYMBOL_ROOM, textWidth(label, 14) + 8)
     const box = sketch.firstFree(

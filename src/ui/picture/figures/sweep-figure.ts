@@ -2,6 +2,7 @@
 import type { Figure, Plot } from '../../../analysis/lesson/figure.ts'
 import { boundPoints, type PlotPlan, plotSeries, unitOfMetric } from '../../../lab/plot-plan.ts'
 import type { RunResults } from '../../../lab/run-request.ts'
+import { detailsOf } from '../../../lab/sweep.ts'
 import { seriesTone } from '../tones.ts'
 
 /** Some labels state their own unit. */
@@ -47,6 +48,12 @@ export function sweepFigure(plan: PlotPlan, results: RunResults): Figure {
     label: name,
     dots: true,
     points: points.flatMap(({ x, spread }) => (spread ? [[Number(x), spread.mean] as const] : [])),
+    // A lesson's plot has no error bars, but says if a mean lacks some of its seeds.
+    ...(points.some((point) => detailsOf(point).hollow) && {
+      details: points.flatMap((point) =>
+        point.spread ? { ...detailsOf(point), range: [point.spread.mean, point.spread.mean] } : [],
+      ),
+    }),
   }))
   // A bound far above the results would flatten them.
   const most = 2 * Math.max(...measured.map(({ spread }) => spread?.mean ?? 0))

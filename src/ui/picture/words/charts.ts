@@ -132,7 +132,7 @@ export function plotWords({ x, y, series }: Plot): Block[] {
     const values = points.flatMap(([at, value], i) => {
       const [least = value, most = value] = details?.[i]?.range ?? []
       const range = least < most && `from ${short(least)} to ${short(most)}`
-      const text = `${short(value)} at ${x.names?.[at] ?? short(at)}`
+      const text = `${short(value)} at ${short(at)}`
       return told.has(i) ? withDetails(text, range, details?.[i]?.hollow && 'hollow') : []
     })
     const sample = values.length < points.length && `${values.length} of its points`

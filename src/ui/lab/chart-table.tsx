@@ -1,0 +1,115 @@
+/** A chart's numbers: every run, each a link, and then the reference values. */
+import type { ReactElement } from 'react'
+import { figure } from '../../analysis/wording/numbers.ts'
+import type { Chart, ChartLine, Series } from '../../lab/chart.ts'
+import { shortfallWords, withUnit, xWords } from '../../lab/chart-words.ts'
+import { unitOfMetric } from '../../lab/plot-plan.ts'
+import type { SweepPoint } from '../../lab/sweep.ts'
+import { type Linking, PointLink } from './point-link.tsx'
+import { placeWords, resultWords } from './point-words.ts'
+
+interface Props extends Linking {
+  readonly chart: Chart
+  readonly series: readonly Series[]
+}
+
+function Head({ words }: { readonly words: readonly (string | false)[] }): ReactElement {
+  return (
+    <thead>
+      <tr>
+        {words
+          .filter((word) => word !== false)
+          .map((word) => (
+            <th key={word} scope="col">
+              {word}
+            </th>
+          ))}
+      </tr>
+    </thead>
+  )
+}
+
+interface RowProps extends Linking {
+  readonly chart: Chart
+  readonly line: ChartLine
+  readonly point: SweepPoint
+  readonly hasFailures: boolean
+}
+
+function Row({ hasFailures, ...props }: RowProps): ReactElement {
+  const { chart, line, point } = props
+  const { x, spread, values, results } = point
+  return (
+    <tr>
+      {line.name ? <td>{line.name}</td> : null}
+      <th scope="row" className="num">
+        {typeof x === 'number' ? figure(x) : xWords(chart.x, x)}
+      </th>
+      {chart.seeds.length > 1 ? (
+        <>
+          <td className="num">{spread ? figure(spread.mean) : '–'}</td>
+          <td className="num">{spread && spread.count > 1 ? figure(spread.sd) : '–'}</td>
+        </>
+      ) : null}
+      {hasFailures ? <td className="point-failures">{shortfallWords(point)}</td> : null}
+      {chart.seeds.map((seed, i) => {
+        const mark = results[i]?.failures.length ? '✕ ' : ''
+        const words = mark + resultWords(chart.metric, values[i] ?? null, '')
+        const label = `${words}: open the run of seed ${seed} for ${placeWords(chart, line, point)}`
+        return (
+          <td key={seed} className="num">
+            <PointLink {...props} index={i} label={label}>
+              {words}
+            </PointLink>
+          </td>
+        )
+      })}
+    </tr>
+  )
+}
+
+export function ChartTable({ series, ...props }: Props): ReactElement {
+  const { x, metric, seeds, references } = props.chart
+  const across = withUnit(x.label, x.unit)
+  const measured = withUnit(metric.label, unitOfMetric(metric))
+  const hasFailures = series.some(({ points }) => points.some(shortfallWords))
+  const head = [
+    series.some(({ line }) => line.name) && 'Line',
+    across,
+    ...(seeds.length > 1 ? ['Mean', 'Standard deviation'] : []),
+    hasFailures && 'Failures',
+    ...seeds.map((seed) => `Seed ${seed}`),
+  ]
+  return (
+    <div className="points-place">
+      <table className="points">
+        <caption>{measured}</caption>
+        <Head words={head} />
+        <tbody>
+          {series.flatMap(({ line, points }) =>
+            points.map((point) => (
+              <Row key={`${line.name} ${point.x}`} {...props} {...{ line, point, hasFailures }} />
+            )),
+          )}
+        </tbody>
+      </table>
+      {references.length > 0 ? (
+        <table className="points">
+          <caption>Reference values</caption>
+          <Head words={['Line', across, measured]} />
+          <tbody>
+            {references.flatMap(({ name, points }) =>
+              points.map((point) => (
+                <tr key={`${name} ${point.x} ${point.y}`}>
+                  <td>{name}</td>
+                  <td className="num">{figure(point.x)}</td>
+                  <td className="num">{figure(point.y)}</td>
+                </tr>
+              )),
+            )}
+          </tbody>
+        </table>
+      ) : null}
+    </div>
+  )
+}

@@ -1,0 +1,60 @@
+/** The way from a result in the lab to the end of the run that gave it. */
+import type { ComponentProps, MouseEvent, ReactElement } from 'react'
+import type { StoreApi } from 'zustand/vanilla'
+import type { ScenarioDocument } from '../../document/document.ts'
+import { type RunRequest, runInputsOf } from '../../lab/run-request.ts'
+import { encodeLink } from '../../share/link.ts'
+import { USUAL_VIEW } from '../../share/state.ts'
+import type { Store } from '../store/app-state.ts'
+import { useAppStore } from '../store/context.ts'
+import { isReady } from '../store/runs/when-ready.ts'
+
+export interface LinkedRun {
+  readonly document: ScenarioDocument
+  /** The library does not have the document, so the link carries it. */
+  readonly authored?: boolean | undefined
+  readonly run: RunRequest
+  /** A run that has not been simulated, or did not finish, opens at its beginning. */
+  readonly endNs: number | undefined
+  /** The parameter whose card opens. Without one, the run's results do. */
+  readonly card?: string | undefined
+}
+
+export function runLink({ document, authored, run, endNs, card }: LinkedRun): string {
+  return encodeLink({
+    inputs: runInputsOf(run, document),
+    cursor: { time: endNs ?? 0, ordinal: -1 },
+    selection: null,
+    view: { ...USUAL_VIEW, ...(card ? { pane: 'parameters', card } : { pane: 'run' }) },
+    ...(authored && { document }),
+  })
+}
+
+/** Opening a run clears the notice, so it is given when the run is there. */
+function notifyOnArrival(store: StoreApi<Store>, sentence: string): void {
+  const { inputs, screen } = store.getState()
+  const stop = store.subscribe((state) => {
+    const hasArrived = state.screen === 'scenario' && state.inputs !== inputs && isReady(state)
+    if (!hasArrived && ['scenario', screen].includes(state.screen)) return
+    stop()
+    if (hasArrived && !state.notice) state.notify({ sentence })
+  })
+}
+
+export const opensTab = ({ ctrlKey, metaKey, shiftKey }: MouseEvent): boolean =>
+  ctrlKey || metaKey || shiftKey
+
+interface Props extends ComponentProps<'a'> {
+  readonly to: LinkedRun
+  /** Tells the reader on arrival which run this is, and what it gave. */
+  readonly sentence: string
+}
+
+export function RunLink({ to, sentence, onClick, ...rest }: Props): ReactElement {
+  const store = useAppStore()
+  const follow: Props['onClick'] = (event) => {
+    onClick?.(event)
+    if (!event.defaultPrevented && !opensTab(event)) notifyOnArrival(store, sentence)
+  }
+  return <a {...rest} href={runLink(to)} onClick={follow} />
+}
