@@ -16,7 +16,7 @@ const NAMED = { place: 'named' }
 testReasons(
   'processor-pool',
   [
-    [['55s:reboot:W4'], PRIVATE, /job/, /submits no more jobs/],
+    [['55s:reboot:W4'], PRIVATE, /job/, /stops submitting jobs/],
     [['55s:crash:P4'], PRIVATE, /W4’s job 5 is rejected/, /jobs exist only in memory/],
     [
       ['27688705848ns:lose:W7.user/send1/REPLY.1'],

@@ -192,7 +192,7 @@ function* drawn(meanNs: number): Step<number> {
 export function* poolUser(user: PoolUser): Program {
   let dueNs = yield* drawn(user.gapNs)
   let togetherNs = user.togetherNs
-  yield* IfLost(() => ['submits no more jobs', 'its user’s session is gone'])
+  yield* IfLost(() => ['stops submitting jobs', 'its user’s session is gone'])
   for (let n = 1; ; n++) {
     const now = yield* GetTime()
     const extra = togetherNs > 0 && togetherNs < dueNs

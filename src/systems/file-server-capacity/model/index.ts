@@ -29,7 +29,7 @@ function* client(args: Arguments<typeof CLIENT_ARGS>, server: Pid, place: number
   const isMixed = args.mix === 'v'
   const pageBytes = isMixed ? 512 : Math.round(args.transferKB * 1024)
   const { start } = yield* Allocate(isMixed ? PROGRAM_BYTES : pageBytes)
-  yield* IfLost(() => ['makes no more requests', 'the crash ends its program'])
+  yield* IfLost(() => ['stops making requests', 'the crash ends its program'])
   for (let n = place; ; n++) {
     const micros = 1 + Math.round(exponential(yield* Random(0x100000000), args.thinkMs * 1000))
     yield* Emit('thinkBegun', { durationUs: micros })

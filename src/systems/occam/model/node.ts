@@ -82,7 +82,7 @@ const ORDERS = {
 }
 
 export function* runNode(args: Arguments<typeof NODE_ARGS>, self: Pid): Program {
-  yield* IfLost(() => ['produces no result', 'its process has died, and nothing restarts it'])
+  yield* IfLost(() => ['produces no result', 'its process has died'])
   const port = yield* openPort(FORMAT, self, 'value')
   const transputer = new Transputer(port, args.acknowledge === 'on-arrival')
   const nodes = args.running('occam-node')

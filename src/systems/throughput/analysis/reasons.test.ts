@@ -28,7 +28,7 @@ testReasons('how-much-of-the-wire', [
     ['30ms:reboot:R1'],
     { protocol: 'layered' },
     'S1 transfer: failed',
-    /nothing restarts the receiving process/,
+    /the receiving process has died/,
   ],
 ])
 

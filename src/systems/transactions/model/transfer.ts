@@ -58,7 +58,7 @@ export interface TransferOptions extends Work {
 }
 
 export function* transfer(options: TransferOptions): Program {
-  yield* IfLost(() => ['abandons the transfer', 'nothing restarts the client’s program'])
+  yield* IfLost(() => ['abandons the transfer', 'the client’s program has died'])
   const server = yield* GetPid(options.logicalId, 'both')
   if (server === NO_PROCESS) {
     yield* Because(

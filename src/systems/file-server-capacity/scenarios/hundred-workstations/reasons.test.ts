@@ -22,7 +22,7 @@ testReasons('hundred-workstations', [
     ['14s:crash:W1'],
     { seconds: 9, serverSpeedup: 2, workstations: 40 },
     stays(/^W1 crashes$/),
-    statedReason(/makes no more requests/),
+    statedReason(/stops making requests/),
   ],
   [
     { serverSpeedup: 1 },
