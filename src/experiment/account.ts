@@ -146,7 +146,13 @@ function wordsOfSubject(context: Context, subject: Pair): Words {
   const title = fateSentence(after)
   if (happensAnyway(context, subject)) {
     const isEarlier = entry && after.end < entry.record
-    const when = isEarlier ? 'comes before your change' : 'also happens without your change'
+    // An equal result may come about in another way, as when another general disobeys.
+    const usual = fateSentence(before ?? after)
+    const same =
+      usual === title
+        ? 'also happens without your change'
+        : `also goes wrong without your change: ${literal(usual)}`
+    const when = isEarlier ? 'comes before your change' : same
     return { title: changeHeadline(context), text: `${literal(`${title}.`)} This ${when}.` }
   }
   if (!entry) return { title, text: 'From this instant on, the fault has nothing to act on.' }

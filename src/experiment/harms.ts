@@ -71,8 +71,15 @@ function laterReport(
 }
 
 function inheritedViolations(context: Context, prefix: number, subject?: TimedOperation): Harm[] {
+  const { baseline } = context
+  // The baseline may violate the same invariant with other machines or values.
+  const usualOf = (id: string, sentence: string | null): string | undefined => {
+    const usual = baseline && failuresIn(baseline).find((each) => each.id === id)?.sentence
+    return usual && usual !== sentence ? inPictureWords(baseline.model, usual) : undefined
+  }
   return inheritedIn(context).map(({ id, label, sentence, record }) => ({
     kind: 'violation',
+    usual: usualOf(id, sentence),
     sentence: sentence ? inPictureWords(context.run.model, sentence) : `${capital(label)}.`,
     count: 1,
     when: whenOf(context, [record ?? 0], prefix),

@@ -63,8 +63,9 @@ export async function readExperiment(
   return {
     title: result.title,
     fate:
-      /^(.*)\. This (also happens without|comes before) your change/.exec(result.text)?.[1] ??
-      result.title,
+      /^(.*)\. This (also happens without|also goes wrong without|comes before) your change/.exec(
+        result.text,
+      )?.[1] ?? result.title,
     text: result.ground ?? result.timing ?? result.text,
     verdict: explanation.verdict,
     causes,

@@ -1,15 +1,29 @@
 /** Whether the loyal lieutenants agree, and obey a loyal commander. */
 
 import type { Fate, Lesson, LessonRecord, WorkDraft } from '../../../analysis/api.ts'
-import { crashBehind, done, failed, NONE, waiting, wrong } from '../../../analysis/api.ts'
+import {
+  crashBehind,
+  done,
+  failed,
+  joinWithAnd,
+  NONE,
+  waiting,
+  wrong,
+} from '../../../analysis/api.ts'
 
 type Decided = LessonRecord<'generalDecided'>
 
-function fateOf(last: Decided, dissent: Decided | undefined, command: Decided | undefined): Fate {
+function fateOf(
+  decided: readonly Decided[],
+  last: Decided,
+  dissent: Decided | undefined,
+  command: Decided | undefined,
+): Fate {
   const order = last.order.toUpperCase()
+  const attackers = decided.filter((each) => each.order === 'attack').map(({ host }) => host)
   if (dissent)
     return wrong(
-      'ends in disagreement',
+      `ends in disagreement, with ATTACK only at ${joinWithAnd(attackers.sort())}`,
       `Loyal ${dissent.host} decides ${dissent.order.toUpperCase()}, but loyal ${last.host} decides ${order}`,
     )
   const isWrong = command && command.order !== last.order
@@ -46,6 +60,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
   else if (last) {
     const dissent = decided.find(({ order }) => order !== last.order)
     const fate = fateOf(
+      decided,
       last,
       dissent,
       decisions.get(correct.find(({ general }) => general === 1)?.entity ?? NONE),

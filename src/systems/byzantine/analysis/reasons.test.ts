@@ -1,4 +1,10 @@
+import { expect, test } from 'vitest'
+import { namedInputs } from '../../../document/story/pictures.ts'
+import { explain } from '../../../experiment/explain.ts'
+import { libraryDocument } from '../../../registry/catalogue.ts'
+import { parseFault } from '../../../search/mutants.ts'
 import { testReasons } from '../../../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../../../testing/experiments/experiments.ts'
 
 testReasons('byzantine-generals', [
   [{ n: 3 }, {}, /RETREAT against a loyal commander/, /1 of 2 orders/],
@@ -10,3 +16,15 @@ testReasons('byzantine-generals', [
   ],
   [{ algorithm: 'sm' }, { n: 3 }, /decides ATTACK/, /signatures do not match/],
 ])
+
+test('a disagreement between other generals is not said to happen without the fault', async () => {
+  const document = libraryDocument('byzantine-generals')
+  const baseline = await explainedRun(document, namedInputs(document, 'obey'))
+  const interventions = [parseFault('0ms:lose:G1.general/order1/COMMAND.1')]
+  const run = await explainedRun(document, { ...baseline.inputs, interventions })
+  const { steps } = explain({ document, run, baseline })
+  expect(steps.at(-1)).toMatchObject({
+    title: expect.stringContaining('G2 decides RETREAT'),
+    text: expect.stringMatching(/^Without your change: Loyal G3 decides RETREAT/),
+  })
+})
