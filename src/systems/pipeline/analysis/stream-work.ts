@@ -53,7 +53,10 @@ export function describeStreamWork(lesson: Lesson, work: WorkDraft): void {
     plural: 'streams',
     state: isEnded ? 'done' : end ? 'failed' : 'waiting',
     result: end ? `delivers ${result}` : 'the end of the stream',
-    sentence: `The pipeline ${isEnded ? 'delivers' : 'stops after'} ${result}`,
+    sentence:
+      isEnded || isShort
+        ? `The pipeline ${isEnded ? 'delivers' : 'stops after'} ${result}`
+        : `Every record arrives${flaw}, but the end of the stream does not`,
     isWrong: isEnded && !isWhole,
     restsOn: [end ?? broken],
   })
