@@ -224,6 +224,14 @@ function explainStretch(context: Context, stretch: SelectedStretch): Explanation
   return fromSteps([{ kind: 'result', title: last.title, text: '', picture, causes }], at, null)
 }
 
+const faultsWithLosses = (context: Context): Point[] =>
+  context.faults
+    .flatMap((fault) => [
+      faultPoint(context, fault),
+      ...firstLoss(context, stoppedBy(context, fault)),
+    ])
+    .sort((a, b) => a.at - b.at)
+
 export function explainEvent(context: Context, subject: RecordIndex): Explanation | null {
   const { model } = context.run
   const ofStretch = context.stretch && explainStretch(context, context.stretch)
@@ -263,7 +271,9 @@ export function explainEvent(context: Context, subject: RecordIndex): Explanatio
   // An event that only a figure shows has the lesson's own sentence.
   const label = model.sentences.get(subject)
   const own = label ? [eventPoint(context, { type: 'state', at: subject, label })] : []
-  const points = found.length > 0 ? found : own
+  // A script's goal names no records on which it rests, so only the faults can stand for its failure.
+  const fallback = failure?.kind === 'liveness' ? faultsWithLosses(context) : own
+  const points = found.length > 0 ? found : fallback
   if (points.length === 0) return null
   const drawn = [...points, ...chainTo(context, subject)].findLast(({ at }) => at === subject)
   const words = failed ?? {
