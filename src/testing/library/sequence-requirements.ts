@@ -37,6 +37,9 @@ const takesOf = cached((trace: Trace) => {
   const takes = new Map<string, number>()
   for (const record of recordsOf(trace, ['received']).toReversed())
     takes.set(`${record.entity} ${trace.within(record.receiver, EntityType.host)}`, record.index)
+  // A script takes a posted message with a record of its own.
+  for (const record of recordsOf(trace, ['messageTaken']).toReversed())
+    takes.set(`${record.entity} ${trace.within(record.recipient, EntityType.host)}`, record.index)
   return takes
 })
 
