@@ -13,7 +13,7 @@ test('a crashed command that leaves servers in doubt blocks the run', async () =
       { time: 170e6, action: 'crash', target: 'W2' },
     ],
   })
-  expect(endingOf(run, [])).toEqual({
+  expect(endingOf({ run, baseline: run, pairs: [] })).toMatchObject({
     result: 'blocked',
     evidence: expect.stringContaining('in doubt'),
   })
@@ -22,7 +22,7 @@ test('a crashed command that leaves servers in doubt blocks the run', async () =
 test('a run whose only operation is refused has failed', async () => {
   const document = libraryDocument('rpc-stubs')
   const run = await explainedOnce(document, namedInputs(document, 'reboot'))
-  expect(endingOf(run, pairsOf(run, null))).toEqual({
+  expect(endingOf({ run, baseline: run, pairs: pairsOf(run, null) })).toMatchObject({
     result: 'failed',
     evidence: expect.stringContaining('is never executed'),
   })

@@ -1,96 +1,160 @@
-/** How a run of the “What if?” map ends. It does not matter whether the run without the fault ends in the same way. */
-import { invariantsAt } from '../analysis/invariants.ts'
+/** How a run of the “What if?” map ends, and the sentence that says so. The work of the run without the fault decides. */
+import { type InvariantStatus, invariantsAt } from '../analysis/invariants.ts'
 import { inPictureWords } from '../analysis/lesson/picture-words.ts'
 import { capital } from '../analysis/wording/names.ts'
 import type { WrittenCase } from '../document/schema/case-schema.ts'
-import { NONE } from '../trace/record.ts'
 import type { ExplainedRun } from './explanation.ts'
-import { fateSentence, operationsOf, type Pair, type TimedOperation } from './operations.ts'
+import { addedTo } from './faults.ts'
+import { missingWork } from './missing-work.ts'
+import { fateSentence, isGood, operationsOf, type Pair, type TimedOperation } from './operations.ts'
+import { type JudgedWork, judgedWork } from './work-at-end.ts'
 
-/** `failed` means that work fails or is given up, but that nothing is wrong or lost. */
+/** `failed` means that work fails, is given up or never begins, but that nothing is wrong. */
 export type EndResult = 'wrong' | 'blocked' | 'failed' | 'ok' | 'unknown'
 
-export interface Ending {
-  readonly result: EndResult
-  /** The sentence of the invariant or operation that decides it. Empty if the run ends well, or a case decides. */
+interface Finding {
+  /** The sentence of the invariant or operation that decides the result. Empty if a case decides, or nothing does. */
   readonly evidence: string
+  /** Equal for findings that differ only in their machines and values, such as two requests that fail. */
+  readonly kind: string
+  /** The message of an error in the code, which names the remedy. */
+  readonly message?: string
+}
+
+export interface Ending extends Finding {
+  readonly result: EndResult
   /** The machines that wait as well as the one whose operation gives the evidence. */
   readonly alsoWaiting?: readonly string[]
+}
+
+/** The kind of an ending that is `ok` although the evidence tells of work that a crash has cost its own machine. */
+export const OWN_LOSS = 'own loss'
+
+export interface Trial {
+  readonly run: ExplainedRun
+  readonly baseline: ExplainedRun
+  readonly pairs: readonly Pair[]
+  /** The index of the operation in the experiment's headline. Where several decide alike, it gives the evidence. */
+  readonly subject?: number | null | undefined
 }
 
 type EndedRun = Pick<ExplainedRun, 'model' | 'summary'>
 
 const withoutStop = (sentence: string): string => sentence.replace(/\.$/, '')
 
-/** The sentence of the first violated invariant of one kind. */
-function violationOf({ model }: EndedRun, kind: 'safety' | 'liveness'): string | undefined {
-  const found = invariantsAt(model, model.trace.length).find(
+const invariantsOf = ({ model }: EndedRun): readonly InvariantStatus[] =>
+  invariantsAt(model, model.trace.length)
+
+/** The liveness invariants, less the one that every run on the kernel has. */
+export const goalsOf = (run: EndedRun): InvariantStatus[] =>
+  invariantsOf(run).filter(({ kind, id }) => kind === 'liveness' && id !== 'quiesces')
+
+/** An invariant that users wrote may have only a stock sentence, such as “The invariant is false”, and so it is named. */
+function violationOf(run: EndedRun, kind: 'safety' | 'liveness'): Finding | undefined {
+  const { model } = run
+  const found = invariantsOf(run).find(
     (each) => each.state === 'violated' && (each.kind ?? 'safety') === kind,
   )
   if (!found) return undefined
-  return withoutStop(inPictureWords(model, found.sentence || `“${capital(found.label)}” fails`))
+  const { id, label, sentence } = found
+  const isStock =
+    model.work().operations.length === 0 || model.trace.notes?.checks.get(id)?.bareResult
+  if (sentence && !isStock)
+    return { evidence: withoutStop(inPictureWords(model, sentence)), kind: id }
+  const name = `“${capital(label)}”`
+  const evidence = kind === 'safety' ? `${name} is violated` : `The goal ${name} is not met`
+  return { evidence, kind: id }
+}
+
+const chosenOf = (
+  operations: readonly TimedOperation[],
+  subject: Trial['subject'],
+): TimedOperation | undefined => operations.find(({ index }) => index === subject) ?? operations[0]
+
+const findingOf = (operation: TimedOperation): Finding => ({
+  evidence: fateSentence(operation),
+  kind: `${operation.plural} ${operation.state} ${operation.isInterrupted}`,
+})
+
+function wrongOf(run: EndedRun, subject?: Trial['subject']): Finding | undefined {
+  const { error } = run.summary
+  const wrong = operationsOf(run).filter(({ isWrong }) => isWrong)
+  const operation = chosenOf(wrong, subject)
+  return (
+    (operation && findingOf(operation)) ??
+    violationOf(run, 'safety') ??
+    (error && {
+      evidence: `The code has an error in line ${error.line}`,
+      kind: `${error.line}`,
+      message: error.message,
+    })
+  )
 }
 
 /** Says what is wrong in a run: a safety violation, a wrong result or an error in its code. */
-export function wrongIn(run: EndedRun): string | undefined {
-  const { error } = run.summary
-  const operation = operationsOf(run).find(({ isWrong }) => isWrong)
-  return (
-    (operation && fateSentence(operation)) ??
-    violationOf(run, 'safety') ??
-    (error && `The code has an error in line ${error.line}`)
-  )
+export const wrongIn = (run: EndedRun): string | undefined => wrongOf(run)?.evidence
+
+function waitingEnding({ waiting }: JudgedWork): Ending | undefined {
+  const [operation] = waiting
+  if (!operation) return undefined
+  const others = waiting.filter(({ host, isShared }) => !isShared && host !== operation.host)
+  const alsoWaiting = [...new Set(others.map(({ machine }) => machine))]
+  return { result: 'blocked', ...findingOf(operation), alsoWaiting }
 }
 
-/** A crash excuses what its machine had begun, unless that still waits after a restart. */
-function countedOperations({ model }: ExplainedRun, pairs: readonly Pair[]): TimedOperation[] {
-  const all = pairs.flatMap(({ after, change }) =>
-    !after || after.isRefused || (after.state === 'waiting' && change === 'cut short') ? [] : after,
-  )
-  const crashesOf = ({ host, isShared }: TimedOperation): typeof model.outages =>
-    isShared ? [] : model.outages.filter((each) => each.host === host)
-  const isExcused = (operation: TimedOperation): boolean =>
-    crashesOf(operation).some(
-      ({ at, end }) => end === NONE || (operation.start < at && operation.state !== 'waiting'),
-    )
-  const othersRemain = all.some((each) => crashesOf(each).length === 0)
-  return othersRemain ? all.filter((each) => !isExcused(each)) : all
+/** The sentence for the first of these operations that fails, or else for those that never begin. */
+function lossOf(
+  { run, baseline, pairs, subject }: Trial,
+  lost: readonly Pair[],
+): Finding | undefined {
+  const ended = lost.flatMap(({ after }) => after ?? [])
+  const operation = chosenOf(ended, subject)
+  if (operation) return findingOf(operation)
+  if (lost.length === 0) return undefined
+  const changeNs = addedTo(baseline, run)[0]?.time ?? 0
+  const begun = pairs.filter(({ after }) => after)
+  const sentence = missingWork({ run, pairs: [...begun, ...lost], changeNs })
+  return { evidence: withoutStop(sentence), kind: 'missing' }
 }
 
-/** `pairs` tell which operations the end of the run cuts short. `effect` is that of the run's case. */
-export function endingOf(
-  run: ExplainedRun,
-  pairs: readonly Pair[],
-  effect?: WrittenCase['effect'],
-): Ending {
-  const wrong = wrongIn(run)
-  if (wrong !== undefined) return { result: 'wrong', evidence: wrong }
-  if (effect === 'succeeds') return { result: 'ok', evidence: '' }
-  if (effect === 'fails') return { result: 'failed', evidence: '' }
-  if (effect === 'blocks') return { result: 'blocked', evidence: '' }
+function goodEnding(trial: Trial, { done, ownLosses }: JudgedWork): Ending {
+  const ownLoss = lossOf(trial, ownLosses)
+  if (ownLoss) return { result: 'ok', evidence: ownLoss.evidence, kind: OWN_LOSS }
+  if (done.length > 0) {
+    const told = done.find((each) => each.index === trial.subject && isGood(each))
+    const isAll = done.length === trial.pairs.length
+    const summary = isAll ? 'All the work is done' : 'The fault makes no work fail'
+    return { result: 'ok', evidence: told ? fateSentence(told) : summary, kind: 'done' }
+  }
+  // A refusal decides the result only if there is no other work.
+  const refused = trial.pairs.find(({ after }) => after?.isRefused)?.after
+  if (refused) return { result: 'failed', ...findingOf(refused) }
+  const [goal, ...others] = goalsOf(trial.run)
+  const isMet = ({ state }: InvariantStatus): boolean => state === 'holds' || state === 'met so far'
+  if (!goal || ![goal, ...others].every(isMet)) return { result: 'unknown', evidence: '', kind: '' }
+  const name = others.length > 0 ? 'Every goal' : `The goal “${capital(goal.label)}”`
+  return { result: 'ok', evidence: `${name} is met`, kind: 'goals' }
+}
+
+const CASE_RESULTS = { succeeds: 'ok', fails: 'failed', blocks: 'blocked' } as const
+
+/** `effect` is that of the run's case. */
+export function endingOf(trial: Trial, effect?: WrittenCase['effect']): Ending {
+  const { run, baseline, pairs, subject } = trial
+  const wrong = wrongOf(run, subject)
+  if (wrong) return { result: 'wrong', ...wrong }
+  if (effect && effect !== 'harms') return { result: CASE_RESULTS[effect], evidence: '', kind: '' }
   // A crash excuses an operation, but not the machines that are left waiting for it.
   const abandoned = operationsOf(run).find(({ leavesWaiting }) => leavesWaiting)
-  if (abandoned) return { result: 'blocked', evidence: fateSentence(abandoned) }
-  const operations = countedOperations(run, pairs)
-  const waiting = operations.find(({ state }) => state === 'waiting')
+  if (abandoned) return { result: 'blocked', ...findingOf(abandoned) }
+  const work = judgedWork(run, baseline, pairs)
+  const waiting = waitingEnding(work)
   const unmetGoal = violationOf(run, 'liveness')
-  if (effect === 'harms')
-    return { result: waiting || unmetGoal ? 'blocked' : 'wrong', evidence: '' }
-  if (operations.length === 0) {
-    // A refusal decides the result only if there is no other work.
-    const refused = pairs.find(({ after }) => after?.isRefused)?.after
-    if (refused) return { result: 'failed', evidence: fateSentence(refused) }
-    return { result: 'unknown', evidence: unmetGoal ?? '' }
-  }
-  if (waiting) {
-    const others = operations.filter(
-      ({ state, host, isShared }) => state === 'waiting' && !isShared && host !== waiting.host,
-    )
-    const alsoWaiting = [...new Set(others.map(({ machine }) => machine))]
-    return { result: 'blocked', evidence: fateSentence(waiting), alsoWaiting }
-  }
-  const failed = operations.find(({ state }) => state === 'failed')
-  if (failed) return { result: 'failed', evidence: fateSentence(failed) }
-  // An unmet goal is work that waits, although no operation stands for it.
-  return unmetGoal ? { result: 'blocked', evidence: unmetGoal } : { result: 'ok', evidence: '' }
+  const blocked: Ending | undefined = waiting ?? (unmetGoal && { result: 'blocked', ...unmetGoal })
+  if (effect === 'harms') return { result: blocked ? 'blocked' : 'wrong', evidence: '', kind: '' }
+  // A system's own liveness check is also violated by work that is given up cleanly, such as an open without a name server.
+  const { protocol, scripts } = run.model.setup
+  if (blocked && (waiting || protocol || scripts)) return blocked
+  const loss = lossOf(trial, work.losses)
+  return loss ? { result: 'failed', ...loss } : (blocked ?? goodEnding(trial, work))
 }

@@ -21,7 +21,7 @@ const timesOf = ({ length }: readonly unknown[]): string =>
   ['once', 'twice'][length - 1] ?? `${length} times`
 
 /** Such as “P1 crashes before its request to enter”, if all these operations are those of a machine that is down for good. */
-export function crashBefore(
+function crashBefore(
   model: LessonModel,
   pairs: readonly Pair[],
   [first, ...rest]: readonly TimedOperation[],
@@ -42,7 +42,11 @@ export const lacksOnlyCrashedWork = ({ run, pairs }: Context): boolean =>
   crashBefore(run.model, pairs, missingOf(pairs)) !== undefined
 
 /** A sentence, or empty if no operation is missing. */
-export function missingWork({ run, pairs, changeNs }: Context): string {
+export function missingWork({
+  run,
+  pairs,
+  changeNs,
+}: Pick<Context, 'run' | 'pairs' | 'changeNs'>): string {
   const missing = missingOf(pairs)
   const [first, ...rest] = missing
   if (!first) return ''

@@ -6,6 +6,7 @@ import { namedInputs, runOfStep } from '../document/story/pictures.ts'
 import { wrongIn } from '../experiment/ending.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { sweepResults } from '../testing/case-sweep/results.ts'
+import { textOf } from '../ui/what-if/case-words.ts'
 import { faultMapOf, outcomeOf, runWith, tryPoint } from './fault-map.ts'
 import { instantsNote, isOfOneInstant, linesOf } from './results/window-list.ts'
 import { windowsOf } from './results/windows.ts'
@@ -201,7 +202,7 @@ test('an open that fails without the name server is failed, whether that crashes
   }
 })
 
-test('crashes that leave the same machines waiting share one window, whose line names them all', async () => {
+test('crashes that leave the same machines waiting share one window, which names them all, and such windows share a line', async () => {
   const map = await plainLockMap()
   const blocked = linesOf([], await progressOf(map, 'S')).filter(
     ({ result }) => result === 'blocked',
@@ -209,12 +210,19 @@ test('crashes that leave the same machines waiting share one window, whose line 
   expect(
     blocked.map(({ heading, windows }) => [heading, windows.map(({ toNs }) => toNs / 1e6)]),
   ).toEqual([
-    ['P1 cannot enter without a GRANT from S; P3 and P2 also wait', [3]],
-    ['P3 cannot enter without a GRANT from S; P2 also waits', [13]],
-    ['P2 cannot enter without a GRANT from S', [23]],
+    ['P1 cannot enter without a GRANT from S; P3 and P2 also wait, or similar', [3, 13, 23]],
+  ])
+  expect(blocked[0].windows.map((window) => textOf(blocked[0], window))).toEqual([
+    'P1 cannot enter without a GRANT from S; P3 and P2 also wait.',
+    'P3 cannot enter without a GRANT from S; P2 also waits.',
+    'P2 cannot enter without a GRANT from S.',
   ])
   const [first] = linesOf([], await progressOf(map, 'P1'))
-  expect([first.heading, first.result]).toEqual(['P1 crashes before its request to enter', 'ok'])
+  expect([first.heading, textOf(first), first.result]).toEqual([
+    'Only the crashed machine’s own work is lost, and the others finish theirs',
+    'P1 crashes before its request to enter.',
+    'ok',
+  ])
 })
 
 test('a crash that changes nothing names no other machine’s operation', async () => {
@@ -254,3 +262,34 @@ test.each([
     }
   },
 )
+
+test('requests that time out have failed, although later ones still wait when the run ends', async () => {
+  const map = await mapWith('hundred-workstations', { seconds: 15 })
+  const run = await runWith(map, { time: 1312e6, action: 'crash', target: 'F1' })
+  expect(run.model.work().operations.map(({ state }) => state)).toContain('waiting')
+  expect(outcomeOf(map, run)).toMatchObject({ result: 'failed', evidence: 'W8’s request fails' })
+}, 60_000)
+
+test('a build that never begins has failed', async () => {
+  expect(await outcomeAt(await mapWith('parallel-make', {}), 1000, 'M')).toMatchObject({
+    result: 'failed',
+    evidence: expect.stringMatching(/^M.* build/),
+  })
+})
+
+test('work that another machine does instead is not missing', async () => {
+  const map = await mapWith('swap-the-name', {})
+  const plain = { ...map, document: { ...map.document, whatIf: undefined } }
+  expect((await outcomeAt(plain, 1640e6, 'D1')).result).toBe('ok')
+})
+
+test('a stream that lacks only its end is not said to stop after all its records', async () => {
+  const map = await mapWith('pipeline', { records: 10 })
+  const [line, ...others] = linesOf([], await progressOf(map, 'C')).filter(
+    ({ result }) => result === 'failed',
+  )
+  const sentences = line.windows.map(({ outcome }) => outcome.evidence)
+  expect(others).toEqual([])
+  expect(sentences).toContain('Every record arrives, but the end of the stream does not')
+  expect(sentences.join()).not.toContain('10 of 10')
+}, 60_000)

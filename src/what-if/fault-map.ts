@@ -16,9 +16,10 @@ import {
 import { differs, operationsOf, pairsOf } from '../experiment/operations.ts'
 import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
 import { type Intervention, type RunInputs, withFault } from '../trace/run-inputs.ts'
-import { headingOf } from './heading.ts'
+import { headed } from './heading.ts'
 import { recordRun } from './recorded-run.ts'
 import type { FaultOutcome } from './results/windows.ts'
+import { isBareScript, withRequestsAsWork } from './script-requests.ts'
 
 export interface FaultMap {
   readonly document: ScenarioDocument
@@ -61,26 +62,28 @@ export function runWith(
 
 /** Gives an outcome the words of an experiment's result. What heads its line must be true of its whole window, and so is part of the key. */
 export function withWords(
-  outcome: Omit<FaultOutcome, 'title' | 'text'>,
+  outcome: Omit<FaultOutcome, 'title'>,
   { title }: ExplanationStep,
 ): FaultOutcome {
-  const evidence = outcome.evidence === title ? '' : outcome.evidence
-  const key = `${outcome.key} ${outcome.heading ?? title}`
-  return { ...outcome, key, evidence, title, text: '' }
+  return { ...outcome, key: `${outcome.key} ${outcome.heading ?? title}`, title }
 }
 
 export function outcomeOf({ document, baseline }: FaultMap, run: ExplainedRun): FaultOutcome {
   // A run with an added fault always has an explanation.
   const explanation = explain({ document, run, baseline, showsCode: false }) as Explanation
-  const { case: written, steps, failed } = explanation
+  const { case: written, steps, failed, subject } = explanation
   const verdict = explanation.verdict ?? 'no effect'
-  const pairs = pairsOf(run, baseline)
-  const ending = endingOf(run, pairs, written?.effect)
+  const judged = isBareScript(baseline)
+    ? { run: withRequestsAsWork(run), baseline: withRequestsAsWork(baseline) }
+    : { run, baseline }
+  const pairs = pairsOf(judged.run, judged.baseline)
+  const ending = endingOf({ ...judged, pairs, subject }, written?.effect)
   const { result, evidence } = ending
   if (written) {
     const { id, effect, title, text } = written
     const untold = effect === 'harms' ? '' : evidence
-    return { key: `${id} ${result}`, case: id, verdict, result, evidence: untold, title, text }
+    const key = `${id} ${result}`
+    return { key, kind: id, case: id, verdict, result, evidence: untold, title, text }
   }
   const fates = pairs.filter(differs).map(({ before, after }) => {
     const { machine, label } = after ?? before ?? {}
@@ -88,9 +91,9 @@ export function outcomeOf({ document, baseline }: FaultMap, run: ExplainedRun): 
   })
   const key = JSON.stringify([result, verdict, failed, fates])
   const last = steps.at(-1) as ExplanationStep
-  const heading = headingOf(run, pairs, ending, { verdict, title: last.title })
-  const outcome = { key, case: null, verdict, result, evidence, ...(heading && { heading }) }
-  return withWords(outcome, last)
+  const words = headed(ending, { verdict, title: last.title })
+  const text = ending.message ?? ''
+  return withWords({ key, case: null, verdict, result, text, ...words }, last)
 }
 
 export async function tryPoint(map: FaultMap, index: number): Promise<FaultOutcome> {

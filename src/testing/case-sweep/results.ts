@@ -19,7 +19,7 @@ function stepRuns(document: ScenarioDocument): [string, RunInputs][] {
 }
 
 /** At most `most` elements, at even distances. */
-function spread<T>(all: readonly T[], most: number): readonly T[] {
+export function spread<T>(all: readonly T[], most: number): readonly T[] {
   if (all.length <= most) return all
   return Array.from(
     { length: most },

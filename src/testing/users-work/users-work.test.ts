@@ -1,9 +1,48 @@
 // The library's tests of pictures, explanations and maps, on work that no author has prepared for them.
 import { describe, expect, test } from 'vitest'
-import { USERS_WORK } from './users-work.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { outcomeOf } from '../../what-if/fault-map.ts'
+import { sweepSize } from '../harness/sweep-size.ts'
+import { testExplanations } from '../library/explanation-tests.ts'
+import { testRandomPictures } from '../library/renderer-tests.ts'
+import { mapProblems } from './map-problems.ts'
+import { USERS_WORK, usersDocument } from './users-work.ts'
+
+const FAULTS_OF_A_KIND = sweepSize({ tiers: 4, full: 40 })
+
+function testMap(document) {
+  test('the map’s word and sentence agree with the run that it plays', async () => {
+    const { counts, problems } = await mapProblems(document, FAULTS_OF_A_KIND)
+    expect(problems).toEqual([])
+    expect(counts).not.toEqual({})
+  }, 120_000)
+}
 
 describe.each(USERS_WORK)('$name', ({ document }) => {
   test('no author has prepared its map or its pictures', () => {
     expect([document.whatIf, document.stage]).toEqual([undefined, undefined])
   })
+  testRandomPictures(document)
+  testExplanations(document)
+  testMap(document)
+})
+
+describe.each([
+  'andrew-or-nfs',
+  'mutual-exclusion',
+  'nobody-holds-the-list',
+  'page-read',
+  'parallel-make',
+  'two-phase-commit',
+])('%s without its cases', (id) => testMap(libraryDocument(id)))
+
+test.each([
+  ['is always green', 'two-machines', { result: 'ok' }, 'no work fails or waits'],
+  ['withholds its verdict', 'new-protocol', { result: 'unknown' }, 'neither work nor a goal'],
+  ['calls a failure blocked', 'two-machines', { result: 'blocked' }, 'work waits'],
+  ['hides a loss', 'andrew-or-nfs', { heading: 'E writes v1' }, 'admits that less is done'],
+])('the comparison rejects a map that %s', async (_flaw, name, change, claim) => {
+  const mutant = (map, run) => ({ ...outcomeOf(map, run), ...change })
+  const { problems } = await mapProblems(libraryDocument(name) ?? usersDocument(name), 3, mutant)
+  expect(problems.join()).toContain(claim)
 })

@@ -169,7 +169,7 @@ function experimentCues(state: OpenLesson): Partial<Cues> {
 function mapCues(state: OpenLesson): Partial<Cues> {
   const choice = mapChoice(state)
   const next = mapLines(state)[choice?.line.number ?? 0]
-  const text = choice && filledText(textOf(choice.window), figuresOfRun(state))
+  const text = choice && filledText(textOf(choice.line, choice.window), figuresOfRun(state))
   return {
     caption: choice
       ? `**${withLineNumber(choice.line, choice.line.heading)}**\n\n${text}\n\nEnter plays this case.`

@@ -9,12 +9,7 @@ import { runOfStep } from '../../document/story/pictures.ts'
 import { type FaultPoint, stretchOf } from '../../experiment/fault-points.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { linesOf, type MapLine, type MapProgress } from '../../what-if/results/window-list.ts'
-import {
-  type FaultOutcome,
-  type MapJob,
-  type MapWindow,
-  RUNS_MAX,
-} from '../../what-if/results/windows.ts'
+import { type FaultOutcome, type MapJob, RUNS_MAX } from '../../what-if/results/windows.ts'
 import { SimulationClient } from '../../worker/client.ts'
 import { runMap } from '../../worker/client-pool.ts'
 import { loadLessonModel } from '../picture/load-model.ts'
@@ -96,7 +91,7 @@ function casesOf(document: ScenarioDocument, run: RunView, lines: readonly MapLi
   const values = figuresOfRun({ document, run, prepared: new Map() })
   return lines.map((line) => ({
     line,
-    paragraphs: paragraphsOf(filledText(textOf(line.windows[0] as MapWindow), values)),
+    paragraphs: paragraphsOf(filledText(textOf(line), values)),
   }))
 }
 

@@ -2,7 +2,7 @@
 
 import { literal } from '../../analysis/wording/marks.ts'
 import { distinctTimes, shortTime } from '../../analysis/wording/numbers.ts'
-import { untoldWrong } from '../../what-if/results/window-list.ts'
+import { type MapLine, sentenceOf } from '../../what-if/results/window-list.ts'
 import type { MapWindow } from '../../what-if/results/windows.ts'
 
 export function describeWindow({ point: { machine, message }, fromNs, toNs }: MapWindow): string {
@@ -13,15 +13,18 @@ export function describeWindow({ point: { machine, message }, fromNs, toNs }: Ma
 
 const asSentence = (words: string): string => (/[.?!]$/.test(words) ? words : `${words}.`)
 
-/** What stands under the chosen line: its case, and the fact behind its result if nothing else tells that. */
-export function textOf({ outcome }: MapWindow): string {
-  const { title, text, evidence, case: id } = outcome
-  // Without a case, the line's heading already says what is wrong.
-  if (untoldWrong(outcome))
-    return id === null
-      ? literal(asSentence(title))
-      : `**${literal(asSentence(evidence))}**\n\n${asSentence(title)} ${text}`
-  if (outcome.heading) return ''
-  const written = id === null ? [] : [`**${asSentence(title)}** ${text}`]
-  return [...written, ...(evidence ? [literal(asSentence(evidence))] : [])].join('\n\n')
+/** What stands under the chosen line: its case, and whatever the line's heading does not tell of this window. */
+export function textOf(line: MapLine, { outcome } = line.windows[0] as MapWindow): string {
+  const { title, text, evidence, heading, result } = outcome
+  if (outcome.case === null) {
+    const own = new Set([sentenceOf(outcome), heading ? evidence : title, text])
+    const untold = [...own].filter((each) => each !== '' && each !== line.heading)
+    return literal(untold.map(asSentence).join(' '))
+  }
+  if (!evidence) return `**${asSentence(title)}** ${text}`
+  const fact = literal(asSentence(evidence))
+  // A case may tell of a correct fact, which must not lead in a run that is wrong.
+  return result === 'wrong'
+    ? `**${fact}**\n\n${asSentence(title)} ${text}`
+    : `**${asSentence(title)}** ${text}\n\n${fact}`
 }

@@ -59,7 +59,7 @@ function Windows({
 
 /** On paper no line can be opened, so each has its text. */
 function PrintedCase({ line }: { readonly line: MapLine }): ReactElement | null {
-  const text = usePrinting() && textOf(line.windows[0] as MapWindow)
+  const text = usePrinting() && textOf(line)
   return text ? (
     <div className="map-case">
       <Prose text={text} />
@@ -105,7 +105,7 @@ function Line({
       </button>
       {chosen ? (
         <div className="map-case">
-          {textOf(chosen) ? <Prose text={textOf(chosen)} /> : null}
+          {textOf(line, chosen) ? <Prose text={textOf(line, chosen)} /> : null}
           <Windows line={line} chosen={chosen} />
           {triedAt(chosen) ? <p className="map-windows">{triedAt(chosen)}</p> : null}
           <Button look="solid" onClick={movingFocus(watchChoice)}>
@@ -136,7 +136,7 @@ function spokenChoice(state: AppState): string {
   const { line, window } = choice
   const place = window.outcome.case === null ? ` ${describeWindow(window)}.` : ''
   return withoutMarks(
-    `${lineText(line)}.${place} ${textOf(window)} ${triedAt(window)}`.trim(),
+    `${lineText(line)}.${place} ${textOf(line, window)} ${triedAt(window)}`.trim(),
   ).replaceAll('**', '')
 }
 

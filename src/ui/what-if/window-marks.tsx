@@ -7,6 +7,7 @@ import {
   isOfOneInstant,
   type MapLine,
   RESULT_WORDS,
+  sentenceOf,
   withLineNumber,
 } from '../../what-if/results/window-list.ts'
 import type { MapWindow } from '../../what-if/results/windows.ts'
@@ -160,7 +161,7 @@ export function WindowMarks({ windows, chosen, onChoose }: Props): ReactElement 
         onClick={() => onChoose?.(window)}
       >
         <title>
-          {`${withLineNumber(line, window.outcome.title)} (${RESULT_WORDS[line.result]}) ${triedAt(window)}`.trim()}
+          {`${withLineNumber(line, window.outcome.case ? window.outcome.title : sentenceOf(window.outcome))} (${RESULT_WORDS[line.result]}) ${triedAt(window)}`.trim()}
         </title>
         {window.point.message ? <Badge line={line} at={centreOf(box)} /> : <Band {...placed} />}
       </g>

@@ -49,7 +49,9 @@ test.each(MAPS)('the pages of %s together place every window of %s', async (id, 
   const document = libraryDocument(id)
   const { baseline, points } = await faultMapOf(document, defaultInputs(document), kind)
   // Each point is a window of its own, which is the most that a picture can be asked to hold.
-  const outcomes = new Map(points.map((_, i) => [i, { key: `${i}`, verdict: 'changed' }]))
+  const outcomes = new Map(
+    points.map((_, i) => [i, { key: `${i}`, kind: `${i}`, verdict: 'changed' }]),
+  )
   const lines = linesOf([], { points, outcomes })
   const moment = momentOfMap(baseline.model, kind)
   const endNs = Math.max(...points.map(({ toNs }) => toNs))

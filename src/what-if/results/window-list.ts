@@ -1,4 +1,4 @@
-/** The numbered list beside a “What if?” map: a line for each case, and then one for each other outcome. */
+/** The numbered list beside a “What if?” map: a line for each case, and then one for each other kind of fate. */
 
 import { groupBy } from '../../base/group-by.ts'
 import type { WrittenCase } from '../../document/schema/case-schema.ts'
@@ -22,7 +22,7 @@ export interface MapLine {
   /** While faults are being tried, a new line may still come before this one, so its number is not shown. */
   readonly isProvisional: boolean
   readonly key: string
-  /** The case's situation, or else what is wrong in the first window, or its headline. */
+  /** The case's situation, or else the sentence of its first window. */
   readonly heading: string
   /** The word on its bands: the case's own, or else that of the result. */
   readonly label: string
@@ -38,12 +38,9 @@ export const RESULT_WORDS: Readonly<Record<EndResult, string>> = {
   unknown: 'result unknown',
 }
 
-/** What is wrong in a run, if its title does not say so. The title may then be a correct fact, which must not lead. */
-export const untoldWrong = ({ result, evidence }: FaultOutcome): string =>
-  result === 'wrong' ? evidence : ''
-
-const headlineOf = (outcome: FaultOutcome): string =>
-  untoldWrong(outcome) || (outcome.heading ?? outcome.title)
+/** Without a case, the sentence that stands beside a window's word. The title may tell of other work, and so leads only if nothing decides. */
+export const sentenceOf = ({ heading, evidence, title }: FaultOutcome): string =>
+  heading ?? (evidence || title)
 
 /** Puts the line's number, once it is known, before words about the line. */
 export const withLineNumber = ({ number, isProvisional }: MapLine, words: string): string =>
@@ -67,9 +64,12 @@ export const instantsNote = (lines: readonly MapLine[]): string =>
     ? 'A dot (●) marks each instant that was tried. The rest of its window may differ.'
     : ''
 
-/** Windows that read the same share a line, even if their operations differ in some detail. */
-const lineKey = ({ outcome }: MapWindow): string =>
-  outcome.case === null ? `${outcome.result} ${headlineOf(outcome)}` : outcome.key
+const lineKey = ({ outcome: { result, kind } }: MapWindow): string => `${result} ${kind}`
+
+function headingOf(windows: readonly MapWindow[]): string {
+  const [first = '', ...others] = windows.map(({ outcome }) => sentenceOf(outcome))
+  return others.every((each) => each === first) ? first : `${first}, or similar`
+}
 
 export function linesOf(cases: readonly WrittenCase[], progress: MapProgress): MapLine[] {
   const windows = windowsOf(progress.points ?? [], progress.outcomes)
@@ -88,7 +88,7 @@ export function linesOf(cases: readonly WrittenCase[], progress: MapProgress): M
       // A case that speaks of no harm must not lend its word to a run that is wrong for another reason.
       const isTold = written && (result !== 'wrong' || written.effect === 'harms')
       const label = isTold ? written.label : RESULT_WORDS[result]
-      const heading = written?.situation ?? headlineOf(outcome)
+      const heading = written?.situation ?? headingOf(members)
       return { number: i + 1, isProvisional, key, heading, label, result, windows: members }
     })
 }

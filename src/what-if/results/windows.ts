@@ -28,13 +28,15 @@ export interface FaultOutcome {
   /** Equal if the result and the case are. Without a case, the verdict, the fates, the violations and the words must be equal too. */
   readonly key: string
   readonly case: string | null
+  /** The case, or else the kind of fate. Windows with the same result and kind share a line of the list. */
+  readonly kind: string
   readonly verdict: Verdict
   readonly result: EndResult
-  /** The sentence that justifies the result, or empty if the title or the case does. */
+  /** The sentence that justifies the result, or empty if the heading or the case does. */
   readonly evidence: string
-  /** Heads its line in place of the title. */
+  /** Heads its line in place of the evidence. */
   readonly heading?: string
-  /** The case's words, or else the plain account's headline and no text. The text may contain `**bold**`. */
+  /** The case's words, or else the plain account's headline and the message of an error. A case's text may contain `**bold**`. */
   readonly title: string
   readonly text: string
 }

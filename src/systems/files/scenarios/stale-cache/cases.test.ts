@@ -16,7 +16,11 @@ test('a case gives a crash the result that the operations would give it', async 
     const outcome = outcomeOf(map, run)
     const name = `${fault.target} at ${fault.time}: ${outcome.case}`
     written[name] = outcome.result
-    derived[name] = endingOf(run, pairsOf(run, map.baseline)).result
+    derived[name] = endingOf({
+      run,
+      baseline: map.baseline,
+      pairs: pairsOf(run, map.baseline),
+    }).result
   }
   expect(new Set(Object.values(written))).toEqual(new Set(['ok', 'failed']))
   expect(written).toEqual(derived)

@@ -1,0 +1,123 @@
+/** Compares the map's word and sentence with facts that it reads from the watched run. It uses none of the code that judges. */
+import { recordsOf } from '../../analysis/lesson/records.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
+import { FAULT_KINDS } from '../../document/schema/case-schema.ts'
+import type { ExplainedRun } from '../../experiment/explanation.ts'
+import { formatIntervention } from '../../share/interventions.ts'
+import { EntityType } from '../../trace/entities.ts'
+import { NONE } from '../../trace/record.ts'
+import type { Operation } from '../../trace/work.ts'
+import { faultMapOf, outcomeOf, runWith } from '../../what-if/fault-map.ts'
+import { sentenceOf } from '../../what-if/results/window-list.ts'
+import type { FaultOutcome } from '../../what-if/results/windows.ts'
+import { type ResultSweep, spread } from '../case-sweep/results.ts'
+
+type Work = Pick<Operation, 'host' | 'state' | 'sentence' | 'isWrong' | 'isRefused' | 'isShared'>
+
+const goalsOf = ({ model }: ExplainedRun): string[] =>
+  model.setup.checks.filter(({ kind }) => kind === 'liveness').map(({ id }) => id)
+
+const hasGoals = (run: ExplainedRun): boolean => goalsOf(run).some((id) => id !== 'quiesces')
+
+/** A run's operations, or the Sends of a script without goals. */
+function workOf(run: ExplainedRun): readonly Work[] {
+  const { trace, setup, work } = run.model
+  if (!setup.scripts || hasGoals(run) || work().operations.length > 0) return work().operations
+  return recordsOf(trace, ['sendOpen']).map(({ index, entity }) => {
+    const end = trace.closeOf(index)
+    const isAnswered = end !== NONE && trace.field(end, 'sendClose', 'result') === 'replied'
+    const state = end === NONE ? 'waiting' : isAnswered ? 'done' : 'failed'
+    return { host: trace.within(entity, EntityType.host), state }
+  })
+}
+
+const OWN_LOSS = /^Only the crashed machine’s own work is lost/
+
+/** Each claim that the outcome makes, and whether the run bears it out. */
+function claimsOf(
+  outcome: FaultOutcome,
+  run: ExplainedRun,
+  baseline: ExplainedRun,
+): Record<string, boolean> {
+  const { summary, model } = run
+  const [word, sentence] = [outcome.result, sentenceOf(outcome)]
+  const [work, usual] = [workOf(run), workOf(baseline)]
+  const unmet = summary.violations.filter(({ check }) => goalsOf(run).includes(check))
+  const isWrong =
+    summary.violations.length > unmet.length || !!summary.error || work.some((each) => each.isWrong)
+  const isSpared = ({ host, isShared }: Work): boolean =>
+    !!isShared || !model.outages.some((each) => each.host === host)
+  const inState = (all: readonly Work[], state: Work['state']): Work[] =>
+    all.filter((each) => each.state === state && !each.isRefused)
+  const [done, failed, waiting] = [
+    inState(work, 'done'),
+    inState(work, 'failed'),
+    inState(work, 'waiting'),
+  ]
+  const isQuoted = (each: Work): boolean => !!each.sentence && sentence.startsWith(each.sentence)
+  const isOver = summary.endReason === 'quiescent'
+  const usuallyDone = inState(usual, 'done')
+  const isLessDone = done.length < usuallyDone.length
+  const tellsOwnLoss = OWN_LOSS.test(sentence)
+  const claims = {
+    wrong: {},
+    blocked: {
+      'work waits, or a goal is unmet': waiting.length + unmet.length > 0,
+      'the sentence tells of no work that has ended':
+        unmet.length > 0 || ![...done, ...failed].some(isQuoted),
+    },
+    failed: {
+      'work fails or is missing': isLessDone || work.some(({ state }) => state === 'failed'),
+      'no work waits for ever': !isOver || !waiting.some(isSpared),
+      'the sentence tells of no other fate':
+        ![...done, ...waiting].some(isQuoted) || failed.some(isQuoted),
+    },
+    ok: {
+      'no work fails or waits on a machine that keeps running': ![
+        ...failed,
+        ...(isOver ? waiting : []),
+      ].some(isSpared),
+      'the machines that keep running do all their work':
+        !isOver || done.filter(isSpared).length >= usuallyDone.filter(isSpared).length,
+      'the sentence admits that less is done': !isOver || !isLessDone || tellsOwnLoss,
+      'others do finish their work': !tellsOwnLoss || done.some(isSpared),
+      'the sentence tells of no failure':
+        ![...failed, ...waiting].some(isQuoted) && !/is not met/.test(sentence),
+    },
+    unknown: { 'there is neither work nor a goal': usual.length === 0 && !hasGoals(run) },
+  }
+  return {
+    'exactly the runs with a violation, a wrong result or an error are wrong':
+      isWrong === (word === 'wrong'),
+    'an unmet goal of a protocol or script blocks':
+      isWrong ||
+      unmet.length === 0 ||
+      word === 'blocked' ||
+      !(model.setup.protocol || model.setup.scripts),
+    'an added fault causes no error in the code': !summary.error,
+    ...claims[word],
+  }
+}
+
+/** Tries up to `most` faults of each kind, without the written cases. A test passes a flawed `judged`, to see this fail. */
+export async function mapProblems(
+  { whatIf: _cases, ...document }: ScenarioDocument,
+  most: number,
+  judged = outcomeOf,
+): Promise<ResultSweep> {
+  const sweep: ResultSweep = { counts: {}, problems: [] }
+  for (const kind of FAULT_KINDS) {
+    const map = await faultMapOf(document, defaultInputs(document), kind)
+    for (const { fault } of spread(map.points, most)) {
+      const run = await runWith(map, fault)
+      const outcome = judged(map, run)
+      const { result } = outcome
+      sweep.counts[result] = (sweep.counts[result] ?? 0) + 1
+      const told = `${formatIntervention(fault)}: ${sentenceOf(outcome)} (${result})`
+      for (const [claim, isTrue] of Object.entries(claimsOf(outcome, run, map.baseline)))
+        if (!isTrue) sweep.problems.push(`${told}. It is false that ${claim}.`)
+    }
+  }
+  return sweep
+}

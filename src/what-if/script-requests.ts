@@ -1,0 +1,45 @@
+/** A script states no operations. If it has no goal either, the map takes its Sends as its work. */
+import { isReply } from '../analysis/lesson/exchanges.ts'
+import type { Item, LessonModel } from '../analysis/lesson/model.ts'
+import { recordsOf } from '../analysis/lesson/records.ts'
+import { cached } from '../base/cached.ts'
+import { groupBy } from '../base/group-by.ts'
+import { goalsOf } from '../experiment/ending.ts'
+import type { ExplainedRun } from '../experiment/explanation.ts'
+import { EntityType } from '../trace/entities.ts'
+import { NONE, type RecordIndex } from '../trace/record.ts'
+import type { Trace } from '../trace/trace.ts'
+import { done, type Fate, failed, type Operation, waiting } from '../trace/work.ts'
+
+function fateOf(trace: Trace, end: RecordIndex, name: string, reply: Item | undefined): Fate {
+  if (end === NONE) return waiting('a reply', `${name} waits for a reply`)
+  const result = trace.field(end, 'sendClose', 'result')
+  if (result === 'crashed') return failed(result, `${name} is cut short by a crash`)
+  if (result !== 'replied') return failed(result, `${name} gets no reply`)
+  return reply?.tone === 'loss'
+    ? failed(reply.label, `${name} gets the reply ${reply.label}`)
+    : done(result, `${name} is answered`)
+}
+
+function requestsOf({ trace, unfolded }: LessonModel): Operation[] {
+  const messages = unfolded.all.filter(
+    ({ type, entity }) => type === 'message' && entity >= 0 && entity !== NONE,
+  )
+  const exchanges = groupBy(messages, ({ entity }) => trace.within(entity, EntityType.exchange))
+  return recordsOf(trace, ['sendOpen']).map(({ index: start, entity }) => {
+    const drawn = exchanges.get(entity) ?? []
+    const request = drawn.findLast((each) => !isReply(each) && !each.dashed)
+    const [host, end] = [trace.within(entity, EntityType.host), trace.closeOf(start)]
+    const name = `${trace.nameOf(host)}’s request${request ? ` “${request.label}”` : ''}`
+    const fate = fateOf(trace, end, name, drawn.findLast(isReply))
+    return { host, label: 'request', plural: 'requests', start, end, ...fate }
+  })
+}
+
+export const isBareScript = (run: ExplainedRun): boolean =>
+  !!run.model.setup.scripts && run.model.work().operations.length === 0 && goalsOf(run).length === 0
+
+export const withRequestsAsWork = cached((run: ExplainedRun): ExplainedRun => {
+  const work = { ...run.model.work(), operations: requestsOf(run.model) }
+  return { ...run, model: { ...run.model, work: () => work } }
+})
