@@ -105,8 +105,8 @@ test('a student’s protocol has a map, with a loss for each receiver', async ()
     result,
   ])
   expect(found.sort()).toEqual([
-    ['R1', 'violation', 'unknown'],
-    ['R2', 'violation', 'unknown'],
+    ['R1', 'violation', 'blocked'],
+    ['R2', 'violation', 'blocked'],
   ])
 })
 
