@@ -153,6 +153,7 @@ function overrides(variables: ReadonlyMap<string, string>): Map<string, string> 
 }
 
 function loaded(load: Load): ScenarioDocument {
-  if (!load.ok) throw new BadInput(load.sentence, load.place)
-  return load.document
+  if (load.ok) return load.document
+  const sentences = [load, ...(load.others ?? [])].map(({ sentence }) => sentence)
+  throw new BadInput(sentences.join('. '), load.place)
 }

@@ -2,10 +2,13 @@
 export class Refusal extends Error {
   readonly place: string
   readonly problem: string
-  constructor(place: string, problem: string) {
+  /** The further errors that were found with this one. */
+  readonly others: readonly Refusal[]
+  constructor(place: string, problem: string, others: readonly Refusal[] = []) {
     super(place === '' ? problem : `${place}: ${problem}`)
     this.place = place
     this.problem = problem
+    this.others = others
   }
 }
 
@@ -21,6 +24,12 @@ export interface Refused {
   readonly ok: false
   readonly sentence: string
   readonly place: string
+  /** The further errors, if there are any. */
+  readonly others?: readonly Refused[]
+}
+
+function asData({ message: sentence, place, others }: Refusal): Refused {
+  return { ok: false, sentence, place, ...(others.length > 0 && { others: others.map(asData) }) }
 }
 
 /** Runs `work` and returns a refusal as data. Any other error is a bug and is rethrown. */
@@ -28,7 +37,7 @@ export function orRefused<T extends { readonly ok: true }>(work: () => T): T | R
   try {
     return work()
   } catch (error) {
-    if (error instanceof Refusal) return { ok: false, sentence: error.message, place: error.place }
+    if (error instanceof Refusal) return asData(error)
     throw error
   }
 }

@@ -1,4 +1,4 @@
-/** Parses with a schema, and reports an error as a sentence with its place. */
+/** Parses with a schema, and reports each error as a sentence with its place. */
 
 import * as v from 'valibot'
 import { describePath } from '../loading/plain.ts'
@@ -6,55 +6,52 @@ import { Refusal, UNKNOWN_FIELD } from '../refusal.ts'
 import { type Path, repairHint } from '../validate/repair-hints.ts'
 import type { Schema } from './base-schemas.ts'
 
-/** Throws a refusal for the first error. */
+type Issue = v.BaseIssue<unknown>
+
+/** Each error costs several more parses for its hint. */
+const ERRORS_MAX = 20
+
+/** Throws a refusal for the first error, which holds the others. */
 export function parseWithSchema<T>(schema: Schema<T>, input: unknown): T {
-  const result = v.safeParse(schema, input, { abortEarly: true })
+  const result = v.safeParse(schema, input, { abortPipeEarly: true })
   if (result.success) return result.output
-  const issue = result.issues[0]
-  const path = pathOf(issue)
-  const { place, problem } = describeIssue(input, path, issue, () =>
-    unknownSiblings(schema, input, path),
-  )
   const refusals = (other: unknown) =>
     (v.safeParse(schema, other).issues ?? []).map((each) => ({
       path: pathOf(each),
-      isUnknown: each.expected === 'never',
+      isUnknown: isUnknown(each),
     }))
-  // A value that is only out of range has the right form.
-  const hint = issue.kind === 'schema' ? repairHint(input, path, refusals) : ''
-  throw new Refusal(place, problem + hint)
+  const issues = result.issues.slice(0, ERRORS_MAX)
+  // An unknown key beside a missing one is usually a misspelling of it, so the two are one error.
+  const misspellings = issues.map((issue) =>
+    isMissing(issue)
+      ? result.issues.find((other) => isUnknown(other) && holderOf(other) === holderOf(issue))
+      : undefined,
+  )
+  const [first, ...others] = issues.flatMap((issue, i) => {
+    if (misspellings.includes(issue)) return []
+    const { place, problem } = describeIssue(input, issue, misspellings[i])
+    // A value that is only out of range has the right form.
+    const hint = issue.kind === 'schema' ? repairHint(input, pathOf(issue), refusals) : ''
+    return new Refusal(place, problem + hint)
+  }) as [Refusal, ...Refusal[]]
+  throw new Refusal(first.place, first.problem, others)
 }
 
-function pathOf(issue: v.BaseIssue<unknown>): Path {
-  return (issue.path ?? []).map((item) => item.key as string | number)
-}
+const pathOf = (issue: Issue): Path => (issue.path ?? []).map((item) => item.key as string | number)
+const holderOf = (issue: Issue): string => pathOf(issue).slice(0, -1).join()
+const isUnknown = ({ expected }: Issue): boolean => expected === 'never'
+const isMissing = ({ type, received }: Issue): boolean =>
+  (type === 'strict_object' || type === 'loose_object') && received === 'undefined'
 
-/** An unknown key beside a missing one is usually a misspelling of it. */
-function unknownSiblings<T>(schema: Schema<T>, input: unknown, missing: Path): string {
-  const above = missing.slice(0, -1).join()
-  const strange = v
-    .safeParse(schema, input)
-    .issues?.filter(({ expected }) => expected === 'never')
-    .map(pathOf)
-    .find((path) => path.slice(0, -1).join() === above)
-  return strange === undefined ? '' : `; ${strange.at(-1)} ${UNKNOWN_FIELD}`
-}
-
-function describeIssue(
-  input: unknown,
-  path: Path,
-  issue: v.BaseIssue<unknown>,
-  beside: () => string,
-) {
-  // Names the object first, and then the missing or unknown key.
-  const last = path[path.length - 1]
-  if (issue.expected === 'never')
-    return new Refusal(describePath(input, path.slice(0, -1)), `${last} ${UNKNOWN_FIELD}`)
-  const missing = issue.type === 'strict_object' || issue.type === 'loose_object'
-  const problem =
-    missing && issue.received === 'undefined' ? `is missing${beside()}` : issue.message
-  const key = typeof last === 'string' ? last : undefined
-  if (key === undefined) return new Refusal(describePath(input, path), problem)
+/** Names the object first, and then the missing or unknown key. */
+function describeIssue(input: unknown, issue: Issue, misspelling: Issue | undefined): Refusal {
+  const path = pathOf(issue)
+  const key = path.at(-1)
   const above = describePath(input, path.slice(0, -1))
-  return new Refusal(above, `${key} ${problem}`)
+  if (isUnknown(issue)) return new Refusal(above, `${key} ${UNKNOWN_FIELD}`)
+  const beside = misspelling ? `; ${pathOf(misspelling).at(-1)} ${UNKNOWN_FIELD}` : ''
+  const problem = isMissing(issue) ? `is missing${beside}` : issue.message
+  return typeof key === 'string'
+    ? new Refusal(above, `${key} ${problem}`)
+    : new Refusal(describePath(input, path), problem)
 }

@@ -116,6 +116,21 @@ describe('an error is marked at its cause', () => {
   })
 })
 
+test('all missing and wrong fields are marked at once, and a misspelt one only once', () => {
+  const text = VALID.replace('"name": "A", ', '')
+    .replace('"name": "B"', '"nmae": "B"')
+    .replace('"ms": 1', '"ms": -1')
+    .replace('"to": "server"', '')
+  const verdict = loadDraft(text)
+  const problems = verdict.ok ? [] : [verdict.problem, ...(verdict.others ?? [])]
+  expect(problems.map(({ line, message }) => `${line}: ${message}`)).toEqual([
+    '3: name is missing',
+    '4: name is missing; nmae is not a known field',
+    expect.stringMatching(/^9: ms must/),
+    '10: to is missing',
+  ])
+})
+
 function warnings(text: string): string[] {
   const verdict = loadDraft(text)
   if (!verdict.ok) throw new Error(verdict.problem.message)

@@ -3,6 +3,7 @@ import known from 'virtual:known'
 import { moment } from '../../analysis/wording/numbers.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
+import type { Refused } from '../../document/refusal.ts'
 import type { RunSummary } from '../../trace/setup.ts'
 import type { SimulationClient } from '../../worker/client.ts'
 import { HOST_LIMITS, loadDocument } from '../store/links/own-document.ts'
@@ -11,14 +12,16 @@ import { type Problem, problemAt, scriptFailures } from './problem.ts'
 
 export type Verdict =
   | { readonly ok: true; readonly document: ScenarioDocument }
-  | { readonly ok: false; readonly problem: Problem }
+  | { readonly ok: false; readonly problem: Problem; readonly others?: readonly Problem[] }
 
 /** The simulator's own budget takes minutes to use up, which is too long to wait after each edit. */
 export const PREVIEW_RECORDS_MAX = 1_000_000
 
 export function loadDraft(text: string): Verdict {
   const load = loadDocument(text, { hosts: HOST_LIMITS.file }, known)
-  return load.ok ? load : { ok: false, problem: problemAt(text, load.place, load.sentence) }
+  if (load.ok) return load
+  const located = ({ place, sentence }: Refused): Problem => problemAt(text, place, sentence)
+  return { ok: false, problem: located(load), others: load.others?.map(located) ?? [] }
 }
 
 function endError(text: string, summary: RunSummary): Problem | null {

@@ -60,7 +60,9 @@ async function solutionProblems(text: string, document: ScenarioDocument): Promi
 }
 
 function take(text: string, verdict: Verdict): void {
-  useChecked.setState({ text, problems: verdict.ok ? [] : [verdict.problem], isStale: !verdict.ok })
+  const errors = verdict.ok ? [] : [verdict.problem, ...(verdict.others ?? [])]
+  const inOrder = errors.sort((a, b) => a.from - b.from)
+  useChecked.setState({ text, problems: inOrder, isStale: !verdict.ok })
   if (!verdict.ok) return
   const { document } = verdict
   preview.show(document, async (state) => {
