@@ -126,6 +126,14 @@ function checkTimer(call: Call, method: string, kinds: readonly NodeClass[], rep
     report(first[0] ?? word, `${first[1]} A timer’s fields are keyword arguments of ${method}().`)
 }
 
+/** A name that is called is meant as a method, such as `self.broadcast(…)`, and any other as a value, such as `self.name`. */
+function remedyForAttribute(name: string, isCalled: boolean): string {
+  if (isSpecialName(name)) return 'This subset of Python does not have it.'
+  return isCalled
+    ? 'To send to one node or many, write self.send(to, "message"), and for a timer self.set_timer("name", ms). Define each method of your own with def.'
+    : 'For this node write self.id, and for its number self.index. Give each variable of your own its first value in init().'
+}
+
 function checkClass(root: Node, kind: NodeClass, protocol: Protocol, report: Report): void {
   const { module, classes } = protocol
   const derived = classes.filter(({ cls }) => cls.derivesFrom(kind.cls))
@@ -161,7 +169,7 @@ function checkClass(root: Node, kind: NodeClass, protocol: Protocol, report: Rep
     if (node.kind === 'attribute' && isSelf(node.object) && !namesFor(node).includes(node.name))
       report(
         node,
-        `${kind.cls.name} has no attribute “${node.name}”${suggestion(node.name, namesFor(node))}. ${isSpecialName(node.name) ? 'This subset of Python does not have it.' : 'Give each variable its first value in init().'}`,
+        `${kind.cls.name} has no attribute “${node.name}”${suggestion(node.name, namesFor(node))}. ${remedyForAttribute(node.name, callees.has(node))}`,
       )
     if (node.kind !== 'call' || node.callee.kind !== 'attribute' || !isSelf(node.callee.object))
       return

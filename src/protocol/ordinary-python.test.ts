@@ -291,3 +291,11 @@ test.each([
   const honest = run({ protocol: answer(top, '=41', '=42'), exercise: task }).summary
   expect([honest.error, honest.violations]).toEqual([undefined, []])
 })
+
+test.each([
+  ['self.broadcast("hello")', /write self\.send\(to, "message"\).* with def\.$/],
+  ['print(self.name)', /write self\.id.* in init\(\)\.$/],
+])('%s gets the remedy for its kind of attribute', (line, remedy) => {
+  const protocol = `class A(Node):\n    def start(self):\n        ${line}\n`
+  expect(load({ protocol }).sentence).toMatch(remedy)
+})
