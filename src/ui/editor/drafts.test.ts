@@ -137,3 +137,20 @@ test('the first edit asks for persistent storage, and a refusal loses nothing', 
   expect(persist).toHaveBeenCalledOnce()
   expect(texts(tab)).toEqual(['[]'])
 })
+
+test('a protocol’s draft takes its title, unless it is named after a file', async () => {
+  const tab = await openTab()
+  const retitle = (title: string): string | undefined => {
+    tab.nameProtocolDraft(tab.useDrafts.getState().current?.id ?? '', title)
+    return tab.useDrafts.getState().current?.name
+  }
+  tab.startDraft('My protocol', 'one', {})
+  expect(retitle('Chain replication')).toBe('Chain replication')
+  tab.startDraft('My protocol', 'two', {})
+  expect(retitle('Chain replication')).toBe('Chain replication (2)')
+  expect(retitle('Chain replication')).toBe('Chain replication (2)')
+  tab.startDraft('chain.py', 'three', {})
+  expect(retitle('Chain replication')).toBe('chain.py')
+  const names = (await openTab()).listDrafts().map(({ name }) => name)
+  expect(names.sort()).toEqual(['Chain replication', 'Chain replication (2)', 'chain.py'])
+})

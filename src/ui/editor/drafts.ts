@@ -85,14 +85,19 @@ function isChangedElsewhere(id: string): boolean {
   return text !== undefined && text !== known.get(id)
 }
 
-function fresh({ name, text, protocol }: Pick<Draft, 'name' | 'text' | 'protocol'>): Draft {
+const withoutNumber = (name: string): string => name.replace(/ \(\d+\)$/, '')
+
+function freeName(name: string): string {
   const taken = new Set(listDrafts().map((draft) => draft.name))
-  const base = name.replace(/ \(\d+\)$/, '')
   let free = name
-  for (let n = 2; taken.has(free); n++) free = `${base} (${n})`
+  for (let n = 2; taken.has(free); n++) free = `${withoutNumber(name)} (${n})`
+  return free
+}
+
+function fresh({ name, text, protocol }: Pick<Draft, 'name' | 'text' | 'protocol'>): Draft {
   // randomUUID is missing on plain HTTP.
   const id = crypto.getRandomValues(new Uint32Array(2)).join('-')
-  return { id, name: free, text, changedAt: Date.now(), ...(protocol && { protocol }) }
+  return { id, name: freeName(name), text, changedAt: Date.now(), ...(protocol && { protocol }) }
 }
 
 function select(draft: Draft, opened = useDrafts.getState().opened): void {
@@ -154,6 +159,17 @@ export function editDraft(change: Partial<Pick<Draft, 'name' | 'text'>>): Draft 
   select(copy ?? edited)
   askForPersistentStorage()
   return copy
+}
+
+/** A protocol's draft has no field for its name, so it takes its title, unless it is named after a file. */
+export function nameProtocolDraft(id: string, title: string): void {
+  const { current } = useDrafts.getState()
+  if (current?.id !== id || isChangedElsewhere(id)) return
+  const name = withoutNumber(current.name)
+  if (name === withoutNumber(title) || /\.(?:py|txt)$/i.test(name)) return
+  const named = { ...current, name: freeName(title) }
+  save(named)
+  select(named)
 }
 
 /** Also retries the unsaved drafts, for which there may now be room. */
