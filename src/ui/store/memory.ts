@@ -61,6 +61,13 @@ export const rememberPassage = (address: string | null): boolean => keepInTab(PA
 
 export const recallPassage = (): string | null => readFromTab(PASSAGE)
 
+const MAKEFILE = 'one-machine.makefile'
+
+/** Keeps what was typed into “Your own makefile” for this tab, or removes it for null. False if it cannot. */
+export const rememberMakefile = (value: string | null): boolean => keepInTab(MAKEFILE, value)
+
+export const recallMakefile = (): string | null => readFromTab(MAKEFILE)
+
 const PRACTICE = 'one-machine.practice'
 
 /** Keeps a round's answers or a lesson's seen questions for this tab, or removes them for null. False if it cannot. */

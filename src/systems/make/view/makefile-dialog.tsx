@@ -1,5 +1,5 @@
 /** A makefile of the reader's own: pasted, dropped or opened, checked as it is written, and run. */
-import { type ReactElement, useState } from 'react'
+import { type KeyboardEvent, type ReactElement, useEffect, useState } from 'react'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import { Button } from '../../../ui/controls/button.tsx'
@@ -7,6 +7,7 @@ import { Dialog } from '../../../ui/dialogs/dialog.tsx'
 import { type Input, readChosen, readDropped } from '../../../ui/loading/read-files.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { hasMaster, makefileOf, withMakefile } from '../intake/own-makefile.ts'
+import { draftOf, forgetDraft, keepDraft } from './makefile-draft.ts'
 import { MakefileNotes } from './makefile-notes.tsx'
 // Lets links carry the resulting document.
 import '../../../ui/store/links/own-document.ts'
@@ -23,7 +24,9 @@ export function MakefileDialog(): ReactElement | null {
   const store = useAppStore()
   const document = useApp((s) => s.document)
   const dropped = useApp((s) => s.makefile)
-  const [text, setText] = useState(() => dropped ?? ((document && makefileOf(document)) || EXAMPLE))
+  const original = (document && makefileOf(document)) || EXAMPLE
+  const [text, setText] = useState(() => dropped ?? draftOf(original))
+  useEffect(() => keepDraft(original, text), [original, text])
   const [sentence, say] = useState(() =>
     dropped === null || !document ? '' : sentenceOf(document, dropped),
   )
@@ -41,6 +44,7 @@ export function MakefileDialog(): ReactElement | null {
   const run = (): void => {
     const load = withMakefile(document, text)
     if (!load.ok) return say(load.sentence)
+    forgetDraft()
     store.getState().openRun({
       document: load.document,
       authored: true,
@@ -52,7 +56,8 @@ export function MakefileDialog(): ReactElement | null {
       <p id="makefile-says">
         Paste a makefile, or drop or open a file or its whole folder. With the folder,{' '}
         <code>include</code> and <code>$(wildcard)</code> work. Nothing is executed or uploaded. The
-        variable MS sets a recipe’s time in milliseconds: <code>big.o: MS = 9000</code>.
+        variable MS sets a recipe’s time in milliseconds: <code>big.o: MS = 9000</code>. At the
+        start of a line, Tab types a recipe’s tab.
       </p>
       <textarea
         className={over ? 'makefile-text over' : 'makefile-text'}
@@ -64,6 +69,7 @@ export function MakefileDialog(): ReactElement | null {
           setText(event.target.value)
           say('')
         }}
+        onKeyDown={typeTab}
         onDragOver={(event) => {
           event.preventDefault()
           setOver(true)
@@ -101,6 +107,21 @@ export function MakefileDialog(): ReactElement | null {
       </div>
     </Dialog>
   )
+}
+
+/** Anywhere but at the start of a later line, and so also when it is pressed twice, Tab leaves the box. */
+function typeTab(event: KeyboardEvent<HTMLTextAreaElement>): void {
+  const { key, shiftKey, ctrlKey, altKey, metaKey, currentTarget } = event
+  const { value, selectionStart, selectionEnd } = currentTarget
+  if (key !== 'Tab' || shiftKey || ctrlKey || altKey || metaKey) return
+  const isAtStart = selectionStart === selectionEnd && value[selectionStart - 1] === '\n'
+  // Unlike setting the value, this command can be undone.
+  if (
+    isAtStart &&
+    value[selectionStart] !== '\t' &&
+    document.execCommand('insertText', false, '\t')
+  )
+    event.preventDefault()
 }
 
 /** Why this text cannot be made; empty where it can. */
