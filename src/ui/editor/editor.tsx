@@ -1,12 +1,12 @@
 /** The screen for writing a new scenario. */
 import { type ReactElement, useCallback, useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { defaultInputs } from '../../document/default-inputs.ts'
 import { TEMPLATES } from '../../registry/templates.ts'
 import { Home } from '../chrome/home.tsx'
 import { Button } from '../controls/button.tsx'
 import type { Notice } from '../store/app-state.ts'
 import { useAppStore } from '../store/context.ts'
+import { ownOpening } from '../store/own-opening.ts'
 import { loadDraft } from './check.ts'
 import { type CodeHandle, CodePane } from './code-pane.tsx'
 import { OpenFile, StorageAlert, saveCurrentDraft, useFileShortcuts } from './draft-files.tsx'
@@ -70,8 +70,7 @@ export function Editor(): ReactElement {
       store.getState().notify(refusal.current)
       return goTo(verdict.problem)
     }
-    const { document } = verdict
-    store.getState().openRun({ document, authored: true, inputs: defaultInputs(document) })
+    store.getState().openRun(ownOpening(verdict.document))
   }
 
   return (

@@ -13,6 +13,7 @@ import { ignoredFieldsNotice } from '../../document/validate/ignored-fields.ts'
 import { isSavedSession } from '../../document/with-session.ts'
 import type { FindScenario, Store } from '../store/app-state.ts'
 import { loadFailure, notLoaded } from '../store/load-failure.ts'
+import { ownOpening } from '../store/own-opening.ts'
 import { afterRun } from '../store/runs/when-ready.ts'
 import { editText } from './edit-text.ts'
 import { loadOwnDocument } from './parts.ts'
@@ -60,7 +61,7 @@ async function openScenario(store: StoreApi<Store>, name: string, text: string):
       action: { label: 'Open in the editor', run: () => editText(store.getState(), name, text) },
     })
   const { document } = load
-  openRun({ document, authored: true, inputs: defaultInputs(document) })
+  openRun(ownOpening(document))
   const ignored = ignoredFieldsNotice(document)
   if (ignored) notify({ sentence: `${name} is open. ${ignored}` })
   // A line typed at the start would replace the saved ones.
