@@ -1,4 +1,5 @@
 /** The documents that the editor offers as starting points. */
+import { department } from '../document/templates/department.ts'
 import { twoMachines } from '../document/templates/two-machines.ts'
 
 export interface Template {
@@ -15,5 +16,12 @@ export const TEMPLATES: readonly Template[] = [
     title: 'Request and reply',
     description: 'A client sends one request to a server on another machine.',
     text: twoMachines,
+  },
+  {
+    id: 'small-department',
+    title: 'A small department',
+    description:
+      'One workstation commits a transaction at a file server. Another sends a request to a process group in a pool.',
+    text: department,
   },
 ]

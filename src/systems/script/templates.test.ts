@@ -56,6 +56,19 @@ test.each(TEMPLATES.map(({ id }) => id))('%s reaches every step of each variant'
     }
 })
 
+test('the small department commits its transfer, and every worker answers the group’s request', () => {
+  const { trace, summary } = trial(template('small-department'))
+  const all = Array.from({ length: trace.length }, (_, i) => trace.read(i))
+  const lastValue = (name: string) =>
+    all.findLast(({ entity }) => trace.localName(entity) === name)?.after
+  const repliers = all.flatMap((each) =>
+    each.type === 'replied' ? trace.nameOf(each.replier) : [],
+  )
+  expect(summary).toMatchObject({ endReason: 'quiescent', violations: [], warnings: [] })
+  expect([lastValue('outcome'), lastValue('answer')]).toEqual(['committed', 42])
+  expect(repliers).toEqual([...Array(4).fill('F.bank'), 'P1.worker', 'P2.worker', 'P3.worker'])
+})
+
 describe('Lamport clocks', () => {
   const id = 'lamport-clocks'
   test('clocks increase along the ring', () => {

@@ -100,6 +100,10 @@ function chipsOfRow(
     )
 }
 
+/** A script uses few of the list's eight entries, and the empty ones would push those off the card. */
+const withoutUnusedEntries = (chips: readonly Chip[]): Chip[] =>
+  chips.filter((chip, i) => i === 0 || chipText(chip) !== 'empty')
+
 /** The stage shows that the flag is set, so a question withholds only what recovery makes of it. */
 function withCommitShown(bar: DeclaredBar): DeclaredBar {
   const duringQuestion = underWay('reply', 'committed')
@@ -155,7 +159,8 @@ function describePages(lesson: Lesson): void {
     hosts.set(record.host, pages)
     pages.set(label, (pages.get(label) ?? new Map()).set(record.entity, change))
     const chips = chipsOfRow(pages, change)
-    lesson.row(change.since, record.host, rowOf(label), chips, { durable: true })
+    const onCard = lesson.setup.scripts ? withoutUnusedEntries(chips) : chips
+    lesson.row(change.since, record.host, rowOf(label), onCard, { durable: true })
     if (rowOf(label) === 'Flag')
       flags.push({
         at: change.since,

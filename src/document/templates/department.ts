@@ -1,0 +1,33 @@
+/** The survey's machines, a transaction and a process group, in a scenario for users to change. */
+export const department = `{
+  "title": "A small department",
+  "hosts": [
+    { "name": "F", "role": "file-server",
+      "disk": { "preset": "constant", "accessMs": 2, "count": 2 } },
+    { "name": "W", "role": "workstation", "count": 2 },
+    { "name": "P", "role": "pool", "count": 3 }
+  ],
+  "groups": [{ "name": "workers", "number": 1 }],
+  "processes": [
+    { "name": "bank", "host": "F", "program": "transaction-server", "restarts": true,
+      "args": { "accounts": 2, "openingA": 10, "openingB": 15 } },
+    { "name": "alice", "host": "W1", "startMs": 100, "args": { "do": [
+      { "begin": { "at": "bank", "as": "t" } },
+      { "write": { "at": "bank", "transaction": { "variable": "t" }, "label": "A", "by": -5 } },
+      { "write": { "at": "bank", "transaction": { "variable": "t" }, "label": "B", "by": 5 } },
+      { "commit": { "at": "bank", "transaction": { "variable": "t" } }, "as": "outcome" }
+    ] } },
+    { "name": "bob", "host": "W2", "startMs": 180, "args": { "do": [
+      { "send": { "to": "workers", "message": "DOUBLE", "value": 21 }, "as": "answer" }
+    ] } },
+    { "name": "worker", "host": "P", "restarts": true, "args": { "do": [
+      { "joinGroup": { "group": "workers" } },
+      { "while": "true", "do": [
+        { "receive": { "as": "number" } },
+        { "compute": { "ms": { "expr": "2 * self" } } },
+        { "reply": { "message": "RESULT", "value": { "expr": "2 * number" } } }
+      ] }
+    ] } }
+  ]
+}
+`
