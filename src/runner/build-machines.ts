@@ -340,5 +340,6 @@ function cast(
     create: () => part.create(args, self),
     onExit: () => part.onExit?.(args, kernel),
     operations: takesCalls ? part.operations?.(args, self) : undefined,
+    served: part.serves?.(args),
   })
 }

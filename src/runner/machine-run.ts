@@ -15,6 +15,7 @@ import { buildMachines, type Machines, powerOf } from './build-machines.ts'
 import { checkEntities } from './folding.ts'
 import { Interventions } from './interventions.ts'
 import { offersIn } from './offers.ts'
+import { refusedRequests } from './refused-requests.ts'
 import type { Registry } from './registry.ts'
 import { watchWarnings } from './run-warnings.ts'
 import { describe } from './setup.ts'
@@ -62,7 +63,7 @@ export function machineSystem(
     },
     summary: (so, wasCutShort) => ({
       ...(interventions.refused.length > 0 && { refusedCalls: interventions.refused }),
-      ...(warnings && { warnings: warnings(so) }),
+      ...(warnings && { warnings: [...refusedRequests(bound, room), ...warnings(so)] }),
       ...(wasCutShort && { unanswered: unansweredIn(room).map((id) => sim.entities.nameOf(id)) }),
     }),
   }

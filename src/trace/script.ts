@@ -31,6 +31,19 @@ export type Target =
   | { readonly received: 'from' }
   | { readonly expr: string }
 
+/** The operations with which a script asks something of another process, and waits for the reply. */
+export const SCRIPT_REQUESTS = ['send', 'begin', 'write', 'readLabel', 'commit', 'abort'] as const
+export type ScriptRequest = (typeof SCRIPT_REQUESTS)[number]
+
+/** What a program serves of a script's requests. It refuses all others. */
+export interface Served {
+  readonly requests: readonly ScriptRequest[]
+  /** Whether it stops at once on a machine without a disk. */
+  readonly needsDisk?: boolean
+  /** The only labels that it knows, if they are fixed, and the argument that chooses them. */
+  readonly labels?: { readonly names: readonly string[]; readonly argument: string }
+}
+
 /** A text is an expression. */
 export type ScriptCondition =
   | string

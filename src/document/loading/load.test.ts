@@ -314,6 +314,7 @@ describe('a script', () => {
     [{ send: { message: 'x' } }, 'args.do[0].send: to is missing'],
     [{ send: { to: 'server', message: 'x'.repeat(25) } }, 'message must be at most 24 characters'],
     [{ send: { to: 'server', message: '☃'.repeat(9) } }, 'message must be at most 24 bytes'],
+    [{ send: { to: 'F' } }, 'F is a machine, so name its process server'],
     [{ send: { to: 'nobody' } }, 'there is no process or group "nobody"'],
     [{ receive: false }, 'receive must be an object'],
     [{ exit: true, code: 1 }, 'args.do[0]: code is not a known field'],

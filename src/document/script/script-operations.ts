@@ -1,6 +1,5 @@
 /** Lists the operations of all scripts in a loaded document, nested ones included. */
 import type { ScriptOp } from '../../trace/script.ts'
-import type { ScenarioDocument } from '../document.ts'
 import { type Site, sitesOf } from './script-expressions.ts'
 
 /** Where an expression is read. Assertions and metrics are in no script. */
@@ -22,7 +21,16 @@ export const receives = ({ op }: Operation): boolean =>
   'receive' in op || 'receiveWithSegment' in op
 export const takes = ({ op }: Operation): boolean => 'take' in op
 
-export function operationsOf({ processes }: ScenarioDocument): readonly Operation[] {
+interface Processes {
+  readonly processes: readonly {
+    readonly name: string
+    readonly program: string
+    readonly args?: Readonly<Record<string, unknown>>
+  }[]
+}
+
+/** The scenario may be a document, or bound to its parameters. */
+export function operationsOf({ processes }: Processes): readonly Operation[] {
   return processes.flatMap(({ name, program, args }, i) =>
     program === 'script' ? flatten(args?.do, name, ['processes', i, 'args', 'do'], null) : [],
   )

@@ -28,7 +28,15 @@ export function scriptWarnings(
 ): readonly Warning[] {
   const types = new ScriptTypes(document)
   const subject = { document, types, faults }
-  const rules = [inExpressions, deadHandlers, unheardPost, unheardSend, uselessSave, missingBars]
+  const rules = [
+    inExpressions,
+    textAsNumber,
+    deadHandlers,
+    unheardPost,
+    unheardSend,
+    uselessSave,
+    missingBars,
+  ]
   const findings = [
     ...types.operations.flatMap((each) => rules.flatMap((rule) => rule(subject, each))),
     ...inObservers(subject),
@@ -73,6 +81,20 @@ function inObservers({ document, types }: Subject): readonly Finding[] {
           : [],
       ),
     ),
+  )
+}
+
+/** In `"transaction": "t"` the author means the variable t, but a text is a constant. */
+function textAsNumber({ types }: Subject, { op, path, script }: Operation): readonly Finding[] {
+  const verbs = ['send', 'reply', 'replyWithSegment', 'forward', 'write', 'commit', 'abort']
+  return Object.entries(op).flatMap(([verb, fields]) =>
+    (verbs.includes(verb) ? ['value', 'transaction'] : []).flatMap((key): Finding[] => {
+      const text: unknown = fields[key]
+      if (typeof text !== 'string' || Number.isFinite(Number(text))) return []
+      const form = types.stored.has(`${script}.${text}`) ? 'variable' : 'expr'
+      const says = `The text “${text}” is not a number, so it is sent as 0. Write { "${form}": "${text}" }.`
+      return [[[...path, verb, key], says]]
+    }),
   )
 }
 
@@ -123,7 +145,18 @@ function hasCopies({ processes, hosts }: ScenarioDocument, script: string): bool
   return parts.length > 1 || parts.some(isRepeated)
 }
 
-function unheardSend({ types }: Subject, operation: Operation): readonly Finding[] {
+/** A program of the library joins only a group that its arguments name. */
+function isEmptyGroup(document: ScenarioDocument, types: ScriptTypes, name: string): boolean {
+  const isGivenTo = ({ program, args = {} }: ScenarioDocument['processes'][number]): boolean =>
+    program !== 'script' && JSON.stringify(args).includes(JSON.stringify(name))
+  return (
+    !!document.groups?.some((group) => group.name === name) &&
+    !document.processes.some(isGivenTo) &&
+    !types.operations.some(({ op }) => 'joinGroup' in op)
+  )
+}
+
+function unheardSend({ document, types }: Subject, operation: Operation): readonly Finding[] {
   const { op, path } = operation
   const to = 'send' in op ? op.send.to : 'forward' in op ? op.forward.to : null
   if (!to) return []
@@ -131,6 +164,10 @@ function unheardSend({ types }: Subject, operation: Operation): readonly Finding
   const type = node && types.of(node, operation)
   const process = typeof to === 'object' && 'process' in to ? to.process : to
   const named = typeof process === 'string' ? process.split('.').at(-1) : ''
+  if (named && isEmptyGroup(document, types, named))
+    return [
+      [path, 'The request goes to a group that no script joins. Members must run “joinGroup”.'],
+    ]
   const receivers =
     type && atomsWithMark(type, '@').length > 0 && !type.atoms.includes('unknown')
       ? types.scriptsIn(type)

@@ -307,7 +307,7 @@ export const VERBS = {
   begin: objectOf({
     begin: required(
       objectOf({ at: target, as: camel }),
-      'Begins a transaction at a server and stores its number, or `refused`.',
+      'Begins a transaction at a `transaction-server` and stores its number, or `refused`.',
     ),
   }),
   write: objectOf({

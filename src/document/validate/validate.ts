@@ -194,7 +194,7 @@ function checkProcesses(document: ScenarioDocument, known: Known): void {
     for (const host of outcomes(document, part.host))
       if (!hosts.has(host) && !hosts.has(host.replace(/\d+$/, '')))
         throw new Refusal(place, `there is no host ${quoteValue(host)}${nearest(host, [...hosts])}`)
-    checkReferences(part.args, names, place)
+    checkReferences(document, part.args, names, place)
     if (!known.programs) return
     if (!Object.hasOwn(known.programs, part.program))
       throw new Refusal(
@@ -216,7 +216,18 @@ function checkView({ view, hosts }: ScenarioDocument): void {
   if (strange !== undefined) throw new Refusal('view', `there is no host ${quoteValue(strange)}`)
 }
 
-function checkReferences(value: unknown, names: ReadonlySet<string>, place: string): void {
+/** Authors often address a machine, as in `"at": "F"`, where its process is meant. */
+function processHint({ processes }: ScenarioDocument, machine: string): string {
+  const its = processes.filter(({ host }) => host === machine).map(({ name }) => name)
+  return its.length > 0 ? `; ${machine} is a machine, so name its process ${either(its)}` : ''
+}
+
+function checkReferences(
+  document: ScenarioDocument,
+  value: unknown,
+  names: ReadonlySet<string>,
+  place: string,
+): void {
   if (typeof value !== 'object' || value === null) return
   for (const [key, item] of Object.entries(value)) {
     if ((key === 'process' || key === 'processes') && typeof item === 'string') {
@@ -224,9 +235,9 @@ function checkReferences(value: unknown, names: ReadonlySet<string>, place: stri
       if (!names.has(local) && !names.has(local.replace(/\d+$/, '')))
         throw new Refusal(
           place,
-          `there is no process or group ${quoteValue(item)}${nearest(local, [...names])}`,
+          `there is no process or group ${quoteValue(item)}${processHint(document, item) || nearest(local, [...names])}`,
         )
-    } else checkReferences(item, names, place)
+    } else checkReferences(document, item, names, place)
   }
 }
 

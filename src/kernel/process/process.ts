@@ -4,6 +4,7 @@ import { EntityType } from '../../trace/entities.ts'
 import { Field, PROCESS_STATES, type ProcessState } from '../../trace/fields.ts'
 import type { SendResultName } from '../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
+import type { Served } from '../../trace/script.ts'
 import type { GroupTransaction } from '../groups/group-transaction.ts'
 import type { Message } from '../message.ts'
 import type { Environment } from '../migration/environments.ts'
@@ -35,6 +36,7 @@ export interface ProcessSpec {
   /** The owning user, which restricted groups check, or 0 for none. */
   readonly user: number
   readonly operations?: Operations | undefined
+  readonly served?: Served | undefined
   /** Called when the process ends, but not when one of its threads does. */
   readonly onExit?: () => void
 }

@@ -2,6 +2,7 @@
 
 import { BadInput } from '../../engine/assert.ts'
 import type { Program } from '../../engine/program.ts'
+import type { Served } from '../../trace/script.ts'
 import type { Kernel } from '../kernel.ts'
 import type { ArgumentSpec } from './argument-specs.ts'
 import type { Pid } from './pid.ts'
@@ -36,6 +37,8 @@ export interface ProgramDefinition<Declared = Specs, Args = ProcessLookup> {
   readonly create: (args: Args, self: Pid) => Program
   /** What a user can ask of it, in a scenario that has the parameter `byHand`. */
   readonly operations?: (args: Args, self: Pid) => Operations | undefined
+  /** Lets the editor warn of a script's requests that it always refuses. */
+  readonly serves?: (args: Args) => Served
   /** Called when its process ends, even if that is before the program's first instruction. */
   readonly onExit?: (args: Args, kernel: Kernel) => void
 }

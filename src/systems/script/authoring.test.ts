@@ -187,6 +187,21 @@ describe('likely mistakes', () => {
     ['PING is posted to b, which has no “take”', [post('PING')], [{ receive: true }]],
     ['PING is posted to b', [post('PING', undefined, 'peers'), take()], [{ receive: true }]],
     ['DONE is posted to a', [post('GO')], [take({ GO: [post('DONE', undefined, 'sender')] })]],
+    [
+      'is sent as 0. Write { "variable": "t" }',
+      [{ begin: { at: 'b', as: 't' } }, { commit: { at: 'b', transaction: 't' } }],
+    ],
+    [
+      'Write { "expr": "2 * x" }',
+      [state, { send: { to: 'b', value: '2 * x' } }],
+      [{ receive: true }],
+    ],
+    [
+      'The request goes to a group that no script joins',
+      [{ send: { to: 'all' } }],
+      [{ receive: true }],
+      { groups: [{ name: 'all', number: 1 }] },
+    ],
     ['a post skips its sender', [post('TICK', undefined, 'self'), take()]],
     [
       'a group that no script joins',
@@ -310,4 +325,12 @@ test.each([
 test('a misspelt field is not sent into the arguments of a built-in program', () => {
   const processes = [{ name: 'a', host: 'A', program: 'server', restart: true }]
   expect(load(scenario([], [], { processes })).sentence).toMatch(/restart is not a known field$/)
+})
+
+test('the command names every missing field of a file', async () => {
+  const hosts = [{ name: 'A', disk: {} }, { name: 'B' }]
+  const text = JSON.stringify(scenario([{ begin: {} }], [], { hosts }))
+  const { status, err } = await runFile('missing.json', text)
+  expect(status).toBe(2)
+  expect(err.match(/\w+(?= is missing)/g)).toEqual(['preset', 'at', 'as'])
 })

@@ -38,6 +38,7 @@ const SERVER_ARGS = {
 export const fileServerProgram = defineProgram({
   name: 'file-server',
   args: SERVER_ARGS,
+  serves: () => ({ requests: [] }),
   create: (args) =>
     fileServer({
       logicalId: args.logicalId,

@@ -75,6 +75,11 @@ export const transactionServerProgram = defineProgram({
       'absolute',
     ),
   },
+  serves: (args) => ({
+    requests: ['begin', 'write', 'readLabel', 'commit', 'abort'],
+    needsDisk: true,
+    labels: { names: [...LETTERS.slice(0, count(args.accounts))], argument: 'accounts' },
+  }),
   create: (args) =>
     transactionServer(
       accountsOf(count(args.accounts), [args.openingA, args.openingB, args.openingC]),
