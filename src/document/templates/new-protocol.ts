@@ -13,7 +13,9 @@ class Client(Node):
     def start(self):
         self.request()
 
+    @operation  # Offers it in the Sandbox.
     def request(self):
+        """Send the latest request again"""
         self.send(nodes(Server), "add", number=self.number)
         self.set_timer("retry", 10)
 
@@ -30,6 +32,7 @@ class Client(Node):
 
 
 class Server(Node):
+    # count = 2  # Makes two servers, S1 and S2.
     durable = ["total", "last"]
 
     def init(self):
