@@ -4,9 +4,11 @@ import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { FAULT_KINDS } from '../../document/schema/case-schema.ts'
 import type { ExplainedRun } from '../../experiment/explanation.ts'
+import { Result } from '../../kernel/api.ts'
 import { formatIntervention } from '../../share/interventions.ts'
 import { EntityType } from '../../trace/entities.ts'
-import { NONE } from '../../trace/record.ts'
+import { NONE, type RecordIndex } from '../../trace/record.ts'
+import type { Trace } from '../../trace/trace.ts'
 import type { Operation } from '../../trace/work.ts'
 import { faultMapOf, outcomeOf, runWith } from '../../what-if/fault-map.ts'
 import { sentenceOf } from '../../what-if/results/window-list.ts'
@@ -20,14 +22,20 @@ const goalsOf = ({ model }: ExplainedRun): string[] =>
 
 const hasGoals = (run: ExplainedRun): boolean => goalsOf(run).some((id) => id !== 'quiesces')
 
+/** Whether the Send that ends here has a reply other than a refusal. */
+function isServed(trace: Trace, end: RecordIndex): boolean {
+  if (trace.field(end, 'sendClose', 'result') !== 'replied') return false
+  const reply = trace.bytes(trace.b(end))?.data
+  return !reply || new DataView(reply.buffer, reply.byteOffset).getUint32(0) !== Result.refused
+}
+
 /** A run's operations, or the Sends of a script without goals. */
 function workOf(run: ExplainedRun): readonly Work[] {
   const { trace, setup, work } = run.model
   if (!setup.scripts || hasGoals(run) || work().operations.length > 0) return work().operations
   return recordsOf(trace, ['sendOpen']).map(({ index, entity }) => {
     const end = trace.closeOf(index)
-    const isAnswered = end !== NONE && trace.field(end, 'sendClose', 'result') === 'replied'
-    const state = end === NONE ? 'waiting' : isAnswered ? 'done' : 'failed'
+    const state = end === NONE ? 'waiting' : isServed(trace, end) ? 'done' : 'failed'
     return { host: trace.within(entity, EntityType.host), state }
   })
 }
