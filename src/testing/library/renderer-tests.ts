@@ -1,4 +1,4 @@
-// The requirements of docs/pictures.md hold in every lesson, also after random faults. A run is shared by all requirements.
+// The requirements on pictures hold in every lesson, also after random faults. A run is shared by all requirements.
 import { expect, test } from 'vitest'
 import { drawFailure } from '../../ui/picture/failures.ts'
 import { scaleFor, sceneOf } from '../../ui/picture/scene.ts'
