@@ -1,4 +1,8 @@
-/** The bytes and the time from a link to its first page, on a slow line and on a fast one. Needs dist/. */
+/**
+ * The bytes and the time from a link to its first page, on a slow line and on a fast one. On the fast line, most of the time
+ * goes to starting the simulator, simulating the whole run and describing it. The last row compares the first question of a new
+ * round of practice with its lesson's first step, on the fast line. Needs dist/.
+ */
 import type { Browser } from '@playwright/test'
 import { linkToPractice } from '../src/ui/store/links/plain-links.ts'
 import { readyAt, withBrowser } from './browser.ts'

@@ -1,4 +1,9 @@
-/** Frames and presses on a phone against the last release, and what scrolling does to the picture. Needs dist/. */
+/**
+ * Frames and presses on a phone against the last release, and what scrolling does to the picture. The times are read from
+ * Chromium's trace. Next is pressed six times in each of two heavy lessons, and counts until its picture is painted. The worst
+ * frame lies between that picture and the end of its motion, and the longest task includes the preparation of the next page.
+ * A lesson's frame is the mean moving frame of its second step. Needs dist/.
+ */
 import type { Browser, Page } from '@playwright/test'
 import { PHONE } from '../e2e/lessons/phone.ts'
 import { pressNext } from '../e2e/lessons/press-next.ts'

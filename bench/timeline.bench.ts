@@ -1,4 +1,8 @@
-/** The Timeline's rows of transactions and groups in a Sandbox, and its retries in an experiment, against the last release. Needs dist/. */
+/**
+ * The Timeline's rows of transactions and groups in a Sandbox, and its retries in an experiment, against the last release.
+ * It takes the processor time of a moving frame, and that of the page and its workers for the last action that a Sandbox allows.
+ * Needs dist/.
+ */
 import type { Browser } from '@playwright/test'
 import { LIMITS } from '../src/document/limits.ts'
 import { formatPreset } from '../src/share/preset.ts'

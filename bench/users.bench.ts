@@ -1,4 +1,8 @@
-/** The whole system with three other users: what a second and an action cost in processor time, and a session's memory. */
+/**
+ * The whole system with three other users: what a second and an action cost in processor time, and a session's memory.
+ * An action continues the trailing run, and counts until the page has its model and its pace. The memory is that of the
+ * trace, the model and the worker's two simulations.
+ */
 import { sessionPaceOf } from '../src/analysis/sandbox/session-pace.ts'
 import { WHOLE } from '../src/registry/simulation.ts'
 import { defaultInputs } from '../src/runner/run.ts'

@@ -1,4 +1,7 @@
-/** What a “What if?” map downloads, how soon it is whole, and whether the page responds while a long one fills in. Needs dist/. */
+/**
+ * What a “What if?” map downloads after a lesson's link, how soon it is whole, and whether the page responds while a long one
+ * fills in. The time from the click to the whole map is compared with that from one fault to its first frame. Needs dist/.
+ */
 import type { Browser } from '@playwright/test'
 import { withBrowser } from './browser.ts'
 import { READING_MS } from './clicks.ts'
