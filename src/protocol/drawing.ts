@@ -9,6 +9,7 @@ import { Dict, List, PySet, Tuple, type Value } from '../python/values.ts'
 import { Kind } from '../trace/kinds.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
 import { TONES } from '../trace/tones.ts'
+import { withoutQuotes } from '../trace/value-text.ts'
 import type { Cluster, Machine } from './cluster.ts'
 import { FIGURE_WATCHER, FigureReads } from './figure-reads.ts'
 import { type ArrowStyle, figureSchema, withMessages } from './figure-schema.ts'
@@ -41,7 +42,7 @@ export function safeRepr(value: Value): string {
 
 /** Without quotation marks, and a tuple without its parentheses. */
 function brief(value: Value): string {
-  const text = typeof value === 'string' ? value : safeRepr(value).replaceAll("'", '')
+  const text = typeof value === 'string' ? value : withoutQuotes(safeRepr(value))
   return shortenText(value instanceof Tuple ? text.slice(1, -1) : text, CHIP_MAX)
 }
 

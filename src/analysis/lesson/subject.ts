@@ -93,10 +93,14 @@ function isCrash({ power, tone }: Item): boolean {
   return power !== undefined && tone === 'loss'
 }
 
+/** The name of a field. A collection is matched too, so that the texts in it stay whole, as in `[x=1, y=2]`. */
+const FIELD_NAME = /\[[^\]]*\]|\{[^}]*\}|(^|, |\()\w+=/g
+
 function shortened(item: Item, labels: Subject['labels']): Item {
   const [, name, fields = ''] = (labels && /^([A-Z\d_]+)\((\w+=.*?)\)?$/.exec(item.label)) || []
   if (name === undefined || item.type !== 'message') return item
-  return { ...item, label: labels === 'names' ? name : `${name} ${fields.replace(/\w+=/g, '')}` }
+  const values = fields.replace(FIELD_NAME, (all, before?: string) => before ?? all)
+  return { ...item, label: labels === 'names' ? name : `${name} ${values}` }
 }
 
 /** A machine that does nothing in the diagram has no lane until an explanation marks something on it. */

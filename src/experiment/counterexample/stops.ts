@@ -13,6 +13,7 @@ import { countWhile } from '../../base/search.ts'
 import { isCallHandler } from '../../trace/calls.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
+import { withRoundedFloats } from '../../trace/value-text.ts'
 import type { Context } from '../context.ts'
 import type { Fault } from '../faults.ts'
 import { lossesAt, overwrittenBy } from './overwritten.ts'
@@ -44,12 +45,10 @@ const MOST_EFFECTS = 2
 const MOST_LOSSES = 4
 const FIELDS_MAX = 34
 
-const rounded = (text: string): string => text.replace(/(\d\.\d\d)\d+/g, '$1')
-
 /** Names a message, with its fields if they are short. */
 function messageWords(trace: Trace, frames: readonly number[]): string {
   const messages = frames.flatMap((frame) => sentMessage(trace, frame) ?? [])
-  const [fields = '', ...others] = new Set(messages.map((each) => rounded(each.fields)))
+  const [fields = '', ...others] = new Set(messages.map((each) => withRoundedFloats(each.fields)))
   const isShown = fields !== '' && fields.length <= FIELDS_MAX && others.length === 0
   return `**${messages[0]?.name}**${isShown ? `(${literal(fields)})` : ''}`
 }
@@ -66,7 +65,7 @@ const lineWords = (lines: readonly number[]): string =>
 function writeWords(trace: Trace, write: Write): string {
   const old = write.valueType === 'number' ? overwrittenBy(trace, write) : undefined
   return old && Number(write.value) < Number(old.value)
-    ? `sets its ${write.place} from ${rounded(old.value)} down to ${rounded(write.value)}`
+    ? `sets its ${write.place} from ${withRoundedFloats(old.value)} down to ${withRoundedFloats(write.value)}`
     : write.predicate
 }
 

@@ -4,7 +4,12 @@ import { joinWithAnd } from '../../base/words.ts'
 import { Member } from '../../python/objects.ts'
 import { Float, List, PySet, type Value } from '../../python/values.ts'
 import type { Write } from '../../trace/dependencies.ts'
-import { fitValueText, withoutNames } from '../../trace/value-text.ts'
+import {
+  fitValueText,
+  withoutNames,
+  withoutQuotes,
+  withRoundedFloats,
+} from '../../trace/value-text.ts'
 import { type Change, FieldName } from './changes.ts'
 import { isCollection, tableOf, textOf } from './shadow.ts'
 
@@ -12,15 +17,13 @@ const VALUE_MAX = 40
 const VALUES_NAMED = 3
 
 function valueWords(value: Value): string {
-  const text = textOf(value)
-    .replaceAll("'", '')
-    .replace(/(\d\.\d\d)\d+/g, '$1')
+  const text = withoutQuotes(withRoundedFloats(textOf(value)))
   if (text.length <= VALUE_MAX) return text || 'an empty text'
   return `${text.slice(0, VALUE_MAX).replace(/, [^,]*$/, ', ')}…`
 }
 
 const codeWords = (value: Value): string =>
-  value instanceof Float ? valueWords(value) : fitValueText(textOf(value), VALUE_MAX)
+  fitValueText(withRoundedFloats(textOf(value)), VALUE_MAX)
 
 function several(values: readonly Value[], wordsOf = valueWords): string {
   if (values.length > VALUES_NAMED) return `${values.length} entries`
@@ -63,11 +66,16 @@ function fieldsOf(
 const SIGNS = { sets: '=', adds: '+', removes: '−' }
 const LABEL_MAX = 20
 
-/** A value that does not fit is left out, because half of it would mislead. */
+/** An enum's member needs no class beside the name of its variable. */
+const bareWords = (value: Value): string =>
+  withoutNames(textOf(value)).replace(value instanceof Member ? /^\w+\./ : /^/, '')
+
+/** A value that does not fit is left out, because half of it would mislead. A word such as `PRECOMMITTED` can stand alone. */
 function labelOf(name: string, sign: string, values: readonly Value[]): string {
   const whole = `${name} ${sign} ${values.map(valueWords).join(', ')}`
-  const bare = `${name} ${sign} ${values.map((each) => withoutNames(textOf(each))).join(', ')}`
-  return [whole, bare].find(({ length }) => length <= LABEL_MAX) ?? `${name} ${sign} …`
+  const bare = `${name} ${sign} ${values.map(bareWords).join(', ')}`
+  const words = sign === '=' && typeOf(values[0]) === 'word' ? values.map(bareWords) : []
+  return [whole, bare, ...words].find(({ length }) => length <= LABEL_MAX) ?? `${name} ${sign} …`
 }
 
 const pathWords = ({ path }: Change, keyWords: (key: Value) => string): string =>
