@@ -7,7 +7,7 @@ import { handlerAt } from '../analysis/protocol/handlers.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Context } from './context.ts'
 import { failureWords } from './counterexample/failure-words.ts'
-import { failureFrom, rootsOfFailure } from './counterexample/roots.ts'
+import { failureFrom, rootsOfFailure, writesBehindError } from './counterexample/roots.ts'
 import { sliceOf } from './counterexample/slice.ts'
 import { handlerStop } from './counterexample/stops.ts'
 import { quorumOf, suspectsOf } from './counterexample/suspects.ts'
@@ -32,9 +32,11 @@ function handlersBehind(context: Context, record: RecordIndex): Point[] {
       : failuresIn(run).find((each) => each.record === subject)
   const failure = status && !isErrorFirst(context) ? failureFrom(context, status) : undefined
   const last = failure ? failure.last : handlerAt(run.model.trace, record)
+  const isError = last && subject === undefined && isErrorFirst(context)
+  const read = isError ? writesBehindError(context, last) : []
   const roots = failure
     ? rootsOfFailure(context, failure)
-    : new Map((last ? [last, ...last.writes] : []).map((each) => [each, 1]))
+    : new Map((last ? [last, ...last.writes, ...read] : []).map((each) => [each, 1]))
   const limits = {
     until: failure?.witness ?? record,
     most: MOST_EVENTS,

@@ -282,7 +282,9 @@ export class Cluster {
     this.sim.cancel(machine.timers.get(key)?.handle ?? -1)
     machine.timers.delete(key)
     const dueNs = this.sim.now + Math.round((ms * NS_PER_MS) / machine.clock.rate)
-    const timer: Timer = { machine, name, key, fields, setNs: this.sim.now, dueNs, handle: -1 }
+    const setNs = this.sim.now
+    const { line } = this.protocol.interpreter
+    const timer: Timer = { machine, name, key, fields, setNs, line, dueNs, handle: -1 }
     timer.handle = this.sim.at(dueNs, this.fire, timer)
     machine.timers.set(key, timer)
     this.listener.timerSet?.(dueNs - this.sim.now)

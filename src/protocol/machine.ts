@@ -34,6 +34,8 @@ export interface Timer {
   readonly key: string
   readonly fields: Keywords | null
   readonly setNs: number
+  /** The line that has set it. */
+  readonly line: number
   dueNs: number
   handle: EventHandle
 }

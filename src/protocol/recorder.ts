@@ -185,8 +185,8 @@ export class Recorder implements Listener {
     for (const timer of timers.values()) {
       if (pending.size === PENDING_MAX) break
       if (pending.has(timer)) continue
-      const { name, dueNs } = timer
-      const span = { machine: id.name, name, dueNs, from: this.handler, to: NONE }
+      const { name, dueNs, line } = timer
+      const span = { machine: id.name, name, dueNs, line, from: this.handler, to: NONE }
       pending.set(timer, span)
       this.timers.push(span)
     }

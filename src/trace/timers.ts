@@ -5,6 +5,8 @@ export interface TimerSpan {
   readonly name: string
   /** As it was set; a later drift of the clock moves it. */
   readonly dueNs: number
+  /** The line that has set it. */
+  readonly line: number
   /** The records of the handlers, or of the crash, that set and ended it. */
   readonly from: number
   to: number

@@ -74,6 +74,15 @@ function lostUpdates({ run }: Context, { last }: Failure, writes: readonly Write
   })
 }
 
+/** A handler that stops with an error notes no reads. The last changes of the variables in the failing line stand for them. */
+export function writesBehindError({ run }: Context, { host, at }: Handler): Write[] {
+  return (run.summary.error?.variables ?? []).flatMap(({ name }) => {
+    const variable = /^self\.(\w+)$/.exec(name)?.[1] ?? ''
+    const writes = lastChange(run.model.trace, host, variable, at)?.writes ?? []
+    return writes.findLast((write) => write.variable === variable) ?? []
+  })
+}
+
 export function rootsOfFailure(context: Context, failure: Failure): Map<Write | Handler, number> {
   const writes = decidingWrites(context, failure)
   const { last, stuck } = failure

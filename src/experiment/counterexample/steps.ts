@@ -12,6 +12,7 @@ import { bareResultOf, failureWords } from './failure-words.ts'
 import { subjectOf, variablesOf } from './picture.ts'
 import { failureFrom, rootsOfFailure } from './roots.ts'
 import { sliceOf } from './slice.ts'
+import { stoppedMessageStops } from './stopped.ts'
 import { faultStops, handlerStop, type Stop } from './stops.ts'
 import { suspectsOf } from './suspects.ts'
 
@@ -53,9 +54,14 @@ export function explainCounterexample(
     stuck: failure.stuck,
   })
   const ofHandlers = suspects.map((suspect) => handlerStop(context, suspect))
-  const stops = [...faultStops(context, faults, slice, ofHandlers), ...ofHandlers].sort(
-    (a, b) => a.at - b.at,
-  )
+  // A goal fails by what has not happened. Before a violation, lost messages get only the room that the handlers leave.
+  const room = last ? MOST_HANDLERS - suspects.length : undefined
+  const ofLosses = stoppedMessageStops(context, failure, faults, slice).slice(0, room)
+  const stops = [
+    ...faultStops(context, faults, slice, ofHandlers),
+    ...ofLosses,
+    ...ofHandlers,
+  ].sort((a, b) => a.at - b.at)
   const show = subjectOf(context, failure, slice, suspects, stops)
   const begin = Math.min(
     witness,

@@ -19,8 +19,9 @@ import type { Fault } from '../faults.ts'
 import { lossesAt, overwrittenBy } from './overwritten.ts'
 import { type Effect, isWrite, recordOf, type Slice } from './slice.ts'
 import type { Suspect } from './suspects.ts'
+import { timersEndedBy, timersSetBy, timerWords } from './timers.ts'
 
-/** A stop is one step of a counterexample: a handler or a fault. */
+/** A stop is one step of a counterexample: a handler, a fault, or a message that a fault stops. */
 export interface Stop {
   /** The last record that its step shows. */
   readonly at: RecordIndex
@@ -46,7 +47,7 @@ const MOST_LOSSES = 4
 const FIELDS_MAX = 34
 
 /** Names a message, with its fields if they are short. */
-function messageWords(trace: Trace, frames: readonly number[]): string {
+export function messageWords(trace: Trace, frames: readonly number[]): string {
   const messages = frames.flatMap((frame) => sentMessage(trace, frame) ?? [])
   const [fields = '', ...others] = new Set(messages.map((each) => withRoundedFloats(each.fields)))
   const isShown = fields !== '' && fields.length <= FIELDS_MAX && others.length === 0
@@ -56,7 +57,7 @@ function messageWords(trace: Trace, frames: readonly number[]): string {
 const lineOf = (trace: Trace, effect: Effect): number =>
   isWrite(effect) ? effect.line : (sentMessage(trace, trace.entity(effect))?.line ?? 0)
 
-const lineWords = (lines: readonly number[]): string =>
+export const lineWords = (lines: readonly number[]): string =>
   lines.length === 0
     ? ''
     : ` (${lines.length > 1 ? 'lines' : 'line'} ${joinWithAnd(lines.map(String))})`
@@ -106,21 +107,44 @@ function triggerWords(trace: Trace, { handler, others }: Suspect): string {
   return `On ${messageWords(trace, frames)} from ${joinWithAnd([...senders].sort())}`
 }
 
-export function handlerStop({ run: { model } }: Context, suspect: Suspect): Stop {
+/** What a handler does, and in which lines. Its timers are named if it does nothing else, or if one leads to the failure. */
+function deedsOf(
+  { run: { model, summary } }: Context,
+  { handler, timer }: Suspect,
+  effects: readonly Effect[],
+): { readonly deeds: string; readonly lines: number[] } {
+  const { trace } = model
+  const timers = timer ? [timer] : effects.length > 0 ? [] : timersSetBy(trace, handler)
+  const words = [
+    ...effects.map((each) => effectWords(trace, each, handler)),
+    ...timerWords('sets', timers),
+  ]
+  const lines = [...effects.map((each) => lineOf(trace, each)), ...timers.map(({ line }) => line)]
+  const failure = indexesOf(trace, 'protocolFailed').find((at) => trace.entity(at) === handler.host)
+  if (summary.error && failure !== undefined && handlerAt(trace, failure) === handler) {
+    words.push('stops with an error')
+    lines.push(summary.error.line)
+  }
+  if (words.length === 0)
+    return {
+      deeds: timerWords('cancels', timersEndedBy(trace, handler))[0] ?? 'changes nothing',
+      lines: handler.lines.split(',').map(Number).slice(-1),
+    }
+  const deeds =
+    words.length > 2 || timers.length > 0
+      ? joinWithAnd(words)
+      : words.join(' and ').replace(/^((sets|sends) .* and )\2 /, '$1')
+  return { deeds, lines: [...new Set(lines)] }
+}
+
+export function handlerStop(context: Context, suspect: Suspect): Stop {
+  const { model } = context.run
   const { trace } = model
   const { handler, others } = suspect
   const effects = namedEffects(trace, suspect)
   const peers = others.filter(({ host }) => host !== handler.host).map(({ node }) => node)
   const executed = handler.lines.split(',').map(Number)
-  const lines =
-    effects.length > 0
-      ? [...new Set(effects.map((each) => lineOf(trace, each)))]
-      : executed.slice(-1)
-  const words = effects.map((each) => effectWords(trace, each, handler))
-  const deeds =
-    words.length > 2
-      ? joinWithAnd(words)
-      : words.join(' and ').replace(/^((sets|sends) .* and )\2 /, '$1')
+  const { deeds, lines } = deedsOf(context, suspect, effects)
   const likewise =
     peers.length > 0 ? ` So ${peers.length > 1 ? 'do' : 'does'} ${joinWithAnd(peers.sort())}.` : ''
   const received = [...others, handler].flatMap(
@@ -144,7 +168,7 @@ export function handlerStop({ run: { model } }: Context, suspect: Suspect): Stop
     at: lastRecordOf(trace, handler),
     conditions: executed.filter((line) => tests.includes(line)),
     reason: decision?.reason,
-    sentence: `${triggerWords(trace, suspect)}, ${handler.node} ${deeds || 'changes nothing'}${lineWords(lines)}.${likewise}${why}`,
+    sentence: `${triggerWords(trace, suspect)}, ${handler.node} ${deeds}${lineWords(lines)}.${likewise}${why}`,
     machine: handler.node,
     isFault: false,
     lines,

@@ -16,12 +16,14 @@ import {
 import { groupBy } from '../../base/group-by.ts'
 import { isCallHandler } from '../../trace/calls.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
+import type { TimerSpan } from '../../trace/timers.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { Context } from '../context.ts'
 import type { Fault } from '../faults.ts'
 import { erasedBy } from './overwritten.ts'
 import { type Effect, isWrite, pathOf, readsOf, recordOf, type Slice, unusualIn } from './slice.ts'
 import type { Stuck } from './stuck.ts'
+import { timerBehind } from './timers.ts'
 
 export interface Suspect {
   readonly handler: Handler
@@ -31,6 +33,8 @@ export interface Suspect {
   readonly effects: readonly Effect[]
   /** A new role or phase in the slice. The sentence always names it, because it says what the step is. */
   readonly role: Write | undefined
+  /** The timer that it sets, if that sets the last handler off. */
+  readonly timer: TimerSpan | undefined
 }
 
 /** Factors of a handler's score, fitted to the known bugs. Each decides a step of at least one of them. */
@@ -324,6 +328,12 @@ export function suspectsOf(
     scores.set(handler, Math.max(TELLS.root, scores.get(handler) ?? 0))
   for (const handler of [...late, ...interrupted(context, limits), ...(stuck?.ignoring ?? [])])
     scores.set(handler, TELLS.root * TELLS.entitling)
+  const { trace } = context.run.model
+  const fired = last && timerBehind(trace, last)
+  const setter = fired && handlerAt(trace, fired.from)
+  // A timer that renews itself, such as a heartbeat, tells nothing by that.
+  if (setter && setter.name !== last?.name)
+    scores.set(setter, Math.max(TELLS.source, scores.get(setter) ?? 0))
   if (last) scores.set(last, Number.POSITIVE_INFINITY)
   const nearest = nearestTo(context, roots, last)
   const suspects: Suspect[] = []
@@ -347,11 +357,12 @@ export function suspectsOf(
     scores.delete(best)
     const votes = quorumOf(context, best, effectsOf(best))
     const alike = votes.length > 0 ? votes : peersOf(context, best, scores.keys())
-    const others = late.includes(best) ? [] : alike
+    const others = late.includes(best) || best === setter ? [] : alike
     const [handler = best, ...earlier] = [best, ...others].sort((a, b) => b.at - a.at)
     for (const each of others) scores.delete(each)
     const role = handler.writes.find((write) => slice.has(write) && write.valueType === 'word')
-    suspects.push({ handler, role, others: earlier.reverse(), effects: tellingIn(handler) })
+    const timer = handler === setter ? fired : undefined
+    suspects.push({ handler, role, timer, others: earlier.reverse(), effects: tellingIn(handler) })
     // A timer that only sends, such as a heartbeat, is told once.
     if (best.message === NONE && best.writes.length === 0)
       for (const each of scores.keys()) if (pathOf(each) === pathOf(best)) scores.delete(each)

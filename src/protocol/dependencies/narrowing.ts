@@ -18,30 +18,48 @@ export type Part = { readonly history: string; readonly indexes: Set<number> } |
 export function holdsWithout(
   cluster: Cluster,
   invariant: Invariant,
-  part: Part,
+  parts: readonly Part[],
   budget: Budget,
 ): boolean {
-  const changes: Parameters<typeof evaluateAside>[3] =
-    'history' in part
-      ? {
-          history: (name) =>
-            cluster.history(name).filter((_, i) => name !== part.history || !part.indexes.has(i)),
-        }
-      : { states: (...args) => cluster.states(...args).filter((each) => each !== part.state) }
+  const entries = parts.filter((part) => 'history' in part)
+  const nodes = parts.flatMap((part) => ('history' in part ? [] : part.state))
+  const changes: Parameters<typeof evaluateAside>[3] = {
+    history: (name) =>
+      cluster
+        .history(name)
+        .filter((_, i) => !entries.some((part) => part.history === name && part.indexes.has(i))),
+    states: (...args) => cluster.states(...args).filter((each) => !nodes.includes(each)),
+  }
   return evaluateAside(cluster, invariant, budget, changes) === true
+}
+
+/** Whether the invariant holds once all of these parts are hidden. */
+export type Matters = (parts: readonly Part[]) => boolean
+
+/**
+ * The parts that matter by themselves, and as many of the others as the failure needs, the last ones first. If P3
+ * aborts while P1 and P2 commit, only P3 matters by itself, but one of the other two is the second half of the conflict.
+ */
+function decidingAmong<Each extends Part>(parts: readonly Each[], matters: Matters): Each[] {
+  const others = parts.filter((part) => !matters([part]))
+  if (others.length === parts.length) return []
+  if (others.length < 2 || !matters(others)) return parts.filter((part) => !others.includes(part))
+  const hidden: Each[] = []
+  for (const part of others) if (!matters([...hidden, part])) hidden.push(part)
+  return parts.filter((part) => !hidden.includes(part))
 }
 
 /** Two parts are already a violating pair. If no single part matters, all of them are kept. */
 export function narrowParts(
   writes: readonly Written[],
   partOf: (write: Written) => Part,
-  matters: (part: Part) => boolean,
+  matters: Matters,
 ): Written[] {
   const parts = new Set(writes.map(partOf))
   const groups = groupBy(parts, (part) => ('history' in part ? part.history : part.id.kind))
   const kept = new Set(
     [...groups.values()].flatMap((group) => {
-      const deciding = group.length > 2 ? group.filter(matters) : group
+      const deciding = group.length > 2 ? decidingAmong(group, matters) : group
       return deciding.length > 0 ? deciding : group
     }),
   )
@@ -62,12 +80,15 @@ export type Variable = readonly [machine: Machine, name: string]
  */
 export function decidingVariables(
   read: readonly Variable[],
-  matters: (part: Part) => boolean,
+  matters: Matters,
 ): readonly Variable[] {
   const names = [...new Set(read.map(([, name]) => name))].filter(
     (name) => name !== 'id' && name !== 'index',
   )
-  const deciding = [...new Set(read.map(([machine]) => machine))].filter(matters)
+  const deciding = decidingAmong(
+    [...new Set(read.map(([machine]) => machine))].reverse(),
+    matters,
+  ).reverse()
   if (deciding.length === 0) return read.filter(([, name]) => names.includes(name))
   // The node that it looked at last is the one at which it failed.
   const machines = new Set([...deciding, ...read.slice(-1).map(([machine]) => machine)])

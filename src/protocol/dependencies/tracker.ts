@@ -261,8 +261,8 @@ export class Tracker {
     const comparison = reads.returned
       ? comparisonWords(reads.returned, (node) => this.probe.resultOf(node))
       : undefined
-    const matters = (part: Part): boolean =>
-      budget.steps < 0 || holdsWithout(cluster, invariant, part, budget)
+    const matters = (parts: readonly Part[]): boolean =>
+      budget.steps < 0 || holdsWithout(cluster, invariant, parts, budget)
     const partOf = (write: Written): Part => this.parts.get(write) as Part
     const deciding = operations.flatMap(
       ({ role, returned }) => (role !== 'other' && returned) || [],

@@ -75,7 +75,6 @@ export class Bands {
   private firstFrame = { at: 0, x: 0 }
   private opened = 0
   private x: number
-
   /** An explanation or a history also keeps labels clear of late arrows and of the signs of failures. */
   private readonly isStrict: boolean
 
@@ -376,9 +375,10 @@ export class Bands {
     this.x = Math.max(this.x, x)
   }
 
-  skip(gap: Gap): void {
+  skip(gap: Gap, isLast: boolean): void {
     this.breaks.push({ ...gap, x: this.right + BREAK / 2 })
-    this.x = this.right + BREAK
+    if (isLast) this.tick(gap.at, this.right + BREAK)
+    else this.x = this.right + BREAK
   }
 
   open(): void {

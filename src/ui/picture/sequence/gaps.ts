@@ -35,7 +35,8 @@ export function gapsIn(all: readonly Item[], drawn: readonly Item[], until: numb
   for (const [i, item] of events.entries()) {
     const { at = until, node } = events[i + 1] ?? {}
     for (const each of nodesOf(item)) marked.delete(each)
-    if (item.type === 'message') reach = Math.max(reach, item.end)
+    // A message that arrives only after the diagram's end would put off every later sign.
+    if (item.type === 'message' && item.end < until) reach = Math.max(reach, item.end)
     for (const each of busyBetween(all, item.at, at)) if (!marked.has(each)) unmarked.add(each)
     if (unmarked.size === 0 || (node && reach >= at && !unmarked.has(node))) continue
     gaps.push({ at, nodes: [...unmarked] })

@@ -80,7 +80,9 @@ function skipsOf(
         ? end
         : [],
     )
-    return { at: Math.min(head, ...ends), place: (bands) => bands.skip(gap) }
+    // After the last event, a gap is an event itself, or its sign would stand to the right of the present.
+    const at = head < until ? Math.min(head, ...ends) : until - 0.5
+    return { at, place: (bands) => bands.skip(gap, head === until) }
   })
 }
 

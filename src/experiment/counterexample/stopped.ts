@@ -1,0 +1,61 @@
+/** Tells of the messages that a crash or a partition stops. Nothing reads a lost message, so no slice has one. */
+import { sentMessage } from '../../analysis/protocol/code-trace.ts'
+import { type Handler, handlerAt } from '../../analysis/protocol/handlers.ts'
+import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
+import { groupBy } from '../../base/group-by.ts'
+import type { RecordIndex } from '../../trace/record.ts'
+import type { Context } from '../context.ts'
+import type { PictureEvent } from '../events.ts'
+import type { Fault } from '../faults.ts'
+import { stoppedBy } from '../list.ts'
+import type { Failure } from './roots.ts'
+import type { Slice } from './slice.ts'
+import { lineWords, messageWords, type Stop } from './stops.ts'
+
+const MOST_STOPPED = 2
+
+/** `losses` are those of one message. */
+function stopOf({ run }: Context, losses: readonly PictureEvent[]): Stop[] {
+  const { trace } = run.model
+  const last = losses.at(-1)
+  const message = last && sentMessage(trace, trace.entity(last.at))
+  if (!last || !message) return []
+  const { record, sender, line } = message
+  const receivers = joinWithAnd(losses.flatMap(({ node }) => node?.name ?? []))
+  const sentence = `${messageWords(trace, [trace.entity(record)])} from ${sender} does not reach ${receivers}${lineWords([line])}.`
+  return [
+    {
+      ...{ at: last.at, sentence, machine: last.node?.name, isFault: false },
+      ...{ lines: [line], writes: [], drawn: [record], anchors: [last.at, record] },
+    },
+  ]
+}
+
+/** The first message of each name that the faults stop, if its handler has a part in the failure. */
+export function stoppedMessageStops(
+  context: Context,
+  { witness, stuck }: Failure,
+  faults: readonly Fault[],
+  slice: Slice,
+): Stop[] {
+  const { trace } = context.run.model
+  const hasPart = (handler: Handler): boolean =>
+    stuck?.involves(handler) ??
+    [...handler.writes, ...handler.sends].some((each) => slice.has(each))
+  const sentAt = ({ item, at }: PictureEvent): RecordIndex => item?.at ?? at
+  const losses = faults
+    .flatMap((fault) => stoppedBy(context, fault))
+    .filter((loss) => {
+      const sender = handlerAt(trace, sentAt(loss))
+      return loss.at <= witness && sender && hasPart(sender)
+    })
+    .sort((a, b) => a.at - b.at)
+  return [...groupBy(losses, ({ at }) => sentMessage(trace, trace.entity(at))?.name).values()]
+    .slice(0, MOST_STOPPED)
+    .flatMap((alike) =>
+      stopOf(
+        context,
+        alike.filter(({ item }) => item === alike[0]?.item),
+      ),
+    )
+}
