@@ -148,7 +148,7 @@ export class Drawing {
     this.last.delete(host)
   }
 
-  labelMessage(message: Message, isReply: boolean): void {
+  labelMessage(message: Message): void {
     const { sim } = this.cluster
     const { name, fields } = message
     const { label = null, tone = null } = this.display.messages.get(name) ?? {}
@@ -162,7 +162,7 @@ export class Drawing {
     const wanted = tone === null || typeof tone === 'string' ? tone : chosen(tone)
     const style = {
       label: shortenText(text, LABEL_MAX),
-      tone: TONES.find((each) => each === wanted) ?? (isReply ? 'reply' : 'request'),
+      tone: TONES.find((each) => each === wanted) ?? 'request',
     }
     // A figure has no room for the fields, unless the file has chosen them.
     const inFigure = label === null ? { ...style, label: name.toUpperCase() } : style

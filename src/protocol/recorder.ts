@@ -88,7 +88,6 @@ export class Recorder implements Listener {
   private readonly lines = new Set<number>()
   private readonly queued = new Map<Message, RecordIndex>()
   private readonly arrivals = new Map<Delivery, RecordIndex>()
-  private answering: NodeId | null = null
   private isBooting = false
 
   constructor(cluster: Cluster, run: EntityId) {
@@ -147,7 +146,6 @@ export class Recorder implements Listener {
       message: delivery?.message.entity ?? -1,
     }
     this.handler = sim.record('handlerRan', host.entity, values, isTimeout ? host.loss : host.power)
-    this.answering = delivery?.message.sender ?? null
     this.event = asked
       ? `${id.name} is asked for “${asked.text}”`
       : eventWords(id, handler, delivery, this.cluster.protocol.display)
@@ -259,7 +257,7 @@ export class Recorder implements Listener {
     const first = sim.record('messageSent', frame, { message: name, fields })
     const to = receivers.map((each) => each.name).join()
     sim.report(Kind.messageAddressed, frame, sim.string(to), NONE, line)
-    drawing?.labelMessage(message, receivers.length === 1 && receivers[0] === this.answering)
+    drawing?.labelMessage(message)
     this.queued.set(message, sim.emit(Kind.frameQueued, frame))
     this.tracker?.emitted(first)
   }

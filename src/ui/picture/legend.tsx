@@ -32,7 +32,7 @@ const failure =
   }
 
 export const ENTRIES: Readonly<Record<string, Draw>> = {
-  'Request or one-way message': arrow('request'),
+  'Request or other message': arrow('request'),
   'Reply or acknowledgement': arrow('reply'),
   Multicast: (sketch) => {
     for (const y of [6, 22]) sketch.arrow([4, 14], [80, y], 'group')

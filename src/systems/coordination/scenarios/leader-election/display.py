@@ -29,6 +29,7 @@ for kind in (Process, Member):
 message(
     "election", lambda best=None: f"ELECTION {best.index}" if best else "ELECTION", tone="request"
 )
+message("ok", tone="reply")
 message("elected", lambda leader: f"ELECTED {leader.index}", tone="group")
 message("coordinator", tone="group")
 message("heartbeat", tone="muted")

@@ -5,7 +5,8 @@ MESSAGES = ["find_successor", "found", "join", "leave", "done", "store", "stored
 message("find_successor", lambda key, **rest: f"FIND K{key}", tone="request")
 message("found", lambda node, **rest: f"FOUND {node}", tone="reply")
 message("store", lambda key, **rest: f"STORE K{key}")
-message("stored", "ACK")
+message("stored", "ACK", tone="reply")
+message("done", tone="reply")
 show(Server, keys=lambda s: [f"K{key}" for key in sorted(s.keys)],
      status=lambda s: None if s.id in s.members else ("not in the ring", "muted"),
      offered_operations=lambda s: ["lookup", "leave"] if s.id in s.members else ["join"])
