@@ -112,12 +112,18 @@ function outerFrameOf(
   return pauses ? {} : { outerFrame }
 }
 
+/** A description hides the routine of its own lesson. What a script sends is its author's subject. */
+const isScripted = ({ program, type, isRetransmission }: Packet): boolean =>
+  program === 'script' && (type === 'SEND' || type === 'REPLY') && !isRetransmission
+
 /** Returns the frames and exchanges that are shown. */
 function addMessages(lesson: Lesson, draft: Draft): Set<EntityId> {
   const shown = new Set<EntityId>()
   const drawn = new Map<EntityId, Drawn[]>()
   const styles = lesson.packets.map((packet) =>
-    draft.rules.map((rule) => rule(packet)).find((style) => style !== undefined),
+    draft.rules
+      .map((rule) => rule(packet))
+      .find((style) => style !== undefined && (style !== null || !isScripted(packet))),
   )
   const hiddenData = new Map<EntityId, Packet[]>()
   for (const [i, packet] of lesson.packets.entries())
@@ -228,6 +234,18 @@ export function splitLocalLanes(lesson: Lesson): void {
   for (const process of processes) lesson.node(process)
 }
 
+/** A description that omits the variables of its own programs knows nothing of a script's, unless it has drawn them. */
+function addVariables(lesson: Lesson, { omitted, rows }: Draft): void {
+  const scripts = new Set(omitted.has('script variables') ? [] : lesson.processes('script'))
+  if (omitted.has('variables') && scripts.size === 0) return
+  const drawn = new Set(rows.map(({ at }) => at))
+  for (const record of lesson.records('change:value', 'change:text')) {
+    const isOfScript = scripts.has(lesson.trace.parentOf(record.entity))
+    if (!omitted.has('variables') || (isOfScript && !drawn.has(record.index)))
+      lesson.row(record, record.entity, record.name, [String(record.after)])
+  }
+}
+
 export function addDefaults(lesson: Lesson, draft: Draft): void {
   const { omitted } = draft
   const shown = addMessages(lesson, draft)
@@ -239,9 +257,7 @@ export function addDefaults(lesson: Lesson, draft: Draft): void {
   if (!omitted.has('groups')) addGroups(lesson, draft)
   declareOtherGroups(lesson, draft)
   if (!omitted.has('states') && draft.statuses.length === 0) addStates(lesson)
-  if (!omitted.has('variables'))
-    for (const record of lesson.records('change:value', 'change:text'))
-      lesson.row(record, record.entity, record.name, [String(record.after)])
+  addVariables(lesson, draft)
   if (!omitted.has('timeouts')) addTimeouts(lesson, shown)
   if (!omitted.has('duplicates'))
     for (const record of lesson.records('duplicate'))

@@ -172,6 +172,7 @@ export interface RowOptions extends Durability {
 
 export type DefaultLayer =
   | 'variables'
+  | 'script variables'
   | 'groups'
   | 'timeouts'
   | 'duplicates'

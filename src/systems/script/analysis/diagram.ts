@@ -47,7 +47,7 @@ function rowLabel({ trace, setup }: Lesson, process: EntityId, label: string): s
 }
 
 function describeVariables(lesson: Lesson, writer: ValueWriter): void {
-  lesson.omit('variables')
+  lesson.omit('variables', 'script variables')
   const chosen = new Map<EntityId, Set<string>>()
   for (const { entity, display, label } of lesson.records('scriptShows'))
     chosen.set(entity, (chosen.get(entity) ?? new Set()).add(`${display} ${label}`))

@@ -246,10 +246,14 @@ export function describeLesson(lesson: Lesson): void {
   }
   const keepAlives = keepAlivesOf(lesson)
   const unread = firstCutOff(lesson, ({ code }) => code === 'read item')
-  lesson.nameMessages(({ code, request, text, sent }) => {
+  lesson.nameMessages(({ code, request, text, value, program, sent }) => {
     // A stable write outlasts the retransmission timer, so the kernels exchange keep-alives.
     if (keepAlives.has(sent)) return null
-    if (request === 'read item') return sent === unread ? 'READ' : null
+    // The lesson's client reads the balances only to report them.
+    if (request === 'read item' && program === 'transfer-client')
+      return sent === unread ? 'READ' : null
+    if (code === 'read item') return `READ ${text}`
+    if (request === 'read item' && code === 'ok') return `OK ${value}`
     return code === 'update'
       ? text.replace(/ (\d)/, ' +$1').replace('=', ':= ').replace('-', '−')
       : REQUESTS[code]
