@@ -2,6 +2,7 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import { compareCursors } from '../../../analysis/cursors.ts'
+import type { Subject } from '../../../analysis/lesson/subject.ts'
 import { cached } from '../../../base/cached.ts'
 import { countWhile } from '../../../base/search.ts'
 import type { Cause, ExplanationStep } from '../../../experiment/explanation.ts'
@@ -9,7 +10,7 @@ import { reasonsAmong } from '../../../experiment/grounds.ts'
 import { withRetriesFolded } from '../../../experiment/retries.ts'
 import { isByHand, isCall } from '../../../trace/calls.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
-import type { RecordIndex } from '../../../trace/record.ts'
+import { NONE, type RecordIndex } from '../../../trace/record.ts'
 import type { PictureRun, PictureStep } from '../../picture/moment.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { experimentStep, explanationHere, isAtResult, isRevealed } from '../changes/experiment.ts'
@@ -22,6 +23,12 @@ function withOpenFolds(picture: PictureStep, { unfolded: opened }: AppState): Pi
     ? { ...picture, show: { ...show, history: { ...show.history, opened } } }
     : picture
 }
+
+/** Every message up to the cursor, with buttons for those that do not fit. */
+export const wholeHistory = ({ unfolded: opened }: AppState): Subject => ({
+  mode: 'experiment',
+  history: { entries: [], end: NONE, opened },
+})
 
 /** Outside the step's range the picture follows the cursor. */
 export function experimentFocus(state: AppState): PictureStep | null {
@@ -36,7 +43,10 @@ export function experimentFocus(state: AppState): PictureStep | null {
   const outside = {
     to: cursor,
     figures,
-    show: show?.mode === 'counterexample' ? ({ labels: 'names' } as const) : show,
+    show:
+      show?.mode === 'counterexample'
+        ? ({ ...wholeHistory(state), labels: 'names' } as const)
+        : show,
   }
   return withOpenFolds(isInRange ? picture : outside, state)
 }

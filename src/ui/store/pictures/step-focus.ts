@@ -29,13 +29,13 @@ import { answerHere, isAtTakeaway, runModeOf } from '../modes/mode.ts'
 import { sceneHere } from '../modes/shell.ts'
 import { hasSessionPace } from '../playback/lesson-playback.ts'
 import { hasClock } from '../playback/sandbox-clock.ts'
-import { replacesCards } from '../scenario.ts'
+import { hasStory, replacesCards } from '../scenario.ts'
 import { questionHere } from '../story/questions.ts'
 import { rivalRun, stepValues } from '../story/rival.ts'
 import { currentStep, outside, pictureHere, sideOfStep, storyOf } from '../story/steps.ts'
 import { endHere } from '../story/voice.ts'
 import { comparedRunTitle, withRivalTitles } from './compared-run-title.ts'
-import { experimentFocus } from './experiment-focus.ts'
+import { experimentFocus, wholeHistory } from './experiment-focus.ts'
 import { cursorIn, otherRest } from './other-cursor.ts'
 import { inPlaceOfHistory } from './protocol-picture.ts'
 import { isProtocolTab } from './protocol-tabs.ts'
@@ -110,7 +110,11 @@ function storyFocus(state: AppState): PictureStep {
   if (!picture) {
     // A run without a step here keeps the figures of the last one.
     const step = isComposed(document) ? storyOf(state)[state.pinned] : undefined
-    return { to, figures: figuresOf(document, step).filter((name) => !name.startsWith('plot:')) }
+    const figures = figuresOf(document, step).filter((name) => !name.startsWith('plot:'))
+    // No author has chosen what matters in a run without steps. A session has pages of its own.
+    const isWhole =
+      hasStory(state) && storyOf(state).length === 0 && !lessonModelOf(run)?.sections[0]
+    return isWhole ? { to, figures, show: wholeHistory(state) } : { to, figures }
   }
   const end = finished ? cursor : answer ? answer.to : storySteps[currentStep(state)]
   const focus = stepOfPicture(document, picture, run, end ?? to, cursor)
