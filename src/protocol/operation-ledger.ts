@@ -7,7 +7,7 @@ import { joinWithAnd } from '../base/words.ts'
 import { PythonError } from '../python/errors.ts'
 import type { Call } from '../trace/calls.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
-import type { Fate, Operation } from '../trace/work.ts'
+import { done, type Fate, type Operation } from '../trace/work.ts'
 import type { Machine } from './machine.ts'
 import type { Delivery, Message } from './network.ts'
 
@@ -62,13 +62,22 @@ const sentWords = ({ name, deliveries }: Message): string =>
   `${name.toUpperCase()} to ${joinWithAnd(deliveries.map(({ receiver }) => receiver.name))}`
 
 /** How a call without a result has ended, in the names of the code. */
-function endingOf({ name, delivery, asked, sent }: Handled, isOwn: boolean): [string, string] {
-  if (isOwn) return ['', sent[0] ? `returns after it sends ${sentWords(sent[0])}` : 'is done']
-  if (asked) return [`ended by ${asked.text}`, `is ended by the call “${asked.text}”`]
+function endingOf({ name, delivery, asked, sent }: Handled, isOwn: boolean, subject: string): Fate {
+  const unconfirmed = (result: string, words: string): Fate => ({
+    ...done(result, `${subject} ${words}`),
+    isUnconfirmed: true,
+  })
+  if (isOwn && sent[0])
+    return {
+      ...unconfirmed('', `returns after it sends ${sentWords(sent[0])}`),
+      words: `sent ${sentWords(sent[0])}`,
+    }
+  if (isOwn) return done('', `${subject} is done`)
+  if (asked) return unconfirmed(`ended by ${asked.text}`, `is ended by the call “${asked.text}”`)
   const timer = timerWords([name.slice('on_'.length)])
-  if (!delivery) return [`${timer} fired`, `ends when ${timer} fires`]
+  if (!delivery) return unconfirmed(`${timer} fired`, `ends when ${timer} fires`)
   const { sender, name: message } = delivery.message
-  return ['', `ends when ${message.toUpperCase()} arrives from ${sender.name}`]
+  return done('', `${subject} ends when ${message.toUpperCase()} arrives from ${sender.name}`)
 }
 
 /** Of several waits that are stated at one record, the last counts. */
@@ -198,10 +207,8 @@ export class OperationLedger {
           !handled.delivery && !handled.asked && names.includes(handled.name.slice(3))
         const fate: Fate = { state: 'waiting', result: timerWords(names), sentence }
         if (goesOn || isTimeout) this.update(open, handled, fate, `${fate.result} ${isTimeout}`)
-      } else if (open.isPlainCall) {
-        const [result, words] = endingOf(handled, isOwn)
-        this.update(open, handled, { state: 'done', result, sentence: `${subject} ${words}` })
-      } else {
+      } else if (open.isPlainCall) this.update(open, handled, endingOf(handled, isOwn, subject))
+      else {
         open.timers = null
         this.update(open, handled, { state: 'waiting', result: '', sentence: undefined })
       }

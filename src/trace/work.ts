@@ -52,6 +52,8 @@ export interface Fate {
   readonly isWrong?: boolean | undefined
   /** What is wrong, in a few words, if the result does not say so: `stale`, `executed twice`. */
   readonly harm?: string | undefined
+  /** A call has ended, but neither its code nor an answer says that it has succeeded. */
+  readonly isUnconfirmed?: boolean | undefined
   /** It waits only because the run ends, however long it has taken. */
   readonly isUnderWay?: boolean | undefined
   /** It fails because the system means to refuse it, as a firewall or admission control does. */

@@ -9,7 +9,7 @@ import { machineName, machineNamer } from '../lesson/work.ts'
 
 export interface OperationRow {
   readonly label: string
-  readonly state: 'done' | 'failed' | 'waiting'
+  readonly state: 'done' | 'unconfirmed' | 'failed' | 'waiting'
   readonly words: string
 }
 
@@ -81,7 +81,8 @@ function fateAt(
   if (end !== NONE && end < prefix) {
     const isHarmful = isWrong && knownAt(operation) < prefix
     const { words = result } = operation
-    if (!isHarmful) return { state, words: words || state }
+    if (!isHarmful)
+      return { state: operation.isUnconfirmed ? 'unconfirmed' : state, words: words || state }
     return { state: 'failed', words: harm ? `${words} (${harm})` : words }
   }
   const final = state === 'waiting' && isSettled && !isUnderWay ? result : undefined

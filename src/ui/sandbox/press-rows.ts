@@ -99,10 +99,11 @@ function jointFate(
   const chosen = parts.filter(({ call }) => call && call.text?.split(' ')[0] === result)
   const fates = machines.flatMap((machine) => {
     const isOwn = (part: Part): boolean => part.machine === machine
-    const open = parts.filter(isOwn).find(({ state }) => state !== 'done')
+    const open = parts.filter(isOwn).find(({ state }) => state === 'waiting' || state === 'failed')
     const told = open ? [open] : (chosen.length > 0 ? chosen : parts).filter(isOwn)
     const words = [...new Set(told.map((each) => each.words))].join(', ')
-    return words ? { machine, words, state: open?.state } : []
+    const state = told.find((each) => each.state !== 'done')?.state
+    return words ? { machine, words, state } : []
   })
   const areAlike = fates.every(({ words }) => words === fates[0]?.words)
   const outcomes = fates
