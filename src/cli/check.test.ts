@@ -37,8 +37,12 @@ test.each([
 })
 
 test.each([
-  [['--file', PAXOS], expect.arrayContaining(['partitions', 'reboots of Acceptor']), ''],
-  [['lost-reply'], expect.arrayContaining(['lose']), ''],
+  [
+    ['--file', PAXOS],
+    expect.arrayContaining(['partitions', 'reboots of Acceptor']),
+    expect.stringMatching(/^Check did not try .*a crash between the sends of one handler.*\.\n$/),
+  ],
+  [['lost-reply'], expect.arrayContaining(['lose']), expect.not.stringContaining('lost messages')],
   [['--file', SCRIPT], [], expect.stringContaining('only the seed varies')],
 ])('%j is clean, and says what was tried', async (selection, tried, err) => {
   expect(await sim('check', ...selection, '--runs', '10')).toMatchObject({

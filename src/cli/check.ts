@@ -15,6 +15,7 @@ import {
   tooSlowSentence,
   WORKLOAD,
 } from '../search/results/check.ts'
+import { faultsNotTriedSentence } from '../search/results/faults-not-tried.ts'
 import { formatIntervention } from '../share/interventions.ts'
 import { offerLink } from '../share/link.ts'
 import { USUAL_VIEW } from '../share/state.ts'
@@ -37,11 +38,17 @@ function refuseInvalidCalls(document: ScenarioDocument, inputs: RunInputs): void
   if (invalid) throw new BadInput(invalid.says)
 }
 
-function warn(document: ScenarioDocument, result: CheckResult, isIdle: boolean): void {
+function warn(
+  document: ScenarioDocument,
+  result: CheckResult,
+  isIdle: boolean,
+  faultsNotTried: readonly string[],
+): void {
   const say = (sentence: string): void => void process.stderr.write(`${sentence}\n`)
   if (isIdle) say(noWorkSentence(document, result))
   else if (result.isTooSlow) say(tooSlowSentence(budgetOf(document)))
   else if (!result.found) {
+    if (faultsNotTried.length > 0) say(faultsNotTriedSentence(faultsNotTried))
     const notTried = notTriedSentence(document, result)
     if (notTried) say(notTried)
     for (const [goal, reached] of Object.entries(result.sometimes))
@@ -78,7 +85,8 @@ export async function check(argv: readonly string[]): Promise<Printed> {
   const result = await parallelCheck(pool, document, inputs, runs).finally(() => pool.close())
   const { found, runs: made, sometimes, linesNeverRun = [], isTooSlow } = result
   const isIdle = !found && !isTooSlow && result.hasWorked === false
-  warn(document, result, isIdle)
+  const { tried, faultsNotTried } = search.trials
+  warn(document, result, isIdle, faultsNotTried)
   const explanation = found ? await runAndExplain(document, found.inputs, true) : null
   const failure = found?.violation ?? found?.error
   // A history can be refuted long before an invariant looks at it.
@@ -107,7 +115,8 @@ export async function check(argv: readonly string[]): Promise<Printed> {
     parameters: found && hasOtherWorkload(found.inputs) ? found.inputs.parameters : undefined,
     link: offer?.link ?? null,
     explanation: toPrintedExplanation(explanation),
-    tried: search.trials.tried,
+    tried,
+    faultsNotTried,
     sometimes,
     linesNeverRun,
     operationsNotTried: result.operationsNotTried ?? [],

@@ -36,6 +36,7 @@ export interface Failing {
 export interface Trials {
   /** The kinds of fault that it injects. */
   readonly tried: readonly string[]
+  readonly faultsNotTried: readonly string[]
   /** Whether a loss may stand for a delay. */
   readonly canLose: boolean
   /** The tally of the latest run. */

@@ -7,6 +7,7 @@ import type { Failing, Trials } from './check.ts'
 import { drawTolerated } from './random/draw.ts'
 import { type Messages, watchMessages, whenSent } from './random/draw-per-message.ts'
 import { EMPTY_TALLY, type Tally } from './results/check.ts'
+import { notTolerated } from './results/faults-not-tried.ts'
 import { runSeed, swarmInputs } from './swarm.ts'
 
 /** One run in so many aims its faults at named messages. It costs a second run, which lists them. */
@@ -16,6 +17,7 @@ const byTime = (a: Intervention, b: Intervention): number => a.time - b.time
 
 export class MachineTrials implements Trials {
   readonly tried: readonly string[]
+  readonly faultsNotTried: readonly string[]
   /** A scenario may tolerate only so many losses. */
   readonly canLose = false
   latest: Tally = EMPTY_TALLY
@@ -26,6 +28,7 @@ export class MachineTrials implements Trials {
     this.document = document
     this.start = start
     this.tried = document.tolerates?.map(({ fault }) => fault) ?? []
+    this.faultsNotTried = notTolerated(document)
   }
 
   explore(seed: number): Failing | null {

@@ -35,6 +35,7 @@ import { EndReason } from '../trace/kinds.ts'
 import { type Episode, type Intervention, PPM } from '../trace/run-inputs.ts'
 import type { Failing, Trials } from './check.ts'
 import { EMPTY_TALLY, type Tally, WORKLOAD } from './results/check.ts'
+import { notClaimed } from './results/faults-not-tried.ts'
 import { withoutIdleHeals } from './shrink.ts'
 import { WorkWatch } from './work-watch.ts'
 
@@ -132,6 +133,10 @@ export class ProtocolTrials implements Trials {
       longOutageNs > 0 && `outages of up to ${outageText(longOutageNs / NS_PER_MS)}`,
       this.workloads.length > 1 && 'long workloads',
     ].filter((each) => each !== false)
+  }
+
+  get faultsNotTried(): string[] {
+    return notClaimed(this.protocol)
   }
 
   get canLose(): boolean {

@@ -4,7 +4,13 @@ import { failureOf } from '../../analysis/protocol/failure.ts'
 import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
 import { count, groupDigits } from '../../analysis/wording/numbers.ts'
 import { loadProtocol } from '../../protocol/load.ts'
+import type { Protocol } from '../../protocol/model.ts'
 import { CHECK_RUNS, notTriedSentence } from '../../search/results/check.ts'
+import {
+  faultsNotTriedSentence,
+  notClaimed,
+  notTolerated,
+} from '../../search/results/faults-not-tried.ts'
 import { NONE } from '../../trace/record.ts'
 import { Button } from '../controls/button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -24,13 +30,29 @@ function Result({ check }: { readonly check: CheckState }): ReactNode {
   return <b data-tone="good">✓ No violation in {count(done, 'run')}.</b>
 }
 
+function protocolOf({ document, parameters }: CheckState): Protocol | undefined {
+  const { protocol, protocolDefaults, exercise } = document
+  if (protocol === undefined) return undefined
+  return loadProtocol({ protocol, exercise }, { ...protocolDefaults, ...JSON.parse(parameters) })
+}
+
+function FaultsTried({ check }: { readonly check: CheckState }): ReactElement {
+  const protocol = protocolOf(check)
+  const notTried = protocol ? notClaimed(protocol) : notTolerated(check.document)
+  return (
+    <p className="check-note">
+      {check.tried.length > 0
+        ? `Check tried ${joinWithAnd(check.tried)}.`
+        : 'No faults are declared, so Check tried none.'}{' '}
+      Other runs may still fail. {faultsNotTriedSentence(notTried)}
+    </p>
+  )
+}
+
 /** A clean result says little about a situation that never arose. */
 function Goals({ check }: { readonly check: CheckState }): ReactNode {
   const store = useAppStore()
-  const { protocol, protocolDefaults, exercise } = check.document
-  if (protocol === undefined) return null
-  const values = { ...protocolDefaults, ...JSON.parse(check.parameters) }
-  const { goals } = loadProtocol({ protocol, exercise }, values)
+  const goals = protocolOf(check)?.goals ?? []
   return goals.map(({ id, label }) => {
     const runs = check.sometimes[id] ?? 0
     const example = check.examples?.[id]
@@ -111,14 +133,7 @@ export function CheckBar({
           </>
         ) : null}
       </div>
-      {check?.status === 'clean' ? (
-        <p className="check-note">
-          {check.tried.length > 0
-            ? `Check tried ${joinWithAnd(check.tried)}.`
-            : 'No faults are declared, so Check tried none.'}{' '}
-          Other runs may still fail.
-        </p>
-      ) : null}
+      {check?.status === 'clean' ? <FaultsTried check={check} /> : null}
       {notTried ? <p className="check-note">⚠ {notTried}</p> : null}
       {check?.status === 'clean' ? <Goals check={check} /> : null}
     </>
