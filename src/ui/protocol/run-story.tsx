@@ -25,7 +25,7 @@ import { violationWords } from '../story/failures.ts'
 import type { CodeHandle } from './code-editor.tsx'
 import { Console } from './console.tsx'
 import { CounterexampleSteps } from './counterexample.tsx'
-import { showOutcome } from './use-check.ts'
+import { repeatsCounterexample, showOutcome } from './use-check.ts'
 import './run-story.css'
 
 const FEW_PARAMETERS = 2
@@ -67,8 +67,11 @@ export function RunStory({ run, found, goTo }: Props & Pick<CodeHandle, 'goTo'>)
   const store = useAppStore()
   const steps = useApp((s) => explanationHere(s)?.steps)
   const isDecided = useApp(isAtResult)
+  const isRepeat = useApp(repeatsCounterexample)
   const { summary, inputs } = run
   const { violation, record } = failureOf(run)
+  // After a repair, how the run differs from one without faults is no news.
+  const isRepaired = isRepeat && record === NONE
   const missed = summary?.didNotApply.length ?? 0
   const calls = inputs.interventions.filter(isCall)
   const faults = inputs.interventions.length - calls.length
@@ -84,8 +87,12 @@ export function RunStory({ run, found, goTo }: Props & Pick<CodeHandle, 'goTo'>)
       {steps?.[0]?.lines ? (
         <CounterexampleSteps steps={steps} />
       ) : steps ? (
-        <div className="code-explanation" data-has-verdict={isDecided && violation !== null}>
+        <div
+          className="code-explanation"
+          data-has-verdict={isRepaired || (isDecided && violation !== null)}
+        >
           <ExperimentPager />
+          {isRepaired ? <p>This run has the faults of the last counterexample.</p> : null}
           <ExperimentText hasTable={false} />
         </div>
       ) : violation ? (

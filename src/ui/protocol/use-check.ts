@@ -99,6 +99,14 @@ export function keepCounterexample({ document, run }: AppState, edited: Scenario
   if (last && last.interventions.length > 0) lastCounterexamples.set(edited, last)
 }
 
+/** Whether the run on screen has the faults under which the code failed before an edit. */
+export function repeatsCounterexample({ document, inputs }: AppState): boolean {
+  const last = document && lastCounterexamples.get(document)
+  const faultsOf = ({ interventions }: RunInputs): string =>
+    interventions.map(formatIntervention).join()
+  return !!last && !!inputs && faultsOf(last) === faultsOf(inputs)
+}
+
 export function checkJobOf({
   document,
   inputs,
