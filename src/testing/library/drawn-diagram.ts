@@ -32,7 +32,7 @@ function readDiagram(whole: Moment, sketch: Sketch): Diagram {
   const { model, prefix, range } = moment
   const layout = layoutOf(moment, sketch, 0)
   const drawn = sketch.targets
-    .filter(({ type }) => type !== 'more')
+    .filter(({ type }) => !['more', 'fold', 'scroll'].includes(type))
     .map((target, i) => ({ ...(layout.slots[i] as Slot), target, rays: pointsOf(target.path) }))
   const records = new Set(
     drawn.flatMap(({ source }) => source.repeats ?? [source]).map(({ at }) => at),
