@@ -57,11 +57,8 @@ export function explainCounterexample(
   // A goal fails by what has not happened. Before a violation, lost messages get only the room that the handlers leave.
   const room = last ? MOST_HANDLERS - suspects.length : undefined
   const ofLosses = stoppedMessageStops(context, failure, faults, slice).slice(0, room)
-  const stops = [
-    ...faultStops(context, faults, slice, ofHandlers),
-    ...ofLosses,
-    ...ofHandlers,
-  ].sort((a, b) => a.at - b.at)
+  const ofFaults = faultStops(context, faults, slice, ofHandlers)
+  const stops = [...ofFaults, ...ofLosses, ...ofHandlers].sort((a, b) => a.at - b.at)
   const show = subjectOf(context, failure, slice, suspects, stops)
   const begin = Math.min(
     witness,

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { loadProtocol } from '../../protocol/load.ts'
-import { notClaimed, notTolerated } from './faults-not-tried.ts'
+import { notClaimed } from '../../protocol/unclaimed-faults.ts'
+import { notTolerated } from './faults-not-tried.ts'
 
 const NODES = 'class Client(Node):\n    pass\nclass Server(Node):\n    pass\n'
 const BETWEEN_SENDS = 'a crash between the sends of one handler'

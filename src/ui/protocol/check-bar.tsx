@@ -5,12 +5,9 @@ import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
 import { count, groupDigits } from '../../analysis/wording/numbers.ts'
 import { loadProtocol } from '../../protocol/load.ts'
 import type { Protocol } from '../../protocol/model.ts'
+import { notClaimed } from '../../protocol/unclaimed-faults.ts'
 import { CHECK_RUNS, notTriedSentence } from '../../search/results/check.ts'
-import {
-  faultsNotTriedSentence,
-  notClaimed,
-  notTolerated,
-} from '../../search/results/faults-not-tried.ts'
+import { faultsNotTriedSentence, notTolerated } from '../../search/results/faults-not-tried.ts'
 import { NONE } from '../../trace/record.ts'
 import { Button } from '../controls/button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
