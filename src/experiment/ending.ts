@@ -36,6 +36,8 @@ export interface Trial {
   readonly pairs: readonly Pair[]
   /** The index of the operation in the experiment's headline. Where several decide alike, it gives the evidence. */
   readonly subject?: number | null | undefined
+  /** The sentence for a run in which every operation is done. */
+  readonly success?: string
 }
 
 type EndedRun = Pick<ExplainedRun, 'model' | 'summary'>
@@ -123,7 +125,9 @@ function goodEnding(trial: Trial, { done, ownLosses }: JudgedWork): Ending {
   if (done.length > 0) {
     const told = done.find((each) => each.index === trial.subject && isGood(each))
     const isAll = done.length === trial.pairs.length
-    const summary = isAll ? 'All the work is done' : 'The fault makes no work fail'
+    const summary = isAll
+      ? (trial.success ?? 'All the work is done')
+      : 'The fault makes no work fail'
     return { result: 'ok', evidence: told ? fateSentence(told) : summary, kind: 'done' }
   }
   // A refusal decides the result only if there is no other work.

@@ -16,8 +16,10 @@ import { type Difference, differenceOf } from './difference.ts'
 import { eventsAt, nameOf, type PictureEvent, triggerBehind, triggerOfEvent } from './events.ts'
 import { failureOf, failuresIn, isErrorFirst, newFailures } from './failures.ts'
 import { listOf } from './list.ts'
+import { differs, fateSentence } from './operations.ts'
 import { eventPoint, type Point } from './points.ts'
 import type { Account } from './result.ts'
+import { trialOfRequests } from './script-requests.ts'
 import { asTitle, eventSentence, messageName, type Words } from './sentences.ts'
 import { metricChanges } from './table.ts'
 
@@ -146,6 +148,13 @@ function differenceIn(
   return { title: `${asTitle(eventSentence(event))} ${how}`, text, record: event.at }
 }
 
+/** A reply that reaches a restarted machine arrives as before, but its request has failed. */
+function failedRequest({ run, baseline }: Context): string | undefined {
+  const pairs = (baseline && trialOfRequests(run, baseline)?.pairs) ?? []
+  const request = pairs.find((each) => differs(each) && each.after?.state === 'failed')?.after
+  return request ? asTitle(fateSentence(request)) : undefined
+}
+
 export function plainAccount(context: Context): Account {
   const { run, events, baseline } = context
   const difference = differenceOf(run.model, baseline?.model)
@@ -163,10 +172,12 @@ export function plainAccount(context: Context): Account {
   const isMissing = difference.missing.some(({ item }) => item)
   const isIdle = changed.length === 0 && !isMissing
   const points = listOf(context, byMachineAndRule)
+  const unanswered = isIdle ? failedRequest(context) : undefined
   const verdict = isIdle ? 'no effect' : record === NONE && isMissing ? 'changed' : 'tolerated'
   return {
-    verdict: failures[0]?.state === 'violated' ? 'violation' : failed ? 'changed' : verdict,
-    words: failed ?? different,
+    verdict:
+      failures[0]?.state === 'violated' ? 'violation' : failed || unanswered ? 'changed' : verdict,
+    words: failed ?? { ...different, title: unanswered ?? different.title },
     operation: undefined,
     points: failed ? withEventsBehind(context, points, violation) : points,
     comparison: failed ? [] : metricChanges(context),

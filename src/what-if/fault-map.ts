@@ -14,12 +14,12 @@ import {
   stretchOf,
 } from '../experiment/fault-points.ts'
 import { differs, operationsOf, pairsOf } from '../experiment/operations.ts'
+import { trialOfRequests } from '../experiment/script-requests.ts'
 import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
 import { type Intervention, type RunInputs, withFault } from '../trace/run-inputs.ts'
 import { headed } from './heading.ts'
 import { recordRun } from './recorded-run.ts'
 import type { FaultOutcome } from './results/windows.ts'
-import { isBareScript, withRequestsAsWork } from './script-requests.ts'
 
 export interface FaultMap {
   readonly document: ScenarioDocument
@@ -73,11 +73,8 @@ export function outcomeOf({ document, baseline }: FaultMap, run: ExplainedRun): 
   const explanation = explain({ document, run, baseline, showsCode: false }) as Explanation
   const { case: written, steps, failed, subject } = explanation
   const verdict = explanation.verdict ?? 'no effect'
-  const judged = isBareScript(baseline)
-    ? { run: withRequestsAsWork(run), baseline: withRequestsAsWork(baseline) }
-    : { run, baseline }
-  const pairs = pairsOf(judged.run, judged.baseline)
-  const ending = endingOf({ ...judged, pairs, subject }, written?.effect)
+  const judged = trialOfRequests(run, baseline) ?? { run, baseline, pairs: pairsOf(run, baseline) }
+  const ending = endingOf({ ...judged, subject }, written?.effect)
   const { result, evidence } = ending
   if (written) {
     const { id, effect, title, text } = written
@@ -85,7 +82,7 @@ export function outcomeOf({ document, baseline }: FaultMap, run: ExplainedRun): 
     const key = `${id} ${result}`
     return { key, kind: id, case: id, verdict, result, evidence: untold, title, text }
   }
-  const fates = pairs.filter(differs).map(({ before, after }) => {
+  const fates = judged.pairs.filter(differs).map(({ before, after }) => {
     const { machine, label } = after ?? before ?? {}
     return [machine, label, before?.index, after?.state, after?.result]
   })

@@ -13,11 +13,18 @@ export const department = `{
       "args": { "accounts": 2, "openingA": 10, "openingB": 15 } },
     { "name": "alice", "host": "W1", "startMs": 100, "args": { "do": [
       { "begin": { "at": "bank", "as": "t" } },
-      { "write": { "at": "bank", "transaction": { "variable": "t" }, "label": "A", "by": -5 } },
-      { "write": { "at": "bank", "transaction": { "variable": "t" }, "label": "B", "by": 5 } },
-      { "commit": { "at": "bank", "transaction": { "variable": "t" } }, "as": "outcome" }
+      { "write": { "at": "bank", "transaction": { "variable": "t" }, "label": "A", "by": -5 },
+        "as": "newA" },
+      { "write": { "at": "bank", "transaction": { "variable": "t" }, "label": "B", "by": 5 },
+        "as": "newB" },
+      { "when": "'refused' in [newA, newB]", "do": [
+        { "abort": { "at": "bank", "transaction": { "variable": "t" } }, "as": "outcome" }
+      ], "else": [
+        { "commit": { "at": "bank", "transaction": { "variable": "t" } }, "as": "outcome" }
+      ] },
+      { "readLabel": { "at": "bank", "label": "B" }, "as": "balance" }
     ] } },
-    { "name": "bob", "host": "W2", "startMs": 180, "args": { "do": [
+    { "name": "bob", "host": "W2", "startMs": 200, "args": { "do": [
       { "send": { "to": "workers", "message": "DOUBLE", "value": 21 }, "as": "answer" }
     ] } },
     { "name": "worker", "host": "P", "restarts": true, "args": { "do": [

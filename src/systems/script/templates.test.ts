@@ -65,8 +65,12 @@ test('the small department commits its transfer, and every worker answers the gr
     each.type === 'replied' ? trace.nameOf(each.replier) : [],
   )
   expect(summary).toMatchObject({ endReason: 'quiescent', violations: [], warnings: [] })
-  expect([lastValue('outcome'), lastValue('answer')]).toEqual(['committed', 42])
-  expect(repliers).toEqual([...Array(4).fill('F.bank'), 'P1.worker', 'P2.worker', 'P3.worker'])
+  expect([lastValue('outcome'), lastValue('balance'), lastValue('answer')]).toEqual([
+    'committed',
+    20,
+    42,
+  ])
+  expect(repliers).toEqual([...Array(5).fill('F.bank'), 'P1.worker', 'P2.worker', 'P3.worker'])
 })
 
 describe('Lamport clocks', () => {

@@ -39,7 +39,9 @@ function* outcome(op: Exclude<TransactionOp, { begin: unknown }>, state: ScriptS
   if ('write' in op) {
     const { at, transaction: id, label, by } = op.write
     const amount = numberOf(by, state)
-    const done = yield* Operate(target(at, state), numberOf(id, state), label, amount)
+    // Only the script decides whether it then gives up the transaction.
+    const onFailure = 'counts the write as failed'
+    const done = yield* Operate(target(at, state), numberOf(id, state), label, amount, onFailure)
     return done ?? 'refused'
   }
   const { at, transaction: id } = 'commit' in op ? op.commit : op.abort

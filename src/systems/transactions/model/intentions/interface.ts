@@ -35,9 +35,10 @@ export function* Operate(
   id: TransactionId,
   label: string,
   amount: number | `=${number}`,
+  onFailure = 'gives up the transaction',
 ): Step<number | null> {
   const request = message(Request.update, id, `${label} ${amount}`)
-  const answer = yield* ask(server, request, 'gives up the transaction', 'refuses an update')
+  const answer = yield* ask(server, request, onFailure, 'refuses an update')
   return answer?.code === Result.ok ? answer.value : null
 }
 

@@ -1,15 +1,16 @@
-/** A script states no operations. If it has no goal either, the map takes its Sends as its work. */
+/** A script states no operations. If it has no goal either, its Sends are taken as its work. */
 import { isReply } from '../analysis/lesson/exchanges.ts'
 import type { Item, LessonModel } from '../analysis/lesson/model.ts'
 import { recordsOf } from '../analysis/lesson/records.ts'
 import { cached } from '../base/cached.ts'
 import { groupBy } from '../base/group-by.ts'
-import { goalsOf } from '../experiment/ending.ts'
-import type { ExplainedRun } from '../experiment/explanation.ts'
 import { EntityType } from '../trace/entities.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
 import { done, type Fate, failed, type Operation, waiting } from '../trace/work.ts'
+import { goalsOf, type Trial } from './ending.ts'
+import type { ExplainedRun } from './explanation.ts'
+import { pairsOf } from './operations.ts'
 
 function fateOf(trace: Trace, end: RecordIndex, name: string, reply: Item | undefined): Fate {
   if (end === NONE) return waiting('a reply', `${name} waits for a reply`)
@@ -36,10 +37,17 @@ function requestsOf({ trace, unfolded }: LessonModel): Operation[] {
   })
 }
 
-export const isBareScript = (run: ExplainedRun): boolean =>
+const isBareScript = (run: ExplainedRun): boolean =>
   !!run.model.setup.scripts && run.model.work().operations.length === 0 && goalsOf(run).length === 0
 
-export const withRequestsAsWork = cached((run: ExplainedRun): ExplainedRun => {
+const withRequestsAsWork = cached((run: ExplainedRun): ExplainedRun => {
   const work = { ...run.model.work(), operations: requestsOf(run.model) }
   return { ...run, model: { ...run.model, work: () => work } }
 })
+
+/** Null unless the baseline is such a script. A server may still have work to do after its reply, so a success claims only the replies. */
+export function trialOfRequests(given: ExplainedRun, usual: ExplainedRun): Trial | null {
+  if (!isBareScript(usual)) return null
+  const [run, baseline] = [withRequestsAsWork(given), withRequestsAsWork(usual)]
+  return { run, baseline, pairs: pairsOf(run, baseline), success: 'Every request is answered' }
+}

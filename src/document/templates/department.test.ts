@@ -1,0 +1,45 @@
+// What the template, and the words about it, do under faults.
+import { expect, test } from 'vitest'
+import { explain } from '../../experiment/explain.ts'
+import { parseFault } from '../../search/mutants.ts'
+import { documentFrom } from '../../testing/protocols/planted.ts'
+import { trial } from '../../testing/runs/trial.ts'
+import { faultMapOf, outcomeOf, runWith } from '../../what-if/fault-map.ts'
+import { defaultInputs } from '../default-inputs.ts'
+import { department } from './department.ts'
+
+const document = documentFrom(department)
+const map = await faultMapOf(document, defaultInputs(document), 'crash')
+
+test('if only one write succeeds, it aborts, and no money is lost', () => {
+  const interventions = ['114ms:isolate:W1', '716ms:heal:cable'].map(parseFault)
+  const { trace } = trial(document, { interventions })
+  const all = Array.from({ length: trace.length }, (_, i) => trace.read(i))
+  const values = ['newA', 'newB', 'outcome', 'balance'].map(
+    (name) => all.findLast(({ entity }) => trace.localName(entity) === name)?.after,
+  )
+  expect(values).toEqual([5, 'refused', 'aborted', 15])
+})
+
+test.each([
+  ['150ms:crash:F', 'failed', /gets no reply$/],
+  ['150ms:reboot:F', 'ok', /^Every request is answered$/],
+])('the map says of %s that it is %s', async (fault, result, evidence) => {
+  const outcome = outcomeOf(map, await runWith(map, parseFault(fault)))
+  expect(outcome).toMatchObject({ result, evidence: expect.stringMatching(evidence) })
+})
+
+const explained = async (fault: string) =>
+  explain({ document, run: await runWith(map, parseFault(fault)), baseline: map.baseline })
+
+test('a restart that cuts a request short has an effect, although its replies arrive', async () => {
+  expect(await explained('204ms:reboot:W2')).toMatchObject({
+    verdict: 'changed',
+    title: 'W2’s request “DOUBLE” is cut short by a crash',
+  })
+})
+
+test('a failed write is not said to give up the transaction, which only its script can do', async () => {
+  const causes = (await explained('120ms:reboot:F'))?.steps.at(-1)?.causes
+  expect(causes?.map(({ sentence }) => sentence).join()).toContain('counts the write as failed')
+})
