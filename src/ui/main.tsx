@@ -1,5 +1,6 @@
 /** Entry point of the page. */
 import { createRoot } from 'react-dom/client'
+import { guardTouchedSliders } from './controls/touched-sliders.ts'
 import './loading/encoded-hash.ts'
 import './chrome/chrome.css'
 import { preloadWorker } from '../worker/start.ts'
@@ -53,6 +54,7 @@ if (!isSupported())
     }),
   )
 tolerateTranslation(document.body)
+guardTouchedSliders()
 enableOfflineLater(store)
 
 createRoot(document.getElementById('root') as HTMLElement).render(
