@@ -1,5 +1,6 @@
 /** Parameter sweeps: one metric at each value of one parameter, over several seeds. */
 import type { PointDetails } from '../analysis/lesson/figure.ts'
+import { COMMON_METRICS } from '../document/common-metrics.ts'
 import type { MetricSpec, Parameter, ScenarioDocument } from '../document/document.ts'
 import { type Values, valuesOf } from '../document/parameters.ts'
 import { either, Refusal } from '../document/refusal.ts'
@@ -64,22 +65,11 @@ export interface SweepPoint {
   readonly sentence: string | null
 }
 
-/** Metrics that every run reports. */
-const COMMON: readonly MetricSpec[] = [
-  { name: 'simulatedMs', kind: 'run', label: 'Simulated time', unit: 'ms' },
-  { name: 'framesSent', kind: 'run', label: 'Frames sent' },
-  { name: 'framesLost', kind: 'run', label: 'Frames lost' },
-  { name: 'bytesOnWire', kind: 'run', label: 'Bytes on the wire' },
-  { name: 'collisions', kind: 'run', label: 'Collisions' },
-  { name: 'cpuBusyMs', kind: 'run', label: 'Processors busy', unit: 'ms' },
-  { name: 'invariantViolations', kind: 'run', label: 'Violations and unmet goals' },
-]
-
 /** The document's own first, then those of every run. */
 export function metricsOf(document: ScenarioDocument): readonly MetricSpec[] {
   // Paired metrics run their second run automatically; metrics that need a sweep cannot be swept.
   const own = document.metrics.filter(({ kind, pair }) => kind === 'run' || pair)
-  return [...own, ...COMMON.filter(({ name }) => !own.some((each) => each.name === name))]
+  return [...own, ...COMMON_METRICS.filter(({ name }) => !own.some((each) => each.name === name))]
 }
 
 /** Throws a `Refusal` on bad input. */
