@@ -1,6 +1,7 @@
 /** Server load in the Lesson view: utilization, and throughput against mean-value analysis. */
 
 import type { EntityId, Figure, Lesson, LessonRecord } from '../../../analysis/api.ts'
+import { count } from '../../../base/words.ts'
 import {
   LOAD_KINDS,
   meanValueAnalysis,
@@ -55,7 +56,7 @@ function describeFigures(lesson: Lesson): void {
     return {
       type: 'bars',
       title: last
-        ? `Utilization at ${Math.round(perSecond)} requests a second`
+        ? `Utilization at ${count(Math.round(perSecond), 'request')} a second`
         : 'Utilization: not measured yet',
       unmeasured: !last,
       unit: '%',
