@@ -31,6 +31,7 @@ export type Figure = InferOutput<typeof measurements.figure>
 export type SweepAxis = InferOutput<typeof measurements.sweepAxis>
 export type SweepSpec = InferOutput<typeof measurements.sweep>
 export type PhaseSpec = InferOutput<typeof story.phase>
+export type StepSlider = InferOutput<typeof story.stepSlider>
 export type StoryStep = InferOutput<typeof story.storyStep>
 export type PredictionTest = InferOutput<typeof story.test>
 export type Prediction = InferOutput<typeof story.prediction>

@@ -289,6 +289,13 @@ export const suggestion = variant(
 
 export const tab = oneOf(['diagram', 'rules', 'states', 'timeline', 'wire'] as const)
 
+export const stepSlider = objectOf({
+  switch: required(parameterKey, 'A parameter that has a slider.'),
+  metric: required(camel, 'The metric that is shown under it.'),
+  min: optional(anyNumber, 'Where it begins; by default at the parameter’s `min`.'),
+  max: optional(anyNumber, 'Where it ends; by default at the parameter’s `max`.'),
+})
+
 export const storyStep = objectOf({
   id: required(kebab, 'The step’s name in links.'),
   aliases: optional(list(kebab, 32), 'Ids of earlier steps and questions, which now lead here.'),
@@ -310,6 +317,10 @@ export const storyStep = objectOf({
   suggestions: optional(
     list(suggestion, 6),
     'Suggestions under the step’s caption, in place of the document’s.',
+  ),
+  slider: optional(
+    stepSlider,
+    'A slider under the caption, in place of suggestions that only set its parameter. Its value ends with the step, which must have no `ask`, `inside` or `compare`.',
   ),
   ...picture,
   onPhone,

@@ -10,6 +10,7 @@ import { type Picture, runOfStep } from '../story/pictures.ts'
 import { keywordOffsets, passagesOf, type Voice } from '../story/ties.ts'
 import { identityProblem } from './identities.ts'
 import { checkRecord } from './validate-record.ts'
+import { checkStepSlider } from './validate-slider.ts'
 
 export function checkStorySteps(document: ScenarioDocument): void {
   const isMachine = machinesOf(document.hosts)
@@ -26,6 +27,7 @@ export function checkStorySteps(document: ScenarioDocument): void {
         place,
         'a question cannot have “assumes”; give it a “run” to fix its parameters',
       )
+    checkStepSlider(document, step, place)
     checkPicture(document, step, place)
     checkVoice(document, step, text, place)
     const asked = document.predictions.find((each) => each.id === ask)

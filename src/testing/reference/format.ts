@@ -77,6 +77,7 @@ const TABLES = {
   subject: [story.subject, 'pictures'],
   wait: [story.namedWait, 'pictures'],
   'second run': [story.secondRun, 'pictures'],
+  'step slider': [story.stepSlider, 'the-story'],
   tie: [story.tie, 'ties'],
   'named run': [story.namedRun, 'named-runs'],
   question: [story.prediction, 'questions'],

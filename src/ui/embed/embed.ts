@@ -4,6 +4,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { activeSteps, stepIndex } from '../../document/story/active-steps.ts'
 import type { Store } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
+import { endPassingValues } from '../store/changes/passing-values.ts'
 import { leaveAnswer } from '../store/modes/answer.ts'
 import { behaviourOf } from '../store/modes/behaviours.ts'
 import { inStory } from '../store/modes/bookmark.ts'
@@ -64,7 +65,9 @@ function goTo(store: StoreApi<Store>, step: unknown, isUndone = false): void {
     })
   leaveAnswer(store)
   showText(store)
-  showStep(store, stepOrder(getState())[position] ?? 0)
+  const show = (): void => showStep(store, stepOrder(getState())[position] ?? 0)
+  if (endPassingValues(store)) whenReady(store, show)
+  else show()
 }
 
 /** Reports the lesson and each change of step. Returns a function that reports both again. */

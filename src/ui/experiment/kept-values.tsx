@@ -7,13 +7,26 @@ import { movingFocus } from '../controls/focus.ts'
 import { undoChanges } from '../store/changes/parameter-actions.ts'
 import { announcingUndo } from '../store/changes/undone.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { applicableValues, lackingValues, valuesNotice } from '../store/story/page-notices.ts'
+import {
+  applicableValues,
+  describedValue,
+  lackingValues,
+  valuesNotice,
+} from '../store/story/page-notices.ts'
 import './experiment.css'
 
-export function KeptValues(): ReactElement | null {
+export function KeptValues({
+  isBesideSlider,
+}: {
+  readonly isBesideSlider?: true
+}): ReactElement | null {
   const store = useAppStore()
   const values = useApp((s) => applicableValues(s, s.changes))
-  const notice = useApp(valuesNotice)
+  // The slider names the user's value itself.
+  const described = useApp((s) => (isBesideSlider ? describedValue(s) : ''))
+  const notice = useApp((s) =>
+    described ? `Written for the slider at **${described}**.` : valuesNotice(s),
+  )
   const isApplied = useApp((s) => !lackingValues(s))
   if (!values) return null
   const undo = (): void => announcingUndo(store, () => undoChanges(store))

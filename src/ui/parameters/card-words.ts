@@ -189,8 +189,12 @@ export function spokenChange(curve: Curve, metric: MetricSpec): string {
 }
 
 /** The card's verdicts and quantities, as one announcement. */
-export function spokenResult(curve: Curve, metric: MetricSpec): string {
-  const metrics = [metric, ...furtherMetrics(curve, metric, effectHere(curve))]
+export function spokenResult(
+  curve: Curve,
+  metric: MetricSpec,
+  further = furtherMetrics(curve, metric, effectHere(curve)),
+): string {
+  const metrics = [metric, ...further]
   return [
     ...verdictsOf(curve).map(({ text }) => text.replace(/\.?$/, '.')),
     ...metrics.map((each) => spokenChange(curve, each)),

@@ -1,6 +1,6 @@
 /** The answer under a parameter: its curve, the quantity before and after, and the author's reason. */
-import { type ReactElement, useDeferredValue, useEffect, useMemo, useState } from 'react'
-import { useStore } from 'zustand'
+
+import { type ReactElement, useMemo, useState } from 'react'
 import { literal } from '../../analysis/wording/marks.ts'
 import { count } from '../../base/words.ts'
 import type { MetricSpec, Parameter, ScenarioDocument } from '../../document/document.ts'
@@ -36,13 +36,14 @@ import {
   spokenResult,
   sweptValues,
   usualQuantity,
-  verdictsOf,
   zigzags,
 } from './card-words.ts'
 import { CurvePlot, type CurveProps } from './curve-plot.tsx'
 import { CurveRows } from './curve-rows.tsx'
-import { type Curve, CurveRuns, type Side } from './curve-runs.ts'
+import type { Curve } from './curve-runs.ts'
 import { canExplainValue, explainValue } from './explain-value.ts'
+import { useCurve } from './use-curve.ts'
+import { Verdicts } from './verdicts.tsx'
 import './parameter-card.css'
 
 const BRIEF_RUN = 'in a separate run of twenty seconds, without your actions'
@@ -75,22 +76,6 @@ export function ParameterCard(props: Props): ReactElement {
 
 const progressOf = ({ progress }: Curve, rival?: Curve | null): Curve['progress'] =>
   progress === 'whole' && rival ? rival.progress : progress
-
-function useCurve(
-  { document, parameter }: Props,
-  side: Side,
-  isPaused: boolean,
-): [Curve | null, CurveRuns] {
-  const store = useAppStore()
-  const runs = useMemo(
-    () => new CurveRuns(store, document, parameter, side),
-    [store, document, parameter, side],
-  )
-  useEffect(() => runs.start(), [runs])
-  useEffect(() => runs.setPaused(isPaused), [runs, isPaused])
-  // The picture is drawn first, and the card in a later frame.
-  return [useDeferredValue(useStore(runs.curve)), runs]
-}
 
 function OpenCard(props: Props): ReactElement {
   const hasPlots = usePlots()
@@ -191,11 +176,7 @@ export function CardContent({ curve, rival, onSimulateRest }: ContentProps): Rea
         )}
         {question ? <p>{question}</p> : null}
         <div>
-          {verdictsOf(curve).map(({ text, isFailure }) => (
-            <p key={text} className="card-verdict" data-failed={isFailure}>
-              {text}
-            </p>
-          ))}
+          <Verdicts curve={curve} />
           <Quantity curve={curve} rival={rival} metric={metric} />
         </div>
       </div>

@@ -1,8 +1,7 @@
 /** The scenario's parameters, one line each. Those that its story uses come first, and the rest are folded. */
 
-import { type ReactElement, useEffect, useState } from 'react'
+import { type ReactElement, useCallback, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import { unitFor } from '../../analysis/wording/numbers.ts'
 import { readNumber, readNumbers } from '../../base/typed-number.ts'
 import { applicableParameters } from '../../document/by-hand.ts'
 import type {
@@ -23,6 +22,7 @@ import { isBusy } from '../store/changes/other-users.ts'
 import { setParameters } from '../store/changes/parameter-actions.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { placeOf } from '../store/modes/mode.ts'
+import { NumberLine } from './number-line.tsx'
 import { ParameterCard } from './parameter-card.tsx'
 
 /** The starting values of the parameters that the user has changed. */
@@ -136,7 +136,16 @@ function ParameterLine({ its, value, pair }: LineProps<Parameter>): ReactElement
   return its.kind === 'choice' ? (
     <ChoiceLine its={its} value={value} pair={pair} />
   ) : (
-    <NumberLine its={its} value={value} pair={pair} />
+    <SliderLine its={its} value={value} pair={pair} />
+  )
+}
+
+function SliderLine({ its, value }: LineProps<NumberParameter>): ReactElement {
+  const store = useAppStore()
+  const { key } = its
+  const set = useCallback((to: number) => store.getState().setParameter(key, to), [store, key])
+  return (
+    <NumberLine its={its} value={value} onSet={set} onClick={() => store.setState({ card: key })} />
   )
 }
 
@@ -266,44 +275,5 @@ function ChoiceLine({ its, value, pair }: LineProps<ChoiceParameter>): ReactElem
         ))}
       </span>
     </fieldset>
-  )
-}
-
-const TURN_MS = 120
-
-/** The value updates at once; the rerun is debounced. */
-function NumberLine({ its, value }: LineProps<NumberParameter>): ReactElement {
-  const store = useAppStore()
-  const { key, label, says, min, max, step, unit } = its
-  // Only what the user has dragged to is sent: a step may change the value too.
-  const [dragged, setDragged] = useState<number | null>(null)
-  const shown = dragged ?? Number(value)
-  useEffect(() => {
-    if (dragged === null) return undefined
-    const timer = setTimeout(() => {
-      if (dragged !== Number(value)) store.getState().setParameter(key, dragged)
-      setDragged(null)
-    }, TURN_MS)
-    return () => clearTimeout(timer)
-  }, [dragged, value, key, store])
-  return (
-    <label className="switch" title={says}>
-      <span className="switch-name">{label}</span>
-      <input
-        type="range"
-        className="slider"
-        min={min}
-        max={max}
-        step={step}
-        value={shown}
-        aria-valuetext={`${shown} ${unitFor(shown, unit)}`}
-        onClick={() => store.setState({ card: key })}
-        onChange={(event) => setDragged(Number(event.target.value))}
-      />
-      <output className="num">
-        {shown}
-        {unit === '' ? '' : ` ${unitFor(shown, unit)}`}
-      </output>
-    </label>
   )
 }

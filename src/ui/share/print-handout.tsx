@@ -8,7 +8,6 @@ import { linkOfPart } from '../../share/lecture-pages.ts'
 import type { AppState } from '../store/app-state.ts'
 import { loadPlotsHere } from '../store/pictures/step-focus.ts'
 import { lessonStarts } from '../store/story/lecture-part.ts'
-import { mainInputs } from '../store/story/step-runs.ts'
 import { type DeckLecture, editedLessonHere } from './deck/deck-contents.ts'
 import { singleSlide } from './deck/linked-slides.ts'
 import { textOf } from './deck/slide.ts'
@@ -18,7 +17,7 @@ import { linkToStart } from './lecture-link.ts'
 import { lessonMaps } from './lesson-maps.ts'
 import { addressInLesson } from './page-link.ts'
 import { type WalkedPart, walkLecture } from './walk-lecture.ts'
-import { lessonOpening, type WalkedLesson, walkLesson } from './walk-lesson.ts'
+import { openingOnScreen, type WalkedLesson, walkLesson } from './walk-lesson.ts'
 
 interface Request extends HandoutParts {
   /** The address of the site. */
@@ -111,7 +110,7 @@ async function lessonSections(
   const [{ document }, edited] = [state, editedLessonHere(state)]
   if (edited) return sectionsOf(edited, request, signal)
   if (!document) return []
-  const opening = lessonOpening({ ...state, document }, mainInputs(state, document))
+  const opening = openingOnScreen(state, document)
   const lesson = await walkLesson(opening, request.answers, signal)
   return [await lessonSection(lesson, request, signal, state.whatIf)]
 }

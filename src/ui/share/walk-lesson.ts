@@ -2,13 +2,14 @@
 
 import { bindDocument } from '../../document/binding/bind.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
-import type { StudentQuestion } from '../../document/document.ts'
+import type { ScenarioDocument, StudentQuestion } from '../../document/document.ts'
 import { changedParameters } from '../../document/parameters.ts'
 import { isComposed, TAKEAWAY } from '../../document/story/pictures.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { loadLessonModel } from '../picture/load-model.ts'
 import type { AppState, Opening, Store } from '../store/app-state.ts'
 import { explanationHere, isExplaining } from '../store/changes/experiment.ts'
+import { movedSlider } from '../store/changes/passing-values.ts'
 import { appliedChanges, describeValues, withValues } from '../store/changes/values.ts'
 import { leaveAnswer } from '../store/modes/answer.ts'
 import { secondRunOf } from '../store/pictures/step-focus.ts'
@@ -19,7 +20,7 @@ import { createAppStore } from '../store/store.ts'
 import { showsPage } from '../store/story/lecture-part.ts'
 import { showAnsweringRun } from '../store/story/notes.ts'
 import { questionHere } from '../store/story/questions.ts'
-import { runToPrepare, showStep, showTakeaway } from '../store/story/step-runs.ts'
+import { mainInputs, runToPrepare, showStep, showTakeaway } from '../store/story/step-runs.ts'
 import { occurringSteps, stepOrder } from '../store/story/steps.ts'
 
 interface WalkedStep {
@@ -75,17 +76,27 @@ async function settle(signal: AbortSignal): Promise<AppState> {
 /** Opens a lesson at its start with the user's values. Its story was written for runs without the user's faults. */
 export function lessonOpening(
   source: Pick<Opening, 'document' | 'authored' | 'annotation' | 'base' | 'changes'>,
-  mainInputs: RunInputs,
+  inputs: RunInputs,
 ): Opening {
   const { document, authored, annotation = null, base = null, changes = {} } = source
   const lesson = { document, authored, annotation, base, changes }
   // While the values are being explained, the main run is the one without them.
-  const varied = withValues(mainInputs, changes)
+  const varied = withValues(inputs, changes)
   const isValid = bindDocument(document, varied.parameters).ok
-  const main = { ...(isValid ? varied : mainInputs), interventions: [] }
+  const main = { ...(isValid ? varied : inputs), interventions: [] }
   return isComposed(document)
     ? { ...lesson, inputs: defaultInputs(document), main }
     : { ...lesson, inputs: main }
+}
+
+/** The lesson on screen, without the value of a step's slider, which ends with its step. */
+export function openingOnScreen(state: AppState, document: ScenarioDocument): Opening {
+  const main = mainInputs(state, document)
+  const { changes, parameters } = (movedSlider(state) && state.earlierValues) || {
+    ...main,
+    changes: state.changes,
+  }
+  return lessonOpening({ ...state, document, changes }, { ...main, parameters })
 }
 
 /** Names those of the user's values that a step shows. */

@@ -11,6 +11,7 @@ import { inkOf } from '../picture/tones.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { answerHere } from '../store/modes/mode.ts'
+import { quotedRun } from '../store/story/page-text.ts'
 import { questionHere } from '../store/story/questions.ts'
 import { pictureHere } from '../store/story/steps.ts'
 import { endHere, tiedEventsHere, voiceHere } from '../store/story/voice.ts'
@@ -57,7 +58,7 @@ export function Caption({ text }: { readonly text: string }): ReactElement {
     <>
       {passages.map((passage, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the passages of one text never move
-        <Prose key={i} text={passage} inks={inks} tie={tieOf(i)} />
+        <Prose key={i} text={passage} inks={inks} tie={tieOf(i)} runOf={quotedRun} />
       ))}
     </>
   )

@@ -2,13 +2,14 @@
 import { type RefObject, useEffect, useLayoutEffect } from 'react'
 import { bringIntoView } from '../controls/keep-in-view.ts'
 import { isNarrowWindow, useIsNarrow } from '../controls/use-narrow.ts'
-import type { AppState } from '../store/app-state.ts'
+import type { AppState, Store } from '../store/app-state.ts'
 import { isAtResult } from '../store/changes/experiment.ts'
 import { useApp } from '../store/context.ts'
 import { demonstrationHere } from '../store/modes/mode.ts'
 import { prefersNoAnimation } from '../store/playback/lesson-playback.ts'
 import { isAnswerShown } from '../store/story/questions.ts'
 import { progressLabel } from './step.tsx'
+import { besideSlider } from './step-slider.tsx'
 
 type ElementRef = RefObject<HTMLElement | null>
 
@@ -135,11 +136,11 @@ export function scrollToInvitation(tab: Element): void {
   })
 }
 
-export const pageName = (state: AppState): string =>
+export const pageName = (state: Store): string =>
   [
     state.document?.id,
     state.mode.kind,
-    progressLabel(state),
+    progressLabel(besideSlider(state)),
     demonstrationHere(state)?.kind,
     state.inside,
   ].join()

@@ -2,6 +2,7 @@
 
 import type { ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
+import { movedSlider } from '../store/changes/passing-values.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { levelHere } from '../store/inside/level-here.ts'
 import { isOnPage, placeOf } from '../store/modes/mode.ts'
@@ -21,7 +22,7 @@ export function PaneButtons(): ReactElement | null {
     setPane('story')
     // A value that was set during Present ends here.
     const state = store.getState()
-    if (isOnPage(state) && state.earlierValues) state.resume()
+    if (isOnPage(state) && state.earlierValues && !movedSlider(state)) state.resume()
   }
   if (pane !== 'story')
     return (

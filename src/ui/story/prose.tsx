@@ -6,6 +6,7 @@ import { paragraphsOf } from '../../base/marked-text.ts'
 import { directionOf } from '../../base/text-direction.ts'
 import { GlossaryText } from '../glossary/glossary-text.tsx'
 import type { Inks } from '../glossary/keyword-pieces.ts'
+import type { AppState } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
 import { figuresOfRun } from '../store/story/page-text.ts'
 
@@ -14,11 +15,13 @@ interface Props {
   readonly inks?: Inks | undefined
   /** Whether the text waits for its tied event, or tells the latest one. */
   readonly tie?: 'ahead' | 'current' | undefined
+  /** Selects the run whose values it has, if that may not be the one on screen. */
+  readonly runOf?: (state: AppState) => AppState['run']
 }
 
-export function Prose({ text, inks, tie }: Props): ReactElement | null {
+export function Prose({ text, inks, tie, runOf }: Props): ReactElement | null {
   const document = useApp((s) => s.document)
-  const run = useApp((s) => s.run)
+  const run = useApp((s) => (runOf ? runOf(s) : s.run))
   const prepared = useApp((s) => s.prepared)
   if (!document) return null
   const values = figuresOfRun({ document, run, prepared })

@@ -21,6 +21,12 @@ import { Results } from './results.tsx'
 import { reviewLabel } from './review.tsx'
 import { introducesRules, SkipRules } from './skip-rules.tsx'
 import { awaitsLaterPage, progressLabel, Step } from './step.tsx'
+import {
+  besideSlider,
+  HeldBesideSlider,
+  hasNoticeUnderSlider,
+  SliderPlace,
+} from './step-slider.tsx'
 import { StepSuggestions, useOpening } from './suggestions.tsx'
 import { TakeawayOffers } from './takeaway-offers.tsx'
 import { useHold } from './use-hold.ts'
@@ -53,9 +59,20 @@ function isQuestionAtStake(state: AppState): boolean {
   return nextLabel(state) === 'Reveal' && typeof choice !== 'number'
 }
 
+function PageText(): ReactElement {
+  const hasNoticeBelow = useApp((s) => hasNoticeUnderSlider(besideSlider(s)))
+  return (
+    <HeldBesideSlider>
+      <Progress />
+      {hasNoticeBelow ? null : <KeptValues />}
+      <Step />
+    </HeldBesideSlider>
+  )
+}
+
 export function StoryPane(): ReactElement {
   const { storyStep, reveal, gallery, applySuggestion } = useAppStore().getState()
-  const progress = useApp(progressLabel)
+  const progress = useApp((s) => progressLabel(besideSlider(s)))
   const next = useApp((s) => reviewLabel(s) ?? nextLabel(s))
   const isLast = useApp((s) => isAtEnd(s) && !leadsToGallery(s))
   const isExit = useApp(leadsToGallery)
@@ -82,14 +99,18 @@ export function StoryPane(): ReactElement {
     else if (isExit) gallery()
     else storyStep(1)
   }
-  const suggestions = opening || finished || isOnWay ? null : <StepSuggestions />
+  const suggestions =
+    opening || finished || isOnWay ? null : (
+      <HeldBesideSlider>
+        <StepSuggestions />
+      </HeldBesideSlider>
+    )
   return (
     <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls on a small screen */}
       <div className="step-text" key={`${progress} ${replaying}`} tabIndex={0}>
-        <Progress />
-        <KeptValues />
-        <Step />
+        <PageText />
+        {isOnWay ? null : <SliderPlace />}
         {opening ? (
           <p className="tour-choice">
             <span>

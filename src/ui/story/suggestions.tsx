@@ -19,6 +19,7 @@ import { hasStory, showsCode } from '../store/scenario.ts'
 import { isAsking } from '../store/story/questions.ts'
 import { stepHere } from '../store/story/steps.ts'
 import { hasMakefile, Makefiles } from './makefiles.tsx'
+import { sliderHere } from './step-slider.tsx'
 
 const MOST_BESIDE_CAPTION = 3
 
@@ -34,8 +35,11 @@ function applicable({ document, run }: AppState, all: readonly Suggestion[] = []
     )
 }
 
+/** A step's slider takes the place of those that only set its parameter. */
 function stepSuggestions(state: AppState): Suggestion[] {
-  const own = isAsking(state) ? [] : applicable(state, stepHere(state)?.suggestions)
+  const all = isAsking(state) ? [] : applicable(state, stepHere(state)?.suggestions)
+  const key = sliderHere(state)?.switch
+  const own = all.filter((each) => !('set' in each) || Object.keys(each.set).join() !== key)
   return own.filter((each, i) => i < MOST_BESIDE_CAPTION || 'scene' in each)
 }
 

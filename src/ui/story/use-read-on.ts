@@ -21,7 +21,7 @@ import {
 
 /** A page ends with the first thing that it offers to do. A practice answer ends before it repeats its question. */
 const ENDS =
-  '.step-suggestions > :first-child, .takeaway-offers > :last-child, [data-practice="true"] > .premise ~ :last-child'
+  '.step-slider, .step-suggestions > :first-child, .takeaway-offers > :last-child, [data-practice="true"] > .premise ~ :last-child'
 
 const textBeside = (foot: Element | null): Element | null =>
   foot?.closest('.story-panel')?.querySelector('.step-text') ?? null
@@ -38,7 +38,7 @@ function endOfPage(text: Element): Element {
 /** The picture must not move while the user acts on it. */
 const isOnlyReading = (state: Store): boolean =>
   isReady(state) &&
-  !(state.menu || state.selection || experimentHere(state)) &&
+  !(state.menu || state.selection || experimentHere(state) || state.earlierValues) &&
   (state.mode.kind !== 'story' || sideOfStep(state) !== 'before')
 
 /** Returns what “Read on” does, or null if nothing is left to read. The page goes a short way by itself. */

@@ -8,13 +8,12 @@ import { linkOfPart } from '../../../share/lecture-pages.ts'
 import { download } from '../../controls/download.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { lessonStarts } from '../../store/story/lecture-part.ts'
-import { mainInputs } from '../../store/story/step-runs.ts'
 import { reachOf } from '../addresses.ts'
 import { fileStem, slugOf } from '../files.ts'
 import { keepsAnswers, omittedPages } from '../handout-steps.ts'
 import { linkToStart } from '../lecture-link.ts'
 import { walkLecture } from '../walk-lecture.ts'
-import { lessonOpening, type WalkedLesson, walkLesson } from '../walk-lesson.ts'
+import { openingOnScreen, type WalkedLesson, walkLesson } from '../walk-lesson.ts'
 import { type DeckLecture, editedLessonHere } from './deck-contents.ts'
 import { lessonSlides } from './lesson-slides.ts'
 import { singleSlide } from './linked-slides.ts'
@@ -121,7 +120,7 @@ export async function exportLesson(state: AppState, request: DeckRequest): Promi
   if (edited) return save(deck, fileStem(state), await addParts(deck, edited, request), request)
   const report = (share: number): void => request.report('Making the slides…', share)
   report(0)
-  const opening = lessonOpening({ ...state, document }, mainInputs(state, document))
+  const opening = openingOnScreen(state, document)
   const lesson = await walkLesson(opening, request.hasAnswers, request.signal)
   deck.beginSection(document.title)
   await addSlides(deck, await slidesOfLesson(lesson, request), request.signal, report)

@@ -6,7 +6,7 @@ import type { AppState } from '../app-state.ts'
 import { answerHere, experimentHere } from '../modes/mode.ts'
 import { hasValuesOfPart, ownWordsOn } from '../story/own-words.ts'
 import { captionHere, stepHere } from '../story/steps.ts'
-import { doubtsCaption } from './values.ts'
+import { describesOwnRun, doubtsCaption } from './values.ts'
 
 /** Null while the run is being explained, and where the story is shown instead. */
 export const explanationHere = (state: AppState): Explanation | null =>
@@ -64,7 +64,10 @@ export function needsCaption(state: AppState): boolean {
   const step = stepHere(state)
   // A lecturer's caption has its numbers as they were typed, so it too may be false with other values.
   const isReworded = ownWordsOn(state, step?.id)?.passages !== undefined && !answerHere(state)
-  return doubtsCaption(state, step) || (isReworded && !hasValuesOfPart(state))
+  return (
+    doubtsCaption(state, step) ||
+    (isReworded && !hasValuesOfPart(state) && !describesOwnRun(state, step))
+  )
 }
 
 /** Whether something on screen is still to be explained, or may yet be explained better. */

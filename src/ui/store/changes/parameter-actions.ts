@@ -131,8 +131,8 @@ export function setOtherUsers(store: StoreApi<Store>, isOn: boolean): void {
   setParameters(store, isOn ? { otherUsers: 'on', ...all } : { otherUsers: 'off' })
 }
 
-/** Sets the values together, because one of them alone may be refused. */
-export function setParameters(store: StoreApi<Store>, values: Values): void {
+/** Sets the values together, because one of them alone may be refused. Passing values end with the page. */
+export function setParameters(store: StoreApi<Store>, values: Values, arePassing?: true): void {
   const state = store.getState()
   const { inputs, waiting, notice } = state
   const experiment = experimentHere(state)
@@ -145,7 +145,7 @@ export function setParameters(store: StoreApi<Store>, values: Values): void {
   const reportTargets = watchTargets(store)
   changeRun(store, withValues(inputs, values), {
     ...keptAfter(state, values),
-    earlierValues: earlierValuesOf(state),
+    earlierValues: earlierValuesOf(state, arePassing),
     comparison: comparisonAfter(state, values),
     // Only the Timeline can be read in real time.
     ...(hasOtherUsers(values) && hasClock(state) && { tab: 'timeline', timeRange: null }),

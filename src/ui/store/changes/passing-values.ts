@@ -1,18 +1,18 @@
-/** A value that is set during Present answers a question from the class. It ends on the return to the lesson, as a fault does. */
+/** A value that is set during Present, or with a step's own slider, answers a passing question. It ends on the return to the lesson, as a fault does. */
 
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../../analysis/cursors.ts'
 import { activeSteps } from '../../../document/story/active-steps.ts'
 import { namedInputs, TAKEAWAY } from '../../../document/story/pictures.ts'
-import type { AppState, Store } from '../app-state.ts'
+import type { AppState, Opening, Store } from '../app-state.ts'
 import { changeRun } from '../modes/change-run.ts'
 import { answerHere, experimentHere, isAtTakeaway, placeOf, STORY } from '../modes/mode.ts'
 import { unfoldedInStory } from '../pictures/history-fold.ts'
 import { hasStory } from '../scenario.ts'
 import { questionHere } from '../story/questions.ts'
 import { mainInputs, returnToPage } from '../story/step-runs.ts'
-import { adjacentStep, pageHere, storyOf } from '../story/steps.ts'
-import { differingValues } from './values.ts'
+import { adjacentStep, pageHere, stepHere, storyOf } from '../story/steps.ts'
+import { differingValues, withoutKeys } from './values.ts'
 
 /** Whether the lesson has other values than those with which the lecturer came to this page. */
 export function hasPassingValues(state: AppState): boolean {
@@ -27,13 +27,43 @@ export function hasPassingValues(state: AppState): boolean {
   )
 }
 
-/** What to remember before a value is set. Outside Present, all values stay. */
-export function earlierValuesOf(state: AppState): AppState['earlierValues'] {
-  const { document, presenting, changes } = state
+/** What to remember before a value is set. Outside Present, all values stay but that of a step's slider. */
+export function earlierValuesOf(
+  state: AppState,
+  isPassing = state.presenting,
+): AppState['earlierValues'] {
+  const { document, changes } = state
   const isInLesson = placeOf(state) === 'lesson' && hasStory(state) && document?.story[0]
-  if (!presenting || !document || !isInLesson) return null
+  if (!isPassing || !document || !isInLesson) return null
   if (hasPassingValues(state)) return state.earlierValues
   return { changes, parameters: mainInputs(state, document).parameters, page: pageHere(state) }
+}
+
+/** A link names a card beside a step's text only if that step's slider has been moved. */
+export function valuesBeforeSlider({
+  viewpoint,
+  changes = {},
+  experiment,
+  inputs,
+  main,
+  step,
+  document,
+}: Opening): AppState['earlierValues'] {
+  const key = viewpoint?.pane === 'story' && experiment === undefined ? viewpoint.card : null
+  if (!key || !(key in changes)) return null
+  const isOfMain = document.story.find(({ id }) => id === step)?.run === undefined
+  const parameters = (isOfMain ? inputs : main)?.parameters ?? {}
+  return {
+    changes: withoutKeys(changes, [key]),
+    parameters: withoutKeys(parameters, [key]),
+    page: step,
+  }
+}
+
+/** The parameter of the step's slider, while it has a value that ends with the step. */
+export function movedSlider(state: AppState): string | null {
+  const key = state.earlierValues && stepHere(state)?.slider?.switch
+  return key && state.changes[key] !== state.earlierValues?.changes[key] ? key : null
 }
 
 /** Whether the lesson has this step only with the passing values. */

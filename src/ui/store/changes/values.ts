@@ -61,10 +61,20 @@ export function isVaried(state: Changed): boolean {
   return applied.some(([key, value]) => parameterIn(document, own, key) !== value)
 }
 
+/** Whether the step's slider has the only value of the user's. */
+export function isOnlySliderMoved(state: Changed, step: StoryStep | undefined): boolean {
+  const [key, other] = step?.slider ? Object.keys(state.changes ?? {}) : []
+  return key !== undefined && key === step?.slider?.switch && !other && key in appliedChanges(state)
+}
+
+/** Beside its own slider, a caption stays as it was written, so that the reader can compare. The page then says which value it describes. */
+export const describesOwnRun = (state: Changed, step: StoryStep | undefined): boolean =>
+  isOnlySliderMoved(state, step) && isVaried(state)
+
 /** Whether the step's words may be false in this run. A step of the main run is written for all values but those that it rules out. */
 export function doubtsCaption(state: Changed, step: StoryStep | undefined): boolean {
   const { document, inputs } = state
-  if (!document || !inputs || !step) return false
+  if (!document || !inputs || !step || describesOwnRun(state, step)) return false
   return isVaried(state) || breaksAssumption(document, step, inputs.parameters)
 }
 

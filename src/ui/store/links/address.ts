@@ -29,6 +29,7 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import type { FindScenario, Store } from '../app-state.ts'
+import { valuesBeforeSlider } from '../changes/passing-values.ts'
 import { leaveTo } from '../inside/entering.ts'
 import { AddressWriter, urlOf } from './address-writer.ts'
 import { FingerprintNotice } from './fingerprint-notice.ts'
@@ -199,7 +200,9 @@ export class Address {
       return this.writer.write('replace')
     const opening = withExits(read.opening)
     this.withoutWriting(() => revisit(this.store, opening))
-    this.store.setState({ earlierValues: currentEntry().earlierValues ?? null })
+    this.store.setState({
+      earlierValues: currentEntry().earlierValues ?? valuesBeforeSlider(opening),
+    })
     this.fingerprint.expect(opening, read.note !== null)
     const sentence = `${read.note ?? ''} ${read.ignored}`.trim()
     if (sentence) getState().notify({ sentence })

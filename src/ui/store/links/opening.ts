@@ -21,6 +21,7 @@ import { isByHand } from '../../../trace/calls.ts'
 import type { AppState, Opening, Store } from '../app-state.ts'
 import { comparisonWith } from '../changes/before.ts'
 import { demonstrate } from '../changes/demonstration.ts'
+import { valuesBeforeSlider } from '../changes/passing-values.ts'
 import { isSameRun } from '../changes/values.ts'
 import { NEW_SCENARIO } from '../initial-state.ts'
 import { showAnswer } from '../modes/answer.ts'
@@ -113,6 +114,7 @@ function openAsLinked(store: StoreApi<Store>, linked: Opening): void {
     named,
     main: opening.main ? main : null,
     changes: opening.changes ?? {},
+    earlierValues: valuesBeforeSlider(opening),
     ...opening.viewpoint,
     inputs,
     cursor: opening.cursor ?? BEGIN,

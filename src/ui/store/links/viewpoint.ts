@@ -2,6 +2,7 @@
 
 import type { LinkState, LinkView } from '../../../share/state.ts'
 import type { AppState, Viewpoint } from '../app-state.ts'
+import { movedSlider } from '../changes/passing-values.ts'
 import { fieldsWith } from '../fields.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { unfoldedInLink } from '../pictures/history-fold.ts'
@@ -14,7 +15,8 @@ export function linkedViewpoint(state: AppState): Omit<LinkView, 'compare'> {
   const unfolded = unfoldedInLink(state)
   const left = exits.find((exit) => exit.inside === null)?.playback?.cursor
   // The account of a value is about the card's parameter.
-  const card = pane === 'parameters' || state.mode.kind === 'experiment' ? state.card : null
+  const card =
+    pane === 'parameters' || state.mode.kind === 'experiment' ? state.card : movedSlider(state)
   return {
     layer,
     ...(inside !== null && { inside, ...(left && { left }) }),

@@ -5,7 +5,12 @@ import { BEGIN } from '../../../analysis/cursors.ts'
 import { isComposed, TAKEAWAY } from '../../../document/story/pictures.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { userFaults } from '../changes/faults.ts'
-import { endPassingValues, pageToReturnTo, staysInAddedSteps } from '../changes/passing-values.ts'
+import {
+  endPassingValues,
+  movedSlider,
+  pageToReturnTo,
+  staysInAddedSteps,
+} from '../changes/passing-values.ts'
 import { endOf, finishApproach, jump, playTo } from '../playback/lesson-playback.ts'
 import { playRun } from '../playback/run-playback.ts'
 import { playStory } from '../playback/story-playback.ts'
@@ -110,13 +115,14 @@ function back(store: StoreApi<Store>, turn: Turn): void {
 }
 
 /**
- * Ends the values that were set during Present. Back then stays on the page, and Next goes on from it, unless it is
- * another page that returns. False if the turn is an ordinary one.
+ * Ends the passing values. After those of Present, Back then stays on the page, and Next goes on from it, unless it is
+ * another page that returns. After a step's slider, both go on. False if the turn is an ordinary one.
  */
 function turnEndsValues(store: StoreApi<Store>, turn: Turn): boolean {
   const state = store.getState()
   if (!state.earlierValues || staysInAddedSteps(state, turn.direction)) return false
-  const goesOn = turn.direction > 0 && pageToReturnTo(state) === pageHere(state)
+  const goesOn =
+    (turn.direction > 0 || movedSlider(state) !== null) && pageToReturnTo(state) === pageHere(state)
   if (!endPassingValues(store)) return false
   if (goesOn)
     whenReady(store, () =>

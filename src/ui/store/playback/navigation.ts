@@ -9,6 +9,7 @@ import { EntityType } from '../../../trace/entities.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 import type { AppActions } from '../app-actions.ts'
 import type { AppState, Store } from '../app-state.ts'
+import { endPassingValues, movedSlider } from '../changes/passing-values.ts'
 import { levelHere } from '../inside/level-here.ts'
 import { seekInLevel } from '../inside/level-playback.ts'
 import { leaveAnswer } from '../modes/answer.ts'
@@ -41,6 +42,7 @@ export function navigationActions(store: StoreApi<Store>): NavigationActions {
       whenReady(store, () => {
         const playback = playbackOf(get())
         if (playback) return seekTime(playback.readyNs)
+        if (movedSlider(get()) && endPassingValues(store)) return get().toStart()
         leaveAnswer(store)
         if (experimentHere(get())?.explanation) jump(store, BEGIN)
         else if (hasStory(get()) && isComposed(get().document)) showStep(store, 0)

@@ -2,14 +2,16 @@
 
 import { stepCursors } from '../../../analysis/story/story-steps.ts'
 import { literal } from '../../../analysis/wording/marks.ts'
-import { count } from '../../../analysis/wording/numbers.ts'
+import { count, valueWords } from '../../../analysis/wording/numbers.ts'
 import { applicableParameters } from '../../../document/by-hand.ts'
 import { changedParameters, type Values } from '../../../document/parameters.ts'
 import { activeSteps } from '../../../document/story/active-steps.ts'
 import type { AppState } from '../app-state.ts'
+import { startingValue } from '../changes/before.ts'
 import {
   appliedChanges,
   comparedKeys,
+  describesOwnRun,
   describeValues,
   takesChanges,
   withoutKeys,
@@ -56,10 +58,22 @@ function missingRival(state: AppState): string {
   return ', the events of this step’s second run do not happen.'
 }
 
+/** Empty unless the caption was written for another value of its step's slider. */
+export function describedValue(state: AppState): string {
+  const step = stepHere(state)
+  const parameter = state.document?.switches.find(({ key }) => key === step?.slider?.switch)
+  const isBesideText = state.mode.kind === 'story' && describesOwnRun(state, step)
+  if (parameter?.kind !== 'number' || !isBesideText) return ''
+  const own = valueWords(Number(startingValue(state, parameter.key)), parameter.unit)
+  return literal(own)
+}
+
 /** Says which of the user's values the run on screen has, or why it cannot have them. */
 export function valuesNotice(state: AppState): string {
   const [values, lacking] = [applicableValues(state, state.changes), lackingValues(state)]
   if (lacking) return `Shown without **${literal(lacking)}**. ${reasonWithout(state)}`
+  const described = describedValue(state)
+  if (described) return `With **${literal(values)}**. The text was written for **${described}**.`
   return values && `With **${literal(values)}**${missingRival(state) || shortening(state)}`
 }
 

@@ -11,6 +11,7 @@ import { isPlain, runKey, TAKEAWAY } from '../../../document/story/pictures.ts'
 import { captionOfPassages, noteOfPage, wordsOf } from '../../../share/lecture-words.ts'
 import type { AppState } from '../app-state.ts'
 import { needsCaption } from '../changes/experiment.ts'
+import { describesOwnRun } from '../changes/values.ts'
 import { storyInputs } from '../modes/bookmark.ts'
 import { answerHere, isAtTakeaway } from '../modes/mode.ts'
 import { isRound } from '../scenario.ts'
@@ -81,11 +82,18 @@ export function filledHere(state: AppState, text: string | undefined, lead?: str
   return filledText(lead ? `**${lead}** ${text}` : text, figuresOfRun({ ...state, document }))
 }
 
+/** The run whose numbers a caption quotes. Beside a moved slider, that is the run for which it was written. */
+export const quotedRun = (state: AppState): AppState['run'] =>
+  state.named !== null && describesOwnRun(state, stepHere(state))
+    ? preparedRun(state, state.named)
+    : state.run
+
 /** A question and its caption quote the run in which it was asked, also while its answer plays in another. */
 function figuresOfStep(state: OpenLesson): Figures {
   const { document, prepared } = state
   const inputs = storyInputs(state)
-  if (!inputs || inputs === state.inputs) return figuresOfRun(state)
+  if (!inputs || inputs === state.inputs)
+    return figuresOfRun({ document, prepared, run: quotedRun(state) })
   return figuresOfRun({ document, prepared, run: prepared.get(runKey(document, inputs)) ?? null })
 }
 

@@ -16,7 +16,7 @@ import {
 import type { Cursor } from '../../../trace/cursor.ts'
 import type { AppState, Caption } from '../app-state.ts'
 import { isChangedHere } from '../changes/faults.ts'
-import { isVaried } from '../changes/values.ts'
+import { describesOwnRun, isVaried } from '../changes/values.ts'
 import { answerHere, experimentHere, isAtTakeaway } from '../modes/mode.ts'
 import { hasStory } from '../scenario.ts'
 import { type InLecture, showsPage } from './lecture-part.ts'
@@ -174,7 +174,7 @@ export function pictureHere(state: AppState): Picture | null {
   if (question) return answerPicture(document, step, question)
   // Ties and named waits mark what the sentences name, so they go with the author's text.
   const { waits: _waits, ...unmarked } = step
-  const isRewritten = captionHere(state)?.text !== undefined
+  const isRewritten = captionHere(state)?.text !== undefined || describesOwnRun(state, step)
   return stepPicture(document, isRewritten ? { ...unmarked, ties: [] } : step)
 }
 

@@ -7,6 +7,7 @@ import { figuresOf } from '../../../document/story/pictures.ts'
 import { passagesOf, type Voice } from '../../../document/story/ties.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import type { Approach, AppState } from '../app-state.ts'
+import { describesOwnRun } from '../changes/values.ts'
 import { answerHere } from '../modes/mode.ts'
 import { questionHere } from './questions.ts'
 import { currentStep, pictureHere, stepHere } from './steps.ts'
@@ -25,7 +26,8 @@ export const endHere = (state: AppState): Cursor | null =>
   (answerHere(state) ?? { to: state.storySteps[currentStep(state)] }).to ?? null
 
 export function tiedEventsHere(state: AppState): Cursor[] {
-  const ties = voiceHere(state)?.ties
+  // A sentence about another run has no event in this one.
+  const ties = describesOwnRun(state, stepHere(state)) ? undefined : voiceHere(state)?.ties
   const end = ties && endHere(state)
   return state.run && end ? tiedEvents(state.run.trace, ties, end) : []
 }

@@ -1,0 +1,91 @@
+/** A step's slider and its result. It has no curve and no other metric, which could answer a later question. */
+
+import { type ReactElement, useCallback, useRef } from 'react'
+import type {
+  MetricSpec,
+  NumberParameter,
+  ScenarioDocument,
+  StepSlider,
+} from '../../document/document.ts'
+import { metricsNamedBy } from '../../lab/parameter-curve.ts'
+import { metricsOf } from '../../lab/sweep.ts'
+import { Bold } from '../controls/bold.tsx'
+import { startingValue } from '../store/changes/before.ts'
+import { setParameters } from '../store/changes/parameter-actions.ts'
+import { useApp, useAppStore } from '../store/context.ts'
+import { AnnounceText } from '../story/announce.tsx'
+import { changeWords, effectHere, isCompared, spokenResult } from './card-words.ts'
+import type { Curve } from './curve-runs.ts'
+import { NumberLine } from './number-line.tsx'
+import { useCurve } from './use-curve.ts'
+import { useSteadyLine } from './use-steady-line.ts'
+import { Verdicts } from './verdicts.tsx'
+import './parameter-card.css'
+
+export interface SliderCardProps {
+  readonly document: ScenarioDocument
+  readonly slider: StepSlider
+}
+
+export function SliderCard({ document, slider }: SliderCardProps): ReactElement {
+  const store = useAppStore()
+  const key = slider.switch
+  const parameter = document.switches.find((each) => each.key === key) as NumberParameter
+  const metric = metricsOf(document).find(({ name }) => name === slider.metric) as MetricSpec
+  const value = Number(useApp((s) => s.inputs?.parameters[key]) ?? parameter.default)
+  const own = Number(useApp((s) => startingValue(s, key)))
+  // A value from the Parameters pane may lie outside the step's range.
+  const reached = useRef(new Set([own])).current.add(value)
+  const min = Math.min(slider.min ?? parameter.min, ...reached)
+  const max = Math.max(slider.max ?? parameter.max, ...reached)
+  const set = useCallback((to: number) => setParameters(store, { [key]: to }, true), [store, key])
+  const [curve] = useCurve({ document, parameter }, 'own', true)
+  const isStale = useApp((s) => s.inputs !== curve?.run.inputs)
+  const box = useRef<HTMLDivElement>(null)
+  useSteadyLine(box)
+  return (
+    <div className="parameters" ref={box}>
+      <div className="parameter">
+        <NumberLine its={{ ...parameter, min, max }} value={value} onSet={set} />
+        <div className="parameter-card" data-progress={isStale ? 'stale' : 'whole'}>
+          {curve ? <SliderResult curve={curve} metric={metric} /> : null}
+          <AnnounceText
+            text={
+              curve && !isStale && reached.size > 1 && isCompared(curve)
+                ? spokenResult(curve, metric, [])
+                : ''
+            }
+          />
+        </div>
+      </div>
+    </div>
+  )
+}
+
+export function SliderResult({
+  curve,
+  metric,
+}: {
+  readonly curve: Curve
+  readonly metric: MetricSpec
+}): ReactElement {
+  const { document, now, startingValue: own } = curve
+  const effects = (document.effects ?? []).filter((each) =>
+    metricsNamedBy(each).includes(metric.name),
+  )
+  const effect = effectHere({ ...curve, document: { ...document, effects } })
+  return (
+    <>
+      <p>
+        {metric.label}
+        <span className="card-note">, whole run</span>: <b>{changeWords(curve, metric)}</b>
+      </p>
+      {now.value === own ? null : <Verdicts curve={curve} />}
+      {effect ? (
+        <p>
+          <Bold text={effect.text} />
+        </p>
+      ) : null}
+    </>
+  )
+}
