@@ -48,6 +48,7 @@ export const lesson: Lesson = {
     step('range', 'Backoff adapts to the load', {
       run: 'crowd',
       at: { ms: 0.41 },
+      slider: { switch: 'stations', metric: 'collisions', max: 32 },
       text: 'With 24 stations and long frames, there are many more collisions.\n\nEach one doubles the **range** from which a station draws its backoff: 0–1 slots, then 0–3, and so on up to 0–1,023.\n\nThe retries spread out until one station starts alone, although none knows how many others there are.',
       note: 'Suppose that N stations each try in a given slot with probability p. A slot is useful if exactly one tries, and that is most likely when p = 1 / N. The range should therefore be about as large as the number of contenders. Doubling gets there quickly: after five collisions it has 32 slots. A large fixed range would suit a crowd, but would waste time when only two stations collide.',
       ...CONTENTION,

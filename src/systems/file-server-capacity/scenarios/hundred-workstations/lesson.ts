@@ -65,6 +65,7 @@ export const lesson: Lesson = {
       at: { ms: 19985 },
       formerlyAt: [END],
       figure: 'utilization',
+      slider: { switch: 'workstations', metric: 'responseMs', max: 20 },
       text: 'Ten workstations make about 10 requests a second. Each resource is therefore busy for 10 times its demand in every second: the disk for 190 ms, or 19 %.\n\nThe resource with the largest demand is always the busiest: it is the **bottleneck**.',
       note: 'Throughput is the number of requests completed in a second, and utilization is the share of the time for which a resource is busy. The rule that connects them is called the utilization law.\n\nIt is only bookkeeping, so it holds however the requests arrive. Every request uses all three resources, so they all have the same throughput, and their utilizations stand in the same ratio as their demands.',
 

@@ -49,6 +49,7 @@ export const lesson: Lesson = {
       run: 'multicast',
       from: QUERY,
       at: ANSWERED,
+      slider: { switch: 'members', metric: 'framesPerQuery', max: 8 },
       text: 'With **multicast**, A sends one QUERY to the group’s address: the four arrows are one frame. The members accept it, and the other machines, the **bystanders**, filter it out. With a REPLY from each member, that is {metric:framesPerQuery@multicast} frames instead of {metric:framesPerQuery@unicast}.',
       note: 'On a shared Ethernet, every frame passes every interface anyway. A unicast frame is accepted by one interface, and a multicast frame by each interface that has been told to listen to the group’s address. Reaching more members therefore takes no more time on the cable.\n\nThe replies cannot be shared in this way, because each comes from a different machine. They are also ready at the same moment, so some collide on the cable and must be sent again.',
       show: MEMBERS,

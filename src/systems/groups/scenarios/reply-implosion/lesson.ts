@@ -68,6 +68,7 @@ export const lesson: Lesson = {
       from: { ms: 3.95 },
       at: COLLECTED,
       assumes: [is('jitter', 'off'), atLeast('members', 16)],
+      slider: { switch: 'nicBuffers', metric: 'repliesLost', max: 16 },
       text: 'The Ethernet carries all sixteen replies to A. A’s interface drops {metric:repliesLost} of them. This is **reply implosion**: the bottleneck is the receiver, not the network, and a larger group loses more replies.',
       note: 'A can save only as many replies as its buffers hold, plus those that it copies out while the burst lasts. Most of this burst arrives within about 2 ms. In that time A copies out about four replies, and two more fit into its buffers.\n\nThe members cannot notice the loss, because their frames were transmitted without error. A’s kernel does not ask again, because the first reply has completed its Send.',
       figure: 'replies',

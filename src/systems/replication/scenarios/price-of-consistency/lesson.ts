@@ -61,6 +61,7 @@ export const lesson: Lesson = {
       at: B_READS,
       ...WRITE_AND_READ,
       assumes: [is('scheme', 'quorum'), is('r', 1), is('w', 1)],
+      slider: { switch: 'w', metric: 'staleReads', max: 5 },
       text: 'N = 5 **replicas** store a file with a version number. Client A writes v1 to S1 alone. Client B then reads S5 alone, and gets the **stale** v0.\n\nHow many replicas must a write (W) and a read (R) use?',
       highlight: ['WRITE v1', 'READ', 'S5: v0', REPLIES],
       ties: [

@@ -62,6 +62,7 @@ export const lesson: Lesson = {
       run: 'whole',
       from: START,
       at: DELIVERED,
+      slider: { switch: 'hops', metric: 'deliveryMs' },
       text: 'A gateway receives a whole packet before it sends it on, so each of the four slow lines on its path (56 kb/s) adds a full transmission time. The two Ethernets add almost nothing.\n\nA message of 532 bytes takes **{metric:deliveryMs}**.',
       note: 'With its header and framing, the packet has 560 bytes, which take 80 ms at 56 kb/s. Four lines make that 320 ms, and the small remainder is propagation, processing and the Ethernets. Why wait for the whole packet? Only then can a gateway verify its checksum. Storing it also lets the gateway join lines of different speeds, and wait for one that is busy.',
       figures: ['slow-lines'],

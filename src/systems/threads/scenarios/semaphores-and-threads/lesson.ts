@@ -35,6 +35,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: DONE,
       assumes: [is('threads', 1)],
+      slider: { switch: 'threads', metric: 'requestsPerSecond', max: 4 },
       text: 'Three clients each ask a server for a block. Its only thread runs briefly, and waits 20 ms for a disk. It then caches the block, replies, and takes the next request. During every wait the processor is idle, even while requests are queued.',
       suggestions: [{ label: 'Use two threads', set: { threads: 2 } }],
       ties: [

@@ -48,6 +48,7 @@ export const lesson: Lesson = {
       run: 'presumed-abort',
       at: FORGOTTEN,
       ...PROTOCOL,
+      slider: { switch: 'participants', metric: 'messagesSent', max: 5 },
       text: 'This is two-phase commit with presumed abort. A commit costs messages, and **forced** log writes (solid), which wait for the disk. The ACKs only tell C that nobody will ask again, so that it may forget the transaction. The total is {metric:messagesSent@presumed-abort} messages and {metric:forcedWrites@presumed-abort} forced writes.',
       note: 'Each of the two participants exchanges four messages with C, and forces two records. C forces one. With N participants, that makes 4N messages and 2N + 1 forced writes.\n\nA record must be on disk before any message whose promise depends on it. YES depends on PREPARED, and C’s COMMIT on its own record. A participant’s ACK promises that it will never ask again, so it depends on that participant’s COMMIT record.',
       ties: [
