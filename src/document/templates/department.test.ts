@@ -43,3 +43,9 @@ test('a failed write is not said to give up the transaction, which only its scri
   const causes = (await explained('120ms:reboot:F'))?.steps.at(-1)?.causes
   expect(causes?.map(({ sentence }) => sentence).join()).toContain('counts the write as failed')
 })
+
+test('an invariant can name its clients, which on a repeated host would be lists', () => {
+  const assertions = [{ id: 'done', eventually: 'alice.balance == 20 and bob.answer == 42' }]
+  const { summary } = trial(documentFrom(JSON.stringify({ ...JSON.parse(department), assertions })))
+  expect(summary).toMatchObject({ violations: [], warnings: [] })
+})

@@ -4,7 +4,8 @@ export const department = `{
   "hosts": [
     { "name": "F", "role": "file-server",
       "disk": { "preset": "constant", "accessMs": 2, "count": 2 } },
-    { "name": "W", "role": "workstation", "count": 2 },
+    { "name": "W1", "role": "workstation" },
+    { "name": "W2", "role": "workstation" },
     { "name": "P", "role": "pool", "count": 3 }
   ],
   "groups": [{ "name": "workers", "number": 1 }],
