@@ -32,6 +32,7 @@ import {
   type TimedOperation,
   takesOtherTime,
 } from './operations.ts'
+import type { Point } from './points.ts'
 import type { Account } from './result.ts'
 import { asTitle, paragraphs, type Words } from './sentences.ts'
 import {
@@ -67,12 +68,25 @@ function accountOf(
   }
 }
 
-/** A line's number marks its first decision, so a rule that the violating operation follows begins a new line there. */
-function splitAt({ decisions }: Context, { host, start, end }: Operation): LineKey {
-  const own = decisions.filter((each) => each.host === host && start <= each.at && each.at <= end)
-  const keys = new Set(own.map(byMachineAndRule))
-  return (each) =>
-    `${byMachineAndRule(each)} ${keys.has(byMachineAndRule(each)) && each.at >= start}`
+/**
+ * The list under a headline about an operation. A line quotes its first decision, so a rule that the operation follows begins a
+ * line there, even if the baseline makes that decision too. Otherwise the reply to update #5 could seem to explain update #1.
+ */
+function listAbout(context: Context, { host, start, end }: Operation): Point[] {
+  const { run, decisions, changeNs } = context
+  const isOwn = (each: Decision): boolean =>
+    each.host === host && start <= each.at && each.at <= end
+  const rulesOf = (some: readonly Decision[]): Set<string> => new Set(some.map(byMachineAndRule))
+  const [listed, quoted] = [rulesOf(decisions), rulesOf(decisions.filter(isOwn))]
+  const shared = decisionsIn(run.model)
+    .filter((each) => isOwn(each) && run.model.trace.time(each.at) >= changeNs)
+    .filter((each) => listed.has(byMachineAndRule(each)) && !quoted.has(byMachineAndRule(each)))
+  const all = [...decisions, ...shared].sort((a, b) => a.at - b.at)
+  const own = rulesOf(all.filter(isOwn))
+  return listOf(
+    { ...context, decisions: all },
+    (each) => `${byMachineAndRule(each)} ${own.has(byMachineAndRule(each)) && each.at >= start}`,
+  )
 }
 
 /** A new violation comes first. It is told by the operation that it harms, or else by its check. */
@@ -104,7 +118,7 @@ function withViolation(context: Context, account: Account): Account {
     // By hand, each call already has its own lines.
     points:
       operation?.isWrong && context.baseline && context.asked.size === 0
-        ? listOf(context, splitAt(context, operation))
+        ? listAbout(context, operation)
         : account.points,
     comparison: account.comparison.filter(({ before }) => before === ''),
     witness,
@@ -236,6 +250,7 @@ export function faultAccount(context: Context): Account {
     subject?.change === 'none' && isSlower(subject) && meetsFault(context, eitherOf(subject))
   const told = withViolation(context, {
     ...account,
+    ...(subject?.after && differs(subject) && { points: listAbout(context, subject.after) }),
     words: subject ? wordsOfSubject(context, subject) : wordsWithoutSubject(context),
     comparison: isLater && !eitherOf(subject).endsAfterAnswer ? [delayRow(subject)] : [],
   })

@@ -7,6 +7,8 @@ import { formatIntervention } from '../../trace/run-inputs.ts'
 import { isGood } from './comparison.ts'
 import type { Given, Requirement } from './evidence.ts'
 
+type Decisions = Given['newDecisions']
+
 const INTERNAL =
   /\b\w+\.\w+\/\w|\bundefined\b|\bNaN\b|\bInfinity\b|\w = (\[?'|\{)|\{(metric|switch):/
 
@@ -16,11 +18,23 @@ const listedIn = ({ screen }: Given): string[] =>
     .flatMap((line) => (line.kind === 'decision' ? [line, ...(line.repeats ?? [])] : []))
     .map(({ at, sentence }) => `${at}: ${sentence}`)
 
-const expectedIn = ({ run: { model }, newDecisions }: Given): string[] =>
-  newDecisions.map(({ at, host, act, reason }) => {
+const expectedIn = ({ run: { model }, newDecisions }: Given, others: Decisions = []): string[] =>
+  [...newDecisions, ...others].map(({ at, host, act, reason }) => {
     const id = model.trace.nameOf(host)
     return `${at}: ${model.cards.find((card) => card.id === id)?.name ?? id} ${act}, because ${reason}.`
   })
+
+/** The decisions of the headline's operation by a rule whose new decisions all belong to other operations. */
+function standInsOf({ run: { model }, screen, newDecisions }: Given): Decisions {
+  const { operations, decisions } = model.work()
+  const subject = operations[screen.subject ?? NONE]
+  const isOwn = ({ host, at }: Decisions[number]): boolean =>
+    host === subject?.host && subject.start <= at && at <= subject.end
+  return decisions.filter(isOwn).filter(({ host, rule }) => {
+    const alike = newDecisions.filter((each) => each.host === host && each.rule === rule)
+    return alike.length > 0 && !alike.some(isOwn)
+  })
+}
 
 const stopsListedIn = ({ screen }: Given): string[] =>
   screen.lines
@@ -108,9 +122,9 @@ export const LIST_REQUIREMENTS: readonly Requirement[] = [
   },
   {
     name: 'listed-decision-is-new',
-    says: 'Each decision of the list is new, and is told once, at its own record and in its own words.',
+    says: 'Each decision of the list is new, or shows such a decision’s rule in the headline’s operation. It is told once, at its own record and in its own words.',
     check: (given) =>
-      surplusOf(listedIn(given), expectedIn(given)).map(
+      surplusOf(listedIn(given), expectedIn(given, standInsOf(given))).map(
         (each) => `No new decision is record ${each}`,
       ),
   },

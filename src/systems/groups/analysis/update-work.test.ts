@@ -29,6 +29,18 @@ testReasons('first-reply', [
   ],
 ])
 
+test('the list quotes the reply to the update of the headline', async () => {
+  const { title, causes } = await readExperiment(
+    libraryDocument('first-reply'),
+    ['0ms:isolate:S3'],
+    {
+      parameters: { lossPercent: 0 },
+    },
+  )
+  expect(title).toBe('A reports OK, but S3 misses update #1')
+  expect(/has answered UPDATE #\d+/.exec(causes)?.[0]).toBe('has answered UPDATE #1')
+})
+
 test('a group Send reaches a replica only while it is a member', async () => {
   const calls = ['1ms:call:S1:leave', '5ms:call:A:send', '700ms:call:S1:join', '705ms:call:A:send']
   const { operations } = await readExperiment(libraryDocument('first-reply'), calls, {
