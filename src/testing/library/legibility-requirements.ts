@@ -1,6 +1,7 @@
 /** On every slide, marks keep clear of one another, and a diagram's type is as large as its room allows. */
 import type { Panel } from '../../ui/picture/scene.ts'
 import { type Box, boxAround, growBox, RING, type Shape } from '../../ui/picture/sketch.ts'
+import { stretchesIn } from '../../ui/picture/stage/routes.ts'
 import { union } from '../../ui/picture/stage/slots.ts'
 import { overlap, pointsOf } from '../audit/labels.ts'
 import type { Diagram } from './drawn-diagram.ts'
@@ -39,6 +40,27 @@ function ringsAreClear(panel: Panel): string[] {
     )
     .filter(({ box }) => rings.some((ring) => overlap(ring, box, SLACK) && !isWithin(box, ring)))
     .map(({ text }) => `a ring runs through “${text}”`)
+}
+
+/** In a figure, no arrow runs through the label of another. Each has an id, which its label and its branch extend. */
+export function labelsAvoidOtherArrows({ sketch: { shapes } }: Panel): string[] {
+  const arrowOf = ({ id = '' }: Shape): string | undefined =>
+    /^(edge|message) /.test(id) ? id.replace(/( branch)?( label)?$/, '') : undefined
+  const lines = shapes.flatMap((shape) =>
+    shape.type === 'path' && arrowOf(shape)
+      ? pointsOf(shape.d.replace('Z', '')).map((corners) => ({ arrow: arrowOf(shape), corners }))
+      : [],
+  )
+  return shapes.flatMap((shape) =>
+    shape.type === 'text' &&
+    arrowOf(shape) &&
+    lines.some(
+      ({ arrow, corners }) =>
+        arrow !== arrowOf(shape) && stretchesIn(corners, shape.box).length > 0,
+    )
+      ? `another arrow runs through “${shape.text}”`
+      : [],
+  )
 }
 
 /** The room that an opaque rectangle or polygon hides. */

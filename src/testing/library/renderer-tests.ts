@@ -7,7 +7,7 @@ import { routeUpTo } from '../../ui/picture/stage/routes.ts'
 import { pointsOf } from '../audit/labels.ts'
 import { appliedFaults } from '../runs/applied-faults.ts'
 import { diagramsOf } from './drawn-diagram.ts'
-import { legibilityProblems } from './legibility-requirements.ts'
+import { labelsAvoidOtherArrows, legibilityProblems } from './legibility-requirements.ts'
 import { sampledRuns } from './sampled-runs.ts'
 import {
   causesGoLast,
@@ -129,7 +129,10 @@ export function testRenderer(document) {
         const forks = runs[0].model.setup.protocol ? [] : panels.flatMap(multicastsFork)
         const floating = panels.flatMap(stoppedLabelsAreNear)
         const diagrams = diagramsOf(runs, panels)
-        const illegible = legibilityProblems(panels, diagrams)
+        const illegible = [
+          ...legibilityProblems(panels, diagrams),
+          ...panels.flatMap(labelsAvoidOtherArrows),
+        ]
         const waits = [...diagrams.flatMap(waitsAreNamed), ...diagrams.flatMap(timeoutsHaveWaits)]
         return [...diagrams.flatMap(untruthsOf), ...waits, ...forks, ...floating, ...illegible].map(
           (wrong) => `${wrong} (${name} at ${size.width} px)`,

@@ -11,6 +11,7 @@ import {
   type Point,
   pathThrough,
 } from '../sketch.ts'
+import { stretchesIn } from '../stage/routes.ts'
 import { TONES } from '../tones.ts'
 import { captionWidth, lineColour, NOTE } from './boxes.ts'
 import type { Canvas } from './parts.ts'
@@ -33,6 +34,8 @@ export interface Route {
 
 /** Every route has this many points, so that one can turn smoothly into another. */
 const POINTS = 17
+/** The points of its route beside which a label may stand, the best first. */
+const LABEL_POINTS = [8, 6, 10, 4, 12, 3, 13, 2, 14]
 export const LOOP = 34
 /** The shares of their ways that a message in transit and one that is cut off have covered. */
 const MOVED = 0.8
@@ -222,7 +225,6 @@ export function labelRoutes(
   routes: readonly Route[],
   boxes: readonly Box[],
 ): boolean {
-  const dot = (point: Point): Box => boxAround(point, 2, 2)
   const heads = routes.map(({ points }) => boxAround(points.at(-1) as Point, 14, 14))
   // The label of a loss has the first choice.
   const isFailed = ({ edge }: Route): number => Number(!!(edge.lost || edge.cut))
@@ -232,7 +234,7 @@ export function labelRoutes(
       const { label = '', tone = 'plain' } = route.edge
       if (label === '' || route.isBranch) return true
       const [width, height] = [Math.max(15, captionWidth(label) - 4), NOTE + 5]
-      const candidates = [8, 6, 10, 4, 12].flatMap((i) => {
+      const candidates = LABEL_POINTS.flatMap((i) => {
         const [x, y] = route.points[i] as Point
         const [[x0, y0], [x1, y1]] = [route.points[i - 1] as Point, route.points[i + 1] as Point]
         const length = Math.hypot(x1 - x0, y1 - y0) || 1
@@ -245,8 +247,10 @@ export function labelRoutes(
       })
       const free = candidates.filter((box) => !boxes.some((other) => overlap(box, other)))
       const clear = free.filter((box) => !heads.some((head) => overlap(box, head)))
-      const others = routes.flatMap((other) => (other === route ? [] : other.points.map(dot)))
-      const best = clear.filter((box) => !others.some((other) => overlap(growBox(box, 3), other)))
+      const others = routes.filter((other) => other !== route)
+      const best = clear.filter(
+        (box) => !others.some(({ points }) => stretchesIn(points, growBox(box, 3)).length > 0),
+      )
       const isOwn = (box: Box, slack = 0): boolean =>
         routes.every(
           ({ edge, points }) =>
