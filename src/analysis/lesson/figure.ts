@@ -91,6 +91,8 @@ export interface GanttBar {
   readonly from: number
   readonly to: number
   readonly label: string
+  /** What the picture's words call it, if it has no label. */
+  readonly name?: string
   /** A former label, which the highlights of stored lessons may still name. */
   readonly alias?: string
   readonly tone?: Tone

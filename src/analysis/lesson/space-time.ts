@@ -1,6 +1,7 @@
 /** The built-in space-time diagram: the last few transmissions as they spread along the cable. */
 
 import { countWhile } from '../../base/search.ts'
+import type { RecordIndex } from '../../trace/record.ts'
 import { acrossNs } from '../wire/signal.ts'
 import {
   cableOf,
@@ -29,6 +30,8 @@ export interface SpaceTime {
     readonly polygon: readonly number[]
     readonly label: string
     readonly tone: Tone
+    /** The picture's words follow the polygons of one transmission from station to station. */
+    readonly transmission?: { readonly record: RecordIndex; readonly sender: string }
   }[]
   readonly marks: readonly {
     readonly time: number
@@ -144,6 +147,7 @@ function indexed(run: LessonRun): FigureSource {
           wave.polygons.map((polygon, i) => ({
             polygon,
             label: labelOf(wave, i),
+            ...(!isCrowded && { transmission: { record: wave.open, sender: wave.host.name } }),
             tone: setup.hosts.indexOf(wave.host) % 2 ? ('reply' as const) : ('request' as const),
           })),
         ),

@@ -50,7 +50,7 @@ export interface DrawnMachine {
   /** The value that gives it its colour. */
   readonly colour: Value | undefined
   /** How much of the timer around it has passed. */
-  readonly ring: { readonly name: string; readonly part: number } | undefined
+  readonly ring: { readonly part: number } | undefined
   readonly things: readonly Drawing[]
   /** The machines with which it shares one box. Its things then stand beside that box. */
   readonly crowd: PlacedSlot['nodes'] | undefined

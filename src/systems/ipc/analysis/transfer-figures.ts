@@ -86,7 +86,8 @@ export function addStagesFigure(lesson: Lesson, styles: ReadonlyMap<EntityId, Me
     if (!style || end === NONE) return
     const number = /^#(\d+)/.exec(style.label)?.[1]
     const [from, to] = [trace.time(index), trace.time(end)]
-    bars.push({ index, row, from, to, label: number ?? '', tone: number ? 'request' : 'reply' })
+    const tone = number ? 'request' : 'reply'
+    bars.push({ index, row, from, to, label: number ?? '', name: style.label, tone })
   }
   // A copy belongs to the next packet that leaves or enters its machine.
   const senders = new Map(lesson.packets.map(({ entity, from }) => [entity, from]))

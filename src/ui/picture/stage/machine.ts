@@ -19,6 +19,7 @@ import { TONES } from '../tones.ts'
 import { boltOn, cornerOf, drawBody, drawBolt, drawTimerRing, TIMER_RING } from './bodies.ts'
 import { type Drawing, drawThing, LARGE_TYPE, TYPE } from './kit.ts'
 import type { PlacedMachine } from './layout.ts'
+import { roughShare, timerWords } from './share-words.ts'
 import { nameOf, ringTimerOf } from './slots.ts'
 import { stateOf, stateOfThing, type Value } from './state.ts'
 
@@ -128,20 +129,18 @@ function drawShape(
   // The things beside a crowd are those of its first machine.
   const things =
     node === slot.nodes[0] ? drawState(sketch, moment, machine, view, tone === 'strong') : []
-  const ring = timer && part !== undefined ? { name: timer.state, part } : undefined
+  const ring = timer && part !== undefined ? { part } : undefined
   // In a crowd the name fills the machine, so the bolt stands on its corner.
   if (isDown)
     drawBolt(sketch, crowd ? [box.x + box.width - 2, box.y] : centreOf(boltOn(box)), !!crowd)
   return { type: 'machine', name, isDown, colour: hue, ring, things, crowd: crowd && slot.nodes }
 }
 
-const timerText = (part: number): string => `${Math.round(10 * (1 - part)) * 10} % left`
-
 function thingText({ thing, state: { values, total, part } }: Drawing, view: CardView): string {
   const { state, as = 'value', label } = thing
   const name = label || (as === 'value' ? '' : state)
   if (as === 'processes') return view.chips.map(({ description }) => description).join(', ')
-  if (as === 'timer') return part === undefined ? '' : `${name} ${timerText(part)}`
+  if (as === 'timer') return part === undefined ? '' : timerWords(part, name)
   const text = as === 'votes' ? `${total || ''}` : values.map((each) => each.text).join(' ')
   return text && `${name} ${text}`.trim()
 }
@@ -152,7 +151,7 @@ function buttonName(title: string, shapes: readonly DrawnMachine[], view: CardVi
     const texts = (crowd ? [] : things).map((each) => thingText(each, view))
     const hue = isDown ? 'crashed' : colour && colour.tone !== 'plain' && colour.text
     const isSaid = hue && texts.some((text) => text !== hue && text.includes(hue))
-    return [!isSaid && hue, ...texts, ring && `${ring.name} ${timerText(ring.part)}`]
+    return [!isSaid && hue, ...texts, ring && timerWords(ring.part)]
   })
   // The title begins with the role, which may also be drawn.
   const others = state.filter((text) => text && !title.startsWith(`${capital(text)} `))
@@ -168,7 +167,7 @@ function stageWords(moment: Moment, { node, slot }: PlacedMachine, view: CardVie
     const { values = [], part } = stateOfThing(moment, view, thing) ?? {}
     const text =
       as === 'timer' && part !== undefined
-        ? timerText(part)
+        ? `${roughShare(1 - part)} left`
         : values.map((each) => each.text).join(' ')
     const isSaid = view.status?.text === text || view.chips.some((chip) => chip.name === text)
     return text && !isSaid ? `${name} ${text}` : []

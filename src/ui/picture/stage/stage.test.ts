@@ -182,7 +182,7 @@ test('a timer drains with the time', async () => {
   const left = (ms) => at(ms).sketch.shapes.find(({ fill }) => fill === 'timer')?.box.width
   expect(left(8) / left(2)).toBeCloseTo(0.25)
   expect(left(11)).toBeUndefined()
-  expect(wordsOfSketch(at(2).sketch)).toContain('ping 80 % left')
+  expect(wordsOfSketch(at(2).sketch)).toContain('ping about 80 % left')
 })
 
 test('values beyond the declared room are counted, and listed in words', async () => {

@@ -19,6 +19,9 @@ export interface Section {
   readonly blocks: readonly Block[]
 }
 
+/** The word for a cell without a text. */
+export const EMPTY = 'empty'
+
 export const sentence = (text: string): string => text.replace(/(?<![.?!:…])$/, '.')
 
 export const joined = (parts: readonly (string | false | undefined)[], separator = ', '): string =>
@@ -41,11 +44,13 @@ export function linesOf(block: Block): readonly string[] {
   if (typeof block === 'string') return [block]
   if ('lines' in block) return block.lines
   const { columns, rows } = block
+  // A row leaves out its empty cells, so a column that has only those would go unnamed.
+  const hasUnused = columns.some((_, i) => i > 0 && rows.every((row) => row[i] === EMPTY))
   return [
-    ...(rows.length === 0 ? named('Columns', columns.filter(Boolean)) : []),
+    ...(hasUnused ? named('Columns', columns.filter(Boolean)) : []),
     ...rows.map(([heading, ...cells]) => {
-      const values = cells.map((cell, i) => joined([columns[i + 1], cell], ' '))
-      return sentence(joined([heading, values.join(', ')], ': '))
+      const values = cells.map((cell, i) => cell !== EMPTY && joined([columns[i + 1], cell], ' '))
+      return sentence(joined([heading, joined(values) || (cells.length > 0 && EMPTY)], ': '))
     }),
   ]
 }

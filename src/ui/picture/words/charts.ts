@@ -11,14 +11,13 @@ import {
   type Marker,
   type Plot,
   type Slots,
-  type SpaceTime,
   type Table,
 } from '../../../analysis/lesson/figure.ts'
-import { count, length, metresWords, moment } from '../../../analysis/wording/numbers.ts'
+import { count, length, moment } from '../../../analysis/wording/numbers.ts'
 import { groupBy } from '../../../base/group-by.ts'
+import { joinWithAnd } from '../../../base/words.ts'
 import { short, totalOf } from '../figures/charts.ts'
-import type { Point } from '../sketch.ts'
-import { type Block, joined, list, named, sentence, withDetails } from './blocks.ts'
+import { type Block, EMPTY, joined, list, named, sentence, withDetails } from './blocks.ts'
 import { chipWords, LOOKS, looksAmong, looksOfChips } from './looks.ts'
 
 /** A line of a plot is told by this many points at most. */
@@ -35,9 +34,12 @@ function counted(texts: readonly string[]): string[] {
     else runs.push([text, 1])
   }
   return runs.flatMap(([text, times]) =>
-    times > 3 ? `${text} × ${times}` : Array(times).fill(text),
+    times > (text === EMPTY ? 1 : 3) ? `${text} × ${times}` : Array(times).fill(text),
   )
 }
+
+const cellsWords = (cells: readonly string[]): string =>
+  cells.every((cell) => cell === EMPTY) ? EMPTY : counted(cells).join(', ')
 
 export function tableWords({ columns, rows }: Table): Block[] {
   const look = looksOfChips(rows.flatMap(({ cells }) => cells))
@@ -96,9 +98,9 @@ export function slotsWords({ rows, columns = [], frame, legend }: Slots): Block[
     ...(cursor ? [cursor.label] : []),
   ])
   const lineOf = ([label, ...cells]: string[], i: number): string =>
-    joined([label, [counted(cells).join(', ') || 'empty', ...(notes[i] ?? [])].join('; ')], ': ')
+    joined([label, [cellsWords(cells), ...(notes[i] ?? [])].join('; ')], ': ')
   const framed = rows.slice(frame?.from, (frame?.to ?? -1) + 1).map(({ label = '' }) => label)
-  const filled = words.map((row) => [...row, ...columns.slice(row.length - 1).map(() => 'empty')])
+  const filled = words.map((row) => [...row, ...columns.slice(row.length - 1).map(() => EMPTY)])
   return [
     ...(columns.length > 0
       ? [
@@ -153,8 +155,39 @@ const withoutStems = (bars: readonly GanttBar[]): GanttBar[] =>
       !bars.some((each) => each.part === 'strip' && each.from === from && each.label === label),
   )
 
+const nameOf = ({ label, name = '' }: GanttBar): string => label || name
+
+/** The first instant at which the most rows have a bar. Idle time is no bar, and bars that only touch do not overlap. */
+function overlapWords(
+  rows: Gantt['rows'],
+  now: number,
+  grain: number,
+  time: (ns: number) => string,
+): string[] {
+  const busy = rows.map(({ label, bars }) => ({
+    label,
+    bars: bars.filter(({ tone }) => tone !== 'plain' && tone !== 'muted'),
+  }))
+  const rowsAt = (ns: number): string[] =>
+    busy
+      .filter(({ bars }) =>
+        bars.some(({ from, to }) => from <= ns && Math.min(to, now) > ns + grain),
+      )
+      .map(({ label }) => label)
+  const [[at = 0, most = []] = []] = busy
+    .flatMap(({ bars }) => bars.map(({ from }) => [from, rowsAt(from)] as const))
+    .sort(([a, one], [b, other]) => other.length - one.length || a - b)
+  if (most.length > 1) return [`At ${time(at)}, the bars of ${joinWithAnd(most)} overlap`]
+  const isWhole = busy.every(({ bars }, i) => bars.length === rows[i]?.bars.length)
+  return isWhole && rows.length > 1 ? ['No two rows have a bar at the same time'] : []
+}
+
 export function ganttWords({ rows, from, to: now, origin = 0, markers = [] }: Gantt): Block[] {
-  const time = (ns: number): string => moment(Math.max(0, ns - origin))
+  // Nobody can read a chart to less than a thousandth of its width.
+  const grain = 10 ** Math.floor(Math.log10(Math.max(1, (now - from) / 1000)))
+  const rounded = (ns: number): number => Math.round(ns / grain) * grain
+  const time = (ns: number): string => moment(rounded(Math.max(0, ns - origin)))
+  const duration = (ns: number): string => length(rounded(ns) || ns)
   const start = (ns: number): string => `from ${ns < from ? `before ${time(from)}` : time(ns)}`
   const end = (ns: number): string =>
     ns >= now ? `up to the present, ${time(now)}` : `until ${time(ns)}`
@@ -162,7 +195,7 @@ export function ganttWords({ rows, from, to: now, origin = 0, markers = [] }: Ga
   const extent = (bar: GanttBar): string => {
     if (bar.to === bar.from) return `at ${time(bar.from)}`
     const isWhole = bar.from >= from && bar.to < now
-    return `${start(bar.from)} ${isWhole ? `for ${length(bar.to - bar.from)}` : end(bar.to)}`
+    return `${start(bar.from)} ${isWhole ? `for ${duration(bar.to - bar.from)}` : end(bar.to)}`
   }
   const look = looksAmong(rows.flatMap(({ bars }) => bars.map(({ tone = 'strong' }) => tone)))
   const drawn = rows.map(({ label, bars }) => ({
@@ -174,7 +207,7 @@ export function ganttWords({ rows, from, to: now, origin = 0, markers = [] }: Ga
   const summaryOf = ({ label, bars }: Gantt['rows'][number]): string => {
     if (!bars[0]) return `${label} has no bars`
     const last = bars.reduce((latest, bar) => Math.max(latest, bar.to), 0)
-    const repeated = [...groupBy(bars, (bar) => bar.label)].map(
+    const repeated = [...groupBy(bars, nameOf)].map(
       ([name, same]) => name && same.length > 1 && `“${name}” ${same.length} times`,
     )
     const whole = `${count(bars.length, 'bar')} ${start(bars[0].from)} ${end(last)}`
@@ -182,69 +215,19 @@ export function ganttWords({ rows, from, to: now, origin = 0, markers = [] }: Ga
   }
   const lines = drawn.map(({ label, bars }) => {
     const parts = bars.map((bar) => {
-      const { label, tone = 'strong' } = bar
+      const [label, tone] = [nameOf(bar), bar.tone ?? 'strong']
       return withDetails(label || `${LOOKS[tone]} bar`, label && look(tone), extent(bar))
     })
     return `${label}: ${parts.join('; ') || 'nothing'}`
   })
   const isLong = drawn.some(({ bars }) => bars.length > BARS_WITHOUT_SUMMARY)
   return [
-    ...(isLong ? ['In short:', ...list(drawn.map(summaryOf))] : []),
+    ...(isLong
+      ? ['In short:', ...list([...drawn.map(summaryOf), ...overlapWords(drawn, now, grain, time)])]
+      : []),
     ...markers.map(({ label, at }) => `A line marks ${label} at ${time(at)}.`),
     ...(isLong ? ['Every bar:'] : []),
     ...list(lines),
-  ]
-}
-
-interface Region extends Pick<SpaceTime['signals'][number], 'label' | 'tone'> {
-  readonly corners: readonly Point[]
-  /** Its earliest corner. */
-  readonly start: Point
-  readonly end: number
-}
-
-function regionOf({ polygon, label, tone }: SpaceTime['signals'][number]): Region {
-  const corners = polygon
-    .flatMap((time, i): Point[] => (i % 2 ? [] : [[time, polygon[i + 1] ?? 0]]))
-    .sort(([a], [b]) => a - b)
-  return { label, tone, corners, start: corners[0] ?? [0, 0], end: corners.at(-1)?.[0] ?? 0 }
-}
-
-/** A collision is drawn in pieces, one for each pair of overlapping signals, and a jam continues the signal before it. */
-function continues({ label, tone, start: [time, metre] }: Region, earlier: Region): boolean {
-  if (tone !== earlier.tone) return false
-  if (tone === 'loss') return label === earlier.label && time <= earlier.end
-  return !label && earlier.corners.some(([t, m]) => Math.hypot(t - time, m - metre) < 0.01)
-}
-
-export function spaceTimeWords(figure: SpaceTime): Block[] {
-  const { from, to: now, stations, signals, marks, cuts = [] } = figure
-  const place = (metre: number): string =>
-    stations.find((each) => Math.abs(each.metre - metre) < 0.01)?.label ?? metresWords(metre)
-  const regions = signals
-    .map(regionOf)
-    .filter(({ start: [time], end }) => time < now && end > from)
-    // A collision without a label is named by a mark.
-    .filter(({ label, tone }) => label || tone !== 'loss')
-    .sort((a, b) => a.start[0] - b.start[0])
-    .filter((region, i, all) => !all.slice(0, i).some((earlier) => continues(region, earlier)))
-    .map(({ label, start: [time, metre] }) => ({
-      time,
-      text: `${label ? `“${label}”` : 'a signal'} spreads from ${place(metre)}`,
-    }))
-  const lines = [
-    ...regions,
-    ...marks
-      .filter(({ time }) => time >= from && time <= now)
-      .map(({ time, metre, label }) => ({ time, text: `${place(metre)}: ${label}` })),
-    ...cuts.map((cut) => ({ time: cut.from, text: `cable cut at ${place(cut.metre)}` })),
-  ].toSorted((a, b) => a.time - b.time)
-  return [
-    ...named(
-      'Stations along the cable',
-      stations.map(({ label }) => label),
-    ),
-    ...list([...new Set(lines.map(({ time, text }) => `At ${moment(time)}: ${text}`))], true),
   ]
 }
 

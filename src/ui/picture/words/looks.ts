@@ -1,7 +1,7 @@
 /** Dashes and colours in words. */
 import { type Chip, chipTone, type Tone } from '../../../analysis/lesson/figure.ts'
 import { groupBy } from '../../../base/group-by.ts'
-import { withDetails } from './blocks.ts'
+import { EMPTY, withDetails } from './blocks.ts'
 
 export const LOOKS: Readonly<Record<Tone, string>> = {
   plain: 'uncoloured',
@@ -32,13 +32,8 @@ export const looksOfChips = (chips: readonly (Chip | null | undefined)[]): Look 
   looksAmong(chips.flatMap((chip) => (chip ? chipTone(chip) : [])))
 
 export function chipWords(chip: Chip, look: Look): string {
-  if (typeof chip === 'string') return chip.trim() || 'empty'
+  if (typeof chip === 'string') return chip.trim() || EMPTY
   const { text, note, tone, dashed } = chip
   const colour = look(tone)
-  return withDetails(
-    text.trim() || 'empty',
-    note,
-    colour,
-    dashed && colour !== 'dashed' && 'dashed',
-  )
+  return withDetails(text.trim() || EMPTY, note, colour, dashed && colour !== 'dashed' && 'dashed')
 }

@@ -1,14 +1,19 @@
 /** The machines in words. A stage's machine has only the state that is drawn on it, which may be less than its card has. */
+import type { Tone } from '../../../analysis/lesson/figure.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { count, joinWithAnd } from '../../../base/words.ts'
 import { rangeName } from '../alike.ts'
 import type { DrawnLink, DrawnMachine } from '../drawn.ts'
 import { type Shape, Sketch, type Target } from '../sketch.ts'
 import { type Drawing, drawThing } from '../stage/kit.ts'
+import { roughShare, timerWords } from '../stage/share-words.ts'
 import { type Block, joined, list, named, tokensOf, withDetails } from './blocks.ts'
 import { looksAmong } from './looks.ts'
 
-const percent = (part: number): string => `${Math.round(10 * part) * 10} %`
+/** On a machine's cell, these colours only repeat its text, as blue does for the update A1. */
+const OF_NAMES: readonly Tone[] = ['request', 'group', 'timer']
+/** More machines in one state are only counted. */
+const MOST_NAMED = 8
 
 /** A thing is drawn once more by itself, so the words have just the values that found room. */
 function textsOf(drawing: Drawing): string[] {
@@ -36,7 +41,10 @@ function thingWords(drawing: Drawing): string {
       const offset = values.length - cells.length
       const coloured = cells.map((text, i) => {
         const value = values[offset + i]
-        return withDetails(text, value?.text === text && look(value.tone))
+        return withDetails(
+          text,
+          value?.text === text && !OF_NAMES.includes(value.tone) && look(value.tone),
+        )
       })
       return `${name}: ${coloured.join(', ') || 'empty'}`
     }
@@ -51,9 +59,9 @@ function thingWords(drawing: Drawing): string {
     case 'votes':
       return total > 0 ? `${name}: ${total} of ${Math.max(room ?? peers, total)}` : ''
     case 'progress':
-      return part === undefined ? '' : `${name} ${percent(part)} full`
+      return part === undefined ? '' : `${name} ${roughShare(part)} full`
     case 'timer':
-      return part === undefined ? '' : `${name} ${percent(1 - part)} left`
+      return part === undefined ? '' : timerWords(part, name)
     case 'processes':
       return ''
   }
@@ -64,7 +72,7 @@ const hueOf = ({ isDown, colour }: DrawnMachine): string =>
 
 function machineWords(machine: DrawnMachine): string {
   const { name, ring, things } = machine
-  const state = [...things.map(thingWords), ring && `${ring.name} ${percent(1 - ring.part)} left`]
+  const state = [...things.map(thingWords), ring && timerWords(ring.part)]
   const hue = hueOf(machine)
   const isSaid = hue && tokensOf(joined(state)).includes(tokensOf(hue))
   return joined([name, joined([!isSaid && hue, ...state], '; ')], ': ')
@@ -75,7 +83,7 @@ function crowdWords(members: readonly DrawnMachine[]): string {
   const states = [...groupBy(members, hueOf)].map(([hue, same]) =>
     withDetails(
       joined([same.length > 1 && `${same.length}`, hue || 'uncoloured'], ' '),
-      ...same.map(({ name }) => name),
+      ...(same.length > MOST_NAMED ? [] : same.map(({ name }) => name)),
     ),
   )
   const beside = members.flatMap(({ things }) => things.map(thingWords)).filter(Boolean)

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { panelsOf, slideOf, slidesOfStep } from '../../../testing/library/lesson-pages.ts'
 import { withChart } from '../../timeline/still-chart.ts'
+import { timerWords } from '../stage/share-words.ts'
 import { plainText } from './blocks.ts'
 import { ganttWords } from './charts.ts'
 import { plainWords, wordsOf } from './words.ts'
@@ -51,13 +52,13 @@ test('a long chart begins with a summary of each row', () => {
 
 test('a bar that goes on as a strip is told once, with its whole length', async () => {
   expect(await wordsOfStep('late-is-lost', 'problem')).toContain(
-    'frame #2: in transit (blue, from 80.02 ms for 71.232 ms); missed',
+    'frame #2: in transit (blue, from 80 ms for 71.2 ms); missed',
   )
 })
 
 test('a time in a label stays apart from the time of its bar', async () => {
   expect(await wordsOfStep('global-names', 'move')).toContain(
-    'stored at 12 ms (from 12.149 ms up to the present',
+    'stored at 12 ms (from 12.15 ms up to the present',
   )
 })
 
@@ -65,6 +66,36 @@ test('a collision is told once, with both signals', async () => {
   const words = await wordsOfStep('ethernet-collision', 'through')
   expect(words.match(/“collision”/g)).toHaveLength(1)
   expect(words).toMatch(/“frame from S1” spreads from S1.*a signal spreads from S2.*“collision”/)
+})
+
+test('the words say that a sender has stopped before the other signal reaches it', async () => {
+  const [question, answer] = await slidesOfStep('ethernet-collision', 'unnoticed')
+  expect(plainWords(panelsOf(question))).not.toMatch(/stops|reaches/)
+  expect(plainWords(panelsOf(answer)).replace(/\s/g, ' ')).toContain(
+    'At 57.6 µs: S1 stops sending. At 69.28 µs: the signal from S2 reaches S1.',
+  )
+})
+
+test('a long chart says which rows overlap, and names its ACKs', async () => {
+  const [, answer] = await slidesOfStep('program-load', 'placed')
+  const words = plainWords(panelsOf(answer)).replace(/\s/g, ' ')
+  expect(words).toMatch(
+    /At 3.21 ms, the bars of F copies and W copies overlap.*\(“ACK” 8 times\)\. No two rows have a bar at the same time/,
+  )
+})
+
+test('only a full ring has 100 % left', () => {
+  expect([0, 0.04, 0.97, 1].map((elapsed) => timerWords(elapsed))).toEqual([
+    'timer 100 % left',
+    'timer about 90 % left',
+    'timer about 10 % left',
+    'timer 0 % left',
+  ])
+})
+
+test('a row leaves out its empty cells, and a cell the colour of its name', async () => {
+  expect(await wordsOfStep('raft-log', 'majority')).toContain('S4: index 1 term 1. S5')
+  expect(await wordsOfStep('ordered-multicast', 'gap')).toContain('Updates: B1, A1;')
 })
 
 test('a restart is told once', async () => {
@@ -101,7 +132,7 @@ test('the arrow of a request in several frames is its first', async () => {
 test('what stands beside a crowd belongs to none of its machines', async () => {
   const panels = panelsOf((await slidesOfStep('hundred-workstations', 'upgrade'))[1])
   expect(plainWords(panels)).toMatch(
-    /A group of 40 machines, W1–W40: .*Beside the group: 40 workstations; Mean response.*from W1–W40 to F1/,
+    /A group of 40 machines, W1–W40: \d+ thinking; \d+ waiting\. Beside the group: 40 workstations; Mean response.*from W1–W40 to F1/,
   )
   expect(buttonsOf(panels).join()).not.toMatch(/workstations|response/)
 })

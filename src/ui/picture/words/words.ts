@@ -17,6 +17,7 @@ import * as charts from './charts.ts'
 import { diagramWords, flightsWords, timelineWords } from './events.ts'
 import { highlightedWords } from './highlighted.ts'
 import { machinesWords } from './machines.ts'
+import { spaceTimeWords } from './signals.ts'
 import * as structures from './structures.ts'
 
 /** A number on an axis. The events have their own times and values. */
@@ -35,7 +36,7 @@ const KINDS: { readonly [T in Drawn['type']]: Words<T> } = {
   plot: charts.plotWords,
   slots: charts.slotsWords,
   code: charts.codeWords,
-  'space-time': charts.spaceTimeWords,
+  'space-time': spaceTimeWords,
   graph: structures.graphWords,
   events: structures.eventsWords,
   ring: structures.ringWords,
