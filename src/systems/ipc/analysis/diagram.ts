@@ -1,6 +1,6 @@
 /** RPC failure semantics in the Lesson view: executions and the server's duplicate filter. */
 
-import { type Chip, count, hostName, type Lesson } from '../../../analysis/api.ts'
+import { type Chip, count, type EntityId, hostName, type Lesson } from '../../../analysis/api.ts'
 import { Field } from '../../../trace/fields.ts'
 import { describeWork } from './account-work.ts'
 import { describeCallState, ON_STAGE } from './call-state.ts'
@@ -35,6 +35,16 @@ function describeDuplicateFilter(lesson: Lesson): void {
   }
 }
 
+/** What a crash would leave. */
+function describeDisk(lesson: Lesson, server: EntityId, hasBalance: boolean): void {
+  const hasFilter = lesson.setup.parameters?.duplicateTable === 'kept'
+  const kept = [hasBalance && 'the balance', hasFilter && 'the filter'].filter(Boolean)
+  lesson.row(0, server, 'On disk', [kept.join(' and ') || 'nothing'], {
+    ...ON_STAGE,
+    durable: true,
+  })
+}
+
 /** A server's new boot number matters only once a request has named an earlier one. */
 function markBoots(lesson: Lesson): void {
   const bound = lesson.packets.find(
@@ -52,8 +62,9 @@ export function describeLesson(lesson: Lesson): void {
   lesson.work((work) => describeWork(lesson, work))
   for (const server of lesson.processes('account-server')) {
     const { balance, storage } = lesson.setup.programs?.[lesson.trace.nameOf(server)]?.args ?? {}
-    if (balance !== undefined)
-      lesson.row(0, server, 'Balance', [String(balance)], { durable: storage === 'disk' })
+    if (balance === undefined) continue
+    lesson.row(0, server, 'Balance', [String(balance)], { durable: storage === 'disk' })
+    describeDisk(lesson, server, storage === 'disk')
   }
   lesson.nameMessages(({ program, type, code, value, exchange, field }) => {
     if (program !== 'account-client') return undefined

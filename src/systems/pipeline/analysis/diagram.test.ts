@@ -25,7 +25,7 @@ test('A waits for the ACK of record #8 until format has taken #4', async () => {
   const slide = await slideOf('pipeline', 'withheld')
   const [{ drawn }] = diagramsOf(slide.runs, panelsOf(slide))
   expect(drawn.map(({ item }) => item.label).join(', ')).toBe(
-    'RECORD #6, ACK, RECORD #7, ACK, waiting, RECORD #8, ACK',
+    'RECORD #6, ACK, RECORD #7, ACK, waiting, RECORD #8, takes #4, ACK',
   )
   expect(wordsOfSketch(panelsOf(slide)[0].sketch)).toContain('#5, #6, #7, #8')
 })

@@ -1,5 +1,5 @@
 /** The picture of a pipeline with a processor for each of its stages: what each does, and the records in its buffer. */
-import type { Chip, FigureSource, Lesson } from '../../../analysis/api.ts'
+import { type Chip, chipText, type FigureSource, type Lesson } from '../../../analysis/api.ts'
 
 interface Filter {
   readonly name: string
@@ -15,12 +15,17 @@ const WINDOW_NS = 130e6
 
 /** A buffer reports only its level. When records come singly, a new one is the last that the writer has passed on. */
 function describeBuffer(lesson: Lesson, writer: string, reader: string, comeSingly: boolean): void {
-  let [held, passed] = [[] as Chip[], 0]
+  let [held, passed, buffered] = [[] as Chip[], 0, 0]
   for (const record of lesson.records('recordPassed', 'pipeLevel', 'crash')) {
     if (record.type === 'recordPassed' && record.host === writer) passed = record.item
     if (record.host !== reader) continue
     if (record.type === 'crash') held = []
     if (record.type !== 'pipeLevel') continue
+    // Taking a record matters to the writer only while it waits for room.
+    const isAwaited = comeSingly && held.length >= record.capacity && passed > buffered
+    if (isAwaited && held[0] && record.items < held.length)
+      lesson.mark(record, reader, `takes ${chipText(held[0])}`, 'plain', 'takes a record')
+    if (record.items > held.length) buffered = passed
     held = held.slice(Math.max(0, held.length - record.items))
     while (held.length < record.items)
       held.push({ text: comeSingly ? `#${passed}` : '#', tone: 'request' })

@@ -4,6 +4,7 @@ import type {
   Edge,
   EntityId,
   Figure,
+  FigureSource,
   Lesson,
   LessonRecord,
   Place,
@@ -99,6 +100,7 @@ function treeOf(
   all: readonly LessonRecord<'superiorIs' | 'serverJoined'>[],
   changes: readonly LessonRecord<'resourceHeld' | 'resourceReleased'>[],
   states: readonly LessonRecord<'change:branchState' | 'recovered' | 'reboot'>[],
+  namesProtocols: boolean,
 ): Figure {
   const records = all.filter(({ name }) => name === all.at(-1)?.name)
   const nodes = new Map<string, TreeNode>()
@@ -125,7 +127,9 @@ function treeOf(
         (each) =>
           each.type === 'reboot' && each.host === host && each.index > (last ?? record).index,
       )
-      const [protocol = ''] = PROTOCOL_LABELS[record.participation].split(' ')
+      const [protocol = 'server'] = namesProtocols
+        ? PROTOCOL_LABELS[record.participation].split(' ')
+        : []
       const tone = protocol === 'two-phase' ? 'request' : 'plain'
       nodes.set(to, {
         id: to,
@@ -139,7 +143,9 @@ function treeOf(
   const places = placesOf([...nodes.keys()], [...edges.values()])
   return {
     type: 'graph',
-    title: 'Transaction managers and their servers',
+    title: namesProtocols
+      ? 'Transaction managers and their servers'
+      : 'The managers and their servers',
     nodes: [...nodes.values()].map((node) => ({ ...node, at: places.get(node.id) ?? [0, 0] })),
     edges: [...edges.values()],
   }
@@ -182,7 +188,17 @@ export function describeLesson(lesson: Lesson): void {
   const records = lesson.records('superiorIs', 'serverJoined')
   const changes = lesson.records('resourceHeld', 'resourceReleased')
   const states = lesson.records('change:branchState', 'recovered', 'reboot')
-  lesson.figure('managers', (now) =>
-    treeOf(lesson, now.past(records, RECORDS_SHOWN), now.past(changes), now.past(states)),
-  )
+  const tree =
+    (namesProtocols: boolean): FigureSource =>
+    (now) =>
+      treeOf(
+        lesson,
+        now.past(records, RECORDS_SHOWN),
+        now.past(changes),
+        now.past(states),
+        namesProtocols,
+      )
+  lesson.figure('managers', tree(true))
+  // The lesson shows the tree before it has explained the commit protocols.
+  lesson.figure('manager-tree', tree(false))
 }

@@ -1,11 +1,35 @@
 /** The commit protocol as one node sees it, with a lane for its manager and one for each of its servers. */
-import type { Edge, EntityId, Lesson, Packet } from '../../../analysis/api.ts'
+import type { Edge, EntityId, Lesson, Packet, RecordIndex } from '../../../analysis/api.ts'
 import { hostName } from '../../../analysis/api.ts'
 
 function labelOf({ isReply, request, code, text }: Packet): string {
   if (request === 'prepare') return code.toUpperCase()
   if (isReply) return 'ACK'
   return text === 'aborted' ? 'ABORT' : 'END'
+}
+
+interface Message extends Required<Pick<Edge, 'from' | 'to' | 'label' | 'tone'>> {
+  readonly index: RecordIndex
+}
+/** A decision or a release, which takes as much room on its lane as a message does. */
+interface Action {
+  readonly index: RecordIndex
+  readonly lane: string
+  readonly label: string
+}
+
+const isMessage = (step: Message | Action): step is Message => 'from' in step
+
+/** The other managers only learn the first decision. */
+function actionsOf(lesson: Lesson, laneOf: (process: EntityId) => string): Action[] {
+  const releases = lesson.records('resourceReleased').map(({ index, entity, resource }) => ({
+    index,
+    lane: laneOf(entity),
+    label: `free ${resource}`,
+  }))
+  const [first] = lesson.records('decided')
+  if (!first) return releases
+  return [{ index: first.index, lane: `${first.host} manager`, label: first.decision }, ...releases]
 }
 
 /** The figure follows the node that hands out the first resource. */
@@ -21,7 +45,7 @@ export function describeNode(lesson: Lesson): void {
       .records('sendOpen')
       .map(({ entity, destination }) => [entity, [trace.parentOf(entity), destination]]),
   )
-  const messages = lesson.packets.flatMap((packet) => {
+  const messages = lesson.packets.flatMap((packet): Message | [] => {
     const { type, request, exchange, isReply } = packet
     const pair = ends.get(exchange) ?? []
     const [from, to] = isReply ? pair.toReversed() : pair
@@ -34,26 +58,28 @@ export function describeNode(lesson: Lesson): void {
     return { index: arrival.at, from: laneOf(from), to: laneOf(to), label: labelOf(packet), tone }
   })
   const lanes = [...new Set(messages.flatMap(({ from, to }) => [from, to]))]
+  const actions = actionsOf(lesson, laneOf).filter(({ lane }) => lanes.includes(lane))
+  const steps = [...messages, ...actions].sort((a, b) => a.index - b.index)
   lesson.figure('node', (now) => {
-    const arrived = now.past(messages)
+    const past = now.past(steps)
     return {
       type: 'events',
       title: `The commit at ${node} (not to scale)`,
       from: 0,
-      to: 2 * messages.length + 1,
+      to: 2 * steps.length + 1,
       lanes,
-      events: arrived.flatMap(({ from, to }, i) => [
-        { id: `sent ${i}`, lane: from, at: 2 * i + 0.8 },
-        { id: `taken ${i}`, lane: to, at: 2 * i + 2.2 },
-      ]),
-      messages: arrived.map(
-        ({ label, tone }, i): Edge => ({
-          from: `sent ${i}`,
-          to: `taken ${i}`,
-          label,
-          tone,
-          message: '',
-        }),
+      events: past.flatMap((step, i) =>
+        isMessage(step)
+          ? [
+              { id: `sent ${i}`, lane: step.from, at: 2 * i + 0.9 },
+              { id: `taken ${i}`, lane: step.to, at: 2 * i + 2.1 },
+            ]
+          : { id: `action ${i}`, lane: step.lane, at: 2 * i + 1.5, label: step.label },
+      ),
+      messages: past.flatMap((step, i): Edge | [] =>
+        isMessage(step)
+          ? { from: `sent ${i}`, to: `taken ${i}`, label: step.label, tone: step.tone, message: '' }
+          : [],
       ),
     }
   })

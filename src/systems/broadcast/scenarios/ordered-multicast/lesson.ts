@@ -144,13 +144,14 @@ export const lesson: Lesson = {
       historyFrom: { ...START, after: CRASHES },
       from: SUSPECTED,
       at: LAST_DELIVERY,
-      text: 'How did R3 take over? R2 and R3 resend their requests ten times, 50 ms apart, but R1 is silent. Both suspect it, and INVITE the others. R4 answers both, but R2 gives way to the higher-numbered R3. With its own VOTE, R3 has a majority. R3 announces the **new view**, the list of members, and goes on numbering.',
-      note: 'The others cannot tell whether R1 has crashed or is only cut off. If any set of members could form a view, both sides of a partition could elect a sequencer and give the same number to different messages. At most one side can hold a majority.\n\nThe new sequencer continues from the most complete history among its voters, so it keeps the numbers that they have already used.',
+      onPhone: 'figures',
+      text: 'How did R3 take over? R2 and R3 resend their requests ten times, 50 ms apart, but R1 is silent. Both suspect it, and INVITE the others. R4 answers both, but R2 gives way to R3’s higher number. With its own VOTE, R3 has a majority. R3 announces the **new view**, the list of members, and goes on numbering.',
+      note: 'The others cannot tell whether R1 has crashed or is only cut off. If any set of members could form a view, both sides of a partition could elect a sequencer and give the same number to different messages. At most one side can hold a majority.\n\nAn INVITE’s number is made from the round of the election and the candidate’s own number, so no two candidates have the same.\n\nThe new sequencer continues from the most complete history among its voters, so it keeps the numbers that they have already used.',
       show: only(...ELECTION),
       waits: [waitOf('R2'), waitOf('R3')],
       ties: [
         { sentence: 'R4 answers', at: { ms: 614.3 } },
-        { sentence: 'R3 announces', at: { kind: 'installed' }, highlight: ['R3: sequencer'] },
+        { sentence: 'R3 announces', at: { kind: 'installed' }, highlight: ['elected'] },
       ],
       keywords: { suspect: 'suspects *', INVITE: 'INVITE', VOTE: 'VOTE' },
     }),
@@ -188,7 +189,8 @@ export const lesson: Lesson = {
       at: ROUND,
       figures: ['protocol-rules'],
       show: { rules: 'normal' },
-      text: 'R1 is the sequencer, and r is the resilience degree. If no member crashes or is suspected, all deliver every message once, and in the same order. Nobody delivers a message before r\u00a0+\u00a01 members have it, or all members of a smaller view.',
+      assumes: [is('resilience', 0)],
+      text: 'R1 is the sequencer, and the resilience degree r is 0 again. If no member crashes or is suspected, all deliver every message once, and in the same order. Nobody delivers a message before r\u00a0+\u00a01 members have it, or all members of a smaller view.',
       try: '\n\nA machine’s name marks the last rule that it followed.',
     }),
     step.withoutButtons('rules-after-failure', 'The rules after a failure', {
@@ -209,7 +211,7 @@ export const lesson: Lesson = {
       question: 'What does R4 do with #2?',
       metric: 'retransmitRequests',
       choices: [
-        answer('It holds #2 back and asks for #1', '=', 1),
+        answer('It holds #2 back and asks R1 for #1', '=', 1),
         answer(
           'It delivers #2 and skips #1',
           '=',
@@ -217,10 +219,10 @@ export const lesson: Lesson = {
           'The others apply #1 first, so R4 would end with a different value.',
         ),
         answer(
-          'It delivers #2 and keeps asking for #1',
+          'It holds #2 back and asks every member',
           '>',
           1,
-          'R4 would then apply the two updates in a different order from the others.',
+          'R1 has numbered #1, so it is sure to have it, and one request is enough.',
         ),
       ],
       because:

@@ -123,7 +123,7 @@ export const lesson: Lesson = {
     }),
     step('twin', 'G2 cannot tell who is lying', {
       ...twins('attack', 'G2', 'orders'),
-      text: 'Would another rule help? Call that case run 1. Validity requires G2 to attack, so let a tie mean “obey G1”.\n\nIn run 2, G1 is the traitor, but G2 receives the same two messages. Any rule that makes it attack in run 1 also makes it attack in run 2.',
+      text: 'Would another rule help? In run 1, G3 is again the traitor. Validity requires G2 to attack, so let a tie mean “obey G1”.\n\nIn run 2, G1 is the traitor, but G2 receives the same two messages. Any rule that makes it attack in run 1 also makes it attack in run 2.',
       ties: [{ sentence: 'In run 2', at: DECIDED }],
       keywords: { attack: 'ATTACK' },
       suggestions: [FOURTH],
@@ -178,7 +178,7 @@ export const lesson: Lesson = {
       at: DECIDED,
       figures: ['tree'],
       show: { cards: false },
-      text: 'With oral messages, two traitors require seven generals and three rounds. In each further round, a message is relayed to every general that it has not passed through.\n\nThis algorithm, OM(m) for m traitors, sends {metric:messagesSent@seven} messages here. The number grows exponentially with m.',
+      text: 'With oral messages, two traitors require seven generals and three rounds. In each further round, a message is relayed to every general that it has not passed through. The decision, not drawn here, is a majority of majorities.\n\nThis algorithm, OM(m) for m traitors, sends {metric:messagesSent@seven} messages here. The number grows exponentially with m.',
       note: 'The commander sends 6 messages. Each is relayed to 5 others, and each of those to 4 more, which makes 6 + 30 + 120.\n\nWith two traitors, the commander and a lieutenant can both lie, so loyal lieutenants may hear different reports of what that lieutenant was told. They settle each report by a majority over one more round of relaying, and then take the majority of the results.',
       ties: [
         { sentence: 'In each', at: { kind: 'orderSent', nth: 7 } },

@@ -80,7 +80,7 @@ const leader: Rule[] = [
   ),
   rule(
     'step-back',
-    'Step back when a follower’s **REJECT** carries your term: send it the entry that did not match. But never send entry\u00a00, or one that it has confirmed in this term.',
+    'Step back when a follower’s **REJECT** carries your term: send it the entry before the rejected one. But never send entry\u00a00, or one that it has confirmed in this term.',
     {
       part: 'failure',
       evidence: [executing('self.replicate(sender, index)')],

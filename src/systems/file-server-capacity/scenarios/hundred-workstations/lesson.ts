@@ -5,7 +5,7 @@ import {
   run,
   step,
 } from '../../../../document/authoring/lesson-parts.ts'
-import { is, type Lesson, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { is, isNot, type Lesson, metricIs } from '../../../../document/authoring/shorthand.ts'
 import { notes } from './notes.ts'
 
 const FORTY = { workstations: 40, seconds: 9 }
@@ -78,7 +78,8 @@ export const lesson: Lesson = {
       text: 'Now forty workstations will share the server. Each request needs about 40 ms of processor, 19 ms of disk and 4 ms of network.',
       note: 'No resource can be busy for more than 100 % of the time, so throughput cannot exceed 1 divided by its demand. That is 25 requests a second for the processor, 53 for the disk, and about 250 for the network. The lowest of these limits applies to the whole system.',
       ask: 'forty',
-      suggestions: [FASTER_DISK, ONE_THREAD],
+      // In the lesson's own run, the first would answer a later question. Released links need it for their outcome.
+      suggestions: [{ ...FASTER_DISK, when: [isNot('serverSpeedup', 1)] }, ONE_THREAD],
     }),
     step('curve', 'Beyond the knee, the queue grows', {
       run: 'forty',

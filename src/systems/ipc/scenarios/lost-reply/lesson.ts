@@ -42,11 +42,11 @@ export const lesson: Lesson = {
       overrides: { duplicateTable: 'volatile' },
       interventions: REBOOT,
     }),
-    run('unchecked', 'The binding is not checked', {
+    run('unchecked', 'Balance on disk; binding not checked', {
       overrides: BALANCE_ON_DISK,
       interventions: REBOOT,
     }),
-    run('checked', 'The binding is checked', {
+    run('checked', 'Balance on disk; binding checked', {
       overrides: { ...BALANCE_ON_DISK, binding: 'checked' },
       interventions: REBOOT,
     }),
@@ -186,8 +186,8 @@ export const lesson: Lesson = {
       from: CALLED,
       at: RETURNED,
       figures: ['protocol-rules'],
-      text: 'With the filter on disk, a call is executed at most once, despite crashes and lost or repeated messages. This assumes that S checks and updates its filter in one step, and that no copy of a request arrives after its entry has expired. A failed call may have been executed.',
-      try: '\n\nA sends LOOKUP to find S. A machine’s name marks the last rule that it followed.',
+      text: 'The filter is on disk again, and S checks no binding. A call is executed at most once, despite crashes and lost or repeated messages. This assumes that S checks and updates its filter in one step, and that no copy of a request arrives after its entry has expired. A failed call may have been executed.',
+      try: '\n\nA machine’s name marks the last rule that it followed.',
     }),
   ],
   predictions: [

@@ -25,6 +25,7 @@ export const stage: StagePlan = {
       inside: [
         { state: 'Balance', label: 'Balance', large: true },
         { state: 'Duplicate filter', as: 'cells', label: 'Duplicate filter', width: 290 },
+        { state: 'On disk', label: 'On disk:' },
       ],
     },
   ],

@@ -61,7 +61,7 @@ export const pipeline = scenarioDocument({
   id: 'pipeline',
   revision: 8,
   title: 'Pipelines',
-  subtitle: 'The slowest stage sets the pace',
+  subtitle: 'Stages that work at the same time',
   section: 'Parallelism',
   minutes: 4,
   asks: 'When do n stages on n processors run n times as fast?',

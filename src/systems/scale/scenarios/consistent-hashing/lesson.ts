@@ -166,7 +166,7 @@ export const lesson: Lesson = {
         keywords: { K54: 'K54' },
       },
       because:
-        'N8’s farthest finger before K54 is N42. From there, the finger for 42 + 8 leads to N51. Each hop at least halves the distance to the key’s predecessor, so n servers need O(log n) hops.',
+        'N8’s farthest finger before K54 is N42. From there, the finger for 42 + 8 leads to N51. Each hop at least halves the distance to the key’s predecessor, so n evenly spread servers need O(log n) hops.',
     },
   ],
   invariants: ['monotone', 'few_hops', 'lookup_succeeds'],
