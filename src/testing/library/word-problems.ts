@@ -37,9 +37,15 @@ function dueTexts(panel: Panel, { model }: PictureRun): string[] {
   return [...labels.filter((label) => machines.includes(label)), ...events]
 }
 
+/** “A group of 3 machines, W1–W3” names W2 too. */
+const withGroupsNamed = (words: string): string =>
+  words.replace(/(?<=A group of \d+\smachines, )(\D+)(\d+)–\1(\d+)/g, (range, stem, first, last) =>
+    [range, ...Array.from({ length: last - first }, (_, i) => stem + (last - i))].join(' '),
+  )
+
 function labelProblems(panel: Panel, run: PictureRun): string[] {
   const { name } = panel
-  const said = tokensOf(plainText([{ heading: name, blocks: sentencesOf(panel) }]))
+  const said = tokensOf(withGroupsNamed(plainText([{ heading: name, blocks: sentencesOf(panel) }])))
   const missing = dueTexts(panel, run).filter((text) =>
     piecesOf(text).some((piece) => !said.includes(piece)),
   )
