@@ -12,6 +12,7 @@ import {
   linkAfter,
   openFile,
   PING,
+  panel,
   replace,
   result,
   sampleCheck,
@@ -53,6 +54,7 @@ test('a teacher sets a repair exercise, a student solves it within its locks, it
     await button(page, 'Check').click()
     await expect(verdict).toContainText('✓ Solved', { timeout: 90_000 })
   })
+  await expect(panel(page)).toContainText(/Check did not try .*a crash between the sends/)
 
   await button(page, 'Share').click()
   await expect(page.getByRole('dialog')).toContainText('The code in the link solves the exercise.')
@@ -114,4 +116,8 @@ test('a table of fixed size fails under a long workload, and the page shows that
   await button(page, 'Check').click()
   await expect(result(page)).toContainText('Violated', { timeout: 90_000 })
   await expect(page.getByText('workload = 40')).toBeVisible()
+  // The student needs the code and the whole task next.
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await expect(button(page, 'Start again')).toBeInViewport({ ratio: 1 })
+  expect((await page.locator('.protocol-code').boundingBox()).height).toBeGreaterThan(200)
 })
