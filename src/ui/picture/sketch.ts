@@ -165,21 +165,6 @@ export function overlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 }
 
-/** Whether a line through these corners enters a box. */
-export function crosses(corners: readonly Point[], box: Box): boolean {
-  return corners.slice(1).some((to, i) => {
-    const from = corners[i] as Point
-    // The part of the segment that lies between two opposite sides of the box.
-    const partBetween = (axis: 0 | 1, low: number, high: number): number[] =>
-      [low, high]
-        .map((side) => (side - from[axis]) / (to[axis] - from[axis] || 1e-9))
-        .sort((a, b) => a - b)
-    const [left = 0, right = 0] = partBetween(0, box.x, box.x + box.width)
-    const [top = 0, bottom = 0] = partBetween(1, box.y, box.y + box.height)
-    return Math.max(0, left, top) < Math.min(1, right, bottom)
-  })
-}
-
 export class Sketch {
   readonly width: number
   readonly height: number
