@@ -15,7 +15,12 @@ import { jobsOf } from './jobs.ts'
 import { labelWithAlias, messageNamer, toneOfReply } from './message-names.ts'
 import { describeFreezes, programStyle } from './owned-programs.ts'
 import { finalArrivals } from './relayed.ts'
-import { describeReplicas, type ReplicaState } from './replica-chips.ts'
+import {
+  describeReplicas,
+  newVersionsOf,
+  type ReplicaState,
+  whileServing,
+} from './replica-chips.ts'
 import { describeLoads } from './run-server.ts'
 import { describeSmallStage } from './small-stage.ts'
 import { describeStage } from './stage.ts'
@@ -209,27 +214,11 @@ function describeCommands(lesson: Lesson, talking: ReadonlySet<string>): void {
   }
 }
 
-/** Before it serves, a server only installs the initial files or replays its log. */
-function whileServing(lesson: Lesson): (record: LessonRecord) => boolean {
-  const since = new Map(
-    lesson
-      .records('replicaAssigned')
-      .toReversed()
-      .map(({ entity, index }) => [entity, index]),
-  )
-  return ({ entity, index }) => index > (since.get(entity) ?? NONE)
-}
-
 const isRemote = ({ setup }: Lesson, server: string): boolean => remoteServersOf(setup).has(server)
 
 function replicaFigure(lesson: Lesson, servers: readonly string[]): FigureSource {
   const isServing = whileServing(lesson)
-  // Replaying the log after a reboot changes nothing on the disk.
-  const stored = lesson
-    .records('replicaStored')
-    .filter(
-      (record) => !record.path.endsWith('/') && (!record.name.includes('#') || isServing(record)),
-    )
+  const stored = newVersionsOf(lesson).filter(({ path }) => !path.endsWith('/'))
   const changes = stored.filter(isServing)
   const sites = servers.map((server) => isRemote(lesson, server))
   return (now) => {
@@ -360,7 +349,6 @@ export function* describeLesson(lesson: Lesson): Generator<void, void> {
         ...describeReplicas(
           lesson,
           servers.filter((name) => isRemote(lesson, name) === isThere),
-          written,
         ),
       )
     for (const { name, role } of lesson.setup.hosts)

@@ -33,21 +33,49 @@ function textOf({ setup }: Lesson, { versions }: Server, path: string): string {
   return version > 0 ? `${file} v${version}` : `no ${file}`
 }
 
-/** `names` are the replicas of one volume, and `changes` what they store while they serve. */
-export function describeReplicas(
-  lesson: Lesson,
-  names: readonly string[],
-  changes: readonly LessonRecord<'replicaStored'>[],
-): ReplicaState[] {
+/** Before it serves, a server only installs the initial files or replays its log. */
+export function whileServing(lesson: Lesson): (record: LessonRecord) => boolean {
+  const since = new Map(
+    lesson
+      .records('replicaAssigned')
+      .toReversed()
+      .map(({ entity, index }) => [entity, index]),
+  )
+  return ({ entity, index }) => index > (since.get(entity) ?? NONE)
+}
+
+/**
+ * Replaying the log after a reboot changes nothing on the disk, so it is left out. But a server that crashed at 0 ms
+ * installs the initial files only when it reboots.
+ */
+export function newVersionsOf(lesson: Lesson): LessonRecord<'replicaStored'>[] {
+  const isServing = whileServing(lesson)
+  const newest = new Map<string, number>()
+  return lesson.records('replicaStored').filter((record) => {
+    const [key, version] = [`${record.host} ${record.path}`, Math.abs(record.version)]
+    const isNew = isServing(record) || version > (newest.get(key) ?? 0)
+    if (isNew) newest.set(key, version)
+    return isNew
+  })
+}
+
+const countText = (versions: Server['versions']): string =>
+  count(
+    [...versions].filter(([path, version]) => version > 0 && !path.endsWith('/')).length,
+    'file',
+  )
+
+/** `names` are the replicas of one volume. */
+export function describeReplicas(lesson: Lesson, names: readonly string[]): ReplicaState[] {
   const states: ReplicaState[] = []
-  const changed = new Set(changes.map(({ index }) => index))
-  const initial = lesson
-    .records('replicaStored')
-    .filter(({ index, name }) => !changed.has(index) && !name.includes('#'))
+  const isServing = whileServing(lesson)
+  const stored = newVersionsOf(lesson).filter(({ host }) => names.includes(host))
+  const isInitial = (record: LessonRecord): boolean =>
+    !isServing(record) && !record.name.includes('#')
   const servers = names.map((name): Server => {
-    const own = initial.filter(({ host }) => host === name)
-    const text = count(own.filter(({ path }) => !path.endsWith('/')).length, 'file')
+    const own = stored.filter((record) => record.host === name && isInitial(record))
     const versions = new Map(own.map(({ path, version }) => [path, version]))
+    const text = countText(versions)
     return { name, versions, behind: new Set(), latest: '', shown: { at: 0, text, isStale: false } }
   })
   const endChip = ({ name, shown }: Server, end: RecordIndex): void => {
@@ -56,9 +84,8 @@ export function describeReplicas(
     if (shown.isStale) lesson.chip(shown.at, end, name, 'stale', { tone: 'pending', durable: true })
   }
   const transactions = transactionsOf(lesson.trace)
-  for (const { index, host, path, version } of changes.filter((each) =>
-    names.includes(each.host),
-  )) {
+  for (const record of stored.filter((each) => !isInitial(each))) {
+    const { index, host, path, version } = record
     // A server that has voted has the new version in its log.
     const voters = transactions
       .filter(({ proposed, paths }) => proposed < index && paths.includes(path))
@@ -66,7 +93,7 @@ export function describeReplicas(
     for (const server of servers) {
       if (server.name === host) {
         server.versions.set(path, version)
-        server.latest = path
+        if (isServing(record)) server.latest = path
       }
       const newest = Math.max(
         ...servers.map(({ versions }) => Math.abs(versions.get(path) ?? 0)),
@@ -78,11 +105,10 @@ export function describeReplicas(
       const file = [...server.behind].at(-1) ?? server.latest
       const shown = {
         at: index,
-        text: textOf(lesson, server, file),
+        text: file ? textOf(lesson, server, file) : countText(server.versions),
         isStale: server.behind.size > 0,
       }
-      if (!file || (shown.text === server.shown.text && shown.isStale === server.shown.isStale))
-        continue
+      if (shown.text === server.shown.text && shown.isStale === server.shown.isStale) continue
       endChip(server, index)
       server.shown = shown
     }

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
-import { recordsOf } from '../../../analysis/api.ts'
+import { nowAt, recordsOf } from '../../../analysis/api.ts'
 import { levelName } from '../../../analysis/inside/level.ts'
+import { rowOf } from '../../../analysis/lesson/row-of.ts'
+import { latest } from '../../../analysis/lesson/sorted.ts'
 import { eventLinesOf } from '../../../analysis/sandbox/event-lines.ts'
 import { namedInputs } from '../../../document/story/pictures.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
@@ -219,3 +221,30 @@ test('a processor is ready, and not idle, while its program waits for a start th
   expect(texts.filter((text) => text === 'ready')).toHaveLength(1)
   expect(texts[texts.indexOf('P3') + 1]).toBe('ready')
 })
+
+test.for([0, 0.005])(
+  'a file server that crashes at %f s lacks the initial files only until it has rebooted',
+  async (seconds) => {
+    const model = await modelOf({}, [
+      typed(0, ''),
+      at(seconds, 'crash', 'F1'),
+      at(1, 'reboot', 'F1'),
+      typed(3, 'echo x >> main.c'),
+    ])
+    const { trace, cards, figures } = model
+    const stored = recordsOf(trace, ['replicaStored']).filter(
+      ({ host, path }) => host === 'F1' && !path.endsWith('/'),
+    )
+    const row = rowOf(
+      cards.find(({ name }) => name === 'F1'),
+      'File',
+    )
+    const shownAt = (ns) => latest(row.history, trace.firstAt(ns)).chips[0].text
+    const storedBy = (ns) => stored.filter(({ time }) => time < ns).length
+    expect([0.9e9, 2e9].map(storedBy)).toEqual([0, 7])
+    expect([0.9e9, 2e9, 9e9].map(shownAt)).toEqual(['0 files', '7 files', 'main.c v2'])
+    const disksAt = (ns) => figures.get('disks')(nowAt(trace.firstAt(ns), ns)).rows
+    expect(disksAt(0.9e9)[0].cells.map(({ text }) => text)).toEqual(Array(7).fill('absent'))
+    expect(disksAt(2e9)[0].cells).toEqual(disksAt(2e9)[1].cells)
+  },
+)
