@@ -157,7 +157,7 @@ export interface Durability {
 
 export type SpanOptions = Durability &
   Pick<SummaryStyle, 'tone' | 'stages' | 'alias'> &
-  Pick<Item, 'forms' | 'opens' | 'worksFor'>
+  Pick<Item, 'forms' | 'opens' | 'isProgram' | 'worksFor'>
 
 export interface RowOptions extends Durability {
   /** It is on no card, and its changes are no events. Only a declared stage draws it. */

@@ -124,6 +124,8 @@ export interface Item extends Timed, OfPower {
   readonly opens?: string
   /** What the Timeline writes on its bar, from the longest form to the shortest. */
   readonly forms?: readonly string[]
+  /** It is the bar of one of the programs that a machine may run at once. */
+  readonly isProgram?: boolean
   /** The workstation for which a program runs, where several share the machines. */
   readonly worksFor?: string
   /** The colours of several workstations that share its bar, from the top down. */

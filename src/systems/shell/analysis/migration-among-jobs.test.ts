@@ -66,6 +66,24 @@ test('on a shared processor, Messages names both programs, and the one that is f
   ])
 })
 
+test('Messages names two programs of one user on one processor, and counts three', async () => {
+  const lines = ['primes 900000', 'sleep 9', 'sleep 8'].map((line, i) =>
+    typed(0.1 + i, `${line} @ P2 &`),
+  )
+  const alone = await modelOf(lines)
+  const labelAt = (time) => {
+    const cursor = { time, ordinal: -1 }
+    const index = alone.trace.firstAt(time) - 1
+    return sceneOf([{ model: alone, cursor }], { to: cursor, figures: ['sequence'] }, SIZE)
+      .flatMap(({ sketch }) => sketch.drawn)
+      .find(({ type }) => type === 'diagram')
+      .slots.map(({ item }) => item)
+      .filter(({ type, node, end }) => type === 'span' && node.name === 'P2' && index < end)
+      .map(({ label }) => label)
+  }
+  expect([1e9, 2e9, 3e9].map(labelAt)).toEqual([['primes'], ['primes; sleep 9'], ['3 programs']])
+})
+
 test('beside the loss of another program, the caption names the one that continues', () => {
   expect(captionAt(model, trace.firstAt(notice.time + 1e8))).toBe(
     '“primes 900000” continues on P4, still in the process group of W1’s job 1. P3 and P2 are down.',

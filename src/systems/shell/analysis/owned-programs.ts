@@ -44,10 +44,11 @@ export function programStyle(
 ): SpanOptions {
   const { trace } = lesson
   const job = namesOwners(lesson) ? ownerOf(lesson, process, from) : undefined
-  if (!job || job.owner === hostName(trace, process)) return { tone: 'muted' }
+  if (!job || job.owner === hostName(trace, process)) return { isProgram: true, tone: 'muted' }
   const { owner, command } = job
   const opens = namesOf(trace).byTopic.get(commandTopic(command))
   return {
+    isProgram: true,
     worksFor: owner,
     tone: toneOfWork(lesson, owner),
     forms: [`${owner}: ${label}`, `${owner}: ${programName(label)}`, owner],

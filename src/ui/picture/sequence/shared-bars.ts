@@ -1,18 +1,19 @@
-/** A lane has room for one bar, so one user's program would hide another's, and seem to send its messages. */
+/** A lane has room for one bar, so one program would hide another, and seem to send its messages. */
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { groupBy } from '../../../base/group-by.ts'
 
 const MOST_NAMED = 2
 
-/** A bar without an owner, such as that of a frozen program, comes first, and keeps its words however many there are. */
+/** Any other bar, such as that of a frozen program, comes first, and keeps its words however many there are. */
 function labelOf(bars: readonly Item[]): string {
-  const owned = bars.filter(({ worksFor }) => worksFor)
-  const owners = [...new Set(owned.map(({ worksFor }) => worksFor))].sort()
-  const programs =
-    owned.length > MOST_NAMED
-      ? [`programs for ${owners.join(', ')}`]
-      : owned.map(({ worksFor, label }) => `${worksFor}: ${label}`)
-  return [...bars.flatMap(({ worksFor, label }) => (worksFor ? [] : label)), ...programs].join('; ')
+  const programs = bars.filter(({ isProgram }) => isProgram)
+  const owners = [...new Set(programs.flatMap(({ worksFor }) => worksFor ?? []))].sort()
+  const areAllOwned = programs.every(({ worksFor }) => worksFor)
+  const names =
+    programs.length > MOST_NAMED
+      ? [areAllOwned ? `programs for ${owners.join(', ')}` : `${programs.length} programs`]
+      : programs.map(({ worksFor, label }) => (worksFor ? `${worksFor}: ${label}` : label))
+  return [...bars.flatMap(({ isProgram, label }) => (isProgram ? [] : label)), ...names].join('; ')
 }
 
 /** One bar for each time during which the same bars are open. */
@@ -30,13 +31,11 @@ function stretchesOf(bars: readonly Item[]): Item[] {
 }
 
 function hasRivals(bars: readonly Item[]): boolean {
-  const owned = bars.filter(({ worksFor }) => worksFor)
-  return owned.some((a) =>
-    owned.some((b) => a.worksFor !== b.worksFor && a.at < b.at && b.at < a.end),
-  )
+  const programs = bars.filter(({ isProgram }) => isProgram)
+  return programs.some((a) => programs.some((b) => a.at < b.at && b.at < a.end))
 }
 
-/** The bars of a machine that works for several workstations at once name the programs that it has at each time. */
+/** The bars of a machine that runs several programs at once name those that it has at each time. */
 export function withSharedBars(items: readonly Item[]): readonly Item[] {
   const bars = items.filter(({ type, power }) => type === 'span' && !power)
   const shared = [...groupBy(bars, ({ node }) => node).values()].filter(hasRivals)
