@@ -37,6 +37,8 @@ export interface Stack {
   /** Null if they are too many. */
   readonly spans: readonly (readonly [Span, level: number, Track])[] | null
   readonly levels: number
+  /** Where bars have been joined: the spans that they stand for, each on the level of its bar. */
+  readonly joined?: Stack['spans']
 }
 
 type InView = Pick<Plot, 'moment' | 'range'>

@@ -13,6 +13,7 @@ import { loadLessonModel } from '../picture/load-model.ts'
 import { sceneOf } from '../picture/scene.ts'
 import { overlap } from '../picture/sketch.ts'
 import { timelineScale, timelineScenes } from './scene.ts'
+import { rowAt } from './shared-rows.ts'
 
 const LAPTOP = { width: 950, height: 340 }
 const [FAULT_NS, END_NS] = [14e9, 20e9]
@@ -27,11 +28,11 @@ const { trace } = model
 const before = (types, ns) => recordsOf(trace, types).filter(({ time }) => time < ns)
 const commands = before(['commandBegun'], END_NS).filter(({ line }) => line !== '')
 
-function timelineAt(time, shown = model) {
+function timelineAt(time, shown = model, to = END_NS) {
   const runs = [{ model: shown, cursor: { time, ordinal: -1 } }]
   const scale = timelineScale(runs, LAPTOP)
   const size = { width: LAPTOP.width / scale, height: LAPTOP.height / scale }
-  const settings = { tab: 'timeline', timeRange: { from: 0, to: END_NS }, unfolded: [] }
+  const settings = { tab: 'timeline', timeRange: { from: 0, to }, unfolded: [] }
   const [panel] = timelineScenes()(runs, size, settings).panels
   const barsOf = (row) => panel.sketch.targets.filter(({ bar }) => bar?.owner === row)
   return { panel, barsOf, texts: panel.sketch.shapes.flatMap(({ text }) => text ?? []) }
@@ -192,4 +193,28 @@ test('in a large pool, bars that would be too thin for words are joined, and nam
   for (const { label, box } of bars.filter(({ box }) => box.width > 30))
     expect(texts.find((each) => overlap(each.box, box))?.text).toContain(label.slice(-2))
   expect(barsOf('P16').map(({ label }) => label)).toEqual(['crashed'])
+})
+
+test('without other users, too, a large pool’s bars name their workstations, and each arrow still leads to the bar with its program', async () => {
+  const lines = ['W1', 'W2', 'W3'].map((host) => typed(0.1, 'make -B -j5', host))
+  const large = await loadLessonModel(
+    trial(libraryDocument('whole-system'), {
+      parameters: { tour: 'off', workstations: 4, pool: 16 },
+      interventions: lines,
+      horizonNs: 2e9,
+    }),
+  )
+  const { panel, barsOf } = timelineAt(1.5e9, large, 1.5e9)
+  const texts = panel.sketch.shapes.filter(({ type }) => type === 'text')
+  const started = recordsOf(large.trace, ['taskBegun']).filter(
+    ({ host, time }) => host.startsWith('P') && time < 1e9,
+  )
+  expect(started.length).toBeGreaterThan(8)
+  for (const { host, index, command } of started) {
+    const owner = recordsOf(large.trace, ['commandBegun']).find((it) => it.command === command).host
+    const node = large.cards.find(({ name }) => name === host)
+    const { y } = rowAt(panel.rows, node, index)
+    const { box } = barsOf('P1–P16').find((bar) => bar.box.y < y && y < bar.box.y + bar.box.height)
+    expect(texts.find((each) => overlap(each.box, box))?.text).toContain(owner)
+  }
 })

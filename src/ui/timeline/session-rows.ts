@@ -192,12 +192,10 @@ function sharedRow(
   heights: Heights,
 ): Planned {
   const name = kind === 'other' ? members.map((each) => each.name).join(', ') : rangeName(members)
-  // In a shorter range, arrows lead to the bars of single programs.
-  const hasNoArrows = hasAllUsers(view.whole) && view.range.to - view.range.from > USERS_DETAIL_NS
   const stackIn = (height: number): Stack => {
     const stack = sharedStack(view, members, Math.min(SHARED_LEVELS, levelsIn(height)))
     const isTooThin = kind === 'pool' && stack.levels > levelsIn(height)
-    return hasNoArrows && isTooThin ? byCommand(stack, name) : stack
+    return isTooThin && hasOwners(view.whole) ? byCommand(stack, name) : stack
   }
   const fill = (height: number): Unplaced => ({
     type: 'lane',

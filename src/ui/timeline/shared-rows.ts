@@ -54,22 +54,26 @@ export function byCommand(stack: Stack, name: string): Stack {
   const bars: [Span, Track][] = []
   const latest = new Map<string, { at: RecordIndex; end: RecordIndex } & Look>()
   const programs = trackOf(name, [], ownLook)
-  for (const [span, , track] of stack.spans ?? []) {
+  const places = (stack.spans ?? []).map(([span, , track]) => {
     const { worksFor, opens, tone } = track.lookOf(span, span.at)
     const open = latest.get(`${worksFor} ${opens}`)
-    if (!worksFor) bars.push([span, track])
-    else if (open && span.at <= open.end) open.end = Math.max(open.end, span.end)
-    else {
-      const label = `programs for ${worksFor}`
-      const look = { label, tone, worksFor, forms: [label, worksFor], ...(opens && { opens }) }
-      const bar = { at: span.at, end: span.end, ...look }
-      latest.set(`${worksFor} ${opens}`, bar)
-      bars.push([bar, programs])
+    if (!worksFor) return bars.push([span, track]) - 1
+    if (open && span.at <= open.end) {
+      open.end = Math.max(open.end, span.end)
+      return bars.findLastIndex(([bar]) => bar === open)
     }
-  }
+    const label = `programs for ${worksFor}`
+    const look = { label, tone, worksFor, forms: [label, worksFor], ...(opens && { opens }) }
+    const bar = { at: span.at, end: span.end, ...look }
+    latest.set(`${worksFor} ${opens}`, bar)
+    return bars.push([bar, programs]) - 1
+  })
   const levels = levelsInOrder(bars.map(([span]) => span))
   const spans = bars.map(([span, track], i) => [span, levels[i] ?? 0, track] as const)
-  return { ...stack, spans, levels: Math.max(0, ...levels) + 1 }
+  const joined = (stack.spans ?? []).map(
+    ([span, , track], i) => [span, levels[places[i] ?? 0] ?? 0, track] as const,
+  )
+  return { ...stack, spans, joined, levels: Math.max(0, ...levels) + 1 }
 }
 
 export const middleOf = ({ y, bar, stack }: Row, level: number): number =>
@@ -87,7 +91,8 @@ export function rowAt(
 ): Row | undefined {
   const row = rows.find((each) => isRowOf(each, node))
   if (!row?.stack?.spans) return row
-  const { spans, levels } = row.stack
+  const { levels } = row.stack
+  const spans = row.stack.joined ?? row.stack.spans
   const ofProcess =
     process !== undefined && levels > 1
       ? spans.filter(([span, , track]) => track.lookOf(span, record).entity === process)
@@ -108,7 +113,7 @@ export function rowAt(
 export function levelsOfMembers(row: Row): { machine: string; y: number }[] {
   const { stack, members = [], y } = row
   return members.flatMap(({ name: machine }) => {
-    const levels = (stack?.spans ?? [])
+    const levels = (stack?.joined ?? stack?.spans ?? [])
       .filter(([, , track]) => track.name === machine)
       .map(([, level]) => ({ machine, y: middleOf(row, level) }))
     return levels.length > 0 ? levels : { machine, y }
