@@ -142,6 +142,25 @@ test('the failures of a partition are counted, and so are the results since its 
   expect(numbersIn(detail)).toEqual(countsIn(cut, 13_000, 17_900))
 })
 
+test('the count since a restart has every command that has ended since, at each result', async () => {
+  // W3 has crashed before its restart, and W2 is running.
+  for (const host of ['W3', 'W2']) {
+    const run = await busy(14, fault(2000, 'crash', 'W3'), fault(4000, 'reboot', host))
+    const records = recordsOf(run.trace, ['commandBegun', 'commandEnded', 'crash'])
+    const ends = USERS.flatMap((user) =>
+      records
+        .filter((each) => each.host === user)
+        .filter(({ time }, i, own) => time >= 4e9 && own[i - 1]?.type === 'commandBegun'),
+    )
+    expect(ends.filter((each) => each.host === host).length).toBeGreaterThan(0)
+    for (const { time } of ends) {
+      const ms = Math.ceil(time / 1e6)
+      const count = ends.filter((each) => each.time <= ms * 1e6).length
+      expect(run.effectAt(ms).detail).toMatch(`Since you restarted ${host}, ${count} of them`)
+    }
+  }
+})
+
 test('the clock runs in real time, except for the user’s command and the first that a fault affects', () => {
   const { secondsAt } = sessionPaceOf(crashed.model)
   const watched = (fromMs, ms) => secondsAt((fromMs + ms) * 1e6) - secondsAt(fromMs * 1e6)

@@ -103,7 +103,7 @@ function Session(): ReactElement {
             {isNew ? <TourButton /> : null}
           </Questions>
         )}
-        <YourOperations most={isBrief || hasOthers ? 1 : 3} />
+        <YourOperations most={isBrief || hasOthers ? 1 : 3} mostRunning={isBrief ? 1 : 2} />
         <CommandCaption />
         {isBrief && !hasOthers ? <LatestReason /> : null}
         {/* The users' section fills the column, and would push this out of view. */}

@@ -25,10 +25,14 @@ import { type PressRow, rowsHere, runHere } from './press-rows.ts'
 /** An empty line only lets time pass. */
 const isTypedLine = (action: Intervention): boolean => isTyped(action) && !!action.text?.trim()
 
-function Row({ row, children }: PropsWithChildren<{ row: PressRow }>): ReactElement {
+function Row({
+  row,
+  isKept = false,
+  children,
+}: PropsWithChildren<{ row: PressRow; isKept?: boolean }>): ReactElement {
   const { label, state, outcomes, reasons, laterReasons, age } = row
   return (
-    <tr data-state={state} data-fold={`row ${age}`}>
+    <tr data-state={state} data-fold={isKept ? undefined : `row ${age}`}>
       <th scope="row">{label}</th>
       <td>
         {outcomes.map((each, n) => (
@@ -107,8 +111,18 @@ function AllActions({
     .map(({ element }) => element)
 }
 
-export function YourOperations({ most = 6 }: { readonly most?: number }): ReactElement | null {
+interface Props {
+  /** How many of the rows with the latest news are listed. */
+  readonly most?: number
+  /** How many older rows stay for as long as their work goes on, as a background job's does. */
+  readonly mostRunning?: number
+}
+
+export function YourOperations({ most = 6, mostRunning = 0 }: Props): ReactElement | null {
   const rows = useApp(rowsHere)
+  const running = rows
+    .filter(({ state, age }) => state === 'waiting' && age > 0)
+    .filter((_, i, all) => i >= all.length - mostRunning)
   const actions = useOwnActions()
   const isBesideCard = useApp((s) => s.pane === 'parameters')
   const [showsAll, setShowsAll] = useState(false)
@@ -133,8 +147,12 @@ export function YourOperations({ most = 6 }: { readonly most?: number }): ReactE
             {showsAll ? (
               <AllActions rows={rows} actions={actions} laterLines={laterLines} />
             ) : (
-              // biome-ignore lint/suspicious/noArrayIndexKey: operations can be equal, and hold no state
-              rows.map((row, i) => (row.age < most ? <Row key={i} row={row} /> : null))
+              rows.map((row, i) =>
+                row.age < most || running.includes(row) ? (
+                  // biome-ignore lint/suspicious/noArrayIndexKey: operations can be equal, and hold no state
+                  <Row key={i} row={row} isKept={running.includes(row)} />
+                ) : null,
+              )
             )}
           </tbody>
         </table>

@@ -16,6 +16,8 @@ import { FakeBrowser } from '../../../testing/page/fake-browser.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import type { Store } from '../app-state.ts'
+import { setOtherUsers } from '../changes/parameter-actions.ts'
+import { advanceClock, setPaused } from '../playback/sandbox-clock.ts'
 import { createAppStore } from '../store.ts'
 import { stepHere } from '../story/steps.ts'
 import { Address } from './address.ts'
@@ -71,6 +73,29 @@ test.each([false, true])(
     expect(location.hash).toBe(linkOf(store.getState()))
   },
 )
+
+test('among other users, the address has the exact instant whenever the clock is paused', async () => {
+  vi.useRealTimers()
+  const { store: busy, state, act, open: openPage } = testPage(libraryDocument, { plays: false })
+  await openPage(libraryDocument('whole-system'), { entersSandbox: true })
+  await act(() => setOtherUsers(busy, true))
+  vi.useFakeTimers()
+  location.hash = linkOf(state())
+  new Address(busy, libraryDocument).start()
+  // The pause comes before, or after, the write that the key has scheduled.
+  for (const playedMs of [100, LONG_MS]) {
+    browser.send('keydown')
+    setPaused(busy, false)
+    advanceClock(busy, 0.123)
+    vi.advanceTimersByTime(playedMs)
+    advanceClock(busy, 1.234)
+    expect(location.hash).not.toBe(linkOf(state()))
+    setPaused(busy, true)
+    vi.advanceTimersByTime(LONG_MS)
+    expect(location.hash).toContain(`!t=${state().cursor.time}`)
+    expect(location.hash).toBe(linkOf(state()))
+  }
+})
 
 test('a horizon that moves on adds no entry, and a reload has the instant on screen', () => {
   open(false)
