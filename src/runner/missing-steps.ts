@@ -18,7 +18,8 @@ export function watchSteps(
     })
   })
   return (summary) =>
-    story.flatMap(({ id, at }, i) => {
+    story.flatMap(({ id, at, orAtStart }, i) => {
+      if (orAtStart) return []
       if ('ms' in at) return at.ms * 1e6 > summary.simulatedNs ? [id] : []
       const times = found(summary, at) ?? (seen[i] as number)
       return times < Math.abs(at.nth ?? 1) ? [id] : []

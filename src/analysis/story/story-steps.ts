@@ -12,6 +12,8 @@ export interface StepPlace {
   readonly at: { readonly ms: number } | RecordPredicate | null
   /** If the run ends before its time, it shows the end and is not left out. */
   readonly isKept?: boolean
+  /** If the run lacks its instant, it shows the start and is not left out. */
+  readonly orAtStart?: boolean | undefined
 }
 
 /** The cursor just before the first event of a range. */
@@ -62,7 +64,9 @@ export class StepSearch {
       this.records.push(this.search.found)
       this.search = null
     }
-    this.cursors = this.storySteps.map((step, i) => this.cursorOf(step, i))
+    this.cursors = this.storySteps.map(
+      (step, i) => this.cursorOf(step, i) ?? (step.orAtStart && this.trace.isWhole ? BEGIN : null),
+    )
     return false
   }
 

@@ -301,6 +301,10 @@ export const storyStep = objectOf({
   aliases: optional(list(kebab, 32), 'Ids of earlier steps and questions, which now lead here.'),
   run: optional(kebab, 'The id of the named run that it shows; by default the main run.'),
   at: required(instant, 'The instant up to which it plays.'),
+  orAtStart: optional(
+    yesOrNo,
+    'Whether a run that lacks this instant shows the step at its start.',
+  ),
   when: optional(list(condition, 8, 1), 'The step is shown only if these hold.'),
   assumes: optional(
     list(condition, 8, 1),

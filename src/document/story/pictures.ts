@@ -61,9 +61,16 @@ export function placesIn(
   document: ScenarioDocument,
   story: readonly StoryStep[],
   run: string | null = null,
-): { readonly at: StoryStep['at'] | null; readonly isKept?: boolean }[] {
+): {
+  readonly at: StoryStep['at'] | null
+  readonly isKept?: boolean
+  readonly orAtStart?: boolean | undefined
+}[] {
   const isKept = hasTeachersSteps(document)
-  return story.map((step) => ({ at: runOfStep(document, step) === run ? step.at : null, isKept }))
+  return story.map((step) => {
+    const { at, orAtStart } = step
+    return runOfStep(document, step) === run ? { at, orAtStart, isKept } : { at: null, isKept }
+  })
 }
 
 /** The steps that show the main run with these parameters. */

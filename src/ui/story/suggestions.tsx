@@ -16,6 +16,7 @@ import { experimentHere } from '../store/modes/mode.ts'
 import { busyQuestions } from '../store/modes/sandbox-answer.ts'
 import { sceneHere } from '../store/modes/shell.ts'
 import { hasStory, showsCode } from '../store/scenario.ts'
+import { openingCommand } from '../store/story/opening-command.ts'
 import { isAsking } from '../store/story/questions.ts'
 import { stepHere } from '../store/story/steps.ts'
 import { hasMakefile, Makefiles } from './makefiles.tsx'
@@ -50,13 +51,7 @@ export const allSuggestions = (state: AppState): Suggestion[] =>
     isAsking(state) ? [] : (stepHere(state)?.suggestions ?? state.document?.suggestions),
   ).filter((each) => state.mode.kind !== 'shell' || !('set' in each))
 
-/** At the start of a run there is nothing to break yet, so a step's one suggested command is offered as a way round the tour. */
-export function useOpening(): Suggestion | undefined {
-  return useApp((s) => {
-    const [first, second] = (s.cursor.time === 0 && stepHere(s)?.suggestions) || []
-    return first && !second && 'text' in first && !first.when ? first : undefined
-  })
-}
+export const useOpening = (): Suggestion | undefined => useApp(openingCommand)
 
 interface ListProps {
   readonly select: (state: AppState) => Suggestion[]

@@ -26,6 +26,7 @@ import {
   isPaused,
   skipToResult,
 } from '../../../ui/store/playback/sandbox-clock.ts'
+import { openingCommand } from '../../../ui/store/story/opening-command.ts'
 import { complete, type TerminalState, terminalRecords } from '../analysis/screen.ts'
 
 interface PromptProps {
@@ -149,10 +150,11 @@ export function Prompt(props: PromptProps): ReactElement {
   const hasJob = useApp(hasBackgroundJob)
   const hasWork = state.status === 'busy' || state.typedAhead.length > 0
   const awaitsClock = useApp((s) => hasClock(s) && isPaused(s)) && hasWork && !isPast
-  const invitation = state.lines.length === 0 ? 'type a command' : ''
+  const isOpening = useApp((s) => openingCommand(s) !== undefined)
+  const invitation = state.lines.length === 0 || isOpening ? 'type a command' : ''
   const hints = {
     ready: isPast ? 'type to insert a line here' : hasJob ? BACKGROUND : invitation,
-    busy: 'Enter skips ahead',
+    busy: isOpening ? invitation : 'Enter skips ahead',
     down: 'down',
   }
   const remark = useRef<HTMLParagraphElement>(null)

@@ -1,11 +1,12 @@
 /** A typed line is an intervention at the cursor. What it causes plays message by message. */
 
 import type { StoreApi } from 'zustand'
+import { BEGIN } from '../../../analysis/cursors.ts'
 import { indexesOf } from '../../../analysis/lesson/records.ts'
 import { lastEventNs } from '../../../analysis/sandbox/session-pace.ts'
 import { countWhile } from '../../../base/search.ts'
 import { isTyped, type RunInputs } from '../../../trace/run-inputs.ts'
-import { TYPED_LINES_MAX } from '../../../trace/terminal.ts'
+import { INTERRUPT, TYPED_LINES_MAX } from '../../../trace/terminal.ts'
 import type { TypedFault } from '../../../trace/typed-faults.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { AppState, Store } from '../app-state.ts'
@@ -14,6 +15,7 @@ import { changeRun } from '../modes/change-run.ts'
 import { beforeLine, sessionTab } from '../modes/shell.ts'
 import { endOf } from '../playback/lesson-playback.ts'
 import { showConsequences } from '../playback/sandbox-clock.ts'
+import { openingCommand } from '../story/opening-command.ts'
 import { sortedByTime } from './added.ts'
 import { isGivenFault } from './faults.ts'
 
@@ -32,7 +34,10 @@ export function typeAtCursor(
   text: string,
   fault?: TypedFault,
 ): void {
-  const state = store.getState()
+  const shown = store.getState()
+  // Any command in place of the opening one begins a new session too. Ctrl-C and faults are meant for the instant on screen.
+  const isCommand = !fault && text !== INTERRUPT
+  const state = isCommand && openingCommand(shown) ? { ...shown, cursor: BEGIN } : shown
   // Typing takes over from a named run, as it does from the tour.
   const before =
     state.inputs?.interventions.filter(
@@ -58,7 +63,7 @@ export function typeAtCursor(
       inputs,
       {
         ...along,
-        ...beforeLine(state),
+        ...beforeLine(shown),
         cursor,
         tab: sessionTab(state),
         ...(fault && stayingInside(state)),

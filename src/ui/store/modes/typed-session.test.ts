@@ -84,7 +84,7 @@ test('typed faults answer and are explained, and the session then goes on', asyn
   await type('reboot P1')
   await type('crash F1', 'W2')
   await type('crash F2', 'W2')
-  expect(output('W2')).toBe('$ crash F1 [F1 crashed] $ crash F2 [F2 crashed]')
+  expect(output('W2')).toBe('$ cat note hello $ crash F1 [F1 crashed] $ crash F2 [F2 crashed]')
   await type('echo hi > a')
   expect(output()).toContain('No quorum')
   await act(() => explainFaults(store))

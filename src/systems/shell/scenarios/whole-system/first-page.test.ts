@@ -2,9 +2,11 @@ import { expect, test } from 'vitest'
 import { defaultInputs } from '../../../../document/default-inputs.ts'
 import { libraryDocument } from '../../../../registry/catalogue.ts'
 import { testPage } from '../../../../testing/page/page.ts'
+import { pageUser } from '../../../../testing/page/page-user.ts'
 import { command } from '../../../../testing/runs/command.ts'
 import { typed } from '../../../../testing/shell/session.ts'
-import { pageHere } from '../../../../ui/store/story/steps.ts'
+import { finishApproach } from '../../../../ui/store/playback/lesson-playback.ts'
+import { pageHere, sideOfStep } from '../../../../ui/store/story/steps.ts'
 import { wholeSystem } from './document.ts'
 
 test.for([
@@ -12,11 +14,26 @@ test.for([
   [{ pool: 1 }, 'write'],
   [{ otherUsers: 'brief' }, 'write'],
 ])('with %j, the lesson has its first page, and Next leaves it', async ([parameters, next]) => {
-  const { state, act, open } = testPage(libraryDocument, { plays: false })
-  await open(wholeSystem, { inputs: { ...defaultInputs(wholeSystem), parameters } })
+  const { store, state, act, open } = testPage(libraryDocument, { plays: false })
+  const inputs = { ...defaultInputs(wholeSystem), parameters }
+  await open(wholeSystem, { inputs })
+  expect(pageHere(state())).toBe('start')
+  // Such a link opens at 0 ms, from where Next plays the first step, if that has anything to play.
+  if (sideOfStep(state()) === 'before') await act((s) => s.storyStep(1))
+  await act(() => finishApproach(store))
   expect(pageHere(state())).toBe('start')
   await act((s) => s.storyStep(1))
   expect(pageHere(state())).toBe(next)
+})
+
+test('the first page shows four compilers at work, and Next goes back to the first write', async () => {
+  const { state, act, open, words } = pageUser({ plays: false })
+  await open(wholeSystem, { page: { step: 'start' } })
+  expect(state().inputs).toEqual(defaultInputs(wholeSystem))
+  for (const file of ['main.c', 'parse.c', 'scan.c', 'eval.c']) expect(words()).toContain(file)
+  const { time } = state().cursor
+  await act((s) => s.storyStep(1))
+  expect([pageHere(state()), state().cursor.time < time]).toEqual(['write', true])
 })
 
 test('the command line finds the first step in a short session', async () => {
@@ -34,3 +51,14 @@ test('a line on the first page begins a new session', async () => {
   expect(state().inputs.interventions).toEqual([typed(0, 'ls', 'W2')])
   expect(state().inputs.parameters).toEqual(wholeSystem.sessionParameters)
 })
+
+test.for([['crash P1', { action: 'crash', target: 'P1' }], ['^C']])(
+  'on the first page, “%s” strikes the build on screen',
+  async ([text, fault]) => {
+    const { state, act, open } = testPage(libraryDocument, { plays: false })
+    await open(wholeSystem, { page: { step: 'start' } })
+    const { time } = state().cursor
+    await act((s) => s.typeLine('W1', text, fault))
+    expect(state().inputs.interventions).toEqual([{ ...(fault ?? typed(0, text)), time }])
+  },
+)

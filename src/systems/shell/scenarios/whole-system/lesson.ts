@@ -60,14 +60,18 @@ export const lesson: Lesson = {
   ],
   story: [
     step('start', 'Many machines, one system', {
-      // Every run has this instant, also a short session and one without the tour.
-      at: { ms: 0 },
+      from: PLACING,
+      at: { ms: 2400 },
+      // A short session, or a run without the tour, has ended by then.
+      orAtStart: true,
       text: 'Users type at the workstations. A **processor pool** does their heavy work, and the file servers keep copies of their files.\n\nThe machines share only a network, yet they act as one computer.',
       note: 'Why a pool, and not a faster computer on each desk? A user needs little processor time while typing, and a great deal during a build. Private processors would mostly stand idle, whereas a pool lends many to whoever needs them now. The workstation keeps the interactive work, which must respond at once.',
-      suggestions: [{ label: 'Run the build', action: 'type', target: 'W1', text: 'make' }],
-      // The chart is still empty. Without it, the machines would move at the first command.
+      suggestions: [
+        { label: 'Run the build', action: 'type', target: 'W1', text: 'make', at: { ms: 0 } },
+      ],
       figures: ['sequence'],
-      show: { lanes: ['W1', 'F*'], messages: ['PREPARE', 'COMMIT'] },
+      show: { lanes: ['W1', 'P1', 'P2', 'P4', 'P6'], messages: ['make -j4', 'cc *', 'RUN*'] },
+      onPhone: 'machines',
     }),
     step('write', 'Every write is a transaction', {
       from: { kind: 'packetOut', entity: 'W1.coordinator/*' },
