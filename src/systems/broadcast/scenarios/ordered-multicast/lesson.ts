@@ -211,17 +211,18 @@ export const lesson: Lesson = {
       question: 'What does R4 do with #2?',
       metric: 'retransmitRequests',
       choices: [
-        answer('It holds #2 back and asks R1 for #1', '=', 1),
+        answer('It holds #2 back and asks R1 for #1', '>=', 1),
         answer(
           'It delivers #2 and skips #1',
           '=',
           0,
           'The others apply #1 first, so R4 would end with a different value.',
         ),
+        // No run gives this answer. After a further loss there are more NACKs, but all go to R1.
         answer(
           'It holds #2 back and asks every member',
-          '>',
-          1,
+          '<',
+          0,
           'R1 has numbered #1, so it is sure to have it, and one request is enough.',
         ),
       ],
