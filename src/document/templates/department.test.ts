@@ -39,10 +39,16 @@ test('a restart that cuts a request short has an effect, although its replies ar
   })
 })
 
-test('a failed write is not said to give up the transaction, which only its script can do', async () => {
-  const causes = (await explained('120ms:reboot:F'))?.steps.at(-1)?.causes
-  expect(causes?.map(({ sentence }) => sentence).join()).toContain('counts the write as failed')
-})
+test.each([
+  ['120ms:reboot:F', 'counts the write as failed'],
+  ['0ms:crash:F', 'cannot begin a transaction'],
+])(
+  'after %s a failed call is not said to give up, which only its script can do',
+  async (fault, words) => {
+    const causes = (await explained(fault))?.steps.at(-1)?.causes
+    expect(causes?.map(({ sentence }) => sentence).join()).toContain(words)
+  },
+)
 
 test('an invariant can name its clients, which on a repeated host would be lists', () => {
   const assertions = [{ id: 'done', eventually: 'alice.balance == 20 and bob.answer == 42' }]

@@ -26,7 +26,7 @@ export function isTransactionOp(op: ScriptOp): op is TransactionOp {
 /** What is refused, or met by silence, is kept in a word. */
 export function* transaction(op: TransactionOp, state: ScriptState): Step {
   if ('begin' in op) {
-    const id = yield* Begin(target(op.begin.at, state))
+    const id = yield* Begin(target(op.begin.at, state), 'cannot begin a transaction')
     return yield* keep(op.begin.as, id ?? 'refused', state)
   }
   const result = yield* outcome(op, state)

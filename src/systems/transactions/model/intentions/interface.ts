@@ -19,13 +19,9 @@ export type TransactionId = number
 export type Ended = 'committed' | 'aborted' | 'refused' | 'unknown'
 
 /** Null if the server is busy or does not reply. */
-export function* Begin(server: Pid): Step<TransactionId | null> {
-  const answer = yield* ask(
-    server,
-    message(Request.begin),
-    'gives up',
-    'has another transaction open',
-  )
+export function* Begin(server: Pid, onFailure = 'gives up'): Step<TransactionId | null> {
+  const request = message(Request.begin)
+  const answer = yield* ask(server, request, onFailure, 'has another transaction open')
   return answer?.code === Result.ok ? answer.value : null
 }
 
