@@ -53,6 +53,18 @@ test('the count of actions includes later lines, so it does not fall on going ba
   expect([0.5, 2.5, 9].map(countAt)).toEqual(['5', '5', '5'])
 })
 
+test('the count of actions includes a line that is typed ahead, and Ctrl-C', async () => {
+  const { columnAt } = await session(
+    {},
+    typed(1, 'sleep 9'),
+    typed(2, '^C'),
+    typed(3, 'sleep 2'),
+    typed(4, 'pwd'),
+  )
+  const countAt = (seconds) => /All (\d+) actions/.exec(columnAt(seconds))[1]
+  expect([0.5, 1.5, 2, 2.5, 4, 4.5, 6].map(countAt)).toEqual(Array(7).fill('4'))
+})
+
 test('the next action stands above the other users, who would push it out of view', () => {
   expect(busy.columnAt(2.5)).toMatch(
     /At 3 s you type hostname on W1\.\nThere are 2 more\.\nRemove later actions\n.*Other users/s,

@@ -4,6 +4,7 @@ import { type PropsWithChildren, type ReactElement, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { actionWords } from '../../analysis/sandbox/event-lines.ts'
+import { linesNotBegun } from '../../analysis/sandbox/typed-commands.ts'
 import { shortTime } from '../../analysis/wording/numbers.ts'
 import { NS_PER_US } from '../../base/time-units.ts'
 import { HELD_US } from '../../trace/calls.ts'
@@ -24,6 +25,13 @@ import { type PressRow, rowsHere, runHere } from './press-rows.ts'
 
 /** An empty line only lets time pass. */
 const isTypedLine = (action: Intervention): boolean => isTyped(action) && !!action.text?.trim()
+
+/** A line has a row only once its command has begun. */
+function linesWithoutRow(state: AppState): Intervention[] {
+  const trace = lessonModelOf(runHere(state))?.trace
+  const earlier = trace ? linesNotBegun(trace, trace.prefix(state.cursor)) : []
+  return [...earlier, ...laterActions(state).filter(isTypedLine)]
+}
 
 function Row({
   row,
@@ -57,11 +65,11 @@ function Row({
 function AllActions({
   rows,
   actions,
-  laterLines,
+  otherLines,
 }: {
   readonly rows: readonly PressRow[]
   readonly actions: readonly OwnAction[]
-  readonly laterLines: readonly Intervention[]
+  readonly otherLines: readonly Intervention[]
 }): ReactElement[] {
   const calls = new Set(rows.flatMap(({ parts }) => parts.map(({ call }) => call)))
   const ofRows = rows.map((row, i) => {
@@ -95,7 +103,7 @@ function AllActions({
       )
       return { time: action.what.time, index: action.index, element }
     })
-  const lines = laterLines.map(({ time, target, text }, i) => {
+  const lines = otherLines.map(({ time, target, text }, i) => {
     const element = (
       // biome-ignore lint/suspicious/noArrayIndexKey: lines can be equal
       <tr key={`line ${i}`}>
@@ -126,9 +134,9 @@ export function YourOperations({ most = 6, mostRunning = 0 }: Props): ReactEleme
   const actions = useOwnActions()
   const isBesideCard = useApp((s) => s.pane === 'parameters')
   const [showsAll, setShowsAll] = useState(false)
-  const laterLines = useApp(useShallow((s) => laterActions(s).filter(isTypedLine)))
+  const otherLines = useApp(useShallow(linesWithoutRow))
   const total =
-    actions.length + laterLines.length + rows.filter(({ parts }) => !parts[0]?.call).length
+    actions.length + otherLines.length + rows.filter(({ parts }) => !parts[0]?.call).length
   if (total === 0 && rows.length === 0) return null
   const hasMore = total > 1 || actions.length > 0 || showsAll
   return (
@@ -145,7 +153,7 @@ export function YourOperations({ most = 6, mostRunning = 0 }: Props): ReactEleme
         <table aria-label="Your operations">
           <tbody>
             {showsAll ? (
-              <AllActions rows={rows} actions={actions} laterLines={laterLines} />
+              <AllActions rows={rows} actions={actions} otherLines={otherLines} />
             ) : (
               rows.map((row, i) =>
                 row.age < most || running.includes(row) ? (
