@@ -7,9 +7,11 @@ import { useIsNarrow } from '../controls/use-narrow.ts'
 import { KeptValues } from '../experiment/kept-values.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { inStory } from '../store/modes/bookmark.ts'
 import { hasSuccessor, successorLabel } from '../store/modes/left-pages.ts'
 import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
 import { leavesPart } from '../store/modes/story.ts'
+import { lessonSteps } from '../store/story/lesson-steps.ts'
 import { isAnswerShown, questionHere } from '../store/story/questions.ts'
 import { hasBegun, sideOfStep } from '../store/story/steps.ts'
 import { Done } from './done.tsx'
@@ -81,6 +83,7 @@ export function StoryPane(): ReactElement {
   const comparing = useApp((s) => s.other !== null)
   const isOnWay = useApp(awaitsLaterPage)
   const opening = useOpening()
+  const hasTour = useApp((s) => lessonSteps(inStory(s)).length > 1)
   const asking = next === 'Reveal'
   const isNarrow = useIsNarrow()
   const isAboveRules = useApp(introducesRules) && isNarrow
@@ -113,9 +116,13 @@ export function StoryPane(): ReactElement {
         {isOnWay ? null : <SliderPlace />}
         {opening ? (
           <p className="tour-choice">
-            <span>
-              <b>Next</b> begins a short tour. Or try it yourself:
-            </span>
+            {hasTour ? (
+              <span>
+                <b>Next</b> begins a short tour. Or try it yourself:
+              </span>
+            ) : (
+              <span>Try it yourself:</span>
+            )}
             <Button look="line" onClick={movingFocus(() => applySuggestion(opening))}>
               {opening.label}
             </Button>

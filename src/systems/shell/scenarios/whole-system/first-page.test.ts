@@ -36,6 +36,17 @@ test('the first page shows four compilers at work, and Next goes back to the fir
   expect([pageHere(state()), state().cursor.time < time]).toEqual(['write', true])
 })
 
+test.for([
+  ['on', true],
+  ['off', false],
+])('with the tour %s, the first page promises one only if it follows', async ([tour, follows]) => {
+  const { open, column } = pageUser({ plays: false })
+  const inputs = { ...defaultInputs(wholeSystem), parameters: { tour } }
+  await open(wholeSystem, { inputs, page: { step: 'start' } })
+  expect(column()).toMatch(/try it yourself/i)
+  expect(column().includes('begins a short tour')).toBe(follows)
+})
+
 test('the command line finds the first step in a short session', async () => {
   const { out } = await command('run', 'whole-system', '--at', '0ns:type:W1:ls', '--json')
   const { metrics, missingBeats } = JSON.parse(out)
