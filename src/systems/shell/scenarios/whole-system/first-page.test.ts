@@ -42,7 +42,7 @@ test.for([
 ])('with the tour %s, the first page promises one only if it follows', async ([tour, follows]) => {
   const { open, column } = pageUser({ plays: false })
   const inputs = { ...defaultInputs(wholeSystem), parameters: { tour } }
-  await open(wholeSystem, { inputs, page: { step: 'start' } })
+  await open(wholeSystem, { inputs })
   expect(column()).toMatch(/try it yourself/i)
   expect(column().includes('begins a short tour')).toBe(follows)
 })
