@@ -76,13 +76,16 @@ function AllLessons(): ReactElement {
   const { keeps, tasks } = filter
   return (
     <>
-      <nav className="lecture-row" aria-label="All lectures">
-        {lectures.map(({ id, title }, i) => (
-          <LectureLink key={id} id={id}>
-            {i + 1}. {title}
-          </LectureLink>
-        ))}
-      </nav>
+      {/* A filter's results follow its button at once, or a phone would show no change. */}
+      {filter === ALL && (
+        <nav className="lecture-row" aria-label="All lectures">
+          {lectures.map(({ id, title }, i) => (
+            <LectureLink key={id} id={id}>
+              {i + 1}. {title}
+            </LectureLink>
+          ))}
+        </nav>
+      )}
       {tasks && <Tasks entries={cardsOf(lectures.flatMap(lessonsOf))} only={tasks} />}
       {lectures.map((lecture, i) => (
         <Shelf
