@@ -155,8 +155,9 @@ test('a draft survives a reload, a template and a second tab, and is offered as 
     .click()
   await expect(problems(page)).toHaveText('✓ No problems')
   for (const [name, text] of [
-    [/^mine\.json \(2\)/, 'from this tab'],
-    [/^mine\.json(?! \()/, 'from the other tab'],
+    [/^mine\.json(?! \()/, /"title"/],
+    [/^mine\.json \(3\)/, 'from this tab'],
+    [/^mine\.json \(2\)/, 'from the other tab'],
   ] as const) {
     await button(page, 'Drafts').click()
     await page.getByRole('button', { name }).click()

@@ -171,6 +171,20 @@ test('a file with an error opens for correction, and an unfinished edit survives
   await expect(page.getByLabel('Draft name')).toHaveValue('Request and reply')
 })
 
+test('a protocol that another is pasted over stays under Drafts', async ({ app, page }) => {
+  await openFile(app, COUNTING)
+  await replace(page, 'run_for(45)', 'run_for(46)')
+  await code(page).press('ControlOrMeta+a')
+  await linkAfter(page, () => page.keyboard.insertText(PAXOS))
+  await page.reload()
+  await expect.poll(() => codeText(page)).toContain('self.promised')
+  await button(page, 'Drafts').click()
+  const drafts = page.getByRole('dialog').getByRole('button', { name: /Python/ })
+  await expect(drafts).toHaveCount(2)
+  await drafts.last().click()
+  await expect.poll(() => codeText(page)).toContain('run_for(46)')
+})
+
 test('a new protocol shows the line that sent a message, completes, and passes Check', async ({
   app,
   page,

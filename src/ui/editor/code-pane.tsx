@@ -24,7 +24,7 @@ export function CodePane({
   onChange,
 }: {
   readonly ref: Ref<CodeHandle>
-  readonly onChange: (text: string) => void
+  readonly onChange: (text: string, isReplaced: boolean) => void
 }): ReactElement {
   const host = useRef<HTMLDivElement>(null)
   const code = useRef<EditorView>(null)
@@ -33,8 +33,8 @@ export function CodePane({
     if (!host.current) return undefined
     const text = useDrafts.getState().current?.text ?? ''
     const state = left?.opened === opened ? left.state : codeState(text)
-    const view = mountCode(host.current, state, (changed) => {
-      onChange(changed)
+    const view = mountCode(host.current, state, (changed, isReplaced) => {
+      onChange(changed, isReplaced)
       // Undo can return to the text that was checked last, which is not checked again.
       if (changed === useChecked.getState().text) queueMicrotask(() => markProblems(view))
     })

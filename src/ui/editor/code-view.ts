@@ -103,6 +103,18 @@ export function codeState(text: string): EditorState {
   })
 }
 
+/** So few characters are typed again sooner than they are found under Drafts. */
+const FEW_CHARACTERS = 20
+
+/** Whether it removes most of the text at once, as pasting or deleting after Select All does. */
+function replacesText({ changes }: Transaction): boolean {
+  let removed = 0
+  changes.iterChangedRanges((from, to) => {
+    removed += to - from
+  })
+  return removed > Math.max(FEW_CHARACTERS, changes.length / 2)
+}
+
 /**
  * In a shadow root CodeMirror uses constructed style sheets, which the content security policy allows.
  * In the document it would insert a style element.
@@ -110,7 +122,7 @@ export function codeState(text: string): EditorState {
 export function mountCode(
   host: HTMLElement,
   state: EditorState,
-  onChange: (text: string) => void,
+  onChange: (text: string, isReplaced: boolean) => void,
 ): EditorView {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
   const mounted = new EditorView({
@@ -119,7 +131,8 @@ export function mountCode(
     parent: root,
     dispatchTransactions: (transactions, view) => {
       view.update(transactions)
-      if (transactions.some(({ docChanged }) => docChanged)) onChange(view.state.doc.toString())
+      if (transactions.some(({ docChanged }) => docChanged))
+        onChange(view.state.doc.toString(), transactions.some(replacesText))
     },
   })
   // CodeMirror's own scrollIntoView would scroll the page too, on a phone past an exercise's task.

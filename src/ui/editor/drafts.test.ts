@@ -60,6 +60,17 @@ test('starting a draft keeps the others, and does not duplicate an unchanged one
   expect(tab.useDrafts.getState().current?.name).toBe('Template (2)')
 })
 
+test('a text that is replaced stays a draft, and Undo returns to it', async () => {
+  const tab = await openTab()
+  tab.startDraft('Mine', 'first')
+  const { current, opened } = tab.useDrafts.getState()
+  tab.branchDraft('second')
+  tab.editDraft({ text: 'second, edited' })
+  tab.branchDraft('first')
+  expect(tab.useDrafts.getState()).toMatchObject({ current, opened })
+  expect(texts(await openTab())).toEqual(['first', 'second, edited'])
+})
+
 test('when two tabs edit one draft, the second continues in a copy', async () => {
   const one = await openTab()
   one.startDraft('Shared', 'start')

@@ -123,8 +123,8 @@ export function openDraft(draft: Draft): void {
   select(draft, isOpen ? opened : opened + 1)
 }
 
-/** Makes `text` the current draft and keeps all others. A draft with the same text is reused. */
-export function startDraft(name: string, text: string, protocol?: Draft['protocol']): void {
+/** A draft with the same text is reused. */
+function draftWith(name: string, text: string, protocol: Draft['protocol']): Draft {
   // The editor normalises line ends, which would otherwise count as an edit.
   const plain = text.replace(/\r\n?/g, '\n')
   const same = listDrafts().find(
@@ -135,7 +135,21 @@ export function startDraft(name: string, text: string, protocol?: Draft['protoco
   )
   const draft = same ?? fresh({ name, text: plain, ...(protocol && { protocol }) })
   if (!same) save(draft)
-  openDraft(draft)
+  return draft
+}
+
+/** Makes `text` the current draft and keeps all others. */
+export function startDraft(name: string, text: string, protocol?: Draft['protocol']): void {
+  openDraft(draftWith(name, text, protocol))
+}
+
+/** Leaves the current draft as it is, and continues in another. The editor keeps its cursor and its undo history. */
+export function branchDraft(text: string): void {
+  const { current, unsaved } = useDrafts.getState()
+  if (!current) return
+  const draft = draftWith(current.name, text, current.protocol)
+  if (!unsaved.includes(draft)) known.set(draft.id, draft.text)
+  select(draft)
 }
 
 /** Opens this tab's JSON draft, or else the latest. False if there is none. */

@@ -10,7 +10,7 @@ import { ownOpening } from '../store/own-opening.ts'
 import { loadDraft } from './check.ts'
 import { type CodeHandle, CodePane } from './code-pane.tsx'
 import { OpenFile, StorageAlert, saveCurrentDraft, useFileShortcuts } from './draft-files.tsx'
-import { type Draft, editDraft, resumeDraft, startDraft, useDrafts } from './drafts.ts'
+import { branchDraft, type Draft, editDraft, resumeDraft, startDraft, useDrafts } from './drafts.ts'
 import { DraftsDialog } from './drafts-dialog.tsx'
 import { ManualLinks } from './manual-links.tsx'
 import { NewDialog } from './new-dialog.tsx'
@@ -54,7 +54,13 @@ export function Editor(): ReactElement {
     },
     [store],
   )
-  const editText = useCallback((text: string): void => edit({ text }), [edit])
+  const editText = useCallback(
+    (text: string, isReplaced: boolean): void => {
+      if (isReplaced) branchDraft(text)
+      edit({ text })
+    },
+    [edit],
+  )
   const goTo = ({ from }: Problem): void => {
     flushSync(() => setPane('text'))
     code.current?.goTo(from)

@@ -106,7 +106,9 @@ export function CodeEditor({ ref }: { readonly ref: Ref<CodeHandle> }): ReactEle
             pythonState(useCode.getState().text),
             store.getState().document?.exercise,
           )
-    const its = mountCode(host.current, state, (changed) => editCode(store, changed))
+    const its = mountCode(host.current, state, (changed, isReplaced) =>
+      editCode(store, changed, isReplaced),
+    )
     setView(its)
     return () => {
       left = { opened, state: its.state }

@@ -174,11 +174,12 @@ export function openCode(store: StoreApi<Store>): void {
   void renewExercise(store, original)
 }
 
-export function editCode(store: StoreApi<Store>, text: string): void {
+/** A text that is replaced stays under Drafts, and `text` starts another draft. */
+export function editCode(store: StoreApi<Store>, text: string, isReplaced: boolean): void {
   const { document, notify } = store.getState()
   const { protocolDisplay: display, exercise } = original
   useCode.setState({ text })
-  if (draftId === undefined || useDrafts.getState().current?.id !== draftId)
+  if (isReplaced || draftId === undefined || useDrafts.getState().current?.id !== draftId)
     startDraft(document?.title ?? 'Protocol', text, {
       ...(display !== undefined && { display }),
       ...(exercise && { exercise }),
@@ -194,10 +195,8 @@ export function editCode(store: StoreApi<Store>, text: string): void {
   timer = setTimeout(() => loadCode(store), PAUSE_MS)
 }
 
-/** The text so far stays under Drafts. */
 export function replaceCode(store: StoreApi<Store>, text: string): void {
-  draftId = undefined
-  editCode(store, text)
+  editCode(store, text, true)
   useCode.setState(({ opened }) => ({ opened: opened + 1, replaced: null }))
   loadCode(store)
 }
