@@ -2,28 +2,45 @@
 import type { ReactElement, ReactNode } from 'react'
 import { failureOf } from '../../analysis/protocol/failure.ts'
 import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
+import { capital } from '../../analysis/wording/names.ts'
 import { count, groupDigits } from '../../analysis/wording/numbers.ts'
 import { loadProtocol } from '../../protocol/load.ts'
 import type { Protocol } from '../../protocol/model.ts'
 import { notClaimed } from '../../protocol/unclaimed-faults.ts'
 import { CHECK_RUNS, notTriedSentence } from '../../search/results/check.ts'
 import { faultsNotTriedSentence, notTolerated } from '../../search/results/faults-not-tried.ts'
-import { NONE } from '../../trace/record.ts'
 import { Button } from '../controls/button.tsx'
+import type { AppState, RunView } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { violationWords } from '../story/failures.ts'
 import { type CheckState, cancelCheck, showExample } from './use-check.ts'
 import './check.css'
 
+/** What fails in a run, if anything does. */
+export function failureSentence(run: RunView): string | undefined {
+  const { violation } = failureOf(run)
+  if (violation)
+    return `✕ ${violationWords(violation.kind)} ${capital(violation.label).replace(/\.$/, '')}.`
+  return run.summary?.error ? 'The code stops with an error.' : undefined
+}
+
+const failureOnScreen = ({ run }: AppState): string | undefined =>
+  run?.summary ? failureSentence(run) : undefined
+
 function Result({ check }: { readonly check: CheckState }): ReactNode {
   const { status, done, sentence } = check
-  const hasFailedRun = useApp(({ run }) => Boolean(run?.summary && failureOf(run).record !== NONE))
+  const failure = useApp(failureOnScreen)
   if (status === 'no work') return <b>⚠ {sentence}</b>
   if (status === 'running') return 'Checking…'
   if (status === 'failed') return `Check failed: ${sentence}`
   if (status === 'too slow') return `Check stopped. ${sentence}`
   if (status === 'cancelled') return `Cancelled after ${count(done, 'run')} without a violation.`
-  if (hasFailedRun)
-    return <b>⚠ Check found no violation in {count(done, 'run')}, but the run on screen fails.</b>
+  if (failure)
+    return (
+      <b data-tone="bad">
+        {failure} <small>Check found no violation in {count(done, 'other run')}.</small>
+      </b>
+    )
   return <b data-tone="good">✓ No violation in {count(done, 'run')}.</b>
 }
 
@@ -100,18 +117,47 @@ export function LinesNeverRun({
   )
 }
 
+/** They fold away where the steps of another run need the room. */
+function CleanNotes({
+  check,
+  children,
+}: {
+  readonly check: CheckState
+  readonly children: ReactNode
+}): ReactElement {
+  const isFolded = useApp((s) => s.mode.kind === 'watch' || failureOnScreen(s) !== undefined)
+  const notTried = notTriedSentence(check.document, check)
+  const notes = (
+    <>
+      <FaultsTried check={check} />
+      {notTried ? <p className="check-note">⚠ {notTried}</p> : null}
+      <Goals check={check} />
+      {children}
+    </>
+  )
+  if (!isFolded) return notes
+  return (
+    <details className="check-note">
+      <summary>What Check tried</summary>
+      {notes}
+    </details>
+  )
+}
+
 /** `children` describe the run on screen, and are shown unless Check has something else to say. */
 export function CheckBar({
   check,
   onCheck,
+  coverage,
   children,
 }: {
   readonly check: CheckState | null
   readonly onCheck: () => void
+  /** A further note on a clean result. */
+  readonly coverage?: ReactNode
   readonly children: ReactNode
 }): ReactElement {
   const isRunning = check?.status === 'running'
-  const notTried = check?.status === 'clean' && notTriedSentence(check.document, check)
   return (
     <>
       <div className="check-bar">
@@ -130,9 +176,7 @@ export function CheckBar({
           </>
         ) : null}
       </div>
-      {check?.status === 'clean' ? <FaultsTried check={check} /> : null}
-      {notTried ? <p className="check-note">⚠ {notTried}</p> : null}
-      {check?.status === 'clean' ? <Goals check={check} /> : null}
+      {check?.status === 'clean' ? <CleanNotes check={check}>{coverage}</CleanNotes> : null}
     </>
   )
 }

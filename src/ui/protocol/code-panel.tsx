@@ -173,7 +173,11 @@ function Results({
       aria-busy={busy}
       data-settled={!busy && !playing && !awaitsPopups && check?.status !== 'running'}
     >
-      <CheckBar check={check} onCheck={onCheck}>
+      <CheckBar
+        check={check}
+        onCheck={onCheck}
+        coverage={<LinesNeverRun check={check} goTo={goTo} />}
+      >
         {problem ? (
           <button type="button" className="code-error" onClick={() => goTo(problem)}>
             <b>Error in line {problem.line}:</b> {problem.message}
@@ -184,7 +188,6 @@ function Results({
           refused
         )}
       </CheckBar>
-      <LinesNeverRun check={check} goTo={goTo} />
       {problem && hasDocument ? (
         <p className="check-note">The picture shows the last version that ran.</p>
       ) : null}

@@ -2,7 +2,6 @@
 
 import type { ReactElement, ReactNode } from 'react'
 import { failureOf } from '../../analysis/protocol/failure.ts'
-import { capital } from '../../analysis/wording/names.ts'
 import { count, groupDigits, moment } from '../../analysis/wording/numbers.ts'
 import { changedParameters, valuesOf } from '../../document/parameters.ts'
 import type { Counterexample } from '../../search/results/check.ts'
@@ -21,7 +20,7 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { hasClock } from '../store/playback/sandbox-clock.ts'
 import { afterRun } from '../store/runs/when-ready.ts'
 import { Done } from '../story/done.tsx'
-import { violationWords } from '../story/failures.ts'
+import { failureSentence } from './check-bar.tsx'
 import type { CodeHandle } from './code-editor.tsx'
 import { Console } from './console.tsx'
 import { CounterexampleSteps } from './counterexample.tsx'
@@ -44,20 +43,19 @@ export function Verdict({ run, found }: Props): ReactNode {
   const isSandbox = useApp(hasClock)
   if (isSandbox) return null
   if (isPlaying && !found) return 'The run is playing.'
-  const { violation } = failureOf(run)
+  const failure = failureSentence(run)
   const where = !found
     ? ''
     : found.run === 0
       ? ' Found near the last counterexample.'
       : ` Found in run\u00a0${groupDigits(found.run)}.`
-  if (violation)
+  if (failure)
     return (
       <b data-tone="bad">
-        ✕ {violationWords(violation.kind)} {capital(violation.label).replace(/\.$/, '')}.
+        {failure}
         <small>{where}</small>
       </b>
     )
-  if (run.summary?.error) return <b data-tone="bad">The code stops with an error.{where}</b>
   return run.setup.checks.length === 0
     ? 'There are no invariants yet. Add a function under @always.'
     : 'This run violates no invariant.'
