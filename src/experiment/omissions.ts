@@ -32,7 +32,16 @@ export function omissionsOf(experiment: Experiment): RunInputs[] {
 const fails = ({ violations, limits = [] }: RunSummary, id: string): boolean =>
   [...violations, ...limits].some(({ check }) => check === id)
 
-/** A fault counts unless a run without it has the same failure. If that leaves none, all count. */
+const REPAIRS: Readonly<Record<string, string>> = {
+  crash: 'reboot',
+  halt: 'reboot',
+  disconnect: 'reconnect',
+}
+
+/**
+ * A fault counts unless a run without it has the same failure. If that leaves none, all count.
+ * Its repair counts with it, or a crashed node would seem to run on.
+ */
 export function necessaryFaults(context: Context, failure: InvariantStatus): Fault[] {
   const { faults, omissions = [], run } = context
   const changes = faults.filter(({ isChange, at }) => isChange && at <= (failure.record ?? NONE))
@@ -44,5 +53,12 @@ export function necessaryFaults(context: Context, failure: InvariantStatus): Fau
     const without = omissions.find(({ inputs }) => JSON.stringify(inputs.interventions) === others)
     return !without?.summary || isHeal(fault) || !fails(without.summary, failure.id)
   })
-  return needed.every(isHeal) ? changes : needed
+  if (needed.every(isHeal)) return changes
+  const repairs = needed.map(({ at, intervention: { action, target } }) =>
+    changes.find(
+      ({ at: its, intervention }) =>
+        its > at && intervention.target === target && intervention.action === REPAIRS[action],
+    ),
+  )
+  return changes.filter((fault) => needed.includes(fault) || repairs.includes(fault))
 }

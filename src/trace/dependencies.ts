@@ -38,8 +38,12 @@ export interface Operation {
 
 /** What an invariant looked at when it failed. */
 export interface Evidence {
-  /** The variables that it read, on the nodes that decided it. */
-  readonly variables: readonly { readonly host: EntityId; readonly name: string }[]
+  /** The variables that it reads, on the nodes that decided it. It may have stopped before it read some of them. */
+  readonly variables: readonly {
+    readonly host: EntityId
+    readonly name: string
+    readonly isRead: boolean
+  }[]
   /** The lines that it executed. */
   readonly lines: readonly number[]
   readonly operations: readonly Operation[]

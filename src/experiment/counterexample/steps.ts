@@ -58,7 +58,9 @@ export function explainCounterexample(
   const room = last ? MOST_HANDLERS - suspects.length : undefined
   const ofLosses = stoppedMessageStops(context, failure, faults, slice).slice(0, room)
   const ofFaults = faultStops(context, faults, slice, ofHandlers)
-  const stops = [...ofFaults, ...ofLosses, ...ofHandlers].sort((a, b) => a.at - b.at)
+  // A fault at a handler's last record follows that handler, unless the handler ends the story.
+  const place = last ? -1 : ofHandlers.length
+  const stops = ofHandlers.toSpliced(place, 0, ...ofFaults, ...ofLosses).sort((a, b) => a.at - b.at)
   const show = subjectOf(context, failure, slice, suspects, stops)
   const begin = Math.min(
     witness,

@@ -31,7 +31,10 @@ function stopOf({ run }: Context, losses: readonly PictureEvent[]): Stop[] {
   ]
 }
 
-/** The first message of each name that the faults stop, if its handler has a part in the failure. */
+/**
+ * The first message of each name that the faults stop, if its handler has a part in the failure. The first loss of a
+ * waiting node always has, because it began the wait, even if the node has gone on to other work since.
+ */
 export function stoppedMessageStops(
   context: Context,
   { witness, stuck }: Failure,
@@ -45,17 +48,20 @@ export function stoppedMessageStops(
   const sentAt = ({ item, at }: PictureEvent): RecordIndex => item?.at ?? at
   const losses = faults
     .flatMap((fault) => stoppedBy(context, fault))
-    .filter((loss) => {
-      const sender = handlerAt(trace, sentAt(loss))
-      return loss.at <= witness && sender && hasPart(sender)
-    })
+    .filter(({ at }) => at <= witness)
     .sort((a, b) => a.at - b.at)
-  return [...groupBy(losses, ({ at }) => sentMessage(trace, trace.entity(at))?.name).values()]
-    .slice(0, MOST_STOPPED)
-    .flatMap((alike) =>
-      stopOf(
-        context,
-        alike.filter(({ item }) => item === alike[0]?.item),
-      ),
-    )
+  const nameOf = ({ at }: PictureEvent): unknown => sentMessage(trace, trace.entity(at))?.name
+  const first = losses.find(({ item, node }) =>
+    [item?.node, node].some((end) => end && stuck?.waiting.has(end.host)),
+  )
+  const telling = losses.filter((loss) => {
+    const sender = handlerAt(trace, sentAt(loss))
+    return (first && loss.item === first.item) || (sender && hasPart(sender))
+  })
+  return [...groupBy(telling, nameOf).values()].slice(0, MOST_STOPPED).flatMap((alike) =>
+    stopOf(
+      context,
+      alike.filter(({ item }) => item === alike[0]?.item),
+    ),
+  )
 }

@@ -5,7 +5,13 @@ import type { Addition } from '../../analysis/lesson/picture-mode.ts'
 import { indexesOf } from '../../analysis/lesson/records.ts'
 import { sentMessage } from '../../analysis/protocol/code-trace.ts'
 import type { Write } from '../../analysis/protocol/dependencies.ts'
-import { type Handler, handlerAt, lastRecordOf, timerOf } from '../../analysis/protocol/handlers.ts'
+import {
+  type Handler,
+  handlerAt,
+  handlersOf,
+  lastRecordOf,
+  timerOf,
+} from '../../analysis/protocol/handlers.ts'
 import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
 import { literal } from '../../analysis/wording/marks.ts'
 import { distinctAscending } from '../../base/arithmetic.ts'
@@ -203,14 +209,44 @@ function statedLoss(model: LessonModel, { intervention, at }: Fault): string {
   return loss ? ` It ${loss.act}, because ${loss.reason}.` : ''
 }
 
+/** What a restarted node does at its start, if that is in the slice and has no stop of its own. */
+function startStop(
+  context: Context,
+  fault: Fault,
+  slice: Slice,
+  others: readonly Stop[],
+): Stop | undefined {
+  if (fault.intervention.action !== 'reboot') return undefined
+  const { trace } = context.run.model
+  const start = handlersOf(trace).find(({ at }) => at >= fault.at)
+  if (start?.name !== 'start' || start.host !== fault.node?.host) return undefined
+  if (others.some(({ at }) => at === lastRecordOf(trace, start))) return undefined
+  const writes = start.writes.filter((write) => write.verb !== 'loses' && slice.has(write))
+  const effects = [
+    ...start.sends.filter((each) => slice.has(each)).slice(0, 1),
+    ...writes.toReversed(),
+  ]
+  if (effects.length === 0) return undefined
+  const handler = { ...start, writes }
+  return handlerStop(context, { handler, effects, others: [], role: undefined, timer: undefined })
+}
+
+/** A fault on a message is told after the whole handler that sends it. */
+function toldAt(trace: Trace, { item, intervention, at }: Fault): RecordIndex {
+  const sender =
+    item?.type === 'message' && intervention.action !== 'stall' && handlerAt(trace, item.at)
+  return sender ? Math.max(at, lastRecordOf(trace, sender)) : at
+}
+
 /** Equal faults share one stop, at the last of them, unless another stop lies between them. */
 export function faultStops(
-  { run }: Context,
+  context: Context,
   faults: readonly Fault[],
   slice: Slice,
   between: readonly Stop[],
 ): Stop[] {
-  const { trace } = run.model
+  const { model } = context.run
+  const { trace } = model
   const placeOf = (fault: Fault): string => {
     // Each restart has its own losses.
     if (lossesAt(trace, fault).length > 0) return `${fault.at}`
@@ -225,19 +261,19 @@ export function faultStops(
     const writes = lost.slice(0, MOST_LOSSES)
     const lines = distinctAscending(writes.map(({ line }) => line))
     const start = writes[0] && handlerAt(trace, writes[0].record)
-    const loses = start
-      ? ` It ${lossWords(lost)}${lineWords(lines)}.`
-      : statedLoss(run.model, fault)
+    const loses = start ? ` It ${lossWords(lost)}${lineWords(lines)}.` : statedLoss(model, fault)
+    const then = startStop(context, fault, slice, between)
+    const drawn = fault.item
+      ? [fault.item.at]
+      : fault.drawn.flatMap((each) => sentMessage(trace, trace.entity(each))?.record ?? each)
     return {
-      at: start ? lastRecordOf(trace, start) : fault.at,
-      sentence: fault.label.replace(/\.$/, `${times}.`) + loses,
+      at: then?.at ?? (start ? lastRecordOf(trace, start) : toldAt(trace, fault)),
+      sentence: fault.label.replace(/\.$/, `${times}.`) + loses + (then ? ` ${then.sentence}` : ''),
       machine: fault.node && trace.nameOf(fault.node.host),
       isFault: true,
-      lines,
-      writes,
-      drawn: fault.item
-        ? [fault.item.at]
-        : fault.drawn.flatMap((each) => sentMessage(trace, trace.entity(each))?.record ?? each),
+      lines: [...lines, ...(then?.lines ?? [])],
+      writes: [...writes, ...(then?.writes ?? [])],
+      drawn: [...drawn, ...(then?.drawn ?? [])],
       anchors: fault.drawn,
     }
   })

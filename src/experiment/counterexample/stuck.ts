@@ -9,6 +9,8 @@ import { type Effect, isWrite, pathOf, power, readsOf, unusualIn } from './slice
 
 /** A waiting node is one whose variables the goal has read. */
 export interface Stuck {
+  /** The hosts of the waiting nodes. */
+  readonly waiting: ReadonlySet<number>
   /** Whether a handler takes part in the stuck work, and not in operations that succeed. */
   readonly involves: (handler: Handler) => boolean
   /** The handlers that received a message and did nothing. They are always shown. */
@@ -92,5 +94,10 @@ export function stuckOf(context: Context, evidence: Evidence): Stuck {
       const own = waiting.has(handler.host) ? WEIGHTS.waiting : 1
       return [handler, weight * own * power(WEIGHTS.earlier, i)] as const
     })
-  return { involves, ignoring, roots: [...ignoring.map((each) => [each, 1] as const), ...weighted] }
+  return {
+    waiting,
+    involves,
+    ignoring,
+    roots: [...ignoring.map((each) => [each, 1] as const), ...weighted],
+  }
 }

@@ -166,7 +166,7 @@ function scoresOf(
   for (const handler of all) {
     const effects = effectsIn(slice, handler)
     const weight = Math.max(effects[0]?.[1] ?? 0, roots.get(handler) ?? 0)
-    // A restart needs no step of its own, because the fault's sentence says what it loses.
+    // A restart needs no step of its own, because the fault's sentence says what it loses and does.
     const isRestart = handler.writes.some(({ verb }) => verb === 'loses')
     // The library's client has no line that could be wrong, and the picture draws its operations.
     const isBuiltIn = code[Number.parseInt(handler.lines, 10) - 1]?.startsWith('class ')

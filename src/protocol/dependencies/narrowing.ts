@@ -75,8 +75,8 @@ export function narrowParts(
 export type Variable = readonly [machine: Machine, name: string]
 
 /**
- * An invariant may stop before it reads the variable that is wrong. So each name that it read anywhere counts on
- * every node without which it holds. If there is no such node, the variables are those that it read.
+ * An invariant may stop before it reads the variable that is wrong. So each name that it read counts on every
+ * node of that class without which it holds. If there is no such node, the variables are those that it read.
  */
 export function decidingVariables(
   read: readonly Variable[],
@@ -93,6 +93,12 @@ export function decidingVariables(
   // The node that it looked at last is the one at which it failed.
   const machines = new Set([...deciding, ...read.slice(-1).map(([machine]) => machine)])
   return [...machines].flatMap((machine) =>
-    names.filter((name) => machine.state.fields.has(name)).map((name) => [machine, name] as const),
+    names
+      .filter(
+        (name) =>
+          machine.state.fields.has(name) &&
+          read.some(([{ id }, its]) => its === name && id.kind === machine.id.kind),
+      )
+      .map((name) => [machine, name] as const),
   )
 }

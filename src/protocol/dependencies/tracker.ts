@@ -271,9 +271,12 @@ export class Tracker {
       operations.length > 0
         ? (deciding as Written[]).sort(latestFirst)
         : narrowParts(reads.writes().sort(latestFirst), partOf, matters)
-    const variables = decidingVariables([...judged.variables.values()], matters).map(
-      ([machine, name]) => ({ host: this.hosts.get(machine) ?? NONE, name }),
-    )
+    const read = [...judged.variables.values()]
+    const variables = decidingVariables(read, matters).map(([machine, name]) => ({
+      host: this.hosts.get(machine) ?? NONE,
+      name,
+      isRead: read.some((each) => each[0] === machine && each[1] === name),
+    }))
     this.evidence.set(record, { variables, lines: [...judged.lines], operations, comparison })
     // What is missing cannot be seen in the picture, so the last removal comes first.
     const removal = writes.filter(({ verb }) => verb === 'removes').slice(0, 1)

@@ -81,6 +81,15 @@ function counted(node: Expression | undefined, latest: Latest): string {
   return text && text.length <= VALUE_MAX ? `, the size of ${text}` : ''
 }
 
+/** A literal shows its own value. */
+function isLiteral(node: Expression): boolean {
+  let hasName = false
+  walk(node, ({ kind }) => {
+    hasName ||= kind === 'name'
+  })
+  return !hasName
+}
+
 /** Such as “n == 1” is false: n is 2. Undefined if no single comparison decided. */
 export function comparisonWords(
   { value, test, source }: Return,
@@ -108,7 +117,7 @@ export function comparisonWords(
   const operands = isEquality ? differing(...(all as [Operand, Operand])) : all
   const texts = operands.map((each) => textOf(each.value))
   const values = operands.flatMap(({ code, node: own }, i) => {
-    if (own?.kind === 'constant' || own?.kind === 'float' || code === texts[i]) return []
+    if ((own && isLiteral(own)) || code === texts[i]) return []
     const isSide = own && code.length > CODE_MAX && node.operands.length === 2
     const name = isSide ? `its ${i === 0 ? 'left' : 'right'} side` : code
     return `${name} is ${fitValueText(texts[i] as string, VALUE_MAX, texts)}${counted(own, latest)}`

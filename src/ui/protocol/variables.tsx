@@ -126,7 +126,9 @@ function Row({
       </th>
       {table.columns.map(({ name, cells, texts, lists }) => {
         const cell = cells[row]
-        const isRead = evidence?.variables.some((each) => each.host === host && each.name === name)
+        const isRead = evidence?.variables.some(
+          (each) => each.isRead && each.host === host && each.name === name,
+        )
         const words = `${node}’s ${name} is ${cell?.value}${cell?.before ? `, and was ${cell.before}` : ''}. Go to its previous change.`
         return (
           <td key={name} data-read={isRead}>
