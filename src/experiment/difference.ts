@@ -8,6 +8,8 @@ export type Novelty = 'same' | 'moved' | 'new'
 
 export interface Difference {
   noveltyOf(event: PictureEvent): Novelty
+  /** When the baseline has an event that is not new. */
+  usualTimeOf(event: PictureEvent): number | undefined
   /** The baseline's events that never come, in order, with their times. */
   readonly missing: readonly (PictureEvent & { readonly time: number })[]
 }
@@ -27,6 +29,7 @@ function grouped(
 /** Without a baseline, every event is new. */
 export function differenceOf(model: LessonModel, baseline: LessonModel | undefined): Difference {
   const novelties = new Map<PictureEvent, Novelty>()
+  const usualTimes = new Map<PictureEvent, number | undefined>()
   let [own, others] = [pictureEventsOf(model), baseline ? pictureEventsOf(baseline) : []]
   // Equal times are paired first, so that one extra event does not displace all later ones.
   for (const novelty of ['same', 'moved'] as const) {
@@ -39,12 +42,14 @@ export function differenceOf(model: LessonModel, baseline: LessonModel | undefin
       if (!other) continue
       paired.add(other)
       novelties.set(event, novelty)
+      usualTimes.set(event, baseline?.trace.time(other.at))
     }
     own = own.filter((event) => !novelties.has(event))
     others = others.filter((event) => !paired.has(event))
   }
   return {
     noveltyOf: (event) => novelties.get(event) ?? 'new',
+    usualTimeOf: (event) => usualTimes.get(event),
     missing: others.map((event) => ({ ...event, time: baseline?.trace.time(event.at) ?? 0 })),
   }
 }

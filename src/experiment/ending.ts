@@ -17,7 +17,7 @@ interface Finding {
   readonly evidence: string
   /** Equal for findings that differ only in their machines and values, such as two requests that fail. */
   readonly kind: string
-  /** The message of an error in the code, which names the remedy. */
+  /** What stands under the evidence: the message of an error in the code, or that the goals are met nevertheless. */
   readonly message?: string
 }
 
@@ -73,7 +73,7 @@ const chosenOf = (
   subject: Trial['subject'],
 ): TimedOperation | undefined => operations.find(({ index }) => index === subject) ?? operations[0]
 
-const findingOf = (operation: TimedOperation): Finding => ({
+export const findingOf = (operation: TimedOperation): Finding => ({
   evidence: fateSentence(operation),
   kind: `${operation.plural} ${operation.state} ${operation.isInterrupted}`,
 })

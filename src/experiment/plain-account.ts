@@ -1,9 +1,10 @@
 /**
  * Describes a run whose code states no operations, such as a student's protocol or a teacher's script. Its names are quoted
- * and never interpreted. The headline is an error, a failed invariant, or the first message that no longer arrives.
+ * and never interpreted. The headline is an error, a failed invariant or request, or the first message that no longer arrives.
  */
 
 import { handlerAt } from '../analysis/protocol/handlers.ts'
+import { distinctTimes } from '../analysis/wording/numbers.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Context } from './context.ts'
 import { failureWords } from './counterexample/failure-words.ts'
@@ -13,13 +14,14 @@ import { handlerStop } from './counterexample/stops.ts'
 import { quorumOf, suspectsOf } from './counterexample/suspects.ts'
 import { byMachineAndRule } from './decisions.ts'
 import { type Difference, differenceOf } from './difference.ts'
+import type { Trial } from './ending.ts'
 import { eventsAt, nameOf, type PictureEvent, triggerBehind, triggerOfEvent } from './events.ts'
 import { failureOf, failuresIn, isErrorFirst, newFailures } from './failures.ts'
 import { listOf } from './list.ts'
-import { differs, fateSentence } from './operations.ts'
+import { differs, fateSentence, type TimedOperation, takesOtherTime } from './operations.ts'
 import { eventPoint, type Point } from './points.ts'
 import type { Account } from './result.ts'
-import { trialOfRequests } from './script-requests.ts'
+import { trialOfRequests, unservedRequest } from './script-requests.ts'
 import { asTitle, eventSentence, messageName, type Words } from './sentences.ts'
 import { metricChanges } from './table.ts'
 
@@ -105,6 +107,9 @@ export function withEventsBehind(
   return [...points, ...added].sort((a, b) => a.at - b.at)
 }
 
+const noFailureIn = (run: Context['run']): string =>
+  failuresIn(run).length > 0 ? 'No further invariant fails.' : 'No invariant fails.'
+
 /** What differs first among the messages that arrive, and the record that shows it. */
 function differenceIn(
   context: Context,
@@ -124,9 +129,12 @@ function differenceIn(
   )
   const isStruck = ({ node }: PictureEvent): boolean => node?.host === fault?.node?.host
   const absent = ceased.find((each) => !isStruck(each)) ?? ceased[0]
-  const text = failuresIn(run).length > 0 ? 'No further invariant fails.' : 'No invariant fails.'
+  const text = noFailureIn(run)
   if (absent) {
-    const verb = latest.has(keyOf(absent)) ? 'no longer' : 'never'
+    const hasCome = arrivals.some(
+      (each) => keyOf(each) === keyOf(absent) && messageName(each) === messageName(absent),
+    )
+    const verb = hasCome ? 'no longer' : 'never'
     const title = `${absent.node?.name} ${verb} receives ${messageName(absent)} from ${absent.item?.node.name}`
     return { title: asTitle(title), text, record: NONE }
   }
@@ -140,20 +148,23 @@ function differenceIn(
       : 'The same messages arrive as'
     return { title: `${count} before`, text, record: NONE }
   }
-  const how = again
-    ? 'after the loss'
-    : difference.noveltyOf(event) === 'new'
-      ? 'more often than before'
-      : 'at another time'
-  return { title: `${asTitle(eventSentence(event))} ${how}`, text, record: event.at }
+  const [atNs, usualNs] = [trace.time(event.at), difference.usualTimeOf(event)]
+  const told = (how: string): string => `${asTitle(eventSentence(event))} ${how}`
+  if (again || usualNs === undefined)
+    return {
+      title: told(again ? 'after the loss' : 'more often than before'),
+      text,
+      record: event.at,
+    }
+  // A title holds for a whole window of the map, and so the times stand under it.
+  const title = told(`${atNs > usualNs ? 'later' : 'earlier'} than before`)
+  const times = `It arrives at ${distinctTimes(atNs, usualNs).join(' instead of ')}.`
+  return { title, text: `${times} ${text}`, record: event.at }
 }
 
 /** A reply that reaches a restarted machine arrives as before, but its request has failed. */
-function failedRequest({ run, baseline }: Context): string | undefined {
-  const pairs = (baseline && trialOfRequests(run, baseline)?.pairs) ?? []
-  const request = pairs.find((each) => differs(each) && each.after?.state === 'failed')?.after
-  return request ? asTitle(fateSentence(request)) : undefined
-}
+const failedRequest = ({ pairs }: Trial): TimedOperation | undefined =>
+  pairs.find((each) => differs(each) && each.after?.state === 'failed')?.after
 
 export function plainAccount(context: Context): Account {
   const { run, events, baseline } = context
@@ -172,15 +183,22 @@ export function plainAccount(context: Context): Account {
   const isMissing = difference.missing.some(({ item }) => item)
   const isIdle = changed.length === 0 && !isMissing
   const points = listOf(context, byMachineAndRule)
-  const unanswered = isIdle ? failedRequest(context) : undefined
+  const requests = failed || !baseline ? null : trialOfRequests(run, baseline)
+  const unanswered =
+    requests && (unservedRequest(requests) ?? (isIdle ? failedRequest(requests) : undefined))
+  const words = unanswered
+    ? { title: asTitle(fateSentence(unanswered)), text: noFailureIn(run) }
+    : different
   const verdict = isIdle ? 'no effect' : record === NONE && isMissing ? 'changed' : 'tolerated'
   return {
     verdict:
       failures[0]?.state === 'violated' ? 'violation' : failed || unanswered ? 'changed' : verdict,
-    words: failed ?? { ...different, title: unanswered ?? different.title },
+    words: failed ?? words,
     operation: undefined,
     points: failed ? withEventsBehind(context, points, violation) : points,
     comparison: failed ? [] : metricChanges(context),
-    witness: failed ? violation : record,
+    witness: failed ? violation : (unanswered?.end ?? record),
+    // The request that the fault delays is played until its reply.
+    settled: requests?.pairs.find(takesOtherTime)?.after?.end ?? 0,
   }
 }

@@ -14,7 +14,7 @@ import {
   stretchOf,
 } from '../experiment/fault-points.ts'
 import { differs, operationsOf, pairsOf } from '../experiment/operations.ts'
-import { trialOfRequests } from '../experiment/script-requests.ts'
+import { endingOfScript, trialOfRequests } from '../experiment/script-requests.ts'
 import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
 import { type Intervention, type RunInputs, withFault } from '../trace/run-inputs.ts'
 import { headed } from './heading.ts'
@@ -73,8 +73,11 @@ export function outcomeOf({ document, baseline }: FaultMap, run: ExplainedRun): 
   const explanation = explain({ document, run, baseline, showsCode: false }) as Explanation
   const { case: written, steps, failed, subject } = explanation
   const verdict = explanation.verdict ?? 'no effect'
-  const judged = trialOfRequests(run, baseline) ?? { run, baseline, pairs: pairsOf(run, baseline) }
-  const ending = endingOf({ ...judged, subject }, written?.effect)
+  const trial = { run, baseline, pairs: pairsOf(run, baseline), subject }
+  const requests = trialOfRequests(run, baseline)
+  const ending = requests
+    ? endingOfScript(trial, requests, written?.effect)
+    : endingOf(trial, written?.effect)
   const { result, evidence } = ending
   if (written) {
     const { id, effect, title, text } = written
@@ -82,7 +85,7 @@ export function outcomeOf({ document, baseline }: FaultMap, run: ExplainedRun): 
     const key = `${id} ${result}`
     return { key, kind: id, case: id, verdict, result, evidence: untold, title, text }
   }
-  const fates = judged.pairs.filter(differs).map(({ before, after }) => {
+  const fates = (requests ?? trial).pairs.filter(differs).map(({ before, after }) => {
     const { machine, label } = after ?? before ?? {}
     return [machine, label, before?.index, after?.state, after?.result]
   })

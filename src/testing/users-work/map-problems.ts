@@ -29,10 +29,10 @@ function isServed(trace: Trace, end: RecordIndex): boolean {
   return !reply || new DataView(reply.buffer, reply.byteOffset).getUint32(0) !== Result.refused
 }
 
-/** A run's operations, or the Sends of a script without goals. */
+/** A run's operations, or else the Sends of its scripts. */
 function workOf(run: ExplainedRun): readonly Work[] {
   const { trace, setup, work } = run.model
-  if (!setup.scripts || hasGoals(run) || work().operations.length > 0) return work().operations
+  if (!setup.scripts || work().operations.length > 0) return work().operations
   return recordsOf(trace, ['sendOpen']).map(({ index, entity }) => {
     const end = trace.closeOf(index)
     const state = end === NONE ? 'waiting' : isServed(trace, end) ? 'done' : 'failed'
@@ -66,7 +66,11 @@ function claimsOf(
   const isQuoted = (each: Work): boolean => !!each.sentence && sentence.startsWith(each.sentence)
   const isOver = summary.endReason === 'quiescent'
   const usuallyDone = inState(usual, 'done')
-  const isLessDone = done.length < usuallyDone.length
+  // A script may meet its goals with fewer Sends, and with failures that are part of its design.
+  const isOpenEnded = !!model.setup.scripts && hasGoals(run) && model.work().operations.length === 0
+  const isLessDone = !isOpenEnded && done.length < usuallyDone.length
+  const isUsual = ({ host, state }: Work): boolean =>
+    isOpenEnded && usual.some((each) => each.host === host && each.state === state)
   const tellsOwnLoss = OWN_LOSS.test(sentence)
   const claims = {
     wrong: {},
@@ -85,9 +89,11 @@ function claimsOf(
       'no work fails or waits on a machine that keeps running': ![
         ...failed,
         ...(isOver ? waiting : []),
-      ].some(isSpared),
+      ].some((each) => isSpared(each) && !isUsual(each)),
       'the machines that keep running do all their work':
-        !isOver || done.filter(isSpared).length >= usuallyDone.filter(isSpared).length,
+        !isOver ||
+        isOpenEnded ||
+        done.filter(isSpared).length >= usuallyDone.filter(isSpared).length,
       'the sentence admits that less is done': !isOver || !isLessDone || tellsOwnLoss,
       'others do finish their work': !tellsOwnLoss || done.some(isSpared),
       'the sentence tells of no failure':

@@ -1,0 +1,43 @@
+// The map and Watch it on a script that has both a goal and requests.
+import { expect, test } from 'vitest'
+import { defaultInputs } from '../document/default-inputs.ts'
+import { parseFault } from '../search/mutants.ts'
+import { usersDocument } from '../testing/users-work/users-work.ts'
+import { faultMapOf, outcomeOf, runWith } from '../what-if/fault-map.ts'
+import { explain } from './explain.ts'
+
+const document = usersDocument('tickets.scenario.json')
+const map = await faultMapOf(document, defaultInputs(document), 'crash')
+
+async function watch(fault: string) {
+  const run = await runWith(map, parseFault(fault))
+  const last = explain({ document, run, baseline: map.baseline })?.steps.at(-1)
+  const { unfolded, trace } = run.model
+  const arrived = unfolded.all
+    .filter(
+      ({ type, end }) => type === 'message' && trace.time(end) <= (last?.picture.to.time ?? 0),
+    )
+    .map(({ label }) => label)
+  return { outcome: outcomeOf(map, run), last, arrived }
+}
+
+test.each([
+  ['155ms:crash:F', 'W2’s request “BEGIN” gets no reply'],
+  ['316ms:reboot:F', 'W2’s request “B +1” gets the reply REFUSED'],
+])('after %s, a met goal does not hide that a request fails', async (fault, evidence) => {
+  const { outcome, last } = await watch(fault)
+  const text = 'The goal “Boards agree” is met'
+  expect(outcome).toMatchObject({ result: 'failed', evidence, text })
+  expect(last?.title).toBe(evidence)
+})
+
+test('a crashed machine’s own request leaves a met goal OK', async () => {
+  expect((await watch('316ms:crash:W2')).outcome.result).toBe('ok')
+})
+
+test.each([
+  ['316ms:reboot:F', 'REFUSED'],
+  ['135ms:reboot:F', 'COMMITTED'],
+])('Watch it plays %s until the reply %s has arrived', async (fault, reply) => {
+  expect((await watch(fault)).arrived).toContain(reply)
+})
