@@ -41,3 +41,9 @@ test.each([
 ])('Watch it plays %s until the reply %s has arrived', async (fault, reply) => {
   expect((await watch(fault)).arrived).toContain(reply)
 })
+
+test('a transaction that never began is not said to be forgotten, and the goal’s time is told once', async () => {
+  const { last } = await watch('114.4ms:crash:W1')
+  expect(last?.causes?.at(-1)?.sentence).toContain('F does not know the transaction')
+  expect(last?.text).toMatch(/^Still false when the run ends/)
+})

@@ -19,9 +19,9 @@ export function failureWords(context: Context, failure: InvariantStatus, isNow: 
   const { label, state, kind } = failure
   const sentence = inPictureWords(context.run.model, failure.sentence ?? '')
   const isAtEnd = !isNow && (kind === 'liveness' || state !== 'violated')
-  // The stock sentence for a bare result already says when the invariant is false.
-  const text =
-    sentence && isAtEnd && !bareResultOf(context, failure) ? AT_THE_END + sentence : sentence
+  // The stock sentences of a bare result and of a script's goal already say when it is false.
+  const saysWhen = bareResultOf(context, failure) || sentence.includes('when the run ends')
+  const text = sentence && isAtEnd && !saysWhen ? AT_THE_END + sentence : sentence
   if (kind === 'liveness') return { title: `The goal “${capital(label)}” is not met`, text }
   const verdict = state === 'violated' ? 'is violated' : 'can no longer be guaranteed'
   return { title: `“${capital(label)}” ${verdict}`, text }

@@ -41,7 +41,7 @@ export function* Operate(
 export function* Commit(server: Pid, id: TransactionId): Step<Ended> {
   const request = message(Request.commit, id)
   return endOf(
-    yield* ask(server, request, 'cannot tell the outcome', 'no longer knows the transaction'),
+    yield* ask(server, request, 'cannot tell the outcome', 'does not know the transaction'),
   )
 }
 
