@@ -76,7 +76,7 @@ test('a loss that touches no operation still says how it is noticed', async () =
 test('a restart says why the work of its program does not go on', async () => {
   const fault = '4.118706555s:reboot:R1'
   const { causes } = await tell('swap-the-name', [fault], { editors: 1, servers: 1 })
-  expect(causes).toContain('Its program dies with the machine')
+  expect(causes).toContain('The processes on it die with the machine')
 })
 
 test('a partition names a machine that has no card', async () => {

@@ -25,6 +25,8 @@ export interface Ending extends Finding {
   readonly result: EndResult
   /** The machines that wait as well as the one whose operation gives the evidence. */
   readonly alsoWaiting?: readonly string[]
+  /** The run without the fault is wrong in the same way. */
+  readonly isInherited?: boolean
 }
 
 /** The kind of an ending that is `ok` although the evidence tells of work that a crash has cost its own machine. */
@@ -146,7 +148,12 @@ const CASE_RESULTS = { succeeds: 'ok', fails: 'failed', blocks: 'blocked' } as c
 export function endingOf(trial: Trial, effect?: WrittenCase['effect']): Ending {
   const { run, baseline, pairs, subject } = trial
   const wrong = wrongOf(run, subject)
-  if (wrong) return { result: 'wrong', ...wrong }
+  if (wrong) {
+    const isInherited =
+      pairs.every(({ change }) => change !== 'wrong') &&
+      wrongOf(baseline, subject)?.evidence === wrong.evidence
+    return { result: 'wrong', ...wrong, isInherited }
+  }
   if (effect && effect !== 'harms') return { result: CASE_RESULTS[effect], evidence: '', kind: '' }
   // A crash excuses an operation, but not the machines that are left waiting for it.
   const abandoned = operationsOf(run).find(({ leavesWaiting }) => leavesWaiting)
@@ -159,6 +166,10 @@ export function endingOf(trial: Trial, effect?: WrittenCase['effect']): Ending {
   // A system's own liveness check is also violated by work that is given up cleanly, such as an open without a name server.
   const { protocol, scripts } = run.model.setup
   if (blocked && (waiting || protocol || scripts)) return blocked
-  const loss = lossOf(trial, work.losses)
+  // What a crashed client has begun may go on elsewhere, and so its sequel is not said not to take place.
+  const isSequel =
+    work.losses.length > 0 && work.losses.every(({ before, after }) => !after && before?.isShared)
+  const begun = isSequel ? work.ownLosses.filter(({ after }) => after) : []
+  const loss = lossOf(trial, [...begun, ...work.losses])
   return loss ? { result: 'failed', ...loss } : (blocked ?? goodEnding(trial, work))
 }

@@ -23,7 +23,7 @@ export interface Point extends Omit<Cause, 'number'> {
 
 /** How many of the diagram's items after a decision are searched for its effect. */
 const ITEMS_SEARCHED = 24
-const PROGRAM_DIES = 'Its program dies with the machine'
+const PROCESSES_DIE = 'The processes on it die with the machine'
 
 /** The label for a fault that has no arrow or bar of its own. An action that is missing here is labelled with its name. */
 const MARKS: Readonly<Record<string, string>> = {
@@ -66,7 +66,7 @@ export function faultPoint(context: Context, fault: Fault): Point {
         ? after.end === crash && after.host === node?.host
         : before?.host === node?.host && !before?.isShared,
     )
-  const reason = stated?.reason ?? (endsWork ? PROGRAM_DIES : undefined)
+  const reason = stated?.reason ?? (endsWork ? PROCESSES_DIE : undefined)
   const why = stated ? `It **${stated.act}**, because ${reason}` : reason
   const mark = markOf(context, fault)
   const isGiven = !isChange && context.subject === undefined

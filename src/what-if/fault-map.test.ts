@@ -8,7 +8,13 @@ import { libraryDocument } from '../registry/catalogue.ts'
 import { sweepResults } from '../testing/case-sweep/results.ts'
 import { textOf } from '../ui/what-if/case-words.ts'
 import { faultMapOf, outcomeOf, runWith, tryPoint } from './fault-map.ts'
-import { instantsNote, isOfOneInstant, linesOf } from './results/window-list.ts'
+import {
+  instantsNote,
+  isOfOneInstant,
+  linesOf,
+  openedAt,
+  sentenceOf,
+} from './results/window-list.ts'
 import { windowsOf } from './results/windows.ts'
 
 const mapWith = (id, parameters, seed?) => {
@@ -217,9 +223,11 @@ test('crashes that leave the same machines waiting share one window, which names
     'P3 cannot enter without a GRANT from S; P2 also waits.',
     'P2 cannot enter without a GRANT from S.',
   ])
+  const last = blocked[0].windows.at(-1)
+  expect(openedAt(blocked[0], last).heading).toBe('P2 cannot enter without a GRANT from S')
   const [first] = linesOf([], await progressOf(map, 'P1'))
   expect([first.heading, textOf(first), first.result]).toEqual([
-    'Only the crashed machine’s own work is lost, and the others finish theirs',
+    'The crashed machine does not finish its work, but the others finish theirs',
     'P1 crashes before its request to enter.',
     'ok',
   ])
@@ -293,3 +301,22 @@ test('a stream that lacks only its end is not said to stop after all its records
   expect(sentences).toContain('Every record arrives, but the end of the stream does not')
   expect(sentences.join()).not.toContain('10 of 10')
 }, 60_000)
+
+test('a program whose user crashes after START still runs', async () => {
+  const map = await mapWith('host-selection', { hosts: 6 })
+  expect(await outcomeAt(map, 5005e6, 'U1')).toMatchObject({
+    result: 'ok',
+    evidence: 'U1’s program starts on H6, but U1 crashes before it is told',
+  })
+  expect(await outcomeAt(map, 5000.5e6, 'U1')).toMatchObject({
+    result: 'failed',
+    evidence: 'U1’s program start is cut short by a crash',
+  })
+})
+
+test.each([
+  ['global-names', 100e6, 'org', /old address of www.uni.edu, with or without this fault$/],
+  ['rpc-stubs', 154e6, 'A', /^No operation’s result changes$/],
+])('in %s, a harmless crash is not credited with the result', async (id, time, target, words) => {
+  expect(sentenceOf(await outcomeAt(await mapWith(id, {}), time, target))).toMatch(words)
+})

@@ -16,12 +16,17 @@ export function headed(ending: Ending, { verdict, title }: Told): Headed {
     const heading = `${evidence}; ${others} also ${alsoWaiting.length === 1 ? 'waits' : 'wait'}`
     return { kind, heading, evidence: '' }
   }
+  if (ending.isInherited && verdict !== 'violation')
+    return { kind: `${kind} inherited`, evidence: `${evidence}, with or without this fault` }
+  // What the crashed machine has asked for may still be carried out, and so it is not called lost.
   if (kind === OWN_LOSS) {
-    const heading = 'Only the crashed machine’s own work is lost, and the others finish theirs'
+    const heading = 'The crashed machine does not finish its work, but the others finish theirs'
     return { kind, heading, evidence }
   }
   // If a fault changes nothing, the operation that it strikes would seem to be singled out on every machine's row.
   if (result === 'ok' && verdict === 'no effect' && (title === evidence || title === NO_CHANGE))
     return { kind: verdict, heading: 'No operation is affected', evidence: '' }
+  // The evidence would be a result from before the fault.
+  if (result === 'ok' && title === NO_CHANGE) return { kind: title, evidence: '' }
   return { kind: kind || verdict, evidence }
 }

@@ -40,7 +40,7 @@ function workOf(run: ExplainedRun): readonly Work[] {
   })
 }
 
-const OWN_LOSS = /^Only the crashed machine’s own work is lost/
+const OWN_LOSS = /^The crashed machine does not finish its work/
 
 /** Each claim that the outcome makes, and whether the run bears it out. */
 function claimsOf(

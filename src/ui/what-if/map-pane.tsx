@@ -6,6 +6,7 @@ import {
   instantsNote,
   lineText,
   type MapLine,
+  openedAt,
   RESULT_WORDS,
   withLineNumber,
 } from '../../what-if/results/window-list.ts'
@@ -85,6 +86,7 @@ function Line({
       item.current?.querySelector('button')?.focus({ preventScroll: true })
   }, [isChosen])
   const { watchChoice } = store.getState()
+  const told = chosen ? openedAt(line, chosen) : line
   return (
     <li ref={item} data-result={line.result} aria-current={isChosen}>
       <button
@@ -100,12 +102,12 @@ function Line({
         <LineNumber line={line} />
         <span className="aside">{withLineNumber(line, '')}</span>
         <span className="map-heading">
-          {line.heading} <small>({RESULT_WORDS[line.result]})</small>
+          {told.heading} <small>({RESULT_WORDS[line.result]})</small>
         </span>
       </button>
       {chosen ? (
         <div className="map-case">
-          {textOf(line, chosen) ? <Prose text={textOf(line, chosen)} /> : null}
+          {textOf(told, chosen) ? <Prose text={textOf(told, chosen)} /> : null}
           <Windows line={line} chosen={chosen} />
           {triedAt(chosen) ? <p className="map-windows">{triedAt(chosen)}</p> : null}
           <Button look="solid" onClick={movingFocus(watchChoice)}>
@@ -133,7 +135,8 @@ function emptyNote({ faultMap, whatIf, mode }: AppState): string {
 function spokenChoice(state: AppState): string {
   const choice = mapChoice(state)
   if (!choice) return ''
-  const { line, window } = choice
+  const { window } = choice
+  const line = openedAt(choice.line, window)
   const place = window.outcome.case === null ? ` ${describeWindow(window)}.` : ''
   return withoutMarks(
     `${lineText(line)}.${place} ${textOf(line, window)} ${triedAt(window)}`.trim(),

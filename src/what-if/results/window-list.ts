@@ -42,6 +42,10 @@ export const RESULT_WORDS: Readonly<Record<EndResult, string>> = {
 export const sentenceOf = ({ heading, evidence, title }: FaultOutcome): string =>
   heading ?? (evidence || title)
 
+/** An open line is headed by the sentence of its chosen window, which is the one that Watch it plays. */
+export const openedAt = (line: MapLine, { outcome }: MapWindow): MapLine =>
+  outcome.case === null ? { ...line, heading: sentenceOf(outcome) } : line
+
 /** Puts the line's number, once it is known, before words about the line. */
 export const withLineNumber = ({ number, isProvisional }: MapLine, words: string): string =>
   isProvisional ? words : `${number}. ${words}`

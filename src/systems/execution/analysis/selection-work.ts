@@ -11,6 +11,8 @@ import {
   waiting,
 } from '../../../analysis/api.ts'
 
+const UNCONFIRMED = 'has no confirmed start'
+
 /** A program does not need its user's machine once it has started. */
 function describeRun(
   lesson: Lesson,
@@ -76,24 +78,18 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
           at,
         ],
       })
-    if (!outcome) end(undefined, 'waiting', 'waits for a host', 'a host')
-    else if (outcome.after === 'started' && copy) {
-      const place = `on ${copies.map((each) => each.host).join(' and ')}`
-      end(outcome, 'done', `starts ${place}`)
-      describeRun(
-        lesson,
-        work,
-        host,
-        copy,
-        ends.get(copy.program)?.find((each) => each.host === copy.host),
-      )
-    } else {
-      const failure: [predicate: string, result?: string] =
-        outcome.after === 'unknown'
-          ? ['may or may not have started', 'has no confirmed start']
-          : ['finds no host']
-
-      end(outcome, 'failed', ...failure)
-    }
+    const place = `on ${copies.map((each) => each.host).join(' and ')}`
+    const crash = choice && crashAfter(lesson, host, choice.index)
+    if (!outcome && copy && crash)
+      end(crash, 'failed', `starts ${place}, but ${host} crashes before it is told`, UNCONFIRMED)
+    else if (!outcome) end(undefined, 'waiting', 'waits for a host', 'a host')
+    else if (outcome.after === 'started' && copy) end(outcome, 'done', `starts ${place}`)
+    else if (outcome.after === 'unknown')
+      end(outcome, 'failed', 'may or may not have started', UNCONFIRMED)
+    else end(outcome, 'failed', 'finds no host')
+    // A program runs whether or not its user hears of its start.
+    if (!copy) continue
+    const exit = ends.get(copy.program)?.find((each) => each.host === copy.host)
+    describeRun(lesson, work, host, copy, exit)
   }
 }

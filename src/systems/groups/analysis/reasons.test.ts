@@ -50,7 +50,12 @@ testReasons('multicast-or-unicast', [
 ])
 
 testReasons('reply-implosion', [
-  [['4ms:crash:A'], {}, /A’s query \d+ is cut short by a crash/, /program dies with the machine/],
+  [
+    ['4ms:crash:A'],
+    {},
+    /A’s query \d+ is cut short by a crash/,
+    /processes on it die with the machine/,
+  ],
   [{ members: 20 }, {}, /of 20 expected replies/, /no free receive buffer/],
   [{ jitter: 'on' }, {}, /13 of 16/, /drops 3 replies, because 16 replies within/],
 ])

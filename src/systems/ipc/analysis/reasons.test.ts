@@ -12,7 +12,7 @@ import { readScreen } from '../../../testing/experiments/screen-text.ts'
 testReasons('message-exchange', [
   [{ place: 'remote' }, { place: 'local' }, 'A call: done', /this remote call needs 2 packets/],
   [['0ms:lose:A.client/send1/SEND.1'], {}, 'A call: done', /no reply has come within 100 ms/],
-  [['1ms:crash:A'], {}, 'A call: failed', /program dies with the machine/],
+  [['1ms:crash:A'], {}, 'A call: failed', /processes on it die with the machine/],
   [
     ['1.5ms:crash:S'],
     {},
@@ -46,7 +46,7 @@ testReasons('program-load', [
     ['2.509333ms:crash:W'],
     { network: 'eth10', transferKB: 8 },
     'W program load: failed',
-    /program dies with the machine/,
+    /processes on it die with the machine/,
   ],
 ])
 

@@ -31,7 +31,7 @@ testReasons('commit-bill', [
     ['100ms:crash:C'],
     {},
     /^C crashes before its transaction$/,
-    /Its program dies with the machine/,
+    /The processes on it die with the machine/,
   ],
   [['859ms:crash:C'], THREE_PHASE, /commits/, /even without the coordinator/],
   [
