@@ -16,7 +16,7 @@ import {
   type Series,
 } from './chart.ts'
 import { settingWords } from './parameter-curve.ts'
-import { nameFailure } from './run-result.ts'
+import { nameFailure, type Sign, signOf } from './run-result.ts'
 import { detailsOf, type SweepPoint } from './sweep.ts'
 
 /** A note counts its values if there are more than this. */
@@ -94,6 +94,7 @@ export interface Shortfall {
   readonly name: string
   /** The check's name or the reason. Absent if the runs only lack the metric. */
   readonly subject?: string
+  readonly sign: Sign | undefined
   readonly runs: number
 }
 
@@ -104,7 +105,8 @@ export function shortfallsOf({ results, values }: SweepPoint): Shortfall[] {
     if (!failure && values[i] !== null) return
     const [name, subject] = failure ? nameFailure(failure, checks) : ['Not measured']
     const key = `${name} ${subject}`
-    found.set(key, { name, ...(subject && { subject }), runs: (found.get(key)?.runs ?? 0) + 1 })
+    const runs = (found.get(key)?.runs ?? 0) + 1
+    found.set(key, { name, ...(subject && { subject }), sign: failure && signOf(failure), runs })
   })
   return [...found.values()]
 }
@@ -120,7 +122,7 @@ export function shortfallWords(point: SweepPoint): string {
     .join('; ')
 }
 
-/** The key to a line's crosses and gaps: one sentence for each reason, with the values that have it. */
+/** The key to a line's signs and gaps: one sentence for each reason, with the values that have it. */
 function lineNotes({ x, seeds }: Chart, { line, points }: Series): string[] {
   const isChoice = x.parameter?.kind === 'choice'
   const notes = new Map<string, Shortfall & { readonly places: string[] }>()
@@ -132,14 +134,14 @@ function lineNotes({ x, seeds }: Chart, { line, points }: Series): string[] {
       note.places.push(seeds.length === 1 ? value : `${value} (${count(shortfall.runs, 'run')})`)
       notes.set(key, note)
     }
-  return [...notes.values()].map(({ name, subject, places }) => {
+  return [...notes.values()].map(({ name, subject, sign, places }) => {
     const where =
       places.length > MOST_LISTED_VALUES
         ? `${places.length} values from ${places[0]} to ${places.at(-1)}`
         : joinWithAnd(places)
     const whose = line.name ? `, for “${line.name}”` : ''
     const note = `${name} ${isChoice ? 'with' : 'at'} ${where}${whose}`
-    return subject ? `✕ ${note}: ${subject.replace(/\.$/, '')}.` : `${note}.`
+    return subject ? `${sign} ${note}: ${subject.replace(/\.$/, '')}.` : `${note}.`
   })
 }
 

@@ -43,6 +43,15 @@ export function resultOfRun(summary: RunSummary): RunResult {
 export const errorOf = ({ failures }: RunResult): string | null =>
   failures.find(({ check }) => check === undefined)?.sentence ?? null
 
+export type Sign = '✕' | '!'
+
+/** A run in which only an assumption failed has broken no guarantee, so it has the sign of a lesson's list, and no cross. */
+export const signOf = ({ kind }: Failure): Sign => (kind === 'assumption failed' ? '!' : '✕')
+
+/** A run has the sign of its most serious failure, which comes first. */
+export const signOfRun = ({ failures: [first] }: RunResult): Sign | undefined =>
+  first && signOf(first)
+
 const FAILURE_NAMES: Readonly<Record<Failure['kind'], string>> = {
   refused: 'Refused',
   unfinished: 'Unfinished',

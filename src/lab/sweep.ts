@@ -15,7 +15,7 @@ import {
   seedsUpTo,
   withSeeds,
 } from './run-request.ts'
-import { errorOf, type RunResult } from './run-result.ts'
+import { errorOf, type RunResult, signOfRun } from './run-result.ts'
 import { type Spread, spreadOf } from './spread.ts'
 
 export const SWEEP_LIMITS = { points: 200, seeds: 100, runs: SWEEP_RUNS_MAX } as const
@@ -221,12 +221,14 @@ export function seriesOf(plan: SeriesPlan, results: RunResults): readonly SweepP
 export function detailsOf({ spread, results, values }: SweepPoint): PointDetails {
   const all = results.length
   const measured = values.filter((value) => value !== null).length
-  const failed = results.filter(({ failures }) => failures.length > 0).length
+  const signs = results.map(signOfRun)
+  const failed = signs.filter((sign) => sign === '✕').length
   const counts = [measured < all && `${measured} of ${all}`, failed > 0 && `✕ ${failed}`]
   return {
     range: [spread?.min ?? 0, spread?.max ?? 0],
     hollow: spread !== null && spread.count < all,
     failed: failed > 0,
+    warned: signs.includes('!'),
     missing: spread === null,
     note: all > 1 ? counts.filter(Boolean).join(', ') : '',
   }

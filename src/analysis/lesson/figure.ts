@@ -139,6 +139,8 @@ export interface PointDetails {
   readonly hollow?: boolean | undefined
   /** It is crossed out. */
   readonly failed?: boolean
+  /** It has an exclamation mark. */
+  readonly warned?: boolean
   /** It has no value, so it has no symbol, and the line has a gap. */
   readonly missing?: boolean
   /** A few words beside it, such as `1 of 10`. */

@@ -4,6 +4,7 @@ import { figure } from '../../analysis/wording/numbers.ts'
 import type { Chart, ChartLine, Series } from '../../lab/chart.ts'
 import { shortfallWords, withUnit, xWords } from '../../lab/chart-words.ts'
 import { unitOfMetric } from '../../lab/plot-plan.ts'
+import { signOfRun } from '../../lab/run-result.ts'
 import type { SweepPoint } from '../../lab/sweep.ts'
 import { type Linking, PointLink } from './point-link.tsx'
 import { placeWords, resultWords } from './point-words.ts'
@@ -53,8 +54,8 @@ function Row({ hasFailures, ...props }: RowProps): ReactElement {
       ) : null}
       {hasFailures ? <td className="point-failures">{shortfallWords(point)}</td> : null}
       {chart.seeds.map((seed, i) => {
-        const mark = results[i]?.failures.length ? '✕ ' : ''
-        const words = mark + resultWords(chart.metric, values[i] ?? null, '')
+        const sign = results[i] && signOfRun(results[i])
+        const words = (sign ? `${sign} ` : '') + resultWords(chart.metric, values[i] ?? null, '')
         const label = `${words}: open the run of seed ${seed} for ${placeWords(chart, line, point)}`
         return (
           <td key={seed} className="num">
@@ -77,7 +78,7 @@ export function ChartTable({ series, ...props }: Props): ReactElement {
     series.some(({ line }) => line.name) && 'Line',
     across,
     ...(seeds.length > 1 ? ['Mean', 'Standard deviation'] : []),
-    hasFailures && 'Failures',
+    hasFailures && 'Remarks',
     ...seeds.map((seed) => `Seed ${seed}`),
   ]
   return (

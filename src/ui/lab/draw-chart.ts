@@ -82,11 +82,11 @@ function drawRow(
   { box: { x, y, width }, point }: Target,
   { colour, largest }: { readonly colour: string; readonly largest: number },
 ): void {
-  const { range, hollow, failed, note } = detailsOf(point)
-  const ink = failed ? 'loss-ink' : 'ink'
+  const { range, hollow, failed, warned, note } = detailsOf(point)
+  const ink = failed ? 'loss-ink' : warned ? 'timer-ink' : 'ink'
   const result = pointWords(metric, point) + (note ? ` (${note})` : '')
   const room = Math.min(width * 0.55, textWidth(result, 14))
-  const label = `${failed ? '✕ ' : ''}${xWords(axis, point.x)}`
+  const label = `${failed ? '✕ ' : ''}${warned ? '! ' : ''}${xWords(axis, point.x)}`
   sketch.text([x, y + 10], label, { size: 14, ink, room: width - room - 12 })
   sketch.text([x + width, y + 10], result, { size: 14, ink, bold: true, anchor: 'end', room })
   if (!point.spread) return

@@ -66,6 +66,16 @@ describe('a load that nine seeds of ten never finish', () => {
   })
 })
 
+test('a load that completes although an assumption failed is marked, and not called failed', () => {
+  const chart = chartAt('scenario=program-load&switch=lossPercent&values=0,5&metric=loadMs&seeds=2')
+  const series = chartSeries(chart, runRequests(requestsOf(chart), libraryDocument))
+  expect(series[0].points.map(detailsOf)).toMatchObject([
+    { failed: false, warned: false, note: '' },
+    { failed: false, warned: true, note: '' },
+  ])
+  expect(captionOf(chart, series).join()).toMatch(/^! Assumption failed at 5\s%[^✕]*$/)
+})
+
 test('a sweep checks its runs, and crosses out a choice by its label', () => {
   const chart = chartAt(
     'scenario=raft-log&switch=bug&values=none,no-repair&seeds=3&do=139ms:crash:S2',

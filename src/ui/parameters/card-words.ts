@@ -15,7 +15,7 @@ import {
   settingWords,
 } from '../../lab/parameter-curve.ts'
 import { unitOfMetric } from '../../lab/plot-plan.ts'
-import { type Failure, nameFailure } from '../../lab/run-result.ts'
+import { type Failure, nameFailure, type Sign, signOf } from '../../lab/run-result.ts'
 import { metricsOf } from '../../lab/sweep.ts'
 import { figuresOfRun } from '../store/story/page-text.ts'
 import type { Curve } from './curve-runs.ts'
@@ -152,7 +152,8 @@ export const failureWords = (
   nameFailure(failure, [...run.setup.checks, ...(before?.setup.checks ?? [])])
 
 export interface Verdict {
-  readonly isFailure: boolean
+  /** Absent if only the run before has the failure. */
+  readonly sign: Sign | undefined
   readonly text: string
 }
 
@@ -172,7 +173,7 @@ export function verdictsOf(curve: Curve): Verdict[] {
     const [name, subject] = failureWords(curve, failure)
     const isFailure = isIn(present, failure)
     const when = !isFailure ? ' only before' : isIn(earlier, failure) ? ', as before' : ''
-    return { isFailure, text: `${name}${when}: ${subject}` }
+    return { sign: isFailure ? signOf(failure) : undefined, text: `${name}${when}: ${subject}` }
   }
   const all = judgedPoints(curve).flatMap(({ failures }) => failures.map(verdict))
   return [...new Map(all.map((each) => [each.text, each])).values()]
@@ -201,7 +202,7 @@ export function spokenResult(
   ].join(' ')
 }
 
-/** The key to a curve's crosses and gaps: one line for each reason, with the values that have it. A line about `told` points alone is left out. */
+/** The key to a curve's signs and gaps: one line for each reason, with the values that have it. A line about `told` points alone is left out. */
 export function curveNotes(
   curve: Curve,
   metric: MetricSpec,
@@ -213,7 +214,9 @@ export function curveNotes(
     const [failure] = point.failures
     if (!failure && isMeasured(point, metric)) continue
     const [name, subject] = failure ? failureWords(curve, failure) : []
-    const [start, end] = failure ? [`✕ ${name}`, `: ${subject}`] : ['Not measured', '']
+    const [start, end] = failure
+      ? [`${signOf(failure)} ${name}`, `: ${subject}`]
+      : ['Not measured', '']
     const note = notes.get(start + end) ?? { start, end, values: [], isNew: false }
     const setting = settingWords(curve.parameter, point.value)
     note.values.push(isChoice ? `“${setting}”` : setting)

@@ -3,6 +3,7 @@ import { scaleLinear } from 'd3-scale'
 import { type MouseEvent, type ReactElement, useRef } from 'react'
 import type { MetricSpec, NumberParameter } from '../../document/document.ts'
 import { curveValues } from '../../lab/parameter-curve.ts'
+import { type Sign, signOfRun } from '../../lab/run-result.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { useSize } from '../controls/use-size.ts'
 import {
@@ -17,6 +18,11 @@ import type { Curve } from './curve-runs.ts'
 
 /** The slider's axis begins and ends half a thumb from its edges (px). */
 const INSET = 8
+
+const SIGN_PATHS: Readonly<Record<Sign, string>> = {
+  '✕': 'M-3 -3L3 3M-3 3L3 -3',
+  '!': 'M0 -4.5V1M0 2.7V4.5',
+}
 
 export interface CurveProps {
   readonly curve: Curve
@@ -60,7 +66,7 @@ const axisY = (em: number): number => (HEIGHT_EM - 1.5) * em
 function Segment({ from, to, curve }: { from: Mark; to: Mark; curve: Curve }): ReactElement | null {
   if (!from.hasNumber || !to.hasNumber) return null
   const isDashed =
-    [from, to].some(({ point }) => point.failures.length > 0) ||
+    [from, to].some(({ point }) => signOfRun(point) === '✕') ||
     curveValues(curve.parameter).some((value) => value > from.point.value && value < to.point.value)
   return (
     <path
@@ -73,19 +79,19 @@ function Segment({ from, to, curve }: { from: Mark; to: Mark; curve: Curve }): R
 
 function Point({ mark, em }: { mark: Mark; em: number }): ReactElement | null {
   const { point, role, x, y, hasNumber } = mark
-  const hasFailed = point.failures.length > 0
-  if (!hasFailed && !hasNumber) return null
-  const radius = role === 'other' ? (hasFailed ? 0 : 2.2) : hasFailed ? 6.5 : 4.5
+  const sign = signOfRun(point)
+  if (!sign && !hasNumber) return null
+  const radius = role === 'other' ? (sign ? 0 : 2.2) : sign ? 6.5 : 4.5
   return (
     <g
       className="curve-point"
       data-role={role}
-      data-failed={hasFailed}
+      data-sign={sign}
       data-value={point.value}
       transform={`translate(${x} ${y}) scale(${em / 12})`}
     >
-      {role === 'rival' ? !hasFailed && <path d="M-2 -2H2V2H-2Z" /> : <circle r={radius} />}
-      {hasFailed ? <path d="M-3 -3L3 3M-3 3L3 -3" /> : null}
+      {role === 'rival' ? !sign && <path d="M-2 -2H2V2H-2Z" /> : <circle r={radius} />}
+      {sign ? <path d={SIGN_PATHS[sign]} /> : null}
     </g>
   )
 }

@@ -1,6 +1,7 @@
 /** One row for each value, where the parameter is a choice or the quantity is a word. */
 import type { ReactElement } from 'react'
 import { curveValues } from '../../lab/parameter-curve.ts'
+import { signOf } from '../../lab/run-result.ts'
 import { failureWords, resultWords, settingWords } from './card-words.ts'
 import type { CurveProps } from './curve-plot.tsx'
 
@@ -26,12 +27,12 @@ export function CurveRows({ curve, metric, onSelect }: CurveProps): ReactElement
             key={String(value)}
             type="button"
             aria-current={role === 'now'}
-            data-failed={failure !== undefined}
+            data-sign={failure && signOf(failure)}
             title={failure && failureWords(curve, failure).join(': ')}
             onClick={() => onSelect(value)}
           >
             <span>
-              {failure ? '✕ ' : ''}
+              {failure ? `${signOf(failure)} ` : ''}
               {settingWords(parameter, value)}
             </span>{' '}
             <small>{role && `(${role})`}</small>{' '}

@@ -2,7 +2,7 @@
 
 import { type ScaleContinuousNumeric, scaleLinear, scaleLog } from 'd3-scale'
 import { curveLinear, curveStepAfter, line } from 'd3-shape'
-import type { Plot, PointDetails, Tone } from '../../../analysis/lesson/figure.ts'
+import type { Plot, Tone } from '../../../analysis/lesson/figure.ts'
 import { figure } from '../../../analysis/wording/numbers.ts'
 import { clamp, distinctAscending } from '../../../base/arithmetic.ts'
 import { type Box, boxAround, centreOf, type Point, type Sketch } from '../sketch.ts'
@@ -41,6 +41,7 @@ const SYMBOL_ROOM = 12
 
 const CROSS = 'm-7 0h14m-7 -7v14'
 const FAILURE_CROSS = 'm-7 -7l14 14m0 -14l-14 14'
+const EXCLAMATION_MARK = 'm10 -18v8m0 2.5v2.5'
 const LEGEND_LINE = 22
 
 function scaleOf([min, max]: Point, range: Point): Scale {
@@ -149,17 +150,8 @@ function drawLine(
   const { stroke, dashed } = TONES[tone]
   const path = line<Point>().curve(stepped ? curveStepAfter : curveLinear)
   const weight = highlights?.ofName(label).length ? 4 : 2.25
-  const through = (has: (point: Partial<PointDetails>) => boolean): string =>
-    path.defined((_, i) => has(details[i] ?? {}))(points.map(place)) ?? ''
-  const isSound = ({ hollow, failed, missing }: Partial<PointDetails>): boolean =>
-    !(hollow || failed || missing)
-  // The solid line covers this one, which then shows only beside the points that are not sound.
-  if (!details.every(isSound))
-    sketch.path(
-      through(({ missing }) => !missing),
-      { stroke, dashed: true },
-    )
-  if (!crosses) sketch.path(through(isSound), { stroke, dashed, weight })
+  path.defined((_, i) => !details[i]?.missing)
+  if (!crosses) sketch.path(path(points.map(place)) ?? '', { stroke, dashed, weight })
   details.forEach(({ range: [least, most] }, i) => {
     const at = points[i]?.[0] ?? 0
     const [[x, low], [, high]] = [place([at, least]), place([at, most])]
@@ -168,13 +160,16 @@ function drawLine(
 }
 
 function drawPoint(sketch: Sketch, [x, y]: Point, series: Series, index: number): void {
-  const { hollow, failed, missing, note } = series.details?.[index] ?? {}
+  const { hollow, failed, warned, missing, note } = series.details?.[index] ?? {}
   if (failed) sketch.path(`M${x} ${y}${FAILURE_CROSS}`, { stroke: 'loss', weight: 2 })
   if (!missing) drawSymbol(sketch, [x, y], series, hollow)
+  if (warned) sketch.path(`M${x} ${y}${EXCLAMATION_MARK}`, { stroke: 'timer-ink', weight: 2.5 })
   if (!note) return
   const width = textWidth(note, 12, false)
   const centre = clamp(x, width / 2, sketch.width - width / 2 - 1)
-  const box = sketch.firstFree([-17, 17].map((dy) => boxAround([centre, y + dy], width, 12)))
+  const box = sketch.firstFree(
+    (warned ? [17, -28] : [-17, 17]).map((dy) => boxAround([centre, y + dy], width, 12)),
+  )
   const ink = failed ? 'loss-ink' : 'ink'
   if (!box) return
   // An error bar must not run through the note.
