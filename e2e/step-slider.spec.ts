@@ -45,7 +45,7 @@ test('a finger that scrolls leaves a slider alone, and one that drags it keeps h
     () => expect(result).toContainText('→'),
   )
   await expect(slider).toHaveValue('8')
-  await expect(page.getByText('Written for the slider at 4.')).toBeVisible()
+  await expect(page.getByText(/^Written for \w[\w ]* = 4\.$/)).toBeVisible()
 })
 
 test.describe('in Present', () => {

@@ -24,9 +24,7 @@ export function KeptValues({
   const values = useApp((s) => applicableValues(s, s.changes))
   // The slider names the user's value itself.
   const described = useApp((s) => (isBesideSlider ? describedValue(s) : ''))
-  const notice = useApp((s) =>
-    described ? `Written for the slider at **${described}**.` : valuesNotice(s),
-  )
+  const notice = useApp((s) => (described ? `Written for **${described}**.` : valuesNotice(s)))
   const isApplied = useApp((s) => !lackingValues(s))
   if (!values) return null
   const undo = (): void => announcingUndo(store, () => undoChanges(store))

@@ -153,7 +153,7 @@ export const failureWords = (
 
 export interface Verdict {
   /** Absent if only the run before has the failure. */
-  readonly sign: Sign | undefined
+  readonly sign?: Sign
   readonly text: string
 }
 
@@ -169,11 +169,14 @@ export function verdictsOf(curve: Curve): Verdict[] {
   const [earlier, present] = [pointBefore(curve)?.failures ?? [], curve.now.failures]
   const isIn = (failures: readonly Failure[], { kind, check }: Failure): boolean =>
     failures.some((each) => each.kind === kind && each.check === check)
+  const { parameter, startingValue } = curve
+  const setting = settingWords(parameter, startingValue)
+  const start = parameter.kind === 'choice' ? `“${setting}”` : `${parameter.label} = ${setting}`
   const verdict = (failure: Failure): Verdict => {
     const [name, subject] = failureWords(curve, failure)
-    const isFailure = isIn(present, failure)
-    const when = !isFailure ? ' only before' : isIn(earlier, failure) ? ', as before' : ''
-    return { sign: isFailure ? signOf(failure) : undefined, text: `${name}${when}: ${subject}` }
+    if (!isIn(present, failure)) return { text: `${name} with ${start}, unlike now: ${subject}` }
+    const when = isIn(earlier, failure) ? ', as before' : ''
+    return { sign: signOf(failure), text: `${name}${when}: ${subject}` }
   }
   const all = judgedPoints(curve).flatMap(({ failures }) => failures.map(verdict))
   return [...new Map(all.map((each) => [each.text, each])).values()]

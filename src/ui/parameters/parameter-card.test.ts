@@ -194,7 +194,7 @@ test('each verdict is given once, and the parameter’s description is folded un
   const text = await textOfCard('primary-backup', 'split', 'reads', 'local')
   expect(text.match(/^(✕ )?(Violated|Goal not met)[^:]*/gm)).toEqual([
     'Violated',
-    'Goal not met only before',
+    expect.stringMatching(/^Goal not met with “.+”, unlike now$/),
   ])
   expect(text).toContain('About “Reads”\nThe primary either')
 })

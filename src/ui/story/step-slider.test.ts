@@ -28,8 +28,10 @@ test('the caption keeps its own numbers, and the page says which run it describe
   expect(user.state().run.inputs.parameters.hops).toBe(6)
   expect(pageText(user.state())).toMatchObject({ title, caption })
   expect(caption).toContain('333')
-  expect(user.column()).toMatch(/takes 333.*Written for the slider at 4/s)
-  expect(pageText(user.state()).notices.join()).toMatch(/6\*\*\. The text was written for \*\*4/)
+  expect(user.column()).toMatch(/takes 333.*Written for \w[\w ]* = 4/s)
+  expect(pageText(user.state()).notices.join()).toMatch(
+    /6\*\*\. The text was written for \*\*\w[\w ]* = 4/,
+  )
 })
 
 test.each<[string, (user: User) => unknown]>([

@@ -65,7 +65,7 @@ export function describedValue(state: AppState): string {
   const isBesideText = state.mode.kind === 'story' && describesOwnRun(state, step)
   if (parameter?.kind !== 'number' || !isBesideText) return ''
   const own = valueWords(Number(startingValue(state, parameter.key)), parameter.unit)
-  return literal(own)
+  return literal(`${parameter.label} = ${own}`)
 }
 
 /** Says which of the user's values the run on screen has, or why it cannot have them. */
