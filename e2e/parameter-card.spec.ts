@@ -72,3 +72,19 @@ test('a phone shows the slider, the curve and the numbers together, and a higher
   ]
   expect(numbers.y + numbers.height).toBeLessThanOrEqual(bar.y)
 })
+
+test('the curve of a user’s own scenario is enlarged in a dialog, and saved from there', async ({
+  app,
+  page,
+}) => {
+  await app.open()
+  await app.file('e2e/fixtures/teacher-moves.scenario.json')
+  await app.story.getByRole('button', { name: 'Parameters', exact: true }).click()
+  await app.story.getByRole('slider', { name: /^The book/ }).press('ArrowRight')
+  await cardOf(app).getByRole('button', { name: 'Enlarge' }).click()
+  const dialog = page.getByRole('dialog', { name: / versus / })
+  await expect(dialog.getByText('All runs are done.')).toBeVisible()
+  const download = page.waitForEvent('download')
+  await dialog.getByRole('button', { name: 'Download CSV' }).click()
+  expect((await download).suggestedFilename()).toMatch(/^passed-on-and-answered-kilobytes-.*\.csv$/)
+})

@@ -22,6 +22,7 @@ const AddLesson = part(
   <DialogFailure />,
 )
 const PlotDialog = part(() => loadPlot().then((its) => its.PlotDialog), null, <DialogFailure />)
+const SweepDialog = part(() => loadPlot().then((its) => its.SweepDialog), null, <DialogFailure />)
 
 /** The one that is open. */
 export function Dialogs(): ReactElement | null {
@@ -32,5 +33,6 @@ export function Dialogs(): ReactElement | null {
   if (!isScenario || dialog === null) return null
   if (dialog === 'makefile') return <Makefile />
   if (dialog.startsWith('plot:')) return <PlotDialog id={dialog.slice('plot:'.length)} />
+  if (dialog.startsWith('sweep:')) return <SweepDialog query={dialog.slice('sweep:'.length)} />
   return <ShareDialog />
 }

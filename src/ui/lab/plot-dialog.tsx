@@ -1,14 +1,15 @@
-/** A plot defined by the scenario; each point links to its run. */
+/** A plot defined by the scenario, or a card's curve of a scenario that the lab lacks. Each point links to its run. */
 
 import { type MouseEvent, type ReactElement, useEffect, useMemo } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
 import { cached } from '../../base/cached.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { orRefused } from '../../document/refusal.ts'
-import { plotCharts } from '../../lab/chart.ts'
+import { type Chart, plotCharts } from '../../lab/chart.ts'
 import { plotCsv } from '../../lab/chart-csv.ts'
 import { type PlotPlan, planPlot, plotRequests } from '../../lab/plot-plan.ts'
 import type { RunRequest } from '../../lab/run-request.ts'
+import { sweepRequests } from '../../lab/sweep.ts'
 import { Button } from '../controls/button.tsx'
 import { Dialog } from '../dialogs/dialog.tsx'
 import type { Store } from '../store/app-state.ts'
@@ -19,6 +20,8 @@ import { ChartView } from './chart-view.tsx'
 import { LabRuns, labRuns } from './lab-runs.ts'
 import { RunBar } from './run-bar.tsx'
 import { opensTab } from './run-link.tsx'
+import { chartOfForm } from './sweep-plan.ts'
+import { formIn } from './sweep-query.ts'
 import { downloadCsv, useAutoRun, useProgress } from './use-lab.ts'
 import './plot-dialog.css'
 
@@ -46,13 +49,61 @@ function PlotOf({
     () => orRefused(() => ({ ok: true as const, plan: planPlot(document, id, undefined, true) })),
     [document, id],
   )
-  if (!planned.ok)
-    return (
-      <Dialog title="Plot">
-        <p role="alert">{planned.sentence}</p>
-      </Dialog>
-    )
+  if (!planned.ok) return <RefusedPlot sentence={planned.sentence} />
   return <Plots plan={planned.plan} document={document} authored={authored} />
+}
+
+function RefusedPlot({ sentence }: { readonly sentence: string }): ReactElement {
+  return (
+    <Dialog title="Plot">
+      <p role="alert">{sentence}</p>
+    </Dialog>
+  )
+}
+
+export function SweepDialog({ query }: { readonly query: string }): ReactElement | null {
+  const document = useApp((s) => s.document)
+  const planned = useMemo(
+    () => document && chartOfForm(formIn(query, [document]), [document]),
+    [document, query],
+  )
+  if (!document || !planned) return null
+  if (!planned.ok) return <RefusedPlot sentence={planned.sentence} />
+  return <OwnSweep chart={planned.chart} runs={ownRunsOf(document)} />
+}
+
+function OwnSweep({
+  chart,
+  runs,
+}: {
+  readonly chart: Chart
+  readonly runs: LabRuns
+}): ReactElement {
+  const store = useAppStore()
+  const { results } = useProgress(runs)
+  const requests = useMemo(() => chart.lines.flatMap(sweepRequests), [chart])
+  useAutoRun(requests, chart.documents, runs)
+  useClosingByLink(store)
+  return (
+    <Dialog title={chart.title} wide>
+      <RunBar label="Run the rest" requests={requests} documents={chart.documents} runs={runs} />
+      <ChartView
+        chart={chart}
+        results={results}
+        authored
+        onSelect={(event, run) => showOnThisStep(store, event, run)}
+      />
+    </Dialog>
+  )
+}
+
+/** Closes the dialog when a point's link is followed. */
+function useClosingByLink(store: StoreApi<Store>): void {
+  useEffect(() => {
+    const leave = (): void => store.getState().show(null)
+    addEventListener('hashchange', leave)
+    return () => removeEventListener('hashchange', leave)
+  }, [store])
 }
 
 interface PlotsProps {
@@ -68,12 +119,7 @@ function Plots({ plan, document, authored }: PlotsProps): ReactElement {
   const requests = useMemo(() => plotRequests(plan), [plan])
   const documents = useMemo(() => [document], [document])
   useAutoRun(requests, documents, runs)
-  useEffect(() => {
-    // Close the dialog when a point's link is followed.
-    const leave = (): void => store.getState().show(null)
-    addEventListener('hashchange', leave)
-    return () => removeEventListener('hashchange', leave)
-  }, [store])
+  useClosingByLink(store)
   const save = (): void =>
     downloadCsv(`${plan.scenario}-${plan.id}.csv`, plotCsv(document, plan, results))
   return (
@@ -105,7 +151,7 @@ function Plots({ plan, document, authored }: PlotsProps): ReactElement {
 function showOnThisStep(store: StoreApi<Store>, event: MouseEvent, point: RunRequest): void {
   const { document, inputs, mode, show } = store.getState()
   if (!document || !inputs || mode.kind !== 'story' || opensTab(event)) return
-  if (inputs.seed !== point.seed || inputs.interventions.length > 0) return
+  if (inputs.seed !== point.seed || inputs.interventions.length > 0 || point.interventions) return
   event.preventDefault()
   show(null)
   store.setState({ pane: 'story' })

@@ -22,16 +22,12 @@ export function appendSecondLine(
   for (const action of secondActions ?? []) query.append('do2', action)
 }
 
-/** The lab knows only the library's scenarios, and cannot run them on to a Sandbox's horizon. */
-export const offersSweep = ({
-  document,
-  inputs,
-  authored,
-  base,
-  embed,
-  presenting,
-}: AppState): boolean =>
-  !(authored || base || embed || presenting || inputs?.horizonNs) && !!document?.switches.length
+/** A sweep cannot run a scenario on to a Sandbox's horizon. */
+export const canSweep = ({ document, inputs, base, embed, presenting }: AppState): boolean =>
+  !(base || embed || presenting || inputs?.horizonNs) && !!document?.switches.length
+
+/** The lab knows only the library's scenarios. */
+export const offersSweep = (state: AppState): boolean => !state.authored && canSweep(state)
 
 /** The sweep has the run's values, faults and seed, so its points lie on the card's curve. `rival` is the run of the card's second curve. */
 export function sweepQuery(

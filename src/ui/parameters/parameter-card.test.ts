@@ -109,7 +109,7 @@ test('a scenario without effects has its metrics unfolded, before and after', as
   const card = cardOf(user, 'protocolMicros')
   const text = await card.textAt(3000)
   expect(text).toMatch(/Select one to plot it.*→.*stays at/s)
-  expect(text).not.toContain('Enlarge')
+  expect(text).toContain('Enlarge')
   expect(user.markup(CardContent, { curve: card.curve() })).toMatch(/<details[^>]* open/)
 })
 

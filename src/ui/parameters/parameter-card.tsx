@@ -9,7 +9,7 @@ import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { ShowBoth } from '../experiment/show-both.tsx'
-import { offersSweep, sweepQuery } from '../lab/sweep-entry.ts'
+import { canSweep, sweepQuery } from '../lab/sweep-entry.ts'
 import type { AppState } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { isBusy } from '../store/changes/other-users.ts'
@@ -118,7 +118,7 @@ export function CardContent({ curve, rival, onSimulateRest }: ContentProps): Rea
   const isChanged = now.value !== startingValue
   const canExplain = useApp(canExplainValue) && isChanged
   const hasOthers = useApp(isBusy)
-  const canEnlarge = useApp(offersSweep) && !hasOthers
+  const canEnlarge = useApp(canSweep) && !hasOthers
   const question = useApp((s) => sliderQuestionHere(s, parameter.key))
   const effect = effectHere(curve)
   const hasWords = pointsInOrder(curve).some(
@@ -130,18 +130,16 @@ export function CardContent({ curve, rival, onSimulateRest }: ContentProps): Rea
     if (value !== (inputs?.parameters[parameter.key] ?? parameter.default))
       setParameter(parameter.key, value)
   }
-  const enlarge = (): void =>
-    store.getState().openLab(
-      sweepQuery(
-        { ...store.getState(), inputs: curve.measured.inputs },
-        {
-          switch: parameter.key,
-          metric: metric.name,
-          values: sweptValues(curve),
-        },
-        rival?.measured.inputs,
-      ),
+  const enlarge = (): void => {
+    const state = store.getState()
+    const query = sweepQuery(
+      { ...state, inputs: curve.measured.inputs },
+      { switch: parameter.key, metric: metric.name, values: sweptValues(curve) },
+      rival?.measured.inputs,
     )
+    if (state.authored) state.show(`sweep:${query}`)
+    else state.openLab(query)
+  }
   return (
     <>
       <div className="card-answer">
@@ -193,7 +191,11 @@ export function CardContent({ curve, rival, onSimulateRest }: ContentProps): Rea
           </Button>
         ) : null}
         {canEnlarge ? (
-          <Button look="line" title="Open this curve in the lab." onClick={enlarge}>
+          <Button
+            look="line"
+            title="Open this curve as a plot that you can save."
+            onClick={enlarge}
+          >
             Enlarge
           </Button>
         ) : null}

@@ -268,8 +268,14 @@ export interface AppState {
   readonly menu: ActionMenu | null
   /** What the user has last typed or chosen for each argument of an operation or fault. */
   readonly lastArguments: Readonly<Record<string, string>>
-  /** `plot:` and the name of one of the scenario’s own plots. */
-  readonly dialog: 'share' | 'keys' | 'makefile' | 'lecture' | `plot:${string}` | null
+  /** `plot:` and the name of one of the scenario’s own plots, or `sweep:` and the query of a sweep of it. */
+  readonly dialog:
+    | 'share'
+    | 'keys'
+    | 'makefile'
+    | 'lecture'
+    | `${'plot' | 'sweep'}:${string}`
+    | null
   /** The dropped makefile's text; null: the document's. */
   readonly makefile: string | null
   /** What the side panel shows. */
