@@ -152,7 +152,7 @@ test('the first edit asks for persistent storage, and a refusal loses nothing', 
 test('a protocol’s draft takes its title, unless it is named after a file', async () => {
   const tab = await openTab()
   const retitle = (title: string): string | undefined => {
-    tab.nameProtocolDraft(tab.useDrafts.getState().current?.id ?? '', title)
+    tab.nameDraft(tab.useDrafts.getState().current?.id ?? '', title)
     return tab.useDrafts.getState().current?.name
   }
   tab.startDraft('My protocol', 'one', {})
@@ -164,4 +164,15 @@ test('a protocol’s draft takes its title, unless it is named after a file', as
   expect(retitle('Chain replication')).toBe('chain.py')
   const names = (await openTab()).listDrafts().map(({ name }) => name)
   expect(names.sort()).toEqual(['Chain replication', 'Chain replication (2)', 'chain.py'])
+})
+
+test('a scenario’s draft follows its title until the user names it', async () => {
+  const tab = await openTab()
+  tab.startDraft('A small department', 'one')
+  tab.startDraft('A small department', 'two')
+  tab.followTitle('Ticket office', ['A small department'])
+  expect(tab.useDrafts.getState().current?.name).toBe('Ticket office')
+  tab.editDraft({ name: 'Week 3' })
+  tab.followTitle('Box office', ['Ticket office', 'A small department'])
+  expect(tab.useDrafts.getState().current?.name).toBe('Week 3')
 })

@@ -175,8 +175,8 @@ export function editDraft(change: Partial<Pick<Draft, 'name' | 'text'>>): Draft 
   return copy
 }
 
-/** A protocol's draft has no field for its name, so it takes its title, unless it is named after a file. */
-export function nameProtocolDraft(id: string, title: string): void {
+/** Gives a draft its title as its name, unless it is named after a file. */
+export function nameDraft(id: string, title: string): void {
   const { current } = useDrafts.getState()
   if (current?.id !== id || isChangedElsewhere(id)) return
   const name = withoutNumber(current.name)
@@ -184,6 +184,13 @@ export function nameProtocolDraft(id: string, title: string): void {
   const named = { ...current, name: freeName(title) }
   save(named)
   select(named)
+}
+
+/** A scenario's draft follows its title until the user names it, which shows in a name that is none of the `earlier` titles. */
+export function followTitle(title: string, earlier: readonly string[]): void {
+  const { current } = useDrafts.getState()
+  if (current && earlier.map(withoutNumber).includes(withoutNumber(current.name)))
+    nameDraft(current.id, title)
 }
 
 /** Also retries the unsaved drafts, for which there may now be room. */

@@ -3,13 +3,14 @@
 import { create } from 'zustand'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { solutionWarnings } from '../../marking/solution-warnings.ts'
+import { TEMPLATES } from '../../registry/templates.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { SimulationClient } from '../../worker/client.ts'
 import { pageSimulator } from '../marking/simulator.ts'
 import type { RunView } from '../store/app-state.ts'
 import { collect } from '../store/runs/run-view.ts'
 import { checkDraft, type Verdict } from './check.ts'
-import { useDrafts } from './drafts.ts'
+import { followTitle, useDrafts } from './drafts.ts'
 import { PreviewStore } from './preview-store.ts'
 import { type Problem, problemAt } from './problem.ts'
 import { highlightWarnings, nameWarnings, warningsOf } from './warnings.ts'
@@ -33,6 +34,8 @@ export const preview = new PreviewStore()
 const simulator = new SimulationClient()
 /** The value of `opened` for the draft in the preview. */
 let shown = -1
+/** The title of that draft's last valid text. */
+let shownTitle: string | undefined
 
 /** The named runs have a worker of their own, so that they never replace the check of a newer draft. */
 let namedRuns: SimulationClient | undefined
@@ -65,6 +68,8 @@ function take(text: string, verdict: Verdict): void {
   useChecked.setState({ text, problems: inOrder, isStale: !verdict.ok })
   if (!verdict.ok) return
   const { document } = verdict
+  followTitle(document.title, [shownTitle ?? [], TEMPLATES.map(({ title }) => title)].flat())
+  shownTitle = document.title
   preview.show(document, async (state) => {
     const shown = { ...state, document }
     // The preview reports a picture that fails to load.
@@ -97,6 +102,7 @@ export function followDraft(): () => void {
     shown = opened
     if (isNew) {
       preview.clear()
+      shownTitle = undefined
       useChecked.setState(UNCHECKED)
     }
     if (!current || current.text === useChecked.getState().text) return

@@ -13,7 +13,7 @@ import type { CodeProblem, Original } from '../../share/own-copy.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import {
   editDraft,
-  nameProtocolDraft,
+  nameDraft,
   openDraft,
   protocolDraftFrom,
   rememberProtocolDraft,
@@ -116,7 +116,7 @@ export function loadCode(store: StoreApi<Store>): boolean {
   shown = document
   isOutdated = false
   keepCounterexample(state, document)
-  if (draftId !== undefined) nameProtocolDraft(draftId, document.title)
+  if (draftId !== undefined) nameDraft(draftId, document.title)
   rememberProtocolDraft(draftId === undefined ? null : { id: draftId, loaded: text })
   const inputs = inputsFor(document, state)
   const step = follows ? undefined : pageHere(state)
