@@ -14,7 +14,7 @@ export interface LinkedRun {
   /** The library does not have the document, so the link carries it. */
   readonly authored?: boolean | undefined
   readonly run: RunRequest
-  /** A run that has not been simulated, or did not finish, opens at its beginning. */
+  /** Unknown if the run has not been simulated, or did not finish. */
   readonly endNs: number | undefined
   /** The parameter whose card opens. Without one, the run's results do. */
   readonly card?: string | undefined
@@ -30,14 +30,17 @@ export function runLink({ document, authored, run, endNs, card }: LinkedRun): st
   })
 }
 
-/** Opening a run clears the notice, so it is given when the run is there. */
-function notifyOnArrival(store: StoreApi<Store>, sentence: string): void {
+/** Opening a run clears the notice, so it is given when the run is there. An end that the link could not name is known by then. */
+function onArrival(store: StoreApi<Store>, { endNs }: LinkedRun, sentence: string): void {
   const { inputs, screen } = store.getState()
   const stop = store.subscribe((state) => {
     const hasArrived = state.screen === 'scenario' && state.inputs !== inputs && isReady(state)
     if (!hasArrived && ['scenario', screen].includes(state.screen)) return
     stop()
-    if (hasArrived && !state.notice) state.notify({ sentence })
+    if (!hasArrived) return
+    const summary = state.run?.summary
+    if (endNs === undefined && summary) state.seek({ time: summary.simulatedNs, ordinal: -1 })
+    if (!state.notice) state.notify({ sentence })
   })
 }
 
@@ -54,7 +57,7 @@ export function RunLink({ to, sentence, onClick, ...rest }: Props): ReactElement
   const store = useAppStore()
   const follow: Props['onClick'] = (event) => {
     onClick?.(event)
-    if (!event.defaultPrevented && !opensTab(event)) notifyOnArrival(store, sentence)
+    if (!event.defaultPrevented && !opensTab(event)) onArrival(store, to, sentence)
   }
   return <a {...rest} href={runLink(to)} onClick={follow} />
 }
