@@ -7,6 +7,7 @@ import type { ExplainedRun } from './explanation.ts'
 import { addedTo } from './faults.ts'
 import { missingWork } from './missing-work.ts'
 import { fateSentence, isGood, operationsOf, type Pair, type TimedOperation } from './operations.ts'
+import { standstillOf } from './standstill.ts'
 import { type JudgedWork, judgedWork } from './work-at-end.ts'
 
 /** `failed` means that work fails, is given up or never begins, but that nothing is wrong. */
@@ -17,7 +18,7 @@ interface Finding {
   readonly evidence: string
   /** Equal for findings that differ only in their machines and values, such as two requests that fail. */
   readonly kind: string
-  /** What stands under the evidence: the message of an error in the code, or that the goals are met nevertheless. */
+  /** What stands under the evidence: the message of an error in the code, a remedy, or that the goals are met nevertheless. */
   readonly message?: string
 }
 
@@ -27,6 +28,8 @@ export interface Ending extends Finding {
   readonly alsoWaiting?: readonly string[]
   /** The run without the fault is wrong in the same way. */
   readonly isInherited?: boolean
+  /** The evidence tells more than the operations' fates and the violations do, so a window ends where it changes. */
+  readonly isOfWindow?: true
 }
 
 /** The kind of an ending that is `ok` although the evidence tells of work that a crash has cost its own machine. */
@@ -135,11 +138,35 @@ function goodEnding(trial: Trial, { done, ownLosses }: JudgedWork): Ending {
   // A refusal decides the result only if there is no other work.
   const refused = trial.pairs.find(({ after }) => after?.isRefused)?.after
   if (refused) return { result: 'failed', ...findingOf(refused) }
-  const [goal, ...others] = goalsOf(trial.run)
+  return goalsEnding(trial.run)
+}
+
+/** Judges a run that has no work, and no goal that is violated. */
+function goalsEnding(run: EndedRun): Ending {
+  const goals = goalsOf(run)
+  const [goal, ...others] = goals
   const isMet = ({ state }: InvariantStatus): boolean => state === 'holds' || state === 'met so far'
-  if (!goal || ![goal, ...others].every(isMet)) return { result: 'unknown', evidence: '', kind: '' }
+  if (!goal || !goals.every(isMet)) return { result: 'unknown', evidence: '', kind: '' }
   const name = others.length > 0 ? 'Every goal' : `The goal “${capital(goal.label)}”`
-  return { result: 'ok', evidence: `${name} is met`, kind: 'goals' }
+  const leftOut = goals.map(({ id }) => run.model.trace.notes?.checks.get(id)?.leftOut)
+  for (const [i, { id, label }] of goals.entries()) {
+    const { node, kind } = leftOut[i]?.last ?? {}
+    if (!node) continue
+    const evidence = `The goal “${capital(label)}” holds only because it leaves out ${node}, which has crashed`
+    const message = `Write states(${kind}, crashed=True) to include it.`
+    return { result: 'failed', evidence, kind: id, message, isOfWindow: true }
+  }
+  if (!leftOut.some(Boolean)) return { result: 'ok', evidence: `${name} is met`, kind: 'goals' }
+  const evidence = `${name} is met, but only by the machines that still run`
+  return { result: 'ok', evidence, kind: 'goals of survivors', isOfWindow: true }
+}
+
+function unmetEnding(run: ExplainedRun): Ending | undefined {
+  const unmet = violationOf(run, 'liveness')
+  const standstill = unmet && standstillOf(run)
+  if (!standstill) return unmet && { result: 'blocked', ...unmet }
+  const evidence = `${unmet.evidence}; ${standstill.clause}`
+  return { result: 'blocked', evidence, kind: `${unmet.kind} ${standstill.kind}`, isOfWindow: true }
 }
 
 const CASE_RESULTS = { succeeds: 'ok', fails: 'failed', blocks: 'blocked' } as const
@@ -160,8 +187,7 @@ export function endingOf(trial: Trial, effect?: WrittenCase['effect']): Ending {
   if (abandoned) return { result: 'blocked', ...findingOf(abandoned) }
   const work = judgedWork(run, baseline, pairs)
   const waiting = waitingEnding(work)
-  const unmetGoal = violationOf(run, 'liveness')
-  const blocked: Ending | undefined = waiting ?? (unmetGoal && { result: 'blocked', ...unmetGoal })
+  const blocked = waiting ?? unmetEnding(run)
   if (effect === 'harms') return { result: blocked ? 'blocked' : 'wrong', evidence: '', kind: '' }
   // A system's own liveness check is also violated by work that is given up cleanly, such as an open without a name server.
   const { protocol, scripts } = run.model.setup

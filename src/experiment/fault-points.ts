@@ -1,6 +1,6 @@
 /**
  * The distinct faults of one kind that a run allows. A machine's state changes only at the events on its lane, so one fault
- * stands for the whole stretch between two of them. A loss is tried for each arrow.
+ * stands for the whole stretch between two of them. A partition acts where messages arrive. A loss is tried for each arrow.
  */
 
 import { faultMenuOf } from '../analysis/faults/fault-menu.ts'
@@ -9,6 +9,7 @@ import type { Item, LessonModel } from '../analysis/lesson/model.ts'
 import { indexesOf } from '../analysis/lesson/records.ts'
 import { applySummaries } from '../analysis/lesson/subject.ts'
 import { machineName } from '../analysis/lesson/work.ts'
+import { handlersOf, timerOf } from '../analysis/protocol/handlers.ts'
 import { rangeStart } from '../analysis/story/story-steps.ts'
 import { cached } from '../base/cached.ts'
 import { groupBy } from '../base/group-by.ts'
@@ -36,6 +37,12 @@ export interface FaultPoint {
 export interface Stretch {
   readonly fromNs: number
   readonly toNs: number
+}
+
+/** Written cases are bounded by the events that their lanes draw. A map without them is divided wherever the outcome can change. */
+export interface WithoutCases {
+  /** Further times that no point straddles. */
+  readonly edges: readonly number[]
 }
 
 /** The events that the map draws. Where a lesson has summaries, they take the place of its messages. */
@@ -156,16 +163,65 @@ function withDepartures(
   return points
 }
 
+/**
+ * A partition loses a message until it reaches its receiver's interface, which is before the kernel delivers it and the lane
+ * draws it. If the tried fault comes before that, the rest of the stretch belongs to the next one.
+ */
+function withArrivals(model: LessonModel, points: FaultPoint[]): FaultPoint[] {
+  const { trace } = model
+  const accepted = indexesOf(trace, 'accepted')
+  const received = new Set(
+    mappedEventsOf(model).flatMap(({ event, host, time }) =>
+      event === 'receives' && host === points[0]?.host ? time : [],
+    ),
+  )
+  for (const [i, point] of points.entries()) {
+    if (!received.has(point.toNs)) continue
+    const upTo = (ns: number): number => countWhile(accepted, (at) => trace.time(at) <= ns)
+    const last = accepted
+      .slice(upTo(point.fault.time), upTo(point.toNs))
+      .findLast((at) => trace.a(at) === point.host)
+    if (last === undefined || trace.time(last) === point.toNs) continue
+    const next = points[i + 1]
+    if (next?.fromNs === point.toNs) points[i + 1] = { ...next, fromNs: trace.time(last) }
+    points[i] = { ...point, toNs: trace.time(last) }
+  }
+  return points
+}
+
+/** The instants at which a fault of this kind can begin to have another outcome in a protocol. */
+function turnsOf(model: LessonModel, action: FaultKind): readonly Departure[] {
+  const { trace } = model
+  const events = mappedEventsOf(model)
+  // A partition loses a protocol's message at any time of its flight, so only its arrival matters, to both machines.
+  if (action === 'isolate')
+    return applySummaries(model, undefined).unfolded.all.flatMap(({ type, node, arrivals }) =>
+      (type === 'message' ? arrivals : []).flatMap(({ to, at, lost }) =>
+        lost ? [] : [node, to].map(({ host }) => ({ host, at, time: trace.time(at) })),
+      ),
+    )
+  // A timer that only changes variables is not drawn.
+  const timers = handlersOf(trace)
+    .filter((each) => timerOf(each) && each.sends.length === 0)
+    .filter(({ at, values }) => at < (events.at(-1)?.at ?? 0) && Object.keys(values).length > 0)
+  return [...events, ...timers.map(({ host, at }) => ({ host, at, time: trace.time(at) }))]
+}
+
 function machinePoints(
   model: LessonModel,
   action: Exclude<FaultKind, 'lose'>,
   round: Stretch,
-  edges: readonly number[],
+  withoutCases?: WithoutCases,
 ): FaultPoint[] {
   const { trace, setup, outages } = model
   if (action === 'isolate' && setup.hosts.length < 2) return []
   const events = mappedEventsOf(model)
-  const byHost = groupBy([...events, ...hiddenDepartures(model)], ({ host }) => host)
+  const turns =
+    withoutCases && setup.protocol
+      ? turnsOf(model, action)
+      : [...events, ...hiddenDepartures(model)]
+  const byHost = groupBy(turns, ({ host }) => host)
+  const edges = withoutCases?.edges ?? []
   const ends = [0, round.fromNs, round.toNs, events.at(-1)?.time ?? 0, ...edges]
   const departures = departuresOf(model)
   const hosts = setup.hosts.filter(({ entity }) => isMapped(model, entity))
@@ -189,7 +245,8 @@ function machinePoints(
       const to = closing[0]?.at ?? NONE
       return [{ fault: { time, action, target }, machine, host, fromNs, toNs, from, to }]
     })
-    return withDepartures(points, departures.get(host) ?? [], ends)
+    const sent = withDepartures(points, departures.get(host) ?? [], ends)
+    return withoutCases && action === 'isolate' ? withArrivals(model, sent) : sent
   })
 }
 
@@ -237,12 +294,14 @@ const lossesOf = cached((model: LessonModel): readonly FaultPoint[] => {
     .sort(byTime)
 })
 
-/** In the order of their times. No point straddles an end of the round, or one of the times in `edges`. */
+/** In the order of their times. No point straddles an end of the round. */
 export function faultPointsOf(
   model: LessonModel,
   kind: FaultKind,
   round: Stretch,
-  edges: readonly number[] = [],
+  withoutCases?: WithoutCases,
 ): readonly FaultPoint[] {
-  return kind === 'lose' ? lossesOf(model) : machinePoints(model, kind, round, edges).sort(byTime)
+  return kind === 'lose'
+    ? lossesOf(model)
+    : machinePoints(model, kind, round, withoutCases).sort(byTime)
 }

@@ -2,6 +2,7 @@
 import { PythonError } from '../python/errors.ts'
 import { truthy } from '../python/operations.ts'
 import type { Value } from '../python/values.ts'
+import type { LeftOut } from '../trace/check-notes.ts'
 import type { Cluster } from './cluster.ts'
 import type { Goal, Invariant } from './model.ts'
 import { Violation } from './violation.ts'
@@ -36,6 +37,23 @@ export function crashedNodeRemedy(cluster: Cluster, goal: Goal): string {
     return cluster.states(kind, true)
   }
   return aside(cluster, goal, { steps: 0 }, { states }, () => remedy) ?? ''
+}
+
+/** Undefined unless the goal is met, and would not be if `states` also gave the crashed nodes. */
+export function leftOutBy(cluster: Cluster, goal: Invariant): LeftOut | undefined {
+  const holds = (changes: Changes): boolean | null =>
+    evaluateAside(cluster, goal, { steps: 0 }, changes)
+  if (cluster.machines.every(({ isRunning }) => isRunning) || !holds({})) return undefined
+  let last: LeftOut['last']
+  const neverEmpty: Cluster['states'] = (kind, withCrashed) => {
+    const states = cluster.states(kind, withCrashed)
+    const [node] = kind.nodes
+    if (states.length > 0 || !node) return states
+    last ??= { node: node.name, kind: kind.cls.name }
+    return cluster.states(kind, true)
+  }
+  if (holds({ states: neverEmpty }) === false && last) return { last }
+  return holds({ states: (kind) => cluster.states(kind, true) }) === false ? {} : undefined
 }
 
 function aside<T>(

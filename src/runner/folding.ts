@@ -48,8 +48,14 @@ export function contextOf(
 const isMetNow = ({ turns }: CheckNotes): boolean => turns.length % 2 === 1
 
 /** The calls of a verdict that only add to the check's notes. */
-function noteTakers(sim: Simulation, own: CheckNotes): Pick<Verdict, 'notJudged' | 'met'> {
+function noteTakers(
+  sim: Simulation,
+  own: CheckNotes,
+): Pick<Verdict, 'notJudged' | 'leavesOut' | 'met'> {
   return {
+    leavesOut: (leftOut) => {
+      own.leftOut = leftOut
+    },
     notJudged: (reason) => {
       own.notJudged = reason
     },

@@ -14,7 +14,7 @@ import { describeError, loadProtocol } from '../protocol/load.ts'
 import type { Invariant, Protocol } from '../protocol/model.ts'
 import { offeredBy } from '../protocol/offers.ts'
 import { Recorder } from '../protocol/recorder.ts'
-import { evaluateAside } from '../protocol/side-evaluation.ts'
+import { evaluateAside, leftOutBy } from '../protocol/side-evaluation.ts'
 import { Violation, violationSentence } from '../protocol/violation.ts'
 import { PythonError } from '../python/errors.ts'
 import { str, toNumber } from '../python/operations.ts'
@@ -234,6 +234,8 @@ export function protocolSystem(
         if (isByHand(bound.parameters) && awaitsRelease(cluster, users)) excuseHeldMessages()
         cluster.invariants.checkLiveness()
         exercise('liveness')
+        for (const each of recorder.tracker ? protocol.invariants : [])
+          if (each.kind === 'liveness') verdicts.get(each.id)?.leavesOut(leftOutBy(cluster, each))
         return reason
       } catch (error) {
         if (!(error instanceof AssertionFailure)) throw error

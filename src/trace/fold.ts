@@ -2,6 +2,7 @@
  * Folds over a run as it happens: metrics and checks. They see every emission, at every recording level, before
  * any level leaves it out; they change nothing, and what they find is not in the fingerprint.
  */
+import type { LeftOut } from './check-notes.ts'
 import type { EntityType } from './entities.ts'
 import { kindNumber, type RecordName, type RecordOf } from './named-record.ts'
 import type { EntityId, RecordIndex, TraceRecord } from './record.ts'
@@ -94,6 +95,8 @@ export interface Verdict {
   returned(bareResult: 'False' | 'None'): void
   /** Whether a liveness goal is met for now, because nothing is outstanding. A safety check says so only after a violation, if that can end. */
   met(isMet: boolean): void
+  /** What a protocol's goal has had to leave out at the end of the run, if anything. This changes no verdict. */
+  leavesOut(leftOut: LeftOut | undefined): void
   /** Not a violation, but the check is no longer shown as holding. */
   assumptionFailed(limit: KnownLimit): void
   /** The end of the run allows no verdict. That is neither a success nor a failure. */

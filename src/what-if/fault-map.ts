@@ -49,7 +49,8 @@ export async function faultMapOf(
   // Without cases, a title tells whether the work takes place, which a machine's own lane may not show.
   const first = written ? undefined : operationsOf(baseline)[0]
   const edges = first && first.startNs < round.toNs ? [first.startNs] : []
-  const points = faultPointsOf(model, kind, round, edges).filter(({ fromNs }) => fromNs < untilNs)
+  const all = faultPointsOf(model, kind, round, written ? undefined : { edges })
+  const points = all.filter(({ fromNs }) => fromNs < untilNs)
   return { document, baseline, round, points }
 }
 
@@ -89,7 +90,7 @@ export function outcomeOf({ document, baseline }: FaultMap, run: ExplainedRun): 
     const { machine, label } = after ?? before ?? {}
     return [machine, label, before?.index, after?.state, after?.result]
   })
-  const key = JSON.stringify([result, verdict, failed, fates])
+  const key = JSON.stringify([result, verdict, failed, fates, ending.isOfWindow && evidence])
   const last = steps.at(-1) as ExplanationStep
   const words = headed(ending, { verdict, title: last.title })
   const text = ending.message ?? ''

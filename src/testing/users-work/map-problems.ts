@@ -40,6 +40,15 @@ function workOf(run: ExplainedRun): readonly Work[] {
   })
 }
 
+/** Whether all nodes of one of a protocol's classes are down at the end, so that a goal may have none to read. */
+function hasLostRole({ model: { setup, outages } }: ExplainedRun): boolean {
+  const running = setup.hosts.filter(
+    ({ entity }) => !outages.some(({ host, end }) => host === entity && end === NONE),
+  )
+  const roles = new Set(running.map(({ roleLabel }) => roleLabel))
+  return !!setup.protocol && setup.hosts.some(({ roleLabel }) => !roles.has(roleLabel))
+}
+
 const OWN_LOSS = /^The crashed machine does not finish its work/
 
 /** Each claim that the outcome makes, and whether the run bears it out. */
@@ -80,7 +89,8 @@ function claimsOf(
         unmet.length > 0 || ![...done, ...failed].some(isQuoted),
     },
     failed: {
-      'work fails or is missing': isLessDone || work.some(({ state }) => state === 'failed'),
+      'work fails or is missing':
+        isLessDone || hasLostRole(run) || work.some(({ state }) => state === 'failed'),
       'no work waits for ever': !isOver || !waiting.some(isSpared),
       'the sentence tells of no other fate':
         ![...done, ...waiting].some(isQuoted) || failed.some(isQuoted),
@@ -134,4 +144,27 @@ export async function mapProblems(
     }
   }
   return sweep
+}
+
+/** The time in which a signal crosses the cable. */
+const MARGIN_NS = 2000
+
+/**
+ * Tries both ends of up to `most` stretches, which must have the result that their band shows. A restart is left out: it
+ * sets timers anew, so its outcome can change at any instant.
+ */
+export async function edgeProblems(document: ScenarioDocument, most: number): Promise<string[]> {
+  const problems: string[] = []
+  for (const kind of ['crash', 'isolate'] as const) {
+    const map = await faultMapOf(document, defaultInputs(document), kind)
+    const wide = map.points.filter(({ fromNs, toNs }) => toNs - fromNs > 2 * MARGIN_NS)
+    for (const { fault, fromNs, toNs } of spread(wide, most)) {
+      const results: string[] = []
+      for (const time of [fromNs + MARGIN_NS, fault.time, toNs - MARGIN_NS])
+        results.push(outcomeOf(map, await runWith(map, { ...fault, time })).result)
+      if (new Set(results).size > 1)
+        problems.push(`${formatIntervention(fault)}, from ${fromNs} to ${toNs} ns: ${results}`)
+    }
+  }
+  return problems
 }

@@ -5,10 +5,11 @@ import { outcomeOf } from '../../what-if/fault-map.ts'
 import { sweepSize } from '../harness/sweep-size.ts'
 import { testExplanations } from '../library/explanation-tests.ts'
 import { testRandomPictures } from '../library/renderer-tests.ts'
-import { mapProblems } from './map-problems.ts'
+import { edgeProblems, mapProblems } from './map-problems.ts'
 import { USERS_WORK, usersDocument } from './users-work.ts'
 
 const FAULTS_OF_A_KIND = sweepSize({ tiers: 4, full: 40 })
+const STRETCHES_OF_A_KIND = sweepSize({ tiers: 2, full: 10 })
 
 function testMap(document) {
   test('the map’s word and sentence agree with the run that it plays', async () => {
@@ -25,7 +26,16 @@ describe.each(USERS_WORK)('$name', ({ document }) => {
   testRandomPictures(document)
   testExplanations(document)
   testMap(document)
+  test('a window has its result from one end to the other', async () => {
+    expect(await edgeProblems(document, STRETCHES_OF_A_KIND)).toEqual([])
+  }, 120_000)
 })
+
+test.each(['saga.py', 'two-machines'])(
+  'every window of %s has its result from one end to the other',
+  async (name) => expect(await edgeProblems(usersDocument(name), 20)).toEqual([]),
+  60_000,
+)
 
 describe.each([
   'andrew-or-nfs',
