@@ -42,7 +42,7 @@ import { CodeEditor, type CodeHandle } from './code-editor.tsx'
 import { ExerciseDialog } from './exercise-dialog.tsx'
 import { ExercisePane } from './exercise-pane.tsx'
 import { NearbyNote } from './nearby-note.tsx'
-import { AuthorsError, RunStory, Verdict } from './run-story.tsx'
+import { AuthorsError, FaultsOfMap, RunStory, Verdict } from './run-story.tsx'
 import { RunWarnings } from './run-warnings.tsx'
 import { closeCode, loadCode, openCode, replaceCode, useCode } from './session.ts'
 import { useShownRun } from './shown-run.ts'
@@ -223,7 +223,12 @@ function PlaceOfCode({
   const store = useAppStore()
   const isWatched = kind === 'watch'
   const visit = useApp((s) => s.visit)
-  if (kind === 'map') return <MapPane />
+  if (kind === 'map')
+    return (
+      <MapPane>
+        <FaultsOfMap />
+      </MapPane>
+    )
   if (kind === 'operations')
     return (
       <>

@@ -1,6 +1,7 @@
 /** The run on screen in words: the explanation of its faults, and the violation or error in which they end. */
 
 import type { ReactElement, ReactNode } from 'react'
+import type { StoreApi } from 'zustand/vanilla'
 import { failureOf } from '../../analysis/protocol/failure.ts'
 import { count, groupDigits, moment } from '../../analysis/wording/numbers.ts'
 import { changedParameters, valuesOf } from '../../document/parameters.ts'
@@ -8,15 +9,18 @@ import type { Counterexample } from '../../search/results/check.ts'
 import { fitsLink, tooManyFaults } from '../../share/interventions.ts'
 import { isCall } from '../../trace/calls.ts'
 import { NONE } from '../../trace/record.ts'
+import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { ProtocolError } from '../../trace/setup.ts'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { ExperimentPager } from '../experiment/experiment-pane.tsx'
 import { ExperimentText } from '../experiment/experiment-text.tsx'
 import { ShowBoth } from '../experiment/show-both.tsx'
-import type { RunView } from '../store/app-state.ts'
+import type { RunView, Store } from '../store/app-state.ts'
 import { explanationHere, isAtResult } from '../store/changes/experiment.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { closeMap } from '../store/modes/map.ts'
+import { isClocked, runModeOf } from '../store/modes/mode.ts'
 import { hasClock } from '../store/playback/sandbox-clock.ts'
 import { afterRun } from '../store/runs/when-ready.ts'
 import { Done } from '../story/done.tsx'
@@ -61,6 +65,38 @@ export function Verdict({ run, found }: Props): ReactNode {
     : 'This run violates no invariant.'
 }
 
+const faultCount = ({ interventions }: RunInputs): number =>
+  interventions.filter((each) => !isCall(each)).length
+
+function runWithoutFaults(store: StoreApi<Store>, then: () => void): void {
+  const { inputs, change } = store.getState()
+  change({ interventions: inputs?.interventions.filter(isCall) ?? [] })
+  afterRun(store, then)
+}
+
+/** The map adds its fault to those of the run on screen, which Check may have put there. */
+export function FaultsOfMap(): ReactNode {
+  const store = useAppStore()
+  const faults = useApp((s) => (s.inputs && !isClocked(runModeOf(s)) ? faultCount(s.inputs) : 0))
+  const isRepeat = useApp(repeatsCounterexample)
+  if (faults === 0) return null
+  const mapWithoutFaults = (): void => {
+    closeMap(store)
+    runWithoutFaults(store, () => store.getState().visit('map'))
+  }
+  return (
+    <div className="map-faults">
+      <p>
+        Every run of this map also has {count(faults, 'fault')}{' '}
+        {isRepeat ? 'from the last counterexample' : 'from the run that you came from'}.
+      </p>
+      <Button look="line" onClick={movingFocus(mapWithoutFaults)}>
+        Run without faults
+      </Button>
+    </div>
+  )
+}
+
 export function RunStory({ run, found, goTo }: Props & Pick<CodeHandle, 'goTo'>): ReactElement {
   const store = useAppStore()
   const steps = useApp((s) => explanationHere(s)?.steps)
@@ -71,12 +107,7 @@ export function RunStory({ run, found, goTo }: Props & Pick<CodeHandle, 'goTo'>)
   // After a repair, how the run differs from one without faults is no news.
   const isRepaired = isRepeat && record === NONE
   const missed = summary?.didNotApply.length ?? 0
-  const calls = inputs.interventions.filter(isCall)
-  const faults = inputs.interventions.length - calls.length
-  const runWithoutFaults = (): void => {
-    store.getState().change({ interventions: calls })
-    afterRun(store, () => showOutcome(store))
-  }
+  const faults = faultCount(inputs)
   return (
     <>
       {fitsLink(inputs.interventions) ? null : (
@@ -109,7 +140,10 @@ export function RunStory({ run, found, goTo }: Props & Pick<CodeHandle, 'goTo'>)
       </div>
       {missed > 0 ? <p className="check-note">{count(missed, 'fault')} had no effect.</p> : null}
       {(record === NONE || missed > 0) && faults > 0 ? (
-        <Button look="line" onClick={movingFocus(runWithoutFaults)}>
+        <Button
+          look="line"
+          onClick={movingFocus(() => runWithoutFaults(store, () => showOutcome(store)))}
+        >
           Run without faults
         </Button>
       ) : null}

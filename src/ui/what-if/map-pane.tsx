@@ -1,6 +1,6 @@
 /** The map's panel: the numbered list of cases, of which the chosen one is open. */
 
-import { type KeyboardEvent, type ReactElement, useEffect, useRef } from 'react'
+import { type KeyboardEvent, type ReactElement, type ReactNode, useEffect, useRef } from 'react'
 import { withoutMarks } from '../../analysis/wording/marks.ts'
 import {
   instantsNote,
@@ -143,7 +143,7 @@ function spokenChoice(state: AppState): string {
   ).replaceAll('**', '')
 }
 
-export function MapPane(): ReactElement {
+export function MapPane({ children }: { readonly children?: ReactNode }): ReactElement {
   const kind = useApp((s) => s.whatIf.kind)
   const lines = useApp(mapLines)
   const choice = useApp(mapChoice)
@@ -153,6 +153,7 @@ export function MapPane(): ReactElement {
   return (
     <div className="step-text map-list">
       <h2>{KIND_QUESTIONS[kind]}</h2>
+      {children}
       {otherRun ? <p className="told">{otherRun}</p> : null}
       {note ? <p className="told">{note}</p> : null}
       {instantsNote(lines) ? <p className="map-note">{instantsNote(lines)}</p> : null}
