@@ -1,4 +1,4 @@
-import type { ReactElement } from 'react'
+import { type ReactElement, useEffect } from 'react'
 import { cached } from '../../base/cached.ts'
 import { Button } from '../controls/button.tsx'
 import { UpdateNotice } from '../loading/update-offer.tsx'
@@ -10,6 +10,8 @@ import { needsUpdate } from '../store/links/needs-update.ts'
 export const notifiesPresenter = ({ presenting, presenterWindow }: AppState): boolean =>
   presenting && presenterWindow !== null
 
+const BRIEF_MS = 7000
+
 let noticeCount = 0
 
 /** A live region announces only what enters it, so a notice that repeats a sentence gets a paragraph of its own. */
@@ -20,6 +22,11 @@ export function NoticeBar(): ReactElement {
   const store = useAppStore()
   const notice = useApp((s) => s.notice)
   const isOutdated = useApp(needsUpdate)
+  useEffect(() => {
+    if (!notice?.isBrief) return undefined
+    const timer = setTimeout(() => store.getState().notify(null), BRIEF_MS)
+    return () => clearTimeout(timer)
+  }, [notice, store])
   return (
     <div className="notice-place" role="status">
       {notice ? (

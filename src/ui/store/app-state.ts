@@ -299,6 +299,8 @@ export interface Notice {
   readonly sentence: string
   /** It describes the run on screen, and so ends with it. */
   readonly isAboutRun?: true
+  /** It asks nothing of the reader, and so leaves by itself. */
+  readonly isBrief?: true
   readonly action?: { readonly label: string; readonly run: () => void }
 }
 

@@ -131,7 +131,7 @@ export function beforeLine(state: AppState): Pick<AppState, 'back' | 'notice'> {
   return earlier
     ? {
         back: earlier,
-        notice: { sentence: 'This is a new session. Undo returns to the last one.' },
+        notice: { sentence: 'This is a new session. Undo returns to the last one.', isBrief: true },
       }
     : { back: undoBookmark(state), notice: null }
 }
