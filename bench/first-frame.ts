@@ -33,6 +33,10 @@ export async function openStep(
   return page
 }
 
+/** Goes back to 0 ms, where a typed line finds the machines idle. */
+export const rewind = (page: Page): Promise<void> =>
+  page.getByRole('slider', { name: 'Position in the run' }).fill('0')
+
 export async function firstFrame(
   browser: Browser,
   site: string,

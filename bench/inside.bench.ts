@@ -6,7 +6,7 @@
 import type { Browser, Locator, Page } from '@playwright/test'
 import { withBrowser } from './browser.ts'
 import { chooseMachine, cpuClock, READING_MS } from './clicks.ts'
-import { openStep } from './first-frame.ts'
+import { openStep, rewind } from './first-frame.ts'
 import { limitedRatio, median, row } from './statistics.ts'
 
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 5)
@@ -30,6 +30,7 @@ async function costOf(page: Page, button: Locator): Promise<number> {
 async function sample(browser: Browser, site: string, builds: number) {
   const page = await openStep(browser, site, 'whole-system', 0)
   await page.emulateMedia({ reducedMotion: 'reduce' })
+  await rewind(page)
   for (let i = 0; i < builds; i++) {
     await page.getByRole('textbox', { name: 'Command on W1' }).fill('make -B')
     await page.keyboard.press('Enter')

@@ -7,6 +7,7 @@ import type { Browser } from '@playwright/test'
 import { libraryDocument } from '../src/registry/catalogue.ts'
 import { signLink } from '../src/share/signed.ts'
 import { withBrowser } from './browser.ts'
+import { rewind } from './first-frame.ts'
 import { movingFrameMs, pageForFrames, pressPlay } from './frames.ts'
 import { linkAfter } from './raft-sandbox.ts'
 import { baseSite } from './released-site.ts'
@@ -59,6 +60,7 @@ async function frameMs(browser: Browser, site: string, id: string, keys = ''): P
   if (!(id in LINKS))
     await page.locator(`a[href*=".${id}@"]:not([href*="path="])`).first().press('Enter')
   await page.locator('[data-settled="true"]').waitFor()
+  if (id === 'whole-system') await rewind(page)
   for (const key of keys) await page.keyboard.press(key)
   await page.getByRole('button', { name: 'Timeline' }).click()
   await page.locator('.timeline > svg').waitFor()

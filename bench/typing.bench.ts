@@ -1,6 +1,7 @@
 // In the built page: from Enter to the first frame of a command, against the last release and after 99 others. Needs dist/.
 import type { Page } from '@playwright/test'
 import { withBrowser } from './browser.ts'
+import { rewind } from './first-frame.ts'
 import { baseSite } from './released-site.ts'
 import { limitedRatio, median, row } from './statistics.ts'
 
@@ -32,6 +33,7 @@ export default async function bench(): Promise<void> {
       await page.goto(site)
       await page.locator('#scn-whole-system').click()
       await page.locator('[data-settled="true"]').waitFor()
+      await rewind(page)
       return page
     }
     const old = await open(sites[0])

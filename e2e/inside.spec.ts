@@ -11,7 +11,7 @@ test('the keys lead down to a frame, to its lesson and up again with the browser
   page,
 }) => {
   await app.openLesson('whole-system')
-  await page.getByRole('button', { name: 'Run the build' }).click()
+  await page.getByRole('button', { name: 'Build from the start' }).click()
   await app.settled()
   const left = await page.getByRole('timer').textContent()
   await lookInside(page).press('Enter')
@@ -68,7 +68,7 @@ test('in Present, an open level has one row of tabs, and Exit stays on the scree
   page,
 }) => {
   await app.openLesson('whole-system')
-  await page.getByRole('button', { name: 'Run the build' }).click()
+  await page.getByRole('button', { name: 'Build from the start' }).click()
   await app.settled()
   await lookInside(page).press('Enter')
   await page.getByRole('button', { name: 'Present', exact: true }).click()

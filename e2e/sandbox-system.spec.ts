@@ -145,7 +145,7 @@ test('Present keeps the machines’ size, and a phone has a whole Timeline or a 
   page,
 }) => {
   await app.openLesson('whole-system')
-  await button(page, 'Run the build').click()
+  await button(page, 'Build from the start').click()
   await app.settled()
   const timeline = page.getByRole('region', { name: 'Timeline' })
   const sizeOfP1 = async () => {

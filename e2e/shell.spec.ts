@@ -67,7 +67,7 @@ test('typed faults are marked and move no control, and the stage stays above the
   app,
   page,
 }) => {
-  await app.openLesson('whole-system')
+  await openSandbox(app, 'whole-system')
   const stage = page.locator('[data-stage]')
   await page.getByRole('button', { name: 'Timeline' }).click()
   await expect(stage).toBeVisible()
@@ -106,7 +106,7 @@ test('make survives two crashes, and its link replays the session', async ({ app
       }
     }
   })
-  await app.openLesson('whole-system')
+  await openSandbox(app, 'whole-system')
   await type(app, 'make')
   await page.getByRole('button', { name: /^Look inside/ }).click()
   for (const host of ['P', 'F1']) {
@@ -146,7 +146,7 @@ test('history, completion, a second terminal, Undo, an input method, and Ctrl-C 
   app,
   page,
 }) => {
-  await app.openLesson('whole-system')
+  await openSandbox(app, 'whole-system')
   await type(app, 'echo "<b>hi</b>" > greeting')
   await prompt(page).press('ArrowUp')
   await expect(prompt(page)).toHaveValue('echo "<b>hi</b>" > greeting')
@@ -185,7 +185,7 @@ test('history, completion, a second terminal, Undo, an input method, and Ctrl-C 
 })
 
 test('a saved session opens at its end and can be continued', async ({ app, page }, info) => {
-  await app.openLesson('whole-system')
+  await openSandbox(app, 'whole-system')
   await type(app, 'echo one > a')
   await type(app, 'echo two >> a')
   await page.getByRole('button', { name: 'Share' }).click()

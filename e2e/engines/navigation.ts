@@ -56,7 +56,7 @@ export async function leaveLevels(browser, address) {
       return true
     })
   await visit(browser, address)
-  await click(browser, '[data-settled=true] button', 'Run the build')
+  await click(browser, '[data-settled=true] button', 'Build from the start')
   for (const depth of [1, 2]) {
     await click(browser, 'button', 'Look inside')
     await reaches(depth)

@@ -150,11 +150,12 @@ export function Prompt(props: PromptProps): ReactElement {
   const hasJob = useApp(hasBackgroundJob)
   const hasWork = state.status === 'busy' || state.typedAhead.length > 0
   const awaitsClock = useApp((s) => hasClock(s) && isPaused(s)) && hasWork && !isPast
+  const canSkip = useApp((s) => isSkippable(s, state))
   const isOpening = useApp((s) => openingCommand(s) !== undefined)
   const invitation = state.lines.length === 0 || isOpening ? 'type a command' : ''
   const hints = {
     ready: isPast ? 'type to insert a line here' : hasJob ? BACKGROUND : invitation,
-    busy: isOpening ? invitation : 'Enter skips ahead',
+    busy: canSkip ? 'Enter skips ahead' : '',
     down: 'down',
   }
   const remark = useRef<HTMLParagraphElement>(null)

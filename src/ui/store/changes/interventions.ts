@@ -88,8 +88,10 @@ export function applySuggestion(store: StoreApi<Store>, suggestion: Suggestion):
   if ('set' in suggestion) return tryParameters(store, suggestion.set)
   if ('scene' in suggestion) return playScene(store, suggestion)
   const { label: _label, when: _when, at, restartMs, ...fault } = suggestion
-  if (fault.text !== undefined) return typeAtCursor(store, fault.target, fault.text)
-  const time = Math.round((cursorOf(state, at) ?? state.cursor).time)
+  const cursor = cursorOf(state, at) ?? state.cursor
+  if (fault.text !== undefined)
+    return typeAtCursor(store, fault.target, fault.text, undefined, cursor)
+  const time = Math.round(cursor.time)
   const restart = {
     time: time + Math.round((restartMs ?? 0) * 1e6),
     action: 'reboot' as const,

@@ -1,12 +1,12 @@
 /** A typed line is an intervention at the cursor. What it causes plays message by message. */
 
 import type { StoreApi } from 'zustand'
-import { BEGIN } from '../../../analysis/cursors.ts'
 import { indexesOf } from '../../../analysis/lesson/records.ts'
 import { lastEventNs } from '../../../analysis/sandbox/session-pace.ts'
 import { countWhile } from '../../../base/search.ts'
+import type { Cursor } from '../../../trace/cursor.ts'
 import { isTyped, type RunInputs } from '../../../trace/run-inputs.ts'
-import { INTERRUPT, TYPED_LINES_MAX } from '../../../trace/terminal.ts'
+import { TYPED_LINES_MAX } from '../../../trace/terminal.ts'
 import type { TypedFault } from '../../../trace/typed-faults.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { AppState, Store } from '../app-state.ts'
@@ -15,7 +15,6 @@ import { changeRun } from '../modes/change-run.ts'
 import { beforeLine, sessionTab } from '../modes/shell.ts'
 import { endOf } from '../playback/lesson-playback.ts'
 import { showConsequences } from '../playback/sandbox-clock.ts'
-import { openingCommand } from '../story/opening-command.ts'
 import { sortedByTime } from './added.ts'
 import { isGivenFault } from './faults.ts'
 
@@ -28,16 +27,16 @@ function parametersOf({ document, inputs, run, cursor }: AppState): RunInputs['p
   return { ...(isNew && document?.sessionParameters), ...inputs?.parameters }
 }
 
+/** A suggestion may name another instant, `at`. Undo still returns to the one on screen. */
 export function typeAtCursor(
   store: StoreApi<Store>,
   target: string,
   text: string,
   fault?: TypedFault,
+  at?: Cursor,
 ): void {
   const shown = store.getState()
-  // Any command in place of the opening one begins a new session too. Ctrl-C and faults are meant for the instant on screen.
-  const isCommand = !fault && text !== INTERRUPT
-  const state = isCommand && openingCommand(shown) ? { ...shown, cursor: BEGIN } : shown
+  const state = at ? { ...shown, cursor: at } : shown
   // Typing takes over from a named run, as it does from the tour.
   const before =
     state.inputs?.interventions.filter(

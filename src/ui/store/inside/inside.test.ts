@@ -9,6 +9,7 @@ import { linkOf, readLink } from '../links/link.ts'
 import { stepFocus } from '../pictures/step-focus.ts'
 import { tabHere } from '../pictures/tab.ts'
 import { advanceClock } from '../playback/sandbox-clock.ts'
+import { openingCommand } from '../story/opening-command.ts'
 import { questionHere } from '../story/questions.ts'
 import { goBack, leaveTo, lookInside, MISSING_LEVEL } from './entering.ts'
 import { levelHere, offeredLevel, pathOf } from './level-here.ts'
@@ -16,7 +17,7 @@ import { levelHere, offeredLevel, pathOf } from './level-here.ts'
 async function afterBuild() {
   const page = testPage()
   await page.open(libraryDocument('whole-system'))
-  await page.act((s) => s.typeLine('W1', 'make'))
+  await page.act((s) => s.applySuggestion(openingCommand(s)))
   return { ...page, down: () => page.act((s) => lookInside(page.store, offeredLevel(s).name)) }
 }
 

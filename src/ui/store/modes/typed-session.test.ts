@@ -95,7 +95,7 @@ test('typed faults answer and are explained, and the session then goes on', asyn
 })
 
 test('a scene ends on its causes, one Undo restores the session, and a selected transaction is shown alone', async () => {
-  const user = await session({})
+  const user = await session()
   const { store, state, act, column, output, picture, type } = user
   await type('pwd')
   for (const name of ['Killed job', 'Conflict'])

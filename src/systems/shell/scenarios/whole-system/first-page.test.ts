@@ -6,7 +6,9 @@ import { pageUser } from '../../../../testing/page/page-user.ts'
 import { command } from '../../../../testing/runs/command.ts'
 import { typed } from '../../../../testing/shell/session.ts'
 import { finishApproach } from '../../../../ui/store/playback/lesson-playback.ts'
+import { openingCommand } from '../../../../ui/store/story/opening-command.ts'
 import { pageHere, sideOfStep } from '../../../../ui/store/story/steps.ts'
+import { terminalRecords, terminalState } from '../../analysis/screen.ts'
 import { wholeSystem } from './document.ts'
 
 test.for([
@@ -55,12 +57,24 @@ test('the command line finds the first step in a short session', async () => {
   expect(missingBeats).not.toContain('start')
 })
 
-test('a line on the first page begins a new session', async () => {
+test('a line on the first page finds the note that the picture shows', async () => {
   const { state, act, open } = testPage(libraryDocument, { plays: false })
   await open(wholeSystem, { page: { step: 'start' } })
-  await act((s) => s.typeLine('W2', 'ls'))
-  expect(state().inputs.interventions).toEqual([typed(0, 'ls', 'W2')])
+  await act((s) => s.typeLine('W2', 'cat note'))
+  expect(state().inputs.interventions).toEqual([typed(2.4, 'cat note', 'W2')])
+  const { lines } = terminalState(terminalRecords(state().run.trace), 'W2')
+  expect(lines.filter(({ text }) => text === 'hello')).toHaveLength(2)
+})
+
+test('the first page’s button builds from the start, and Undo returns to the page', async () => {
+  const { state, act, open } = testPage(libraryDocument, { plays: false })
+  await open(wholeSystem, { page: { step: 'start' } })
+  const { cursor } = state()
+  await act((s) => s.applySuggestion(openingCommand(s)))
+  expect(state().inputs.interventions).toEqual([typed(0, 'make')])
   expect(state().inputs.parameters).toEqual(wholeSystem.sessionParameters)
+  await act((s) => s.undo())
+  expect([pageHere(state()), state().cursor]).toEqual(['start', cursor])
 })
 
 test.for([['crash P1', { action: 'crash', target: 'P1' }], ['^C']])(

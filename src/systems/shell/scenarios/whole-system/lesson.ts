@@ -64,10 +64,16 @@ export const lesson: Lesson = {
       at: { ms: 2400 },
       // A short session, or a run without the tour, has ended by then.
       orAtStart: true,
-      text: 'Users type at the workstations. A **processor pool** does their heavy work, and the file servers keep copies of their files.\n\nThe machines share only a network, yet they act as one computer.',
+      text: 'A user at the workstation W1 builds a program. The work spreads over a **processor pool**, and the file servers keep copies of the files.\n\nThe machines share only a network, yet they act as one computer.',
       note: 'Why a pool, and not a faster computer on each desk? A user needs little processor time while typing, and a great deal during a build. Private processors would mostly stand idle, whereas a pool lends many to whoever needs them now. The workstation keeps the interactive work, which must respond at once.',
       suggestions: [
-        { label: 'Run the build', action: 'type', target: 'W1', text: 'make', at: { ms: 0 } },
+        {
+          label: 'Build from the start',
+          action: 'type',
+          target: 'W1',
+          text: 'make',
+          at: { ms: 0 },
+        },
       ],
       figures: ['sequence'],
       show: { lanes: ['W1', 'P1', 'P2', 'P4', 'P6'], messages: ['make -j4', 'cc *', 'RUN*'] },
@@ -78,7 +84,7 @@ export const lesson: Lesson = {
       at: { kind: 'forgotten' },
       when: [ON_TOUR],
       onPhone: 'figures',
-      text: 'In the chart, each line is a machine, each arrow is a message, and time runs to the right.\n\nW1 asks the file servers to PREPARE to save a note. Each says YES, and is in doubt until it hears the decision. COMMIT tells them to save it, and each acknowledges with ACK. This is **two-phase commit**, and the all-or-nothing change is a **transaction**, here T1.',
+      text: 'The tour goes back to before the build. In the chart, each line is a machine, each arrow is a message, and time runs to the right.\n\nW1 asks the file servers to PREPARE to save a note. Each says YES, and is in doubt until it hears the decision. COMMIT tells them to save it, and each acknowledges with ACK. This is **two-phase commit**, and the all-or-nothing change is a **transaction**, here T1.',
       note: 'If W1 simply sent the note to each server, a crash halfway could leave a change that some readers see and others do not. So the servers first put the change on their disks without showing it. Their YES is a promise to keep it if W1 says so. Only when all who take part have promised may W1 decide to commit. A server is **in doubt** between its promise and the decision, and keeps the file locked.',
       ties: [
         { sentence: 'Each says', at: frame(1, VOTED), highlight: ['in doubt'] },
@@ -133,7 +139,7 @@ export const lesson: Lesson = {
       assumes: [is('runServers', 1), atLeast('pool', 4)],
       onPhone: 'machines',
       text: 'The run server picks an idle processor for each compiler. Any will do, because all see the same files. Now four files compile at once, and the group spans five machines. The option -j4 allows no more, so a larger pool would be no faster.',
-      try: '\n\nTo crash a machine or drop a message yourself, select it in the picture.',
+      try: '\n\nTo crash a machine yourself, select it in the picture.',
       ties: [{ sentence: 'Now four', at: { ...COMPILING, nth: 4 } }],
       keywords: { 'the group': 'job *' },
       figures: ['sequence'],

@@ -30,7 +30,7 @@ export const SHARED_STEP: StoryStep = step('other-users', 'Many users share the 
 export const SHARING_QUESTIONS: readonly AnsweredQuestion[] = [
   {
     question:
-      'Three users share eight processors. How much slower are their builds on four, and on two?',
+      'How much slower are three users’ builds on four processors than on eight? And on two?',
     answer:
       'The median build takes 3.5 s on eight, 5.0 s on four and, here, 13.5 s on two. Sharing is cheap until the pool is nearly full.',
     values: { ...BUSY, otherUsers: 'brief', pool: 2 },
