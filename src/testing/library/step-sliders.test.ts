@@ -46,7 +46,8 @@ const sliders = library.flatMap((document) =>
   ),
 )
 
-test('about fifteen lessons have a slider', () => expect(sliders.length).toBeGreaterThanOrEqual(15))
+test('at least twelve lessons have a slider', () =>
+  expect(sliders.length).toBeGreaterThanOrEqual(12))
 
 test.each(sliders)('%s, %s: the slider answers no later question', (_, __, { document, step }) => {
   expect(answeredQuestions(document, step)).toEqual([])

@@ -77,8 +77,8 @@ export function SliderResult({
   return (
     <>
       <p>
-        {metric.label}
-        <span className="card-note">, whole run</span>: <b>{changeWords(curve, metric)}</b>
+        {metric.label}: <b>{changeWords(curve, metric)}</b>{' '}
+        <span className="card-note">over the whole run</span>
       </p>
       {now.value === own ? null : <Verdicts curve={curve} />}
       {effect ? (

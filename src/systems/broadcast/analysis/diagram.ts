@@ -14,7 +14,7 @@ import { addOrderFigures, toneOfUpdate } from './order-figures.ts'
 import { describeStageState } from './stage-state.ts'
 import { copiesNeeded, describeCopies } from './token-copies.ts'
 import { addTokenRing } from './token-ring.ts'
-import { describeViews, VIEW_WORD } from './views.ts'
+import { describeViews } from './views.ts'
 
 /** The word of a datagram that holds the sequence number. */
 const NUMBER_WORD = 1
@@ -39,8 +39,6 @@ function styleOf(
   if (type === 'TENTATIVE') return `${type} ${number} ${text}`
   if (type === 'RESULT') return 'NEW VIEW'
   if (type === 'CONFIRM') return type
-  if (type === 'INVITE')
-    return { label: `${type} ${field('data', VIEW_WORD)}`, train: type, alias: type }
   if (type === 'TOKEN-ACK')
     return field('data', MESSAGE_WORD) === 0
       ? { label: `TOKEN ${number}`, train: 'TOKEN' }

@@ -22,7 +22,7 @@ import { clauseAbout, memberList, withRanges } from '../../../analysis/wording/m
 import { groupName } from '../../../analysis/wording/names.ts'
 
 /** The word of a datagram that holds the view's identifier. */
-export const VIEW_WORD = 0
+const VIEW_WORD = 0
 
 interface View {
   /** Such as `view 2`. */

@@ -11,7 +11,7 @@ function labelOf({ isReply, request, code, text }: Packet): string {
 interface Message extends Required<Pick<Edge, 'from' | 'to' | 'label' | 'tone'>> {
   readonly index: RecordIndex
 }
-/** A decision or a release, which takes as much room on its lane as a message does. */
+/** A decision or a release. */
 interface Action {
   readonly index: RecordIndex
   readonly lane: string
@@ -19,6 +19,9 @@ interface Action {
 }
 
 const isMessage = (step: Message | Action): step is Message => 'from' in step
+
+/** An arrow is as wide as its label needs, so that the label can lie on it. */
+const widthOf = (step: Message | Action): number => (isMessage(step) ? step.label.length + 2 : 2)
 
 /** The other managers only learn the first decision. */
 function actionsOf(lesson: Lesson, laneOf: (process: EntityId) => string): Action[] {
@@ -60,21 +63,23 @@ export function describeNode(lesson: Lesson): void {
   const lanes = [...new Set(messages.flatMap(({ from, to }) => [from, to]))]
   const actions = actionsOf(lesson, laneOf).filter(({ lane }) => lanes.includes(lane))
   const steps = [...messages, ...actions].sort((a, b) => a.index - b.index)
+  const startOf = (i: number): number =>
+    steps.slice(0, i).reduce((sum, step) => sum + widthOf(step), 1)
   lesson.figure('node', (now) => {
     const past = now.past(steps)
     return {
       type: 'events',
       title: `The commit at ${node} (not to scale)`,
       from: 0,
-      to: 2 * steps.length + 1,
+      to: startOf(steps.length) + 1,
       lanes,
       events: past.flatMap((step, i) =>
         isMessage(step)
           ? [
-              { id: `sent ${i}`, lane: step.from, at: 2 * i + 0.9 },
-              { id: `taken ${i}`, lane: step.to, at: 2 * i + 2.1 },
+              { id: `sent ${i}`, lane: step.from, at: startOf(i) + 1 },
+              { id: `taken ${i}`, lane: step.to, at: startOf(i + 1) - 1 },
             ]
-          : { id: `action ${i}`, lane: step.lane, at: 2 * i + 1.5, label: step.label },
+          : { id: `action ${i}`, lane: step.lane, at: startOf(i) + 1, label: step.label },
       ),
       messages: past.flatMap((step, i): Edge | [] =>
         isMessage(step)

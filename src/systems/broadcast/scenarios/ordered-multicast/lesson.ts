@@ -57,7 +57,6 @@ export const lesson: Lesson = {
       run: 'unordered',
       from: START,
       at: ROUND,
-      onPhone: 'machines',
       text: 'Four replicas start with x = 10. R2 multicasts A1, “add 100”, while R3 multicasts B1, “double”. The cells show the order in which each replica **delivers** them, and so applies them. R2 delivers its own A1 first, and ends with a different value.',
       note: 'Adding and doubling do not commute: (10 + 100) × 2 is 220, whereas 10 × 2 + 100 is 120. Neither order is wrong, because the two updates were sent at the same time. The replicas only have to use the same one.\n\nReplicas that start in the same state, and apply the same deterministic updates in the same order, stay equal. This is called state machine replication.',
       show: only('DATA *'),
@@ -130,12 +129,12 @@ export const lesson: Lesson = {
       aliases: ['dies', 'crash'],
       from: OWN,
       at: { ms: 59 },
-      onPhone: 'machines',
+      onPhone: 'figures',
       text: 'R1 gives #3 to its own message C1, another “add 100”, and delivers it. But no other member receives the multicast, and R1 crashes.',
       note: 'Delivery is uniform if whatever any member delivers, even one that then crashes, is also delivered by all the survivors. It matters when a delivery has effects outside the group. R1 may already have told a client that C1 was done, and the group then goes on as if C1 had never existed.',
       keywords: { C1: 'DATA * C1', 'no other member': 'lost' },
       show: only('DATA * C1', 'deliver C1'),
-      highlight: ['R1: C1'],
+      highlight: ['deliver C1'],
       ask: 'survives',
     }),
     step.withoutButtons('elected', 'The survivors elect a sequencer', {
@@ -145,8 +144,8 @@ export const lesson: Lesson = {
       from: SUSPECTED,
       at: LAST_DELIVERY,
       onPhone: 'figures',
-      text: 'How did R3 take over? R2 and R3 resend their requests ten times, 50 ms apart, but R1 is silent. Both suspect it, and INVITE the others. R4 answers both, but R2 gives way to R3’s higher number. With its own VOTE, R3 has a majority. R3 announces the **new view**, the list of members, and goes on numbering.',
-      note: 'The others cannot tell whether R1 has crashed or is only cut off. If any set of members could form a view, both sides of a partition could elect a sequencer and give the same number to different messages. At most one side can hold a majority.\n\nAn INVITE’s number is made from the round of the election and the candidate’s own number, so no two candidates have the same.\n\nThe new sequencer continues from the most complete history among its voters, so it keeps the numbers that they have already used.',
+      text: 'How did R3 take over? R2 and R3 resend their requests ten times, 50 ms apart, but R1 is silent. Both suspect it, and INVITE the others. R4 answers both, but R2 gives way to the higher-numbered R3. With its own VOTE, R3 has a majority. R3 announces the **new view**, the list of members, and goes on numbering.',
+      note: 'The others cannot tell whether R1 has crashed or is only cut off. If any set of members could form a view, both sides of a partition could elect a sequencer and give the same number to different messages. At most one side can hold a majority.\n\nThe new sequencer continues from the most complete history among its voters, so it keeps the numbers that they have already used.',
       show: only(...ELECTION),
       waits: [waitOf('R2'), waitOf('R3')],
       ties: [
@@ -211,19 +210,19 @@ export const lesson: Lesson = {
       question: 'What does R4 do with #2?',
       metric: 'retransmitRequests',
       choices: [
-        answer('It holds #2 back and asks R1 for #1', '>=', 1),
+        answer('It holds #2 back and asks for #1', '>=', 1),
         answer(
           'It delivers #2 and skips #1',
           '=',
           0,
           'The others apply #1 first, so R4 would end with a different value.',
         ),
-        // No run gives this answer. After a further loss there are more NACKs, but all go to R1.
+        // No run gives this answer. After a further loss there are more NACKs, but #2 still waits.
         answer(
-          'It holds #2 back and asks every member',
+          'It delivers #2 and asks for #1',
           '<',
           0,
-          'R1 has numbered #1, so it is sure to have it, and one request is enough.',
+          'R4 would then apply the two updates in a different order from the others.',
         ),
       ],
       because:
@@ -264,7 +263,6 @@ export const lesson: Lesson = {
         historyFrom: OWN,
         from: { ms: 615 },
         to: LAST_DELIVERY,
-        onPhone: 'machines',
         show: only('DATA *', 'deliver C1'),
         highlight: ['C1', 'B2'],
         ties: [{ sentence: 'The survivors', at: delivers('R4', 'B2') }],

@@ -133,7 +133,7 @@ export const lesson: Lesson = {
       from: START,
       at: END,
       slider: { switch: 'rounds', metric: 'framesPerRequest' },
-      text: 'OPEN and ACCEPT set up the circuit, and B reserves its buffers.\n\nOne short request (DATA) and its REPLY follow, each in one frame.\n\nThree more frames close the circuit and free the buffers. Only two of the seven frames carried data.',
+      text: 'OPEN and ACCEPT set up the circuit, and B reserves its buffers.\n\nA writes one short request (DATA), and gets a REPLY. Each takes one frame.\n\nThree more frames close the circuit and free the buffers. Only two of the seven frames carried data.',
       show: { messages: PACKETS },
       suggestions: [{ label: 'Make three requests on the circuit', set: { rounds: 3 } }],
       ties: [

@@ -97,7 +97,7 @@ export const lesson: Lesson = {
       at: { ms: 86 },
       ...STAGE,
       text: 'In a new run, P2 starts an election again. This time P4 answers OK, and then crashes before it has won.',
-      note: 'If messages arrive in time, only the highest running process can win, because only its ELECTION goes unanswered.',
+      note: 'P1 times out next, but gets two OKs and waits too. If messages arrive in time, only the highest running process can win, because only its ELECTION goes unanswered.',
       highlight: ['P4: OK'],
       suggestions: [],
       ask: 'second-crash',
@@ -183,16 +183,17 @@ export const lesson: Lesson = {
         ),
       ],
       reveal: {
+        from: { ms: 95 },
         to: ANNOUNCED,
         highlight: ['COORDINATOR', 'P3: ELECTION'],
         ties: [
-          { sentence: 'No process waits', at: later('P3', 'silence') },
+          { sentence: 'P3’s timer', at: later('P3', 'silence') },
           { sentence: 'No higher', at: later('P3', 'no_answer') },
         ],
         keywords: { timer: 'silence', COORDINATOR: 'COORDINATOR' },
       },
       because:
-        'P1 calls an election, gets an OK, and waits too. No process waits for ever: P3’s timer runs out, so it starts again. No higher process answers, and it sends COORDINATOR.',
+        'A process waits for a winner only for a limited time. P3’s timer runs out, so it starts again. No higher process answers, and it sends COORDINATOR.',
     },
     {
       id: 'partition',

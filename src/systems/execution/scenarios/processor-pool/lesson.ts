@@ -62,7 +62,7 @@ export const lesson: Lesson = {
       ...STAGE,
       slider: { switch: 'pool', metric: 'responseSeconds', max: 12 },
       text: 'Now the same processors form a **processor pool**. A server R lends them to any user; “!” marks an outdated entry in its table. The same burst arrives from W4. Its four jobs run on four processors at once, and every queue is empty.',
-      note: 'Users rarely have their bursts at the same moment. A private processor must be sized for its owner’s peak, or else its jobs wait, whereas a pool needs to cover only the peak of the total demand. That total varies less, in proportion, than any one user’s demand. This effect is called **statistical multiplexing**. It gains little if everyone is busy at once.',
+      note: 'Users rarely have their bursts at the same moment. A private processor must be sized for its owner’s peak, or else its jobs wait, whereas a pool needs to cover only the peak of the total demand. That total varies less, in proportion, than any one user’s demand. This effect is called **statistical multiplexing**. It gains little if everyone is busy at once.\n\nThe mean response time is a lower bound, because a job that is unfinished when the run ends counts only with its age.',
       highlight: ['P*: W4', 'W4: RUN JOB'],
       ties: [
         { sentence: 'The same burst', at: job('jobStarted', 4, 2) },

@@ -114,7 +114,7 @@ export const lesson: Lesson = {
       at: { ms: 8800 },
       ...WARMING,
       slider: { switch: 'cacheKB', metric: 'cacheHitPercent', min: 64, max: 512 },
-      text: 'Now ten clients use 512 blocks, and F’s cache has room for 128. The clients send over 80 % of their requests to the same 64 blocks, their **working set**. These blocks mostly stay in the cache, so the **hit ratio** climbs above 80 %.',
+      text: 'Now ten clients use 512 blocks, and F’s cache has room for 128 (512 KB). The clients send over 80 % of their requests to the same 64 blocks (256 KB), their **working set**. These blocks mostly stay in the cache, so the **hit ratio** climbs above 80 %.',
       highlight: ['hit ratio'],
       ties: [{ sentence: 'These blocks', at: { kind: 'cacheHit', nth: 150 } }],
       suggestions: [

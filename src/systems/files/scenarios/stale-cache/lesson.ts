@@ -274,7 +274,6 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Validate, or be called back',
     picture: 'told',
-    onPhone: 'figures',
     text: 'Either clients validate their copies, or the server calls back. With a callback, an open needs no message, but a crash can make the server forget its promises.',
     today:
       'An NFSv4 server also calls its clients back. But its promise is a lease, which expires unless the client renews it.',

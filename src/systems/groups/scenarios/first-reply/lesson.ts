@@ -91,7 +91,6 @@ export const lesson: Lesson = {
       run: 'lossy',
       from: START,
       at: TEN_DONE,
-      onPhone: 'figures',
       text: 'Now there are five replicas, and at each machine, including A, one frame in five is lost. Each UPDATE that a replica misses leaves its x one too low, and nothing repairs it. A sees only its own row: ten updates so far, all OK. Yet no replica has x\u00a0=\u00a010.',
       note: 'Suppose that each frame is lost independently with probability 0.2. A replica then gets a given multicast with probability 0.8, and all five get it with probability 0.8⁵, which is only about one in three. But one completed exchange is enough for OK, and that is almost certain.\n\nA larger group therefore makes OK more likely, and makes it less likely that every member has the update.',
       figure: 'updates',

@@ -31,7 +31,7 @@ export const effects: readonly Effect[] = [
   whenChanged(
     'members',
     [follows('framesPerQuery'), is('transport', 'group')],
-    'One multicast reaches any number of members. Each adds only its reply, which A’s processor must still handle.',
+    'One multicast reaches any number of members. Each adds only one frame, its reply.',
   ),
   whenChanged(
     'bystanders',

@@ -71,7 +71,7 @@ export const lesson: Lesson = {
       at: STRAGGLER_SAVES,
       ...SCHEDULE,
       assumes: [atLeast('processors', 2), atLeast('biggestFactor', 4)],
-      slider: { switch: 'processors', metric: 'makespanSeconds', max: 8 },
+      slider: { switch: 'processors', metric: 'makespanSeconds', min: 2, max: 8 },
       text: 'M hands out the jobs in the makefile’s order. The longest, big.o, comes late. The final job, which links the program, needs it, so the queue runs empty. Three workers stand idle while they wait for this **straggler**.',
       highlight: ['big.o', 'idle'],
       ties: [

@@ -79,7 +79,7 @@ export const effects: readonly Effect[] = [
   whenChanged(
     'dirtyKBps',
     [follows('freezeMs'), is('method', 'pre-copy')],
-    'A page that changes during a round must be sent again. The faster the program writes, the more pages are still dirty when it is frozen.',
+    'A page that changes during a round must be sent again. The more pages are still dirty when the program is frozen, the longer the freeze lasts.',
   ),
   whenChanged(
     'dirtyKBps',

@@ -125,7 +125,6 @@ export const lesson: Lesson = {
           to: { kind: 'moveOpen', entity: 'New.room/send*/move*', nth: -1 },
         },
       ],
-      slider: { switch: 'dirtyKBps', metric: 'freezeMs' },
       text: 'Old sends the last PAGES, and the kernel’s state of the processes. New waits while Old collects that state, and that wait is part of the freeze of {metric:freezeMs}. On TAKE OVER, New resumes the program, with the **same process identifiers**. Old deletes its copy when New confirms that it is RUNNING.',
       note: 'The order of these steps keeps two copies from running at once: Old freezes its copy before New may start. The kernel’s state includes the replies that it has stored to recognise duplicate requests. Without them, a request that C resends across the move could be counted twice.',
       highlight: ['TAKE OVER'],

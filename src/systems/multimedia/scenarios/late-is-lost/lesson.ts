@@ -64,7 +64,6 @@ export const lesson: Lesson = {
       from: { ms: 40 },
       at: { ms: 339 },
       show,
-      slider: { switch: 'playoutMs', metric: 'lateBlocksPercent', max: 120 },
       text: 'A camera sends a video frame every 40 ms. The viewer decodes it once the decoder is free, and keeps it buffered until it is due. But the time in transit varies: this is **jitter**. Frame #2 needs 71 ms, so it is missed. So is #5.',
       note: 'A frame needs 10 ms of decoding (the unshaded bar) after it has arrived. The decoder works even on a frame that has been missed, so #3 has to wait (dashed) until #2 is decoded.',
       suggestions: [{ label: 'Wait only 30 ms before playing', set: { playoutMs: 30 } }],

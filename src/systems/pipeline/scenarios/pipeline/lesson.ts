@@ -64,7 +64,6 @@ export const lesson: Lesson = {
       from: { ms: 10 },
       at: { ms: 87 },
       ...STAGES,
-      slider: { switch: 'formatMs', metric: 'throughputPerSecond', max: 60 },
       text: 'Now format needs 30 ms for each record. The records from read pile up in its buffer. Check and print are mostly idle. Format is the **bottleneck**: it sets the throughput of the whole pipeline.',
       ties: [
         { sentence: 'The records', at: { ms: 35 }, highlight: ['B: records'] },

@@ -6,6 +6,7 @@ import {
   measured,
   repairs,
   rises,
+  stays,
   whenChanged,
   whenLowered,
   whenRaised,
@@ -79,6 +80,17 @@ export const effects: readonly Effect[] = [
     'w',
     [rises('writesRefused')],
     'A write needs W replicas, so the larger W is, the fewer may be out of reach before writes fail.',
+  ),
+  whenRaised(
+    'w',
+    [
+      stays('staleReads'),
+      metricIs('staleReads', '>', 0),
+      is('scheme', 'quorum'),
+      is('happens', 'nothing'),
+      { never: { kind: 'intervention' } },
+    ],
+    'A writes to the first W replicas, and B reads from the last R. These still have no replica in common, so B still misses the writes.',
   ),
   whenChanged(
     'w',

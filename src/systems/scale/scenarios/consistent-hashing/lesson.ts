@@ -92,7 +92,7 @@ export const lesson: Lesson = {
     step('hops', 'Look up K54 again', {
       at: BEFORE_LOOKUP,
       ...figuresWithoutCards('fingers'),
-      text: 'Every server has a finger table, but only the fingers of N8 are drawn. The lookup again ends at N51.',
+      text: 'Every server has a finger table like that of N8. The lookup again ends at N51.',
       note: 'Suppose that the key’s predecessor lies 43 ahead, as N51 does from N8. The finger for 32 then covers at least 32 of that distance, without overshooting. Some power of two always covers more than half of the distance in this way. After log₂ n halvings, the remaining arc is 1/n of the ring, which holds about one of the n servers if they are spread at random.',
       highlight: ['K54'],
       suggestions: [],

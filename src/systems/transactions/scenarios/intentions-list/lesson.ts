@@ -139,7 +139,7 @@ export const lesson: Lesson = {
       at: FINISHED,
       figures: ['protocol-rules'],
       show: { rules: 'normal' },
-      text: 'Each entry holds the new value again. F finishes one request before it takes the next. It writes the list, then the flag, and then the accounts, all on stable storage. At first, the flag is clear. A transaction sees its own updates.',
+      text: 'F finishes one request before it takes the next. It writes the list of new values, then the flag, and then the accounts, all on stable storage. At first, the flag is clear. A transaction sees its own updates.',
       try: '\n\nA machine’s name marks the last rule that it followed.',
     }),
     step.withoutButtons('rules-after-failure', 'The rules after a failure', {

@@ -173,7 +173,7 @@ export const lesson: Lesson = {
       historyFrom: BEGUN,
       from: { ms: 77.5 },
       at: { ms: 81 },
-      onPhone: 'figures',
+      onPhone: 'machines',
       text: 'Again all vote YES. C crashes before it sends a decision, and stays down.',
       note: 'Two runs look the same to a participant. In one, C logged COMMIT and crashed. In the other, C crashed a moment earlier, and will answer “aborted” after its restart. Neither a timeout nor a peer that is also in doubt can tell them apart. So the participant must wait, and so must every transaction that needs its locks.\n\nThis is why some systems replicate the coordinator with a consensus protocol.',
       keywords: { YES: 'YES', crashes: 'crashed' },
