@@ -9,7 +9,7 @@ test('Tab leads from the gallery into a lesson, whose title takes the focus, and
 }) => {
   const { page } = app
   await app.open()
-  const card = page.getByRole('link', { name: /Once, twice or never/ }).first()
+  const card = page.locator('#scn-lost-reply')
   for (
     let i = 0;
     i < 60 && !(await card.evaluate((node) => node === document.activeElement));

@@ -137,7 +137,8 @@ test('the command that the package ships builds, runs a lesson written in Python
     return spawnSync(process.execPath, args, { encoding: 'utf8' })
   })
   expect(JSON.parse(one.stdout)).toMatchObject({ runs: 1500 })
-  expect([three.stdout, three.stderr]).toEqual([one.stdout, ''])
+  expect([three.stdout, three.stderr]).toEqual([one.stdout, one.stderr])
+  expect(one.stderr).toMatch(/^Check did not try [^\n]*\n$/)
 })
 
 test('a bundle is built again when only a protocol has changed', async () => {
