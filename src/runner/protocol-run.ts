@@ -169,6 +169,27 @@ function reportFailures(
   return report
 }
 
+/** A goal may be met only because it does not look at the nodes that have crashed. */
+function noteLeftOutNodes(cluster: Cluster, verdicts: ReadonlyMap<string, Verdict>): void {
+  for (const goal of cluster.protocol.invariants)
+    if (goal.kind === 'liveness') verdicts.get(goal.id)?.leavesOut(leftOutBy(cluster, goal))
+}
+
+/** Reports the invariants that are still violated when the held messages have been released. */
+function reportOnly(
+  violated: ReturnType<typeof violatedAfterRelease>,
+  report: ReturnType<typeof reportFailures>,
+  verdicts: Map<string, Verdict>,
+): (invariant: Invariant) => void {
+  return (invariant) => {
+    const result = violated.get(invariant.id)
+    if (result !== undefined) return report(invariant, result)
+    verdicts.get(invariant.id)?.notJudged(MESSAGE_HELD)
+    // Without its verdict, the invariant does not count as exercised.
+    verdicts.delete(invariant.id)
+  }
+}
+
 function endOf(protocol: Protocol, bound: BoundScenario, inputs: RunInputs): number {
   const all = [...bound.interventions, ...inputs.interventions]
   return Math.max(inputs.horizonNs ?? 0, lengthNs(protocol, bound.parameters, all))
@@ -202,13 +223,7 @@ export function protocolSystem(
   const untilNs = endOf(protocol, bound, inputs)
   const excuseHeldMessages = (): void => {
     const violated = violatedAfterRelease(protocolOf(bound), seed, faults.all, sim.now)
-    cluster.invariants.onViolation = (invariant) => {
-      const result = violated.get(invariant.id)
-      if (result !== undefined) return report(invariant, result)
-      verdicts.get(invariant.id)?.notJudged(MESSAGE_HELD)
-      // Without its verdict, the invariant does not count as exercised.
-      verdicts.delete(invariant.id)
-    }
+    cluster.invariants.onViolation = reportOnly(violated, report, verdicts)
   }
   return {
     setup: describe(bound, seed, protocol, untilNs, recorder, checks),
@@ -234,8 +249,7 @@ export function protocolSystem(
         if (isByHand(bound.parameters) && awaitsRelease(cluster, users)) excuseHeldMessages()
         cluster.invariants.checkLiveness()
         exercise('liveness')
-        for (const each of recorder.tracker ? protocol.invariants : [])
-          if (each.kind === 'liveness') verdicts.get(each.id)?.leavesOut(leftOutBy(cluster, each))
+        if (recorder.tracker) noteLeftOutNodes(cluster, verdicts)
         return reason
       } catch (error) {
         if (!(error instanceof AssertionFailure)) throw error
