@@ -137,7 +137,7 @@ export const lesson: Lesson = {
       show: { messages: PACKETS },
       suggestions: [{ label: 'Make three requests on the circuit', set: { rounds: 3 } }],
       ties: [
-        { sentence: 'One short', at: arrival(3), highlight: ['DATA*'] },
+        { sentence: 'A writes', at: arrival(3), highlight: ['DATA*'] },
         { sentence: 'Three more', at: arrival(7), highlight: ['B: Reservation'] },
       ],
       keywords: { OPEN: 'OPEN', ACCEPT: 'ACCEPT', request: 'DATA*', REPLY: 'REPLY*' },

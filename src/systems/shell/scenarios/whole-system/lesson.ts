@@ -64,7 +64,7 @@ export const lesson: Lesson = {
       at: { ms: 2400 },
       // A short session, or a run without the tour, has ended by then.
       orAtStart: true,
-      text: 'A user at the workstation W1 builds a program. The work spreads over a **processor pool**, and the file servers keep copies of the files.\n\nThe machines share only a network, yet they act as one computer.',
+      text: 'Users type at the workstations. When one builds a program, the work spreads over a **processor pool**, and the file servers keep copies of the files.\n\nThe machines share only a network, yet they act as one computer.',
       note: 'Why a pool, and not a faster computer on each desk? A user needs little processor time while typing, and a great deal during a build. Private processors would mostly stand idle, whereas a pool lends many to whoever needs them now. The workstation keeps the interactive work, which must respond at once.',
       suggestions: [
         {
@@ -84,7 +84,7 @@ export const lesson: Lesson = {
       at: { kind: 'forgotten' },
       when: [ON_TOUR],
       onPhone: 'figures',
-      text: 'The tour goes back to before the build. In the chart, each line is a machine, each arrow is a message, and time runs to the right.\n\nW1 asks the file servers to PREPARE to save a note. Each says YES, and is in doubt until it hears the decision. COMMIT tells them to save it, and each acknowledges with ACK. This is **two-phase commit**, and the all-or-nothing change is a **transaction**, here T1.',
+      text: 'In the chart, lines are machines, arrows are messages, and time runs to the right.\n\nBefore the build, W1 asks the file servers to PREPARE to save a note. Each says YES, and is in doubt until it hears the decision. COMMIT tells them to save it, and each confirms with ACK. This is **two-phase commit**, and the all-or-nothing change is the **transaction** T1.',
       note: 'If W1 simply sent the note to each server, a crash halfway could leave a change that some readers see and others do not. So the servers first put the change on their disks without showing it. Their YES is a promise to keep it if W1 says so. Only when all who take part have promised may W1 decide to commit. A server is **in doubt** between its promise and the decision, and keeps the file locked.',
       ties: [
         { sentence: 'Each says', at: frame(1, VOTED), highlight: ['in doubt'] },
