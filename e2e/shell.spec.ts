@@ -53,6 +53,19 @@ test('a build plays as packets, a group and votes, and survives a typed crash', 
   await expect(picture(page)).toContainText('missing')
 })
 
+test('a line that is typed during the lesson’s build runs at once, and the tour’s crash does not happen', async ({
+  app,
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  await app.open()
+  await page.locator('#scn-whole-system').click()
+  await expect(output(page)).toContainText('$ make -j4')
+  await type(app, 'cat note')
+  await expect(output(page)).toContainText("'calc' done")
+  await expect(picture(page)).not.toContainText('crashed')
+})
+
 test('a full terminal shows why it refuses a line', async ({ app, page }) => {
   await openSandbox(app, 'whole-system')
   await type(app, 'make')

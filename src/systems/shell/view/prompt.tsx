@@ -87,9 +87,13 @@ function useLineEditor({ run, host, state }: PromptProps): LineEditor {
     const isUrgent = lines[0] === INTERRUPT || faults[0] !== null
     if (!isUrgent) leaveTo(store, null)
     const isRunning = store.getState().playing && !experimentHere(store.getState())
-    if (state.status === 'busy' && !isUrgent && isRunning) skipToResult(store, host)
+    const waits = state.status === 'busy' && !isUrgent
+    const isSession = hasTyped(store.getState())
+    if (waits && isSession && isRunning) skipToResult(store, host)
     for (const [i, text] of lines.entries())
       store.getState().typeLine(host, text, (faults[i] as TypedFault | null) ?? undefined)
+    // A lesson's run is skipped only once the line has taken it over, or its later faults would happen unseen.
+    if (waits && !isSession) skipToResult(store, host)
     recalled.current.back = 0
     edit(rest)
   }
@@ -155,7 +159,7 @@ export function Prompt(props: PromptProps): ReactElement {
   const invitation = state.lines.length === 0 || isOpening ? 'type a command' : ''
   const hints = {
     ready: isPast ? 'type to insert a line here' : hasJob ? BACKGROUND : invitation,
-    busy: canSkip ? 'Enter skips ahead' : '',
+    busy: canSkip ? 'Enter skips ahead' : invitation,
     down: 'down',
   }
   const remark = useRef<HTMLParagraphElement>(null)
