@@ -85,7 +85,7 @@ test('menus cut the cable, save a file, repair a server and add machines, and th
   await expect(page.getByRole('region', { name: 'Terminal on W2' })).toContainText('echo draft')
   await expect(app.story).not.toContainText('Does the build still finish?')
   await app.place('Lesson').click()
-  await expect(app.story).toContainText('Next begins a short tour.')
+  await expect(app.story).toContainText('A short tour follows.')
 })
 
 test('the list of commands leaves the buttons whole, and one terminal leaves room for the questions', async ({

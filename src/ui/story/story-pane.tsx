@@ -116,13 +116,9 @@ export function StoryPane(): ReactElement {
         {isOnWay ? null : <SliderPlace />}
         {opening ? (
           <p className="tour-choice">
-            {hasTour ? (
-              <span>
-                <b>Next</b> begins a short tour. Or try it yourself:
-              </span>
-            ) : (
-              <span>Try it yourself:</span>
-            )}
+            <span>
+              {hasTour ? 'A short tour follows. Or try it yourself:' : 'Try it yourself:'}
+            </span>
             <Button look="line" onClick={movingFocus(() => applySuggestion(opening))}>
               {opening.label}
             </Button>

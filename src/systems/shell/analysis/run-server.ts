@@ -28,7 +28,7 @@ export function describeRunServer(lesson: Lesson): void {
   if (!hostsOf(lesson, 'server').includes('RS')) return
   const answers = lesson.packets.flatMap((packet) => {
     const host = chosenHost(lesson, packet)
-    return host ? { at: packet.sent, text: `latest: ${host}` } : []
+    return host ? { at: packet.sent, text: `chose ${host}` } : []
   })
   const restarts = lesson.records('reboot').filter(({ host }) => host === 'RS')
   const starts = [0, ...restarts.map(({ index }) => index)].map((at) => ({

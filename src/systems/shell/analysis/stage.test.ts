@@ -115,7 +115,7 @@ test('a server in doubt names only a file of its own site', async () => {
 test('the run server shows the host that it has chosen', async () => {
   const model = await modelOf({}, [typed(0.2, 'hostname @ *')])
   const [{ output }] = recordsOf(model.trace, ['textShown'])
-  expect(textsAt(model, 1e9)).toContain(`latest: ${output.trim()}`)
+  expect(textsAt(model, 1e9)).toContain(`chose ${output.trim()}`)
 })
 
 test('a renamed server shows both of its names', async () => {

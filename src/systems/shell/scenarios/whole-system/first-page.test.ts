@@ -46,7 +46,7 @@ test.for([
   const inputs = { ...defaultInputs(wholeSystem), parameters: { tour } }
   await open(wholeSystem, { inputs })
   expect(column()).toMatch(/try it yourself/i)
-  expect(column().includes('begins a short tour')).toBe(follows)
+  expect(column().includes('A short tour follows')).toBe(follows)
 })
 
 test('the command line finds the first step in a short session', async () => {

@@ -64,7 +64,7 @@ export const lesson: Lesson = {
       at: { ms: 2400 },
       // A short session, or a run without the tour, has ended by then.
       orAtStart: true,
-      text: 'Users type at the workstations. When one builds a program, the work spreads over a **processor pool**, and the file servers keep copies of the files.\n\nThe machines share only a network, yet they act as one computer.',
+      text: 'Users type at the workstations. When a user builds a program, the work spreads over a **processor pool**, and the file servers keep copies of the files.\n\nThe machines share only a network, yet they act as one computer.',
       note: 'Why a pool, and not a faster computer on each desk? A user needs little processor time while typing, and a great deal during a build. Private processors would mostly stand idle, whereas a pool lends many to whoever needs them now. The workstation keeps the interactive work, which must respond at once.',
       suggestions: [
         {
