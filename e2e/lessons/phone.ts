@@ -52,7 +52,9 @@ export const readToEnd = (page: Page): Promise<{ presses: number; hidesOffer: bo
         ({ textContent }) => textContent === 'Read on',
       )
       if (!main) {
-        const offer = document.querySelector('[data-suggestion], .takeaway-offers > *')
+        const offer = document.querySelector(
+          '.step-slider, [data-suggestion], .takeaway-offers > *',
+        )
         const { top = 0, bottom = 0 } = offer?.getBoundingClientRect() ?? {}
         return { presses, hidesOffer: top < 0 || bottom > foot.getBoundingClientRect().top + 4 }
       }
@@ -78,7 +80,7 @@ export async function walkOnPhone(browser: Browser, baseURL: string, ids: string
     for await (const { stop, title, problems } of walkLesson(page)) {
       const hidden = await page.evaluate(hiddenParts)
       const { presses, hidesOffer } = await readToEnd(page)
-      if (hidesOffer) hidden.push('Next leads past the first suggestion or challenge')
+      if (hidesOffer) hidden.push('Next leads past the first slider, suggestion or challenge')
       const all = [...hidden, ...problems]
       if (all.length > 0) console.log(`${id} ${stop} (${title}): ${all.join('; ')}`)
       counts.pages++
