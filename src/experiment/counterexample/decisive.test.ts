@@ -53,6 +53,33 @@ test.each([
   expect(await told(SAGA, fault)).toMatch(new RegExp(`${words}.*RELEASE from O does not`, 's'))
 })
 
+const RING = `
+class Station(Node):
+    count = 3
+    def init(self):
+        self.turns = 0
+    def start(self):
+        if self.index == 1:
+            self.on_token(self.id)
+    def on_token(self, sender):
+        if self.turns < 2:
+            self.set_timer("leave", 5)
+    def on_leave(self):
+        self.turns += 1
+        self.send(nodes(Station)[self.index % 3], "token")
+@eventually
+def served():
+    return all(s.turns >= 2 for s in states(Station))
+run_for(100)
+`
+
+test.each([
+  ['20ms:crash:S2', 'TOKEN from S1 does not reach S2'],
+  ['10ms:crash:S1', 'TOKEN from S3 does not reach S1'],
+])('after %s, a loss is told that lies between two other nodes', async (fault, words) => {
+  expect(await told(RING, fault)).toContain(words)
+})
+
 test('the verdict does not give the value of a literal', async () => {
   expect(await told(SAGA, '0.5ms:crash:S')).toMatch(/ is false: its left side is 'release'\.$/)
 })

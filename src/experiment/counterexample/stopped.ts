@@ -33,7 +33,8 @@ function stopOf({ run }: Context, losses: readonly PictureEvent[]): Stop[] {
 
 /**
  * The first message of each name that the faults stop, if its handler has a part in the failure. The first loss of a
- * waiting node always has, because it began the wait, even if the node has gone on to other work since.
+ * waiting node always has, because it began the wait, even if the node has gone on to other work since. If no
+ * loss is tied to an unmet goal, the first is told, because the handlers that would have tied it have never run.
  */
 export function stoppedMessageStops(
   context: Context,
@@ -54,10 +55,12 @@ export function stoppedMessageStops(
   const first = losses.find(({ item, node }) =>
     [item?.node, node].some((end) => end && stuck?.waiting.has(end.host)),
   )
-  const telling = losses.filter((loss) => {
+  const tied = losses.filter((loss) => {
     const sender = handlerAt(trace, sentAt(loss))
     return (first && loss.item === first.item) || (sender && hasPart(sender))
   })
+  const telling =
+    stuck && tied.length === 0 ? losses.filter(({ item }) => item === losses[0]?.item) : tied
   return [...groupBy(telling, nameOf).values()].slice(0, MOST_STOPPED).flatMap((alike) =>
     stopOf(
       context,
