@@ -117,6 +117,30 @@ test('a restart tells what the node does at its second start', async () => {
   )
 })
 
+test('a loss that violates the invariant at a restart is told once', async () => {
+  const protocol = `
+class Root(Node):
+    def init(self):
+        self.done = False
+    def start(self):
+        self.send(nodes(Worker), "work")
+    def on_ack(self, sender):
+        self.done = True
+class Worker(Node):
+    def init(self):
+        self.busy = False
+    def on_work(self, sender):
+        self.busy = True
+        self.send(sender, "ack")
+@always
+def kept():
+    return all(w.busy for w in states(Worker)) or not states(Root)[0].done
+`
+  const story = await told(protocol, '9ms:reboot:W')
+  expect(story.match(/loses its busy/g)).toHaveLength(1)
+  expect(story).toMatch(/W crashes and restarts\. It loses its busy.* is violated/)
+})
+
 test('a fault on a message is told after its sending', async () => {
   expect(await told(TERMINATION, '0ms:duplicate:R/work.1')).toMatch(
     /^At its start, R .*sends WORK to W.*\nWORK from R to W is duplicated/,

@@ -29,6 +29,13 @@ function causeOf({ at, sentence, anchors, machine, isFault, reason }: Stop, inde
   return { number: index + 1, kind, at, sentence, records: anchors, machine, isFault, reason }
 }
 
+/** A restart tells what its node loses, so a start that does nothing else needs no step. */
+const repeatsFault = ({ isFault, writes, drawn }: Stop, faults: readonly Stop[]): boolean =>
+  !isFault &&
+  writes.length > 0 &&
+  drawn.length === 0 &&
+  faults.some((fault) => writes.every((write) => fault.writes.includes(write)))
+
 /** Returns undefined if the run has not noted what the invariant read. */
 export function explainCounterexample(
   given: Context,
@@ -42,17 +49,12 @@ export function explainCounterexample(
   const failure = failureFrom(context, status)
   if (!failure) return undefined
   const { trace } = context.run.model
-  const { witness, last, evidence } = failure
+  const { witness, last, evidence, stuck } = failure
   const roots = rootsOfFailure(context, failure)
   const slice = sliceOf(context.run.model, roots)
   const faults = named.filter(({ at }) => at <= witness)
-  const suspects = suspectsOf(context, slice, roots, {
-    until: witness,
-    most: MOST_HANDLERS,
-    last,
-    faults,
-    stuck: failure.stuck,
-  })
+  const bounds = { until: witness, most: MOST_HANDLERS, last, faults, stuck }
+  const suspects = suspectsOf(context, slice, roots, bounds)
   const ofHandlers = suspects.map((suspect) => handlerStop(context, suspect))
   // A goal fails by what has not happened. Before a violation, lost messages get only the room that the handlers leave.
   const room = last ? MOST_HANDLERS - suspects.length : undefined
@@ -60,8 +62,9 @@ export function explainCounterexample(
   const ofFaults = faultStops(context, faults, slice, ofHandlers)
   // A fault at a handler's last record follows that handler, unless the handler ends the story.
   const place = last ? -1 : ofHandlers.length
-  const stops = ofHandlers.toSpliced(place, 0, ...ofFaults, ...ofLosses).sort((a, b) => a.at - b.at)
-  const show = subjectOf(context, failure, slice, suspects, stops)
+  const all = ofHandlers.toSpliced(place, 0, ...ofFaults, ...ofLosses).sort((a, b) => a.at - b.at)
+  const show = subjectOf(context, failure, slice, suspects, all)
+  const stops = all.filter((stop) => !repeatsFault(stop, ofFaults))
   const begin = Math.min(
     witness,
     ...(show.rounds?.needed ?? []),
