@@ -175,12 +175,13 @@ function objectText(
     )
   const { fields, identity } = value
   if (value instanceof Member) return `${cls.name}.${fields.get('name')}`
+  if (reader === 'host' && identity) return identity.repr()
   return reader === 'program' || identity ? `<${cls.name} object>` : withFields(cls, fields, depth)
 }
 
 /**
  * Showing a value must not change the run. So a person gets an object's own text only if making it is harmless, and
- * otherwise its fields. The host, which compares texts, always gets the fields.
+ * otherwise its fields. The host, which compares texts, always gets the fields, or a node's name.
  */
 export function textFor<T>(reader: 'person' | 'host', text: (value: Value) => T, value: Value): T {
   const before = state.reader

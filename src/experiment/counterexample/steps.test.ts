@@ -68,6 +68,7 @@ test.each([
   ['return b.n <= a.n <= c.n', ': b.n is 7, and a.n is 0.'],
   ['return a.p == b.p', ": a.p.value is 'x', and b.p.value is 'y'."],
   ['return len({s.n for s in (a, b, c)}) == 1', ': its left side is 2, the size of {0, 7}.'],
+  ['return len([s for s in (a, b, c) if s.n < 5]) == 3', ' is 2, the size of [S1, S3].'],
   ['return all(s.ok for s in (a, b, c))', '“s.ok” is false for s = S2.'],
 ])('the verdict of “%s” names only what failed', async (body, words) => {
   expect((await told(judged(body))).at(-1).text).toContain(words)
