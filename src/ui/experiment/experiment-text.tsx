@@ -4,7 +4,7 @@ import type { ReactElement, ReactNode } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { actWords } from '../../analysis/wording/describe-intervention.ts'
 import { capital } from '../../analysis/wording/names.ts'
-import { moment } from '../../analysis/wording/numbers.ts'
+import { shortTime } from '../../analysis/wording/numbers.ts'
 import type { ComparisonRow, Explanation } from '../../experiment/explanation.ts'
 import { rulesIn } from '../../trace/run-rules.ts'
 import type { AppState } from '../store/app-state.ts'
@@ -132,13 +132,15 @@ export function ExperimentText({ hasTable = true }: { readonly hasTable?: boolea
       {isAhead ? null : <Prose text={step.text} />}
       {passedNs === undefined ? null : (
         <p className="run-end">
-          This was so at {unbroken(moment(passedNs))}. The picture shows a later instant.
+          This was so at {unbroken(shortTime(passedNs))}. The picture shows a later instant.
         </p>
       )}
       <Harms harms={harms} kind="violation" headline={step.title} />
       <PlainFold plain={isDecided ? explanation.plain : undefined}>
         {unsettledNs ? (
-          <p className="run-end">This is still so when the run ends, at {moment(unsettledNs)}.</p>
+          <p className="run-end">
+            This is still so when the run ends, at {shortTime(unsettledNs)}.
+          </p>
         ) : null}
         {isDecided && hasTable ? <Comparison explanation={explanation} /> : null}
         <Harms harms={harms} kind="operation" headline={step.title} />
