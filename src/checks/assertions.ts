@@ -37,13 +37,15 @@ function isMet(observer: ScriptObserver, expression: Expression): boolean {
 }
 
 /** The values that the last evaluation read. */
-function counterexample({ read }: ScriptObserver, { setup }: FoldContext): string {
+function counterexample({ read, destroyed }: ScriptObserver, { setup }: FoldContext): string {
   const writer = new ValueWriter(setup.scripts)
   const states = [...read].map(([process, variables]) => {
     const values = [...variables].map(
       ([name, value]) => `${name} = ${writer.value(value, writer.shapeOf(process, name))}`,
     )
-    return `${process} has ${values.join(', ')}`
+    return destroyed.has(process)
+      ? `${process} had ${values.join(', ')} when it stopped`
+      : `${process} has ${values.join(', ')}`
   })
   const more = states.length > PROCESSES_NAMED ? '; …' : ''
   return states.slice(0, PROCESSES_NAMED).join('; ') + more || 'it reads no variable'

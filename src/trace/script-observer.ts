@@ -16,6 +16,8 @@ interface Script {
 export class ScriptObserver {
   /** The variables that the last evaluation read, by process. */
   readonly read = new Map<string, Map<string, Value>>()
+  /** The processes that were destroyed, and have not started again. They keep their last values. */
+  readonly destroyed = new Set<string>()
   private readonly scripts: readonly Script[]
   private readonly constants: ReadonlyMap<string, Value>
   private readonly listener: (record: RecordIndex) => void
@@ -44,12 +46,14 @@ export class ScriptObserver {
       byEntity.set(entity, script)
       script.variables.clear()
       script.isUp = true
+      this.destroyed.delete(script.identity)
     })
     context.observe([Kind.processDestroyed], ({ entity, a, time, index }) => {
       const script = byEntity.get(entity)
       this.settle()
       if (!script || a === DestroyReason.exit) return
       script.isUp = false
+      this.destroyed.add(script.identity)
       this.unsettled = { process: entity, time, index }
       this.settle()
     })
