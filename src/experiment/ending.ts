@@ -30,6 +30,8 @@ export interface Ending extends Finding {
   readonly isInherited?: boolean
   /** The evidence tells more than the operations' fates and the violations do, so a window ends where it changes. */
   readonly isOfWindow?: true
+  /** The result is `blocked` only because a goal is not met, so nobody is known to wait. */
+  readonly isOnlyUnmet?: true
 }
 
 /** The kind of an ending that is `ok` although the evidence tells of work that a crash has cost its own machine. */
@@ -191,7 +193,8 @@ export function endingOf(trial: Trial, effect?: WrittenCase['effect']): Ending {
   if (effect === 'harms') return { result: blocked ? 'blocked' : 'wrong', evidence: '', kind: '' }
   // A system's own liveness check is also violated by work that is given up cleanly, such as an open without a name server.
   const { protocol, scripts } = run.model.setup
-  if (blocked && (waiting || protocol || scripts)) return blocked
+  if (waiting) return waiting
+  if (blocked && (protocol || scripts)) return { ...blocked, isOnlyUnmet: true }
   // What a crashed client has begun may go on elsewhere, and so its sequel is not said not to take place.
   const isSequel =
     work.losses.length > 0 && work.losses.every(({ before, after }) => !after && before?.isShared)

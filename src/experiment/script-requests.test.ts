@@ -3,7 +3,9 @@ import { expect, test } from 'vitest'
 import { defaultInputs } from '../document/default-inputs.ts'
 import { parseFault } from '../search/mutants.ts'
 import { usersDocument } from '../testing/users-work/users-work.ts'
+import { textOf } from '../ui/what-if/case-words.ts'
 import { faultMapOf, outcomeOf, runWith } from '../what-if/fault-map.ts'
+import { linesOf, lineText } from '../what-if/results/window-list.ts'
 import { explain } from './explain.ts'
 
 const document = usersDocument('tickets.scenario.json')
@@ -46,4 +48,30 @@ test('a transaction that never began is not said to be forgotten, and the goal�
   const { last } = await watch('114.4ms:crash:W1')
   expect(last?.causes?.at(-1)?.sentence).toContain('F does not know the transaction')
   expect(last?.text).toMatch(/^Still false when the run ends/)
+})
+
+const printRoom = usersDocument('print-room.scenario.json')
+const printMap = await faultMapOf(printRoom, defaultInputs(printRoom), 'crash')
+
+test.each([
+  ['10ms:crash:W', 'PRINTED from S does not reach W'],
+  ['10ms:isolate:W', 'PRINTED from S does not reach W'],
+  ['0.5ms:crash:S', 'JOB from W does not reach S'],
+  ['10ms:isolate:P', 'OK from P does not reach S'],
+])('after %s, an unmet goal names the first loss, and is not called blocked', async (at, loss) => {
+  const outcome = outcomeOf(printMap, await runWith(printMap, parseFault(at)))
+  const progress = { points: printMap.points, expected: null, failure: null }
+  const lines = linesOf([], { ...progress, outcomes: new Map([[0, outcome]]) })
+  expect(lines.map(lineText)).toEqual([
+    `1. The goal “The user is told” is not met; ${loss} (goal not met)`,
+  ])
+  expect(lines.map((line) => textOf(line))).toEqual([''])
+})
+
+test.each([
+  ['10ms:crash:W', 'W.user had done = 0 when it stopped.'],
+  ['0.5ms:crash:S', 'W.user has done = 0.'],
+])('after %s, only a script that has not crashed still has its values', async (fault, words) => {
+  const { summary } = await runWith(printMap, parseFault(fault))
+  expect(summary.violations[0]?.says).toContain(words)
 })

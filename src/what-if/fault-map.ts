@@ -79,7 +79,7 @@ export function outcomeOf({ document, baseline }: FaultMap, run: ExplainedRun): 
   const ending = requests
     ? endingOfScript(trial, requests, written?.effect)
     : endingOf(trial, written?.effect)
-  const { result, evidence } = ending
+  const { result, evidence, isOnlyUnmet } = ending
   if (written) {
     const { id, effect, title, text } = written
     const untold = effect === 'harms' ? '' : evidence
@@ -94,7 +94,7 @@ export function outcomeOf({ document, baseline }: FaultMap, run: ExplainedRun): 
   const last = steps.at(-1) as ExplanationStep
   const words = headed(ending, { verdict, title: last.title })
   const text = ending.message ?? ''
-  return withWords({ key, case: null, verdict, result, text, ...words }, last)
+  return withWords({ key, case: null, verdict, result, isOnlyUnmet, text, ...words }, last)
 }
 
 export async function tryPoint(map: FaultMap, index: number): Promise<FaultOutcome> {

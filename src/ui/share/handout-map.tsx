@@ -2,7 +2,7 @@
 
 import type { ReactElement } from 'react'
 import { directionOf } from '../../base/text-direction.ts'
-import { instantsNote, RESULT_WORDS } from '../../what-if/results/window-list.ts'
+import { instantsNote } from '../../what-if/results/window-list.ts'
 import { RUNS_MAX } from '../../what-if/results/windows.ts'
 import { Bold } from '../controls/bold.tsx'
 import { MapSvg, mapPages } from '../what-if/map-pages.tsx'
@@ -18,7 +18,7 @@ function Case({ line, paragraphs }: MapCase): ReactElement {
       <div>
         <h3>
           <span className="aside">{line.number}. </span>
-          {line.heading} ({RESULT_WORDS[line.result]})
+          {line.heading} ({line.word})
         </h3>
         {paragraphs.map((text) => (
           <p key={text} dir={directionOf(text)}>

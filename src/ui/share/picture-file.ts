@@ -1,5 +1,5 @@
 /** The picture on screen as a file that needs no style sheet. */
-import { instantsNote, lineText, RESULT_WORDS } from '../../what-if/results/window-list.ts'
+import { instantsNote, lineText } from '../../what-if/results/window-list.ts'
 import type { AppState } from '../store/app-state.ts'
 import { isMapping, mapLines, showsMap } from '../store/changes/what-if.ts'
 import { KIND_QUESTIONS } from '../what-if/kinds.ts'
@@ -11,7 +11,7 @@ const PNG_SCALE = 2
 function mapOf(state: AppState): Element {
   // A narrow band has no room for its word, so the key has that too.
   const key = mapLines(state).map((line) =>
-    line.label === RESULT_WORDS[line.result] ? lineText(line) : `${lineText(line)}: ${line.label}`,
+    line.label === line.word ? lineText(line) : `${lineText(line)}: ${line.label}`,
   )
   const note = instantsNote(mapLines(state))
   if (note) key.push(note)

@@ -18,7 +18,9 @@ export function textOf(line: MapLine, { outcome } = line.windows[0] as MapWindow
   const { title, text, evidence, heading, result } = outcome
   if (outcome.case === null) {
     const own = new Set([sentenceOf(outcome), heading ? evidence : title, text])
-    const untold = [...own].filter((each) => each !== '' && each !== line.heading)
+    const untold = [...own].filter(
+      (each) => each !== '' && !`${line.heading};`.startsWith(`${each};`),
+    )
     return literal(untold.map(asSentence).join(' '))
   }
   if (!evidence) return `**${asSentence(title)}** ${text}`

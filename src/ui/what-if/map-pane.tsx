@@ -7,7 +7,6 @@ import {
   lineText,
   type MapLine,
   openedAt,
-  RESULT_WORDS,
   withLineNumber,
 } from '../../what-if/results/window-list.ts'
 import type { MapWindow } from '../../what-if/results/windows.ts'
@@ -102,7 +101,7 @@ function Line({
         <LineNumber line={line} />
         <span className="aside">{withLineNumber(line, '')}</span>
         <span className="map-heading">
-          {told.heading} <small>({RESULT_WORDS[line.result]})</small>
+          {told.heading} <small>({line.word})</small>
         </span>
       </button>
       {chosen ? (

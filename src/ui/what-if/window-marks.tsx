@@ -6,7 +6,6 @@ import type { EndResult } from '../../experiment/ending.ts'
 import {
   isOfOneInstant,
   type MapLine,
-  RESULT_WORDS,
   sentenceOf,
   withLineNumber,
 } from '../../what-if/results/window-list.ts'
@@ -161,7 +160,7 @@ export function WindowMarks({ windows, chosen, onChoose }: Props): ReactElement 
         onClick={() => onChoose?.(window)}
       >
         <title>
-          {`${withLineNumber(line, window.outcome.case ? window.outcome.title : sentenceOf(window.outcome))} (${RESULT_WORDS[line.result]}) ${triedAt(window)}`.trim()}
+          {`${withLineNumber(line, window.outcome.case ? window.outcome.title : sentenceOf(window.outcome))} (${line.word}) ${triedAt(window)}`.trim()}
         </title>
         {window.point.message ? <Badge line={line} at={centreOf(box)} /> : <Band {...placed} />}
       </g>

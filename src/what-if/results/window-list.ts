@@ -27,10 +27,12 @@ export interface MapLine {
   /** The word on its bands: the case's own, or else that of the result. */
   readonly label: string
   readonly result: EndResult
+  /** The word for its result. */
+  readonly word: string
   readonly windows: readonly MapWindow[]
 }
 
-export const RESULT_WORDS: Readonly<Record<EndResult, string>> = {
+const RESULT_WORDS: Readonly<Record<EndResult, string>> = {
   wrong: 'wrong result',
   blocked: 'blocked',
   failed: 'failed',
@@ -52,7 +54,7 @@ export const withLineNumber = ({ number, isProvisional }: MapLine, words: string
 
 /** A line as one text, for a screen reader and for the key of a saved map. */
 export const lineText = (line: MapLine): string =>
-  withLineNumber(line, `${line.heading} (${RESULT_WORDS[line.result]})`)
+  withLineNumber(line, `${line.heading} (${line.word})`)
 
 /** A case is written for its whole window, and a loss has only one instant. Any other sentence comes from one run. */
 export const isOfOneInstant = ({ point, outcome }: MapWindow): boolean =>
@@ -91,8 +93,9 @@ export function linesOf(cases: readonly WrittenCase[], progress: MapProgress): M
       const written = cases[index]
       // A case that speaks of no harm must not lend its word to a run that is wrong for another reason.
       const isTold = written && (result !== 'wrong' || written.effect === 'harms')
-      const label = isTold ? written.label : RESULT_WORDS[result]
+      const word = outcome.isOnlyUnmet ? 'goal not met' : RESULT_WORDS[result]
+      const label = isTold ? written.label : word
       const heading = written?.situation ?? headingOf(members)
-      return { number: i + 1, isProvisional, key, heading, label, result, windows: members }
+      return { number: i + 1, isProvisional, key, heading, label, result, word, windows: members }
     })
 }

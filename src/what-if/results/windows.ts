@@ -32,6 +32,8 @@ export interface FaultOutcome {
   readonly kind: string
   readonly verdict: Verdict
   readonly result: EndResult
+  /** See `Ending`. */
+  readonly isOnlyUnmet?: true | undefined
   /** The sentence that justifies the result, or empty if the heading or the case does. */
   readonly evidence: string
   /** Heads its line in place of the evidence. */

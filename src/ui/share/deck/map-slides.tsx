@@ -4,7 +4,7 @@ import { BEGIN } from '../../../analysis/cursors.ts'
 import { withoutMarks } from '../../../analysis/wording/marks.ts'
 import { runOfStep } from '../../../document/story/pictures.ts'
 import { formatIntervention } from '../../../share/interventions.ts'
-import { instantsNote, type MapLine, RESULT_WORDS } from '../../../what-if/results/window-list.ts'
+import { instantsNote, type MapLine } from '../../../what-if/results/window-list.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { sortedByTime } from '../../store/changes/added.ts'
 import { isSameRun } from '../../store/changes/values.ts'
@@ -69,7 +69,7 @@ async function drawCase(
 const shows = ({ windows }: MapPage, line: MapLine): boolean =>
   windows.some((window) => window.line === line)
 
-const summaryOf = ({ heading, result }: MapLine): string => `${heading} (${RESULT_WORDS[result]})`
+const summaryOf = ({ heading, word }: MapLine): string => `${heading} (${word})`
 
 function slidesOfMap(
   map: LessonMap,
