@@ -1,4 +1,4 @@
-/** A frame that its sender's crash destroys reaches no interface, so the trace has no record of it at any receiver. */
+/** The trace records no loss at the receiver for a frame that a crash destroys inside a machine, at either end of its way. */
 
 import { Kind } from '../../trace/kinds.ts'
 import { networkOfFrame } from '../../trace/networks.ts'
@@ -9,6 +9,9 @@ import type { Arrival, LessonRun } from './description.ts'
 import { kernelMembers, membersAt } from './process-groups.ts'
 import { indexesOf } from './records.ts'
 
+const crashAfter = (trace: Trace, host: EntityId, record: RecordIndex): RecordIndex | undefined =>
+  indexesOf(trace, 'crash').find((at) => at > record && trace.entity(at) === host)
+
 /**
  * The record at which a crash destroys a frame that its machine has not finished sending, or NONE. A frame in the transmit
  * queue has its own. One that is still on its way there has none, and is lost with the power, in the record after the crash.
@@ -17,7 +20,7 @@ function lossInCrash(trace: Trace, queued: RecordIndex, sender: EntityId): Recor
   const done = trace.closeOf(queued)
   if (done !== NONE && trace.kind(done) === Kind.frameDone)
     return trace.field(done, 'frameDone', 'outcome') === 'powerLost' ? done : NONE
-  const crash = indexesOf(trace, 'crash').find((at) => at > queued && trace.entity(at) === sender)
+  const crash = crashAfter(trace, sender, queued)
   return crash === undefined ? NONE : crash + 1
 }
 
@@ -49,4 +52,19 @@ export function lostWithSender(
   if (at === NONE) return []
   const receivers = addressee === NONE ? listenersOf(run, queued, sender) : [addressee]
   return receivers.map((to) => ({ to, at, lost: 'lost', isLostAtSender: true }))
+}
+
+/**
+ * A frame arrives when the kernel takes it, so one that is still in the interface is lost with the power, in the record after
+ * the crash. A station has no kernel, and its frames arrive at the interface.
+ */
+export function lostWithReceiver(
+  { trace, setup }: LessonRun,
+  { to, at }: Arrival<EntityId>,
+): Arrival<EntityId> | undefined {
+  if (trace.kind(at) !== Kind.accepted) return undefined
+  if (setup.hosts.some(({ entity, station }) => entity === to && station !== undefined))
+    return undefined
+  const crash = crashAfter(trace, to, at)
+  return crash === undefined ? undefined : { to, at: crash + 1, lost: 'host down' }
 }

@@ -9,7 +9,7 @@ import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { sentTo } from '../sent-to.ts'
 import { isAnswer } from '../wording/names.ts'
-import { lostWithSender } from './crashed-frames.ts'
+import { lostWithReceiver, lostWithSender } from './crashed-frames.ts'
 import type { Arrival, LessonRun, Packet } from './description.ts'
 import { PacketFields } from './packet-fields.ts'
 import { indexesOf, indexesSince, programsOf } from './records.ts'
@@ -108,7 +108,6 @@ export function outcomes(
   const byHost = new Map<EntityId, Arrival<EntityId>>()
   const delivered = new Set<EntityId>()
   const copies: Arrival<EntityId>[] = []
-  const cuts = indexesOf(trace, 'isolated')
   for (const at of trace.recordsOf(frame)) {
     if (!OUTCOME_KINDS.has(trace.kind(at))) continue
     const record = trace.read(at, OUTCOMES)
@@ -122,10 +121,7 @@ export function outcomes(
     } else if (delivered.has(to)) {
       if (type === 'packetIn') copies.push({ to, at })
     } else if (to >= 0) {
-      // A frame that the interface already holds has not crossed a partition that begins before the kernel takes it.
-      const held = byHost.get(to)?.at ?? at
-      const isCut = type === 'packetIn' && cuts.some((each) => held < each && each < at)
-      byHost.set(to, { to, at: isCut ? held : at, lost: lossOf(record) })
+      byHost.set(to, { to, at, lost: lossOf(record) })
       if (type === 'packetIn') delivered.add(to)
     }
   }
@@ -142,7 +138,7 @@ function unicastOutcomes(
   const { trace } = run
   const frame = trace.entity(queued)
   const to = nextHop(run, frame, addressee)
-  // A bystander that crashes never gets as far as ignoring the frame that its interface has accepted.
+  // The run may end before a bystander ignores the frame that its interface has accepted.
   const isBystander = (each: Arrival<EntityId>): boolean =>
     to !== NONE && each.to !== to && trace.kind(each.at) === Kind.accepted
   const delivered = all.filter((each) => !each.lost && !isBystander(each))
@@ -253,9 +249,9 @@ function framePackets(run: LessonRun): Packet[] {
       out !== undefined && addressee === undefined && (pid === 0 || (pid & GROUP_BIT) !== 0)
     // An eavesdropper's copy is not a delivery.
     const local = setup.networks && addressee !== undefined ? nextHop(run, entity, addressee) : NONE
-    const all = outcomes(run, entity, envelope?.to).filter(
-      ({ to }) => to === (envelope?.to ?? (local === NONE ? to : local)),
-    )
+    const all = outcomes(run, entity, envelope?.to)
+      .filter(({ to }) => to === (envelope?.to ?? (local === NONE ? to : local)))
+      .map((arrival) => lostWithReceiver(run, arrival) ?? arrival)
     const to = addressee ?? byPid.get(pid) ?? hostOf(trace, sentTo(trace, exchange))
     const known =
       all.length > 0 ? all : lostWithSender(run, queued, sender, isMulticast ? NONE : to)

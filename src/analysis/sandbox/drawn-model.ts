@@ -16,25 +16,14 @@ import { type Asked, askedIn } from './operation-rows.ts'
 
 type Arrival = Item['arrivals'][number]
 
-const crashAfter = ({ outages }: LessonModel, { host }: LessonNode, record: number): RecordIndex =>
-  outages.find((outage) => outage.host === host && outage.at > record)?.at ?? NONE
-
-/**
- * A lesson ends an arrow at the receiver's interface if a fault strikes before the kernel has taken the frame. Here the
- * frame stays on its way until the kernel takes it or a crash erases it, as it does without the fault.
- */
-function withTrueEnd(model: LessonModel, item: Item, arrival: Arrival): Arrival {
-  const { trace } = model
+/** A lesson ends an arrow at the receiver's interface if the run ends before the kernel has taken the frame. */
+function withTrueEnd({ trace }: LessonModel, item: Item, arrival: Arrival): Arrival {
   const { to, at } = arrival
-  if (at === NONE) return arrival
-  if (trace.kind(at) !== Kind.accepted || trace.typeOf(item.entity) !== EntityType.frame)
-    return arrival
-  const isTaken = (record: RecordIndex): boolean =>
-    record > at &&
-    trace.kind(record) === Kind.packetIn &&
-    trace.field(record, 'packetIn', 'receiver') === to.host
-  const taken = trace.recordsOf(item.entity).find(isTaken)
-  return taken ? { to, at: taken } : { to, at: crashAfter(model, to, at), lost: 'host down' }
+  const isInInterface =
+    at !== NONE &&
+    trace.kind(at) === Kind.accepted &&
+    trace.typeOf(item.entity) === EntityType.frame
+  return isInInterface ? { to, at: NONE } : arrival
 }
 
 /** A message that has not arrived when the run ends is like any other that is on its way. */
