@@ -128,7 +128,7 @@ test('a sweep’s form keeps what is typed, loses a fault on request, and outlas
   await expect(page.getByRole('progressbar', { name: 'Runs done' })).toBeVisible()
   await page.getByRole('link', { name: 'Parameter sweep' }).click()
   await expect(page.getByRole('textbox', { name: /^Values/ })).toHaveValue('4, 8, 12')
-  await expect(page.getByText(/Requests: 3\).*No faults are added/)).toBeVisible()
+  await expect(page.getByText(/Requests: 3\).*own faults and operations are kept/)).toBeVisible()
 })
 
 const ABSENT = [

@@ -61,11 +61,9 @@ function faultSentences(chart: Chart): string[] {
       ({ name }, i) =>
         `Faults and operations added${besides}, for “${name}”: ${faults[i] || 'none'}.`,
     )
-  return [
-    faults[0]
-      ? `Faults and operations added${besides}: ${faults[0]}.`
-      : `No faults are added${besides}.`,
-  ]
+  if (faults[0]) return [`Faults and operations added${besides}: ${faults[0]}.`]
+  // A parameter such as frame loss causes faults too, so the caption never says that there are none.
+  return hasOwn ? ['The scenario’s own faults and operations are kept.'] : []
 }
 
 function scenarioWords(chart: Chart, document: ScenarioDocument): string {

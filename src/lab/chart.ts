@@ -1,5 +1,6 @@
 /** One metric against one parameter. The lab's sweep, its published plots and a scenario's own plots are all charts. */
 import type { MetricSpec, Parameter, ScenarioDocument } from '../document/document.ts'
+import { fileStemOf } from '../document/file-names.ts'
 import { type Values, valuesOf } from '../document/parameters.ts'
 import { boundPoints, type PlotPlan } from './plot-plan.ts'
 import type { RunConfig, RunResults } from './run-request.ts'
@@ -92,7 +93,7 @@ export function sweepChart(
   const { parameter, metric, seeds } = plan
   return {
     documents: [document],
-    fileStem: `${document.id}-${parameter.key}-${metric.name}`,
+    fileStem: `${fileStemOf(document)}-${parameter.key}-${metric.name}`,
     title: titleOf(metric, parameter),
     x: axisOf(parameter),
     metric,

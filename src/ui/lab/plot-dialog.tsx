@@ -4,6 +4,7 @@ import { type MouseEvent, type ReactElement, useEffect, useMemo } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
 import { cached } from '../../base/cached.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
+import { fileStemOf } from '../../document/file-names.ts'
 import { orRefused } from '../../document/refusal.ts'
 import { type Chart, plotCharts } from '../../lab/chart.ts'
 import { plotCsv } from '../../lab/chart-csv.ts'
@@ -121,7 +122,7 @@ function Plots({ plan, document, authored }: PlotsProps): ReactElement {
   useAutoRun(requests, documents, runs)
   useClosingByLink(store)
   const save = (): void =>
-    downloadCsv(`${plan.scenario}-${plan.id}.csv`, plotCsv(document, plan, results))
+    downloadCsv(`${fileStemOf(document)}-${plan.id}.csv`, plotCsv(document, plan, results))
   return (
     <Dialog title={plan.title} wide>
       {plan.note === '' ? null : <p>{plan.note}</p>}

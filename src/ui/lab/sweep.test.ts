@@ -96,8 +96,19 @@ test('a sweep checks its runs, and crosses out a choice by its label', () => {
 })
 
 test('a caption does not pass over the faults that the scenario itself has', () => {
-  expect(captionOf(chartAt('scenario=lost-reply'), []).join()).toContain('to the scenario’s own')
-  expect(captionOf(chartAt('scenario=message-exchange'), []).join()).toContain('are added.')
+  expect(captionOf(chartAt('scenario=lost-reply'), []).join()).toContain('scenario’s own faults')
+})
+
+test('a caption denies no faults, because a parameter may cause them', () => {
+  const caption = captionOf(chartAt('scenario=program-load'), []).join()
+  expect(caption).toContain('Other fixed values are the defaults.')
+  expect(caption).not.toMatch(/\bfaults/i)
+})
+
+test('the files of a scenario without an id are named after its title', () => {
+  const document = { ...libraryDocument('program-load'), id: 'untitled', title: 'A print room' }
+  const { chart } = chartOfForm(formIn('scenario=untitled', [document]), [document])
+  expect(chart.fileStem).toMatch(/^a-print-room-/)
 })
 
 test('a card’s second curve becomes a second line, with its own values and faults', () => {

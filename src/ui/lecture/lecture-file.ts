@@ -1,5 +1,6 @@
 /** A lecture as a file: what the browser stores, with each link in one piece. */
 
+import { slugOf } from '../../document/file-names.ts'
 import { withoutFence } from '../../document/loading/input-file.ts'
 import { orRefused, Refusal, type Refused } from '../../document/refusal.ts'
 import { list, objectOf, oneOf, text } from '../../document/schema/base-schemas.ts'
@@ -13,7 +14,6 @@ import {
   partFields,
 } from '../../share/lecture.ts'
 import { download } from '../controls/download.ts'
-import { slugOf } from '../share/files.ts'
 
 const FORMAT = 'one-machine-lecture-1'
 const schema = objectOf({

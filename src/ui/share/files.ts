@@ -1,4 +1,5 @@
 /** The files that Share saves. Each exporter loads when it is first used. */
+import { fileStemOf } from '../../document/file-names.ts'
 import { DOCUMENT_BYTES_MAX } from '../../document/loading/load.ts'
 import { withSession } from '../../document/with-session.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
@@ -59,13 +60,5 @@ export const FILES = {
   },
 } satisfies Record<string, (state: AppState) => Promise<Blob>>
 
-/** A title as part of a file name. */
-export const slugOf = (title: string): string =>
-  title
-    .toLowerCase()
-    .match(/[\p{L}\p{M}\p{N}]+/gu)
-    ?.join('-') ?? 'untitled'
-
-/** A scenario without an id is named after its title. */
 export const fileStem = ({ document }: AppState): string =>
-  document && document.id !== 'untitled' ? document.id : slugOf(document?.title ?? '')
+  document ? fileStemOf(document) : 'untitled'

@@ -1,0 +1,13 @@
+/** The names of the files that are saved from a scenario. */
+import type { ScenarioDocument } from './document.ts'
+
+/** A title as part of a file name. */
+export const slugOf = (title: string): string =>
+  title
+    .toLowerCase()
+    .match(/[\p{L}\p{M}\p{N}]+/gu)
+    ?.join('-') ?? 'untitled'
+
+/** A scenario without an id is named after its title. */
+export const fileStemOf = ({ id, title }: ScenarioDocument): string =>
+  id === 'untitled' ? slugOf(title) : id
