@@ -109,7 +109,6 @@ export const lesson: Lesson = {
       from: { ms: 120 },
       at: { ms: 410 },
       show: TERMS,
-      onPhone: 'figures',
       text: 'Suppose that every timer were set to exactly 150 ms. All four servers become candidates together, and each votes for itself. Nobody has a majority, so they time out together again, term after term.',
       ties: [
         { sentence: 'All four', at: handled('S4', 'timeout') },
@@ -125,12 +124,11 @@ export const lesson: Lesson = {
       from: { ms: 230 },
       at: { ms: 410 },
       show: TERMS,
-      onPhone: 'figures',
       text: 'We return to the split vote, with random timeouts. Each timer has been set to a new length. S2’s timer runs out first, and no other server becomes a candidate in term 2. The others vote for it, and S2 becomes the leader.',
       note: 'A candidate has no rival if its RequestVote reaches the others before their timers run out. That takes about 10 ms here, whereas the timeouts are spread over 150 ms, so a tie is unlikely. Each new term draws new timeouts, which makes a long series of ties very unlikely. Shorter timeouts would replace a crashed leader sooner, but cause more needless elections.',
       ties: [
         { sentence: 'S2’s timer', at: handled('S2', 'timeout', 2) },
-        { sentence: 'The others', at: LAST_ELECTED, highlight: ['S2: leader*'] },
+        { sentence: 'The others', at: LAST_ELECTED, highlight: ['S2: votes'] },
       ],
       keywords: { timer: 'timeout', candidate: 'candidate*' },
       suggestions: [{ label: 'Make the timeouts equal', set: { randomTimeouts: 'off' } }],
