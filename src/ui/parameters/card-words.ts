@@ -154,6 +154,8 @@ export const failureWords = (
 export interface Verdict {
   /** Absent if only the run before has the failure. */
   readonly sign?: Sign
+  /** Only the present run has the failure. */
+  readonly isNew?: boolean
   readonly text: string
 }
 
@@ -175,8 +177,9 @@ export function verdictsOf(curve: Curve): Verdict[] {
   const verdict = (failure: Failure): Verdict => {
     const [name, subject] = failureWords(curve, failure)
     if (!isIn(present, failure)) return { text: `${name} with ${start}, unlike now: ${subject}` }
-    const when = isIn(earlier, failure) ? ', as before' : ''
-    return { sign: signOf(failure), text: `${name}${when}: ${subject}` }
+    const isNew = !isIn(earlier, failure)
+    const when = isNew ? '' : ', as before'
+    return { sign: signOf(failure), isNew, text: `${name}${when}: ${subject}` }
   }
   const all = judgedPoints(curve).flatMap(({ failures }) => failures.map(verdict))
   return [...new Map(all.map((each) => [each.text, each])).values()]
@@ -197,10 +200,11 @@ export function spokenResult(
   curve: Curve,
   metric: MetricSpec,
   further = furtherMetrics(curve, metric, effectHere(curve)),
+  verdicts = verdictsOf(curve),
 ): string {
   const metrics = [metric, ...further]
   return [
-    ...verdictsOf(curve).map(({ text }) => text.replace(/\.?$/, '.')),
+    ...verdicts.map(({ text }) => text.replace(/\.?$/, '.')),
     ...metrics.map((each) => spokenChange(curve, each)),
   ].join(' ')
 }

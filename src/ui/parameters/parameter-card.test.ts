@@ -19,6 +19,7 @@ import { CurveRuns, type Side } from './curve-runs.ts'
 import { explainValue } from './explain-value.ts'
 import { CardContent } from './parameter-card.tsx'
 import { ParametersPane } from './parameters-pane.tsx'
+import { SliderResult } from './slider-card.tsx'
 
 type User = ReturnType<typeof pageUser>
 
@@ -287,4 +288,26 @@ test('the lab’s sweep has the values, the faults and the seed of the run on sc
   expect(requests.map((each) => runKey(document, runInputsOf(each, document)))).toContain(
     runKey(document, inputs),
   )
+})
+
+async function sliderText(lesson: string, step: string, value: number): Promise<string> {
+  const user = await userOf(lesson, { page: { step } })
+  const { metrics, story } = user.state().document
+  const { slider } = story.find(({ id }) => id === step)
+  const card = cardOf(user, slider.switch)
+  await card.textAt(value)
+  const metric = metrics.find(({ name }) => name === slider.metric)
+  return user.text(SliderResult, { curve: card.curve(), metric })
+}
+
+test.each([
+  [3, /^Stale reads: stays at 7 in the finished run\n.*no replica in common.*\n$/],
+  [5, /^Stale reads: 7 → 0 in the finished run\nR \+ W is now greater than N.*\n$/],
+])('a step’s slider explains W = %i, and repeats no violation of the step', async (w, text) => {
+  expect(await sliderText('price-of-consistency', 'one-file', w)).toMatch(text)
+})
+
+test('a step’s slider admits that a sixth worker slows the build', async () => {
+  expect(await sliderText('parallel-make', 'biggest-last', 5)).toContain('→ 28.9 s')
+  expect(await sliderText('parallel-make', 'biggest-last', 6)).toMatch(/→ 29 s.*can even slow/s)
 })

@@ -36,6 +36,7 @@ import {
   spokenResult,
   sweptValues,
   usualQuantity,
+  verdictsOf,
   zigzags,
 } from './card-words.ts'
 import { CurvePlot, type CurveProps } from './curve-plot.tsx'
@@ -174,7 +175,7 @@ export function CardContent({ curve, rival, onSimulateRest }: ContentProps): Rea
         )}
         {question ? <p>{question}</p> : null}
         <div>
-          <Verdicts curve={curve} />
+          <Verdicts verdicts={verdictsOf(curve)} />
           <Quantity curve={curve} rival={rival} metric={metric} />
         </div>
       </div>

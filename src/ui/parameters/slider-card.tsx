@@ -14,7 +14,15 @@ import { startingValue } from '../store/changes/before.ts'
 import { setParameters } from '../store/changes/parameter-actions.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { AnnounceText } from '../story/announce.tsx'
-import { changeWords, effectHere, isCompared, spokenResult } from './card-words.ts'
+import {
+  changeWords,
+  effectHere,
+  isCompared,
+  pointBefore,
+  spokenResult,
+  type Verdict,
+  verdictsOf,
+} from './card-words.ts'
 import type { Curve } from './curve-runs.ts'
 import { NumberLine } from './number-line.tsx'
 import { useCurve } from './use-curve.ts'
@@ -26,6 +34,10 @@ export interface SliderCardProps {
   readonly document: ScenarioDocument
   readonly slider: StepSlider
 }
+
+/** What the move has broken. A failure of the step's own run is the caption's subject, or has not been taught yet. */
+const newVerdicts = (curve: Curve): Verdict[] =>
+  pointBefore(curve) ? verdictsOf(curve).filter(({ isNew }) => isNew) : []
 
 export function SliderCard({ document, slider }: SliderCardProps): ReactElement {
   const store = useAppStore()
@@ -52,7 +64,7 @@ export function SliderCard({ document, slider }: SliderCardProps): ReactElement 
           <AnnounceText
             text={
               curve && !isStale && reached.size > 1 && isCompared(curve)
-                ? spokenResult(curve, metric, [])
+                ? spokenResult(curve, metric, [], newVerdicts(curve))
                 : ''
             }
           />
@@ -69,18 +81,19 @@ export function SliderResult({
   readonly curve: Curve
   readonly metric: MetricSpec
 }): ReactElement {
-  const { document, now, startingValue: own } = curve
-  const effects = (document.effects ?? []).filter((each) =>
-    metricsNamedBy(each).includes(metric.name),
-  )
+  const { document } = curve
+  const effects = (document.effects ?? []).filter((each) => {
+    const named = metricsNamedBy(each)
+    return named.length === 0 || named.includes(metric.name)
+  })
   const effect = effectHere({ ...curve, document: { ...document, effects } })
   return (
     <>
       <p>
         {metric.label}: <b>{changeWords(curve, metric)}</b>{' '}
-        <span className="card-note">over the whole run</span>
+        <span className="card-note">in the finished run</span>
       </p>
-      {now.value === own ? null : <Verdicts curve={curve} />}
+      <Verdicts verdicts={newVerdicts(curve)} />
       {effect ? (
         <p>
           <Bold text={effect.text} />

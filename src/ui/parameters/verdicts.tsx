@@ -1,9 +1,8 @@
 import type { ReactElement } from 'react'
-import { verdictsOf } from './card-words.ts'
-import type { Curve } from './curve-runs.ts'
+import type { Verdict } from './card-words.ts'
 
-export function Verdicts({ curve }: { readonly curve: Curve }): ReactElement[] {
-  return verdictsOf(curve).map(({ text, sign }) => (
+export function Verdicts({ verdicts }: { readonly verdicts: readonly Verdict[] }): ReactElement[] {
+  return verdicts.map(({ text, sign }) => (
     <p key={text} className="card-verdict" data-sign={sign}>
       {text}
     </p>

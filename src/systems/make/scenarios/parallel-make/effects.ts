@@ -29,7 +29,7 @@ export const effects: readonly Effect[] = [
   whenRaised(
     'processors',
     [falls('makespanSeconds')],
-    'More ready jobs run at once. The speedup is less than proportional, because the critical path is no shorter, and all workers share one file server.',
+    'More ready jobs run at once. But the critical path is no shorter, and all workers share one file server. One more worker can even slow the build a little.',
   ),
   whenLowered(
     'processors',

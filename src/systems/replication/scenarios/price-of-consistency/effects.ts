@@ -74,7 +74,7 @@ export const effects: readonly Effect[] = [
   whenRaised(
     'w',
     [repairs('reads-latest')],
-    'R + W is now greater than N, so every write reaches a replica of each read quorum.',
+    'R + W is now greater than N, so any R replicas include one that has the latest write.',
   ),
   whenRaised(
     'w',
