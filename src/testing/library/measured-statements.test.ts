@@ -117,14 +117,13 @@ describe('leader-election', () => {
     expect(labelsOf(await slideOf(id, 'problem'))).not.toContain('HEARTBEAT')
   })
 
-  test('the note and the answer name every timeout after the second crash, in order', async () => {
+  test('the answer names every timeout after the second crash, in order', async () => {
     const { run, text } = await answerTo(id, 'second-crash')
     const crash = recordsOf(run.trace, ['crash']).at(-1)
     const timeouts = recordsOf(run.trace, ['handlerRan'])
       .filter(({ handler, index }) => handler === 'on_silence' && index > crash.index)
       .map(({ host }) => host)
-    const { note } = libraryDocument(id).story.find((step) => step.id === 'second-crash')
-    expect(`${note} ${text}`.match(/P\d(?= times out|’s timer runs out)/g)).toEqual(timeouts)
+    expect(text.match(/P\d(?= times out|’s timer runs out)/g)).toEqual(timeouts)
   })
 })
 

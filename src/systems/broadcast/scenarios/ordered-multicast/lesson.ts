@@ -144,7 +144,7 @@ export const lesson: Lesson = {
       from: SUSPECTED,
       at: LAST_DELIVERY,
       onPhone: 'figures',
-      text: 'How did R3 take over? R2 and R3 resend their requests ten times, 50 ms apart, but R1 is silent. Both suspect it, and INVITE the others. R4 answers both, but R2 gives way to the higher-numbered R3. With its own VOTE, R3 has a majority. R3 announces the **new view**, the list of members, and goes on numbering.',
+      text: 'How did R3 take over? R2 and R3 resend their requests ten times, 50 ms apart, but R1 is silent. Both suspect it, and INVITE the others. R4 answers both, but R2 gives way to the higher-numbered R3. With its own vote, R3 has a majority. R3 announces the **new view**, the list of members, and goes on numbering.',
       note: 'The others cannot tell whether R1 has crashed or is only cut off. If any set of members could form a view, both sides of a partition could elect a sequencer and give the same number to different messages. At most one side can hold a majority.\n\nThe new sequencer continues from the most complete history among its voters, so it keeps the numbers that they have already used.',
       show: only(...ELECTION),
       waits: [waitOf('R2'), waitOf('R3')],
@@ -152,7 +152,7 @@ export const lesson: Lesson = {
         { sentence: 'R4 answers', at: { ms: 614.3 } },
         { sentence: 'R3 announces', at: { kind: 'installed' }, highlight: ['elected'] },
       ],
-      keywords: { suspect: 'suspects *', INVITE: 'INVITE', VOTE: 'VOTE' },
+      keywords: { suspect: 'suspects *', INVITE: 'INVITE', answers: 'VOTE' },
     }),
     step('resilience', 'Store first, then deliver', {
       aliases: ['accepted', 'resilient'],

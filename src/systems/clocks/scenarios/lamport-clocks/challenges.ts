@@ -4,7 +4,7 @@ import type { Challenge } from '../../../../document/schema/challenge-schema.ts'
 export const challenges: Challenge[] = [
   {
     id: 'raise-a-timestamp',
-    goal: 'Delay one message, so that P3 sends with the timestamp 8 instead of 7.',
+    goal: 'In this challenge’s own run, P3 sends with the timestamp 7. Delay one message to raise that to 8.',
     hint: 'P3 has only seven events, so its clock must skip a number. Which message could be ahead of P3’s clock, and which keeps it from being so? You can choose the length of a delay.',
     seed: 1,
     budget: { faults: 1, actions: ['delay'] },

@@ -97,7 +97,7 @@ export const lesson: Lesson = {
       at: { ms: 86 },
       ...STAGE,
       text: 'In a new run, P2 starts an election again. This time P4 answers OK, and then crashes before it has won.',
-      note: 'P1 times out next, but gets two OKs and waits too. If messages arrive in time, only the highest running process can win, because only its ELECTION goes unanswered.',
+      note: 'If messages arrive in time, only the highest running process can win, because only its ELECTION goes unanswered.',
       highlight: ['P4: OK'],
       suggestions: [],
       ask: 'second-crash',
@@ -193,7 +193,7 @@ export const lesson: Lesson = {
         keywords: { timer: 'silence', COORDINATOR: 'COORDINATOR' },
       },
       because:
-        'A process waits for a winner only for a limited time. P3’s timer runs out, so it starts again. No higher process answers, and it sends COORDINATOR.',
+        'Meanwhile P1 times out, calls an election, and waits too. Each wait has a time limit. P3’s timer runs out, so it starts again. No higher process answers, and it sends COORDINATOR.',
     },
     {
       id: 'partition',

@@ -114,7 +114,7 @@ export const lesson: Lesson = {
       at: { ms: 8800 },
       ...WARMING,
       slider: { switch: 'cacheKB', metric: 'cacheHitPercent', min: 64, max: 512 },
-      text: 'Now ten clients use 512 blocks, and F’s cache has room for 128 (512 KB). The clients send over 80 % of their requests to the same 64 blocks (256 KB), their **working set**. These blocks mostly stay in the cache, so the **hit ratio** climbs above 80 %.',
+      text: 'Now ten clients use 2 MB of data, and F’s cache has room for a quarter: 128 blocks (512 KB). The clients send over 80 % of their requests to the same 64 blocks (256 KB), their **working set**. These blocks mostly stay in the cache, so the **hit ratio** climbs above 80 %.',
       highlight: ['hit ratio'],
       ties: [{ sentence: 'These blocks', at: { kind: 'cacheHit', nth: 150 } }],
       suggestions: [
@@ -127,7 +127,7 @@ export const lesson: Lesson = {
       at: { ms: 2000 },
       ...WARMING,
       text: 'With 128 blocks, the hit ratio settled a little above 80 %. The same clients start again, with a cache of 256 blocks.',
-      note: 'Of all requests, 80 % go to the working set, and 20 % to any of the 512 blocks. On average, a full cache of 128 blocks can therefore serve at most 80 % + 20 % × 128/512 = 85 %, and one of 256 blocks at most 90 %. An LRU cache must be somewhat larger than the working set, because rarely used blocks pass through it too. Beyond that, more memory gains little.',
+      note: 'Of all requests, 80 % go to the working set, and 20 % to any of the 512 blocks that make up the 2 MB. On average, a full cache of 128 blocks can therefore serve at most 80 % + 20 % × 128/512 = 85 %, and one of 256 blocks at most 90 %. An LRU cache must be somewhat larger than the working set, because rarely used blocks pass through it too. Beyond that, more memory gains little.',
       ask: 'doubled',
     }),
     step.withoutButtons('on-disk', 'Write-through waits for the disk', {
@@ -199,7 +199,7 @@ export const lesson: Lesson = {
           'Almost all of them disappear',
           '>',
           97,
-          'That would need nearly all 512 blocks in the cache, and even then the first read of each is a miss.',
+          'That would need nearly all the blocks in the cache, and even then the first read of each is a miss.',
         ),
       ],
       because:

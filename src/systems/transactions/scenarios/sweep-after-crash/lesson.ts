@@ -121,7 +121,7 @@ export const lesson: Lesson = {
       at: VOTED,
       show: { lanes: ['*'], messages: ['PREPARE', 'log PREPARED'] },
       assumes: [is('cleanup', 'on')],
-      text: 'If the program ends without a crash, the managers run **two-phase commit**. W asks its children in turn, B first. PREPARE travels down to R1. The update must survive a crash, so R1 and B log it before they vote YES. Each server chooses when it is told. The file server is told now, and frees the file.',
+      text: 'If the program ends without a crash, the managers run **two-phase commit**. W asks its children in turn, B first. PREPARE travels down to R1. The update must survive a crash, so R1 and B log it before they vote YES. Each server has chosen which messages it gets. The file server gets PREPARE, and frees the file.',
       note: 'In this model, B frees the open file as soon as it is asked to prepare. The program has ended, so the file is not needed, whichever way T1 is decided. The servers at A are told only at the end. QuickSilver let each server choose when it wanted to be told.',
       ties: [
         { sentence: 'PREPARE travels', at: { ms: 504.3 } },
