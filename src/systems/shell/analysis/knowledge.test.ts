@@ -159,7 +159,7 @@ test('a run server counts only the reports that have reached it since its restar
   ])
   const statusAt = (seconds) =>
     cardOf(model, 'RS').statuses.findLast((status) => status.at < prefixAt(model, seconds)).text
-  expect([0.6, 5.9, 6.5, 8].map(statusAt)).toEqual(['lists 4 busy', '', 'lists 1 busy', ''])
+  expect([0.6, 5.9, 6.5, 8].map(statusAt)).toEqual(['4 busy', '', '1 busy', ''])
 })
 
 test('compilers whose workstation has crashed have lost their parent, and are no background job', async () => {

@@ -12,8 +12,7 @@ export function describeLoads(lesson: Lesson): void {
     if (record.type === 'crash') loads.clear()
     else loads.set(lesson.trace.parentOf(record.manager), record.load)
     const busy = [...loads.values()].filter((load) => load > 0).length
-    // Reports come late, so the count may differ from the number of processors that are drawn at work.
-    const text = busy > 0 ? `lists ${busy} busy` : ''
+    const text = busy > 0 ? `${busy} busy` : ''
     if (record.type !== 'crash') lesson.status(record, record.host, text)
     // Unlike a status, a row can leave out the counts that would only flash by.
     if (lesson.setup.otherUsers && record.host === 'RS')
