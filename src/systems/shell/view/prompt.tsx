@@ -67,6 +67,25 @@ function skip(store: StoreApi<Store>, host: string): void {
   else state.storyStep(1)
 }
 
+function send(
+  store: StoreApi<Store>,
+  { host, state }: Pick<PromptProps, 'host' | 'state'>,
+  lines: readonly string[],
+  faults: readonly (TypedFault | null)[],
+): void {
+  // A command does not wait for the previous one's animation. Ctrl-C and faults are meant for the instant on screen.
+  const isUrgent = lines[0] === INTERRUPT || faults[0] !== null
+  if (!isUrgent) leaveTo(store, null)
+  const isRunning = store.getState().playing && !experimentHere(store.getState())
+  const waits = state.status === 'busy' && !isUrgent
+  const isSession = hasTyped(store.getState())
+  if (waits && isSession && isRunning) skipToResult(store, host)
+  for (const [i, text] of lines.entries())
+    store.getState().typeLine(host, text, faults[i] ?? undefined)
+  // A lesson's run is skipped only once the line has taken it over, or its later faults would happen unseen.
+  if (waits && !isSession) skipToResult(store, host)
+}
+
 function useLineEditor({ run, host, state }: PromptProps): LineEditor {
   const store = useAppStore()
   const [{ line, note }, show] = useState({ line: '', note: '' })
@@ -83,17 +102,7 @@ function useLineEditor({ run, host, state }: PromptProps): LineEditor {
           ? `a run has at most ${TYPED_LINES_MAX} typed lines`
           : [...lines.map(lineProblem), ...faults].find((each) => typeof each === 'string')
     if (problem) return edit(line, `Not sent: ${problem}.`)
-    // A command does not wait for the previous one's animation. Ctrl-C and faults are meant for the instant on screen.
-    const isUrgent = lines[0] === INTERRUPT || faults[0] !== null
-    if (!isUrgent) leaveTo(store, null)
-    const isRunning = store.getState().playing && !experimentHere(store.getState())
-    const waits = state.status === 'busy' && !isUrgent
-    const isSession = hasTyped(store.getState())
-    if (waits && isSession && isRunning) skipToResult(store, host)
-    for (const [i, text] of lines.entries())
-      store.getState().typeLine(host, text, (faults[i] as TypedFault | null) ?? undefined)
-    // A lesson's run is skipped only once the line has taken it over, or its later faults would happen unseen.
-    if (waits && !isSession) skipToResult(store, host)
+    send(store, { host, state }, lines, faults as (TypedFault | null)[])
     recalled.current.back = 0
     edit(rest)
   }
