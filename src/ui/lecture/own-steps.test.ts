@@ -29,7 +29,8 @@ afterAll(() => vi.unstubAllGlobals())
 const COMMIT = 'two-phase-commit'
 const MS = 1e6
 const CALL = { time: 60 * MS, action: 'call', target: 'C', text: 'run 1' }
-const CRASH = { time: 86_406_729, action: 'crash', target: 'C' }
+// After C has taken the YES of P1. A loss at the instant of the crash would share the crash's page.
+const CRASH = { time: 86_906_729, action: 'crash', target: 'C' }
 const RESTART = { time: 1033 * MS, action: 'reboot', target: 'C' }
 const BY_HAND = { byHand: 'on', coordinators: 2, fanOut: 'parallel', staggerMs: 200 }
 const sandboxLink = (interventions, more = {}) =>
