@@ -1,7 +1,7 @@
 /** Compares the events of a run with those of its baseline. */
 import type { LessonModel } from '../analysis/lesson/model.ts'
 import { pushTo } from '../analysis/lesson/sorted.ts'
-import { type PictureEvent, pictureEventsOf } from './events.ts'
+import { type PictureEvent, pictureEventsOf, timeOf } from './events.ts'
 
 /** A `moved` event happens in the baseline too, but at another time. */
 export type Novelty = 'same' | 'moved' | 'new'
@@ -34,7 +34,7 @@ export function differenceOf(model: LessonModel, baseline: LessonModel | undefin
   // Equal times are paired first, so that one extra event does not displace all later ones.
   for (const novelty of ['same', 'moved'] as const) {
     const keyIn = (run: LessonModel | undefined) => (event: PictureEvent) =>
-      `${identityOf(event)} ${novelty === 'same' && run?.trace.time(event.at)}`
+      `${identityOf(event)} ${novelty === 'same' && run && timeOf(run, event)}`
     const waiting = grouped(others, keyIn(baseline))
     const paired = new Set<PictureEvent>()
     for (const event of own) {
@@ -42,7 +42,7 @@ export function differenceOf(model: LessonModel, baseline: LessonModel | undefin
       if (!other) continue
       paired.add(other)
       novelties.set(event, novelty)
-      usualTimes.set(event, baseline?.trace.time(other.at))
+      usualTimes.set(event, baseline && timeOf(baseline, other))
     }
     own = own.filter((event) => !novelties.has(event))
     others = others.filter((event) => !paired.has(event))
@@ -50,6 +50,6 @@ export function differenceOf(model: LessonModel, baseline: LessonModel | undefin
   return {
     noveltyOf: (event) => novelties.get(event) ?? 'new',
     usualTimeOf: (event) => usualTimes.get(event),
-    missing: others.map((event) => ({ ...event, time: baseline?.trace.time(event.at) ?? 0 })),
+    missing: others.map((event) => ({ ...event, time: baseline ? timeOf(baseline, event) : 0 })),
   }
 }

@@ -41,6 +41,10 @@ export const nameOf = (label: string): string =>
 export const reasonOf = ({ type, at, item }: PictureEvent): string =>
   (type === 'loss' && item?.arrivals.find((each) => each.at === at)?.lost) || ''
 
+/** A partition does not change when a kernel takes a frame, although it may move the end of the frame's arrow. */
+export const timeOf = ({ trace }: LessonModel, { type, at, item }: PictureEvent): number =>
+  trace.time((type === 'arrival' && item?.arrivals.find((each) => each.at === at)?.delivered) || at)
+
 export const isLostAtSender = ({ type, item }: PictureEvent): boolean =>
   type === 'loss' && !!item?.arrivals[0]?.isLostAtSender
 

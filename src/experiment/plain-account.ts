@@ -15,7 +15,14 @@ import { quorumOf, suspectsOf } from './counterexample/suspects.ts'
 import { byMachineAndRule } from './decisions.ts'
 import { type Difference, differenceOf } from './difference.ts'
 import type { Trial } from './ending.ts'
-import { eventsAt, nameOf, type PictureEvent, triggerBehind, triggerOfEvent } from './events.ts'
+import {
+  eventsAt,
+  nameOf,
+  type PictureEvent,
+  timeOf,
+  triggerBehind,
+  triggerOfEvent,
+} from './events.ts'
 import { failureOf, failuresIn, isErrorFirst, newFailures } from './failures.ts'
 import { listOf } from './list.ts'
 import { differs, fateSentence, type TimedOperation, takesOtherTime } from './operations.ts'
@@ -120,7 +127,7 @@ function differenceIn(
   const keyOf = ({ node, item, label }: PictureEvent): string =>
     `${node?.id} ${item?.node.id} ${nameOf(label)}`
   const arrivals = events.filter(({ type }) => type === 'arrival')
-  const latest = new Map(arrivals.map((each) => [keyOf(each), trace.time(each.at)]))
+  const latest = new Map(arrivals.map((each) => [keyOf(each), timeOf(run.model, each)]))
   const fault = faults.find(({ isChange }) => isChange)
   const ceased = difference.missing.filter(
     (each) =>
@@ -148,7 +155,7 @@ function differenceIn(
       : 'The same messages arrive as'
     return { title: `${count} before`, text, record: NONE }
   }
-  const [atNs, usualNs] = [trace.time(event.at), difference.usualTimeOf(event)]
+  const [atNs, usualNs] = [timeOf(run.model, event), difference.usualTimeOf(event)]
   const told = (how: string): string => `${asTitle(eventSentence(event))} ${how}`
   if (again || usualNs === undefined)
     return {

@@ -60,9 +60,9 @@ export function lostWithSender(
  */
 export function lostWithReceiver(
   { trace, setup }: LessonRun,
-  { to, at }: Arrival<EntityId>,
+  { to, at, delivered }: Arrival<EntityId>,
 ): Arrival<EntityId> | undefined {
-  if (trace.kind(at) !== Kind.accepted) return undefined
+  if (trace.kind(at) !== Kind.accepted || delivered !== undefined) return undefined
   if (setup.hosts.some(({ entity, station }) => entity === to && station !== undefined))
     return undefined
   const crash = crashAfter(trace, to, at)

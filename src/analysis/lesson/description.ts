@@ -71,6 +71,11 @@ export interface Arrival<Place> {
   readonly lost?: string | undefined
   /** Its sender has crashed before sending all of it, so the pictures end it beside the sender. */
   readonly isLostAtSender?: boolean
+  /**
+   * When the kernel takes a frame that its interface had accepted before a partition began. Its arrow ends at the acceptance, and
+   * waits beside the lane, so that it does not seem to cross the partition.
+   */
+  readonly delivered?: RecordIndex
   /** In a summary, when the request to this receiver is sent. */
   readonly sent?: RecordIndex
   /** The receiving process. Among the bars of its machine, the arrow ends at this one's. */

@@ -89,7 +89,8 @@ export function withWaits(
       const take = taken[i]?.[j] ?? arrival.at
       const records = happenings.get(arrival.to) ?? []
       const next = records[countWhile(records, (at) => at <= arrival.at)] ?? NONE
-      return next < take ? { ...arrival, taken: take } : arrival
+      if (next < take) return { ...arrival, taken: take }
+      return arrival.delivered ? { ...arrival, taken: arrival.delivered } : arrival
     })
     return arrivals.some((arrival) => arrival.taken) ? { ...item, arrivals } : item
   })

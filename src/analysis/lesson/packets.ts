@@ -108,6 +108,7 @@ export function outcomes(
   const byHost = new Map<EntityId, Arrival<EntityId>>()
   const delivered = new Set<EntityId>()
   const copies: Arrival<EntityId>[] = []
+  const cuts = indexesOf(trace, 'isolated')
   for (const at of trace.recordsOf(frame)) {
     if (!OUTCOME_KINDS.has(trace.kind(at))) continue
     const record = trace.read(at, OUTCOMES)
@@ -121,7 +122,9 @@ export function outcomes(
     } else if (delivered.has(to)) {
       if (type === 'packetIn') copies.push({ to, at })
     } else if (to >= 0) {
-      byHost.set(to, { to, at, lost: lossOf(record) })
+      const held = byHost.get(to)?.at ?? at
+      const isCut = type === 'packetIn' && cuts.some((each) => held < each && each < at)
+      byHost.set(to, isCut ? { to, at: held, delivered: at } : { to, at, lost: lossOf(record) })
       if (type === 'packetIn') delivered.add(to)
     }
   }

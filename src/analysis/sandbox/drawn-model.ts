@@ -16,14 +16,17 @@ import { type Asked, askedIn } from './operation-rows.ts'
 
 type Arrival = Item['arrivals'][number]
 
-/** A lesson ends an arrow at the receiver's interface if the run ends before the kernel has taken the frame. */
+/**
+ * A lesson ends an arrow at the receiver's interface if the run ends or a partition begins before the kernel has taken the frame.
+ * Here the frame stays on its way, as it does without the fault.
+ */
 function withTrueEnd({ trace }: LessonModel, item: Item, arrival: Arrival): Arrival {
-  const { to, at } = arrival
+  const { to, at, delivered = NONE } = arrival
   const isInInterface =
     at !== NONE &&
     trace.kind(at) === Kind.accepted &&
     trace.typeOf(item.entity) === EntityType.frame
-  return isInInterface ? { to, at: NONE } : arrival
+  return isInInterface ? { to, at: delivered } : arrival
 }
 
 /** A message that has not arrived when the run ends is like any other that is on its way. */

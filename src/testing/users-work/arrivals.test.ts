@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { differenceOf } from '../../experiment/difference.ts'
-import { pictureEventsOf } from '../../experiment/events.ts'
+import { pictureEventsOf, timeOf } from '../../experiment/events.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { recordRun } from '../../what-if/recorded-run.ts'
 import { USERS_WORK, usersDocument } from './users-work.ts'
@@ -18,7 +18,7 @@ async function trialsOf(document) {
     const { noveltyOf, missing } = differenceOf(model, usual)
     const changed = pictureEventsOf(model)
       .filter((event) => noveltyOf(event) !== 'same')
-      .map((event) => ({ ...event, time: model.trace.time(event.at) }))
+      .map((event) => ({ ...event, time: timeOf(model, event) }))
     return [...changed, ...missing].map((event) => ({
       what: `${event.type} of ${event.label} at ${event.node?.name}`,
       afterNs: event.time - time,
