@@ -61,8 +61,13 @@ export const foldName = ({ cycle, at }: Item): string => `fold-${cycle?.rounds[0
 const isLostRetry = ({ dashed, arrivals }: Item): boolean =>
   !!dashed && arrivals.length > 0 && arrivals.every(({ lost }) => lost)
 
+/** The record at which two compared runs part. It is 0 for a run that is drawn alone. */
+const partingIn = ({ model }: Moment, { sharedNs = 0 }: History): RecordIndex =>
+  model.trace.firstAt(sharedNs)
+
 /** A brief history lacks the lost retries, and the marks that an explanation has added for its decisions. */
-function itemsOf({ model, show }: Moment, history: History, isBrief = false): Intervals<Item> {
+function itemsOf(moment: Moment, history: History, isBrief = false): Intervals<Item> {
+  const { model, show } = moment
   const { entries, end, opened = [] } = history
   const isAdded = ({ type, at, label }: Item): boolean =>
     type === 'mark' &&
@@ -72,7 +77,7 @@ function itemsOf({ model, show }: Moment, history: History, isBrief = false): In
   const isNeeded = (item: Item): boolean =>
     entries.includes(item.at) || !(isLostRetry(item) || isAdded(item))
   const items = isBrief ? model.unfolded.all.filter(isNeeded) : model.unfolded.all
-  const records = [...entries.flatMap((at) => [at, at + 1]), end]
+  const records = [...entries.flatMap((at) => [at, at + 1]), partingIn(moment, history), end]
   const barriers = [...model.phases, ...records.map((at) => ({ at }))].sort(byRecord)
   const folded = foldRepeats(items, { barriers, spans: true, fewest: 3 })
   return new Intervals(
@@ -196,7 +201,7 @@ function fromParting(
   gridOf: (items: readonly Item[]) => Grid,
 ): Layout | undefined {
   const until = history.end
-  const from = moment.model.trace.firstAt(history.sharedNs ?? 0)
+  const from = partingIn(moment, history)
   for (const { isBrief, hasWaits, densities } of ATTEMPTS) {
     const items = itemsOf(moment, history, isBrief)
     const begunBy = (record: RecordIndex): number => countWhile(items.all, ({ at }) => at < record)
@@ -239,13 +244,9 @@ export function historyLayout(
   // The lanes are those of the whole history, so that they keep their places while it scrolls. A session has too many for that.
   const grid = cacheLayout(moment, size, 'lanes', () => gridOf(folded.all))
   const lanesOf = moment.model.sections.length > 0 ? gridOf : (): Grid => grid
-  const { sharedNs } = history
-  if (
-    back <= 0 &&
-    sharedNs !== undefined &&
-    moment.time > sharedNs &&
-    moment.prefix <= history.end
-  ) {
+  const parting = partingIn(moment, history)
+  const hasParted = history.sharedNs !== undefined && moment.prefix > parting
+  if (back <= 0 && hasParted && moment.prefix <= history.end) {
     const parted = cacheLayout(moment, size, 'parting', () => fromParting(moment, history, lanesOf))
     if (parted) return parted
   }
@@ -254,23 +255,27 @@ export function historyLayout(
   )
   const begunBy = (record: RecordIndex): number =>
     countWhile(items.all, ({ at }) => at < Math.max(1, record))
-  const limit = moment.prefix <= history.end ? history.end : NONE
+  // No page at the cursor crosses the parting. Otherwise each run would draw another share of what both have in common.
+  const shared = countWhile(items.all, ({ at }) => at < parting)
+  const ownLimit = moment.prefix <= history.end ? history.end : NONE
+  const limit = !hasParted && shared > 0 ? parting : ownLimit
   const [begun, last] = [begunBy(moment.prefix), begunBy(limit)]
-  const endingAt = (least: number): ReturnType<typeof layOut> => {
+  const endingAt = (least: number, earliest = 0): ReturnType<typeof layOut> => {
     const end = roundEnd(items.all, least)
-    return cacheLayout(moment, size, ['history', end, limit, moment.range?.first], () =>
-      layOut(moment, items, lanesOf, end, limit),
+    return cacheLayout(moment, size, ['history', earliest, end, limit, moment.range?.first], () =>
+      layOut(moment, items, lanesOf, end, limit, { earliest }),
     )
   }
   const atCursor = (): ReturnType<typeof layOut> => {
-    if (last - begun < MOST_IN_VIEW && endingAt(last).scroll.earlier < Math.max(1, begun))
-      return endingAt(last)
+    const earliest = hasParted ? Math.max(0, Math.min(shared, begun - 1)) : 0
+    const whole = last - begun < MOST_IN_VIEW && endingAt(last, earliest)
+    if (whole && whole.scroll.earlier < Math.max(1, begun)) return whole
     for (const stride of STRIDES) {
-      const layout = endingAt(Math.min(last, Math.ceil(begun / stride) * stride))
+      const layout = endingAt(Math.min(last, Math.ceil(begun / stride) * stride), earliest)
       const { earlier, end } = layout.scroll
-      if (earlier <= Math.max(0, Math.min(begun - 1, end - 2 * stride))) return layout
+      if (earlier <= Math.max(earliest, Math.min(begun - 1, end - 2 * stride))) return layout
     }
-    return endingAt(begun)
+    return endingAt(begun, earliest)
   }
   const entry = begunBy(history.entries[0] ?? NONE)
   if (history.still === 'entry' && atCursor().scroll.earlier > entry)
