@@ -1,8 +1,9 @@
 // The “What if?” map.
+import { PHONE } from './lessons/phone.ts'
 import { PROJECTOR } from './lessons/walk.ts'
 import { expect, test } from './page.ts'
 import { libraryDocument } from './product.ts'
-import { button, expectSettled, openFile, PING, panel, replace } from './protocol-page.ts'
+import { button, code, expectSettled, openFile, PING, panel, replace } from './protocol-page.ts'
 
 test.use({ reducedMotion: 'reduce', keepsApp: true })
 
@@ -159,6 +160,14 @@ test('a student’s protocol has a map beside its code, which follows an edit', 
   await button(page, 'a message is lost').click()
   await complete(page)
   await expect(lines(page)).toHaveText([/The goal “Answered” is met \(OK\)/])
+  const usualSize = page.viewportSize()
+  await page.setViewportSize(PHONE)
+  // On a phone, the code does not stand between the map and its list.
+  const topOf = async (locator) => (await locator.boundingBox()).y
+  await expect
+    .poll(async () => (await topOf(code(page))) - (await topOf(lines(page))))
+    .toBeGreaterThan(0)
+  await page.setViewportSize(usualSize)
   await replace(page, 'self.set_timer("retry", 10)', 'pass')
   await lines(page)
     .filter({ hasText: /is not met/ })
