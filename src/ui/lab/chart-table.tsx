@@ -1,11 +1,12 @@
 /** A chart's numbers: every run, each a link, and then the reference values. */
-import type { ReactElement } from 'react'
+import { memo, type ReactElement } from 'react'
 import { figure } from '../../analysis/wording/numbers.ts'
 import type { Chart, ChartLine, Series } from '../../lab/chart.ts'
 import { shortfallWords, withUnit, xWords } from '../../lab/chart-words.ts'
 import { unitOfMetric } from '../../lab/plot-plan.ts'
 import { signOfRun } from '../../lab/run-result.ts'
 import type { SweepPoint } from '../../lab/sweep.ts'
+import { isSame } from '../picture/is-same.ts'
 import { type Linking, PointLink } from './point-link.tsx'
 import { placeWords, resultWords } from './point-words.ts'
 
@@ -69,6 +70,9 @@ function Row({ hasFailures, ...props }: RowProps): ReactElement {
   )
 }
 
+/** Results arrive several times a second, and making a finished row's links again would slow the runs down. */
+const KeptRow = memo(Row, isSame)
+
 export function ChartTable({ series, ...props }: Props): ReactElement {
   const { x, metric, seeds, references } = props.chart
   const across = withUnit(x.label, x.unit)
@@ -89,7 +93,11 @@ export function ChartTable({ series, ...props }: Props): ReactElement {
         <tbody>
           {series.flatMap(({ line, points }) =>
             points.map((point) => (
-              <Row key={`${line.name} ${point.x}`} {...props} {...{ line, point, hasFailures }} />
+              <KeptRow
+                key={`${line.name} ${point.x}`}
+                {...props}
+                {...{ line, point, hasFailures }}
+              />
             )),
           )}
         </tbody>

@@ -1,5 +1,5 @@
 /** A chart on the page, with a link to a run on every point, its caption, its files and its table. */
-import { type ReactElement, useState } from 'react'
+import { memo, type ReactElement, useState } from 'react'
 import { count } from '../../base/words.ts'
 import { type Chart, chartSeries, type Series } from '../../lab/chart.ts'
 import { chartCsv } from '../../lab/chart-csv.ts'
@@ -9,6 +9,7 @@ import type { SweepPoint } from '../../lab/sweep.ts'
 import { Button } from '../controls/button.tsx'
 import { download } from '../controls/download.ts'
 import { useWidth } from '../controls/use-width.ts'
+import { isSame } from '../picture/is-same.ts'
 import { Shapes } from '../picture/shapes.tsx'
 import { Sketch } from '../picture/sketch.ts'
 import { failedToLoad } from '../share/files.ts'
@@ -70,6 +71,9 @@ function Picture({ series, ...props }: PictureProps): ReactElement {
   )
 }
 
+/** It changes only when all runs of a point are done. */
+const KeptPicture = memo(Picture, isSame)
+
 interface Props extends Linking {
   readonly chart: Chart
   readonly results: RunResults
@@ -103,7 +107,7 @@ export function ChartView(props: Props): ReactElement {
   )
   return (
     <>
-      <Picture {...linked} series={series} />
+      <KeptPicture {...linked} series={series} />
       <div className="plot-caption">
         {captionOf(chart, series).map((note) => (
           <p key={note}>{note}</p>
