@@ -44,9 +44,9 @@ const isSubjects = ({ document, screen, hasNewValue }: Given): boolean =>
 const quotes = (words: string, { sentence, label, result }: Timed): boolean =>
   sentence ? words === sentence : words.includes(label) && words.includes(result)
 
-/** Whether the user has added only faults, and the subject ends as it does in the baseline. */
-const keepsItsFate = ({ entries, pairs, screen }: Given): boolean =>
-  entries.length > 0 &&
+/** Whether the user has added only faults, directly or by a value such as a crash's time, and the subject ends as it does in the baseline. */
+const keepsItsFate = ({ entries, hasNewValue, pairs, screen }: Given): boolean =>
+  (entries.length > 0 || (hasNewValue && screen.lines.some(({ isFault }) => isFault))) &&
   entries.every(({ action }) => action !== 'call') &&
   pairs.some((each) => each.after?.index === screen.subject && hasSameFate(each))
 
