@@ -49,6 +49,19 @@ test('a fault that changes no message leaves both runs the same arrows, also bey
   }
 })
 
+test('after Earlier in either run, both pages end with the same message', async () => {
+  const document = usersDocument('quotes.scenario.json')
+  const { at, restNs } = await showBoth(document, parseFault('150ms:reboot:S1'))
+  const { runs, diagrams } = await at(restNs)
+  for (const { sketch } of diagrams) {
+    const { pan } = sketch.targets.find(({ label }) => label === '‹ Earlier')
+    const lastMessages = sceneOf(runs, undefined, LAPTOP, { zoom: 1, pan })
+      .filter(({ name }) => name.endsWith('Sequence diagram'))
+      .map((panel) => panel.sketch.targets.findLast(({ type }) => type === 'message').label)
+    expect(lastMessages).toEqual(['SHIP', 'SHIP'])
+  }
+})
+
 test.each(USERS_WORK)(
   'in $name, both pages are alike before the runs part, and neither reaches back afterwards',
   async ({ document }) => {

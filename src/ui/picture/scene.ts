@@ -9,6 +9,7 @@ import { heightOf } from './machines/sections.ts'
 import { cardsOf, DIAGRAM_CHROME } from './machines-room.ts'
 import { type PictureRun, type PictureStep, withBeside } from './moment.ts'
 import { panelsOf, TITLE } from './panels.ts'
+import { itemsBehind } from './sequence/history.ts'
 import { LANE_PITCH } from './sequence/lanes.ts'
 import type { Sketch } from './sketch.ts'
 
@@ -107,7 +108,7 @@ export function sceneOf(
       {
         ...content,
         title: titleUpTo(content.title, content.end.time, twin?.end.time),
-        moment,
+        moment: { ...moment, behind: itemsBehind(moment, contents[1 - i]?.moment) },
         figures,
         twin,
       },

@@ -47,7 +47,7 @@ export function drawHistoryControls(sketch: Sketch, moment: Moment, layout: Layo
   const begun = countWhile(items, ({ at }) => at < moment.prefix)
   const stride = buttonStride(layout.scroll)
   const panTo = (last: number): Partial<Target> => ({
-    pan: Math.max(0, begun - last) * PAN_PER_ITEM,
+    pan: (Math.max(0, begun - last) + (moment.behind ?? 0)) * PAN_PER_ITEM,
   })
   if (earlier > 0)
     button(

@@ -230,6 +230,21 @@ function fromParting(
   return undefined
 }
 
+const foldedItems = (moment: Moment, history: History): Intervals<Item> =>
+  cacheLayout(moment, { width: 0, height: 0 }, 'history', () => itemsOf(moment, history))
+
+/** How many more items the other of two compared runs has between their parting and its cursor. */
+export function itemsBehind(own: Moment, other: Moment | undefined): number {
+  const [mine, theirs] = [own, other].map((moment) => {
+    const history = moment?.show.history
+    if (!moment || history?.sharedNs === undefined) return undefined
+    const { all } = foldedItems(moment, history)
+    const begunBy = (record: RecordIndex): number => countWhile(all, ({ at }) => at < record)
+    return begunBy(moment.prefix) - begunBy(partingIn(moment, history))
+  })
+  return mine === undefined || theirs === undefined ? 0 : Math.max(0, theirs - mine)
+}
+
 /** `back` is how many items the user has scrolled into the past. */
 export function historyLayout(
   moment: Moment,
@@ -238,9 +253,7 @@ export function historyLayout(
   back: number,
   gridOf: (items: readonly Item[]) => Grid,
 ): Layout {
-  const folded = cacheLayout(moment, { width: 0, height: 0 }, 'history', () =>
-    itemsOf(moment, history),
-  )
+  const folded = foldedItems(moment, history)
   // The lanes are those of the whole history, so that they keep their places while it scrolls. A session has too many for that.
   const grid = cacheLayout(moment, size, 'lanes', () => gridOf(folded.all))
   const lanesOf = moment.model.sections.length > 0 ? gridOf : (): Grid => grid
@@ -283,7 +296,8 @@ export function historyLayout(
   if (back <= 0) return atCursor()
   const beginningOf = (end: number): number =>
     (end < begun ? endingAt(end) : atCursor()).scroll.earlier
-  let end = Math.min(begun, Math.max(1, roundStart(items.all, begun - back)))
+  const scrolled = Math.max(0, back - (moment.behind ?? 0))
+  let end = Math.min(begun, Math.max(1, roundStart(items.all, begun - scrolled)))
   // At the beginning of the run, the view stays full.
   while (
     end < begun &&
