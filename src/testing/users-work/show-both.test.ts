@@ -73,8 +73,6 @@ test.each(USERS_WORK)(
         const near = [-1e6, 1e6, 2e7].map((ns) => fault.time + ns)
         for (const time of [restNs, endNs, ...near.filter((each) => each > 0 && each < endNs)]) {
           const { runs, diagrams } = await at(time)
-          // A counterexample has no history: it draws only what leads to its violation.
-          if (runs[0].step.show.mode === 'counterexample') continue
           const { sharedNs } = runs[0].step.show.history
           const where = `${formatIntervention(fault)} at ${time} ns`
           const [changed, usual] = diagrams.map(sendTimes)

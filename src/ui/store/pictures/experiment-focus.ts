@@ -48,7 +48,9 @@ export function experimentFocus(state: AppState): PictureStep | null {
         ? ({ ...wholeHistory(state), labels: 'names' } as const)
         : show,
   }
-  return withOpenFolds(isInRange ? picture : outside, state)
+  // It also leaves out messages, and beside a second run it would seem to lack them.
+  const isCompared = state.other !== null && show?.mode === 'counterexample'
+  return withOpenFolds(isInRange && !isCompared ? picture : outside, state)
 }
 
 const NO_CAUSES: readonly Cause[] = []
