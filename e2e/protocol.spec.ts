@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
+import { PHONE } from './lessons/phone.ts'
 import { expect, test } from './page.ts'
 import {
   button,
@@ -289,4 +290,15 @@ test('a lesson edited in 1.0.0 opens with its story, and gets a short link that 
   await expect.poll(() => codeText(page)).toContain('# Mine')
   await button(page, 'Code').click()
   await expect(app.story).toContainText(/Step \d+ of \d+/)
+})
+
+test('on a phone, an arrow says that the picture has more lanes below', async ({ app, page }) => {
+  await page.setViewportSize(PHONE)
+  await openFile(app, PAXOS)
+  await expectSettled(page)
+  const drawing = page.locator('.lesson-drawing')
+  const arrow = () => drawing.evaluate((element) => getComputedStyle(element, '::after').content)
+  await expect.poll(arrow).toContain('↓')
+  await drawing.evaluate((element) => element.scrollTo({ top: element.scrollHeight }))
+  await expect.poll(arrow).toBe('none')
 })

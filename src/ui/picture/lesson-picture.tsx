@@ -1,5 +1,12 @@
 /** The interactive picture. It fills its parent and knows nothing of the store. */
-import { type CSSProperties, type ReactElement, useEffect, useLayoutEffect, useRef } from 'react'
+import {
+  type CSSProperties,
+  type ReactElement,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react'
 import { useSize } from '../controls/use-size.ts'
 import { keptSize, type PictureBox } from './kept-size.ts'
 import { LessonSvg, type PictureProps } from './lesson-svg.tsx'
@@ -57,6 +64,7 @@ export function LessonPicture({
   const scale = isStrip ? scaleFor({ ...size, height: size.height * STRIPS }) : props.scale
   const drawnHeight = heightOfPart(props.runs, size, props.part)
   const overflows = drawnHeight > box.height
+  const [isAtEnd, setAtEnd] = useState(false)
   const figures = props.runs.map(({ step }) => step?.figures).join()
   // biome-ignore lint/correctness/useExhaustiveDependencies: other figures start at the top
   useLayoutEffect(() => void ref.current?.scrollTo({ top: 0 }), [figures])
@@ -66,10 +74,14 @@ export function LessonPicture({
       className="lesson-drawing"
       style={{ ...fixed, '--drawn-height': `${drawnHeight}px` } as CSSProperties}
       data-overflows={overflows}
+      data-has-more={overflows && !isAtEnd}
       data-shrunk={drawnHeight < box.height}
       data-zoomed={pageZoom > 1}
       data-enlarged={!!enlargement}
       tabIndex={overflows ? 0 : undefined}
+      onScroll={({ currentTarget }) =>
+        setAtEnd(currentTarget.scrollTop + box.height >= drawnHeight - 1)
+      }
     >
       <div
         ref={inner}
