@@ -7,7 +7,6 @@ import type { ExplainedRun } from './explanation.ts'
 import { addedTo } from './faults.ts'
 import { missingWork } from './missing-work.ts'
 import { fateSentence, isGood, operationsOf, type Pair, type TimedOperation } from './operations.ts'
-import { standstillOf } from './standstill.ts'
 import { type JudgedWork, judgedWork } from './work-at-end.ts'
 
 /** `failed` means that work fails, is given up or never begins, but that nothing is wrong. */
@@ -43,6 +42,8 @@ export interface Trial {
   readonly pairs: readonly Pair[]
   /** The index of the operation in the experiment's headline. Where several decide alike, it gives the evidence. */
   readonly subject?: number | null | undefined
+  /** The lost message that the experiment tells beside an unmet goal. */
+  readonly loss?: string | undefined
   /** The sentence for a run in which every operation is done. */
   readonly success?: string
 }
@@ -163,12 +164,11 @@ function goalsEnding(run: EndedRun): Ending {
   return { result: 'ok', evidence, kind: 'goals of survivors', isOfWindow: true }
 }
 
-function unmetEnding(run: ExplainedRun): Ending | undefined {
+function unmetEnding({ run, loss }: Trial): Ending | undefined {
   const unmet = violationOf(run, 'liveness')
-  const standstill = unmet && standstillOf(run)
-  if (!standstill) return unmet && { result: 'blocked', ...unmet }
-  const evidence = `${unmet.evidence}; ${standstill.clause}`
-  return { result: 'blocked', evidence, kind: `${unmet.kind} ${standstill.kind}`, isOfWindow: true }
+  if (!unmet || !loss) return unmet && { result: 'blocked', ...unmet }
+  const evidence = `${unmet.evidence}; ${loss}`
+  return { result: 'blocked', evidence, kind: `${unmet.kind} loses`, isOfWindow: true }
 }
 
 const CASE_RESULTS = { succeeds: 'ok', fails: 'failed', blocks: 'blocked' } as const
@@ -189,7 +189,7 @@ export function endingOf(trial: Trial, effect?: WrittenCase['effect']): Ending {
   if (abandoned) return { result: 'blocked', ...findingOf(abandoned) }
   const work = judgedWork(run, baseline, pairs)
   const waiting = waitingEnding(work)
-  const blocked = waiting ?? unmetEnding(run)
+  const blocked = waiting ?? unmetEnding(trial)
   if (effect === 'harms') return { result: blocked ? 'blocked' : 'wrong', evidence: '', kind: '' }
   // A system's own liveness check is also violated by work that is given up cleanly, such as an open without a name server.
   const { protocol, scripts } = run.model.setup

@@ -189,6 +189,8 @@ export interface Explanation {
   readonly witness: RecordIndex
   /** The ids of the invariants that the result reports as failed, even if only the end of the run decides them. */
   readonly failed: readonly string[]
+  /** If the first of these is a goal: a lost message of the list, as a clause. */
+  readonly loss?: string | undefined
   readonly comparison: readonly ComparisonRow[]
   readonly harms: readonly Harm[]
   /** The end of the run, if that comes while the subject is still waiting. */

@@ -65,14 +65,15 @@ export function decisionPoints(
 /** Decisions with the same key share a line. `entriesBefore` counts the user's entries that precede the decision. */
 export type LineKey = (decision: Decision, entriesBefore: number) => string
 
-export function listOf(context: Context, keyOf: LineKey): Point[] {
+/** `losses` take the place of the first message that each entry stops. */
+export function listOf(context: Context, keyOf: LineKey, losses?: readonly Point[]): Point[] {
   const { faults, entries, decisions } = context
   const ofFaults = faults.filter((each) => !isSetUp(each)).map((each) => faultPoint(context, each))
   const entriesBefore = ({ at }: Decision): number =>
     ofFaults.filter((each) => each.isFault && each.at <= at).length
   return [
     ...ofFaults,
-    ...entries.flatMap((each) => firstLoss(context, stoppedBy(context, each))),
+    ...(losses ?? entries.flatMap((each) => firstLoss(context, stoppedBy(context, each)))),
     ...decisionPoints(context, decisions, (each) => keyOf(each, entriesBefore(each))),
   ].sort((a, b) => a.at - b.at)
 }

@@ -24,9 +24,10 @@ import {
   triggerOfEvent,
 } from './events.ts'
 import { failureOf, failuresIn, isErrorFirst, newFailures } from './failures.ts'
+import { goalLosses } from './goal-losses.ts'
 import { listOf } from './list.ts'
 import { differs, fateSentence, type TimedOperation, takesOtherTime } from './operations.ts'
-import { eventPoint, type Point } from './points.ts'
+import { eventPoint, lossPoint, type Point } from './points.ts'
 import type { Account } from './result.ts'
 import { trialOfRequests, unservedRequest } from './script-requests.ts'
 import { asTitle, eventSentence, messageName, type Words } from './sentences.ts'
@@ -189,7 +190,12 @@ export function plainAccount(context: Context): Account {
   )
   const isMissing = difference.missing.some(({ item }) => item)
   const isIdle = changed.length === 0 && !isMissing
-  const points = listOf(context, byMachineAndRule)
+  const losses = isErrorFirst(context) ? undefined : goalLosses(context)
+  const points = listOf(
+    context,
+    byMachineAndRule,
+    losses?.map((each) => lossPoint(context, each)),
+  )
   const requests = failed || !baseline ? null : trialOfRequests(run, baseline)
   const unanswered =
     requests && (unservedRequest(requests) ?? (isIdle ? failedRequest(requests) : undefined))

@@ -15,6 +15,7 @@ import {
   type Verdict,
 } from './explanation.ts'
 import { failureOf, isErrorFirst, newFailures } from './failures.ts'
+import { lossClause } from './goal-losses.ts'
 import { groundsOf } from './grounds.ts'
 import { harmsOf } from './harms.ts'
 import { outcomeWords } from './headline.ts'
@@ -153,6 +154,7 @@ function explainAccount(context: Context, plain: Account, authored?: Authored): 
       !authored && !operation && verdict === 'changed' && lacksOnlyCrashedWork(context),
     unsettledNs: isOpen && !authored ? summary.simulatedNs : undefined,
     failed: newFailures(context).map(({ id }) => id),
+    loss: lossClause(context, points),
     next:
       verdict === 'no effect' || isOver
         ? movedFault(context)

@@ -72,9 +72,9 @@ export function withWords(
 export function outcomeOf({ document, baseline }: FaultMap, run: ExplainedRun): FaultOutcome {
   // A run with an added fault always has an explanation.
   const explanation = explain({ document, run, baseline, showsCode: false }) as Explanation
-  const { case: written, steps, failed, subject } = explanation
+  const { case: written, steps, failed, subject, loss } = explanation
   const verdict = explanation.verdict ?? 'no effect'
-  const trial = { run, baseline, pairs: pairsOf(run, baseline), subject }
+  const trial = { run, baseline, pairs: pairsOf(run, baseline), subject, loss }
   const requests = trialOfRequests(run, baseline)
   const ending = requests
     ? endingOfScript(trial, requests, written?.effect)

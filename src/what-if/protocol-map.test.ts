@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { defaultInputs } from '../document/default-inputs.ts'
+import { parseFault } from '../search/mutants.ts'
 import { documentFrom } from '../testing/protocols/planted.ts'
 import { usersDocument } from '../testing/users-work/users-work.ts'
 import { faultMapOf, outcomeOf, runWith, tryPoint } from './fault-map.ts'
@@ -53,17 +54,38 @@ test('a goal that only the survivors meet says so', async () => {
   })
 })
 
-test('a protocol that halts and one that retries in vain are blocked on different lines', async () => {
+test('windows that miss a goal by a lost message share a line, and each names its own', async () => {
   const lines = await linesOfMap(await mapOf(usersDocument('saga.py')))
   const blocked = lines.filter(({ result }) => result === 'blocked')
-  expect(blocked.map(({ windows }) => windows.map(({ point }) => point.machine).join())).toEqual([
-    'O',
-    'B,S',
+  expect(
+    blocked.map(({ windows }) => windows.map(({ outcome }) => outcome.evidence.split('; ')[1])),
+  ).toEqual([
+    [
+      'CHARGED from B does not reach O',
+      'RESERVED from S does not reach O',
+      'CHARGE from O does not reach B',
+      'RESERVE from O does not reach S',
+    ],
   ])
-  expect(blocked.map(({ heading }) => heading.split('; ')[1])).toEqual([
-    'no message or timer is left',
-    'O sends REFUND to B again and again, in vain, or similar',
-  ])
+})
+
+test.each([
+  ['quotes.scenario.json', '134ms:crash:F', 'the resent COMMIT from C does not reach F'],
+  ['quotes.scenario.json', '129ms:isolate:F', 'COMMIT from C does not reach F'],
+  ['quotes.scenario.json', '105ms:isolate:F', 'A −10 from C does not reach F'],
+  ['quotes.scenario.json', '114ms:isolate:F', 'OK from F no longer reaches C'],
+  ['quotes.scenario.json', '102.4ms:crash:C', undefined],
+  ['quotes.scenario.json', '102.4ms:reboot:C', undefined],
+  ['quotes.scenario.json', '102.4ms:isolate:C', 'BEGIN from C does not reach F'],
+  ['leases.py', '1ms:crash:H', 'PUT(value=7) from W does not reach H'],
+  ['leases.py', '3.83ms:isolate:H', 'PUT(value=7) from W does not reach H'],
+  ['echo-wave.py', '1ms:crash:P2', 'WAVE from P1 does not reach P2'],
+])('in %s, the goal that %s defeats has the clause %s', async (name, fault, clause) => {
+  const map = await mapOf(usersDocument(name))
+  const { evidence } = outcomeOf(map, await runWith(map, parseFault(fault)))
+  expect(evidence.split('; ')).toEqual(
+    [expect.stringMatching(/is not met$/), clause].filter(Boolean),
+  )
 })
 
 test('a timer that only changes a variable ends a window', async () => {

@@ -12,7 +12,7 @@ import { bareResultOf, failureWords } from './failure-words.ts'
 import { subjectOf, variablesOf } from './picture.ts'
 import { failureFrom, rootsOfFailure } from './roots.ts'
 import { sliceOf } from './slice.ts'
-import { stoppedMessageStops } from './stopped.ts'
+import { lossStops, stoppedMessages } from './stopped.ts'
 import { faultStops, handlerStop, type Stop } from './stops.ts'
 import { suspectsOf } from './suspects.ts'
 
@@ -58,7 +58,9 @@ export function explainCounterexample(
   const ofHandlers = suspects.map((suspect) => handlerStop(context, suspect))
   // A goal fails by what has not happened. Before a violation, lost messages get only the room that the handlers leave.
   const room = last ? MOST_HANDLERS - suspects.length : undefined
-  const ofLosses = stoppedMessageStops(context, failure, faults, slice).slice(0, room)
+  const ofLosses = stoppedMessages(context, failure, faults, slice)
+    .flatMap((each) => lossStops(context, each))
+    .slice(0, room)
   const ofFaults = faultStops(context, faults, slice, ofHandlers)
   // A fault at a handler's last record follows that handler, unless the handler ends the story.
   const place = last ? -1 : ofHandlers.length

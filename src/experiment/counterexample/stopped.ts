@@ -14,8 +14,8 @@ import { lineWords, messageWords, type Stop } from './stops.ts'
 
 const MOST_STOPPED = 2
 
-/** `losses` are those of one message. */
-function stopOf({ run }: Context, losses: readonly PictureEvent[]): Stop[] {
+/** `losses` are those of one message, as `stoppedMessages` groups them. */
+export function lossStops({ run }: Context, losses: readonly PictureEvent[]): Stop[] {
   const { trace } = run.model
   const last = losses.at(-1)
   const message = last && sentMessage(trace, trace.entity(last.at))
@@ -36,12 +36,12 @@ function stopOf({ run }: Context, losses: readonly PictureEvent[]): Stop[] {
  * waiting node always has, because it began the wait, even if the node has gone on to other work since. If no
  * loss is tied to an unmet goal, the first is told, because the handlers that would have tied it have never run.
  */
-export function stoppedMessageStops(
+export function stoppedMessages(
   context: Context,
   { witness, stuck }: Failure,
   faults: readonly Fault[],
   slice: Slice,
-): Stop[] {
+): PictureEvent[][] {
   const { trace } = context.run.model
   const hasPart = (handler: Handler): boolean =>
     stuck?.involves(handler) ??
@@ -61,10 +61,7 @@ export function stoppedMessageStops(
   })
   const telling =
     stuck && tied.length === 0 ? losses.filter(({ item }) => item === losses[0]?.item) : tied
-  return [...groupBy(telling, nameOf).values()].slice(0, MOST_STOPPED).flatMap((alike) =>
-    stopOf(
-      context,
-      alike.filter(({ item }) => item === alike[0]?.item),
-    ),
-  )
+  return [...groupBy(telling, nameOf).values()]
+    .slice(0, MOST_STOPPED)
+    .map((alike) => alike.filter(({ item }) => item === alike[0]?.item))
 }

@@ -1,8 +1,10 @@
 /** Compares the map's word and sentence with facts that it reads from the watched run. It uses none of the code that judges. */
 import { recordsOf } from '../../analysis/lesson/records.ts'
+import { withoutMarks } from '../../analysis/wording/marks.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { FAULT_KINDS } from '../../document/schema/case-schema.ts'
+import { explain } from '../../experiment/explain.ts'
 import type { ExplainedRun } from '../../experiment/explanation.ts'
 import { Result } from '../../kernel/api.ts'
 import { formatIntervention } from '../../share/interventions.ts'
@@ -10,7 +12,7 @@ import { EntityType } from '../../trace/entities.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { Operation } from '../../trace/work.ts'
-import { faultMapOf, outcomeOf, runWith } from '../../what-if/fault-map.ts'
+import { type FaultMap, faultMapOf, outcomeOf, runWith } from '../../what-if/fault-map.ts'
 import { sentenceOf } from '../../what-if/results/window-list.ts'
 import type { FaultOutcome } from '../../what-if/results/windows.ts'
 import { type ResultSweep, spread } from '../case-sweep/results.ts'
@@ -124,6 +126,59 @@ function claimsOf(
   }
 }
 
+const LOSS =
+  /^(the resent |the message )?(.+) from (\S+) (does not reach|no longer reaches|is discarded by|to) (.+?)( is lost in .*)?$/
+
+/** The names of the messages that a script posts and that no script takes. */
+function untakenIn({ model: { trace } }: ExplainedRun): string[] {
+  const taken = recordsOf(trace, ['messageTaken']).map(({ entity }) => entity)
+  return recordsOf(trace, ['messagePosted']).flatMap(({ entity }) =>
+    taken.includes(entity) ? [] : trace.nameOf(entity),
+  )
+}
+
+/** The claims of the clause that follows an unmet goal. */
+function claimsOfClause(
+  outcome: FaultOutcome,
+  run: ExplainedRun,
+  { document, baseline }: FaultMap,
+): Record<string, boolean> {
+  const clause = /” is not met; (.*)/.exec(sentenceOf(outcome))?.[1]
+  if (!clause) return {}
+  const { trace, unfolded } = run.model
+  const [, article, name, sender, verb, receivers = ''] = LOSS.exec(clause) ?? []
+  // Only a long label may lose its fields.
+  const isNamed = (label: string): boolean =>
+    label === name || (label.length > 32 && label.startsWith(`${name}`.replace(/…$/, '')))
+  const copies = unfolded.all
+    .filter(({ label, node }) => node.name === sender && isNamed(label))
+    .filter(({ dashed }) => dashed || article !== 'the resent ')
+    .flatMap(({ arrivals, entity }) => arrivals.map((each) => ({ ...each, entity })))
+    .filter(({ to }) => receivers.split(/, | and /).includes(to.name) || /–|^\d/.test(receivers))
+  const lost = copies.filter((each) => each.lost)
+  const since = verb === 'no longer reaches' ? Math.min(...lost.map(({ at }) => at)) : 0
+  // Beside the code, a text in a message's fields has quotation marks.
+  const isTold = (showsCode: boolean): boolean =>
+    !!explain({ document, run, baseline, showsCode })
+      ?.steps.at(-1)
+      ?.causes.map(({ sentence }) => withoutMarks(sentence).replaceAll("'", ''))
+      .some(
+        (each) =>
+          each.includes(`${name}`) &&
+          each.includes(`from ${sender} `) &&
+          /does not reach|is lost|is discarded/.test(each),
+      )
+  const untaken = untakenIn(baseline)
+  return {
+    'the clause names a lost message by its whole name': lost.length > 0,
+    'no copy of that message arrives': copies.every(({ lost, at }) => lost || at < since),
+    'Watch it tells of that loss, with and without the code': isTold(true) && isTold(false),
+    'the run without the fault has a use for that message': copies.every(
+      ({ entity }) => !untaken.includes(trace.nameOf(trace.within(entity, EntityType.exchange))),
+    ),
+  }
+}
+
 /** Tries up to `most` faults of each kind, without the written cases. A test passes a flawed `judged`, to see this fail. */
 export async function mapProblems(
   { whatIf: _cases, ...document }: ScenarioDocument,
@@ -139,7 +194,11 @@ export async function mapProblems(
       const { result } = outcome
       sweep.counts[result] = (sweep.counts[result] ?? 0) + 1
       const told = `${formatIntervention(fault)}: ${sentenceOf(outcome)} (${result})`
-      for (const [claim, isTrue] of Object.entries(claimsOf(outcome, run, map.baseline)))
+      const claims = {
+        ...claimsOf(outcome, run, map.baseline),
+        ...claimsOfClause(outcome, run, map),
+      }
+      for (const [claim, isTrue] of Object.entries(claims))
         if (!isTrue) sweep.problems.push(`${told}. It is false that ${claim}.`)
     }
   }

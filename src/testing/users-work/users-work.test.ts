@@ -47,6 +47,18 @@ describe.each([
 ])('%s without its cases', (id) => testMap(libraryDocument(id)))
 
 test.each([
+  ['COMMIT from C does not reach F', 'quotes.scenario.json', 'no copy of that message arrives'],
+  ['A − from C does not reach F', 'quotes.scenario.json', 'by its whole name'],
+  ['QUOTE(20) from S2 does not reach C', 'quotes.scenario.json', 'has a use for that message'],
+  ['GET from R1 does not reach H', 'leases.py', 'Watch it tells of that loss'],
+])('the comparison rejects the clause “%s”', async (clause, name, claim) => {
+  const heading = `The goal “G” is not met; ${clause}`
+  const mutant = (map, run) => ({ ...outcomeOf(map, run), heading })
+  const { problems } = await mapProblems(usersDocument(name), 4, mutant)
+  expect(problems.join()).toContain(claim)
+})
+
+test.each([
   ['is always green', 'two-machines', { result: 'ok' }, 'no work fails or waits'],
   ['withholds its verdict', 'new-protocol', { result: 'unknown' }, 'neither work nor a goal'],
   ['calls a failure blocked', 'two-machines', { result: 'blocked' }, 'work waits'],
