@@ -37,12 +37,18 @@ function isMet(observer: ScriptObserver, expression: Expression): boolean {
 }
 
 /** The values that the last evaluation read. */
-function counterexample({ read, destroyed }: ScriptObserver, { setup }: FoldContext): string {
+function counterexample(
+  { read, destroyed, erased }: ScriptObserver,
+  { setup }: FoldContext,
+): string {
   const writer = new ValueWriter(setup.scripts)
   const states = [...read].map(([process, variables]) => {
-    const values = [...variables].map(
-      ([name, value]) => `${name} = ${writer.value(value, writer.shapeOf(process, name))}`,
-    )
+    const values = [...variables].map(([name, value]) => {
+      const [now, before] = [value, erased.get(process)?.get(name) ?? value].map((each) =>
+        writer.value(each, writer.shapeOf(process, name)),
+      )
+      return `${name} = ${now}${before === now ? '' : ` (it was ${before} before the restart)`}`
+    })
     return destroyed.has(process)
       ? `${process} had ${values.join(', ')} when it stopped`
       : `${process} has ${values.join(', ')}`
@@ -85,7 +91,7 @@ export function assertionChecker(assertion: Assertion, names: ScriptNames): Chec
         if (reason !== EndReason.quiescent && reason !== EndReason.time) return
         observer.end(endNs)
         if (holds(observer, expression, verdict) !== false) return
-        const says = `Still false when the run ends: ${counterexample(observer, context)}.`
+        const says = `False when the run ends: ${counterexample(observer, context)}.`
         const stableMs = (endNs - faults.stableSinceNs) / 1e6
         if (reason === EndReason.time && stableMs < (assertion.withinMs ?? 0))
           verdict.assumptionFailed({

@@ -47,7 +47,7 @@ test.each([
 test('a transaction that never began is not said to be forgotten, and the goal’s time is told once', async () => {
   const { last } = await watch('114.4ms:crash:W1')
   expect(last?.causes?.at(-1)?.sentence).toContain('F does not know the transaction')
-  expect(last?.text).toMatch(/^Still false when the run ends/)
+  expect(last?.text).toMatch(/^False when the run ends/)
 })
 
 const printRoom = usersDocument('print-room.scenario.json')
@@ -74,4 +74,14 @@ test.each([
 ])('after %s, only a script that has not crashed still has its values', async (fault, words) => {
   const { summary } = await runWith(printMap, parseFault(fault))
   expect(summary.violations[0]?.says).toContain(words)
+})
+
+const quotes = usersDocument('quotes.scenario.json')
+const quotesMap = await faultMapOf(quotes, defaultInputs(quotes), 'crash')
+
+test('a goal that a restart undoes is told with the value that the restart has erased', async () => {
+  const { summary } = await runWith(quotesMap, parseFault('150ms:reboot:S1'))
+  expect(summary.violations[0]?.says).toBe(
+    'False when the run ends: S1.shop has shipped = 0 (it was 1 before the restart); S2.shop has shipped = 0.',
+  )
 })

@@ -18,6 +18,8 @@ export class ScriptObserver {
   readonly read = new Map<string, Map<string, Value>>()
   /** The processes that were destroyed, and have not started again. They keep their last values. */
   readonly destroyed = new Set<string>()
+  /** The variables that each process has lost in its latest restart. */
+  readonly erased = new Map<string, ReadonlyMap<string, Value>>()
   private readonly scripts: readonly Script[]
   private readonly constants: ReadonlyMap<string, Value>
   private readonly listener: (record: RecordIndex) => void
@@ -44,9 +46,10 @@ export class ScriptObserver {
       if (!script) return
       this.settle()
       byEntity.set(entity, script)
+      if (this.destroyed.delete(script.identity))
+        this.erased.set(script.identity, new Map(script.variables))
       script.variables.clear()
       script.isUp = true
-      this.destroyed.delete(script.identity)
     })
     context.observe([Kind.processDestroyed], ({ entity, a, time, index }) => {
       const script = byEntity.get(entity)

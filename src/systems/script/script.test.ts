@@ -119,7 +119,7 @@ describe('assertions and metrics', () => {
     const { violations, fingerprint, document } = run(counting, [], { assertions })
     expect(violations).toMatchObject([
       { check: 'small', says: 'Violated: A.a has n = 2.' },
-      { check: 'exceeds', says: 'Still false when the run ends: A.a has n = 3.' },
+      { check: 'exceeds', says: 'False when the run ends: A.a has n = 3.' },
     ])
     expect(fingerprint).toBe(run(counting).fingerprint)
     expect(loadDocument(document, { hosts: 8 }, knownNames())).toEqual({ ok: true, document })
