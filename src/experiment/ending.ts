@@ -144,21 +144,28 @@ function goodEnding(trial: Trial, { done, ownLosses }: JudgedWork): Ending {
   return goalsEnding(trial.run)
 }
 
+const isMet = ({ state }: InvariantStatus): boolean => state === 'holds' || state === 'met so far'
+
+/** The first goal that is met only because no node of a class is left for it to read. */
+export function vacuousGoal(run: EndedRun): Finding | undefined {
+  for (const { id, label } of goalsOf(run).filter(isMet)) {
+    const { node, kind } = run.model.trace.notes?.checks.get(id)?.leftOut?.last ?? {}
+    if (!node) continue
+    const evidence = `The goal “${capital(label)}” holds only because it leaves out ${node}, which has crashed`
+    return { evidence, kind: id, message: `Write states(${kind}, crashed=True) to include it.` }
+  }
+  return undefined
+}
+
 /** Judges a run that has no work, and no goal that is violated. */
 function goalsEnding(run: EndedRun): Ending {
   const goals = goalsOf(run)
   const [goal, ...others] = goals
-  const isMet = ({ state }: InvariantStatus): boolean => state === 'holds' || state === 'met so far'
   if (!goal || !goals.every(isMet)) return { result: 'unknown', evidence: '', kind: '' }
   const name = others.length > 0 ? 'Every goal' : `The goal “${capital(goal.label)}”`
   const leftOut = goals.map(({ id }) => run.model.trace.notes?.checks.get(id)?.leftOut)
-  for (const [i, { id, label }] of goals.entries()) {
-    const { node, kind } = leftOut[i]?.last ?? {}
-    if (!node) continue
-    const evidence = `The goal “${capital(label)}” holds only because it leaves out ${node}, which has crashed`
-    const message = `Write states(${kind}, crashed=True) to include it.`
-    return { result: 'failed', evidence, kind: id, message, isOfWindow: true }
-  }
+  const vacuous = vacuousGoal(run)
+  if (vacuous) return { result: 'failed', ...vacuous, isOfWindow: true }
   if (!leftOut.some(Boolean)) return { result: 'ok', evidence: `${name} is met`, kind: 'goals' }
   const evidence = `${name} is met, but only by the machines that still run`
   return { result: 'ok', evidence, kind: 'goals of survivors', isOfWindow: true }

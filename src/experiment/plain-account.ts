@@ -4,6 +4,7 @@
  */
 
 import { handlerAt } from '../analysis/protocol/handlers.ts'
+import { literal } from '../analysis/wording/marks.ts'
 import { distinctTimes } from '../analysis/wording/numbers.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Context } from './context.ts'
@@ -14,7 +15,7 @@ import { handlerStop } from './counterexample/stops.ts'
 import { quorumOf, suspectsOf } from './counterexample/suspects.ts'
 import { byMachineAndRule } from './decisions.ts'
 import { type Difference, differenceOf } from './difference.ts'
-import type { Trial } from './ending.ts'
+import { type Trial, vacuousGoal } from './ending.ts'
 import {
   eventsAt,
   nameOf,
@@ -115,8 +116,11 @@ export function withEventsBehind(
   return [...points, ...added].sort((a, b) => a.at - b.at)
 }
 
-const noFailureIn = (run: Context['run']): string =>
-  failuresIn(run).length > 0 ? 'No further invariant fails.' : 'No invariant fails.'
+function noFailureIn(run: Context['run']): string {
+  const vacuous = vacuousGoal(run)
+  if (vacuous) return literal(`${vacuous.evidence}. ${vacuous.message}`)
+  return failuresIn(run).length > 0 ? 'No further invariant fails.' : 'No invariant fails.'
+}
 
 /** What differs first among the messages that arrive, and the record that shows it. */
 function differenceIn(

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { defaultInputs } from '../document/default-inputs.ts'
+import { explain } from '../experiment/explain.ts'
 import { parseFault } from '../search/mutants.ts'
 import { documentFrom } from '../testing/protocols/planted.ts'
 import { usersDocument } from '../testing/users-work/users-work.ts'
@@ -38,6 +39,14 @@ test('a goal that has no node left to read is not OK, although it is not violate
     text: 'Write states(Client, crashed=True) to include it.',
     violations: [],
   })
+})
+
+test('Watch it gives the same caveat as the map', async () => {
+  const map = await mapOf(usersDocument('leases.py'))
+  const run = await runWith(map, parseFault('4ms:crash:W'))
+  const { evidence, text } = outcomeOf(map, run)
+  expect(evidence).toContain('holds only because it leaves out W')
+  expect(explain({ ...map, run }).steps.at(-1).text).toBe(`${evidence}. ${text}`)
 })
 
 test('a node that crashes after it has reached the goal is OK', async () => {
