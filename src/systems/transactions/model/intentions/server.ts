@@ -39,7 +39,7 @@ import { PageLost, putPage } from './storage.ts'
 /** What a crash costs, by the state of the commit flag. */
 const LOSSES = {
   clear: ['forgets the transaction', 'it has not set the commit flag yet'],
-  beingSet: ['forgets the transaction', 'only its disks can now tell whether the flag was set'],
+  beingSet: ['loses track of the commit', 'only its disks can now tell whether the flag was set'],
   set: ['loses its place in the list', 'its disks do not record which entries it has applied'],
 } as const
 

@@ -25,7 +25,7 @@ testReasons(
       ['1450ms:crash:F'],
       {},
       /The transfer is committed, but awaits F’s recovery/,
-      /only its disks can now tell/,
+      /It loses track of the commit, because only its disks can now tell/,
     ],
     [
       ['1600ms:reboot:F'],
