@@ -8,6 +8,7 @@ import { explain } from '../../experiment/explain.ts'
 import type { ExplainedRun } from '../../experiment/explanation.ts'
 import { Result } from '../../kernel/api.ts'
 import { formatIntervention } from '../../share/interventions.ts'
+import { Request } from '../../systems/transactions/model/protocol.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
@@ -24,11 +25,12 @@ const goalsOf = ({ model }: ExplainedRun): string[] =>
 
 const hasGoals = (run: ExplainedRun): boolean => goalsOf(run).some((id) => id !== 'quiesces')
 
-/** Whether the Send that ends here has a reply other than a refusal. */
+/** Whether the Send that ends here has a reply other than a refusal or an abort. */
 function isServed(trace: Trace, end: RecordIndex): boolean {
   if (trace.field(end, 'sendClose', 'result') !== 'replied') return false
   const reply = trace.bytes(trace.b(end))?.data
-  return !reply || new DataView(reply.buffer, reply.byteOffset).getUint32(0) !== Result.refused
+  const code = reply && new DataView(reply.buffer, reply.byteOffset).getUint32(0)
+  return code !== Result.refused && code !== Request.aborted
 }
 
 /** A run's operations, or else the Sends of its scripts. */
