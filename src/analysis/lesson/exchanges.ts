@@ -1,6 +1,7 @@
 /** Relates messages to each other and to their receivers: which reply answers which request, and what waits. */
 
 import { cached } from '../../base/cached.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { countWhile } from '../../base/search.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
@@ -42,6 +43,49 @@ export interface Take {
   readonly node: LessonNode | undefined
 }
 
+/** Finds when a message that a kernel keeps for a process is taken on its lane. It is NONE if no process ever takes it. */
+function takeFinder(
+  trace: Trace,
+  takes: readonly Take[],
+  outages: readonly Outage[],
+): (item: Item, arrival: Item['arrivals'][number]) => RecordIndex | undefined {
+  const takesOf = groupBy(takes, ({ exchange }) => exchange)
+  const posted = new Set(recordsOf(trace, ['messagePosted']).map(({ entity }) => entity))
+  const queued = new Set(
+    recordsOf(trace, ['queued']).map(({ entity, time }) => `${entity} ${time}`),
+  )
+  return (item, { to, at, delivered = at }) => {
+    const exchange = exchangeOf(trace, item)
+    if (!posted.has(exchange) && !queued.has(`${exchange} ${trace.time(delivered)}`))
+      return undefined
+    const crash = outages.find((each) => each.host === to.host && each.at > at)?.at ?? NONE
+    const take = takesOf
+      .get(exchange)
+      ?.find((each) => at <= each.at && each.at < crash && (each.node ?? to).host === to.host)
+    if (!take) return NONE
+    return take.node === to ? take.at : undefined
+  }
+}
+
+/** A message that is never taken stays off the lane while an earlier one waits, or it would seem to overtake that. */
+function withUntaken(items: Item[], untaken: ReadonlySet<Item['arrivals'][number]>): Item[] {
+  if (untaken.size === 0) return items
+  const waits = groupBy(
+    items.flatMap(({ arrivals }) => arrivals.filter(({ taken }) => taken)),
+    ({ to }) => to,
+  )
+  const staysOff = (arrival: Item['arrivals'][number]): boolean =>
+    untaken.has(arrival) &&
+    !!waits.get(arrival.to)?.some(({ at, taken = at }) => at < arrival.at && arrival.at < taken)
+  return items.map((item) => {
+    if (!item.arrivals.some(staysOff)) return item
+    const arrivals = item.arrivals.map((each) =>
+      staysOff(each) ? { ...each, staysOffLane: true } : each,
+    )
+    return { ...item, arrivals }
+  })
+}
+
 /** A message waits if something else happens on its receiver's lane before it is taken. */
 export function withWaits(
   trace: Trace,
@@ -73,18 +117,29 @@ export function withWaits(
       const isCopy = known?.label === item.label && (item.dashed || !isAnswered(known))
       if (!lost && !isErased && at <= take && !isCopy && !isProbe) requests.set(key, item)
     }
+  const takeOf = takeFinder(trace, takes, outages)
+  const untaken = new Set<Item['arrivals'][number]>()
   const taken = items.map((item) =>
-    item.arrivals.map(({ to, at, lost }) => {
+    item.arrivals.map((arrival) => {
+      const { to, at, lost } = arrival
       if (lost) return at
       const key = `${exchangeOf(trace, item)} ${to.id}`
-      const take = requests.get(key) === item ? Math.max(at, firstTakes.get(key) ?? at) : at
+      const take =
+        requests.get(key) === item
+          ? Math.max(at, firstTakes.get(key) ?? at)
+          : (takeOf(item, arrival) ?? at)
+      // The receiver never sees it, so it is no reason for another message to wait.
+      if (take === NONE) {
+        untaken.add(arrival)
+        return at
+      }
       if (take > at) firstTakes.delete(key)
       pushTo(happenings, to, take)
       return take
     }),
   )
   for (const records of happenings.values()) records.sort((a, b) => a - b)
-  return items.map((item, i) => {
+  const waiting = items.map((item, i) => {
     const arrivals = item.arrivals.map((arrival, j) => {
       const take = taken[i]?.[j] ?? arrival.at
       const records = happenings.get(arrival.to) ?? []
@@ -94,6 +149,7 @@ export function withWaits(
     })
     return arrivals.some((arrival) => arrival.taken) ? { ...item, arrivals } : item
   })
+  return withUntaken(waiting, untaken)
 }
 
 const linksOf = cached((items: Intervals<Item>) => link(items.all))

@@ -93,8 +93,12 @@ export interface Item extends Timed, OfPower {
   readonly label: string
   readonly tone: Tone
   readonly entity: EntityId
-  /** `taken` is set if the message waits while something else happens on its receiver's lane. */
-  readonly arrivals: readonly (Arrival<LessonNode> & { readonly taken?: RecordIndex })[]
+  readonly arrivals: readonly (Arrival<LessonNode> & {
+    /** It is set if the message waits while something else happens on its receiver's lane. */
+    readonly taken?: RecordIndex
+    /** It arrives while an earlier message waits, and is never taken. */
+    readonly staysOffLane?: boolean
+  })[]
   readonly dashed?: boolean
   /** The Timeline writes nothing beside its arrow. */
   readonly isUnlabelled?: boolean

@@ -112,7 +112,7 @@ export function raysOf(moment: Moment, layout: Layout, slot: Slot, playhead: num
   const from: Point = [x, laneY(grid, item.node)]
   const rays = new Map<string, Ray>()
   item.arrivals.forEach((arrival, i) => {
-    const { to: node, at, taken } = arrival
+    const { to: node, at, taken, staysOffLane } = arrival
     if (grid.laneOf(node) === own) return
     const fate = at < prefix ? fateOf(moment.model, item, arrival) : undefined
     const to: Point = [endXs[i] ?? x, grid.endOf(item, arrival)]
@@ -125,12 +125,13 @@ export function raysOf(moment: Moment, layout: Layout, slot: Slot, playhead: num
     const lastGap = Math.abs(to[1] - grid.y(2 * grid.laneOf(node) + side))
     const least = SHORTEST_ARROW / Math.hypot(to[0] - x, to[1] - from[1])
     const flown = at < prefix ? 1 : Math.max(least, (playhead - x) / Math.max(1, to[0] - x))
-    const end: Point = taken ? [to[0], to[1] + side * Math.min(WAIT_OFFSET, lastGap)] : to
+    const isBeside = taken || staysOffLane
+    const end: Point = isBeside ? [to[0], to[1] + side * Math.min(WAIT_OFFSET, lastGap)] : to
     const tip = lost ? to : along(from, end, Math.min(flown, 1))
     const takenX = taken && taken < prefix ? takenXs[i] : undefined
     const wait: Point[] =
       takenX === undefined
-        ? [[Math.max(playhead, end[0]), end[1]]]
+        ? [[staysOffLane ? end[0] : Math.max(playhead, end[0]), end[1]]]
         : [
             [takenX, end[1]],
             [takenX, to[1]],
@@ -149,7 +150,7 @@ export function raysOf(moment: Moment, layout: Layout, slot: Slot, playhead: num
       isInFlight: at >= prefix,
       fate,
       lost,
-      wait: taken && at < prefix ? wait : [],
+      wait: isBeside && at < prefix ? wait : [],
     }
     rays.set(key, ray)
   })
