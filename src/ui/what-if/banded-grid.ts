@@ -16,6 +16,8 @@ import { widest } from '../picture/text.ts'
 export const BAND_HEIGHT = 24
 /** From a lane to its band. It clears the lane's marks and the heads of arriving arrows. */
 const BAND_OFFSET = 19
+/** A mark of two lines needs this much more, or the band and its dots would cover the second. */
+const SECOND_LINE = 9
 /** The width of a window's number. */
 export const NUMBER_WIDTH = 26
 /** The room that a number takes at the start of its band. */
@@ -40,6 +42,8 @@ export interface BandedGrid extends Grid {
   readonly laneLeft: number
   /** The place of each machine's band, by its host. */
   readonly bands: ReadonlyMap<number, Box>
+  /** How much further than usual a machine's band lies from its lane. */
+  readonly dropOf: (host: number) => number
 }
 
 function nodesInView({ model }: Moment, items: readonly Item[]): readonly LessonNode[] {
@@ -48,24 +52,33 @@ function nodesInView({ model }: Moment, items: readonly Item[]): readonly Lesson
   return model.lanes.filter((node) => used.has(node))
 }
 
-/** `lead` is the room for the window before the first event, which has no events to give it a width. */
+/** The last lane of each machine, by its host. */
+const lastLanes = (nodes: readonly LessonNode[]): Map<number, LessonNode> =>
+  new Map(nodes.flatMap((node) => (node.isTrack || node.host === NONE ? [] : [[node.host, node]])))
+
+/**
+ * `lead` is the room for the window before the first event, which has no events to give it a width. The lanes in `wrapped`
+ * have marks of two lines.
+ */
 export function bandedGrid(
   moment: Moment,
   size: Size,
   items: readonly Item[],
   lead: number,
+  wrapped: readonly LessonNode[],
 ): BandedGrid {
   const { trace, unfolded } = moment.model
   const nodes = nodesInView(moment, items)
-  const last = new Map(
-    nodes.flatMap((node) =>
-      node.isTrack || node.host === NONE ? [] : [[node.host, node] as const],
-    ),
+  const last = lastLanes(nodes)
+  const dropOf = (host: number): number =>
+    wrapped.some((node) => last.get(host) === node) ? SECOND_LINE : 0
+  const rooms = nodes.map((node) =>
+    last.get(node.host) === node ? BAND_ROOM + dropOf(node.host) : 0,
   )
-  const rooms = nodes.map((node) => (last.get(node.host) === node ? BAND_ROOM : 0))
+  const below = BOTTOM + dropOf(nodes.at(-1)?.host ?? NONE)
   const gaps = rooms.slice(0, -1)
   const free =
-    size.height - TOP - BOTTOM - REMARK_HEIGHT - gaps.reduce<number>((sum, room) => sum + room, 0)
+    size.height - TOP - below - REMARK_HEIGHT - gaps.reduce<number>((sum, room) => sum + room, 0)
   const pitch = clamp(free / Math.max(1, gaps.length), PITCH.least, PITCH.most)
   const spare = Math.max(0, free - pitch * gaps.length)
   const ys = [TOP + spare / 2]
@@ -74,7 +87,7 @@ export function bandedGrid(
   const { y, laneOf } = lanesAtHeights(all, ys)
   const lanes: Lanes = {
     ...{ all, laneOf, pitch, thin: new Set(), dropped: [], top: 0 },
-    bottom: (ys.at(-1) as number) + BOTTOM + spare / 2,
+    bottom: (ys.at(-1) as number) + below + spare / 2,
     // The labels in a gap stand below its band.
     y: (band) => y(band) + (band % 2) * ((rooms[band >> 1] ?? 0) / 2),
   }
@@ -86,7 +99,12 @@ export function bandedGrid(
   const bands = new Map(
     [...last].map(([host, node]): [number, Box] => [
       host,
-      { x: laneLeft, y: y(2 * laneOf(node)) + BAND_OFFSET, width: laneWidth, height: BAND_HEIGHT },
+      {
+        x: laneLeft,
+        y: y(2 * laneOf(node)) + BAND_OFFSET + dropOf(host),
+        width: laneWidth,
+        height: BAND_HEIGHT,
+      },
     ]),
   )
   const reserved = [...bands.values()]
@@ -94,6 +112,7 @@ export function bandedGrid(
     ...lanes,
     laneLeft,
     bands,
+    dropOf,
     reserved,
     left: laneLeft + indent,
     width: laneWidth - indent - MARGIN,

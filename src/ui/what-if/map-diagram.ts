@@ -1,6 +1,6 @@
 /** The Diagram under the map: one page of the run's complete history, without folds and without a cursor. */
 
-import type { LessonModel } from '../../analysis/lesson/model.ts'
+import type { LessonModel, LessonNode } from '../../analysis/lesson/model.ts'
 import { applySummaries, type Subject, withSubject } from '../../analysis/lesson/subject.ts'
 import { countWhile } from '../../base/search.ts'
 import type { FaultKind } from '../../document/schema/case-schema.ts'
@@ -89,7 +89,12 @@ export const openingPlace = (moment: Moment, fromNs: number, toNs?: number): Pag
     ? { start: 0 }
     : placeOfTimes(moment, fromNs, toNs)
 
-function layoutAt(moment: Moment, size: Size, place: PagePlace): PageLayout {
+function layoutAt(
+  moment: Moment,
+  size: Size,
+  place: PagePlace,
+  wrapped: readonly LessonNode[],
+): PageLayout {
   const { unfolded } = moment.model
   const { start, end: stop = unfolded.all.length } = place
   // A round has the page to itself, because what came before it has no cases.
@@ -99,7 +104,7 @@ function layoutAt(moment: Moment, size: Size, place: PagePlace): PageLayout {
     layOut(
       { ...moment, range: { first, prefix: NONE, from: 0, to: 0 } },
       unfolded,
-      (items) => bandedGrid(moment, size, items, isRoomy ? WIDE_LEAD : NUMBER_ROOM),
+      (items) => bandedGrid(moment, size, items, isRoomy ? WIDE_LEAD : NUMBER_ROOM, wrapped),
       end,
       NONE,
       // A wait's band would be taken for a window of faults.
@@ -108,7 +113,7 @@ function layoutAt(moment: Moment, size: Size, place: PagePlace): PageLayout {
   if (start === undefined) {
     const layout = endingAt(stop)
     // At the beginning of the run, the view stays full.
-    return layout.scroll.earlier > 0 ? layout : layoutAt(moment, size, { start: 0 })
+    return layout.scroll.earlier > 0 ? layout : layoutAt(moment, size, { start: 0 }, wrapped)
   }
   for (const isRoomy of stop - start <= MOST_IN_VIEW ? [true, false] : []) {
     const whole = endingAt(stop, unfolded.all[start]?.at, isRoomy)
@@ -119,9 +124,18 @@ function layoutAt(moment: Moment, size: Size, place: PagePlace): PageLayout {
   return endingAt(start + Math.max(1, fitting))
 }
 
+/** Only a layout tells which marks take two lines, so a page that has any is laid out again with room for them. */
+function layoutClearOfBands(moment: Moment, size: Size, place: PagePlace): PageLayout {
+  const layout = layoutAt(moment, size, place, [])
+  const wrapped = layout.slots.flatMap(({ item, box }) =>
+    item.type === 'mark' && box && box.height > 2 * layout.textSize ? item.node : [],
+  )
+  return wrapped.length > 0 ? layoutAt(moment, size, place, wrapped) : layout
+}
+
 export function mapDiagram(moment: Moment, size: Size, place: PagePlace): MapDiagram {
   const { trace } = moment.model
-  const layout = layoutAt(moment, size, place)
+  const layout = layoutClearOfBands(moment, size, place)
   const { ticks, scroll } = layout
   const { items, earlier, end } = scroll
   const grid = layout.grid as BandedGrid

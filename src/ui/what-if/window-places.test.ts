@@ -3,6 +3,7 @@ import { defaultInputs } from '../../document/default-inputs.ts'
 import { inputsOfRound } from '../../document/story/case-rounds.ts'
 import { stretchOf } from '../../experiment/fault-points.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
+import { usersDocument } from '../../testing/users-work/users-work.ts'
 import { faultMapOf, tryPoint } from '../../what-if/fault-map.ts'
 import { linesOf } from '../../what-if/results/window-list.ts'
 import { growBox, overlap } from '../picture/sketch.ts'
@@ -37,6 +38,18 @@ test('in Present, a map of eight machines shows all of their lanes, and that it 
   expect(sketch.shapes.map(({ text }) => text)).toContain('Time is not to scale')
   expect(sketch.height * scale).toBeLessThanOrEqual(591)
   expect(16 * scale).toBeGreaterThanOrEqual(13)
+})
+
+test('a band and its dots leave the second line of a mark clear', async () => {
+  const document = usersDocument('quotes.scenario.json')
+  const { model } = (await faultMapOf(document, defaultInputs(document), 'isolate')).baseline
+  const size = { width: 1000, height: 620 }
+  const { layout, grid } = mapDiagram(momentOfMap(model, 'isolate'), size, { start: 0 })
+  const marks = layout.slots.filter(({ item }) => item.type === 'mark')
+  expect(marks.some(({ box }) => box.height > 2 * layout.textSize)).toBe(true)
+  // The dots reach 8 px above their band.
+  for (const { item, box } of marks)
+    expect(box.y + box.height, item.label).toBeLessThan(grid.bands.get(item.node.host).y - 8)
 })
 
 const MAPS = ['two-phase-commit', 'paxos', 'stable-storage', 'token-site'].flatMap((id) =>

@@ -82,10 +82,10 @@ const FARTHEST_SHIFT = 60
 const SHIFT = 3
 
 /** The nearest place that no other number has, and if possible no label. It is under the band, unless the picture ends there. */
-function placeOutside(sketch: Sketch, band: Box, taken: readonly Box[]): Box {
+function placeOutside(sketch: Sketch, band: Box, drop: number, taken: readonly Box[]): Box {
   const { under, above } = NUMBER_OFFSETS
   const [middle] = centreOf(band)
-  const y = band.y + (band.y + under + BAND_HEIGHT <= sketch.height ? under : above)
+  const y = band.y + (band.y + under + BAND_HEIGHT <= sketch.height ? under : above - drop)
   const placeAt = (shift: number): Box => ({
     ...{ x: middle + shift - NUMBER_WIDTH / 2, y },
     ...{ width: NUMBER_WIDTH, height: BAND_HEIGHT },
@@ -98,13 +98,13 @@ function placeOutside(sketch: Sketch, band: Box, taken: readonly Box[]): Box {
   return sketch.firstFree(within(FARTHEST_SHIFT)) ?? within(sketch.width)[0] ?? placeAt(0)
 }
 
-function numbered(sketch: Sketch, bands: readonly Band[]): PlacedWindow[] {
+function numbered({ sketch, grid }: MapDiagram, bands: readonly Band[]): PlacedWindow[] {
   const taken: Box[] = []
   return bands.map((band) => {
-    const { box } = band
+    const { box, window } = band
     if (box.width >= NUMBER_WIDTH)
       return { ...band, number: { ...box, width: Math.min(box.width, NUMBER_ROOM) } }
-    const number = placeOutside(sketch, box, taken)
+    const number = placeOutside(sketch, box, grid.dropOf(window.point.host), taken)
     taken.push(number)
     return { ...band, number }
   })
@@ -168,5 +168,5 @@ export function placeWindows(
     const place = diagram.grid.bands.get(host)
     return place ? bandsOf(diagram, place, own, endNs) : []
   })
-  return numbered(diagram.sketch, bands)
+  return numbered(diagram, bands)
 }
