@@ -8,6 +8,6 @@ export const slugOf = (title: string): string =>
     .match(/[\p{L}\p{M}\p{N}]+/gu)
     ?.join('-') ?? 'untitled'
 
-/** A scenario without an id is named after its title. */
+/** A scenario without an id of its own, such as a Python file, is named after its title. */
 export const fileStemOf = ({ id, title }: ScenarioDocument): string =>
-  id === 'untitled' ? slugOf(title) : id
+  id === 'untitled' || id === 'protocol' ? slugOf(title) : id

@@ -9,6 +9,7 @@ import type { RunResult } from '../../lab/run-result.ts'
 import { detailsOf, sweepRequests } from '../../lab/sweep.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { runRequests } from '../../runner/run-requests.ts'
+import { usersDocument } from '../../testing/users-work/users-work.ts'
 import { slideOf } from './chart-picture.tsx'
 import { sweepQuery } from './sweep-entry.ts'
 import { chartOfForm } from './sweep-plan.ts'
@@ -109,6 +110,12 @@ test('the files of a scenario without an id are named after its title', () => {
   const document = { ...libraryDocument('program-load'), id: 'untitled', title: 'A print room' }
   const { chart } = chartOfForm(formIn('scenario=untitled', [document]), [document])
   expect(chart.fileStem).toMatch(/^a-print-room-/)
+})
+
+test('the files of a Python protocol are named after its title', () => {
+  const document = usersDocument('leases.py')
+  const { chart } = chartOfForm(formIn('scenario=protocol', [document]), [document])
+  expect(chart.fileStem).toMatch(/^write-invalidate-with-leases-lease-/)
 })
 
 test('a card’s second curve becomes a second line, with its own values and faults', () => {
