@@ -67,7 +67,17 @@ describe('the shape', () => {
       /^phases\[0\] "x": begins: kind must be a kind/,
     ],
     ['view', { wire: 'yes' }, /^view: wire must be true or false$/],
-    ['switches.0.kind', undefined, 'switches[0] "clock": kind is missing'],
+    [
+      'switches.0.kind',
+      undefined,
+      'switches[0] "clock": kind is missing; it must be one of choice, number',
+    ],
+    ['hosts.1.disk', {}, /^hosts\[1\] "F": disk: preset is missing; it must be one of .*constant/],
+    [
+      'networks',
+      [{ name: 'lab' }],
+      /^networks\[0\] "lab": preset is missing; it must be one of .*eth10/,
+    ],
     ['switches.0.kind', 'dial', 'switches[0] "clock": kind must be one of choice, number'],
     ['switches.2.step', 0, 'switches[2] "clients": step must be more than 0'],
     ['story.0.at.kind', 'sendOpn', /^story\[0\] "begin": at: kind must be a kind of record/],

@@ -175,8 +175,11 @@ export const label = text(80)
 
 export const yesOrNo: Schema<boolean> = v.boolean('must be true or false')
 
+/** How the message of a field with a fixed set of values begins. */
+export const ONE_OF = 'must be one of '
+
 export function oneOf<const T extends string>(expected: readonly T[]): Schema<T> {
-  return v.picklist(expected, `must be one of ${expected.join(', ')}`)
+  return v.picklist(expected, ONE_OF + expected.join(', '))
 }
 export const comparator = oneOf(['<', '<=', '=', '!=', '>=', '>'])
 
@@ -195,12 +198,24 @@ export const parameterValue: Schema<ParameterValue> = variant(
 /** A constant, or the value of a parameter, optionally mapped. */
 export type Bound<T> = T | { readonly switch: string; readonly map?: Readonly<Record<string, T>> }
 
-export function bound<T extends ParameterValue>(constant: Schema<T>): Schema<Bound<T>> {
+/** `names` serve only the error for an absent value. The runner refuses an unknown name, because a parameter may supply it. */
+export function bound<T extends ParameterValue>(
+  constant: Schema<T>,
+  names?: readonly string[],
+): Schema<Bound<T>> {
   const byTable = objectOf({
     switch: parameterKey,
     map: v.exactOptional(table(boundKey, constant)),
   }) as Schema<Bound<T>>
-  return variant([[isObject, byTable]], constant)
+  const isAbsent: Test = (input) => names !== undefined && input === null
+  const listed = refused(() => ONE_OF + names?.join(', '))
+  return variant(
+    [
+      [isObject, byTable],
+      [isAbsent, listed],
+    ],
+    constant,
+  )
 }
 /** A parameter's value as a key of a map: a word or a number. */
 const boundKey: Schema<string> = named(/^[\w.-]{1,48}$/, 'a value of the parameter')

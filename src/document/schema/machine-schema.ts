@@ -81,8 +81,10 @@ export const traffic = objectOf({
   ),
   to: optional(bound(hostName), 'The receiver: a host, `all`, or by default `next` in the list.'),
 })
+/** A document cannot import the hardware, so a test compares this list with its presets. */
+const DISKS = ['arm', 'fixed-heads', 'constant', 'lazowska', 'media', 'media-slow']
 export const disk = objectOf({
-  preset: required(bound(kebab), 'The disk model.'),
+  preset: required(bound(kebab, DISKS), 'The disk model.'),
   lastSector: optional(
     bound(oneOf(['torn', 'finished'])),
     'What a crash does to the sector being written; `torn` by default.',

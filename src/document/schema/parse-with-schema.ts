@@ -3,8 +3,8 @@
 import * as v from 'valibot'
 import { describePath } from '../loading/plain.ts'
 import { Refusal, UNKNOWN_FIELD } from '../refusal.ts'
-import { type Path, repairHint } from '../validate/repair-hints.ts'
-import type { Schema } from './base-schemas.ts'
+import { type Path, repairHint, withValue } from '../validate/repair-hints.ts'
+import { ONE_OF, type Schema } from './base-schemas.ts'
 
 type Issue = v.BaseIssue<unknown>
 
@@ -32,7 +32,8 @@ export function parseWithSchema<T>(schema: Schema<T>, input: unknown): T {
     const { place, problem } = describeIssue(input, issue, misspellings[i])
     // A value that is only out of range has the right form.
     const hint = issue.kind === 'schema' ? repairHint(input, pathOf(issue), refusals) : ''
-    return new Refusal(place, problem + hint)
+    const values = isMissing(issue) && !misspellings[i] ? valuesHint(schema, input, issue) : ''
+    return new Refusal(place, problem + (hint || values))
   }) as [Refusal, ...Refusal[]]
   throw new Refusal(first.place, first.problem, others)
 }
@@ -42,6 +43,15 @@ const holderOf = (issue: Issue): string => pathOf(issue).slice(0, -1).join()
 const isUnknown = ({ expected }: Issue): boolean => expected === 'never'
 const isMissing = ({ type, received }: Issue): boolean =>
   (type === 'strict_object' || type === 'loose_object') && received === 'undefined'
+
+/** Lists the values of a missing field that has a fixed set of them, as the error for a wrong value does. */
+function valuesHint(schema: Schema<unknown>, input: unknown, issue: Issue): string {
+  const path = pathOf(issue)
+  const wrong = v
+    .safeParse(schema, withValue(input, path, null))
+    .issues?.find((each) => pathOf(each).join() === path.join())
+  return wrong?.message.startsWith(ONE_OF) ? `; it ${wrong.message}` : ''
+}
 
 /** Names the object first, and then the missing or unknown key. */
 function describeIssue(input: unknown, issue: Issue, misspelling: Issue | undefined): Refusal {

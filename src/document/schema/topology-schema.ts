@@ -20,9 +20,12 @@ const attachment = objectOf({
   metre: v.exactOptional(bound(number(0, LIMITS.metres))),
 })
 
+/** A document cannot import the hardware, so a test compares this list with its presets. */
+const NETWORKS = ['eth3', 'eth10', 'paper-1976', 'fddi', 'fddi10k', 'ring12', 'wan', 'link']
+
 export const furtherNetwork = objectOf({
   name: required(hostName, 'A name that no host or group has.'),
-  preset: required(bound(kebab), 'The kind of network.'),
+  preset: required(bound(kebab, NETWORKS), 'The kind of network.'),
   metres: optional(bound(number(1, LIMITS.metres)), 'Its length; 100 by default.'),
   lossPercent: optional(bound(number(0, 100)), 'The percentage of frames lost at random.'),
   options: optional(options, 'Network options, which override the preset.'),

@@ -19,7 +19,7 @@ const valueAt = (input: unknown, path: Path): unknown =>
   path.reduce<unknown>((at, key) => (at as Fields | undefined)?.[key], input)
 
 /** A copy. An undefined value removes the field, and `true` stands for an object without fields, as in `take`. */
-function withValue(input: unknown, [key, ...rest]: Path, value: unknown): unknown {
+export function withValue(input: unknown, [key, ...rest]: Path, value: unknown): unknown {
   if (key === undefined) return value
   const inner = withValue(valueAt(input, [key]), rest, value)
   if (Array.isArray(input)) return input.map((item, i) => (i === key ? inner : item))

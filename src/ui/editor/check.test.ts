@@ -124,10 +124,10 @@ test('all missing and wrong fields are marked at once, and a misspelt one only o
   const verdict = loadDraft(text)
   const problems = verdict.ok ? [] : [verdict.problem, ...(verdict.others ?? [])]
   expect(problems.map(({ line, message }) => `${line}: ${message}`)).toEqual([
-    '3: name is missing',
-    '4: name is missing; nmae is not a known field',
+    '3: hosts[0]: name is missing',
+    '4: hosts[1]: name is missing; nmae is not a known field',
     expect.stringMatching(/^9: ms must/),
-    '10: to is missing',
+    '10: processes[1] "client": args.do[1].send: to is missing',
   ])
 })
 

@@ -21,7 +21,9 @@ export function problemAt(
   const line = text.slice(0, range.from).split('\n').length
   // "must be…" needs its subject.
   const lacksSubject = /^(?:must|is|reads) /.test(message)
-  return { ...range, severity, line, message: lacksSubject ? `${place} ${message}` : message }
+  // A missing field has no position of its own, and a line may hold several objects.
+  const shown = /^\w+ is missing/.test(message) ? sentence : message
+  return { ...range, severity, line, message: lacksSubject ? `${place} ${message}` : shown }
 }
 
 /** Scripts that failed during the run. Copies of a process fail alike, so each position is reported once. */
