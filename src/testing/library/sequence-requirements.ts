@@ -64,11 +64,34 @@ function takenAt(
   return isFollowed ? at : take
 }
 
+const postedIn = cached(
+  (trace: Trace) => new Set(recordsOf(trace, ['messagePosted']).map(({ entity }) => entity)),
+)
+
+function isNeverTaken(model: LessonModel, item: Item, to: LessonNode): boolean {
+  const exchange = exchangeOf(model, item)
+  return postedIn(model.trace).has(exchange) && !takesOf(model.trace).has(`${exchange} ${to.host}`)
+}
+
+/** Something on a lane. A message counts from when it is taken. */
+interface LanePoint {
+  readonly at: number
+  readonly x: number
+  readonly what: string
+  readonly arrival?: { readonly at: number; readonly isNeverTaken: boolean }
+}
+
+/** Two messages of which one is never taken have only the order of their arrival. */
+const precedes = (a: LanePoint, b: LanePoint): boolean =>
+  a.arrival && b.arrival && (a.arrival.isNeverTaken || b.arrival.isNeverTaken)
+    ? a.arrival.at < b.arrival.at
+    : a.at < b.at
+
 /** Requirement 1: on each lane, things stand in the order in which they happened, and no arrow points back. */
 export function orderIsTrue(picture: SampledPicture): string[] {
   const { model, prefix, layout, drawn } = diagramOf(picture)
   const { grid } = layout
-  const lanes = new Map<LessonNode, { at: number; x: number; what: string }[]>()
+  const lanes = new Map<LessonNode, LanePoint[]>()
   const isAlone = (node: LessonNode): boolean => grid.all[grid.laneOf(node)]?.length === 1
   const wrong: string[] = []
   for (const { item, rays, target } of drawn) {
@@ -82,13 +105,16 @@ export function orderIsTrue(picture: SampledPicture): string[] {
       if (lost || at >= prefix || !isAlone(to) || !isOnce) continue
       const y = grid.y(2 * grid.laneOf(to))
       const end = rays.map((ray) => ray.at(-1) as Point).find((end) => Math.abs(end[1] - y) < 0.2)
-      if (end) pushTo(lanes, to, { at, x: end[0], what: `the arrival of ${item.label}` })
-      else wrong.push(`${item.label} does not end at ${to.name}`)
+      const own = { at: arrival.at, isNeverTaken: isNeverTaken(model, item, to) }
+      const what = `the arrival of ${item.label}`
+      if (end) pushTo(lanes, to, { at, x: end[0], what, arrival: own })
+      else if (!(own.isNeverTaken && arrival.staysOffLane))
+        wrong.push(`${item.label} does not end at ${to.name}`)
     }
   }
   for (const [{ name }, points] of lanes)
     for (const later of points) {
-      const earlier = points.find(({ at, x }) => at < later.at && x > later.x + 0.2)
+      const earlier = points.find((each) => precedes(each, later) && each.x > later.x + 0.2)
       if (earlier) wrong.push(`${name}: ${later.what} is drawn before ${earlier.what}`)
     }
   return wrong
