@@ -22,26 +22,13 @@ export function startLink(id: string, more = {}, inputs = {}): string {
 
 export function lecturer() {
   const user = pageUser()
-  const { store, state, act } = user
-  /** Serves the runs that `work` asks for, until it has ended. */
-  async function finish<Result>(work: Promise<Result>): Promise<Result> {
-    let isOver = false
-    const ending = work.finally(() => {
-      isOver = true
-    })
-    ending.catch(() => undefined)
-    do await act(() => undefined)
-    while (!isOver)
-    await act(() => undefined)
-    return ending
-  }
+  const { store, state, act, finish } = user
   function rows() {
     learnOrder(state())
     return readRows(outlineHere(state()))
   }
   return {
     ...user,
-    finish,
     rows,
     here: async () => rowHere(state(), await rows()),
     add: (...links: string[]) => finish(addLinks(store, links)),

@@ -49,9 +49,21 @@ export function testPage(find = libraryDocument, { plays = true } = {}) {
     action(state())
     await settle()
   }
+  /** Serves the runs that `work` asks for, until it has ended. */
+  async function finish<Result>(work: Promise<Result>): Promise<Result> {
+    let isOver = false
+    const ending = work.finally(() => {
+      isOver = true
+    })
+    ending.catch(() => undefined)
+    do await act(() => undefined)
+    while (!isOver)
+    await act(() => undefined)
+    return ending
+  }
   const open = (document, opening = {}) =>
     act((s) =>
       s.openRun({ document, authored: false, inputs: defaultInputs(document), ...opening }),
     )
-  return { store, state, act, open }
+  return { store, state, act, finish, open }
 }

@@ -65,6 +65,12 @@ export function factsOf(state: AppState): object {
   }
 }
 
+/** The pane and the tab that are open. */
+export function viewOf(state: AppState): object {
+  const { pane, card, listsSuggestions, code } = state
+  return { place: placeOf(state), pane, tab: tabHere(state), card, listsSuggestions, code }
+}
+
 /** The runs that a link shows side by side, and the plots of its step. */
 export function comparisonOf(state: AppState): object {
   const { run, other, pane, cursor } = state

@@ -8,13 +8,17 @@ import { readLink } from '../../ui/store/links/link.ts'
 import { NotesPane } from '../../ui/story/notes-pane.tsx'
 import { testPage } from '../page/page.ts'
 import { corpus, findMissing } from './corpus.ts'
-import { comparisonOf, drawnIn, factsOf, stateAt, timelineFactsOf } from './screen-facts.ts'
+import { comparisonOf, drawnIn, factsOf, stateAt, timelineFactsOf, viewOf } from './screen-facts.ts'
 import { openFile } from './sections.ts'
 
 test.for(corpus('screens'))('the link of $release to $name opens that screen', async (entry) => {
   const state = await stateAt(entry.link)
   expect(factsOf(state), entry.link).toMatchObject(entry.facts)
   if (entry.drawn) expect(findMissing(entry.drawn, drawnIn(state)), entry.link).toEqual([])
+})
+
+test.for(corpus('views'))('the link of $release to $name opens it', async (entry) => {
+  expect(viewOf(await stateAt(entry.link)), entry.link).toMatchObject(entry.facts)
 })
 
 test.for(corpus('comparisons'))('the link of $release to $name keeps its runs', async (entry) => {

@@ -16,6 +16,7 @@ import { pinnedRuns, simulate } from '../pinned-runs.ts'
 import { practiceValues } from '../practice.ts'
 import { openFile } from '../sections.ts'
 import { recordAnchors, recordCoursePages, recordLab, recordSweeps } from './addresses.ts'
+import { recordAssignments } from './assignments.ts'
 import { byHandLinks } from './by-hand.ts'
 import { recordChallenges } from './challenges.ts'
 import { recordComparisons } from './comparisons.ts'
@@ -24,12 +25,15 @@ import { renewEditions } from './editions.ts'
 import { recordKeptSandboxes } from './kept-sandboxes.ts'
 import { recordClassLists, recordLinks } from './links.ts'
 import { recordOutcomes } from './outcomes.ts'
+import { recordOutlines } from './outlines.ts'
 import { recordPages } from './pages.ts'
 import { recordDemonstrations, recordFollowings, recordRuleNumbers } from './rules.ts'
 import { recordCourse, recordReadings, recordScreens } from './screens.ts'
+import { sessionLinks } from './sessions.ts'
 import { recordTeacherSteps } from './teacher-steps.ts'
 import { recordAnnotations, recordLectures } from './teaching.ts'
 import { recordTimelines } from './timelines.ts'
+import { recordViews } from './views.ts'
 import { recordWork } from './work.ts'
 
 const documents = [...library, ...exercises, ...caseStudies]
@@ -113,37 +117,44 @@ async function commands() {
   return recorded
 }
 
+/** The files of a release, in the order in which they are recorded. */
+export const RECORDERS = {
+  work: recordWork,
+  anchors: recordAnchors,
+  lectures: recordLectures,
+  annotations: recordAnnotations,
+  outlines: recordOutlines,
+  assignments: recordAssignments,
+  views: recordViews,
+  timelines: recordTimelines,
+  lab: recordLab,
+  sweeps: recordSweeps,
+  'course-pages': recordCoursePages,
+  challenges: recordChallenges,
+  comparisons: recordComparisons,
+  screens: recordScreens,
+  sandboxes: recordKeptSandboxes,
+  readings: recordReadings,
+  links: async () => [...(await recordLinks()), ...byHandLinks(), ...(await sessionLinks())],
+  pages: () => library.flatMap(recordPages),
+  edited: recordEdited,
+  runs: () => documents.flatMap(runsOf),
+  scenarios: () => [...documents.map(savedCopy), ...pythonFiles()],
+  classes: recordClassLists,
+  names,
+  commands,
+  outcomes: recordOutcomes,
+  steps: recordTeacherSteps,
+  rules: recordRuleNumbers,
+  demonstrations: recordDemonstrations,
+  followings: recordFollowings,
+  course: recordCourse,
+  practice: () => Promise.all(entries.filter(({ practice }) => practice).map(practiceOf)),
+}
+
 export async function record(release: string): Promise<void> {
-  const files = {
-    work: await recordWork(),
-    anchors: recordAnchors(),
-    lectures: await recordLectures(),
-    annotations: await recordAnnotations(),
-    timelines: await recordTimelines(),
-    lab: recordLab(),
-    sweeps: recordSweeps(),
-    'course-pages': recordCoursePages(),
-    challenges: recordChallenges(),
-    comparisons: await recordComparisons(),
-    screens: await recordScreens(),
-    sandboxes: await recordKeptSandboxes(),
-    readings: await recordReadings(),
-    links: [...(await recordLinks()), ...byHandLinks()],
-    pages: library.flatMap(recordPages),
-    edited: recordEdited(),
-    runs: documents.flatMap(runsOf),
-    scenarios: [...documents.map(savedCopy), ...pythonFiles()],
-    classes: await recordClassLists(),
-    names: names(),
-    commands: await commands(),
-    outcomes: await recordOutcomes(),
-    steps: await recordTeacherSteps(),
-    rules: recordRuleNumbers(),
-    demonstrations: await recordDemonstrations(),
-    followings: await recordFollowings(),
-    course: recordCourse(),
-    practice: await Promise.all(entries.filter(({ practice }) => practice).map(practiceOf)),
-  }
+  const files: Record<string, object[]> = {}
+  for (const [name, recorder] of Object.entries(RECORDERS)) files[name] = await recorder()
   renewEditions()
   mkdirSync(`${FOLDER}/${release}`, { recursive: true })
   for (const [name, lines] of Object.entries(files)) {

@@ -20,7 +20,7 @@ import { stubStorage } from './work.ts'
 
 const MS = 1e6
 const choice = (text: string, value = '') => ({ text, is: '=', value }) as const
-const CRASH = { time: 120 * MS, action: 'crash', target: 'C' } as const
+export const CRASH = { time: 120 * MS, action: 'crash', target: 'C' } as const
 const USUAL_RUN = { switches: {}, seed: 1, interventions: [] }
 
 interface Draft {
@@ -109,7 +109,7 @@ const DRAFTS: readonly Draft[] = [
   },
 ]
 
-const CHALLENGE: Draft = {
+export const CHALLENGE: Draft = {
   scenario: 'two-phase-commit',
   actions: ['120ms:crash:C'],
   annotation: {
@@ -128,7 +128,7 @@ const CHALLENGE: Draft = {
   },
 }
 
-async function linksOf({ scenario, actions, annotation }: Draft) {
+export async function linksOf({ scenario, actions, annotation }: Draft) {
   const document = libraryDocument(scenario)
   const parameters = scenario === 'whole-system' ? document.sessionParameters : {}
   const inputs = withFaults({ ...defaultInputs(document), parameters }, actions)
