@@ -88,6 +88,8 @@ const page = {
     '@dagrejs/dagre',
     'minisearch',
     'stemmer',
+    'dequal',
+    '@exodus/bytes/*',
   ],
 }
 
@@ -160,7 +162,7 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
   'search/random': { imports: ['trace', 'engine', 'document', 'analysis'] },
   share: {
     imports: ['trace', 'engine', 'document', 'protocol/load', 'python/errors'],
-    packages: ['valibot', 'fflate', 'diff'],
+    packages: ['valibot', 'fflate', 'diff', '@scure/base'],
   },
   marking: {
     imports: [
@@ -173,7 +175,16 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
       'search/results',
       'share',
     ],
-    packages: ['papaparse', 'fflate', 'htmlparser2', 'diff'],
+    packages: [
+      'papaparse',
+      'fflate',
+      'htmlparser2',
+      'diff',
+      'unzipit',
+      'iconv-lite',
+      '@exodus/bytes/*',
+      '@scure/base',
+    ],
   },
   runner: { imports: [...runner, 'registry/simulation', 'registry/programs'] },
   search: { imports: [...runner, 'registry/simulation', 'registry/mutants'] },
@@ -182,7 +193,7 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
   worker: { imports: [...runner, 'search', 'what-if', 'registry/simulation'] },
   cli: {
     imports: [...runner, 'search', 'what-if', 'practice', ...makefile, 'registry'],
-    packages: ['node:*'],
+    packages: ['node:*', 'serve-static', 'compression', '@exodus/bytes/*'],
   },
   ...layer(DRAWING, [...data, ...DRAWING]),
   ...layer(STORE, [...data, ...workerClients, ...DRAWING]),
