@@ -1,65 +1,32 @@
-// Serves dist/ as a static host would, for the browser tests:
+// Serves dist/ for the browser tests, with the classroom's server but without its compression:
 //   /one-machine/   as most hosts send it
 //   /shared/        with Access-Control-Allow-Origin: *, which a sandboxed frame needs
 //   /blank          an empty page of the same origin
-import { createReadStream } from 'node:fs'
-import { stat } from 'node:fs/promises'
 import { createServer } from 'node:http'
-import { extname, join, normalize, sep } from 'node:path'
-import { pipeline } from 'node:stream'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { bundle, root } from './lib/project.mjs'
 
-const dist = fileURLToPath(new URL('../dist', import.meta.url))
 const port = Number(process.argv[2] ?? 4791)
+const { siteFiles } = await import(
+  pathToFileURL(await bundle('src/cli/site-files.ts', ['src/cli'])).href
+)
+const sendFile = siteFiles(join(root, 'dist'))
 
-/** @type {Record<string, string>} */
-const types = {
-  '.css': 'text/css; charset=utf-8',
-  '.html': 'text/html; charset=utf-8',
-  '.ico': 'image/x-icon',
-  '.js': 'text/javascript; charset=utf-8',
-  '.json': 'application/json; charset=utf-8',
-  '.png': 'image/png',
-  '.svg': 'image/svg+xml',
-  '.txt': 'text/plain; charset=utf-8',
-  '.wasm': 'application/wasm',
-  '.webmanifest': 'application/manifest+json',
-  '.woff2': 'font/woff2',
-}
-
-/** @param {string} rest the address below the mount point */
-async function find(rest) {
-  const path = normalize(join(dist, decodeURIComponent(rest)))
-  if (path !== dist && !path.startsWith(dist + sep)) return undefined
-  const file = path === dist || rest.endsWith('/') ? join(path, 'index.html') : path
-  const found = await stat(file).catch(() => undefined)
-  return found?.isFile() ? { file, size: found.size } : undefined
-}
-
-const server = createServer(async (request, response) => {
-  const { pathname } = new URL(request.url ?? '/', 'http://localhost')
-  if (pathname === '/blank') {
-    response.writeHead(200, { 'content-type': 'text/html' }).end('<link rel="icon" href="data:,">')
+createServer((request, response) => {
+  const { url = '' } = request
+  const [, mount, rest] = /^\/(one-machine|shared)(\/.*)/.exec(url) ?? []
+  if (!mount) {
+    response.writeHead(/^\/blank(\?|$)/.test(url) ? 200 : 404, { 'content-type': 'text/html' })
+    response.end('<link rel="icon" href="data:,">')
     return
   }
-  const mount = ['/one-machine/', '/shared/'].find((prefix) => pathname.startsWith(prefix))
-  const found = mount && (await find(pathname.slice(mount.length)).catch(() => undefined))
-  // The browser may have left meanwhile, and piping to a closed response throws.
-  if (response.destroyed) return
-  if (!found) {
-    response.writeHead(404, { 'content-type': 'text/html' })
-    pipeline(createReadStream(join(dist, '404.html')), response, () => {})
-    return
-  }
-  response.writeHead(200, {
-    'content-type': types[extname(found.file)] ?? 'application/octet-stream',
-    'content-length': found.size,
-    // An asset's name changes with its content. The browser keeps compiled code only for what it may cache.
-    'cache-control': pathname.includes('/assets/') ? 'max-age=3600, immutable' : 'no-store',
-    ...(mount === '/shared/' ? { 'access-control-allow-origin': '*' } : {}),
-  })
-  if (request.method === 'HEAD') response.end()
-  else pipeline(createReadStream(found.file), response, () => {})
-})
-
-server.listen(port, '127.0.0.1')
+  if (mount === 'shared') response.setHeader('access-control-allow-origin', '*')
+  // An asset's name changes with its content. The browser keeps compiled code only for what it may cache.
+  response.setHeader(
+    'cache-control',
+    url.includes('/assets/') ? 'max-age=3600, immutable' : 'no-store',
+  )
+  // A redirect is made from `originalUrl`, and so stays below the mount point.
+  sendFile(Object.assign(request, { url: rest, originalUrl: url }), response)
+}).listen(port, '127.0.0.1')

@@ -6,7 +6,7 @@ import { type AddressInfo, isIPv6 } from 'node:net'
 import { join } from 'node:path'
 import { BadInput } from '../engine/assert.ts'
 import { parseArguments } from './arguments.ts'
-import { siteFiles } from './site-files.ts'
+import { siteFiles, withCompression } from './site-files.ts'
 import { SERVE_USAGE } from './usage.ts'
 
 const DEFAULT_PORT = 4173
@@ -23,7 +23,7 @@ export async function serve(argv: readonly string[], site: string): Promise<numb
     throw new BadInput(`--port takes a number from 0 to 65535, not “${port}”.`)
   if (!existsSync(join(site, 'index.html')))
     throw new BadInput(`The built app is missing from ${site}. Install the package again.`)
-  const server = createServer(siteFiles(site))
+  const server = createServer(withCompression(siteFiles(site)))
   await once(server.listen(Number(port), host), 'listening').catch(
     ({ code }: NodeJS.ErrnoException) => {
       throw new BadInput(

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { siteFiles } from './site-files.ts'
+import { siteFiles, withCompression } from './site-files.ts'
 
 const TEXT = 'The coordinator sends “PREPARE”. '.repeat(100)
 const FILES = ['index.html', 'lessons/index.html', 'a.js', 'a.txt', 'a.png', 'a b.html']
@@ -23,7 +23,7 @@ beforeAll(async () => {
   mkdirSync(join(site, 'lessons'), { recursive: true })
   for (const name of [...FILES, ...REMOVED, ...UNPUBLISHED]) writeFileSync(join(site, name), TEXT)
   writeFileSync(join(site, '404.html'), 'Page not found')
-  server.on('request', siteFiles(site))
+  server.on('request', withCompression(siteFiles(site)))
   await once(server.listen(0, '127.0.0.1'), 'listening')
 })
 afterAll(() => {
@@ -42,22 +42,28 @@ test.each([
   const headers = Object.fromEntries(response.headers)
   expect(await response.text()).toBe(TEXT)
   expect(headers['content-type']).toContain(type)
-  expect(Number(headers['content-length'])).toBeLessThan(TEXT.length / 10)
-  expect((await get(path, { 'if-none-match': headers.etag })).status).toBe(304)
+  expect(headers['content-encoding']).toBe('gzip')
+  // `fetch` would otherwise add `no-cache`, which asks for the whole file.
+  const again = await get(path, { 'if-none-match': headers.etag, 'cache-control': 'max-age=0' })
+  expect(again.status).toBe(304)
 })
 
 test.each([
   ['/a.png', 'gzip'],
   ['/a.js', 'identity'],
-  ['/a.js', 'br, gzip;q=0'],
+  ['/a.js', 'gzip;q=0'],
 ])('%s is not compressed for a client that accepts %s', async (path, encodings) => {
   const response = await get(path, { 'accept-encoding': encodings })
   expect([response.headers.get('content-encoding'), await response.text()]).toEqual([null, TEXT])
 })
 
-test.each(['100-50', '-100', '99999-'])('the range %s gets the whole file', async (range) => {
+test.each([
+  ['-2', 206, TEXT.slice(-2)],
+  ['100-50', 416, ''],
+  ['99999-', 416, ''],
+])('the range %s gets the status %i', async (range, status, text) => {
   const response = await get('/a.png', { range: `bytes=${range}` })
-  expect([response.status, await response.text()]).toEqual([200, TEXT])
+  expect([response.status, await response.text()]).toEqual([status, text])
 })
 
 test.each(['/lessons/nope/', '/%23s=1p.paxos@1', '/%', '/..%2fbeside.txt', '/.hidden'])(
@@ -74,9 +80,9 @@ test('a folder gets its final slash', async () => {
   expect((await get('/lessons?path=rpc')).headers.get('location')).toBe('/lessons/?path=rpc')
 })
 
-test.each(REMOVED)('%s is an error only while it cannot be read', async (name) => {
+test.each(REMOVED)('%s is missing only until it is written again', async (name) => {
   rmSync(join(site, name))
-  expect((await get(`/${name}`)).status).toBe(500)
+  expect((await get(`/${name}`)).status).toBe(404)
   writeFileSync(join(site, name), TEXT)
   expect(await (await get(`/${name}`)).text()).toBe(TEXT)
 })
@@ -126,6 +132,6 @@ test('no request ends the server, or makes it fail', async () => {
     }),
     { seed: 1, numRuns: 500 },
   )
-  expect([...statuses]).toEqual(expect.arrayContaining(['200', '302', '400', '404', 'none']))
+  expect([...statuses]).toEqual(expect.arrayContaining(['200', '301', '400', '404', 'none']))
   expect(await (await get('/a.png')).text()).toBe(TEXT)
 })
