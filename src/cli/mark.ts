@@ -2,7 +2,7 @@
 
 import { count } from '../analysis/wording/numbers.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
-import { either, orRefused } from '../document/refusal.ts'
+import { asRefused, either } from '../document/refusal.ts'
 import { BadInput } from '../engine/assert.ts'
 import type { Simulator } from '../marking/assignment.ts'
 import { ATTEMPT_POLICIES } from '../marking/attempts.ts'
@@ -92,9 +92,9 @@ export async function mark(argv: readonly string[]): Promise<Printed> {
   const simulator = simulatorOf(pool)
   const assignment = await openAssignment(link, simulator)
   const files = classFiles(positionals)
-  const list = orRefused(() => {
-    if (gradescope) return { ok: true, submissions: readOwnAnswers(files, encoding) } as const
-    const { submissions, source, notes } = readClassList(files, {
+  const readList = async () => {
+    if (gradescope) return { ok: true, submissions: await readOwnAnswers(files, encoding) } as const
+    const { submissions, source, notes } = await readClassList(files, {
       task: link,
       columns,
       layout,
@@ -103,7 +103,8 @@ export async function mark(argv: readonly string[]): Promise<Printed> {
     for (const line of [source, ...notes])
       say(line.replace(/(?<=choose another (layout|encoding))\.$/, ' with --$1.'))
     return { ok: true, submissions } as const
-  })
+  }
+  const list = await readList().catch(asRefused)
   // On Gradescope the file is a student's, who must be told what is wrong with it.
   if (!list.ok && !gradescope)
     throw new BadInput(list.sentence, positionals.length === 1 ? positionals[0] : undefined)

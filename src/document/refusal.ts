@@ -32,13 +32,18 @@ function asData({ message: sentence, place, others }: Refusal): Refused {
   return { ok: false, sentence, place, ...(others.length > 0 && { others: others.map(asData) }) }
 }
 
-/** Runs `work` and returns a refusal as data. Any other error is a bug and is rethrown. */
+/** Returns a caught refusal as data. Any other error is a bug and is rethrown. */
+export function asRefused(error: unknown): Refused {
+  if (error instanceof Refusal) return asData(error)
+  throw error
+}
+
+/** Runs `work` and returns a refusal as data. */
 export function orRefused<T extends { readonly ok: true }>(work: () => T): T | Refused {
   try {
     return work()
   } catch (error) {
-    if (error instanceof Refusal) return asData(error)
-    throw error
+    return asRefused(error)
   }
 }
 

@@ -39,7 +39,7 @@ describe('one student’s download', () => {
       for (const input of inputs) {
         expect(brief(await markSampleList(input))).toEqual([[name, id, 'solved', '']])
         for (const layout of ['platform', 'single'])
-          expect(people(read(input, {}, { layout })), layout).toEqual([`${name} #${id}`])
+          expect(people(await read(input, {}, { layout })), layout).toEqual([`${name} #${id}`])
       }
     },
   )
@@ -48,18 +48,18 @@ describe('one student’s download', () => {
     const files = withAnswers('quillada_4101_9001_answer.txt', 'quillada_4101_9002_notes.txt')
     for (const input of [files, { 'submissions.zip': zip(files) }]) {
       expect(brief(await markSampleList(input))).toEqual([['quillada', '4101', 'solved', '']])
-      expect(read(input).notes).toEqual([])
-      expect(people(read(input, {}, { layout: 'single' }))).toEqual(['quillada #4101'])
+      expect((await read(input)).notes).toEqual([])
+      expect(people(await read(input, {}, { layout: 'single' }))).toEqual(['quillada #4101'])
     }
   })
 
-  test('namesakes keep their ids', () => {
+  test('namesakes keep their ids', async () => {
     const files = withAnswers(
       'liwei_4101_9001_a.txt',
       'liwei_4101_9002_notes.txt',
       'liwei_4102_9003_a.txt',
     )
-    expect(people(read({ 'a.zip': zip(files) }))).toEqual(['liwei #4101', 'liwei #4102'])
+    expect(people(await read({ 'a.zip': zip(files) }))).toEqual(['liwei #4101', 'liwei #4102'])
   })
 
   test('a name that may be Canvas’s by accident flags its few answers, and does not join a class', async () => {
@@ -67,11 +67,11 @@ describe('one student’s download', () => {
     expect(await markSampleList(named('a.txt', 'b.txt'))).toMatchObject([
       { id: '425', review: expect.stringMatching('2 answers were taken as one student’s') },
     ])
-    const list = read(named('Ada.txt', 'Bo.txt', 'Cy.txt', 'Di.txt'))
+    const list = await read(named('Ada.txt', 'Bo.txt', 'Cy.txt', 'Di.txt'))
     expect(people(list)).toEqual(['Ada #', 'Bo #', 'Cy #', 'Di #'])
     expect(list.notes.join()).toMatch('resemble Canvas’s')
     const alike = withAnswers('Ada/cs_425_101_a.txt', 'Bo/cs_425_101_a.txt')
-    expect(people(read({ 'a.zip': zip(alike) }))).toEqual(['Ada #', 'Bo #'])
+    expect(people(await read({ 'a.zip': zip(alike) }))).toEqual(['Ada #', 'Bo #'])
   })
 })
 
@@ -105,8 +105,8 @@ test.each([
     ['2025_12_30_ada.txt', '2026_01_02_bo.txt'],
     ['2025_12_30_ada #', '2026_01_02_bo #'],
   ],
-])('%j holds %j', (paths, expected) => {
-  const list = read({ 'submissions.zip': zip(withAnswers(...paths)) })
+])('%j holds %j', async (paths, expected) => {
+  const list = await read({ 'submissions.zip': zip(withAnswers(...paths)) })
   expect(people(list)).toEqual(expected)
   expect(list.submissions.flatMap(({ doubts = [] }) => doubts)).toEqual([])
 })
@@ -142,7 +142,7 @@ describe('a teacher’s file in a student’s folder', () => {
         [BO, '', 'not solved', flag],
         [CY, '', 'no link', flag],
       ])
-      expect(read(input).notes.join()).toContain(`${CY}/${path}`)
+      expect((await read(input)).notes.join()).toContain(`${CY}/${path}`)
     },
   )
 

@@ -10,7 +10,8 @@ const TWO = signLink(
 const [A, B] = [ONE, TWO].map((link) => `https://example.org/one_machine/${link}`)
 const wrap = (text, width, start = '') =>
   text.match(new RegExp(`.{1,${width}}`, 'g')).join(`\n${start}`)
-const read = (text) => readClassList(text).submissions.map(({ name, links }) => [name, ...links])
+const read = async (text) =>
+  (await readClassList(text)).submissions.map(({ name, links }) => [name, ...links])
 
 test.each(
   Object.entries({
@@ -33,18 +34,21 @@ test.each(
     'a stray quotation mark': `Name,Link\nZoë Li,"${A}\nBo Ek,"${B}"`,
     HTML: `Name\tText\nZoë Li\t<p><a href="${A}">${A}</a></p>\nBo Ek\t${B.replaceAll('=', '&#61;')}`,
   }),
-)('%s', (_, text) => {
-  expect(read(text)).toEqual([
+)('%s', async (_, text) => {
+  expect(await read(text)).toEqual([
     ['Zoë Li', ONE],
     ['Bo Ek', TWO],
   ])
 })
 
-test('a surname and a first name without a header stay together', () => {
-  expect(read(`Li, Zoë, ${A}\nLi, Bo, ${A}`).map(([name]) => name)).toEqual(['Li, Zoë', 'Li, Bo'])
+test('a surname and a first name without a header stay together', async () => {
+  expect((await read(`Li, Zoë, ${A}\nLi, Bo, ${A}`)).map(([name]) => name)).toEqual([
+    'Li, Zoë',
+    'Li, Bo',
+  ])
 })
 
-test('links that mail filters have rewritten', () => {
+test('links that mail filters have rewritten', async () => {
   const encoded = encodeURIComponent(B)
   const version2 = B.replace(/[^\w./]|_/g, (sign) => `-${sign.charCodeAt(0).toString(16)}`)
   const moved = Buffer.from(B.match(/[#*]/g).join('')).toString('base64url')
@@ -54,19 +58,19 @@ test('links that mail filters have rewritten', () => {
     `https://urldefense.proofpoint.com/v2/url?u=${version2.replaceAll('/', '_')}&d=DwMF&e=`,
     `https://urldefense.com/v3/__${B.replace(/[#*]/g, '*')}__;${moved}!!Ab-c!dE$`,
   ]
-  for (const link of links) expect(read(`Name;Link\nBo;${link}`)).toEqual([['Bo', TWO]])
+  for (const link of links) expect(await read(`Name;Link\nBo;${link}`)).toEqual([['Bo', TWO]])
 })
 
-test('rows without a whole link stay, and take nothing from the next row', () => {
+test('rows without a whole link stay, and take nothing from the next row', async () => {
   const text = `Student,ID,Link\nAl,007,\nBo,8,${A.slice(0, -9)}\nCy,9,sorry\nDi,10,https://example.org/\nEd,11,${A}`
-  expect(readClassList(text).submissions).toEqual([
+  expect((await readClassList(text)).submissions).toEqual([
     { name: 'Al', id: '007', links: [] },
     { name: 'Bo', id: '8', links: [ONE.slice(0, -9)] },
     { name: 'Cy', id: '9', links: [] },
     { name: 'Di', id: '10', links: [] },
     { name: 'Ed', id: '11', links: [ONE] },
   ])
-  expect(read(`Al,no submission\nBo,${A}`)).toEqual([['Al'], ['Bo', ONE]])
+  expect(await read(`Al,no submission\nBo,${A}`)).toEqual([['Al'], ['Bo', ONE]])
 })
 
 test.each(
@@ -84,40 +88,42 @@ test.each(
       'Late work loses one point each day.,,,\nExported on 3 May, 10:00\nTotal: 3 students',
     ],
   }),
-)('rows that are not students are named in a note: %s', (_, [header, above, below]) => {
+)('rows that are not students are named in a note: %s', async (_, [header, above, below]) => {
   const text = [header, above, `Al,1,${A},9`, `Bo,2,${A},8`, 'Cy,,,', below].join('\n')
-  expect(read(text)).toEqual([['Al', ONE], ['Bo', ONE], ['Cy']])
+  expect(await read(text)).toEqual([['Al', ONE], ['Bo', ONE], ['Cy']])
   const rows = (above || below).split('\n')
-  expect(readClassList(text).notes[0].match(/“.+?”/g)).toHaveLength(rows.length)
+  expect((await readClassList(text)).notes[0].match(/“.+?”/g)).toHaveLength(rows.length)
 })
 
-test('a row that could be a student’s is kept, also below the totals', () => {
+test('a row that could be a student’s is kept, also below the totals', async () => {
   const rows = [
     ['Total,,', `Total,,${A}`, 'Max,,0', 'Average,7,', 'Total Mwangi,,', 'Median,,m@example.org'],
     ['Total,,1', 'Min,,', 'Total,,1', 'Sum,,ill', 'María de los Ángeles de la Cruz Jr.,,'],
     ['Note Somchai,,', 'Di,,Did not hand anything in this week.', ',,sorry'],
   ]
   const text = ['Name,ID,Link', ...rows.flat()].join('\n')
-  expect(read(text).map(([name]) => name)).toEqual([
+  expect((await read(text)).map(([name]) => name)).toEqual([
     ...['Total', 'Max', 'Average', 'Total Mwangi', 'Median', 'Min', 'Sum'],
     ...['María de los Ángeles de la Cruz Jr.', 'Note Somchai', 'Di', 'Entry 11'],
   ])
   // Without a header, a first line may be a title or a student.
-  expect(readClassList(`Al\nBo,${A}`).notes.join()).toBe(
+  expect((await readClassList(`Al\nBo,${A}`)).notes.join()).toBe(
     'Rows that were not counted as students: “Al”.',
   )
-  expect(readClassList(`Name,Link\nBo,${A}`).notes.join()).toBe('')
+  expect((await readClassList(`Name,Link\nBo,${A}`)).notes.join()).toBe('')
 })
 
-test('encodings, and files that are not class lists', () => {
+test('encodings, and files that are not class lists', async () => {
   expect(decodeText(Buffer.from('\ufeffZoë', 'utf16le'))).toBe('Zoë')
   expect(decodeText(Buffer.from('\ufeffZoë', 'utf16le').swap16())).toBe('Zoë')
   expect(decodeText(Buffer.from('Zoë Li', 'latin1'))).toBe('Zoë Li')
-  expect(() => readClassList('Name,Link\nAl,')).toThrow('no link')
-  expect(() => readClassList(`Al,${A}\n`.repeat(5001))).toThrow('more than 5,000 rows')
+  await expect(readClassList('Name,Link\nAl,')).rejects.toThrow('no link')
+  await expect(readClassList(`Al,${A}\n`.repeat(5001))).rejects.toThrow('more than 5,000 rows')
 })
 
-test('whole numbers that were saved with a decimal point, and a stray NUL', () => {
+test('whole numbers that were saved with a decimal point, and a stray NUL', async () => {
   const text = `ID,Start time,Name,Student number,Note,Link\n1.0,,Al,1001.0,\0,${A}`
-  expect(readClassList(text).submissions).toEqual([{ name: 'Al', id: '1001', links: [ONE] }])
+  expect((await readClassList(text)).submissions).toEqual([
+    { name: 'Al', id: '1001', links: [ONE] },
+  ])
 })

@@ -82,7 +82,7 @@ interface Opened extends Reading {
   readonly empty: readonly string[]
 }
 
-function open(input: string | readonly ListFile[], encoding?: Encoding): Opened {
+async function open(input: string | readonly ListFile[], encoding?: Encoding): Promise<Opened> {
   if (typeof input === 'string' && input.length > FILE_BYTES_MAX) throw new OverLimit(TOO_LARGE)
   const files =
     typeof input === 'string' ? [{ path: '', read: () => new TextEncoder().encode(input) }] : input
@@ -90,7 +90,7 @@ function open(input: string | readonly ListFile[], encoding?: Encoding): Opened 
   const root = others.length > 0 ? '' : first
   const reading = { budget: new Budget(), decoder: new Decoder(encoding), root }
   reading.budget.spend('files', files.length)
-  const all = contentsOf(files, reading)
+  const all = await contentsOf(files, reading)
   const contents = all.filter(({ kind }) => kind !== 'litter')
   if (contents.length > 0 && contents.every(({ kind }) => kind === 'unreadable'))
     throw new Refusal('', (contents[0] as Content).text)
@@ -103,12 +103,12 @@ function open(input: string | readonly ListFile[], encoding?: Encoding): Opened 
 }
 
 /** `input` is pasted text or files. */
-export function readClassList(
+export async function readClassList(
   input: string | readonly ListFile[],
   options: ReadOptions = {},
-): ClassList {
+): Promise<ClassList> {
   const task = taskOf(options.task)
-  const opened = open(input, options.encoding)
+  const opened = await open(input, options.encoding)
   const { contents, litter, decoder, root } = opened
   const {
     lists,
@@ -166,8 +166,11 @@ export function readClassList(
 }
 
 /** The answers in one student's files: each line of a text that has a link, and each other file. No column is left out. */
-export function readOwnAnswers(input: readonly ListFile[], encoding?: Encoding): Submission[] {
-  const { contents, budget } = open(input, encoding)
+export async function readOwnAnswers(
+  input: readonly ListFile[],
+  encoding?: Encoding,
+): Promise<Submission[]> {
+  const { contents, budget } = await open(input, encoding)
   const entries = contents.flatMap((content): Entry[] => {
     if (content.kind !== 'text')
       return [entryOf([content], { name: baseName(content.path), id: '' })]

@@ -32,7 +32,7 @@ test('a hidden sheet is listed, and not marked', async () => {
     style + sheet('A', cell('Ada') + cell(RIGHT)) + sheet('Drafts', cell('Ada') + cell(WRONG)),
   )
   expect(await verdicts(input)).toEqual(['Ada: solved'])
-  expect(read(input).notes).toEqual(['Hidden sheets were not marked: “a.ods, Drafts”.'])
+  expect((await read(input)).notes).toEqual(['Hidden sheets were not marked: “a.ods, Drafts”.'])
 })
 
 test('partners share a merged cell, and a workbook may lie anywhere in its package', async () => {
@@ -62,11 +62,13 @@ test('partners share a merged cell, and a workbook may lie anywhere in its packa
     expect(await verdicts(input)).toEqual(['Ada: solved', 'Cy: solved', 'Bo: no link'])
 })
 
-test('a password is named as the cause', () => {
-  expect(() => read(ods('x', { 'META-INF/manifest.xml': '<m:encryption-data/>' }))).toThrow(
+test('a password is named as the cause', async () => {
+  await expect(read(ods('x', { 'META-INF/manifest.xml': '<m:encryption-data/>' }))).rejects.toThrow(
     'password',
   )
-  expect(() => read({ 'a.xlsx': Buffer.from('d0cf11e0a1b11ae1', 'hex') })).toThrow('password')
+  await expect(read({ 'a.xlsx': Buffer.from('d0cf11e0a1b11ae1', 'hex') })).rejects.toThrow(
+    'password',
+  )
 })
 
 test('a link in a Word field counts, unless it was deleted', async () => {
@@ -97,12 +99,12 @@ test('a link in a Brightspace comment flags its author', async () => {
   ])
 })
 
-test('a header with a cell too many is repaired or reported, and no link becomes an id', () => {
+test('a header with a cell too many is repaired or reported, and no link becomes an id', async () => {
   const list = `Name,Username,Link\nAda Quill,aq,${RIGHT}`
-  expect(read(`data:text/csv;charset=utf-8,${list}`).submissions).toMatchObject([
+  expect((await read(`data:text/csv;charset=utf-8,${list}`)).submissions).toMatchObject([
     { name: 'Ada Quill', id: 'aq' },
   ])
-  expect(read(`Export,${list}`)).toMatchObject({
+  expect(await read(`Export,${list}`)).toMatchObject({
     submissions: [{ id: '' }],
     notes: [expect.stringMatching('header may not fit')],
   })
@@ -112,15 +114,17 @@ test.each([
   ['Šárka O’Quill', '\x8a\xe1rka O\x92Quill', undefined],
   ['Ада', '\xc0\xe4\xe0', 'windows-1251'],
   ['あだ', '\x82\xa0\x82\xbe', 'shift-jis'],
-])('a guessed encoding is reported, and can be changed: %s', (name, bytes, encoding) => {
+])('a guessed encoding is reported, and can be changed: %s', async (name, bytes, encoding) => {
   const input = { 'a.csv': Buffer.from(`Name,Link\n${bytes},${RIGHT}`, 'latin1') }
-  expect(read(input).notes.join()).toMatch('guessed: windows-1252')
-  expect(read(input, {}, { encoding }).submissions[0].name).toBe(name)
+  expect((await read(input)).notes.join()).toMatch('guessed: windows-1252')
+  expect((await read(input, {}, { encoding })).submissions[0].name).toBe(name)
 })
 
-test('names in an archive from Windows keep their letters', () => {
+test('names in an archive from Windows keep their letters', async () => {
   const packed = Buffer.from(zip({ 'JXrgen.txt': RIGHT, 'Bo.txt': WRONG })).toString('latin1')
-  const list = read({ 'a.zip': Buffer.from(packed.replaceAll('JXrgen', 'J\x81rgen'), 'latin1') })
+  const list = await read({
+    'a.zip': Buffer.from(packed.replaceAll('JXrgen', 'J\x81rgen'), 'latin1'),
+  })
   expect(list.submissions[0].name).toBe('Jürgen')
   expect(list.notes.join()).toMatch('guessed: cp437')
 })

@@ -56,8 +56,8 @@ test.each([
     ['Team 1 #Participant 5', 'Default group'],
     false,
   ],
-])('%j holds %j', (paths, expected, isAmbiguous) => {
-  const list = read(archive(...paths))
+])('%j holds %j', async (paths, expected, isAmbiguous) => {
+  const list = await read(archive(...paths))
   expect(people(list)).toEqual(expected)
   expect(list.notes.join().includes('The layout is ambiguous')).toBe(isAmbiguous)
 })
@@ -69,14 +69,14 @@ test.each(
     files: ['Mon/Ada/a', 'Mon/Bo/a', 'Tue/Cy/a'],
     single: ['all'],
   }),
-)('the teacher chooses the layout “%s”', (layout, expected) => {
-  const list = read(archive('Mon/Ada/a.txt', 'Mon/Bo/a.txt', 'Tue/Cy/a.txt'), {}, { layout })
+)('the teacher chooses the layout “%s”', async (layout, expected) => {
+  const list = await read(archive('Mon/Ada/a.txt', 'Mon/Bo/a.txt', 'Tue/Cy/a.txt'), {}, { layout })
   expect([people(list), list.notes]).toEqual([expected, []])
 })
 
-test('the teacher says that one student’s files are from Canvas', () => {
+test('the teacher says that one student’s files are from Canvas', async () => {
   expect(
-    people(read(archive('ada_41_1_a.txt', 'ada_41_2_b.txt'), {}, { layout: 'platform' })),
+    people(await read(archive('ada_41_1_a.txt', 'ada_41_2_b.txt'), {}, { layout: 'platform' })),
   ).toEqual(['ada #41'])
 })
 
@@ -84,23 +84,25 @@ test.each([
   ['Al_7_assignsubmission_file', ['Al #Participant 7']],
   ['41-9 - Al - Oct 5, 2026 1000 AM', ['Al #41']],
   ['marks_2026_10_05', ['a', 'b']],
-])('the folder %s, chosen alone, holds %j', (folder, expected) => {
-  expect(people(read({ [`${folder}/a.txt`]: WRONG, [`${folder}/b.txt`]: RIGHT }))).toEqual(expected)
-})
-
-test('every file that is left out is listed with its reason', () => {
-  const feedback = Array.from({ length: 30 }, (_, i) => `feedback/${i}.txt`)
-  expect(read(archive('Ada/a.txt', 'Bo/notes.csv', '.git/a', '.git/b', ...feedback)).notes).toEqual(
-    [
-      'Tables without links were not marked: “Bo/notes.csv”.',
-      `Feedback files were not marked: ${feedback.map((path) => `“${path}”`).join(', ')}.`,
-      'Hidden and system files were not marked: “.git”.',
-    ],
+])('the folder %s, chosen alone, holds %j', async (folder, expected) => {
+  expect(people(await read({ [`${folder}/a.txt`]: WRONG, [`${folder}/b.txt`]: RIGHT }))).toEqual(
+    expected,
   )
-  expect(people(read({ 'Ada.txt': RIGHT, 'Bo.zip': zip({}) }))).toEqual(['Ada', 'Bo'])
 })
 
-test('a folder without a submission is named', () => {
+test('every file that is left out is listed with its reason', async () => {
+  const feedback = Array.from({ length: 30 }, (_, i) => `feedback/${i}.txt`)
+  expect(
+    (await read(archive('Ada/a.txt', 'Bo/notes.csv', '.git/a', '.git/b', ...feedback))).notes,
+  ).toEqual([
+    'Tables without links were not marked: “Bo/notes.csv”.',
+    `Feedback files were not marked: ${feedback.map((path) => `“${path}”`).join(', ')}.`,
+    'Hidden and system files were not marked: “.git”.',
+  ])
+  expect(people(await read({ 'Ada.txt': RIGHT, 'Bo.zip': zip({}) }))).toEqual(['Ada', 'Bo'])
+})
+
+test('a folder without a submission is named', async () => {
   const all = {
     'Ada/': '',
     'Ada/a.txt': RIGHT,
@@ -110,16 +112,16 @@ test('a folder without a submission is named', () => {
     'Di/a.txt': WRONG,
   }
   for (const input of [all, { 'all.zip': zip(all) }]) {
-    expect(people(read(input))).toEqual(['Ada', 'Di'])
-    expect(read(input).notes).toContain('Empty folders were not marked: “Bo”, “Cy”.')
+    expect(people(await read(input))).toEqual(['Ada', 'Di'])
+    expect((await read(input)).notes).toContain('Empty folders were not marked: “Bo”, “Cy”.')
   }
 })
 
-test('user names that end alike are different students', () => {
+test('user names that end alike are different students', async () => {
   const paths = ['a_quill', 'b_quill', 'cy', 'cy'].map(
     (user, i) => `hw_${user}_attempt_2026-10-05-10-00-0${i}_a.txt`,
   )
-  expect(people(read(archive(...paths)))).toEqual([
+  expect(people(await read(archive(...paths)))).toEqual([
     'hw_a_quill #quill',
     'hw_b_quill #quill',
     'cy #cy',
@@ -232,20 +234,20 @@ describe.each(Object.entries(EXPORTS))('any class, as %s', (kind, exported) => {
 
 test.each(['table', 'Moodle', 'Canvas'])(
   'the names of several exports decide nothing: %s',
-  (kind) => {
+  async (kind) => {
     const parts = [0, 2].map((from) =>
       EXPORTS[kind](STUDENTS.slice(from, from + 2).map((each) => ({ ...each, answer: RIGHT }))),
     )
-    const named = (...names) =>
+    const named = async (...names) =>
       people(
-        read(
+        await read(
           Object.fromEntries(
             parts.map(([extension, content], i) => [`${names[i]}.${extension}`, content]),
           ),
         ),
       )
-    expect(named('a', 'b')).toHaveLength(4)
-    expect(named('ds_2026_10_a', 'ds_2026_10_b')).toEqual(named('a', 'b'))
-    expect(named('Feedback 1', 'Feedback 2')).toEqual(named('a', 'b'))
+    expect(await named('a', 'b')).toHaveLength(4)
+    expect(await named('ds_2026_10_a', 'ds_2026_10_b')).toEqual(await named('a', 'b'))
+    expect(await named('Feedback 1', 'Feedback 2')).toEqual(await named('a', 'b'))
   },
 )

@@ -94,7 +94,7 @@ test('the columns are named, and can be chosen', async () => {
     WRONG,
     RIGHT,
   ])
-  expect(read(list)).toMatchObject({
+  expect(await read(list)).toMatchObject({
     source: 'Names are from “Name”, ids from “ID” and links from “Part A”.',
     notes: ['The links in “Part B” were not marked.'],
   })
@@ -102,16 +102,16 @@ test('the columns are named, and can be chosen', async () => {
   expect(brief(await markSampleList(list, { columns }))).toEqual([
     ['Ally Al', 'a@example.edu', 'solved', ''],
   ])
-  expect(() => read(list, { link: 'Part' })).toThrow(
+  await expect(read(list, { link: 'Part' })).rejects.toThrow(
     'Several columns match “Part”. The columns are 1 “Name”,',
   )
-  expect(() => read(list, { id: '7' })).toThrow('There is no column “7”')
+  await expect(read(list, { id: '7' })).rejects.toThrow('There is no column “7”')
 })
 
 test('on Gradescope, quoting the task costs nothing, and a wrong answer takes its share', async () => {
   const results = async (answer) =>
     gradescopeResults(
-      await markClass(assignment, readOwnAnswers(files({ 'a.txt': answer })), {
+      await markClass(assignment, await readOwnAnswers(files({ 'a.txt': answer })), {
         simulator,
         site: '',
       }),
@@ -143,17 +143,18 @@ test('a scenario file answers a challenge with the faults that it adds', async (
   ])
 })
 
-test('limits apply while reading, whatever an archive declares', () => {
+test('limits apply while reading, whatever an archive declares', async () => {
   const start = `Name,Link\nAl,${RIGHT}\n`
-  expect(() => read(start + 'S1,no\n'.repeat(200_000))).toThrow('more than 5,000 rows')
-  expect(() => read(`${start}${','.repeat(2_000_001)}x`)).toThrow('2,000,000 cells')
-  // The entry declares one byte.
+  await expect(read(start + 'S1,no\n'.repeat(200_000))).rejects.toThrow('more than 5,000 rows')
+  await expect(read(`${start}${','.repeat(2_000_001)}x`)).rejects.toThrow('2,000,000 cells')
   const bomb = zip({ 'a.txt': new Uint8Array(4e6) })
-  new DataView(bomb.buffer).setUint32(Buffer.from(bomb).lastIndexOf('PK\x01\x02') + 24, 1, true)
   const copies = Object.fromEntries(Array.from({ length: 17 }, (_, i) => [`${i}.zip`, bomb]))
-  expect(() => read(copies)).toThrow('unpacks to more than 64 MB')
-  expect(() => read({ 'a.zip': bomb.subarray(0, 100) })).toThrow('damaged')
-  expect(() => read({ 'a.pdf': '%PDF' })).toThrow('format cannot be read')
+  await expect(read(copies)).rejects.toThrow('unpacks to more than 64 MB')
+  // The entry now declares one byte.
+  new DataView(bomb.buffer).setUint32(Buffer.from(bomb).lastIndexOf('PK\x01\x02') + 24, 1, true)
+  await expect(read({ 'a.zip': bomb })).rejects.toThrow('damaged')
+  await expect(read({ 'a.zip': bomb.subarray(0, 100) })).rejects.toThrow('damaged')
+  await expect(read({ 'a.pdf': '%PDF' })).rejects.toThrow('format cannot be read')
 })
 
 test('a slow answer is flagged, also on Gradescope, and a task that passes untouched earns nothing', async () => {

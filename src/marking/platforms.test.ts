@@ -284,14 +284,14 @@ test('one page from Canvas is one student', async () => {
   ])
 })
 
-test('a first name that is part of the surname stays, and is not added to a full name', () => {
+test('a first name that is part of the surname stays, and is not added to a full name', async () => {
   for (const name of ['Annaberg', 'Anna Annaberg'])
-    expect(read(`Name;Vorname;Link\n${name};Anna;${RIGHT}`).submissions[0].name).toBe(
+    expect((await read(`Name;Vorname;Link\n${name};Anna;${RIGHT}`)).submissions[0].name).toBe(
       'Anna Annaberg',
     )
 })
 
-test('mail filters are undone in any order', () => {
+test('mail filters are undone in any order', async () => {
   const safeLinks = (url) =>
     `https://eur02.safelinks.protection.outlook.com/?url=${encodeURIComponent(url)}&data=05%7C02`
   const version2 = (url) =>
@@ -305,9 +305,16 @@ test('mail filters are undone in any order', () => {
       for (const outer of filters) {
         // Proofpoint does not wrap its own version 3 again.
         if ([inner, middle, outer].filter((each) => each === version3).length > 1) continue
-        const [{ links }] = read(csv('Name,Link', ['Al', outer(middle(inner(url)))])).submissions
+        const [{ links }] = (await read(csv('Name,Link', ['Al', outer(middle(inner(url)))])))
+          .submissions
         expect(links, `${outer.name} ${middle.name} ${inner.name}`).toEqual([
           url.slice(url.indexOf('#')),
         ])
       }
+})
+
+test('a damaged list of Proofpoint costs only its own row a link', async () => {
+  const damaged = `https://urldefense.com/v3/__${RIGHT.replace('#', '*')}__;I!!Ab!c$`
+  const { submissions } = await read(csv('Name,Link', ['Al', damaged], ['Bo', RIGHT]))
+  expect(submissions.map(({ links }) => links.length)).toEqual([0, 1])
 })

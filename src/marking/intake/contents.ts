@@ -72,24 +72,28 @@ function refuseBinary(bytes: Uint8Array): void {
     throw new Refusal('', UNKNOWN_FORMAT)
 }
 
-function opened({ path, read }: ListFile, reading: Reading, depth: number): Content[] {
+async function opened(
+  { path, read }: ListFile,
+  reading: Reading,
+  depth: number,
+): Promise<Content[]> {
   const { budget, decoder, root } = reading
   const litter = LITTER.exec(path.slice(root.length))
   if (litter) return [{ path, kind: 'litter', text: litter[2] as string }]
   if (path.endsWith('/')) return [{ path, kind: 'litter', text: '' }]
   if (BINARY.test(path)) throw new Refusal('', UNKNOWN_FORMAT)
-  const bytes = read()
+  const bytes = await read()
   if (!isZip(bytes)) {
     refuseBinary(bytes)
     return [fromText(path, decoder.decode(bytes), budget)]
   }
   if (depth === NESTING_MAX) throw new Refusal('', 'It lies within too many archives.')
-  const entries = zipEntries(bytes, budget, decoder)
-  const office = readOffice(entries, budget)
+  const entries = await zipEntries(bytes, budget, decoder)
+  const office = await readOffice(entries, budget)
   if (typeof office === 'string') return [{ path, kind: 'text', text: office }]
   if (office) return [{ path, kind: 'tables', text: '', tables: office }]
   const inner = entries.map((entry) => ({ ...entry, path: `${path}/${entry.path}` }))
-  const contents = contentsOf(inner, reading, depth + 1)
+  const contents = await contentsOf(inner, reading, depth + 1)
   if (contents.every(({ kind }) => kind === 'litter'))
     throw new Refusal('', 'The archive is empty.')
   return contents
@@ -111,13 +115,19 @@ export function emptyFolders(all: readonly Content[], root: string): string[] {
     .map((path) => path.slice(0, -1))
 }
 
-export function contentsOf(files: readonly ListFile[], reading: Reading, depth = 0): Content[] {
-  return files.flatMap((file) => {
+export async function contentsOf(
+  files: readonly ListFile[],
+  reading: Reading,
+  depth = 0,
+): Promise<Content[]> {
+  const contents: Content[] = []
+  for (const file of files) {
     try {
-      return opened(file, reading, depth)
+      contents.push(...(await opened(file, reading, depth)))
     } catch (error) {
       if (error instanceof OverLimit || !(error instanceof Refusal)) throw error
-      return [{ path: file.path, kind: 'unreadable', text: error.message }]
+      contents.push({ path: file.path, kind: 'unreadable', text: error.message })
     }
-  })
+  }
+  return contents
 }

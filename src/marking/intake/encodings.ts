@@ -1,5 +1,10 @@
-/** Decodes text. What is not Unicode does not name its encoding, so that is guessed or chosen. */
-import { encodingOf } from '../../document/loading/input-file.ts'
+/**
+ * Decodes text. What is not Unicode does not name its encoding, so the teacher chooses one, or a default is reported.
+ * Statistical detectors do worse, because a class list has few letters beyond ASCII: one takes “Jürgen Groß” beside a
+ * long link for Japanese.
+ */
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
+import { decode } from 'iconv-lite'
 
 export const ENCODINGS = {
   'windows-1252': 'Western European',
@@ -25,24 +30,6 @@ export const ENCODINGS = {
 } as const
 export type Encoding = keyof typeof ENCODINGS
 
-/** The characters from byte 128 on. TextDecoder lacks these DOS encodings, and some versions of Node get Windows-1252 wrong. */
-const UPPER_HALVES: Partial<Record<Encoding, string>> = {
-  'windows-1252': '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ',
-  cp437:
-    'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0',
-  cp850:
-    'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0',
-  cp852:
-    'ÇüéâäůćçłëŐőîŹÄĆÉĹĺôöĽľŚśÖÜŤťŁ×čáíóúĄąŽžĘę¬źČş«»░▒▓│┤ÁÂĚŞ╣║╗╝Żż┐└┴┬├─┼Ăă╚╔╩╦╠═╬¤đĐĎËďŇÍÎě┘┌█▄ŢŮ▀ÓßÔŃńňŠšŔÚŕŰýÝţ´\u00ad˝˛ˇ˘§÷¸°¨˙űŘř■\u00a0',
-}
-
-function decodeAs(bytes: Uint8Array, encoding: Encoding): string {
-  const upper = UPPER_HALVES[encoding]
-  if (!upper) return new TextDecoder(encoding).decode(bytes)
-  const units = new Uint16Array(bytes).map((byte) => upper.charCodeAt(byte - 128) || byte)
-  return new TextDecoder('utf-16le').decode(units)
-}
-
 export class Decoder {
   /** The encodings that were used where text was not Unicode. */
   readonly used = new Set<Encoding>()
@@ -53,12 +40,12 @@ export class Decoder {
 
   /** The default is Excel's plain “CSV” format in western Europe and the Americas. */
   decode(bytes: Uint8Array, guess: Encoding = 'windows-1252'): string {
-    const unicode = encodingOf(bytes)
+    const unicode = getBOMEncoding(bytes) ?? 'utf-8'
     try {
-      return new TextDecoder(unicode, { fatal: unicode === 'utf-8' }).decode(bytes)
+      return decode(bytes, unicode, { fatal: unicode === 'utf-8' })
     } catch {
       this.used.add(this.chosen ?? guess)
-      return decodeAs(bytes, this.chosen ?? guess)
+      return decode(bytes, this.chosen ?? guess)
     }
   }
 

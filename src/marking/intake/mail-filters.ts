@@ -1,6 +1,6 @@
 /** Undoes the rewriting of links by mail filters and learning platforms. */
+import { base64urlnopad } from '@scure/base'
 import { strFromU8 } from 'fflate'
-import { fromBase64Url } from '../../share/encoding.ts'
 
 const RUN_LENGTHS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
 
@@ -18,11 +18,16 @@ const fromVersion2 = (_: string, url: string): string =>
   decodedOnce(url.replaceAll('-', '%').replaceAll('_', '/'))
 
 /** Version 3 moves characters to a list after the address, and leaves `*` for one of them or `**A` for a run. */
-function fromVersion3(_: string, url: string, list: string): string {
-  const moved = [...strFromU8(fromBase64Url(list))]
-  return url.replace(/\*\*([\w-])|\*/g, (_all, run?: string) =>
-    moved.splice(0, run ? RUN_LENGTHS.indexOf(run) + 2 : 1).join(''),
-  )
+function fromVersion3(wrapped: string, url: string, list: string): string {
+  try {
+    const moved = [...strFromU8(base64urlnopad.decode(list))]
+    return url.replace(/\*\*([\w-])|\*/g, (_all, run?: string) =>
+      moved.splice(0, run ? RUN_LENGTHS.indexOf(run) + 2 : 1).join(''),
+    )
+  } catch {
+    // One student's damaged link must not stop the marking of the others.
+    return wrapped
+  }
 }
 
 /** Only the characters of links, because a quotation mark or delimiter would change the table. */

@@ -18,7 +18,7 @@ interface Visitor {
   close?(name: string): void
 }
 /** Parses one file of the archive, if it exists. Names lose their namespace prefixes. */
-type Scan = (path: string, visitor: Visitor) => void
+type Scan = (path: string, visitor: Visitor) => Promise<void>
 
 const COLUMNS_MAX = 16_384
 const DEPTH_MAX = 200
@@ -27,7 +27,7 @@ const ASIDES = new Set(['annotation', 'tracked-changes', 'del', 'delText', 'move
 const local = (name: string): string => name.slice(name.indexOf(':') + 1)
 
 function scanner(parts: readonly ListFile[], budget: Budget): Scan {
-  return (path, { open, text, close }) => {
+  return async (path, { open, text, close }) => {
     const part = parts.find((each) => each.path === path)
     const parents: string[] = []
     let asides = 0
@@ -49,15 +49,15 @@ function scanner(parts: readonly ListFile[], budget: Budget): Scan {
       },
       { xmlMode: true },
     )
-    if (part) parser.end(decodeText(part.read()))
+    if (part) parser.end(decodeText(await part.read()))
   }
 }
 
 const relationsOf = (path: string): string => path.replace(/[^/]*$/, '_rels/$&.rels')
 
-function targetsOf(scan: Scan, path: string): Map<string | undefined, string> {
+async function targetsOf(scan: Scan, path: string): Promise<Map<string | undefined, string>> {
   const targets = new Map<string | undefined, string>()
-  scan(relationsOf(path), {
+  await scan(relationsOf(path), {
     open: (_, { Id, Target }) => Target && targets.set(Id, Target),
   })
   return targets
@@ -68,9 +68,9 @@ const resolved = (from: string, target: string): string =>
   /^(\/|xl\/)/.test(target) ? target.replace(/^\//, '') : from.replace(/[^/]*$/, '') + target
 
 /** The part of this type that the part `from` refers to. The package itself has the empty path. */
-function related(scan: Scan, from: string, type: string): string | undefined {
+async function related(scan: Scan, from: string, type: string): Promise<string | undefined> {
   let path: string | undefined
-  scan(relationsOf(from), {
+  await scan(relationsOf(from), {
     open(_, { Type, Target }) {
       if (Target && Type?.endsWith(`/${type}`)) path = resolved(from, Target)
     },
@@ -142,10 +142,10 @@ function placeOf(reference: string): [number, number] {
 }
 
 /** For each cell style, the number of digits that it shows: a student number may begin with zeros. */
-function paddings(scan: Scan, workbook: string): number[] {
+async function paddings(scan: Scan, workbook: string): Promise<number[]> {
   const formats = new Map<string | undefined, number>()
   let styles: number[] = []
-  scan(related(scan, workbook, 'styles') ?? 'xl/styles.xml', {
+  await scan((await related(scan, workbook, 'styles')) ?? 'xl/styles.xml', {
     open(name, { numFmtId, formatCode = '' }) {
       if (name === 'numFmt' && /^0{1,30}$/.test(formatCode))
         formats.set(numFmtId, formatCode.length)
@@ -156,9 +156,9 @@ function paddings(scan: Scan, workbook: string): number[] {
   return styles
 }
 
-function excelSheets(scan: Scan, workbook: string, budget: Budget): Table[] {
+async function excelSheets(scan: Scan, workbook: string, budget: Budget): Promise<Table[]> {
   const strings: string[] = []
-  scan(related(scan, workbook, 'sharedStrings') ?? 'xl/sharedStrings.xml', {
+  await scan((await related(scan, workbook, 'sharedStrings')) ?? 'xl/sharedStrings.xml', {
     open(name) {
       if (name !== 'si') return
       budget.spend('cells')
@@ -168,29 +168,29 @@ function excelSheets(scan: Scan, workbook: string, budget: Budget): Table[] {
       if (parent === 't') strings[strings.length - 1] += text
     },
   })
-  const digits = paddings(scan, workbook)
+  const digits = await paddings(scan, workbook)
   const textOf = (value: string, { t: type = 'n', s: style }: Attributes): string => {
     if (value === '') return ''
     if (type === 'n') return String(Number(value)).padStart(digits[Number(style)] ?? 0, '0')
     return (type === 's' ? (strings[Number(value)] ?? '') : value).replaceAll('_x000D_', '')
   }
-  const paths = targetsOf(scan, workbook)
+  const paths = await targetsOf(scan, workbook)
   const sheets: Attributes[] = []
-  scan(workbook, {
+  await scan(workbook, {
     open(name, sheet) {
       if (name !== 'sheet') return
       budget.spend('files')
       sheets.push(sheet)
     },
   })
-  return sheets.map(({ id, name: title = '', state = '' }) => {
+  async function tableOf({ id, name: title = '', state = '' }: Attributes): Promise<Table> {
     if (/hidden/i.test(state)) return hiddenSheet(title)
     const path = resolved(workbook, paths.get(id) ?? '')
-    const targets = targetsOf(scan, path)
+    const targets = await targetsOf(scan, path)
     const sheet = new Sheet(budget)
     let [row, column, value, formula] = [0, -1, '', '']
     let cell: Attributes = {}
-    scan(path, {
+    await scan(path, {
       open(name, attributes) {
         const { r, ref = '', id: target, location } = attributes
         if (name === 'row') [row, column] = [Number(r ?? row + 1), -1]
@@ -211,16 +211,19 @@ function excelSheets(scan: Scan, workbook: string, budget: Budget): Table[] {
       },
     })
     return sheet.table(title)
-  })
+  }
+  const tables: Table[] = []
+  for (const sheet of sheets) tables.push(await tableOf(sheet))
+  return tables
 }
 
-function openDocumentSheets(scan: Scan, budget: Budget): Table[] {
+async function openDocumentSheets(scan: Scan, budget: Budget): Promise<Table[]> {
   const tables: Table[] = []
   let sheet = new Sheet(budget)
   let [title, row, column, repeats, value] = ['', 0, 0, 1, '']
   const hiddenStyles = new Set<string>()
   let [style, height] = ['', 1]
-  scan('content.xml', {
+  await scan('content.xml', {
     open(name, attributes) {
       if (name === 'style') style = attributes.name ?? ''
       if (name === 'table-properties' && attributes.display === 'false') hiddenStyles.add(style)
@@ -263,10 +266,10 @@ function openDocumentSheets(scan: Scan, budget: Budget): Table[] {
 const fieldLink = (field: string): string =>
   hyperlink(/HYPERLINK\s+"?([^"\s\\]+)/i.exec(field)?.[1], /\\l\s+"([^"]*)"/.exec(field)?.[1])
 
-function documentText(scan: Scan, path: string): string {
-  const targets = targetsOf(scan, path)
+async function documentText(scan: Scan, path: string): Promise<string> {
+  const targets = await targetsOf(scan, path)
   let [all, field] = ['', '']
-  scan(path, {
+  await scan(path, {
     open(name, { id, anchor, href, instr = '' }) {
       if (name === 'fldSimple') all += fieldLink(instr)
       if (name === 'fldChar') [all, field] = [all + fieldLink(field), '']
@@ -284,27 +287,31 @@ function documentText(scan: Scan, path: string): string {
 }
 
 /** The sheets of a workbook, the text of a document, or null for any other archive. */
-export function readOffice(parts: readonly ListFile[], budget: Budget): Table[] | string | null {
+export async function readOffice(
+  parts: readonly ListFile[],
+  budget: Budget,
+): Promise<Table[] | string | null> {
   const part = (path: string): ListFile | undefined => parts.find((each) => each.path === path)
   const scan = scanner(parts, budget)
   const main =
-    related(scan, '', 'officeDocument') ?? ['xl/workbook.xml', 'word/document.xml'].find(part)
+    (await related(scan, '', 'officeDocument')) ??
+    ['xl/workbook.xml', 'word/document.xml'].find(part)
   if (main?.startsWith('word/')) return documentText(scan, main)
   if (main) {
-    const sheets = main.endsWith('.bin') ? [] : excelSheets(scan, main, budget)
+    const sheets = main.endsWith('.bin') ? [] : await excelSheets(scan, main, budget)
     if (sheets.length === 0)
       throw new Refusal('', 'It has no sheets that can be read. Save it as .xlsx.')
     return sheets
   }
   const type = (part('content.xml') ?? part('encrypted-package')) && part('mimetype')
   if (!type) return null
-  scan('META-INF/manifest.xml', {
+  await scan('META-INF/manifest.xml', {
     open(name) {
       if (name === 'encryption-data')
         throw new Refusal('', 'It has a password. Save it without one.')
     },
   })
-  return decodeText(type.read()).includes('spreadsheet')
+  return decodeText(await type.read()).includes('spreadsheet')
     ? openDocumentSheets(scan, budget)
     : documentText(scan, 'content.xml')
 }

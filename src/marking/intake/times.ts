@@ -1,4 +1,8 @@
-/** Puts the times of one export in order. They are only compared, so their time zone does not matter. */
+/**
+ * Puts the times of one export in order. They are only compared, so their time zone does not matter.
+ * An export does not name its language. A general parser of dates then guesses, and puts “4:20 nachm.” before “9:10 vorm.”,
+ * so that the wrong attempt would be marked. Here a doubtful order is reported instead.
+ */
 
 const HOUR_MS = 3_600_000
 const NUMERIC_DATE = /^(\d{1,4})[-/.] ?(\d\d?)[-/.] ?(\d{1,4})/

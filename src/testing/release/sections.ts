@@ -190,7 +190,7 @@ export async function marksOf({ link, list }): Promise<Mark[]> {
     check: async (document) => cachedCheck(document),
   }
   const assignment = await openAssignment(link, simulator)
-  return markClass(assignment, readClassList(list).submissions, { simulator, site: '' })
+  return markClass(assignment, (await readClassList(list)).submissions, { simulator, site: '' })
 }
 
 const cachedMarks = memoize(marksOf)

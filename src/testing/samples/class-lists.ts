@@ -36,7 +36,7 @@ export const read = (input, columns, options) =>
     columns,
     ...options,
   })
-export const markSampleList = (input, { columns, attempt } = {}) =>
-  markClass(assignment, read(input, columns).submissions, { simulator, site: '', attempt })
+export const markSampleList = async (input, { columns, attempt } = {}) =>
+  markClass(assignment, (await read(input, columns)).submissions, { simulator, site: '', attempt })
 export const brief = (marks) =>
   marks.map(({ name, id, verdict, review }) => [name, id, verdict, review])

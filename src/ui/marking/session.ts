@@ -79,7 +79,7 @@ export async function mark(): Promise<void> {
   try {
     if (link.trim() === '') throw new Error('Paste your own link to the challenge, and press Mark.')
     const assignment = await openAssignment(link, simulator)
-    const list = readClassList(files ?? pasted, { task: link, columns, layout, encoding })
+    const list = await readClassList(files ?? pasted, { task: link, columns, layout, encoding })
     const rows = list.submissions.length
     const progress = (done: number): void => set({ progress: { done, all: rows } })
     set({ list })
