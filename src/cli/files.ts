@@ -9,9 +9,9 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path'
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js'
 import type { ScenarioDocument } from '../document/document.ts'
 import {
-  encodingOf,
   formatProblem,
   isMakefile,
   isProtocol,
@@ -75,10 +75,11 @@ export function readBytes(path: string, limit: number): Uint8Array | null {
   })
 }
 
+/** Reads UTF-8, or UTF-16 if a byte order mark says so. */
 function readText(path: string): string {
   const bytes = readBytes(path, BYTES_MAX)
   if (!bytes) throw new BadInput(`The file ${path} is longer than a megabyte.`)
-  return new TextDecoder(encodingOf(bytes)).decode(bytes)
+  return legacyHookDecode(bytes)
 }
 
 export function writeParts(path: string, parts: Iterable<string | Uint8Array>): void {

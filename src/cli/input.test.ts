@@ -30,6 +30,7 @@ test.each([
 })
 
 test.each([
+  [Buffer.from('{}', 'utf16le').toString(), 'save the file as UTF-8'],
   ['{"a": "b”,\n"c": 1}', 'column 9: quotes must be straight'],
   ['{"a": "b”, "c": 1}', 'column 9: quotes must be straight'],
   ['{"ms": 1,5}', 'write 1.5'],

@@ -1,4 +1,4 @@
-/** Recognises the files that users bring: their kind, encoding and wrapping. */
+/** Recognises the files that users bring: their kind and wrapping. */
 export const MAKEFILE_BYTES_MAX = 1_000_000
 
 const NAMES = /^(?:gnu)?makefile(?:\.[\w.-]+)?$|\.ma?k$/i
@@ -44,12 +44,6 @@ export function formatProblem(name: string, text: string): string | null {
 export function isMakefile(name: string, text: string): boolean {
   if (/\.(?:json|py)$/i.test(name) || looksLikePython(text)) return false
   return NAMES.test(name) || !/^\s*(?:[{["]|\/[/*])/.test(withoutFence(text))
-}
-
-/** UTF-16 is recognised by its byte order mark, or by the zero byte of a first ASCII character. */
-export function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
-  if ((first === 0xff && second === 0xfe) || (first && second === 0)) return 'utf-16le'
-  return (first === 0xfe && second === 0xff) || (first === 0 && second) ? 'utf-16be' : 'utf-8'
 }
 
 /** The content of a Markdown code block, with its line numbers unchanged. */

@@ -1,5 +1,6 @@
 /** Reads a chosen or dropped file, or a folder with a makefile. Rejects with a sentence for the user. */
-import { encodingOf, MAKEFILE_BYTES_MAX, makefileAmong } from '../../document/loading/input-file.ts'
+import { legacyHookDecode } from '@exodus/bytes/encoding-browser.js'
+import { MAKEFILE_BYTES_MAX, makefileAmong } from '../../document/loading/input-file.ts'
 
 export interface Input {
   readonly name: string
@@ -12,12 +13,13 @@ const ENTRIES_MAX = 50_000
 const INCLUDE_DEPTH_MAX = 40
 const SKIPPED = /(?:^|\/)(?:\.git|node_modules)\//
 
+/** Reads UTF-8, or UTF-16 if a byte order mark says so. */
 async function readFile(file: File): Promise<Input> {
   const { name } = file
   if (file.size > MAKEFILE_BYTES_MAX) throw new Error(`${name} is longer than a megabyte.`)
   const buffer = await file.arrayBuffer().catch(() => null)
   if (!buffer) throw new Error(`${name} could not be read.`)
-  return { name, text: new TextDecoder(encodingOf(new Uint8Array(buffer))).decode(buffer) }
+  return { name, text: legacyHookDecode(buffer) }
 }
 
 /** From a file input, with or without `webkitdirectory`. */
