@@ -1,36 +1,6 @@
 /** Encodings for links, which use only characters that mail programs, chat programs and browsers leave unchanged. */
 import { Refusal } from '../document/refusal.ts'
 
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
-const VALUES = new Map([...ALPHABET].map((character, i) => [character, i]))
-
-export function toBase64Url(bytes: Uint8Array): string {
-  let text = ''
-  for (let i = 0; i < bytes.length; i += 3) {
-    const left = bytes.length - i
-    const word = ((bytes[i] ?? 0) << 16) | ((bytes[i + 1] ?? 0) << 8) | (bytes[i + 2] ?? 0)
-    for (let k = 0; k < Math.min(left, 3) + 1; k++) text += ALPHABET[(word >> (18 - 6 * k)) & 63]
-  }
-  return text
-}
-
-export function fromBase64Url(text: string): Uint8Array {
-  const bytes = new Uint8Array(Math.floor((text.length * 3) / 4))
-  let word = 0
-  let bits = 0
-  let used = 0
-  for (const character of text) {
-    const value = VALUES.get(character)
-    if (value === undefined) throw new Refusal('', 'it contains an invalid character')
-    word = ((word << 6) | value) & 0xffff
-    bits += 6
-    if (bits < 8) continue
-    bits -= 8
-    bytes[used++] = (word >> bits) & 0xff
-  }
-  return bytes
-}
-
 /** Escapes a byte as `$hh`. A link thus contains no `%`, so any `%` in one was added in transit. */
 export function escapeText(text: string): string {
   return text.replace(/[^A-Za-z0-9._\-@/*:=,]+/g, (run) =>

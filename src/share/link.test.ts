@@ -6,7 +6,7 @@ import { sweepSize } from '../testing/harness/sweep-size.ts'
 import { sample } from '../testing/samples/sample.ts'
 import { LAYERS } from '../trace/record.ts'
 import type { Intervention, ParameterValue } from '../trace/run-inputs.ts'
-import { checksum, toBase64Url } from './encoding.ts'
+import { checksum } from './encoding.ts'
 import { decodeLink, encodeLink, LINK_CHARS_MAX } from './link.ts'
 import { inflate, parsePacked } from './packed.ts'
 import { resolveRevision } from './revision.ts'
@@ -190,7 +190,7 @@ describe('a link that cannot be opened says why', () => {
   ])('%s', (text, expected) => expect(sentence(text)).toContain(expected))
 
   const packed = (json: string) =>
-    signed(`1d.${toBase64Url(deflateSync(strToU8(json), { level: 9 }))}`)
+    signed(`1d.${Buffer.from(deflateSync(strToU8(json), { level: 9 })).toString('base64url')}`)
   test.each([
     ['[]', 'it contains no run'],
     [

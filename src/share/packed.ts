@@ -1,8 +1,8 @@
 /** Codec `d`: JSON, deflated, in base64url; for a link that carries a whole document. */
+import { base64urlnopad } from '@scure/base'
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'
 import { parseJson } from '../document/loading/json.ts'
 import { Refusal } from '../document/refusal.ts'
-import { fromBase64Url, toBase64Url } from './encoding.ts'
 
 export const INFLATED_MAX = 256 * 1024
 /** The limit for a link that this page wrote from a file, whose size was checked when it was opened. */
@@ -15,11 +15,19 @@ const INPUT_STEP_BYTES = 64
 export function formatPacked(raw: object): string {
   // The parser takes a bare replacement character for a wrong encoding.
   const json = JSON.stringify(raw).replaceAll('\ufffd', '\\ufffd')
-  return toBase64Url(deflateSync(strToU8(json), { level: 9 }))
+  return base64urlnopad.encode(deflateSync(strToU8(json), { level: 9 }))
 }
 
 export function parsePacked(text: string, bytesMax = INFLATED_MAX): unknown {
   return parseJson(strFromU8(inflate(fromBase64Url(text), bytesMax)))
+}
+
+function fromBase64Url(text: string): Uint8Array {
+  try {
+    return base64urlnopad.decode(text)
+  } catch {
+    throw new Refusal('', 'it contains an invalid character, or lacks one')
+  }
 }
 
 /** Stops as soon as the output exceeds the limit. */
