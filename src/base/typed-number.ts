@@ -1,4 +1,7 @@
-/** Reads numbers as people type them into the page's fields. Links, files and flags have stricter parsers of their own. */
+/**
+ * Reads numbers as people type them into the page's fields. Links, files and flags have stricter parsers of their own.
+ * A parser for one locale would not do: people type `2,5` although the page writes `2.544`, and it would read the first as 25.
+ */
 import { groupDigits } from './words.ts'
 
 /** What a field takes. Its limits also decide between two readings: where 100 is the most, `1,500` can only be 1.5. */
