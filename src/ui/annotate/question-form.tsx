@@ -1,5 +1,6 @@
 /** A question. The teacher marks the correct choice, or says what each claims about the run, which then decides. */
 
+import { dequal } from 'dequal'
 import type { ReactElement } from 'react'
 import { passes } from '../../analysis/story/predictions.ts'
 import { moment, valueWords } from '../../analysis/wording/numbers.ts'
@@ -11,7 +12,6 @@ import {
 } from '../../document/schema/annotation-schema.ts'
 import { Button } from '../controls/button.tsx'
 import { SelectField, TextField } from '../controls/fields.tsx'
-import { isSame } from '../picture/is-same.ts'
 import { useApp } from '../store/context.ts'
 import { deciderOf, EMPTY_CHOICE, keyOf, suggestedChoices, useDeciders } from './deciders.ts'
 import { COMPARISONS } from './metrics.ts'
@@ -41,7 +41,7 @@ export function QuestionForm({ question, time, isMarked, onChange }: Props): Rea
     const decider = at === undefined || !next || named.metric ? named : { ...named, until: at }
     const suggested = suggestedChoices(deciders, decider)
     // Choices that the teacher has changed are kept.
-    const isUntouched = isSame(choices, suggestedChoices(deciders, question))
+    const isUntouched = dequal(choices, suggestedChoices(deciders, question))
     onChange({ text, because, ...decider, choices: isUntouched ? suggested : choices })
   }
   const isListed = !key || deciders.options.some(([each]) => each === key)

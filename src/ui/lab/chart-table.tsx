@@ -1,4 +1,6 @@
 /** A chart's numbers: every run, each a link, and then the reference values. */
+
+import { dequal } from 'dequal'
 import { memo, type ReactElement } from 'react'
 import { figure } from '../../analysis/wording/numbers.ts'
 import type { Chart, ChartLine, Series } from '../../lab/chart.ts'
@@ -6,7 +8,6 @@ import { shortfallWords, withUnit, xWords } from '../../lab/chart-words.ts'
 import { unitOfMetric } from '../../lab/plot-plan.ts'
 import { signOfRun } from '../../lab/run-result.ts'
 import type { SweepPoint } from '../../lab/sweep.ts'
-import { isSame } from '../picture/is-same.ts'
 import { type Linking, PointLink } from './point-link.tsx'
 import { placeWords, resultWords } from './point-words.ts'
 
@@ -71,7 +72,7 @@ function Row({ hasFailures, ...props }: RowProps): ReactElement {
 }
 
 /** Results arrive several times a second, and making a finished row's links again would slow the runs down. */
-const KeptRow = memo(Row, isSame)
+const KeptRow = memo(Row, dequal)
 
 export function ChartTable({ series, ...props }: Props): ReactElement {
   const { x, metric, seeds, references } = props.chart

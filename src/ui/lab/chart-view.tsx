@@ -1,4 +1,6 @@
 /** A chart on the page, with a link to a run on every point, its caption, its files and its table. */
+
+import { dequal } from 'dequal'
 import { memo, type ReactElement, useState } from 'react'
 import { count } from '../../base/words.ts'
 import { type Chart, chartSeries, type Series } from '../../lab/chart.ts'
@@ -9,7 +11,6 @@ import type { SweepPoint } from '../../lab/sweep.ts'
 import { Button } from '../controls/button.tsx'
 import { download } from '../controls/download.ts'
 import { useWidth } from '../controls/use-width.ts'
-import { isSame } from '../picture/is-same.ts'
 import { Shapes } from '../picture/shapes.tsx'
 import { Sketch } from '../picture/sketch.ts'
 import { failedToLoad } from '../share/files.ts'
@@ -72,7 +73,7 @@ function Picture({ series, ...props }: PictureProps): ReactElement {
 }
 
 /** It changes only when all runs of a point are done. */
-const KeptPicture = memo(Picture, isSame)
+const KeptPicture = memo(Picture, dequal)
 
 interface Props extends Linking {
   readonly chart: Chart

@@ -1,8 +1,8 @@
 /** A sketch as SVG. All styling is in attributes, so an export needs only the theme's colour tokens. */
 
+import { dequal } from 'dequal'
 import { type ReactElement, useState } from 'react'
 import { isolateDirection } from '../../base/text-direction.ts'
-import { isSame } from './is-same.ts'
 import type { Shape, Sketch } from './sketch.ts'
 import { FONT, MONO } from './text.ts'
 
@@ -70,7 +70,7 @@ function elements(
   const kept = (given: Shape, key: number | string): ReactElement => {
     const shape = withTypeUpTo(given, largestType)
     const last = known.get(key)
-    if (last && isSame(last[0], shape)) return last[1]
+    if (last && dequal(last[0], shape)) return last[1]
     const made = element(shape, key, events?.get(given)?.record)
     known.set(key, [shape, made])
     return made

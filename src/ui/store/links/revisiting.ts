@@ -1,8 +1,8 @@
 /** Shows the link to which Back or Forward has led, and keeps what the page has already. */
 
+import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import { TAKEAWAY } from '../../../document/story/pictures.ts'
-import { isSame } from '../../picture/is-same.ts'
 import type { AppState, Opening, Store } from '../app-state.ts'
 import { isSameRun } from '../changes/values.ts'
 import { lookInside } from '../inside/entering.ts'
@@ -30,7 +30,7 @@ function sandboxLeft(state: AppState, opening: Opening): Bookmark | null {
   const isThere =
     !opening.isMap &&
     opening.cursor?.time === back.cursor.time &&
-    isSame(opening.document, document) &&
+    dequal(opening.document, document) &&
     isSameRun(opening.document, opening.inputs, back.inputs) &&
     isClocked(linkedMode(state, opening))
   return isThere ? back : null
@@ -52,7 +52,7 @@ export function revisit(store: StoreApi<Store>, opening: Opening): void {
   const isEntering = opening.answer || opening.isMap || opening.watch || opening.entersSandbox
   const isOtherView =
     state.mode.kind === (opening.showsAccount ? 'operations' : 'account') ||
-    !isSame(demonstrationBehind(experimentHere(state)), opening.demonstration)
+    !dequal(demonstrationBehind(experimentHere(state)), opening.demonstration)
   if (isLeaving || isEntering || isOtherView || isElsewhere || !sameRun(state, opening))
     return reopen(store, opening)
   store.setState({

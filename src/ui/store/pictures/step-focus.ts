@@ -1,5 +1,6 @@
 /** What the picture shows for the text in the story panel. */
 
+import { dequal } from 'dequal'
 import { BEGIN, compareCursors } from '../../../analysis/cursors.ts'
 import type { Level } from '../../../analysis/inside/level.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
@@ -15,7 +16,6 @@ import {
 import { partingOf } from '../../../experiment/parting.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import { stepOfPicture, withSecondRun } from '../../picture/composition.ts'
-import { isSame } from '../../picture/is-same.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { PictureRun, PictureStep, Playback } from '../../picture/moment.ts'
 import type { AppState, RunView } from '../app-state.ts'
@@ -264,7 +264,7 @@ function hasEqualPlots(state: AppState, { figures = [] }: PictureStep): boolean 
   const [now, before] = plotValues(state).map((values) =>
     figures.map((name) => takenByPlot(document, name, values)),
   )
-  return isSame(now, before)
+  return dequal(now, before)
 }
 
 /** The first run's picture, with its range, history and marks located in the second. */

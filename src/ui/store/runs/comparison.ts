@@ -1,9 +1,10 @@
 /** Show both: keeps the run from before a change beside the one on screen. */
+
+import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import { firstDifference } from '../../../analysis/timeline/first-difference.ts'
 import { moment } from '../../../analysis/wording/numbers.ts'
 import { partingOf } from '../../../experiment/parting.ts'
-import { isSame } from '../../picture/is-same.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { Comparison, RunView, Store } from '../app-state.ts'
 import { comparedInputs, comparisonsHere } from '../changes/before.ts'
@@ -22,7 +23,7 @@ export function compare(
   else if (comparison === undefined)
     state.notify({ sentence: 'There is only one run. Add a fault or change a parameter first.' })
   else if (!comparison) store.setState(withoutComparison(state))
-  else if (!isSame(comparison, state.comparison)) store.setState({ comparison, selection: null })
+  else if (!dequal(comparison, state.comparison)) store.setState({ comparison, selection: null })
 }
 
 /** When the pictures first differ, or else the records. Undefined if the runs are identical. */

@@ -1,11 +1,11 @@
 /** A lecturer's words on the pages of the part that is on screen. Changing them starts no run. */
 
+import { dequal } from 'dequal'
 import { cached } from '../../../base/cached.ts'
 import type { Prediction, ScenarioDocument, StoryStep } from '../../../document/document.ts'
 import { changedParameters, type Values } from '../../../document/parameters.ts'
 import type { LecturePart, PageWords } from '../../../share/lecture.ts'
 import { ownQuestion, rewordedStep, wordsOf } from '../../../share/lecture-words.ts'
-import { isSame } from '../../picture/is-same.ts'
 import type { AppState, Caption } from '../app-state.ts'
 import { decodedPart, type InLecture, partHere } from './lecture-part.ts'
 
@@ -44,7 +44,7 @@ export function hasValuesOfPart(state: AppState): boolean {
     changedParameters(document, { ...parameters, ...kept }),
     kept,
   ]
-  return isSame(
+  return dequal(
     valuesWith((named === null ? inputs : main)?.parameters, changes),
     valuesWith((link.main ?? link.inputs).parameters, link.changes),
   )
