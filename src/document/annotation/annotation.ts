@@ -91,12 +91,13 @@ function predictionOf(question: AnnotatedQuestion, time: number, i: number): Pre
 
 export function challengeOf(typed: AnnotatedChallenge, seed: number): Challenge {
   const { goal, hint, faults, actions, violates, metric } = typed
-  const explanation = typed.explanation?.trim()
+  const isForCredit = typed.purpose === 'credit'
+  const explanation = isForCredit ? '' : typed.explanation?.trim()
   return {
     id: 'challenge',
     goal: required(goal, 'Challenge', 'the goal'),
     ...(hint.trim() === '' ? {} : { hint: hint.trim() }),
-    ...(typed.showMe === false ? { showMe: false } : {}),
+    ...(isForCredit || typed.showMe === false ? { showMe: false } : {}),
     ...(typed.fixesSeed && { seed }),
     ...(explanation && { explanation }),
     budget: { faults, actions },

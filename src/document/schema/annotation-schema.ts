@@ -118,9 +118,18 @@ const step = objectOf({
   needsCheck: v.exactOptional(v.literal(true, 'must be true')),
 })
 
+const interventions = list(intervention, LIMITS.actions + TYPED_LINES_MAX)
+
 const challenge = objectOf({
+  /** Its name in its author's browser. The students' edition has none. */
+  id: v.exactOptional(kebab),
+  /** For credit, students get neither “Show me” nor the explanation, and cannot edit it. */
+  purpose: v.exactOptional(oneOf(['credit', 'practice'] as const)),
+  /** All faults and commands of the run on which its author finished it. The students' edition has none. */
+  trial: v.exactOptional(interventions),
   goal: sentence,
   hint: sentence,
+  /** Challenges of earlier releases have this in place of a purpose. */
   showMe: v.exactOptional(yesOrNo),
   faults: wholeNumber(0, LIMITS.interventions),
   actions: list(oneOf(ACTIONS), ACTIONS.length),
@@ -136,7 +145,7 @@ const challenge = objectOf({
 const run = {
   switches: table(parameterKey, parameterValue),
   seed: wholeNumber(0, Number.MAX_SAFE_INTEGER),
-  interventions: list(intervention, LIMITS.actions + TYPED_LINES_MAX),
+  interventions,
   horizonNs: v.exactOptional(wholeNumber(0, LIMITS.horizonNs)),
 }
 

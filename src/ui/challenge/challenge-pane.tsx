@@ -14,6 +14,7 @@ import {
   startOf,
   type Verdict,
 } from '../../search/results/challenge.ts'
+import { isGiven } from '../../share/students-challenge.ts'
 import { MenuButton } from '../act/menu-button.tsx'
 import { OperationBar } from '../act/operations.tsx'
 import { Bold } from '../controls/bold.tsx'
@@ -28,7 +29,6 @@ import { awaitsExplanation, explanationHere, isAtResult } from '../store/changes
 import { useApp, useAppStore } from '../store/context.ts'
 import { hasSuccessor, openSuccessor, successorLabel } from '../store/modes/left-pages.ts'
 import { challengeHere, draftOf } from '../store/scenario.ts'
-import { isGiven } from '../store/story/annotating.ts'
 import { partBeside } from '../store/story/lecture-part.ts'
 import { AnnounceText } from '../story/announce.tsx'
 import { Done } from '../story/done.tsx'

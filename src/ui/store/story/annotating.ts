@@ -8,7 +8,8 @@ import { horizonOf } from '../../../document/horizon.ts'
 import { changedParameters } from '../../../document/parameters.ts'
 import type { AnnotatedChallenge, Annotation } from '../../../document/schema/annotation-schema.ts'
 import { budgetProblems, judge } from '../../../search/results/challenge.ts'
-import { type Intervention, isTyped, type RunInputs } from '../../../trace/run-inputs.ts'
+import { isGiven } from '../../../share/students-challenge.ts'
+import type { Intervention, RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { withAnnotation } from '../links/link.ts'
 import { inStory } from '../modes/bookmark.ts'
@@ -16,12 +17,6 @@ import { draftOf } from '../scenario.ts'
 
 /** The faults with which a finished challenge was tried. They are not in its link, but Edit brings them back. */
 const trialFaults = new WeakMap<Annotation, readonly Intervention[]>()
-
-/** Typed commands are a challenge's workload, unless typing is what it asks for. Faults would give its solution away. */
-export const isGiven = (
-  { actions }: Pick<AnnotatedChallenge, 'actions'>,
-  intervention: Intervention,
-): boolean => isTyped(intervention) && !actions.includes(intervention.action)
 
 /** The run on screen, as inputs of the scenario that a teacher's lesson or challenge builds on. */
 export function inputsOfBase(state: AppState, inputs: RunInputs): RunInputs {
