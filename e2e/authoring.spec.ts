@@ -172,7 +172,7 @@ test('a teacher writes a challenge; Show me solves it, and can be cancelled', as
   await goal.selectOption('failed:transactions-terminate')
   await expect(goal).toHaveValue('failed:transactions-terminate')
   await goal.selectOption('participantState')
-  await page.getByLabel('Comparison').selectOption('=')
+  await page.getByLabel('Purpose').selectOption('practice')
   await button(page.getByRole('group', { name: 'Known values' }), 'in-doubt').click()
   await expect(verdict).toContainText(/Not solved.*The goal is that it is in-doubt/)
   expect(await app.findings()).toEqual([])
@@ -187,6 +187,11 @@ test('a teacher writes a challenge; Show me solves it, and can be cancelled', as
   await expect(page.getByRole('progressbar', { name: 'Attempts' })).toHaveAttribute('max', /\d+/)
   await button(page, 'Cancel the search').click()
   await expect(app.story).toContainText('The search was cancelled.')
+
+  await app.open()
+  await button(page, 'Challenges').click()
+  await page.getByRole('button', { name: /^Leave a participant in doubt\. Edited/ }).click()
+  await expect(page.getByLabel('Value', { exact: true })).toHaveValue('impossible')
 })
 
 test('an embedded lesson with a plain question and one about an invariant reports the answers', async ({

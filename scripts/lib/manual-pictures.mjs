@@ -148,11 +148,14 @@ async function marking(page) {
   await press(page, 'Make a challenge')
   await page.getByLabel('Goal, as students read it').fill('Leave a participant in doubt.')
   await page.getByLabel('The goal is reached if').selectOption('participantState')
-  await page.getByLabel('Comparison').selectOption('=')
   await page.getByLabel('Value', { exact: true }).fill('in-doubt')
   await press(page, 'Try it as a student')
   await settled(page)
   const unsolved = await sharedLink(page)
+  // The author's own faults are left out of a shared link, so the answers are made on a student's page.
+  await page.goto('about:blank')
+  await page.goto(unsolved)
+  await settled(page)
   const [first, second] = [await crashCoordinator(page, 32), await crashCoordinator(page, 30)]
   await press(page, 'More')
   await press(page, 'Mark a class')

@@ -46,17 +46,29 @@ function withFormerVerdict(
     : { ...outcome, doubt: `${seen} It solves only yours.` }
 }
 
+/** What students are asked. It stays the same when a teacher later adds help, such as an explanation. */
+const taskOf = (document: ScenarioDocument | null): string =>
+  JSON.stringify({
+    ...document,
+    challenges: document?.challenges?.map(({ showMe, explanation, solution, ...task }) => task),
+  })
+
+const offersSearch = (document: ScenarioDocument | null, id: string): boolean =>
+  document?.challenges?.find((each) => each.id === id)?.showMe !== false
+
 export const challengeAssignment: AssignmentKind = (teacher, document) => {
   const challenge = document.challenges?.find(({ id }) => id === teacher.challenge)
   if (!challenge) return null
-  const definition = JSON.stringify(document)
+  const definition = taskOf(document)
   const start = startOf(document, challenge)
   const { lecture, fingerprint, step, selectedIn, ...source } = teacher
   let editions: readonly ScenarioDocument[] | undefined
   return {
     title: challenge.goal,
     isUnchanged: (student) =>
-      student.state.challenge === challenge.id && JSON.stringify(student.document) === definition,
+      student.state.challenge === challenge.id &&
+      taskOf(student.document) === definition &&
+      (offersSearch(document, challenge.id) || !offersSearch(student.document, challenge.id)),
     async judge(student, { simulator }) {
       const { scenario, parameters, seed, interventions } = student.inputs
       // A student's own copy may have been renamed.

@@ -1,7 +1,8 @@
 /** Reads what a teacher has collected: tables with a row for each student, or files for each student. */
 import { Refusal } from '../document/refusal.ts'
-import { decodeLink } from '../share/link.ts'
+import { decodeLink, encodeLink } from '../share/link.ts'
 import { intactLink } from '../share/link-text.ts'
+import { challengeForStudents } from '../share/students-challenge.ts'
 import { type ColumnChoice, type Columns, columnsSentence, type Task } from './intake/columns.ts'
 import {
   baseName,
@@ -63,8 +64,11 @@ function taskOf(link = ''): Task {
     return decoded.ok ? `${decoded.state.inputs.scenario} ${decoded.state.challenge}` : null
   }
   const subject = handedOut && subjectOf(handedOut)
+  // The teacher may have given their own copy, whose students' edition is what the class received.
+  const own = decodeLink(handedOut ?? '')
+  const forStudents = own.ok && encodeLink(challengeForStudents(own.state))
   return {
-    isHandedOut: (each) => each === handedOut,
+    isHandedOut: (each) => each === handedOut || each === forStudents,
     fits: (each) => !subject || subjectOf(each) === subject,
   }
 }

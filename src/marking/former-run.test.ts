@@ -92,8 +92,12 @@ test('the former run earns no credit outside the challenge, or with parameters o
   const { teacher, answers } = OLD['more machines']
   const { link } = answers['A1 A2']
   const inputs = { ...decodeLink(link).state.inputs, parameters: { acceptors: '3' } }
-  for (const change of [{ annotation: undefined, challenge: undefined }, { inputs }])
-    expect(await markOf(teacher, changed(link, change))).toMatchObject({ met: false, review: '' })
+  const outside = changed(link, { annotation: undefined, challenge: undefined })
+  expect(await markOf(teacher, outside)).toMatchObject({
+    met: false,
+    review: 'This answer was made in another version of the task, which may have given help.',
+  })
+  expect(await markOf(teacher, changed(link, { inputs }))).toMatchObject({ met: false, review: '' })
 })
 
 test('a later wrong attempt does not hide one that deserves credit', async () => {

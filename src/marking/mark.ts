@@ -4,6 +4,7 @@ import { Refusal } from '../document/refusal.ts'
 import { withLesson } from '../share/edited-lesson.ts'
 import { decodeLink, offerLink } from '../share/link.ts'
 import { resolveRevision } from '../share/revision.ts'
+import { challengeForStudents } from '../share/students-challenge.ts'
 import { openAnswerFile, type TeacherLink } from './answer-files.ts'
 import {
   type Assignment,
@@ -24,6 +25,7 @@ import { personOf, type Submission } from './intake/students.ts'
 const KINDS: readonly AssignmentKind[] = [challengeAssignment, exerciseAssignment]
 /** Of one attempt. */
 const ANSWERS_MAX = 20
+const CHANGED = 'This answer was made in another version of the task, which may have given help.'
 
 export interface Mark {
   readonly name: string
@@ -97,9 +99,11 @@ export async function openAssignment(
   if (!revision.ok) return refuse(revision.sentence)
   if (state.annotation && !state.annotation.run)
     return refuse('It is a draft: open it, and copy the link from Share.')
-  const [assignment] = KINDS.flatMap((kind) => kind(state, document) ?? [])
+  // The links in marks and feedback are made from this, and they reach students.
+  const handedOut = challengeForStudents(state)
+  const [assignment] = KINDS.flatMap((kind) => kind(handedOut, document) ?? [])
   return assignment
-    ? { ...assignment, teacher: { state, document } }
+    ? { ...assignment, teacher: { state: handedOut, document } }
     : refuse('It names no challenge or repair exercise: open one, and copy the link from Share.')
 }
 
@@ -150,9 +154,12 @@ async function markOne(
     solution,
     changes,
     holds: unchanged ? fitting : other,
-    review: isTooSlow
-      ? ['This answer may be right, and needs a teacher’s mark.']
-      : [doubt ?? []].flat(),
+    review: [
+      ...(isTooSlow
+        ? ['This answer may be right, and needs a teacher’s mark.']
+        : [doubt ?? []].flat()),
+      ...(!unchanged && hasWork ? [CHANGED] : []),
+    ],
   }
   if (hasWork || !met) return result
   const review = ['The task passes as it was handed out.']

@@ -38,10 +38,39 @@ function runOfDraft({ inputs }: LinkState, challenge: AnnotatedChallenge): Annot
 const hasGoal = ({ goal, violates, value }: AnnotatedChallenge): boolean =>
   goal.trim() !== '' && (violates !== undefined || value.trim() !== '')
 
+/** A challenge of an earlier release gets its purpose when it is written again. It is for credit if it hid “Show me”. */
+export function withPurpose({ showMe, ...challenge }: AnnotatedChallenge): AnnotatedChallenge {
+  return { ...challenge, purpose: challenge.purpose ?? (showMe === false ? 'credit' : 'practice') }
+}
+
+/** In the schema's order, which a decoded link has, so that the author's page and every link give the same students' link. */
+const PUBLIC_FIELDS = [
+  'purpose',
+  'goal',
+  'hint',
+  'showMe',
+  'faults',
+  'actions',
+  'violates',
+  'orAssumptionFails',
+  'metric',
+  'is',
+  'value',
+  'fixesSeed',
+] as const satisfies readonly (keyof AnnotatedChallenge)[]
+
 function withoutPrivateFields(written: AnnotatedChallenge): AnnotatedChallenge {
-  const { id, trial, ...challenge } = written
-  const { explanation, ...task } = challenge
-  return challenge.purpose === 'credit' ? task : challenge
+  const explanation = written.purpose === 'credit' ? [] : (['explanation'] as const)
+  const kept = [...PUBLIC_FIELDS, ...explanation].filter((key) => written[key] !== undefined)
+  return Object.fromEntries(kept.map((key) => [key, written[key]])) as AnnotatedChallenge
+}
+
+/** A teacher's challenge takes the place of its scenario's own, whose answers may also be its answer. */
+function withoutAnswers(link: LinkState): LinkState {
+  const { document } = link
+  if (!document?.challenges) return link
+  const challenges = document.challenges.map(({ solution, explanation, ...task }) => task)
+  return { ...link, document: { ...document, challenges } }
 }
 
 /** Only “Show me” reads the `solution` of a challenge in a scenario file, so it is left out where that is hidden. */
@@ -63,18 +92,19 @@ export function challengeForStudents(given: LinkState): LinkState {
   const link = withoutHiddenSolutions(given)
   const written = link.annotation
   if (!written?.challenge) return link
-  const run = written.run ?? runOfDraft(link, written.challenge)
-  if (!hasGoal(written.challenge)) return atStart(link, run)
+  const { switches, seed, interventions, ...rest } =
+    written.run ?? runOfDraft(link, written.challenge)
   // A challenge of an earlier release may hold its author's faults, and the steps of the lesson that it began as.
-  const annotation = {
-    title: written.title,
-    steps: [],
-    takeaway: '',
-    challenge: withoutPrivateFields(written.challenge),
-    run: { ...run, interventions: run.interventions.filter(isTyped) },
+  const run = { switches, seed, interventions: interventions.filter(isTyped), ...horizonOf(rest) }
+  if (!hasGoal(written.challenge)) return atStart(link, run)
+  const challenge = withoutPrivateFields(
+    written.run ? written.challenge : withPurpose(written.challenge),
+  )
+  const annotation = { title: written.title, steps: [], takeaway: '', challenge, run }
+  if (!written.run || written.challenge.id !== undefined) {
+    const start = atStart(withoutAnswers(link), { ...run, switches: {} })
+    return { ...start, annotation, challenge: 'challenge' }
   }
-  if (!written.run || written.challenge.id !== undefined)
-    return { ...atStart(link, { ...run, switches: {} }), annotation, challenge: 'challenge' }
   // Fields have only been removed, so an equal length means that none was, whatever their order.
   const isWhole = JSON.stringify(annotation).length === JSON.stringify(written).length
   return isWhole ? link : { ...link, annotation }

@@ -8,12 +8,12 @@ import { orRefused } from '../../document/refusal.ts'
 import { type AnnotatedChallenge, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
 import { challengeTextWarnings } from '../../experiment/warnings/rule-texts.ts'
 import { budgetProblems } from '../../search/results/challenge.ts'
-import { isGiven } from '../../share/students-challenge.ts'
+import { isGiven, withPurpose } from '../../share/students-challenge.ts'
 import { ACTION_TABLE, type ActionInfo } from '../../trace/actions.ts'
 import type { ActionName } from '../../trace/kinds.ts'
 import { VerdictBox } from '../challenge/challenge-pane.tsx'
 import { Button } from '../controls/button.tsx'
-import { NumberField, TextField } from '../controls/fields.tsx'
+import { NumberField, SelectField, TextField } from '../controls/fields.tsx'
 import { useApp } from '../store/context.ts'
 import { GoalFields } from './goal-fields.tsx'
 import { whyNotReached } from './goals.ts'
@@ -26,6 +26,7 @@ interface Props {
 
 export function ChallengeForm({ challenge, onChange }: Props): ReactElement {
   const { actions } = challenge
+  const isForCredit = withPurpose(challenge).purpose === 'credit'
   const edit = (changes: Partial<AnnotatedChallenge>): void =>
     onChange({ ...challenge, ...changes })
   return (
@@ -71,8 +72,9 @@ export function ChallengeForm({ challenge, onChange }: Props): ReactElement {
         maxLength={TEXT_LIMITS.sentence}
         onChange={(hint) => edit({ hint })}
       />
+      <PurposeField challenge={challenge} onChange={onChange} />
       <TextField
-        label="Explanation, shown once it is solved (optional)"
+        label={`Explanation, ${isForCredit ? 'kept from students' : 'shown once it is solved'} (optional)`}
         rows={2}
         value={challenge.explanation ?? ''}
         maxLength={TEXT_LIMITS.prose}
@@ -86,26 +88,30 @@ export function ChallengeForm({ challenge, onChange }: Props): ReactElement {
         />
         Allow only this run’s seed
       </label>
-      <ShowMeSwitch challenge={challenge} onChange={onChange} />
       <Trial challenge={challenge} onChange={onChange} />
     </>
   )
 }
 
-function ShowMeSwitch({ challenge, onChange }: Props): ReactElement {
+const PURPOSES = [
+  ['credit', 'For credit'],
+  ['practice', 'For practice'],
+] as const
+
+function PurposeField({ challenge, onChange }: Props): ReactElement {
+  const { purpose = 'credit' } = withPurpose(challenge)
   return (
     <div>
-      <label className="tick">
-        <input
-          type="checkbox"
-          checked={challenge.showMe !== false}
-          onChange={({ target }) => onChange({ ...challenge, showMe: target.checked })}
-        />
-        Offer Show me
-      </label>
+      <SelectField
+        label="Purpose"
+        value={purpose}
+        options={PURPOSES}
+        onChange={(chosen) => onChange({ ...challenge, purpose: chosen })}
+      />
       <p className="form-note">
-        For assessed work, switch it off and write no explanation, since the link holds that. To
-        mark the students’ links, choose More, then Mark a class.
+        {purpose === 'credit'
+          ? 'Students get neither Show me nor your explanation, and cannot edit the challenge.'
+          : 'Students get Show me, which searches for a solution, and your explanation.'}
       </p>
     </div>
   )

@@ -1,6 +1,6 @@
 /** Where a teacher writes a challenge about the run on screen. */
 
-import type { ReactElement } from 'react'
+import { type ReactElement, useEffect } from 'react'
 import { lessonOfDraft } from '../../document/annotation/annotated-runs.ts'
 import { applyFinishedParts } from '../../document/annotation/unfinished-steps.ts'
 import { type Annotation, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
@@ -12,6 +12,7 @@ import { draftOf } from '../store/scenario.ts'
 import { finishDraft } from '../store/story/annotating.ts'
 import { Done } from '../story/done.tsx'
 import { ChallengeForm } from './challenge-form.tsx'
+import { deleteChallenge, editChallenge, storeChangedRuns } from './stored-challenges.ts'
 
 /** A draft of steps opens as its lesson, unless that is invalid. Its words can then still be read and copied. */
 function RefusedDraft({ draft }: { readonly draft: Annotation }): ReactElement | null {
@@ -37,19 +38,23 @@ export function DraftPane(): ReactElement | null {
   const store = useAppStore()
   const draft = useApp(draftOf)
   const title = useApp((s) => s.document?.title)
+  useEffect(() => storeChangedRuns(store), [store])
   if (!draft) return null
   if (!draft.challenge) return <RefusedDraft draft={draft} />
   const { challenge, ...lesson } = draft
-  const edit = (changes: Partial<Annotation>): void =>
-    store.setState({ annotation: { ...draft, ...changes } })
+  const edit = (changes: Partial<Annotation>): void => editChallenge(store, changes)
   /** A draft of an earlier release may also have steps, which `annotation` then opens. */
   const discard = (annotation: Annotation | null): void => {
     const { document, authored, inputs, cursor, openRun, notify } = store.getState()
     if (!document || !inputs) return
     const opening = { document, authored, inputs, cursor }
+    const restore = deleteChallenge(store.getState())
     openRun({ ...opening, annotation })
-    const undo = { label: 'Undo', run: () => openRun({ ...opening, annotation: draft }) }
-    notify({ sentence: 'The challenge was discarded.', action: undo })
+    const undo = (): void => {
+      restore()
+      openRun({ ...opening, annotation: draft })
+    }
+    notify({ sentence: 'The challenge is deleted.', action: { label: 'Undo', run: undo } })
   }
   return (
     <div className="pane-content form">
@@ -68,7 +73,7 @@ export function DraftPane(): ReactElement | null {
           Try it as a student
         </Button>
         <Button look="line" onClick={() => discard(null)}>
-          Discard the draft
+          Delete the challenge
         </Button>
       </div>
       {lesson.steps.length > 0 ? (

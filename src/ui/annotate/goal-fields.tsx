@@ -2,6 +2,7 @@
 
 import { type ReactElement, useMemo, useState } from 'react'
 import { type AnnotatedChallenge, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
+import { isGiven } from '../../share/students-challenge.ts'
 import { isMetricError } from '../../trace/script.ts'
 import { Button } from '../controls/button.tsx'
 import { SelectField } from '../controls/fields.tsx'
@@ -22,13 +23,15 @@ export function GoalFields({ challenge, onChange }: Props): ReactElement {
   const metrics = useMetrics()
   const document = useApp((s) => s.document)
   const checks = useApp((s) => s.run?.setup.checks) ?? []
+  const isTried = useApp((s) => s.inputs?.interventions.some((each) => !isGiven(challenge, each)))
   const { violates, orAssumptionFails, ...plain } = challenge
   const choose = (key: string): void => {
     const id = key.slice(key.indexOf(':') + 1)
     if (key.startsWith(CHECK)) onChange({ ...plain, violates: id })
     else if (key.startsWith(CHECK_OR_ASSUMPTION))
       onChange({ ...plain, violates: id, orAssumptionFails: true })
-    else onChange({ ...plain, metric: key, value: typedValue(metrics.values[key]) })
+    // The result of a run without faults is no goal, because every student would have reached it already.
+    else onChange({ ...plain, metric: key, value: isTried ? typedValue(metrics.values[key]) : '' })
   }
   // The invariants of a Python protocol have no assumptions.
   const hasAssumptions = document?.protocol === undefined

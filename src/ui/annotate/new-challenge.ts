@@ -17,10 +17,10 @@ export function budgetFor(
 export function newChallenge({ document, inputs, run }: AppState): AnnotatedChallenge {
   const { options, values } = metricChoices(document?.metrics, run?.summary?.metrics)
   const metric = options[0]?.[0] ?? 'none'
-  const blank = { goal: '', hint: '', metric, value: typedValue(values[metric]) }
+  const blank = { purpose: 'credit', goal: '', hint: '', metric, is: '=' } as const
   const faults = inputs?.interventions.filter((what) => !isTyped(what)) ?? []
-  if (faults.length === 0) return { ...blank, is: '!=', faults: 1, actions: ['lose', 'crash'] }
-  const solved = { ...blank, is: '=', ...budgetFor(faults) } as const
+  if (faults.length === 0) return { ...blank, value: '', faults: 1, actions: ['lose', 'crash'] }
+  const solved = { ...blank, value: typedValue(values[metric]), ...budgetFor(faults) }
   const violation = run?.summary?.violations[0]
   if (violation) return { ...solved, violates: violation.check }
   const limit = run?.summary?.limits?.find((each) => each.limit !== NOT_EVALUABLE)

@@ -28,7 +28,7 @@ import type { AppState } from '../store/app-state.ts'
 import { awaitsExplanation, explanationHere, isAtResult } from '../store/changes/experiment.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { hasSuccessor, openSuccessor, successorLabel } from '../store/modes/left-pages.ts'
-import { challengeHere, draftOf } from '../store/scenario.ts'
+import { challengeHere, draftOf, isAuthorsChallenge } from '../store/scenario.ts'
 import { partBeside } from '../store/story/lecture-part.ts'
 import { AnnounceText } from '../story/announce.tsx'
 import { Done } from '../story/done.tsx'
@@ -174,6 +174,7 @@ export function VerdictBox({ document, challenge, explain }: VerdictProps): Reac
   const refused = useApp((s) => s.refused)
   const isWithheld = useApp(withholdsVerdict)
   const isDraft = useApp((s) => draftOf(s) !== null)
+  const isAuthor = useApp(isAuthorsChallenge)
   const verdict = useVerdict({ document, challenge, explain })
   const box = useRef<HTMLDivElement>(null)
   const announced = useRef<unknown>(null)
@@ -202,7 +203,8 @@ export function VerdictBox({ document, challenge, explain }: VerdictProps): Reac
     : goalReached
       ? ['✕', 'Goal reached, but against the rules']
       : ['○', 'Not solved']
-  const remark = met && !isDraft ? ['To hand in your solution, copy this page’s link.'] : problems
+  const remark =
+    met && !isDraft && !isAuthor ? ['To hand in your solution, copy this page’s link.'] : problems
   const summary = [`${faultsUsed} of ${count(challenge.budget.faults, 'fault')} used.`, ...remark]
   const unmet = conditions.flatMap(({ met, says }) => (met ? [] : `Not met: ${withoutMarks(says)}`))
   const isTried = met || !!run?.inputs.interventions.length

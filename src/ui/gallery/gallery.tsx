@@ -22,6 +22,9 @@ import './gallery-sizes.css'
 
 const VERSION = `Version ${import.meta.env.VERSION}`
 const Results = part(() => import('./results.tsx').then((module) => module.loadResults()))
+const OwnChallenges = part(() =>
+  import('../annotate/own-challenges.tsx').then((module) => module.OwnChallenges),
+)
 
 export function Gallery(): ReactElement {
   const query = useGallery((state) => state.query)
@@ -53,6 +56,7 @@ export function Gallery(): ReactElement {
           {welcomes ? <CourseOutline /> : null}
           <Filters />
         </section>
+        {tasks === 'challenges' && !searching ? <OwnChallenges /> : null}
         {searching ? <Results query={query} keeps={keeps} tasks={tasks} /> : shelves}
       </main>
       <footer className="wrap gallery-footer">

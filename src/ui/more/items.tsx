@@ -1,6 +1,8 @@
 /** The entries of the More menu, in groups. */
 import type { ReactElement } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
+import { encodeWith } from '../../share/link-text.ts'
+import { challengeForStudents } from '../../share/students-challenge.ts'
 import { newChallenge } from '../annotate/new-challenge.ts'
 import { Button } from '../controls/button.tsx'
 import { isNarrowWindow } from '../controls/use-narrow.ts'
@@ -14,12 +16,13 @@ import { FILES, fileStem } from '../share/files.ts'
 import type { Store } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { onlyTab } from '../store/inside/level-here.ts'
-import { linkOf } from '../store/links/link.ts'
+import { loadedCarrier } from '../store/links/carrier.ts'
+import { linkOf, linkStateOf } from '../store/links/link.ts'
 import { useWordsOpen } from '../store/pictures/words-open.ts'
 import { hasWire, hasWireTab } from '../store/runs/on-screen.ts'
 import { whenReady } from '../store/runs/when-ready.ts'
-import { draftOf, isRound, showsCode } from '../store/scenario.ts'
-import { draftChallenge } from '../store/story/annotating.ts'
+import { draftOf, isAssessed, isAuthorsChallenge, isRound, showsCode } from '../store/scenario.ts'
+import { draftChallenge, finishDraft } from '../store/story/annotating.ts'
 import { hasUnseenSuggestions } from '../story/suggestions.tsx'
 
 /** False if it does not apply. */
@@ -62,11 +65,26 @@ function runItems(state: Store): Item[] {
   ]
 }
 
+/** The marking page has this link in its address, so it is the students' edition. */
+function linkToMark(state: Store): string {
+  const { document, inputs } = state
+  if (!document || !inputs) return ''
+  const link = linkStateOf({ ...state, document, inputs, lecture: null })
+  return encodeWith(loadedCarrier(), challengeForStudents(link))
+}
+
+function challengeLabel(state: Store): string {
+  if (!state.annotation?.challenge) return 'Make a challenge'
+  return isAuthorsChallenge(state) ? 'Edit your challenge' : 'Edit this challenge'
+}
+
 function teachingItems(store: StoreApi<Store>): Item[] {
   const state = store.getState()
   if (state.embed) return []
   if (state.presenting) return [['Share, with a QR code', () => state.show('share')]]
-  const link = (): string => linkOf({ ...state, lecture: null })
+  const mark = (): void => {
+    if (finishDraft(store)) state.openMarking(linkToMark(store.getState()))
+  }
   const showOutline = (): void => store.setState({ showsOutline: true })
   const editCopy = (): Promise<void> => editLecture(store, { says: '' }).then(showOutline)
   const isOwnLecture = useLecture
@@ -81,8 +99,9 @@ function teachingItems(store: StoreApi<Store>): Item[] {
     offersOutline(state) && !hasRoomForOutline() && ['Outline', showOutline],
     isFinished && hasAuthor && !isOwnLecture && ['Edit a copy', editCopy],
     isFinished &&
-      !isRound(state) && [
-        state.annotation?.challenge ? 'Edit your challenge' : 'Make a challenge',
+      !isRound(state) &&
+      !isAssessed(state) && [
+        challengeLabel(state),
         () => whenReady(store, () => draftChallenge(store, newChallenge(store.getState()))),
       ],
     isFinished &&
@@ -90,8 +109,8 @@ function teachingItems(store: StoreApi<Store>): Item[] {
         addsAllPages(state) ? 'Add all pages to your lecture' : 'Add to your lecture',
         () => addToCurrentLecture(store),
       ],
-    isFinished && ['Open in the editor', edit],
-    isAssignment && ['Mark a class', () => state.openMarking(link())],
+    isFinished && !isAssessed(state) && ['Open in the editor', edit],
+    (isAssignment || isAuthorsChallenge(state)) && ['Mark a class', mark],
   ]
 }
 

@@ -152,7 +152,8 @@ export function CheckBar({
   children,
 }: {
   readonly check: CheckState | null
-  readonly onCheck: () => void
+  /** Null where Check is not offered. */
+  readonly onCheck: (() => void) | null
   /** A further note on a clean result. */
   readonly coverage?: ReactNode
   readonly children: ReactNode
@@ -161,9 +162,11 @@ export function CheckBar({
   return (
     <>
       <div className="check-bar">
-        <Button look={isRunning ? 'line' : 'solid'} onClick={isRunning ? cancelCheck : onCheck}>
-          {isRunning ? 'Cancel' : 'Check'}
-        </Button>
+        {onCheck ? (
+          <Button look={isRunning ? 'line' : 'solid'} onClick={isRunning ? cancelCheck : onCheck}>
+            {isRunning ? 'Cancel' : 'Check'}
+          </Button>
+        ) : null}
         <p role="status" aria-label="Result">
           {check && check.status !== 'found' ? <Result check={check} /> : children}
         </p>

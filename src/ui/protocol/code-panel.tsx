@@ -32,6 +32,7 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { closeAccount } from '../store/modes/account.ts'
 import { runOf } from '../store/pictures/selected-run.ts'
 import { isReady } from '../store/runs/when-ready.ts'
+import { maySearch } from '../store/scenario.ts'
 import { OtherPane } from '../story/lesson-panel.tsx'
 import { MapPane } from '../story/panels.tsx'
 import { PlaceSwitch } from '../story/place-switch.tsx'
@@ -61,6 +62,7 @@ export function CodePanel(): ReactElement {
   useEffect(() => closeCode, [])
   const goTo: CodeHandle['goTo'] = (place) => code.current?.goTo(place)
   const check = (): void => {
+    if (!maySearch(store.getState())) return
     if (loadCode(store)) startCheck(store)
     else goTo(useCode.getState().problem ?? { line: 1 })
   }
@@ -159,6 +161,7 @@ function Results({
     (s) => isReady(s) && s.waiting.length === 0 && !isExplaining(s) && !isMapping(s),
   )
   const playing = useApp((s) => s.playing)
+  const offersCheck = useApp(maySearch)
   const latest = useCheck()
   const check = isLoaded ? latest : null
   const found =
@@ -175,7 +178,7 @@ function Results({
     >
       <CheckBar
         check={check}
-        onCheck={onCheck}
+        onCheck={offersCheck ? onCheck : null}
         coverage={<LinesNeverRun check={check} goTo={goTo} />}
       >
         {problem ? (
@@ -191,7 +194,9 @@ function Results({
       {problem && hasDocument ? (
         <p className="check-note">The picture shows the last version that ran.</p>
       ) : null}
-      {isLoaded && !check && run?.summary && failureOf(run).record === NONE ? <NearbyNote /> : null}
+      {offersCheck && isLoaded && !check && run?.summary && failureOf(run).record === NONE ? (
+        <NearbyNote />
+      ) : null}
       {pane === 'story' ? (
         <PlaceOfCode goTo={goTo} found={found} />
       ) : (

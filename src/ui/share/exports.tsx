@@ -8,6 +8,7 @@ import { saveLecture } from '../lecture/lecture-file.ts'
 import { IS_FULL_SITE, useOffline } from '../loading/offline.ts'
 import { canMap, showsMap } from '../store/changes/what-if.ts'
 import { useAppStore } from '../store/context.ts'
+import { isAssessed } from '../store/scenario.ts'
 import { iframeCode } from './addresses.ts'
 import { CopyField } from './copy-field.tsx'
 import { lectureHere } from './deck/deck-contents.ts'
@@ -99,7 +100,7 @@ export function Exports({ page, url, isOpen }: Props): ReactElement {
       <p className="share-warning">{omittedFromFile(getState())}</p>
       <div className="row">
         <h3>Scenario</h3>
-        {button(`Save the ${subject} as a file`, save('json'))}
+        {isAssessed(getState()) ? null : button(`Save the ${subject} as a file`, save('json'))}
         {lecture &&
           button(
             'Save the lecture as a file',

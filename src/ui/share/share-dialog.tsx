@@ -12,6 +12,7 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { forHandingIn, linkOf, linkStateOf } from '../store/links/link.ts'
 import { readPreference, writePreference } from '../store/memory.ts'
 import { isAtTakeaway } from '../store/modes/mode.ts'
+import { isAuthorsChallenge } from '../store/scenario.ts'
 import { mainInputs } from '../store/story/step-runs.ts'
 import { pageAddress, parseBase, type Reach, reachOf } from './addresses.ts'
 import { CopyField } from './copy-field.tsx'
@@ -69,9 +70,18 @@ function startContents(state: AppState): string {
   return `The link holds ${held}, and opens it at its start.${omitted}`
 }
 
+function challengeContents({ annotation }: AppState): string {
+  const help =
+    annotation?.challenge?.purpose === 'credit'
+      ? 'It is for credit, so it has neither your explanation nor Show me.'
+      : 'It is for practice, so it has your explanation and Show me.'
+  return `The link holds your challenge, without the faults that you have added. ${help} ${LATER_EDITS}`
+}
+
 export function linkContents(state: AppState, isFromStart: boolean, isPage: boolean): string {
   if (state.lecture && isFromStart)
     return `The link holds the whole lecture, and opens it at its first page. ${LATER_EDITS}`
+  if (isAuthorsChallenge(state)) return challengeContents(state)
   const faults = state.inputs?.interventions ?? []
   const fits = fitsLink(faults)
   const problem = fits ? '' : `${tooManyFaults(faults)} `

@@ -120,3 +120,23 @@ export function writePreference(key: string, value: string): void {
     // The page works without.
   }
 }
+
+export function removePreference(key: string): void {
+  try {
+    localStorage.removeItem(`one-machine.${key}`)
+  } catch {
+    // Nothing was stored.
+  }
+}
+
+/** The keys of the stored preferences that begin with `prefix`. */
+export function preferenceKeys(prefix: string): string[] {
+  try {
+    const keys = Array.from({ length: localStorage.length }, (_, i) => localStorage.key(i) ?? '')
+    return keys.flatMap((key) =>
+      key.startsWith(`one-machine.${prefix}`) ? key.slice('one-machine.'.length) : [],
+    )
+  } catch {
+    return []
+  }
+}

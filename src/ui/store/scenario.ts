@@ -24,6 +24,17 @@ export const isRound = ({ base, annotation }: Pick<AppState, 'base' | 'annotatio
 export const challengeHere = ({ document, challenge }: AppState): Challenge | undefined =>
   document?.challenges?.find(({ id }) => id === challenge)
 
+/** Whether the challenge is a teacher's own edition, which may be a draft. */
+export const isAuthorsChallenge = ({ annotation }: AppState): boolean =>
+  annotation?.challenge?.id !== undefined
+
+/** Students cannot edit a challenge for credit, nor take it to the editor, where they could turn “Show me” on. */
+export const isAssessed = (state: AppState): boolean =>
+  state.annotation?.challenge?.purpose === 'credit' && !isAuthorsChallenge(state)
+
+/** Whether the page may search for faults, as “Show me” and Check do. */
+export const maySearch = (state: AppState): boolean => challengeHere(state)?.showMe !== false
+
 /** A protocol without a story shows only its code. */
 export const isOnlyCode = (state: AppState): boolean =>
   state.document?.protocol !== undefined && state.document.story.length === 0 && hasStory(state)

@@ -8,15 +8,14 @@ import { horizonOf } from '../../../document/horizon.ts'
 import { changedParameters } from '../../../document/parameters.ts'
 import type { AnnotatedChallenge, Annotation } from '../../../document/schema/annotation-schema.ts'
 import { budgetProblems, judge } from '../../../search/results/challenge.ts'
-import { isGiven } from '../../../share/students-challenge.ts'
-import type { Intervention, RunInputs } from '../../../trace/run-inputs.ts'
+import { isGiven, withPurpose } from '../../../share/students-challenge.ts'
+import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { withAnnotation } from '../links/link.ts'
 import { inStory } from '../modes/bookmark.ts'
 import { draftOf } from '../scenario.ts'
 
-/** The faults with which a finished challenge was tried. They are not in its link, but Edit brings them back. */
-const trialFaults = new WeakMap<Annotation, readonly Intervention[]>()
+export const newChallengeId = (): string => Math.random().toString(36).slice(2, 10) || 'challenge'
 
 /** The run on screen, as inputs of the scenario that a teacher's lesson or challenge builds on. */
 export function inputsOfBase(state: AppState, inputs: RunInputs): RunInputs {
@@ -30,26 +29,21 @@ export function inputsOfBase(state: AppState, inputs: RunInputs): RunInputs {
   }
 }
 
-/** Opens the form of the teacher's challenge on screen, or else of `challenge`, on the run on screen. */
-export function draftChallenge(store: StoreApi<Store>, challenge: AnnotatedChallenge): void {
+/** Opens the form of the teacher's challenge on screen, or else of `blank`, on the run on screen. A students' edition opens as a copy. */
+export function draftChallenge(store: StoreApi<Store>, blank: AnnotatedChallenge): void {
   const state = store.getState()
   const { document, authored } = state.base ?? state
   const { inputs, cursor } = inStory(state)
   if (!document || !inputs) return
-  const own = state.annotation?.challenge && state.annotation
-  const { run, ...annotation }: Annotation = own || {
-    title: '',
-    steps: [],
-    takeaway: '',
-    challenge,
-  }
-  const interventions = own && trialFaults.get(own)
+  const own = state.annotation?.challenge ? state.annotation : null
+  const { run, ...annotation }: Annotation = own ?? { title: '', steps: [], takeaway: '' }
+  const { trial, id = newChallengeId(), ...challenge } = withPurpose(own?.challenge ?? blank)
   state.openRun({
     document,
     authored,
-    annotation,
+    annotation: { ...annotation, challenge: { ...challenge, id } },
     inputs: own
-      ? { ...annotatedInputs(inputs, run), ...(interventions && { interventions }) }
+      ? { ...annotatedInputs(inputs, run), ...(trial && { interventions: trial }) }
       : inputsOfBase(state, inputs),
     cursor,
   })
@@ -74,11 +68,16 @@ export function finishDraft(store: StoreApi<Store>): boolean {
   const { challenge } = draft
   if (!challenge) return refuse('Keep this run first, or cancel the correction.')
   const given = inputs.interventions.filter((each) => isGiven(challenge, each))
-  const annotation = { ...draft, run: { ...annotatedRun(document, inputs), interventions: given } }
+  const solution = inputs.interventions.filter((each) => !given.includes(each))
+  const trial = solution.length > 0 && { trial: inputs.interventions }
+  const annotation = {
+    ...draft,
+    challenge: { ...withPurpose(challenge), ...trial },
+    run: { ...annotatedRun(document, inputs), interventions: given },
+  }
   const result = withAnnotation({ document, authored }, annotation)
   if (!result.ok) return refuse(result.sentence)
   const { source } = result
-  const solution = inputs.interventions.filter((each) => !given.includes(each))
   const isStudentsRun = state.run?.inputs === inputs && solution.length === 0
   if (isStudentsRun && isReachedAlready(state, source.document))
     return refuse('Challenge: the goal is reached without any fault, so there is nothing to solve.')
@@ -86,7 +85,6 @@ export function finishDraft(store: StoreApi<Store>): boolean {
   const [broken] = own ? budgetProblems(own, solution) : []
   if (broken)
     return refuse(`Challenge: your own faults break its rules. ${broken} Allow or remove them.`)
-  trialFaults.set(annotation, inputs.interventions)
   // Students start in the Diagram, whichever tab the teacher used last.
   const start = { inputs: defaultInputs(source.document), tab: 'diagram' } as const
   state.openRun({ ...source, ...start, challenge: own?.id ?? null })

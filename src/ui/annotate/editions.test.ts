@@ -1,0 +1,242 @@
+// A teacher writes a challenge with secrets in it. Students find none of them, and the teacher loses none.
+
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { readClassList } from '../../marking/class-list.ts'
+import { markClass, openAssignment } from '../../marking/mark.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { decodeLink, encodeLink } from '../../share/link.ts'
+import { challengeForStudents } from '../../share/students-challenge.ts'
+import { pageUser, userOf } from '../../testing/page/page-user.ts'
+import { simulator } from '../../testing/samples/class-lists.ts'
+import { ChallengePane } from '../challenge/challenge-pane.tsx'
+import { Items } from '../more/items.tsx'
+import { linkOf, linkStateOf } from '../store/links/link.ts'
+import { draftChallenge, finishDraft } from '../store/story/annotating.ts'
+import { newChallenge } from './new-challenge.ts'
+import { OwnChallenges } from './own-challenges.tsx'
+import {
+  BOTH_KEPT,
+  deleteChallenge,
+  editChallenge,
+  NOT_STORED,
+  storeChangedRuns,
+  storedChallenges,
+} from './stored-challenges.ts'
+
+const CRASH = { time: 120_123_456, action: 'crash', target: 'C' }
+const SECRETS = /SECRET|120123456|"trial"/
+const WRITTEN = {
+  goal: 'Block them.',
+  metric: 'participantState',
+  value: 'in-doubt',
+  explanation: 'SECRET',
+}
+
+const items = new Map()
+let isFull = false
+beforeEach(() => {
+  items.clear()
+  isFull = false
+  vi.stubGlobal('matchMedia', () => ({ matches: false }))
+  vi.stubGlobal('localStorage', {
+    getItem: (key) => items.get(key) ?? null,
+    setItem: (key, value) => {
+      if (isFull) throw new Error('The quota is exceeded.')
+      items.set(key, value)
+    },
+    removeItem: (key) => items.delete(key),
+    key: (index) => [...items.keys()][index],
+    get length() {
+      return items.size
+    },
+  })
+})
+afterEach(() => vi.unstubAllGlobals())
+
+function withForm(user) {
+  const { store, state, act } = user
+  storeChangedRuns(store)
+  return {
+    ...user,
+    edit: () => act((s) => draftChallenge(store, newChallenge(s))),
+    type: (fields) =>
+      editChallenge(store, { challenge: { ...state().annotation.challenge, ...fields } }),
+    finish: () => act(() => expect(finishDraft(store), state().notice?.sentence).toBe(true)),
+    forStudents: () => encodeLink(challengeForStudents(linkStateOf(state()))),
+    more: () => user.text(Items),
+  }
+}
+
+async function author(fields = {}) {
+  const user = withForm(await userOf('two-phase-commit'))
+  await user.edit()
+  user.type({ ...WRITTEN, ...fields })
+  await user.act((s) => s.intervene(CRASH))
+  return user
+}
+
+async function reader(link) {
+  const user = withForm(pageUser())
+  await user.follow(link)
+  return user
+}
+
+const contentsOf = (link) => JSON.stringify(decodeLink(link).state)
+const stored = () => storedChallenges().map(({ link }) => decodeLink(link).state)
+const storedHints = () => stored().map(({ annotation }) => annotation.challenge.hint)
+
+async function answerTo(link) {
+  const student = await reader(link)
+  await student.act((s) => s.intervene({ ...CRASH, time: 121e6 }))
+  return student.forStudents()
+}
+
+async function marksOf(task, ...links) {
+  const list = ['Name,Link', ...links.map((link, i) => `Student ${i},${link}`)].join('\n')
+  const { submissions } = readClassList(list, { task })
+  return markClass(await openAssignment(task, simulator), submissions, { simulator, site: '' })
+}
+
+test('a draft, a finished challenge and its author’s attempt give students the same link, without secrets', async () => {
+  const teacher = await author()
+  const links = [teacher.forStudents()]
+  await teacher.finish()
+  links.push(teacher.forStudents())
+  await teacher.act((s) => s.intervene(CRASH))
+  const own = linkOf(teacher.state())
+  links.push(teacher.forStudents(), encodeLink(challengeForStudents(decodeLink(own).state)))
+  expect(contentsOf(own)).toMatch(/SECRET/)
+  expect(new Set(links).size).toBe(1)
+  expect(contentsOf(links[0])).not.toMatch(SECRETS)
+  expect(JSON.stringify(teacher.state().document)).not.toMatch(SECRETS)
+  const { state } = decodeLink(await answerTo(links[0]))
+  expect(state.inputs.interventions).toHaveLength(1)
+  expect(challengeForStudents(state)).toBe(state)
+})
+
+test('a draft without a goal gives students only its scenario', async () => {
+  const teacher = await author({ goal: '' })
+  const { annotation, inputs } = decodeLink(teacher.forStudents()).state
+  expect([annotation, inputs.interventions]).toEqual([undefined, []])
+})
+
+test('the answers in a scenario file stay out of a challenge without Show me', async () => {
+  const lesson = libraryDocument('two-phase-commit')
+  const challenges = [{ ...lesson.challenges[0], showMe: false, solution: [CRASH] }]
+  const teacher = withForm(pageUser())
+  await teacher.open({ ...lesson, challenges }, { authored: true })
+  expect(contentsOf(teacher.forStudents())).not.toMatch(SECRETS)
+  await teacher.edit()
+  teacher.type(WRITTEN)
+  const [task] = decodeLink(teacher.forStudents()).state.document.challenges
+  expect([task.solution, task.explanation]).toEqual([undefined, undefined])
+})
+
+test.each([
+  ['credit', false],
+  ['practice', true],
+])('for %s, students get Show me, the explanation and the editors: %s', async (purpose, helps) => {
+  const teacher = await author(helps ? { purpose } : {})
+  const student = await reader(await answerTo(teacher.forStudents()))
+  const page = student.text(ChallengePane) + student.more()
+  expect(page).toContain('✓ Solved')
+  expect(page).not.toMatch(/Edit your challenge|Make a challenge/)
+  for (const help of ['Show me', 'SECRET', 'Edit this challenge', 'Open in the editor'])
+    expect(page.includes(help), help).toBe(helps)
+})
+
+test('a new challenge is not solved without a fault', async () => {
+  const teacher = withForm(await userOf('two-phase-commit'))
+  await teacher.edit()
+  teacher.type({ ...WRITTEN, value: 'aborted' })
+  await teacher.finish()
+  expect(teacher.text(ChallengePane)).toContain('Not solved')
+})
+
+test('either of the teacher’s links gives the same marks, and another version needs review', async () => {
+  const teacher = await author()
+  await teacher.finish()
+  const [own, handedOut] = [linkOf(teacher.state()), teacher.forStudents()]
+  await teacher.edit()
+  teacher.type({ purpose: 'practice' })
+  const practice = teacher.forStudents()
+  const answers = [await answerTo(handedOut), await answerTo(practice), handedOut]
+  const marks = await marksOf(own, ...answers)
+  expect(await marksOf(handedOut, ...answers)).toEqual(marks)
+  expect(marks).toMatchObject([
+    { met: true, definitionChanged: false, review: '' },
+    { met: true, definitionChanged: true, review: expect.stringContaining('another version') },
+    { met: false, review: '' },
+  ])
+  for (const { link } of marks) expect(contentsOf(link)).not.toMatch(SECRETS)
+  expect(await marksOf(practice, answers[0])).toMatchObject([{ met: true, review: '' }])
+})
+
+test('a challenge of an earlier release keeps what it holds, and can be edited', async () => {
+  const { state } = decodeLink((await author({ purpose: 'practice' })).forStudents())
+  const { purpose, ...written } = state.annotation.challenge
+  const challenge = { ...written, showMe: false }
+  const user = await reader(
+    await answerTo(encodeLink({ ...state, annotation: { ...state.annotation, challenge } })),
+  )
+  expect(user.text(ChallengePane)).toContain('SECRET')
+  expect(user.text(ChallengePane)).not.toContain('Show me')
+  expect(user.more()).toContain('Edit this challenge')
+  await user.edit()
+  expect(user.state().annotation.challenge).toMatchObject({ ...WRITTEN, purpose: 'credit' })
+})
+
+test('each edit is stored, with the author’s faults, and the gallery lists it', async () => {
+  const teacher = await author()
+  await teacher.finish()
+  const later = await reader(linkOf(teacher.state()))
+  await later.edit()
+  later.type({ hint: 'Wait.' })
+  expect(stored()).toMatchObject([
+    {
+      annotation: { challenge: { ...WRITTEN, hint: 'Wait.' } },
+      inputs: { interventions: [CRASH] },
+    },
+  ])
+  expect(later.text(OwnChallenges)).toContain('Block them.')
+  const restore = deleteChallenge(later.state())
+  expect(stored()).toEqual([])
+  restore()
+  expect(storedHints()).toEqual(['Wait.'])
+})
+
+test('taking a fault back keeps what has been typed since', async () => {
+  const teacher = await author()
+  teacher.type({ hint: 'Wait.' })
+  await teacher.act((s) => s.undo())
+  expect(teacher.state().annotation.challenge.hint).toBe('Wait.')
+  expect(stored()).toMatchObject([{ inputs: { interventions: [] } }])
+})
+
+test('opening a link stores nothing, and editing another version keeps both', async () => {
+  const teacher = await author({ purpose: 'practice', hint: 'first' })
+  const [earlier, handedOut] = [linkOf(teacher.state()), teacher.forStudents()]
+  teacher.type({ hint: 'second' })
+  const before = new Map(items)
+  await teacher.follow(earlier)
+  deleteChallenge(teacher.state())
+  const student = await reader(handedOut)
+  await student.edit()
+  expect(items).toEqual(before)
+  expect(teacher.state().annotation.challenge.hint).toBe('first')
+  teacher.type({ hint: 'thir' })
+  teacher.type({ hint: 'third' })
+  expect(teacher.state().notice.sentence).toBe(BOTH_KEPT)
+  student.type({ hint: 'copy' })
+  expect(storedHints().sort()).toEqual(['copy', 'second', 'third'])
+})
+
+test('a full storage gets a sentence, and a later edit is stored in the same place', async () => {
+  const teacher = await author()
+  isFull = true
+  teacher.type({ hint: 'first' })
+  expect(teacher.state().notice.sentence).toBe(NOT_STORED)
+  isFull = false
+  teacher.type({ hint: 'second' })
+  expect(storedHints()).toEqual(['second'])
+})
