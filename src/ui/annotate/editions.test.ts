@@ -23,8 +23,8 @@ import {
   storedChallenges,
 } from './stored-challenges.ts'
 
-const CRASH = { time: 120_123_456, action: 'crash', target: 'C' }
-const SECRETS = /SECRET|120123456|"trial"/
+const CRASH = { time: 90_123_456, action: 'crash', target: 'C' }
+const SECRETS = /SECRET|90123456|"trial"/
 const WRITTEN = {
   goal: 'Block them.',
   metric: 'participantState',
@@ -87,7 +87,7 @@ const storedHints = () => stored().map(({ annotation }) => annotation.challenge.
 
 async function answerTo(link) {
   const student = await reader(link)
-  await student.act((s) => s.intervene({ ...CRASH, time: 121e6 }))
+  await student.act((s) => s.intervene({ ...CRASH, time: 91e6 }))
   return student.forStudents()
 }
 
