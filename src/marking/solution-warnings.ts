@@ -11,7 +11,7 @@ import { type Simulator, sentenceOf } from './assignment.ts'
 import { reasonOf } from './challenge.ts'
 
 const READABLE =
-  'Students can read this solution in the file or its link, although “Show me” is hidden. Remove it before you hand out the challenge.'
+  'Students can read this solution in the file, although “Show me” is hidden. Remove it before you hand out the challenge.'
 const IN_NANOSECONDS =
   'Its times are in nanoseconds, so every fault comes in the first millisecond.'
 
