@@ -62,7 +62,10 @@ const PUBLIC_FIELDS = [
 function withoutPrivateFields(written: AnnotatedChallenge): AnnotatedChallenge {
   const explanation = written.purpose === 'credit' ? [] : (['explanation'] as const)
   const kept = [...PUBLIC_FIELDS, ...explanation].filter((key) => written[key] !== undefined)
-  return Object.fromEntries(kept.map((key) => [key, written[key]])) as AnnotatedChallenge
+  const fields: Partial<AnnotatedChallenge> = Object.fromEntries(
+    kept.map((key) => [key, written[key]]),
+  )
+  return fields as AnnotatedChallenge
 }
 
 /** A teacher's challenge takes the place of its scenario's own, whose answers may also be its answer. */
