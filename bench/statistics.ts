@@ -27,12 +27,13 @@ export function goal(
   unit: '×' | ' KB' | ' MB' | ' ms',
   bound: 'at most' | 'at least',
   limit: number,
+  print = row,
 ): void {
   if (!Number.isFinite(value) || (unit === '×' && value <= 0))
     throw new Error(`“${name}” could not be measured.`)
   const isMet = bound === 'at most' ? value <= limit : value >= limit
   const figure = value.toFixed(unit === '×' ? 2 : 0)
-  row(
+  print(
     name,
     `${figure}${unit} (goal: ${bound} ${Number(limit.toFixed(2))}${unit}, ${isMet ? 'met' : 'missed'})`,
   )
@@ -46,6 +47,10 @@ export function ratioRow(name: string, ratio: number): void {
 
 export const limitedRatio = (name: string, ratio: number, limit: number): void =>
   goal(name, ratio, '×', 'at most', limit)
+
+/** Prints a ratio to the last release beside its goal. It is not published, because the next release would outdate it. */
+export const releaseRatio = (name: string, ratio: number, limit: number): void =>
+  goal(name, ratio, '×', 'at most', limit, detail)
 
 /** ms */
 export function time(work: () => void): number {

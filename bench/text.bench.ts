@@ -1,8 +1,7 @@
-/** On a slow line, a page of text until its first picture, against the release's live lesson. Needs a whole build in dist/. */
+/** On a slow line, a page of text until its first picture, against the live lesson. Needs a whole build in dist/. */
 import type { Browser } from '@playwright/test'
 import { readyAt, withBrowser } from './browser.ts'
 import { linksOf, ROUNDS } from './from-link.ts'
-import { baseSite } from './released-site.ts'
 import { limitedRatio, median, row } from './statistics.ts'
 
 const LESSONS = ['two-phase-commit', 'raft-log', 'whole-system', 'ethernet-under-load']
@@ -35,9 +34,8 @@ async function openingMs(
 
 export default function bench(): Promise<void> {
   const ids = process.env.SCENARIOS?.split(',') ?? LESSONS
-  const base = baseSite()
-  return withBrowser(['dist', base.folder, 'dist/lessons'], async (browser, [site, released]) => {
-    const links = await linksOf(browser, released, ids)
+  return withBrowser(['dist', 'dist/lessons'], async (browser, [site]) => {
+    const links = await linksOf(browser, site, ids)
     const ratios: number[] = []
     for (const [i, id] of ids.entries()) {
       const rounds: number[][] = []
@@ -49,7 +47,7 @@ export default function bench(): Promise<void> {
       const [text, live] = [0, 1].map((kind) =>
         Math.round(median(rounds.map((each) => each[kind]))),
       )
-      row(`${id} as text`, `${text} ms (live in ${base.name}: ${live} ms)`)
+      row(`${id} as text`, `${text} ms (live: ${live} ms)`)
       ratios.push(text / live)
     }
     limitedRatio('Text against the live lesson, at worst', Math.max(...ratios), 0.3)

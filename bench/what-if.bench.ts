@@ -8,7 +8,7 @@ import { READING_MS } from './clicks.ts'
 import { firstFrame, openStep } from './first-frame.ts'
 import { linksOf, PAGE } from './from-link.ts'
 import { baseSite } from './released-site.ts'
-import { detail, limitedRatio, median, ratioRow, row } from './statistics.ts'
+import { detail, median, ratioRow, releaseRatio, row } from './statistics.ts'
 
 const LESSONS = ['two-phase-commit', 'paxos', 'whole-system']
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 5)
@@ -28,8 +28,8 @@ export default async function bench(): Promise<void> {
     for (const [lesson, id] of ids.entries()) {
       const now = await furtherKilobytes(browser, links[0][lesson])
       const before = await furtherKilobytes(browser, links[1][lesson])
-      row(`${id}: further bytes after its link`, `${now} KB (${base.name}: ${before} KB)`)
-      limitedRatio(`${id}: further bytes against ${base.name}`, now / before, 1.05)
+      row(`${id}: further bytes after its link`, `${now} KB`)
+      releaseRatio(`${id}: further bytes against ${base.name}`, now / before, 1.05)
     }
     const [faults, maps, frames]: number[][] = [[], [], []]
     for (let round = 0; round < ROUNDS; round++) {
