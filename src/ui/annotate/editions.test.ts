@@ -93,7 +93,7 @@ async function answerTo(link) {
 
 async function marksOf(task, ...links) {
   const list = ['Name,Link', ...links.map((link, i) => `Student ${i},${link}`)].join('\n')
-  const { submissions } = readClassList(list, { task })
+  const { submissions } = await readClassList(list, { task })
   return markClass(await openAssignment(task, simulator), submissions, { simulator, site: '' })
 }
 
