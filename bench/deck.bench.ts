@@ -88,7 +88,7 @@ async function exportLecture(browser: Browser, site: string, length: number): Pr
   )
   await page.waitForSelector('[data-settled="true"]')
   await page.keyboard.press('s')
-  await page.locator('.share-exports > summary').click()
+  await page.getByText('Export or embed').click()
   const [cpu, memory] = [await cpuClock(page), await memoryGauge(browser)]
   const before = { ms: performance.now(), cpuMs: await cpu(), megabytes: memory() }
   let peak = before.megabytes

@@ -50,7 +50,7 @@ test('a lecturer edits a library lesson by keyboard, finds it again, and hands i
   await expect(page.getByLabel('Heading')).toHaveValue(titles[2])
 
   const saving = page.waitForEvent('download')
-  await button(page, 'Save as a file').click()
+  await button(page, 'Save your own copy').click()
   const file = await saving
   expect(file.suggestedFilename()).toBe('week-7.lecture.json')
   await button(page, 'Share').click()

@@ -178,7 +178,7 @@ export class AppPage {
 
   /** Unfolds the exports of Share, which must be open. */
   exports(): Promise<void> {
-    return this.page.locator('.share-exports > summary').press('Enter')
+    return this.page.getByText('Export or embed').press('Enter')
   }
 
   /** A button of the switch between the Lesson, the Sandbox and “What if?”. */

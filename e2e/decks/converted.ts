@@ -93,7 +93,7 @@ async function exportLecture(browser: Browser, site: string, id: string): Promis
   await page.goto(`${site}?path=${id}${linkTo(libraryDocument(inClass[0] ?? afterClass[0]))}`)
   await page.waitForSelector('[data-settled="true"]')
   await page.keyboard.press('s')
-  await page.locator('.share-exports > summary').click()
+  await page.getByText('Export or embed').click()
   await page.getByRole('group', { name: 'PowerPoint' }).getByLabel('“What if?” cases').check()
   const deck = await exportDeck(page, 'the whole lecture')
   await page.close()

@@ -67,6 +67,12 @@ export const lectureContents = {
   /** The parts. */
   lessons: list(part, PARTS_MAX),
 }
+
+export const fileFields = {
+  /** The file has the students' edition, which opens for reading and is not stored. */
+  isForStudents: v.exactOptional(v.literal(true, 'must be true')),
+}
+
 /** `index` is the part on screen, from 0. */
 export const lecture = objectOf({ ...lectureContents, index: wholeNumber(0, PARTS_MAX - 1) })
 

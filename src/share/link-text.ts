@@ -45,12 +45,17 @@ const statesOf = cached((carrier: Carrier) =>
   }),
 )
 
+/** Undefined if the part's link cannot be read. */
+export const decodePart = (carrier: Carrier, part: LecturePart): LinkState | undefined =>
+  statesOf(carrier)(part)
+
 function stateOfPart(carrier: Carrier | null, { lecture }: LinkState): LinkState | undefined {
   const part = lecture?.lessons[lecture.index]
-  return carrier && part ? statesOf(carrier)(part) : undefined
+  return carrier && part ? decodePart(carrier, part) : undefined
 }
 
-const isSameText = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
+export const isSameText = (a: unknown, b: unknown): boolean =>
+  JSON.stringify(a) === JSON.stringify(b)
 
 export function encodeWith(carrier: Carrier | null, state: LinkState): string {
   const packs = isPacked(state)

@@ -21,6 +21,7 @@ import { formatPacked, INFLATED_MAX, OWN_INFLATED_MAX, parsePacked } from './pac
 import type { Packed, PackedRaw, Raw } from './raw.ts'
 import { withReleasedRules } from './released-rules.ts'
 import type { LessonEdit } from './state.ts'
+import { studentsEdition } from './students-edition.ts'
 
 export interface Carrier {
   format(raw: Raw): string
@@ -32,6 +33,7 @@ export interface Carrier {
   readonly carried: typeof documentForLink
   readonly editsCurrent: typeof editsCurrent
   readonly formerRunOf: typeof formerRunOf
+  readonly studentsEdition: typeof studentsEdition
   readonly withLesson: typeof withLesson
 }
 
@@ -78,5 +80,6 @@ export const CARRIER: Carrier = {
   carried: documentForLink,
   editsCurrent,
   formerRunOf,
+  studentsEdition,
   withLesson,
 }

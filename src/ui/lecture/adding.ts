@@ -3,7 +3,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { AnnotatedStep } from '../../document/schema/annotation-schema.ts'
 import { type LectureContents, lecturePart, PARTS_MAX } from '../../share/lecture.ts'
-import { isOwnPageLink } from '../../share/lecture-pages.ts'
+import { atFirstPart, isOwnPageLink } from '../../share/lecture-pages.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
 import type { LinkState } from '../../share/state.ts'
 import { isByHand } from '../../trace/calls.ts'
@@ -206,6 +206,7 @@ export async function openLectureFile(
     return notify({ sentence: `${name} cannot be opened: ${read.sentence.replace(/\.$/, '')}.` })
   const { id, title, lessons } = read.lecture
   if (lessons.length === 0) return notify({ sentence: `${name} is a lecture without any page.` })
+  if (read.isForStudents) return store.getState().openLecture(atFirstPart({ title, lessons }))
   const equal = storedLectures().find(
     (each) => each.title === title && isSame(each.lessons, lessons),
   )

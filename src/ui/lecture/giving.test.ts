@@ -27,7 +27,6 @@ import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { pageText } from '../store/story/page-text.ts'
 import { followsSkippedPage } from './outline.ts'
 import { pageOnScreen } from './outline-here.ts'
-import { PageList } from './page-list.tsx'
 import { moveRow } from './row-edits.ts'
 
 beforeEach(() => {
@@ -270,30 +269,34 @@ async function withoutAnswers(parts) {
   }
 }
 
+const OWN_QUESTION = ownSteps({
+  ...QUESTION,
+  choices: QUESTION.choices.map(({ text }) => ({ ...EMPTY_CHOICE, text })),
+})
+const LIBRARY_PAGE = { ...LESSON, skips: asked, words: [{ ...asking(ids[0]), note: 'It is P1.' }] }
+
 test.each([
-  [
-    'own steps',
-    ownSteps({
-      ...QUESTION,
-      choices: QUESTION.choices.map(({ text }) => ({ ...EMPTY_CHOICE, text })),
-    }),
-  ],
-  [
-    'a library lesson',
-    { ...LESSON, skips: asked, words: [{ ...asking(ids[0]), note: 'It is P1.' }] },
-  ],
-])('without answers, an own question in %s leaves out its note, but no page', async (_, part) => {
-  const { steps, omitted, slides, paper, rows } = await withoutAnswers([part])
+  ['own steps', [OWN_QUESTION]],
+  ['a library lesson', [LIBRARY_PAGE]],
+  ['own steps before the library’s pages', [OWN_QUESTION, { ...LESSON, skips: asked }]],
+  ['a library lesson before own steps', [LIBRARY_PAGE, ownSteps(undefined)]],
+])('without answers, an own question in %s ends the deck and the handout', async (_, parts) => {
+  const { omitted, slides, paper, rows } = await withoutAnswers(parts)
   expect(paper).toContain('Who?')
-  expect(steps[0].endsPage).toBe(true)
-  expect(omitted).toEqual([])
-  expect(slides.map(({ title }) => title)).toEqual(rows.map(({ title }) => title))
-  expect(slides.flatMap(({ notes }) => notes)).toEqual([])
-  for (const { title } of rows) expect(paper).toContain(title)
-  expect(paper).not.toMatch(/is left out|It is P1/)
+  expect(slides.map(({ title, notes }) => [title, notes])).toEqual([[rows[0].title, []]])
+  expect(omitted).toHaveLength(rows.length - 1)
+  expect(paper.match(/is left out, because/g)).toHaveLength(omitted.length)
+  expect(paper).not.toContain('It is P1')
 })
 
-test('without answers, each page that is left out is named, and blamed on a question of the library', async () => {
+test('without answers, a question leaves out the later experiments on its scenario, and no other', async () => {
+  const user = await giving([EXPERIMENT, OWN_QUESTION, EXPERIMENT, REPLY])
+  const walked = await user.walk(false)
+  expect(walked.map(({ isOmitted }) => Boolean(isOmitted))).toEqual([false, false, true, false])
+  expect(walked[3].lesson.earlierQuestions).toBeUndefined()
+})
+
+test('without answers, each page that is left out is named, and blamed on the question that it follows', async () => {
   const [last, next] = [asked.at(-1), ids[ids.indexOf(asked.at(-1)) + 1]]
   const copy = { ...LESSON, from: last, before: next, words: [asking(last)] }
   const parts = [{ ...LESSON, before: next }, copy, { ...LESSON, from: next }]
@@ -304,8 +307,8 @@ test('without answers, each page that is left out is named, and blamed on a ques
     `the takeaway of “${commit.title}”`,
   ])
   expect(slides).toHaveLength(rows.length - omitted.length)
-  const blamed = steps.flatMap(({ answersStep }) => ids[answersStep - 1] ?? [])
-  expect(blamed.filter((page) => asked.includes(page))).toHaveLength(rules.length)
+  const blamed = steps.flatMap(({ answersStep }) => steps[answersStep - 1]?.state ?? [])
+  expect(blamed.filter((state) => pageText(state).question)).toHaveLength(rules.length)
   expect(paper.match(/is left out, because/g)).toHaveLength(omitted.length)
 })
 
@@ -320,13 +323,6 @@ test('Share names the pages that say Check or have an unfinished question', asyn
   )
   expect(unreadyPages(rows.slice(3))).toBe('')
   expect(rows.filter((row) => followsSkippedPage(row, rows))).toEqual([rows[1]])
-})
-
-test('the field for the presenter’s note says that students can read it', async () => {
-  const user = await giving([SANDBOX])
-  const rows = await user.rows()
-  const shown = user.text(PageList, { rows, here: rows[0], isEditable: true, isOwn: true })
-  expect(shown).toMatch(/Note for the presenter.*Students can read it/s)
 })
 
 test('a printed history has no buttons', async () => {

@@ -6,6 +6,7 @@ import { orRefused, Refusal, type Refused } from '../../document/refusal.ts'
 import { list, objectOf, oneOf, text } from '../../document/schema/base-schemas.ts'
 import { parseWithSchema } from '../../document/schema/parse-with-schema.ts'
 import {
+  fileFields,
   type LectureContents,
   lectureContents,
   lecturePart,
@@ -18,21 +19,29 @@ import { download } from '../controls/download.ts'
 const FORMAT = 'one-machine-lecture-1'
 const schema = objectOf({
   format: oneOf([FORMAT]),
+  ...fileFields,
   ...lectureContents,
   lessons: list(objectOf({ ...partFields, link: text(PART_LINK_MAX) }), PARTS_MAX),
 })
 
-export function lectureText({ id, title, lessons }: LectureContents): string {
+export function lectureText({ id, title, lessons }: LectureContents, isForStudents?: true): string {
   const whole = lessons.map((lesson) => ({ ...lesson, link: lesson.link.join('') }))
-  return JSON.stringify({ format: FORMAT, id, title, lessons: whole }, null, 2)
+  return JSON.stringify({ format: FORMAT, isForStudents, id, title, lessons: whole }, null, 2)
 }
 
-/** Returns the file's name. */
-export function saveLecture(lecture: LectureContents): string {
-  const name = `${slugOf(lecture.title)}.lecture.json`
-  download(name, new Blob([lectureText(lecture)], { type: 'application/json' }))
+function saveText(stem: string, content: string): string {
+  const name = `${stem}.lecture.json`
+  download(name, new Blob([content], { type: 'application/json' }))
   return name
 }
+
+/** Saves the teacher's edition, and returns the file's name. */
+export const saveLecture = (lecture: LectureContents): string =>
+  saveText(slugOf(lecture.title), lectureText(lecture))
+
+/** `lecture` is the students' edition. Returns the file's name, which tells it from the teacher's. */
+export const saveStudentsLecture = (lecture: LectureContents): string =>
+  saveText(`${slugOf(lecture.title)}-for-students`, lectureText(lecture, true))
 
 function parseJson(content: string): unknown {
   try {
@@ -44,17 +53,20 @@ function parseJson(content: string): unknown {
 
 export function readLecture(
   content: string,
-): { readonly ok: true; readonly lecture: LectureContents } | Refused {
+):
+  | { readonly ok: true; readonly lecture: LectureContents; readonly isForStudents: boolean }
+  | Refused {
   return orRefused(() => {
     const json = parseJson(content)
     if (!content.includes('one-machine-lecture')) throw new Refusal('', 'it is not a lecture file')
-    const { format: _, lessons, ...named } = parseWithSchema(schema, json)
+    const { format: _, isForStudents = false, lessons, ...named } = parseWithSchema(schema, json)
     const pieces = lessons.map((lesson) => ({
       ...lesson,
       ...lecturePart(lesson.title, lesson.link),
     }))
     return {
       ok: true,
+      isForStudents,
       lecture: parseWithSchema(objectOf(lectureContents), { ...named, lessons: pieces }),
     } as const
   })

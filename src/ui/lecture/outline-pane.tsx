@@ -149,9 +149,9 @@ function Keeping(): ReactElement {
   return (
     <>
       <p className={isSaved ? undefined : 'outline-problem'}>
-        {isSaved ? 'Saved in this browser. A file or the link is the safe copy.' : NOT_STORED}
+        {isSaved ? 'Saved in this browser. Save your own copy to be safe.' : NOT_STORED}
       </p>
-      <Button onClick={saveFile}>Save as a file</Button>
+      <Button onClick={saveFile}>Save your own copy</Button>
       <Button onClick={() => deleteLectureHere(store)}>Delete the lecture</Button>
     </>
   )

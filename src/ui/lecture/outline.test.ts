@@ -8,9 +8,9 @@ import { decodeLink } from '../../share/link.ts'
 import { sweepSize } from '../../testing/harness/sweep-size.ts'
 import { lecturer, startLink } from '../../testing/page/lecturer.ts'
 import { lessonSlides } from '../share/deck/lesson-slides.ts'
-import { forStudents } from '../share/for-students.ts'
 import { handoutSteps } from '../share/handout-steps.ts'
 import { linkToStart } from '../share/lecture-link.ts'
+import { entryLinksOf } from '../store/links/entry-links.ts'
 import { linkOf } from '../store/links/link.ts'
 import { isOnPage } from '../store/modes/mode.ts'
 import { pageText } from '../store/story/page-text.ts'
@@ -195,7 +195,7 @@ test('a shared link stores nothing, and its first edit leaves the author’s lec
   const [author, student] = [lecturer(), lecturer()]
   await author.add(startLink(REPLY))
   const before = storedLectures()
-  await student.follow(linkOf(forStudents(author.state())))
+  await student.follow(entryLinksOf(author.state()).address)
   await student.turn(1)
   expect(storedLectures()).toEqual(before)
   await student.edit(skipRow((await student.here()).key, true))

@@ -2,12 +2,9 @@
 
 import { LruCache } from '../../base/lru-cache.ts'
 import type { ScenarioDocument, StoryStep } from '../../document/document.ts'
-import {
-  type AnnotatedStep,
-  type Annotation,
-  TEXT_LIMITS,
-} from '../../document/schema/annotation-schema.ts'
+import { TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
 import { TAKEAWAY } from '../../document/story/pictures.ts'
+import { type OwnStep, ownStepsOf } from '../../share/annotated-steps.ts'
 import { checksum } from '../../share/encoding.ts'
 import type { LectureContents, LecturePart, PageWords } from '../../share/lecture.ts'
 import {
@@ -32,11 +29,6 @@ export const UNFINISHED = 'Unfinished question'
 
 export const shortened = (title: string): string =>
   title.length > TEXT_LIMITS.title ? `${title.slice(0, TEXT_LIMITS.title - 1)}…` : title
-
-export type OwnStep = AnnotatedStep & { readonly id: number }
-
-export const ownStepsOf = ({ steps }: Annotation): OwnStep[] =>
-  steps.map((step, id) => ({ id, ...step }))
 
 export interface Row {
   /** Names the row in every version of its lecture. */

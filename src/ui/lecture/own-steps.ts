@@ -4,12 +4,13 @@ import { usualRun } from '../../document/annotation/annotated-runs.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { AnnotatedRun, Annotation } from '../../document/schema/annotation-schema.ts'
 import { TAKEAWAY } from '../../document/story/pictures.ts'
+import { type OwnStep, ownStepsOf, withSteps } from '../../share/annotated-steps.ts'
 import { lecturePart } from '../../share/lecture.ts'
 import { encodeLink } from '../../share/link.ts'
 import type { LinkState } from '../../share/state.ts'
 import { isSame } from '../picture/is-same.ts'
 import { decodedPart } from '../store/story/lecture-part.ts'
-import { haveSameLesson, lessonId, type OwnStep, ownStepsOf, type Row } from './outline.ts'
+import { haveSameLesson, lessonId, type Row } from './outline.ts'
 import { insertRows, type RowEdit } from './row-edits.ts'
 
 type Runs = NonNullable<Annotation['runs']>
@@ -142,28 +143,6 @@ export const insertSteps =
     }))
     return insertRows(joined, after)(all)
   }
-
-/** The annotation with these steps, each with an id of its own, and with only the runs that they show. */
-function withSteps(annotation: Annotation, steps: readonly OwnStep[]): Annotation {
-  const { takeawayStep = -1, runs, ...rest } = annotation
-  const former = ownStepsOf(annotation)
-  const last = steps.findIndex(({ id }) => id === former[takeawayStep]?.id)
-  const used = [...(runs ?? []).keys()].filter((i) =>
-    steps.some(({ run, compare }) => run === i || compare === i),
-  )
-  let unusedId = Math.max(...former.map(({ id }) => id)) + 1
-  return {
-    ...rest,
-    steps: steps.map((step, i) => ({
-      ...step,
-      id: step.id >= 0 && steps.findIndex(({ id }) => id === step.id) === i ? step.id : unusedId++,
-      ...(step.run !== undefined && { run: used.indexOf(step.run) }),
-      ...(step.compare !== undefined && { compare: used.indexOf(step.compare) }),
-    })),
-    ...(runs && { runs: runs.filter((_, i) => used.includes(i)) }),
-    ...(last >= 0 && { takeawayStep: last }),
-  }
-}
 
 function withLessonStored(rows: readonly Row[], host: Row): readonly Row[] {
   const link = decodedPart(host.part)

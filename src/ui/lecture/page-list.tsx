@@ -3,7 +3,7 @@
 import { type KeyboardEvent, type ReactElement, useEffect, useRef, useState } from 'react'
 import { TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
 import { Button } from '../controls/button.tsx'
-import { useAppStore } from '../store/context.ts'
+import { useApp, useAppStore } from '../store/context.ts'
 import { editLecture } from './editing.ts'
 import { CHECK, groupsOf, isRemovable, minutesOf, type Row, shownRows } from './outline.ts'
 import { useRewording } from './outline-form.ts'
@@ -135,7 +135,6 @@ function OwnPageFields({ row: { key, part } }: { readonly row: Row }): ReactElem
         maxLength={TEXT_LIMITS.note}
         onChange={(note) => describe('note', { note })}
       />
-      <p className="form-note">Students can read it too, because the link holds it.</p>
     </div>
   )
 }
@@ -218,7 +217,11 @@ export function PageList(props: Props): ReactElement {
   const { rows, here, isOwn, isEditable = false } = props
   /** The headings that the user has opened or closed. Otherwise only the lesson on screen is open. */
   const [chosen, setChosen] = useState<Readonly<Record<string, boolean>>>({})
+  // A lecture without an id has been shared, and its readers are not shown what it leaves out.
+  const isShared = useApp(({ lecture }) => lecture !== null && lecture.id === undefined)
   const groups = groupsOf(rows)
+    .map((group) => group.filter((row) => !isShared || !row.isSkipped || row === here))
+    .filter((group) => group.length > 0)
   // The list is flat, so that a row keeps the focus when it moves into another lesson.
   const items = groups.flatMap((group) => {
     const pages = group.map((row) => <PageRow key={row.key} {...props} row={row} />)

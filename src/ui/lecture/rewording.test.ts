@@ -15,7 +15,7 @@ import { lecturer, startLink } from '../../testing/page/lecturer.ts'
 import { cuesOf } from '../presenter/cues.ts'
 import { lessonSlides } from '../share/deck/lesson-slides.ts'
 import { textOf } from '../share/deck/slide.ts'
-import { forStudents } from '../share/for-students.ts'
+import { entryLinksOf } from '../store/links/entry-links.ts'
 import { linkOf } from '../store/links/link.ts'
 import { figuresOfRun, pageText } from '../store/story/page-text.ts'
 import { stepHere } from '../store/story/steps.ts'
@@ -105,7 +105,7 @@ test('words start no run, move with their page, and reach the link, the file, th
   })
 
   const student = lecturer()
-  await student.follow(linkOf(forStudents(user.state())))
+  await student.follow(entryLinksOf(user.state()).address)
   expect(student.column()).toMatch(/My heading\nMine, <i>too<\/i>\..*Who <b>waits<\/b>\?/s)
   await student.turn(1)
   expect(student.column()).toContain('It holds a lock.')

@@ -5,6 +5,7 @@ import { shortTime } from '../../analysis/wording/numbers.ts'
 import { withCaption } from '../../document/annotation/annotated-ties.ts'
 import { applyFinishedParts } from '../../document/annotation/unfinished-steps.ts'
 import { type AnnotatedStep, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
+import { type OwnStep, ownStepsOf } from '../../share/annotated-steps.ts'
 import { NEW_QUESTION } from '../annotate/deciders.ts'
 import { QuestionForm } from '../annotate/question-form.tsx'
 import { StepPictureForm } from '../annotate/step-picture-form.tsx'
@@ -16,7 +17,7 @@ import { useLessonModel } from '../picture/use-lesson-model.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { startCorrection } from './correcting.ts'
 import { editLecture } from './editing.ts'
-import { type OwnStep, ownStepsOf, type Row } from './outline.ts'
+import type { Row } from './outline.ts'
 import { changeStep, renameLesson, renameRun } from './own-steps.ts'
 import { eventAt, eventsOf, placedAt, storedEvent } from './step-events.ts'
 import { TypedField } from './typed-field.tsx'
@@ -70,7 +71,7 @@ export function StepFields({ row }: { readonly row: Row }): ReactElement | null 
       <details className="drawer">
         <summary>Note</summary>
         <TextField
-          label="For the presenter’s window, Notes and the handout"
+          label="For you and the presenter’s window"
           rows={4}
           value={step.note ?? ''}
           maxLength={TEXT_LIMITS.note}

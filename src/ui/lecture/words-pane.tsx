@@ -170,7 +170,7 @@ function Fields({ page, document, words, reword }: Props): ReactElement {
       <details className="drawer">
         <summary>Note</summary>
         <TypedField
-          label="For the presenter’s window, Notes and the handout"
+          label="For you and the presenter’s window"
           rows={4}
           value={withNumbers(note, figures)}
           maxLength={TEXT_LIMITS.note}

@@ -1,10 +1,10 @@
 /** The export buttons of Share, in a fold below the link. */
 
 import { type ReactElement, useState } from 'react'
+import type { Edition } from '../../share/students-steps.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
 import { download } from '../controls/download.ts'
-import { saveLecture } from '../lecture/lecture-file.ts'
 import { IS_FULL_SITE, useOffline } from '../loading/offline.ts'
 import { canMap, showsMap } from '../store/changes/what-if.ts'
 import { useAppStore } from '../store/context.ts'
@@ -15,6 +15,7 @@ import { lectureHere } from './deck/deck-contents.ts'
 import { DeckRow } from './deck/deck-row.tsx'
 import { FILES, failedToLoad, fileStem } from './files.ts'
 import { omittedFromFile, omittedFromPages } from './omitted-work.ts'
+import { studentsScenario } from './students-work.ts'
 import { type Task, useTask } from './use-task.ts'
 
 const saveDissector: Task = async () => {
@@ -30,11 +31,12 @@ interface Props {
   readonly page: string
   /** The link that is shared. */
   readonly url: string
+  readonly edition: Edition
   /** Whether the fold is open at first. */
   readonly isOpen: boolean
 }
 
-export function Exports({ page, url, isOpen }: Props): ReactElement {
+export function Exports({ page, url, edition, isOpen }: Props): ReactElement {
   const { getState } = useAppStore()
   const tasks = useTask()
   const { status, start } = tasks
@@ -63,7 +65,8 @@ export function Exports({ page, url, isOpen }: Props): ReactElement {
     (extension: keyof typeof FILES): Task =>
     async () => {
       const name = `${fileStem(getState())}.${extension}`
-      download(name, await FILES[extension](getState()))
+      const state = extension === 'json' ? studentsScenario(getState(), edition) : getState()
+      download(name, await FILES[extension](state))
       return `${name} was sent to your downloads.`
     }
   const print =
@@ -71,13 +74,17 @@ export function Exports({ page, url, isOpen }: Props): ReactElement {
     async (signal) => {
       const { printHandout } = await import('./print-handout.tsx').catch(failedToLoad)
       const whole = parts.lecture ? lectureHere(getState()) : null
-      await printHandout(whole ?? getState(), { page, answers, ...parts }, signal)
+      const hasNotes = edition.hasNotes && parts.notes
+      await printHandout(
+        whole ?? getState(),
+        { page, answers, edition: { hasNotes }, ...parts },
+        signal,
+      )
       const lacksMap = parts.map && !answers && getState().document?.story.some(({ ask }) => ask)
       const reason = lacksMap ? ' It has no cases, because they would answer its questions.' : ''
       const gaps = answers ? '' : ' It marks any step that it leaves out to protect an answer.'
       return `The handout is ready.${gaps}${reason} The print dialog can also save it as a PDF.`
     }
-  const { lecture } = getState()
   const subject = getState().inputs?.interventions.some(isTyped) ? 'session' : 'scenario'
   return (
     <details className="drawer share-exports" open={isOpen}>
@@ -88,7 +95,7 @@ export function Exports({ page, url, isOpen }: Props): ReactElement {
         {button('Save as PNG', save('png'))}
       </div>
       <p className="share-warning">{omittedFromPages(getState())}</p>
-      <DeckRow page={page} tasks={tasks} />
+      <DeckRow page={page} edition={edition} tasks={tasks} />
       <div className="row" role="group" aria-label="Handout">
         <h3>Handout</h3>
         {button('Print without answers', print(false))}
@@ -98,15 +105,12 @@ export function Exports({ page, url, isOpen }: Props): ReactElement {
         {canMap(getState()) ? tickbox('“What if?” cases', 'map') : null}
       </div>
       <p className="share-warning">{omittedFromFile(getState())}</p>
-      <div className="row">
-        <h3>Scenario</h3>
-        {isAssessed(getState()) ? null : button(`Save the ${subject} as a file`, save('json'))}
-        {lecture &&
-          button(
-            'Save the lecture as a file',
-            async () => `${saveLecture(lecture)} was sent to your downloads.`,
-          )}
-      </div>
+      {isAssessed(getState()) ? null : (
+        <div className="row">
+          <h3>Scenario</h3>
+          {button(`Save the ${subject} as a file`, save('json'))}
+        </div>
+      )}
       {IS_FULL_SITE ? (
         <div className="row">
           <h3>All lessons, offline</h3>

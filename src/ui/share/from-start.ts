@@ -16,7 +16,6 @@ import type { Opening } from '../store/app-state.ts'
 import { mainOf } from '../store/links/link.ts'
 import { openedRun } from '../store/links/opening.ts'
 import { openedPage } from '../store/story/pages.ts'
-import { forStudents } from './for-students.ts'
 
 /** Keeps the settings of the main run, but not the user's faults, which may be a solution. */
 export function fromStart(
@@ -24,7 +23,7 @@ export function fromStart(
   document: ScenarioDocument,
   main: LinkState['main'],
 ): LinkState {
-  const { page, isExact, step, answer, fingerprint, ...ofRun } = forStudents(link)
+  const { page, isExact, step, answer, fingerprint, ...ofRun } = link
   const { main: _, selectedIn, record, experiment, demonstration, why, ...kept } = ofRun
   const start = {
     ...kept,

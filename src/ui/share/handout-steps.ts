@@ -1,7 +1,4 @@
-/**
- * Decides what a handout or a deck has of each step. There a student can read ahead, so later steps must not answer a question.
- * A lecturer has chosen what follows a question of their own, so that leaves no page out.
- */
+/** Decides what a handout or a deck has of each step. There a student can read ahead, so later steps must not answer a question. */
 
 import type { Prediction, ScenarioDocument } from '../../document/document.ts'
 import { answeringInputs } from '../../document/story/pages.ts'
@@ -9,7 +6,6 @@ import { playsNothing, runKey } from '../../document/story/pictures.ts'
 import type { AppState } from '../store/app-state.ts'
 import { figuresHere, secondRunOf } from '../store/pictures/step-focus.ts'
 import { isRound } from '../store/scenario.ts'
-import { ownQuestionsHere } from '../store/story/own-words.ts'
 import { pageText } from '../store/story/page-text.ts'
 import { isOfThisRun, questionHere } from '../store/story/questions.ts'
 import { stepHere } from '../store/story/steps.ts'
@@ -18,8 +14,8 @@ import { showsTakeaway, type WalkedLesson } from './walk-lesson.ts'
 type WalkedStep = WalkedLesson['steps'][number]
 
 export interface HandoutStep extends WalkedStep {
-  /** The number of an earlier step whose answer this one could give away. */
-  readonly answersStep: number | null
+  /** The number of an earlier step whose answer this one could give away, unless that step is in another lesson. */
+  readonly answersStep: number | 'elsewhere' | null
   /** It is left out only because it comes after the last question. */
   readonly isAfterLast?: boolean
   /** A question's own note stands with its answer. */
@@ -54,7 +50,8 @@ function tellsAnswer(later: AppState, asking: AppState): boolean {
   const question = questionHere(asking)
   if (!question || !later.document) return false
   // The copy of a page that holds the lecturer's question shows only what the page did.
-  if (stepHere(later)?.id === stepHere(asking)?.id) return false
+  if (later.document === asking.document && stepHere(later)?.id === stepHere(asking)?.id)
+    return false
   if (showsRunOf(later, asking, question)) return true
   const { metric, run } = question
   if (metric === undefined) return false
@@ -64,22 +61,16 @@ function tellsAnswer(later: AppState, asking: AppState): boolean {
 
 const asks = ({ state }: WalkedStep): boolean => questionHere(state) !== null
 
-function asksLibraryQuestion({ state }: WalkedStep): boolean {
-  const question = questionHere(state)
-  return question !== null && !state.annotation && !ownQuestionsHere(state).includes(question)
-}
-
 /** Without the answers, the map and most notes must go too, because they discuss the whole lesson. */
 export const keepsAnswers = (
-  { steps, allSteps = steps }: WalkedLesson,
+  { steps, allSteps = steps, earlierQuestions = [] }: WalkedLesson,
   hasAnswers: boolean,
-): boolean => !hasAnswers && allSteps.some(asks)
+): boolean => !hasAnswers && (allSteps.some(asks) || earlierQuestions.length > 0)
 
 /** Whether the lesson has a takeaway that must go, because it sums up the answers. */
 export function omitsTakeaway(lesson: WalkedLesson, hasAnswers: boolean): boolean {
-  const { end, steps, allSteps = steps } = lesson
-  const hasTakeaway = showsTakeaway(lesson) && end.document?.takeaway !== undefined
-  return !hasAnswers && hasTakeaway && allSteps.some(asksLibraryQuestion)
+  const hasTakeaway = showsTakeaway(lesson) && lesson.end.document?.takeaway !== undefined
+  return hasTakeaway && keepsAnswers(lesson, hasAnswers)
 }
 
 /** Names what is left out, for the lecturer. A heading may tell an answer, so the students' file does not get these. */
@@ -92,15 +83,19 @@ export function omittedPages(lesson: WalkedLesson, hasAnswers: boolean): string[
 }
 
 export function handoutSteps(
-  { steps, allSteps = steps }: WalkedLesson,
+  { steps, allSteps = steps, earlierQuestions = [] }: WalkedLesson,
   hasAnswers: boolean,
 ): HandoutStep[] {
-  return judgedSteps(allSteps, hasAnswers).filter(({ number }) =>
+  return judgedSteps(allSteps, earlierQuestions, hasAnswers).filter(({ number }) =>
     steps.some((step) => step.number === number),
   )
 }
 
-function judgedSteps(steps: readonly WalkedStep[], hasAnswers: boolean): HandoutStep[] {
+function judgedSteps(
+  steps: readonly WalkedStep[],
+  earlierQuestions: readonly AppState[],
+  hasAnswers: boolean,
+): HandoutStep[] {
   if (hasAnswers)
     return steps.map((step) => ({
       ...step,
@@ -110,18 +105,18 @@ function judgedSteps(steps: readonly WalkedStep[], hasAnswers: boolean): Handout
     }))
   // No question needs the steps after the last one, which usually draw the conclusion from its answer.
   const last = steps.findLastIndex(asks)
-  const lastOfLibrary = steps.findLast(asksLibraryQuestion)
-  const answered = steps.map(({ state }, i) =>
-    steps
-      .slice(0, i)
-      .find((earlier) => asksLibraryQuestion(earlier) && tellsAnswer(state, earlier.state)),
-  )
+  const answered = steps.map(({ state }, i): HandoutStep['answersStep'] => {
+    const asking = steps.slice(0, i).find((earlier) => tellsAnswer(state, earlier.state))
+    if (asking) return asking.number
+    return earlierQuestions.some((earlier) => tellsAnswer(state, earlier)) ? 'elsewhere' : null
+  })
+  const lastAsking = steps[last]?.number ?? (earlierQuestions.length > 0 ? 'elsewhere' : null)
   return steps.map((step, i) => ({
     ...step,
     answer: null,
-    answersStep: (answered[i] ?? (i > last ? lastOfLibrary : undefined))?.number ?? null,
+    answersStep: answered[i] ?? (i > last ? lastAsking : null),
     isAfterLast: !answered[i] && i > last,
-    showsNote: !steps.slice(0, i + 1).some(asks),
-    endsPage: asks(step) && (i < last || !lastOfLibrary) && !isRound(step.state),
+    showsNote: earlierQuestions.length === 0 && !steps.slice(0, i + 1).some(asks),
+    endsPage: asks(step) && i < last && !isRound(step.state),
   }))
 }

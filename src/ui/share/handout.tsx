@@ -28,6 +28,12 @@ const PICTURE = { width: 840, height: 600 }
 /** At this width a stage's figure, such as Raft's logs, stands below it and is large enough to answer from. */
 const NARROW_PICTURE = { width: 470, height: 400 }
 
+/** Nobody would type a longer link from paper. The QR code, or the link in a PDF, opens it. */
+const TYPED_LINK_MAX = 160
+
+const linkInWords = ({ length }: string): string =>
+  `Open this in One Machine${length > LARGE_QR_MAX_LENGTH ? ' (the link is too long to print)' : ''}`
+
 export interface HandoutParts {
   readonly answers: boolean
   readonly notes: boolean
@@ -99,11 +105,7 @@ export function Header({
       <div>
         <h1>{title}</h1>
         {children}
-        <a href={url}>
-          {url.length > LARGE_QR_MAX_LENGTH
-            ? 'Open this in One Machine (the link is too long to print)'
-            : url}
-        </a>
+        <a href={url}>{url.length > TYPED_LINK_MAX ? linkInWords(url) : url}</a>
         {reachOf(url) === 'computer' ? <p>This link opens only on the author’s computer.</p> : null}
       </div>
       <QrCode url={url} />
@@ -119,12 +121,13 @@ function Step({
   readonly hasNotes: boolean
 }): ReactElement {
   const { number, state, answersStep, isAfterLast, showsNote, endsPage } = step
+  const question = answersStep === 'elsewhere' ? 'an earlier question' : `step ${answersStep}`
   if (answersStep !== null && !questionHere(state))
     return (
       <p className="handout-gap">
         {isAfterLast
           ? `Step ${number} is left out, because the steps after the last question often draw on its answer.`
-          : `Step ${number} is left out, because it could give away the answer to step ${answersStep}.`}
+          : `Step ${number} is left out, because it could give away the answer to ${question}.`}
       </p>
     )
   return (
@@ -140,7 +143,7 @@ function Step({
         <Picture state={state} />
       ) : (
         <p className="handout-gap">
-          The picture is left out, because it could give away the answer to step {answersStep}.
+          The picture is left out, because it could give away the answer to {question}.
         </p>
       )}
       {hasNotes && showsNote ? <StepNote state={state} /> : null}

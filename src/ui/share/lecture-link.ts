@@ -1,11 +1,10 @@
 import type { LectureContents } from '../../share/lecture.ts'
-import { atFirstPart, linkOfPart } from '../../share/lecture-pages.ts'
-import { decodeLink, encodeLink } from '../../share/link.ts'
+import { encodeLink } from '../../share/link.ts'
+import { CARRIER } from '../../share/payloads.ts'
+import { startOfLecture } from '../../share/students-edition.ts'
 
-/** The link that opens a teacher's lecture at its first page. Null if the link of that part is damaged. */
+/** The link that opens a lecture at its first page, in the edition that it is given. Null if the link of that part is damaged. */
 export function linkToStart({ title, lessons }: LectureContents): string | null {
-  const lecture = atFirstPart({ title, lessons })
-  const part = lessons[lecture.index]
-  const read = part && decodeLink(linkOfPart(part))
-  return read?.ok ? encodeLink({ ...read.state, lecture }) : null
+  const start = startOfLecture(CARRIER, { title, lessons })
+  return start && encodeLink(start)
 }

@@ -5,10 +5,11 @@ import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import type { LectureContents } from '../../share/lecture.ts'
 import { linkOfPart } from '../../share/lecture-pages.ts'
+import type { Edition } from '../../share/students-steps.ts'
 import type { AppState } from '../store/app-state.ts'
 import { loadPlotsHere } from '../store/pictures/step-focus.ts'
 import { lessonStarts } from '../store/story/lecture-part.ts'
-import { type DeckLecture, editedLessonHere } from './deck/deck-contents.ts'
+import type { DeckLecture } from './deck/deck-contents.ts'
 import { singleSlide } from './deck/linked-slides.ts'
 import { textOf } from './deck/slide.ts'
 import { Handout, type HandoutParts, Header, Picture } from './handout.tsx'
@@ -16,17 +17,20 @@ import { keepsAnswers } from './handout-steps.ts'
 import { linkToStart } from './lecture-link.ts'
 import { lessonMaps } from './lesson-maps.ts'
 import { addressInLesson } from './page-link.ts'
+import { studentsLesson } from './students-lesson.ts'
+import { studentsLecture } from './students-work.ts'
 import { type WalkedPart, walkLecture } from './walk-lecture.ts'
-import { openingOnScreen, type WalkedLesson, walkLesson } from './walk-lesson.ts'
+import { type WalkedLesson, walkLesson } from './walk-lesson.ts'
 
 interface Request extends HandoutParts {
   /** The address of the site. */
   readonly page: string
+  readonly edition: Edition
 }
 
 async function lessonSection(
   lesson: WalkedLesson,
-  { page, ...parts }: Request,
+  { page, edition: _, ...parts }: Request,
   signal: AbortSignal,
   { kind }: AppState['whatIf'] = lesson.start.whatIf,
 ): Promise<ReactElement> {
@@ -40,10 +44,12 @@ async function lessonSection(
 
 /** A challenge or an own page has the words of its slide. */
 async function ownSection(
-  { part, opening }: WalkedPart,
+  { part, opening, isOmitted }: WalkedPart,
   page: string,
   signal: AbortSignal,
 ): Promise<ReactElement> {
+  if (isOmitted)
+    return <p className="handout-gap">A page is left out, because it could give away an answer.</p>
   const { title, caption, url, state } = await singleSlide(opening, page + linkOfPart(part), signal)
   const words = caption.map((paragraph, i) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: a printed page never changes
@@ -107,11 +113,9 @@ async function lessonSections(
   request: Request,
   signal: AbortSignal,
 ): Promise<ReactElement[]> {
-  const [{ document }, edited] = [state, editedLessonHere(state)]
-  if (edited) return sectionsOf(edited, request, signal)
-  if (!document) return []
-  const opening = openingOnScreen(state, document)
-  const lesson = await walkLesson(opening, request.answers, signal)
+  const source = studentsLesson(state, request.edition)
+  if ('lessons' in source) return sectionsOf(source, request, signal)
+  const lesson = await walkLesson(source, request.answers, signal)
   return [await lessonSection(lesson, request, signal, state.whatIf)]
 }
 
@@ -123,7 +127,7 @@ export async function printHandout(
 ): Promise<void> {
   const isLecture = 'lessons' in subject
   const sections = await (isLecture
-    ? lectureSections(subject, request, signal)
+    ? lectureSections(studentsLecture(subject, request.edition), request, signal)
     : lessonSections(subject, request, signal))
   signal.throwIfAborted()
   const holder = document.body.appendChild(document.createElement('article'))

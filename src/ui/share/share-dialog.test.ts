@@ -6,7 +6,7 @@ import { linkOf } from '../store/links/link.ts'
 import '../store/links/own-document.ts'
 import { Exports } from './exports.tsx'
 import { FILES } from './files.ts'
-import { linkContents, startLink } from './share-dialog.tsx'
+import { linkContents, sharedLink } from './share-dialog.tsx'
 
 const SITE = 'https://example.org/'
 const CRASH = { time: 60_000_000, action: 'crash', target: 'P2' }
@@ -36,7 +36,7 @@ test('the link to a teacher’s lesson holds its faults, and from the start it l
   expect(linkContents(state(), true, false)).toBe(
     `${whole} It leaves out the faults and operations that you have added to the run on screen.`,
   )
-  expect(await crashesAfter(startLink(state()))).toEqual(['P2'])
+  expect(await crashesAfter(sharedLink(state(), true, { hasNotes: false }))).toEqual(['P2'])
   expect(linkContents(state(), false, false)).toBe(
     'The link holds your lesson, with its steps, parameters and faults, and the instant.',
   )

@@ -3,13 +3,15 @@
 import { type ReactElement, useId, useMemo, useState } from 'react'
 import { fitsLink, tooManyFaults } from '../../share/interventions.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
+import type { Edition } from '../../share/students-steps.ts'
 import { Dialog } from '../dialogs/dialog.tsx'
+import { saveStudentsLecture } from '../lecture/lecture-file.ts'
 import { useIsOwnLecture } from '../lecture/use-rows.ts'
 import { ShareNote } from '../protocol/share-note.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { forHandingIn, linkOf, linkStateOf } from '../store/links/link.ts'
+import { forHandingIn, linkOf } from '../store/links/link.ts'
 import { readPreference, writePreference } from '../store/memory.ts'
 import { isAtTakeaway } from '../store/modes/mode.ts'
 import { isAuthorsChallenge } from '../store/scenario.ts'
@@ -17,12 +19,14 @@ import { mainInputs } from '../store/story/step-runs.ts'
 import { pageAddress, parseBase, type Reach, reachOf } from './addresses.ts'
 import { CopyField } from './copy-field.tsx'
 import { Exports } from './exports.tsx'
-import { forStudents } from './for-students.ts'
 import { fromStart } from './from-start.ts'
 import { linkToStart } from './lecture-link.ts'
+import { OwnEdition } from './own-edition.tsx'
 import { addressOfPage } from './page-link.ts'
 import { ProjectedCode } from './projected-code.tsx'
 import { LARGE_QR_MAX_LENGTH, ShareCode } from './qr-code.tsx'
+import { SaveButton } from './save-button.tsx'
+import { forStudents, isPrivatePage, linkOnScreen, studentsLecture } from './students-work.ts'
 import { UnreadyPages } from './unready-pages.tsx'
 import '../controls/fields.css'
 import './share.css'
@@ -35,26 +39,30 @@ const WARNINGS: Readonly<Record<Reach, string>> = {
   public: '',
 }
 
-function lengthNote({ length }: string, opens: boolean, inLecture: boolean): string {
+function lengthNote(url: string, opens: boolean, inLecture: boolean): string {
   const subject = inLecture ? 'lecture' : 'scenario'
-  const advice = `Save the ${subject} as a file, and send that instead.`
+  const advice = inLecture
+    ? 'Send the students’ file instead.'
+    : 'Save the scenario as a file, and send that instead.'
   if (!opens) return `This ${subject} is too large for a link that others can open. ${advice}`
-  if (length > LONG_LINK)
-    return `This link is long (${length} characters), and some mail programs cut such links. ${advice}`
-  return length > LARGE_QR_MAX_LENGTH ? 'This link is too long for a QR code.' : ''
+  if (url.length > LONG_LINK)
+    return `This link is long (${url.length} characters), and some mail programs cut such links. ${advice}`
+  return url.length > LARGE_QR_MAX_LENGTH ? 'This link is too long for a QR code.' : ''
 }
 
-export function startLink(state: AppState): string {
-  const { document, inputs } = state
-  if (!document || !inputs) return ''
-  const here = linkStateOf({ ...state, document, inputs })
-  const ofLecture = state.lecture && linkToStart(state.lecture)
-  return ofLecture ?? encodeLink(fromStart(here, document, mainInputs(state, document)))
+/** The link for students. */
+export function sharedLink(state: AppState, isFromStart: boolean, edition: Edition): string {
+  const [{ document, lecture }, here] = [state, linkOnScreen(state)]
+  if (!document || !here) return ''
+  const ofLecture = isFromStart && lecture && linkToStart(studentsLecture(lecture, edition))
+  const link = isFromStart ? fromStart(here, document, mainInputs(state, document)) : here
+  return ofLecture || encodeLink(forStudents(link, edition))
 }
 
 const LATER_EDITS = 'A later edit needs a new link.'
 const ONLY_THIS_PAGE =
   'The lecture is too long for a QR code, so this one opens the page on screen, and not the whole lecture.'
+const PRIVATE_PAGE = 'Students do not get the page on screen.'
 const OWN_LESSON = 'your lesson, with its steps, parameters and faults'
 
 const isOwnLesson = ({ annotation, challenge }: AppState): boolean =>
@@ -79,8 +87,8 @@ function challengeContents({ annotation }: AppState): string {
 }
 
 export function linkContents(state: AppState, isFromStart: boolean, isPage: boolean): string {
-  if (state.lecture && isFromStart)
-    return `The link holds the whole lecture, and opens it at its first page. ${LATER_EDITS}`
+  if (state.lecture && (isFromStart || isPrivatePage(state)))
+    return `${isFromStart ? '' : `${PRIVATE_PAGE} `}The link holds the lecture, and opens it at its first page. ${LATER_EDITS}`
   if (isAuthorsChallenge(state)) return challengeContents(state)
   const faults = state.inputs?.interventions ?? []
   const fits = fitsLink(faults)
@@ -91,20 +99,29 @@ export function linkContents(state: AppState, isFromStart: boolean, isPage: bool
       : isPage
         ? 'The link opens this page of the lesson, also after the lesson has been revised.'
         : `The link holds ${isOwnLesson(state) ? OWN_LESSON : 'the scenario, its parameters and faults'}, and the instant.`
-  return `${problem}${contents}${state.lecture ? ` It also holds the whole lecture. ${LATER_EDITS}` : ''}`
+  return `${problem}${contents}${state.lecture ? ` It also holds the lecture. ${LATER_EDITS}` : ''}`
+}
+
+/** `ownLink` is the teacher's edition, or null if students get the same. */
+function privatePartsOf(state: AppState): { ownLink: string | null; hasNotes: boolean } {
+  const own = linkOf(state)
+  const [plain, noted] = [false, true].map((hasNotes) => sharedLink(state, false, { hasNotes }))
+  return { ownLink: own === plain ? null : own, hasNotes: noted !== plain }
 }
 
 export function ShareDialog(): ReactElement {
   const { getState } = useAppStore()
   const document = useApp((s) => s.document)
   // biome-ignore lint/correctness/useExhaustiveDependencies: an edit may load after the dialog has opened
-  const state = useMemo(() => forStudents(forHandingIn(getState())), [getState, document])
+  const state = useMemo(() => forHandingIn(getState()), [getState, document])
   // A teacher who has previewed a lesson to its end, or edited a lecture, wants students to begin it.
   const [isFromStart, setFromStart] = useState(
     (isAtTakeaway(state) && state.base !== null) ||
       (state.lecture !== null && getState().lecture?.id !== undefined && !state.presenting),
   )
-  const link = useMemo(() => (isFromStart ? startLink(state) : linkOf(state)), [isFromStart, state])
+  const [edition, setEdition] = useState<Edition>({ hasNotes: false })
+  const link = useMemo(() => sharedLink(state, isFromStart, edition), [state, isFromStart, edition])
+  const { ownLink, hasNotes } = useMemo(() => privatePartsOf(state), [state])
   const decoded = useMemo(() => decodeLink(link), [link])
   const isPage = decoded.ok && decoded.state.page !== undefined
   const [base, setBase] = useState(() => readPreference('public-address') ?? '')
@@ -112,9 +129,10 @@ export function ShareDialog(): ReactElement {
   const url = page + link
   const fits = fitsLink(state.inputs?.interventions ?? [])
   const [isForClass, setForClass] = useState(state.presenting)
+  const { lecture } = state
   const isOwnLecture = useIsOwnLecture()
   const isOnePage = state.lecture !== null && url.length > LARGE_QR_MAX_LENGTH
-  const projected = isOnePage && isForClass ? addressOfPage(page, state) : url
+  const projected = isOnePage && isForClass ? addressOfPage(page, state, edition) : url
   // If no code can open this run, the whole dialog says why.
   if (isForClass && fits && (decoded.ok || isOnePage) && projected.length <= LARGE_QR_MAX_LENGTH)
     return (
@@ -141,16 +159,33 @@ export function ShareDialog(): ReactElement {
             />
             Open from the start
           </label>
+          {hasNotes ? (
+            <label className="tick">
+              <input
+                type="checkbox"
+                checked={edition.hasNotes}
+                onChange={({ target }) => setEdition({ hasNotes: target.checked })}
+              />
+              Give students your notes, in the link and the exports
+            </label>
+          ) : null}
           <BaseField value={base} onChange={setBase} />
           <p className="share-warning" role="status">
             {WARNINGS[reachOf(page)]}
           </p>
           <p>{lengthNote(url, decoded.ok, state.lecture !== null)}</p>
+          {lecture && (!decoded.ok || url.length > LONG_LINK) ? (
+            <SaveButton
+              label="Save the students’ file"
+              save={() => saveStudentsLecture(studentsLecture(lecture, edition))}
+            />
+          ) : null}
         </div>
         <ShareCode url={url} warning={WARNINGS[reachOf(page)]} />
       </div>
       {/* In Present, the lecturer has already asked for the exports. */}
-      <Exports page={page} url={url} isOpen={state.presenting} />
+      <Exports page={page} url={url} edition={edition} isOpen={state.presenting} />
+      {ownLink === null ? null : <OwnEdition page={page} link={ownLink} />}
     </Dialog>
   )
 }

@@ -2,10 +2,12 @@
 import type { LectureContents, LecturePart } from '../../share/lecture.ts'
 import { isSameLesson, linkOfPart } from '../../share/lecture-pages.ts'
 import { findScenario } from '../loading/library.ts'
-import type { Opening } from '../store/app-state.ts'
+import type { AppState, Opening } from '../store/app-state.ts'
 import { mainInputsOf } from '../store/links/lecture.ts'
 import { readLink } from '../store/links/link.ts'
+import { isRound } from '../store/scenario.ts'
 import { isOwnPage, lessonStarts } from '../store/story/lecture-part.ts'
+import { questionHere } from '../store/story/questions.ts'
 import { lessonOpening, type WalkedLesson, walkLesson } from './walk-lesson.ts'
 import '../store/links/own-document.ts'
 
@@ -14,6 +16,8 @@ export interface WalkedPart {
   readonly opening: Opening
   /** Null for a challenge or an own page. */
   readonly lesson: WalkedLesson | null
+  /** It is an own page that could give away the answer to an earlier question. */
+  readonly isOmitted?: boolean
 }
 
 export interface Walk {
@@ -50,12 +54,36 @@ async function walkParts(
   return walked
 }
 
+interface Asked {
+  readonly part: LecturePart
+  readonly state: AppState
+}
+
+/** A round of practice has runs of its own, which no other page shows. */
+const questionsIn = ({ part, lesson }: WalkedPart): Asked[] =>
+  (lesson?.steps ?? []).flatMap(({ state }) =>
+    questionHere(state) && !isRound(state) ? { part, state } : [],
+  )
+
+/** Own pages are mixed with the library's, so a page may answer a question that another lesson has asked about its scenario. */
+function afterQuestions(walked: WalkedPart, asked: readonly Asked[]): WalkedPart {
+  const { part, opening, lesson } = walked
+  const earlierQuestions = asked
+    .filter((each) => !isSameLesson(each.part, part))
+    .flatMap(({ state }) => (state.document?.id === opening.document.id ? state : []))
+  if (earlierQuestions.length === 0 || opening.challenge) return walked
+  return lesson
+    ? { ...walked, lesson: { ...lesson, earlierQuestions } }
+    : { ...walked, isOmitted: true }
+}
+
 export async function* walkLecture(
   lecture: LectureContents,
   walk: Walk,
 ): AsyncGenerator<WalkedPart> {
   const shown = lecture.lessons.filter(({ isSkipped }) => !isSkipped)
   const ahead = new Map<LecturePart, WalkedPart>()
+  const asked: Asked[] = []
   for (const part of shown) {
     walk.report?.(part)
     if (!ahead.has(part)) {
@@ -65,7 +93,9 @@ export async function* walkLecture(
       })
       for (const each of walked) ahead.set(each.part, each)
     }
-    yield ahead.get(part) as WalkedPart
+    const walked = ahead.get(part) as WalkedPart
+    yield walk.hasAnswers ? walked : afterQuestions(walked, asked)
+    asked.push(...questionsIn(walked))
     ahead.delete(part)
   }
 }

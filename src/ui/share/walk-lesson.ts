@@ -37,6 +37,8 @@ export interface WalkedLesson {
   readonly continues?: boolean
   readonly isContinued?: boolean
   readonly allSteps?: readonly WalkedStep[]
+  /** The pages at which the lecture's other lessons have asked about the same scenario, before this part. */
+  readonly earlierQuestions?: readonly AppState[]
 }
 
 export const showsTakeaway = ({ end }: WalkedLesson): boolean => showsPage(end, TAKEAWAY)

@@ -1,5 +1,6 @@
 /** The buttons of Share that export a PowerPoint deck, and the progress of that export. */
 import { type ReactElement, useEffect, useRef, useState } from 'react'
+import type { Edition } from '../../../share/students-steps.ts'
 import { Button } from '../../controls/button.tsx'
 import { showsMap } from '../../store/changes/what-if.ts'
 import { useAppStore } from '../../store/context.ts'
@@ -10,10 +11,11 @@ import { type DeckLecture, lectureHere } from './deck-contents.ts'
 
 interface Props {
   readonly page: string
+  readonly edition: Edition
   readonly tasks: Tasks
 }
 
-export function DeckRow({ page, tasks }: Props): ReactElement {
+export function DeckRow({ page, edition, tasks }: Props): ReactElement {
   const { getState } = useAppStore()
   const [progress, setProgress] = useState<{ message: string; share: number } | null>(null)
   const [hasCases, setCases] = useState(() => showsMap(getState()))
@@ -39,7 +41,7 @@ export function DeckRow({ page, tasks }: Props): ReactElement {
       report('Loading the exporter…', 0)
       try {
         const { exportLecture, exportLesson } = await import('./export-deck.ts').catch(failedToLoad)
-        const request = { page, hasCases, hasAnswers, signal, report }
+        const request = { page, edition, hasCases, hasAnswers, signal, report }
         return await (lecture ? exportLecture(lecture, request) : exportLesson(getState(), request))
       } finally {
         if (!signal.aborted) end()

@@ -6,6 +6,7 @@ import { paragraphsOf } from '../../../base/marked-text.ts'
 import { slugOf } from '../../../document/file-names.ts'
 import type { LectureContents, LecturePart } from '../../../share/lecture.ts'
 import { linkOfPart } from '../../../share/lecture-pages.ts'
+import type { Edition } from '../../../share/students-steps.ts'
 import { download } from '../../controls/download.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { lessonStarts } from '../../store/story/lecture-part.ts'
@@ -13,9 +14,11 @@ import { reachOf } from '../addresses.ts'
 import { fileStem } from '../files.ts'
 import { keepsAnswers, omittedPages } from '../handout-steps.ts'
 import { linkToStart } from '../lecture-link.ts'
+import { studentsLesson } from '../students-lesson.ts'
+import { studentsLecture } from '../students-work.ts'
 import { walkLecture } from '../walk-lecture.ts'
-import { openingOnScreen, type WalkedLesson, walkLesson } from '../walk-lesson.ts'
-import { type DeckLecture, editedLessonHere } from './deck-contents.ts'
+import { type WalkedLesson, walkLesson } from '../walk-lesson.ts'
+import type { DeckLecture } from './deck-contents.ts'
 import { lessonSlides } from './lesson-slides.ts'
 import { singleSlide } from './linked-slides.ts'
 import { mapSlides } from './map-slides.tsx'
@@ -29,6 +32,7 @@ export interface DeckRequest {
   /** Whether the written cases of each lesson's “What if?” map follow its takeaway. */
   readonly hasCases: boolean
   readonly hasAnswers: boolean
+  readonly edition: Edition
   readonly signal: AbortSignal
   /** `share` is the part of the work that is done, from 0 to 1. */
   readonly report: (message: string, share: number) => void
@@ -96,7 +100,13 @@ async function addParts(
   let done = 0
   const report = ({ title }: LecturePart, share = 0): void =>
     request.report(`Making the slides of “${title}”…`, (done + share) / length)
-  for await (const { part, opening, lesson } of walkLecture(lecture, { ...request, report })) {
+  for await (const walked of walkLecture(lecture, { ...request, report })) {
+    const { part, opening, lesson, isOmitted } = walked
+    if (isOmitted) {
+      omitted.push(`“${part.title}”`)
+      done++
+      continue
+    }
     const slides = lesson
       ? await slidesOfLesson(lesson, request)
       : [
@@ -117,12 +127,12 @@ export async function exportLesson(state: AppState, request: DeckRequest): Promi
   const { document } = state
   if (!document) throw new Error('No lesson is open.')
   const deck = new Deck(document.title, colourOf)
-  const edited = editedLessonHere(state)
-  if (edited) return save(deck, fileStem(state), await addParts(deck, edited, request), request)
+  const source = studentsLesson(state, request.edition)
+  if ('lessons' in source)
+    return save(deck, fileStem(state), await addParts(deck, source, request), request)
   const report = (share: number): void => request.report('Making the slides…', share)
   report(0)
-  const opening = openingOnScreen(state, document)
-  const lesson = await walkLesson(opening, request.hasAnswers, request.signal)
+  const lesson = await walkLesson(source, request.hasAnswers, request.signal)
   deck.beginSection(document.title)
   await addSlides(deck, await slidesOfLesson(lesson, request), request.signal, report)
   return save(deck, fileStem(state), omittedPages(lesson, request.hasAnswers), request)
@@ -144,7 +154,8 @@ function contentsSlide(lecture: DeckLecture, page: string): Slide {
   return { title: lecture.title, caption, isTitle: true, notes: [], url: page + (link ?? '') }
 }
 
-export async function exportLecture(lecture: DeckLecture, request: DeckRequest): Promise<string> {
+export async function exportLecture(own: DeckLecture, request: DeckRequest): Promise<string> {
+  const lecture = studentsLecture(own, request.edition)
   const { path: _, ...contents } = lecture
   const page = pageOf(lecture, request.page)
   const deck = new Deck(lecture.title, colourOf)

@@ -12,8 +12,8 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Store } from '../app-state.ts'
 import { rememberUnwritten, takeUnwritten } from '../memory.ts'
-import { currentEntry, type OuterEntry, storedExits } from './history-entry.ts'
-import { linkOf } from './link.ts'
+import { type EntryLinks, entryLinksOf, formatEntryLinks, parseEntryLinks } from './entry-links.ts'
+import { currentEntry, type Entry, type OuterEntry, storedExits } from './history-entry.ts'
 import { needsUpdate } from './needs-update.ts'
 
 /** Browsers refuse more than a hundred replacements in half a minute. */
@@ -26,6 +26,25 @@ export const urlOf = (link: string): string => `${location.pathname}${location.s
 function markPending(isPending: boolean): void {
   globalThis.document?.body?.toggleAttribute('data-address-pending', isPending)
 }
+
+const isWritten = ({ address, teachersLink }: EntryLinks): boolean =>
+  address === location.hash && teachersLink === currentEntry().teachersLink
+
+/** Returns whether the browser has taken the entry. Without a `link`, the address stays. */
+function tryWriting(entry: Entry, link: string | undefined, isNew: boolean): boolean {
+  const previous: unknown = history.state
+  const url = link === undefined ? undefined : urlOf(link)
+  try {
+    if (isNew) history.pushState(entry, '', url)
+    else history.replaceState(entry, '', url)
+  } catch {
+    // After too many writes, WebKit throws for a while, whereas Chromium silently ignores them.
+  }
+  return history.state !== previous
+}
+
+const FULL_ADDRESS =
+  'This browser cannot keep your own copy in its history, so the address bar holds it, with everything that is private. Give students only the link from Share.'
 
 export class AddressWriter {
   /** The id of the history entry that the store shows; null while a link is loading. */
@@ -40,6 +59,7 @@ export class AddressWriter {
   private isDue = false
   /** Whether the page has written the entry's link itself. */
   private isOwn = false
+  private hasWarned = false
   private timer: ReturnType<typeof setTimeout> | undefined
   /** The unwritten links that storage has refused. */
   private readonly unstored = new Map<number | undefined, string>()
@@ -54,22 +74,16 @@ export class AddressWriter {
     // The browser has moved to an entry that the store does not show yet.
     if (how === 'replace' && this.entry !== currentEntry().id) return
     if (how === 'replace' && this.keepsLink(state)) return
-    const url = urlOf(linkOf(state))
+    const links = entryLinksOf(state)
     // A page restored from the browser's cache has newer state than it kept.
     if (how === 'replace') takeUnwritten(currentEntry().id)
     // Playback to the next step starts from the instant that the address has already.
-    if (url === urlOf(location.hash) && !(how === 'push' && state.approach)) return
+    if (isWritten(links) && !(how === 'push' && state.approach)) return
     const noted = { own: true, exits: storedExits(state), earlierValues: state.earlierValues }
-    const previous: unknown = history.state
-    try {
-      // A frame shares its history with the page that embeds it.
-      if (how === 'push' && !state.embed)
-        history.pushState({ ...noted, id: Math.random(), outer }, '', url)
-      else history.replaceState({ ...currentEntry(), ...noted }, '', url)
-    } catch {
-      // After too many writes, WebKit throws for a while, whereas Chromium silently ignores them.
-    }
-    if (history.state === previous) this.writeAfter(RETRY_MS)
+    // A frame shares its history with the page that embeds it.
+    const isNew = how === 'push' && !state.embed
+    const entry = isNew ? { ...noted, id: Math.random(), outer } : { ...currentEntry(), ...noted }
+    if (!this.record(entry, links, isNew)) this.writeAfter(RETRY_MS)
     this.noteEntry()
   }
 
@@ -109,21 +123,29 @@ export class AddressWriter {
     const { id } = currentEntry()
     const link = takeUnwritten(id) ?? this.unstored.get(id) ?? null
     this.unstored.delete(id)
-    try {
-      if (!id) history.replaceState({ ...currentEntry(), id: Math.random() }, '')
-      else if (link !== null)
-        history.replaceState({ ...currentEntry(), own: true }, '', urlOf(link))
-    } catch {
-      // The address opens as it is.
-    }
+    if (!id) tryWriting({ ...currentEntry(), id: Math.random() }, undefined, false)
+    else if (link !== null)
+      this.record({ ...currentEntry(), own: true }, parseEntryLinks(link), false)
     this.noteEntry()
   }
 
   /** Keeps the latest link for a reload, or for a return to this page. */
   leavePage(): void {
     // A reload uses the address from when it began, which may have been replaced since.
-    if (this.entry && currentEntry().own) rememberUnwritten(this.entry, location.hash)
+    const { own, teachersLink } = currentEntry()
+    if (this.entry && own)
+      rememberUnwritten(this.entry, formatEntryLinks({ address: location.hash, teachersLink }))
     this.keepPending()
+  }
+
+  /** The address loses the teacher's edition only if the entry keeps it, because a reload must bring it back. */
+  private record(entry: Entry, { address, teachersLink }: EntryLinks, isNew: boolean): boolean {
+    if (tryWriting({ ...entry, teachersLink }, address, isNew)) return true
+    if (!teachersLink || !tryWriting({ ...entry, teachersLink: undefined }, teachersLink, isNew))
+      return false
+    if (!this.hasWarned) this.store.getState().notify({ sentence: FULL_ADDRESS })
+    this.hasWarned = true
+    return true
   }
 
   private get isPending(): boolean {
@@ -138,7 +160,7 @@ export class AddressWriter {
   /** An entry that has been left cannot be written, so its link is kept until the user returns. */
   private keepPending(): void {
     if (!this.isPending || !this.entry || this.keepsLink(this.store.getState())) return
-    const link = linkOf(this.store.getState())
+    const link = formatEntryLinks(entryLinksOf(this.store.getState()))
     if (!rememberUnwritten(this.entry, link)) this.unstored.set(this.entry, link)
   }
 

@@ -33,7 +33,7 @@ import { valuesBeforeSlider } from '../changes/passing-values.ts'
 import { leaveTo } from '../inside/entering.ts'
 import { AddressWriter, urlOf } from './address-writer.ts'
 import { FingerprintNotice } from './fingerprint-notice.ts'
-import { currentEntry, depthAmong, type OuterEntry, withExits } from './history-entry.ts'
+import { currentEntry, depthAmong, entryLink, type OuterEntry, withExits } from './history-entry.ts'
 import { type LinkResult, linkOf, readLink } from './link.ts'
 import { hasLinkChanged, hasMoved, hasOnlyTimePassed } from './link-changes.ts'
 import {
@@ -162,7 +162,7 @@ export class Address {
 
   /** `goesInside` says that Forward has led to a level of the run on screen. */
   private openHash(goesInside: boolean): void {
-    const { hash } = location
+    const hash = entryLink()
     const { getState } = this.store
     if (hash.length < 2) {
       if (getState().screen !== 'gallery') this.withoutWriting(() => getState().gallery())
@@ -183,7 +183,7 @@ export class Address {
     this.writer.entry = null
     read.then((loaded) => {
       // The user may have navigated away meanwhile.
-      if (location.hash !== hash) return
+      if (entryLink() !== hash) return
       this.writer.entry = currentEntry().id
       this.openLink(loaded, goesInside)
     })

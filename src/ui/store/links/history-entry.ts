@@ -14,6 +14,8 @@ export interface Entry {
   readonly id?: number
   /** This page wrote the address. */
   readonly own?: boolean
+  /** The teacher's edition, if the address has only the students'. A reload, Back and Forward open this. */
+  readonly teachersLink?: string | undefined
   /** The entries just before this one through which the user has reached its level, outermost first. */
   readonly outer?: readonly OuterEntry[]
   /** The views to which leaving its level returns. A link holds only the instant of the outermost. */
@@ -23,6 +25,9 @@ export interface Entry {
 }
 
 export const currentEntry = (): Entry => history.state ?? {}
+
+/** The link that the current entry stands for. */
+export const entryLink = (): string => currentEntry().teachersLink ?? location.hash
 
 /** The exits as plain data. Like a link, they open paused. */
 export const storedExits = ({ exits }: AppState): Exit[] =>

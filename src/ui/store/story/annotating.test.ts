@@ -3,8 +3,9 @@ import { defaultInputs } from '../../../document/default-inputs.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { decodeLink } from '../../../share/link.ts'
 import { trial } from '../../../testing/runs/trial.ts'
-import { forStudents } from '../../share/for-students.ts'
 import { forLecture } from '../../share/from-start.ts'
+import { forStudents } from '../../share/students-work.ts'
+import { entryLinksOf } from '../links/entry-links.ts'
 import { linkOf, readLink } from '../links/link.ts'
 import { draftChallenge, finishDraft } from './annotating.ts'
 import '../links/own-document.ts'
@@ -81,15 +82,16 @@ test('a challenge refuses a fault that it forbids', () => {
   expect(store.getState().inputs.interventions).toHaveLength(1)
 })
 
-test('students get a challenge without the steps that its author’s address keeps', async () => {
+test('students get a challenge without the steps that its author’s edition keeps', async () => {
   const lesson = { steps: [asking('aborted', 'committed')], takeaway: 'Crash C.' }
   const store = drafting({ ...lesson, ...reaching('in-doubt') })
   expect(finishDraft(store)).toBe(true)
   const state = store.getState()
   const own = decodeLink(linkOf(state)).state
   expect(own.annotation).toMatchObject(lesson)
-  const { opening } = await readLink(linkOf(forStudents(state)), libraryDocument)
+  const { opening } = await readLink(entryLinksOf(state).address, libraryDocument)
   expect(opening.document).toEqual(state.document)
-  for (const { annotation } of [opening, forLecture(own, opening)])
+  const inLecture = forStudents(forLecture(own, opening), { hasNotes: false })
+  for (const { annotation } of [opening, inLecture])
     expect(annotation).toEqual({ ...own.annotation, steps: [], takeaway: '' })
 })

@@ -12,8 +12,8 @@ import { decodeLink, offerLink } from '../../../share/link.ts'
 import { ownCopy } from '../../../share/own-copy.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { recordRun } from '../../../testing/runs/trial.ts'
-import { forStudents } from '../../share/for-students.ts'
-import { linkOf, readLink } from '../links/link.ts'
+import { entryLinksOf } from '../links/entry-links.ts'
+import { readLink } from '../links/link.ts'
 import '../links/own-document.ts'
 import { finishDraft } from './annotating.ts'
 
@@ -40,7 +40,7 @@ function sharedLink(document, run, draft) {
   const annotation = { title: '', steps: [], takeaway: '', ...draft }
   state().openRun({ document, authored: false, inputs, annotation })
   expect(finishDraft(store), state().notice?.sentence).toBe(true)
-  return linkOf(forStudents(state()))
+  return entryLinksOf(state()).address
 }
 
 async function markOf(link, answer) {

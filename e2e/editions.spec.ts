@@ -1,0 +1,60 @@
+// A marked word stands in every private field of a lecture, and none of the real outputs may hold one.
+import { readFileSync } from 'node:fs'
+import { linkOf } from './address.ts'
+import { exportDeck, partsOf } from './decks/powerpoint.ts'
+import { expect, test } from './page.ts'
+import { decodeLink, encodeLink, marksIn, NOTES, PRIVATE_LECTURE } from './product.ts'
+
+test.use({ reducedMotion: 'reduce' })
+
+test('on a borrowed computer, every way out gives the students’ edition, and a reload the teacher’s', async ({
+  app,
+  page,
+}) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  const field = (label: string) => page.getByLabel(label, { exact: true }).inputValue()
+  async function saved(name: string): Promise<string> {
+    const download = page.waitForEvent('download')
+    await page.getByRole('dialog').getByRole('button', { name }).click()
+    return readFileSync(await (await download).path(), 'utf8')
+  }
+  async function handout(): Promise<string> {
+    await button('Print with answers').click()
+    await expect(page.getByText('The handout is ready')).toBeVisible()
+    return page.locator('.handout').innerHTML()
+  }
+  const deck = async (of) => Object.values(partsOf(await exportDeck(page, of))).join('\n')
+
+  const { state } = decodeLink(PRIVATE_LECTURE.lessons[2].link.join(''))
+  const own = encodeLink({ ...state, step: 'step-2', lecture: { ...PRIVATE_LECTURE, index: 2 } })
+  await app.openLink(own)
+  await expect.poll(async () => marksIn(await linkOf(page))).toEqual([])
+  await page.reload()
+  await app.settled()
+  expect(marksIn(await linkOf(page))).toEqual([])
+  expect(await page.evaluate('localStorage.getItem("one-machine.lectures")')).toBeNull()
+
+  await page.evaluate('window.print = () => {}')
+  await button('Share').click()
+  await app.exports()
+  const outputs = {
+    link: await field('The link'),
+    embed: await field('The embed code'),
+    picture: await saved('Save as SVG'),
+    scenario: await saved('Save the scenario as a file'),
+    lessonDeck: await deck('this lesson'),
+    lectureDeck: await deck('the whole lecture'),
+    handout: await handout(),
+  }
+  for (const [name, output] of Object.entries(outputs)) expect(marksIn(output), name).toEqual([])
+  expect(outputs.lectureDeck).toContain('After the crash')
+  expect(outputs.handout).toContain('After the crash')
+  expect(await app.findings()).toEqual([])
+
+  await page.getByLabel('Give students your notes').check()
+  for (const output of [await field('The link'), await handout()])
+    expect(marksIn(output)).toEqual(NOTES)
+  await page.getByText('Your own copy, not for students').click()
+  for (const output of [await field('Your own link'), await saved('Save your own copy')])
+    expect(marksIn(output)).toEqual(marksIn(own))
+})

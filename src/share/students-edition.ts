@@ -1,0 +1,97 @@
+/**
+ * A teacher's work has two editions. The teacher's is what the browser stores. The students' has no notes, no skipped page of
+ * the teacher's own and nothing that gives a challenge away, and is what every link and export holds by default.
+ */
+
+import { cached } from '../base/cached.ts'
+import type { LectureContents, LecturePart } from './lecture.ts'
+import { atFirstPart, isOwnPageLink, isSkippedIn } from './lecture-pages.ts'
+import { decodePart, isSameText } from './link-text.ts'
+import type { Carrier } from './payloads.ts'
+import { type LinkState, USUAL_VIEW } from './state.ts'
+import { challengeForStudents } from './students-challenge.ts'
+import { atRenamedStep, partForStudents, type StudentsPart } from './students-lecture.ts'
+import { type Edition, pagesOfSteps, stepsForStudents } from './students-steps.ts'
+
+type Parts = readonly (StudentsPart | null)[]
+
+/** The address is written after every action, and the lecture seldom changes between two. */
+const knownParts = cached((_: readonly LecturePart[]) => new Map<boolean, Parts>())
+
+function partsForStudents(
+  carrier: Carrier,
+  lessons: readonly LecturePart[],
+  edition: Edition,
+): Parts {
+  const known = knownParts(lessons)
+  const parts =
+    known.get(edition.hasNotes) ??
+    lessons.map((part) => partForStudents(carrier, part, lessons, edition))
+  known.set(edition.hasNotes, parts)
+  return parts
+}
+
+const partsOf = (parts: Parts): LecturePart[] => parts.flatMap((each) => each?.part ?? [])
+
+/** It has no id, so it opens for reading, and never replaces the lecture that its author's browser has stored. */
+export const lectureForStudents = (
+  carrier: Carrier,
+  { title, lessons }: LectureContents,
+  edition: Edition,
+): LectureContents => ({ title, lessons: partsOf(partsForStudents(carrier, lessons, edition)) })
+
+/** The link that opens a lecture at its first page. Null if the link of that part is damaged. */
+export function startOfLecture(carrier: Carrier, contents: LectureContents): LinkState | null {
+  const lecture = atFirstPart(contents)
+  const part = lecture.lessons[lecture.index]
+  const link = part && decodePart(carrier, part)
+  return link ? { ...link, lecture } : null
+}
+
+/** Whether a link to a lecture shows something that students do not get: a skipped page, or steps that are being corrected. */
+export function showsPrivatePage(carrier: Carrier, link: LinkState): boolean {
+  const { lecture, annotation, page, step } = link
+  const part = lecture?.lessons[lecture.index]
+  const own = part && decodePart(carrier, part)
+  if (!part) return false
+  if (!own || part.isSkipped) return true
+  if (annotation && !annotation.challenge && !isSameText(annotation, own.annotation)) return true
+  return !isOwnPageLink(own) && isSkippedIn(part, page?.step ?? step ?? '')
+}
+
+function withoutNotes(link: LinkState, edition: Edition): LinkState {
+  const { annotation: written } = link
+  if (!written || written.challenge) return link
+  const { annotation } = stepsForStudents(written, pagesOfSteps(written), edition)
+  return annotation === written ? link : { ...link, annotation }
+}
+
+function emptyLink({ inputs, document }: LinkState): LinkState {
+  const { scenario, revision, seed } = inputs
+  return {
+    inputs: { scenario, revision, seed, parameters: {}, interventions: [] },
+    ...(document && { document }),
+    cursor: { time: 0, ordinal: -1 },
+    selection: null,
+    view: USUAL_VIEW,
+  }
+}
+
+/** A link to a page that students do not get leads to the lecture's first page instead. */
+export function studentsEdition(carrier: Carrier, given: LinkState, edition: Edition): LinkState {
+  const link = challengeForStudents(given)
+  if (!link.lecture) return withoutNotes(link, edition)
+  const { lessons, index } = link.lecture
+  const parts = partsForStudents(carrier, lessons, edition)
+  const contents = lectureForStudents(carrier, link.lecture, edition)
+  const here = parts[index]
+  const hasSteps = link.annotation !== undefined && !link.annotation.challenge
+  const hasLostStep = hasSteps && link.step !== undefined && !here?.pages?.has(link.step)
+  if (!here || hasLostStep || showsPrivatePage(carrier, link))
+    return startOfLecture(carrier, contents) ?? emptyLink(link)
+  const lecture = { ...contents, index: partsOf(parts.slice(0, index)).length }
+  const annotation = hasSteps && decodePart(carrier, here.part)?.annotation
+  return annotation && here.pages
+    ? atRenamedStep({ ...link, annotation, lecture }, here.pages)
+    : { ...link, lecture }
+}

@@ -1,0 +1,30 @@
+/** The teacher's edition in Share: a link, and for a lecture a file, that hold everything. */
+
+import type { ReactElement } from 'react'
+import { decodeLink } from '../../share/link.ts'
+import { saveLecture } from '../lecture/lecture-file.ts'
+import { useAppStore } from '../store/context.ts'
+import { CopyField } from './copy-field.tsx'
+import { SaveButton } from './save-button.tsx'
+
+interface Props {
+  /** The address of the site. */
+  readonly page: string
+  readonly link: string
+}
+
+export function OwnEdition({ page, link }: Props): ReactElement {
+  const { lecture } = useAppStore().getState()
+  return (
+    <details className="drawer share-exports">
+      <summary>Your own copy, not for students</summary>
+      <p>It holds everything that you have written, and lets you go on in another browser.</p>
+      {decodeLink(link).ok ? (
+        <CopyField label="Your own link" action="Copy your own link" text={page + link} />
+      ) : (
+        <p>It is too large for a link.</p>
+      )}
+      {lecture ? <SaveButton label="Save your own copy" save={() => saveLecture(lecture)} /> : null}
+    </details>
+  )
+}

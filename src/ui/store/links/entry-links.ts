@@ -1,0 +1,32 @@
+/** The two links of a history entry: the whole one, and the students' edition, which the address bar shows. */
+
+import { encodeWith } from '../../../share/link-text.ts'
+import type { AppState } from '../app-state.ts'
+import { loadedCarrier } from './carrier.ts'
+import { linkOf, linkStateOf } from './link.ts'
+
+export interface EntryLinks {
+  readonly address: string
+  /** Undefined if the address holds everything. */
+  readonly teachersLink: string | undefined
+}
+
+export function entryLinksOf(state: AppState): EntryLinks {
+  const [{ screen, document, inputs }, carrier] = [state, loadedCarrier()]
+  if (screen !== 'scenario' || !document || !inputs || !carrier)
+    return { address: linkOf(state), teachersLink: undefined }
+  const own = linkStateOf({ ...state, document, inputs })
+  const students = carrier.studentsEdition(carrier, own, { hasNotes: false })
+  const link = encodeWith(carrier, own)
+  const address = students === own ? link : encodeWith(carrier, students)
+  return { address, teachersLink: address === link ? undefined : link }
+}
+
+/** For the tab's storage. No link has a line break. */
+export const formatEntryLinks = ({ address, teachersLink }: EntryLinks): string =>
+  teachersLink === undefined ? address : `${address}\n${teachersLink}`
+
+export function parseEntryLinks(text: string): EntryLinks {
+  const [address = '', teachersLink] = text.split('\n')
+  return { address, teachersLink }
+}
