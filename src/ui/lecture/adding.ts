@@ -10,14 +10,14 @@ import { isByHand } from '../../trace/calls.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
 import { findScenario } from '../loading/library.ts'
 import type { Input } from '../loading/read-files.ts'
-import { isSame } from '../picture/is-same.ts'
 import { forLecture } from '../share/from-start.ts'
 import type { Opening, Store } from '../store/app-state.ts'
 import { isSameRun } from '../store/changes/values.ts'
 import { linkOf, readLink } from '../store/links/link.ts'
 import { demonstrationHere, isOnPage } from '../store/modes/mode.ts'
 import { drawnTimeline } from '../store/pictures/timeline-zoom.ts'
-import { editLecture, openOwnLecture, TOO_MANY_PARTS, tryEdit } from './editing.ts'
+import { recordEdit } from './edit-history.ts'
+import { editLecture, openOwnLecture, receiveLecture, TOO_MANY_PARTS, tryEdit } from './editing.ts'
 import { readLecture } from './lecture-file.ts'
 import {
   canCopyExplanation,
@@ -30,14 +30,7 @@ import { partOfRun, type Row, readRows, runsOfRows, shortened } from './outline.
 import { lessonOnScreen, outlineHere, pageOnScreen, rowHere } from './outline-here.ts'
 import { insertSteps } from './own-steps.ts'
 import { insertRows, type RowEdit, removeRow } from './row-edits.ts'
-import {
-  currentLecture,
-  deleteLecture,
-  newLectureId,
-  storedLecture,
-  storedLectures,
-  useLecture,
-} from './stored-lecture.ts'
+import { currentLecture, newLectureId, useLecture } from './stored-lecture.ts'
 
 function titleOf(link: LinkState, { document, challenge }: Opening): string {
   const { inputs, view, entersSandbox, practice } = link
@@ -91,6 +84,7 @@ async function openWith(
   const { id = newLectureId(), title = '', lessons = [] } = lecture ?? {}
   const all = { id, title: title || added.title, lessons: [...lessons, ...added.lessons] }
   if (all.lessons.length > PARTS_MAX) return TOO_MANY_PARTS
+  if (lecture?.id) recordEdit({ lecture, row: undefined }, all)
   await openOwnLecture(store, all, lecture, lessons.length || undefined)
   return null
 }
@@ -195,7 +189,6 @@ export async function addWhatIsOnScreen(store: StoreApi<Store>): Promise<void> {
   await editLecture(store, { rows, shows: first.key, says: `Added “${first.title}”.` })
 }
 
-/** A file never overwrites a lecture that differs from it, unless the user then asks for that. */
 export async function openLectureFile(
   store: StoreApi<Store>,
   { name, text }: Input,
@@ -204,26 +197,8 @@ export async function openLectureFile(
   const read = readLecture(text)
   if (!read.ok)
     return notify({ sentence: `${name} cannot be opened: ${read.sentence.replace(/\.$/, '')}.` })
-  const { id, title, lessons } = read.lecture
+  const { title, lessons } = read.lecture
   if (lessons.length === 0) return notify({ sentence: `${name} is a lecture without any page.` })
   if (read.isForStudents) return store.getState().openLecture(atFirstPart({ title, lessons }))
-  const equal = storedLectures().find(
-    (each) => each.title === title && isSame(each.lessons, lessons),
-  )
-  const known = storedLecture(id)
-  if (equal || !known) return openOwnLecture(store, equal ?? read.lecture)
-  const copy = {
-    id: newLectureId(),
-    title: shortened(`${title || 'Untitled'} (from the file)`),
-    lessons,
-  }
-  await openOwnLecture(store, copy)
-  const replace = (): Promise<void> => {
-    deleteLecture(copy.id)
-    return openOwnLecture(store, read.lecture)
-  }
-  notify({
-    sentence: `This browser has another version of “${known.title || 'Untitled'}”. Both are kept.`,
-    action: { label: 'Replace it with the file’s', run: replace },
-  })
+  await receiveLecture(store, read.lecture, 'file', (lecture) => openOwnLecture(store, lecture))
 }

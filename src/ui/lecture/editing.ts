@@ -1,6 +1,5 @@
 /** Applies an edit to the stored lecture, and keeps the screen on its page. Every edit can be undone. */
 
-import { create } from 'zustand'
 import type { StoreApi } from 'zustand/vanilla'
 import { MAY_BE_NEWER } from '../../document/refusal.ts'
 import { type LectureContents, PARTS_MAX } from '../../share/lecture.ts'
@@ -9,21 +8,27 @@ import { isSame } from '../picture/is-same.ts'
 import type { Store } from '../store/app-state.ts'
 import { leaveAnswer } from '../store/modes/answer.ts'
 import { isLeftPage } from '../store/modes/bookmark.ts'
+import { isKeptWork, moveWork } from '../store/modes/kept-work.ts'
 import { askForPersistentStorage } from '../store/persistent-storage.ts'
 import { syncQuestion } from '../store/story/questions.ts'
-import { partOfRun, type Row, readRows, runsOfRows, shortened, shownRows } from './outline.ts'
-import { openPageOf, outlineHere, rowHere } from './outline-here.ts'
+import { type Direction, forgetEdits, recordEdit, takeVersion } from './edit-history.ts'
+import { partOfRun, type Row, readRows, runsOfRows, shownRows } from './outline.ts'
+import { openPageOf, outlineHere, rowHere, showRow } from './outline-here.ts'
 import { withStepsStored } from './own-steps.ts'
 import { hasStepsOf, replaceSteps } from './replace-steps.ts'
 import type { RowEdit } from './row-edits.ts'
 import {
   deleteLecture,
+  freeTitle,
   type KeptLecture,
   keepLecture,
   NOT_STORED,
   newLectureId,
   storedLecture,
+  storedLectures,
+  storedVersionOf,
   useLecture,
+  versionOf,
 } from './stored-lecture.ts'
 
 export const TOO_MANY_PARTS = `A lecture has at most ${PARTS_MAX} parts. Each lesson is one, and moving or inserting a page divides it.`
@@ -35,17 +40,12 @@ export interface Edit {
   readonly title?: string
   /** The key of the row that is on screen afterwards, if that is a new one. */
   readonly shows?: string
-  /** Names the field that is being typed in. One Undo takes back all that was typed there. */
+  /** Names the field that is being typed in. One Undo takes back all that was typed there without a pause. */
   readonly field?: string
 }
 
-interface Undoable {
-  readonly before: LectureContents
-  readonly after: KeptLecture
-  readonly field: string | undefined
-}
-
-export const useEdits = create<{ readonly done: readonly Undoable[] }>(() => ({ done: [] }))
+/** The versions that were the stored ones while this page showed them. A link to any other has come from elsewhere. */
+const shownVersions = new Set<string>()
 
 /** An edit waits for the one before it, which may be loading a lesson. */
 let queue: Promise<unknown> = Promise.resolve()
@@ -63,6 +63,7 @@ export function save(
   former?: LectureContents,
 ): KeptLecture {
   const kept = keepLecture(lecture, former)
+  shownVersions.add(versionOf(kept))
   if (useLecture.getState().isSaved) askForPersistentStorage()
   else store.getState().notify({ sentence: NOT_STORED })
   return kept
@@ -81,7 +82,9 @@ async function follow(
   const row = same ?? rows[Math.min(here ? former.indexOf(here) : 0, rows.length - 1)]
   const index = row?.index ?? 0
   // Such a bookmark would bring the earlier version back.
-  store.setState(({ bookmarks }) => ({ bookmarks: bookmarks.filter((each) => !isLeftPage(each)) }))
+  store.setState(({ bookmarks }) => ({
+    bookmarks: bookmarks.filter((each) => !isLeftPage(each) || isKeptWork(each)),
+  }))
   const hasOtherSteps = same?.page && (shows ? same.step : !hasStepsOf(store.getState(), same))
   if (same && hasOtherSteps && replaceSteps(store, { ...lecture, index }, same, here)) return
   if (same && !hasOtherSteps) {
@@ -102,28 +105,16 @@ async function follow(
     store.setState({ lecture: { ...lecture, index } })
 }
 
-function remember(before: LectureContents, after: KeptLecture, field: string | undefined): void {
-  const { done } = useEdits.getState()
-  const last = done.at(-1)
-  // Undo must not take back what another tab has done since.
-  const earlier = last && isSame(last.after, before) ? done : []
-  const isTyping = field !== undefined && earlier.at(-1)?.field === field
-  useEdits.setState({
-    done: isTyping
-      ? earlier.with(-1, { before: last?.before ?? before, after, field })
-      : [...earlier, { before, after, field }],
-  })
-}
-
 async function apply(store: StoreApi<Store>, edit: Edit): Promise<string | null> {
   const shown = outlineHere(store.getState())
   const stored = storedLecture(shown.id)
   const before = stored ?? {
     id: newLectureId(),
-    title: shortened(`${shown.title || 'Untitled'} (copy)`),
+    title: freeTitle(shown.title, 'copy'),
     lessons: shown.lessons,
   }
   const read = await readRows(before)
+  const here = rowHere(store.getState(), read)
   const runs = runsOfRows(withStepsStored(edit.rows?.(read) ?? read))
   if (runs.length > PARTS_MAX) return TOO_MANY_PARTS
   if (shownRows(runs.flat()).length === 0) return 'A lecture needs one page that is not skipped.'
@@ -137,7 +128,8 @@ async function apply(store: StoreApi<Store>, edit: Edit): Promise<string | null>
     const { opening = null } = reread.find((row) => row.index === index) ?? {}
     return run.map((row) => ({ ...row, index, opening }))
   })
-  remember(before, kept, edit.field)
+  recordEdit({ lecture: before, row: here?.key }, kept, edit.field)
+  if (!stored) moveWork(store, shown, before)
   await follow(store, kept, rows, edit.shows)
   store.setState({ announcement: edit.says })
   if (!stored && useLecture.getState().isSaved)
@@ -156,25 +148,85 @@ export async function editLecture(store: StoreApi<Store>, edit: Edit): Promise<v
   if (sentence !== null) store.getState().notify({ sentence })
 }
 
-export const undoEdit = (store: StoreApi<Store>): Promise<void> =>
+/** It turns to the page on which the edit was made, because changed words cannot be seen from any other. */
+export const undoOrRedo = (store: StoreApi<Store>, direction: Direction): Promise<void> =>
   inTurn(async () => {
-    const { done } = useEdits.getState()
-    const last = done.at(-1)
-    if (!last || !isSame(last.after, storedLecture(store.getState().lecture?.id))) return
-    const kept = save(store, last.before)
-    useEdits.setState({ done: done.slice(0, -1) })
-    await follow(store, kept, await readRows(kept))
-    store.setState({ announcement: 'The last edit is undone.' })
+    const stored = storedLecture(store.getState().lecture?.id)
+    const taken = stored && takeVersion(stored, direction)
+    if (!taken) return store.setState({ announcement: `There is nothing to ${direction}.` })
+    const kept = save(store, taken.lecture)
+    const rows = await readRows(kept)
+    await follow(store, kept, rows)
+    const row = rows.find(({ key }) => key === taken.row)
+    if (row?.opening && row !== rowHere(store.getState(), rows)) await showRow(store, row)
+    const announcement = direction === 'undo' ? 'The last edit is undone.' : 'The edit is redone.'
+    store.setState({ announcement })
   })
 
-/** Shows the stored version, if another tab has changed it, or if the browser has gone back to an earlier address. */
+type Source = 'link' | 'file'
+type Show = (lecture: LectureContents) => Promise<void>
+
+/** Stores a lecture from elsewhere under a new id and a title of its own. */
+const keepCopy = (store: StoreApi<Store>, lecture: LectureContents, source: Source): KeptLecture =>
+  save(
+    store,
+    { ...lecture, id: newLectureId(), title: freeTitle(lecture.title, `from the ${source}`) },
+    lecture,
+  )
+
+/**
+ * Shows a teacher's edition that a link or a file has brought. An earlier version of a stored lecture gives way to that
+ * lecture. One with edits that the storage lacks is kept beside it, and overwrites it only if the user then asks for that.
+ */
+export async function receiveLecture(
+  store: StoreApi<Store>,
+  lecture: LectureContents,
+  source: Source,
+  show: Show,
+): Promise<void> {
+  const tell = (sentence: string, label: string, run: () => Promise<void>): void =>
+    store.getState().notify({
+      sentence: useLecture.getState().isSaved ? sentence : `${sentence} ${NOT_STORED}`,
+      action: { label, run },
+    })
+  const [latest, known] = [storedVersionOf(lecture), storedLecture(lecture.id)]
+  if (latest) {
+    const isFamiliar = source === 'link' && shownVersions.has(versionOf(lecture))
+    await show(latest)
+    if (isFamiliar || isSame(latest.lessons, lecture.lessons)) return
+    return tell(
+      `The ${source} has an earlier version of “${latest.title || 'Untitled'}”. This is the latest one.`,
+      `Open the ${source}’s as a copy`,
+      () => openOwnLecture(store, keepCopy(store, lecture, source)),
+    )
+  }
+  if (!known) return show(lecture)
+  const copy = keepCopy(store, lecture, source)
+  await show(copy)
+  tell(
+    `This browser has another version of “${known.title || 'Untitled'}”. Both are kept.`,
+    `Replace it with the ${source}’s`,
+    () => {
+      const { lessons } = storedLecture(copy.id) ?? copy
+      const replacement = { ...known, title: lecture.title, lessons }
+      deleteLecture(copy.id)
+      recordEdit({ lecture: storedLecture(known.id) ?? known, row: undefined }, replacement)
+      return openOwnLecture(store, replacement, copy)
+    },
+  )
+}
+
+/** Brings the lecture on screen and the storage together, after another tab has changed it or an address has opened it. */
 export const followStorage = (store: StoreApi<Store>): Promise<void> =>
   inTurn(async () => {
     const { lecture, presenting, screen } = store.getState()
     const stored = storedLecture(lecture?.id)
     if (!lecture || !stored || presenting || screen !== 'scenario') return
-    if (!isSame({ ...stored, index: lecture.index }, lecture))
-      await follow(store, stored, await readRows(stored))
+    if (isSame({ ...stored, index: lecture.index }, lecture))
+      return void shownVersions.add(versionOf(stored))
+    await receiveLecture(store, lecture, 'link', async (latest) =>
+      follow(store, latest, await readRows(latest)),
+    )
   })
 
 /** Opens a lecture with its outline, and stores it unless it is stored already. */
@@ -184,7 +236,11 @@ export async function openOwnLecture(
   former?: LectureContents,
   index?: number,
 ): Promise<void> {
-  const kept = save(store, lecture, former)
+  const isNew = !storedLectures().some((each) =>
+    each.id === undefined ? isSame(each, former ?? lecture) : each.id === lecture.id,
+  )
+  const title = isNew ? freeTitle(lecture.title) : lecture.title
+  const kept = save(store, { ...lecture, title }, former ?? lecture)
   const rows = await readRows(kept)
   // The outline needs a page beside it, so a part that cannot be opened is passed over.
   const first =
@@ -200,11 +256,16 @@ export function deleteLectureHere(store: StoreApi<Store>): void {
   const { lecture, gallery, notify } = store.getState()
   const stored = storedLecture(lecture?.id)
   if (!stored) return
-  deleteLecture(stored.id)
+  const restore = deleteLecture(stored.id)
+  const undo = (): Promise<void> => {
+    restore()
+    return openOwnLecture(store, stored)
+  }
+  forgetEdits(stored)
   store.setState({ showsOutline: null })
   gallery()
   notify({
     sentence: `The lecture “${stored.title || 'Untitled'}” is deleted.`,
-    action: { label: 'Undo', run: () => openOwnLecture(store, stored) },
+    action: { label: 'Undo', run: undo },
   })
 }

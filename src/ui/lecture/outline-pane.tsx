@@ -8,15 +8,17 @@ import { useKeptFocus } from '../controls/focus.ts'
 import { Dialog } from '../dialogs/dialog.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { addAllPages, addWhatIsOnScreen } from './adding.ts'
-import { deleteLectureHere, editLecture, followStorage, undoEdit, useEdits } from './editing.ts'
+import { type Direction, historyOf, useEdits } from './edit-history.ts'
+import { deleteLectureHere, editLecture, followStorage, undoOrRedo } from './editing.ts'
 import { saveLecture } from './lecture-file.ts'
 import { canCopyExplanation } from './new-steps.ts'
 import { minutesOf, type Row, shownRows } from './outline.ts'
-import type { OutlineForm } from './outline-form.ts'
+import { type OutlineForm, useShowsFields } from './outline-form.ts'
 import { outlineHere } from './outline-here.ts'
 import { PageList } from './page-list.tsx'
 import { NOT_STORED, useLecture } from './stored-lecture.ts'
 import { TypedField } from './typed-field.tsx'
+import { useUndoKeys } from './undo-keys.ts'
 import { useIsOwnLecture, useRows } from './use-rows.ts'
 
 const lengthOf = (rows: readonly Row[]): string =>
@@ -30,6 +32,8 @@ export function OutlinePane({ form }: { readonly form: OutlineForm }): ReactElem
   useEffect(() => {
     if (lecture && lectures.length > 0) followStorage(store)
   }, [store, lecture, lectures])
+  const [isOwn, showsFields] = [useIsOwnLecture(), useShowsFields()]
+  useUndoKeys(isOwn && (form !== 'closed' || showsFields))
   const close = (): void => store.setState({ showsOutline: false })
   if (form === 'closed') return null
   if (form === 'column') return <Outline onClose={close} />
@@ -76,7 +80,8 @@ function Outline({
       <div className="outline-head">
         {isOwn ? <Name /> : <b>{title}</b>}
         <p>{rows.length > 0 ? lengthOf(rows) : 'Loading…'}</p>
-        {isOwn ? <Undo /> : null}
+        {isOwn ? <HistoryButton direction="undo" /> : null}
+        {isOwn ? <HistoryButton direction="redo" /> : null}
         {onClose ? <Button onClick={close}>Close</Button> : null}
       </div>
       <PageList rows={rows} here={here} isEditable={isEditable} isOwn={isOwn} onJump={onJump} />
@@ -124,17 +129,25 @@ function Name(): ReactElement {
   )
 }
 
-function Undo(): ReactElement {
+const HISTORY_BUTTONS = {
+  undo: { text: 'Undo', label: 'Undo the last edit', keys: 'Control+Z Meta+Z' },
+  redo: { text: 'Redo', label: 'Redo the edit', keys: 'Control+Shift+Z Meta+Shift+Z Control+Y' },
+} as const
+
+function HistoryButton({ direction }: { readonly direction: Direction }): ReactElement {
   const store = useAppStore()
   const id = useApp((s) => s.lecture?.id)
-  const canUndo = useEdits(({ done }) => done.at(-1)?.after.id === id)
+  const stored = useLecture(({ lectures }) => lectures.find((each) => each.id === id))
+  const versions = historyOf(stored, useEdits())[direction]
+  const { text, label, keys } = HISTORY_BUTTONS[direction]
   return (
     <Button
-      aria-label="Undo the last edit"
-      aria-disabled={!canUndo}
-      onClick={() => undoEdit(store)}
+      aria-label={label}
+      aria-keyshortcuts={keys}
+      aria-disabled={versions.length === 0}
+      onClick={() => undoOrRedo(store, direction)}
     >
-      Undo
+      {text}
     </Button>
   )
 }

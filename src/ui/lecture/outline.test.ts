@@ -16,7 +16,8 @@ import { isOnPage } from '../store/modes/mode.ts'
 import { pageText } from '../store/story/page-text.ts'
 import { progressLabel } from '../story/step.tsx'
 import { addAllPages, addWhatIsOnScreen, openLectureFile } from './adding.ts'
-import { followStorage, openOwnLecture, undoEdit, useEdits } from './editing.ts'
+import { useEdits } from './edit-history.ts'
+import { followStorage, openOwnLecture, undoOrRedo } from './editing.ts'
 import { lectureText } from './lecture-file.ts'
 import { groupsOf, readRows, shownRows } from './outline.ts'
 import { pageOnScreen } from './outline-here.ts'
@@ -81,7 +82,7 @@ const EDITS = {
   repeat: (user) => user.finish(addWhatIsOnScreen(user.store)),
   retitle: (user, { key, step, title }) =>
     user.edit(changeStep(key, { ...step, title: `${title.slice(0, 70)}!` })),
-  undo: (user) => user.finish(undoEdit(user.store)),
+  undo: (user) => user.finish(undoOrRedo(user.store, 'undo')),
 }
 
 /** What an edit must do to a plain list of pages. Null if the test only compares the readers of its result. */
@@ -212,7 +213,7 @@ test('two tabs lose no edit, and one that presents keeps its version until it st
   const edits = useEdits.getState()
   await other.edit(skipRow(rows[2].key, true))
   useEdits.setState(edits)
-  await one.finish(undoEdit(one.store))
+  await one.finish(undoOrRedo(one.store, 'undo'))
   await one.act((s) => s.present(true))
   await one.finish(followStorage(one.store))
   expect(one.state().lecture.lessons[0].skips).toEqual([rows[1].page])

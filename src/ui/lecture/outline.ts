@@ -48,6 +48,8 @@ export interface Row {
   /** Present if the page is one of the lecturer's own steps. */
   readonly step?: OwnStep
   readonly remark: string
+  /** Whether students are asked a question there, be it the library's or the lecturer's. */
+  readonly hasQuestion?: boolean
   readonly isSkipped: boolean
   readonly minutes: number
   /** What is wrong with its part; empty if nothing is. */
@@ -107,6 +109,7 @@ async function rowsOfPart(part: LecturePart, index: number): Promise<Omit<Row, '
       words: (part.words ?? []).filter((words) => pageOf(words) === page),
       ...(ownStep && { step: ownStep }),
       remark: ownStep ? remarkOnOwn(ownStep, step) : remarkOn(document, step, own),
+      hasQuestion: step?.ask !== undefined || Boolean(own?.question && !lackOf(own.question)),
       isSkipped: isSkippedIn(part, page),
       minutes: opening.annotation ? 1 : minutes / lesson.length,
       problem: i === 0 ? missingPagesNotice(document, part) : '',

@@ -9,6 +9,7 @@ import { useLecture } from './stored-lecture.ts'
 export function OwnLectures({ onChoose }: { readonly onChoose: () => void }): ReactElement {
   const store = useAppStore()
   const lectures = useLecture((state) => state.lectures)
+  const hasUnread = useLecture((state) => state.unread.length > 0)
   const open = (lecture: LectureContents): void => {
     onChoose()
     if (lecture.lessons.length > 0) return void openOwnLecture(store, lecture)
@@ -24,6 +25,12 @@ export function OwnLectures({ onChoose }: { readonly onChoose: () => void }): Re
           </Button>
         ) : null,
       )}
+      {hasUnread ? (
+        <small>
+          A stored lecture is damaged or needs a newer version, so it is kept but not listed. Open
+          its file or link instead.
+        </small>
+      ) : null}
     </>
   )
 }

@@ -14,7 +14,7 @@ import { pageText } from '../store/story/page-text.ts'
 import { addAllPages, addToCurrentLecture, addWhatIsOnScreen } from './adding.ts'
 import { cancelCorrection, keepCorrection, startCorrection } from './correcting.ts'
 import { CorrectionPane } from './correction-pane.tsx'
-import { undoEdit } from './editing.ts'
+import { undoOrRedo } from './editing.ts'
 import { CHECK } from './outline.ts'
 import { changeStep } from './own-steps.ts'
 import { moveRow, removeRow } from './row-edits.ts'
@@ -93,7 +93,7 @@ test('Explain’s pages become a lecture, and editing them starts no run and can
   expect(user.state().lecture.lessons).toHaveLength(1)
   expect(user.state().annotation.steps).toHaveLength(5)
   await expectAllShown(user)
-  for (let i = 0; i < 3; i++) await user.finish(undoEdit(user.store))
+  for (let i = 0; i < 3; i++) await user.finish(undoOrRedo(user.store, 'undo'))
   expect((await user.rows()).map(({ step }) => step)).toEqual(rows.map(({ step }) => step))
   expect(pageText(user.state()).caption).toBe(crash.step.text)
 })

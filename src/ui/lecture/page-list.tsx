@@ -77,7 +77,9 @@ const groupCommands = ({ key, part: { title } }: Row): Command[] => [
 function useCommandKeys(commands: readonly Command[]): (event: KeyboardEvent) => void {
   const store = useAppStore()
   return (event) => {
-    const command = commands.find(({ key }) => key === `${event.altKey ? 'Alt+' : ''}${event.key}`)
+    // A Mac laptop's Delete key sends Backspace.
+    const pressed = event.key === 'Backspace' ? 'Delete' : event.key
+    const command = commands.find(({ key }) => key === `${event.altKey ? 'Alt+' : ''}${pressed}`)
     if (!command || (event.target as HTMLElement).matches('input, textarea')) return
     event.preventDefault()
     editLecture(store, command)
@@ -111,9 +113,10 @@ function Commands({
 }
 
 /** Students are not told what their lecturer has changed or must check. */
-function remarkOn({ isSkipped, remark }: Row, isOwn: boolean | undefined): string {
+function remarkOn({ isSkipped, remark, hasQuestion }: Row, isOwn: boolean | undefined): string {
   if (isSkipped) return 'Skipped'
-  return isOwn || remark === 'Question' ? remark : ''
+  if (isOwn) return remark
+  return hasQuestion ? 'Question' : ''
 }
 
 function OwnPageFields({ row: { key, part } }: { readonly row: Row }): ReactElement {

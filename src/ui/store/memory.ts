@@ -76,6 +76,14 @@ export const rememberPractice = (name: string, value: string | null): boolean =>
 
 export const recallPractice = (name: string): string | null => readFromTab(`${PRACTICE}.${name}`)
 
+const LECTURE = 'one-machine.lecture'
+
+/** Keeps a lecturer's unsaved edits, their Undo or a page's live work for this tab, or removes it for null. False if it cannot. */
+export const rememberOfLecture = (name: string, value: string | null): boolean =>
+  keepInTab(`${LECTURE}.${name}`, value)
+
+export const recallOfLecture = (name: string): string | null => readFromTab(`${LECTURE}.${name}`)
+
 /** The browser's zoom, with the pixel ratio and the window's width at which it was noted. */
 export interface Zoomed {
   readonly zoom: number

@@ -16,7 +16,7 @@ import type { PartEntry } from '../app-actions.ts'
 import type { AppState, FindScenario, Opening, Store } from '../app-state.ts'
 import { endPassingValues } from '../changes/passing-values.ts'
 import { leaveAnswer } from '../modes/answer.ts'
-import { keepWork, returnToWork } from '../modes/kept-work.ts'
+import { keepWork, linkToWork, returnToWork } from '../modes/kept-work.ts'
 import { isOnPage } from '../modes/mode.ts'
 import { showText } from '../modes/story.ts'
 import { whenReady } from '../runs/when-ready.ts'
@@ -110,7 +110,9 @@ export async function openLecture(
     store.setState({ lecture })
     return turnToPage(store, page ?? TAKEAWAY, entry === 'first')
   }
-  const read = await readLink(linkOfPart(part), find)
+  const work = linkToWork(before, lecture)
+  const resumed = work === null ? null : await readLink(work, find, 'ourselves')
+  const read = resumed?.ok ? resumed : await readLink(linkOfPart(part), find)
   const { screen, document, openRun, notify } = store.getState()
   // The user may have navigated away meanwhile.
   const isOvertaken = request !== requests.get(store)
