@@ -1,4 +1,5 @@
 // Repair exercises: setting, solving and embedding one.
+import { readFileSync } from 'node:fs'
 import { answers } from '../src/testing/fixtures/answers/at-most-once.ts'
 import { applyEdits } from '../src/testing/fixtures/answers/edits.ts'
 import { linkToLesson } from './lesson-links.ts'
@@ -120,4 +121,34 @@ test('a table of fixed size fails under a long workload, and the page shows that
   await page.setViewportSize({ width: 1366, height: 768 })
   await expect(button(page, 'Start again')).toBeInViewport({ ratio: 1 })
   expect((await page.locator('.protocol-code').boundingBox()).height).toBeGreaterThan(200)
+})
+
+test('an answer is offered again, and its file brings back its task and its locks', async ({
+  app,
+  page,
+}) => {
+  const { id, exercise } = libraryDocument('repair-at-most-once')
+  const task = page.getByRole('region', { name: 'Exercise' })
+  await app.openLink(linkToLesson(id))
+  await expect(task).toContainText(exercise.goal)
+  await expect(button(page, 'Open your earlier answer')).toBeHidden()
+  await linkAfter(page, () => replace(page, 'class Server(Node):', 'class Server(Node):  # Mine'))
+  await page.evaluate('sessionStorage.clear()')
+  await app.open()
+  await page.reload()
+  await app.openLink(linkToLesson(id))
+  await button(page, 'Open your earlier answer').click()
+  const saving = page.waitForEvent('download')
+  await button(page, 'Download .py').click()
+  const buffer = readFileSync(await (await saving).path())
+  expect(buffer.toString()).toContain('# Mine')
+  await page.evaluate('localStorage.clear()')
+  await app.open()
+  const file = { name: 'answer.py', mimeType: 'text/x-python', buffer }
+  await page.getByLabel('Open a scenario file').setInputFiles(file)
+  await expect(task).toContainText(`${exercise.goal}○ Not solved`)
+  await expect(button(page, 'Start again')).toBeEnabled()
+  await page.getByLabel('Open file').setInputFiles({ ...file, buffer: buffer.subarray(0, -40) })
+  await expect(page.getByText('The comment that ends answer.py is damaged')).toBeVisible()
+  await expect(task).toBeHidden()
 })

@@ -23,10 +23,21 @@ export const looksLikePython = (text: string): boolean =>
 export const isProtocol = (name: string, text: string): boolean =>
   /\.py$/i.test(name) ? !/^\s*\{/.test(text) : looksLikePython(text)
 
+/** Begins the comment in which a downloaded answer keeps its exercise. */
+export const EXERCISE_COMMENT = '# Keep this line, from which One Machine restores the exercise: '
+
+const EXERCISE_LINE = new RegExp(`\\n${EXERCISE_COMMENT.trim()} ?(.*)\\n?`)
+
+/** The packed exercise of a Python file, if it has one. */
+export const packedExerciseIn = (text: string): string | undefined =>
+  EXERCISE_LINE.exec(text)?.[1]?.trim()
+
 /** The document that a Python file stands for. */
 export const protocolFile = (text: string): { id: string; protocol: string } => ({
   id: 'protocol',
-  protocol: withoutFence(text.replace(/^\ufeff/, '')).replace(/\r\n?/g, '\n'),
+  protocol: withoutFence(text.replace(/^\ufeff/, ''))
+    .replace(/\r\n?/g, '\n')
+    .replace(EXERCISE_LINE, ''),
 })
 
 export const notJson = (format: string): string =>

@@ -6,6 +6,7 @@ import { characterOf } from '../keyboard/key-character.ts'
 import { readChosen } from '../loading/read-files.ts'
 import type { Store } from '../store/app-state.ts'
 import { useAppStore } from '../store/context.ts'
+import { pythonFileText } from './answer-file.ts'
 import { type Draft, editFile, useDrafts } from './drafts.ts'
 
 /** Opens any text, so that an invalid scenario can be corrected. */
@@ -28,7 +29,10 @@ export function saveFile({
 }: Pick<Draft, 'name' | 'text' | 'protocol'>): void {
   if (protocol) {
     const stem = name.replace(/\.py\b/i, '').trim() || 'protocol'
-    return download(`${stem}.py`, new Blob([text], { type: 'text/x-python' }))
+    return download(
+      `${stem}.py`,
+      new Blob([pythonFileText(text, protocol)], { type: 'text/x-python' }),
+    )
   }
   const file = /\.json$/i.test(name) ? name : `${name.trim() || 'untitled'}.scenario.json`
   download(file, new Blob([text], { type: 'application/json' }))

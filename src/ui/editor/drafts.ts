@@ -5,6 +5,7 @@ import type { Exercise } from '../../document/document.ts'
 import { isProtocol, protocolFile } from '../../document/loading/input-file.ts'
 import type { Store } from '../store/app-state.ts'
 import { askForPersistentStorage } from '../store/persistent-storage.ts'
+import { protocolOfFile } from './answer-file.ts'
 
 export interface Draft {
   readonly id: string
@@ -237,9 +238,14 @@ export function showDraft({ openEditor, openProtocol, screen }: Store): void {
 
 /** Opens a file's text as a draft, on the screen for its language. */
 export function editFile(state: Store, name: string, text: string): void {
-  if (isProtocol(name, text)) startDraft(name, protocolFile(text).protocol, {})
-  else startDraft(name, text)
+  const protocol = isProtocol(name, text) ? protocolOfFile(text) : undefined
+  if (protocol === undefined) startDraft(name, text)
+  else startDraft(name, protocolFile(text).protocol, protocol ?? {})
   showDraft(state)
+  if (protocol === null)
+    state.notify({
+      sentence: `The comment that ends ${name} is damaged, so its code opens without its exercise. Open the exercise, and paste the code there.`,
+    })
 }
 
 /** Undoes `deleteDraft`. */

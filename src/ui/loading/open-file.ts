@@ -6,6 +6,7 @@ import {
   formatProblem,
   isMakefile,
   isProtocol,
+  packedExerciseIn,
   protocolFile,
 } from '../../document/loading/input-file.ts'
 import { NEWER_VERSION } from '../../document/refusal.ts'
@@ -33,6 +34,8 @@ export async function openFile(
     await openLectureFile(store, input)
   else if (isMakefile(input.name, input.text))
     await openMakefile(store, find, input.name, input.text)
+  else if (isProtocol(input.name, input.text) && packedExerciseIn(input.text) !== undefined)
+    editText(store.getState(), input.name, input.text)
   else await openScenario(store, input.name, input.text)
 }
 

@@ -45,7 +45,7 @@ import { ExercisePane } from './exercise-pane.tsx'
 import { NearbyNote } from './nearby-note.tsx'
 import { AuthorsError, FaultsOfMap, RunStory, Verdict } from './run-story.tsx'
 import { RunWarnings } from './run-warnings.tsx'
-import { closeCode, loadCode, openCode, replaceCode, useCode } from './session.ts'
+import { closeCode, loadCode, openCode, protocolOfCode, replaceCode, useCode } from './session.ts'
 import { useShownRun } from './shown-run.ts'
 import { startCheck, useCheck } from './use-check.ts'
 import '../editor/editor.css'
@@ -109,7 +109,7 @@ function Tools({ find }: Pick<CodeHandle, 'find'>): ReactElement {
       getState()
         .document?.title.toLowerCase()
         .replace(/[^\p{L}\p{N}]+/gu, '-') ?? ''
-    saveFile({ name, text: useCode.getState().text, protocol: {} })
+    saveFile({ name, text: useCode.getState().text, protocol: protocolOfCode() })
   }, [getState])
   useFileShortcuts(save)
   return (

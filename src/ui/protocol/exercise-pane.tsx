@@ -2,6 +2,7 @@
 import { type ReactElement, useEffect, useMemo } from 'react'
 import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
 import type { Exercise, ScenarioDocument } from '../../document/document.ts'
+import { taskOf } from '../../marking/current-exercise.ts'
 import {
   isOwnCheck,
   isStarter,
@@ -11,6 +12,7 @@ import {
 } from '../../protocol/exercise.ts'
 import { outageText } from '../../protocol/long-outage.ts'
 import { Button } from '../controls/button.tsx'
+import { listDrafts } from '../editor/drafts.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { linkTo } from '../store/links/plain-links.ts'
 import { replaceCode, useCode } from './session.ts'
@@ -72,6 +74,11 @@ function Task({
   const [verdict, explanation] = problem
     ? ['✕ Against the rules.', problem]
     : standingOf(exercise, text === protocol ? check : null)
+  const isUntouched = text === exercise.starter
+  const answer = useMemo(
+    () => (isUntouched ? storedAnswer(exercise) : undefined),
+    [exercise, isUntouched],
+  )
   const isSolved = verdict === SOLVED
   useEffect(() => {
     const state = store.getState()
@@ -102,10 +109,11 @@ function Task({
         {exercise.marking ? <Marking exercise={exercise} /> : null}
         {exercise.longOutageMs ? <TimeLimits ms={exercise.longOutageMs} /> : null}
         <Button
-          disabled={text === exercise.starter}
-          onClick={() => replaceCode(store, exercise.starter)}
+          look={answer === undefined ? 'quiet' : 'line'}
+          disabled={isUntouched && answer === undefined}
+          onClick={() => replaceCode(store, answer ?? exercise.starter)}
         >
-          Start again
+          {answer === undefined ? 'Start again' : 'Open your earlier answer'}
         </Button>
       </div>
       {exercise.successor ? (
@@ -117,6 +125,13 @@ function Task({
     </section>
   )
 }
+
+/** The latest code that this browser keeps for the same task. */
+const storedAnswer = (exercise: Exercise): string | undefined =>
+  listDrafts().find(
+    ({ text, protocol }) =>
+      text !== exercise.starter && taskOf(protocol?.exercise) === taskOf(exercise),
+  )?.text
 
 function TimeLimits({ ms }: { readonly ms: number }): ReactElement {
   return (

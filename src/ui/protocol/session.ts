@@ -12,6 +12,7 @@ import { editedCopy } from '../../share/edited-lesson.ts'
 import type { CodeProblem, Original } from '../../share/own-copy.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import {
+  type Draft,
   editDraft,
   nameDraft,
   openDraft,
@@ -174,16 +175,18 @@ export function openCode(store: StoreApi<Store>): void {
   void renewExercise(store, original)
 }
 
+/** What a draft or a file must keep beside the text. */
+export function protocolOfCode(): NonNullable<Draft['protocol']> {
+  const { protocolDisplay: display, exercise } = original
+  return { ...(display !== undefined && { display }), ...(exercise && { exercise }) }
+}
+
 /** A text that is replaced stays under Drafts, and `text` starts another draft. */
 export function editCode(store: StoreApi<Store>, text: string, isReplaced: boolean): void {
   const { document, notify } = store.getState()
-  const { protocolDisplay: display, exercise } = original
   useCode.setState({ text })
   if (isReplaced || draftId === undefined || useDrafts.getState().current?.id !== draftId)
-    startDraft(document?.title ?? 'Protocol', text, {
-      ...(display !== undefined && { display }),
-      ...(exercise && { exercise }),
-    })
+    startDraft(document?.title ?? 'Protocol', text, protocolOfCode())
   else if (editDraft({ text }))
     notify({
       sentence:
