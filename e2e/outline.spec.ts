@@ -140,6 +140,32 @@ test('a lecturer rewords a page and adds a question, which students then get as 
   await app.answer(2)
 })
 
+test('the usual keys undo and redo a lecturer’s edits, also after a reload', async ({
+  app,
+  page,
+}) => {
+  const [heading, edited] = [page.getByLabel('Heading'), row(page, titles[1])]
+  await app.openLesson('two-phase-commit')
+  await button(page, 'Outline').click()
+  await edited.click()
+  await button(page, 'Reword').click()
+  await heading.fill(`${titles[1]} today`)
+  await edited.click()
+  await page.keyboard.press('Backspace')
+  await expect(edited).toContainText('Skipped')
+  await page.keyboard.press('Control+z')
+  await expect(edited).toContainText('today Reworded')
+  await heading.press('Meta+z')
+  await expect(heading).toHaveValue(titles[1])
+  await expect(page.locator('body')).not.toHaveAttribute('data-address-pending')
+  await page.reload()
+  await heading.press('Control+y')
+  await expect(heading).toHaveValue(`${titles[1]} today`)
+  await page.keyboard.press('Control+Shift+z')
+  await expect(edited).toContainText('Skipped')
+  await expect(button(page, 'Redo the edit')).toBeDisabled()
+})
+
 test('a lecturer is told what is unfinished or left out, and the class is not', async ({
   app,
   page,

@@ -6,7 +6,13 @@ import { lecturer, startLink } from '../../testing/page/lecturer.ts'
 import { linkOf } from '../store/links/link.ts'
 import { openLectureFile } from './adding.ts'
 import { recalledHistory, useEdits } from './edit-history.ts'
-import { deleteLectureHere, editLecture, followStorage, undoOrRedo } from './editing.ts'
+import {
+  deleteLectureHere,
+  editLecture,
+  followStorage,
+  openOwnLecture,
+  undoOrRedo,
+} from './editing.ts'
 import { lectureText } from './lecture-file.ts'
 import { PageList } from './page-list.tsx'
 import { rewordRow } from './rewording.ts'
@@ -163,7 +169,9 @@ test('Undo and Redo outlast a reload, and turn to the page of their edit', async
 })
 
 test.each(['their own', 'a shared'])('live work outlasts edits of %s lecture', async (whose) => {
-  const user = await author(startLink(REPLY), SANDBOX)
+  const user = lecturer()
+  const lessons = [lecturePart('Replies', startLink(REPLY)), lecturePart('Sandbox', SANDBOX)]
+  await user.finish(openOwnLecture(user.store, { title: 'Week 1', lessons }))
   const { id: _, ...shared } = user.state().lecture
   if (whose === 'a shared') await user.finish(user.state().openLecture(shared))
   const toSandbox = async (page) => page.jump((await page.rows()).find((row) => !row.page))
