@@ -1,6 +1,6 @@
-/** Turns a shell session into a scenario of its own, for work that is too long for a link. */
+/** Turns a run into a scenario of its own, with the user's values, faults, operations and typed commands. */
 
-import { type RunInputs, scriptEnd } from '../trace/run-inputs.ts'
+import { isTyped, type RunInputs, scriptEnd } from '../trace/run-inputs.ts'
 import { ownInterventions } from './binding/placed-faults.ts'
 import type { ScenarioDocument } from './document.ts'
 import { horizonOf } from './horizon.ts'
@@ -9,6 +9,14 @@ import { withoutRuns } from './rules/rule-runs.ts'
 import { hasTeachersSteps } from './story/pictures.ts'
 
 const SAVED_STEP = 'saved-session'
+const SESSION_WORDS = {
+  title: 'A saved session',
+  text: 'All saved commands have run. Type to continue.',
+}
+const RUN_WORDS = {
+  title: 'A saved run',
+  text: 'This run has the values, faults and operations with which it was saved.',
+}
 
 export const isSavedSession = ({ story }: ScenarioDocument): boolean => story[0]?.id === SAVED_STEP
 
@@ -22,7 +30,7 @@ export function lacksOriginalRuns(document: ScenarioDocument): boolean {
   return hasTeachersSteps(document) || isSavedSession(document)
 }
 
-/** The story is left out, because it describes other commands. */
+/** The story is left out, because it describes another run. */
 export function withSession(
   document: ScenarioDocument,
   { parameters, seed, interventions, ...inputs }: RunInputs,
@@ -45,8 +53,7 @@ export function withSession(
       {
         id: SAVED_STEP,
         at: { kind: 'runEnd' },
-        title: 'A saved session',
-        text: 'All saved commands have run. Type to continue.',
+        ...(interventions.some(isTyped) ? SESSION_WORDS : RUN_WORDS),
       },
     ],
     predictions: [],

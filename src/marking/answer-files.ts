@@ -40,7 +40,7 @@ export function openAnswerFile(
     (fault) => !given.has(formatIntervention(fault)),
   )
   if (interventions.length === 0)
-    return `The file ${quoteEntry(name)} adds no faults: a saved scenario leaves out those that were injected. Hand in the link.`
+    return `The file ${quoteEntry(name)} adds no faults. Add them before you save the scenario, or hand in the link.`
   const inputs = { ...state.inputs, seed: defaultInputs(document).seed, interventions }
   return { state: { ...state, inputs, document }, document }
 }

@@ -13,6 +13,7 @@ import { connectToHost } from '../embed/embed.ts'
 import { sceneOf } from '../picture/scene.ts'
 import { cuesOf } from '../presenter/cues.ts'
 import { followNextPage, hasNextPage, nextPage } from '../presenter/next-page.ts'
+import { lessonWithOwnPages } from '../share/deck/deck-contents.ts'
 import { lessonSlides } from '../share/deck/lesson-slides.ts'
 import { PICTURE_SIZE } from '../share/deck/slide-picture.tsx'
 import { Handout, Picture } from '../share/handout.tsx'
@@ -217,12 +218,12 @@ const nothing = () => undefined
 
 test.each([
   ['nothing', LESSON, nothing, /^$/, /^$/],
-  ['a value', LESSON, setValue, /^The whole lecture’s .* your values/, /contain your values\./],
+  ['a value', LESSON, setValue, /^The whole lecture’s .* your values/, /^$/],
   ['an edit', reworded(1), nothing, /^$/, /contain the lecture’s edits/],
-  ['both', reworded(1), setValue, /^The slides .* your values/, /values or the lecture’s edits/],
-  ['a lesson’s Sandbox', LESSON, toSandbox, /^The slides .* your Sandbox/, /your Sandbox/],
-  ['an own Sandbox', SANDBOX, nothing, /only a link to a Sandbox/, /your Sandbox/],
-  ['an own experiment', EXPERIMENT, nothing, /have this page as it was added/, /this experiment/],
+  ['both', reworded(1), setValue, /^The slides .* your values/, /contain the lecture’s edits/],
+  ['a lesson’s Sandbox', LESSON, toSandbox, /^The slides .* your Sandbox/, /^$/],
+  ['an own Sandbox', SANDBOX, nothing, /only a link to a Sandbox/, /^$/],
+  ['an own experiment', EXPERIMENT, nothing, /have this page as it was added/, /^$/],
 ])('in a lecture, Share says what it leaves out of %s', async (_, part, work, pages, file) => {
   const { state, act } = await giving([part])
   await act(work)
@@ -230,12 +231,29 @@ test.each([
   expect(omittedFromFile(state())).toMatch(file)
 })
 
+test('a lesson’s slides have the own pages within it and after it, from each of them', async () => {
+  const [start, rest] = [
+    { ...LESSON, before: ids[2] },
+    { ...LESSON, from: ids[2] },
+  ]
+  const own = [start, ownSteps(), SANDBOX, rest, EXPERIMENT]
+  for (const index of own.keys()) {
+    const { state } = await giving(
+      [...own, REPLY, SANDBOX].map((part) => ({ ...part })),
+      index,
+    )
+    expect(lessonWithOwnPages(state())).toEqual({ title: LESSON.title, lessons: own })
+  }
+  const { state } = await giving([REPLY, SANDBOX])
+  expect(lessonWithOwnPages(state())).toBeNull()
+})
+
 const QUESTION = { text: 'Who?', choices: [{ text: 'C' }, { text: 'P1' }], correct: 1, because: '' }
 const asking = (page: string, question: object = QUESTION) => ({
   ...{ page, question },
   checksum: checksumOfPage(commit, page),
 })
-const ownSteps = (question: object) =>
+const ownSteps = (question?: object) =>
   lecturePart(
     'Mine',
     startLink(commit.id, {

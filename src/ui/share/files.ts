@@ -1,10 +1,15 @@
 /** The files that Share saves. Each exporter loads when it is first used. */
+
+import { defaultInputs } from '../../document/default-inputs.ts'
 import { fileStemOf } from '../../document/file-names.ts'
 import { DOCUMENT_BYTES_MAX } from '../../document/loading/load.ts'
+import { changedParameters } from '../../document/parameters.ts'
 import { withSession } from '../../document/with-session.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 import { loadFailure } from '../store/load-failure.ts'
+import { mainInputs } from '../store/story/step-runs.ts'
+import { workOnScreen } from './omitted-work.ts'
 
 export function failedToLoad(): never {
   throw new Error(`${loadFailure('The exporter').sentence} Reload the page.`)
@@ -26,6 +31,17 @@ async function collect(parts: Iterable<BlobPart>, type: string): Promise<Blob> {
     since = performance.now()
   }
   return new Blob(all, { type })
+}
+
+/** With any work of the user's, it is the run on screen. Otherwise it is the whole lesson. */
+function savedScenario(state: AppState): AppState['document'] {
+  const { document, inputs, changes } = state
+  if (!document || !inputs) return document
+  const { parameters, seed } = mainInputs(state, document)
+  const values = { ...changedParameters(document, parameters), ...changes }
+  const hasValues = Object.keys(values).length > 0 || seed !== defaultInputs(document).seed
+  const hasWork = hasValues || workOnScreen(state) !== null || inputs.interventions.some(isTyped)
+  return hasWork ? withSession(document, inputs) : document
 }
 
 /** By file extension. */
@@ -50,9 +66,8 @@ export const FILES = {
     const { traceEvents } = await import('../../export/trace-events.ts').catch(failedToLoad)
     return collect(traceEvents(trace, setup), 'application/json')
   },
-  json({ document, inputs }) {
-    const saved =
-      document && inputs?.interventions.some(isTyped) ? withSession(document, inputs) : document
+  json(state) {
+    const saved = savedScenario(state)
     const indented = JSON.stringify(saved, null, 2)
     // Indentation must not push the file over the loader's limit.
     const text = indented.length > DOCUMENT_BYTES_MAX / 2 ? JSON.stringify(saved) : indented

@@ -1,7 +1,10 @@
 // What Share says about its link and its exports must be what they hold.
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { ownInterventions } from '../../document/binding/placed-faults.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
 import { pageUser, userOf } from '../../testing/page/page-user.ts'
+import { openFile } from '../loading/open-file.ts'
+import { pressesHere } from '../sandbox/pressing.ts'
 import { linkOf } from '../store/links/link.ts'
 import '../store/links/own-document.ts'
 import { Exports } from './exports.tsx'
@@ -44,29 +47,26 @@ test('the link to a teacher’s lesson holds its faults, and from the start it l
 })
 
 test.each([
-  ['two-phase-commit', 'nothing', () => undefined, []],
-  ['two-phase-commit', 'a value', (s) => s.setParameter('readOnly', 1), ['file: your values']],
-  [
-    'two-phase-commit',
-    'a fault',
-    (s) => s.intervene(CRASH),
-    ['handout: this experiment', 'file: this experiment'],
-  ],
-  [
-    'two-phase-commit',
-    'the Sandbox',
-    (s) => s.visit('sandbox'),
-    ['handout: your Sandbox', 'file: your Sandbox'],
-  ],
-  ['whole-system', 'a command', (s) => s.typeLine('W1', 'echo one'), ['handout: your Sandbox']],
-])('in %s, Share says what its exports leave out of %s', async (lesson, _, work, expected) => {
-  const { state, act, text } = await userOf(lesson)
-  const savedFile = async () => (await FILES.json(state())).text()
-  const [before, { inputs }] = [await savedFile(), state()]
+  ['two-phase-commit', 'a value', (s) => s.setParameter('readOnly', 1), []],
+  ['two-phase-commit', 'a fault', (s) => s.intervene(CRASH), ['this experiment']],
+  ['two-phase-commit', 'the Sandbox', (s) => s.visit('sandbox'), ['your Sandbox']],
+  ['paxos', 'the Sandbox', (s) => s.visit('sandbox'), ['your Sandbox']],
+  ['whole-system', 'a command', (s) => s.typeLine('W1', 'echo one'), ['your Sandbox']],
+])('in %s, the file has %s, and Share says what the slides lack', async (id, what, work, lacks) => {
+  const user = await userOf(id)
+  const { state, act, text } = user
+  const saved = async () => (await FILES.json(state())).text()
+  expect(JSON.parse(await saved())).toEqual(state().document)
   await act(work)
+  if (what === 'the Sandbox') await user.press(pressesHere(state())[0].label)
   const said = text(Exports, { page: SITE, url: SITE + linkOf(state()), isOpen: true })
-  const omitted = [...said.matchAll(/(\w+) do(?:es)? not contain ([^.]+)/g)]
-  expect(omitted.map(([, where, what]) => `${where}: ${what}`)).toEqual(expected)
-  const isLost = state().inputs !== inputs && (await savedFile()) === before
-  expect(said.includes('file does not contain')).toBe(isLost)
+  expect([...said.matchAll(/not contain ([^.]+)/g)].map(([, each]) => each)).toEqual(lacks)
+  const reader = pageUser()
+  const file = { name: 'a.json', text: await saved() }
+  await reader.act(() => openFile(reader.store, libraryDocument, file))
+  await vi.waitUntil(() => reader.state().document ?? reader.state().notice)
+  await reader.act(() => undefined)
+  expect(reader.state().notice).toBeNull()
+  const resultOf = ({ run }) => [run.trace.length, run.summary.metrics]
+  expect(resultOf(reader.state())).toEqual(resultOf(state()))
 })
