@@ -1,10 +1,10 @@
 /** Applies an edit to the stored lecture, and keeps the screen on its page. Every edit can be undone. */
 
+import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import { MAY_BE_NEWER } from '../../document/refusal.ts'
 import { type LectureContents, PARTS_MAX } from '../../share/lecture.ts'
 import { atFirstPart } from '../../share/lecture-pages.ts'
-import { isSame } from '../picture/is-same.ts'
 import type { Store } from '../store/app-state.ts'
 import { leaveAnswer } from '../store/modes/answer.ts'
 import { isLeftPage } from '../store/modes/bookmark.ts'
@@ -89,7 +89,7 @@ async function follow(
   if (same && hasOtherSteps && replaceSteps(store, { ...lecture, index }, same, here)) return
   if (same && !hasOtherSteps) {
     // The page may have gained or lost its question, and an answer belongs to the wording that was asked.
-    const isReworded = !isSame(here?.words, same.words)
+    const isReworded = !dequal(here?.words, same.words)
     if (isReworded) leaveAnswer(store)
     store.setState({ lecture: { ...lecture, index }, ...(isReworded && { openQuestion: null }) })
     return syncQuestion(store)
@@ -119,7 +119,7 @@ async function apply(store: StoreApi<Store>, edit: Edit): Promise<string | null>
   if (runs.length > PARTS_MAX) return TOO_MANY_PARTS
   if (shownRows(runs.flat()).length === 0) return 'A lecture needs one page that is not skipped.'
   const edited = { ...before, title: edit.title ?? before.title, lessons: runs.map(partOfRun) }
-  if (stored && isSame(edited, stored)) return null
+  if (stored && dequal(edited, stored)) return null
   const reread = await readRows(edited)
   const broken = reread.find((row) => !row.opening && runs[row.index]?.[0]?.opening)
   if (broken) return `The edit cannot be stored. ${broken.problem.replace(MAY_BE_NEWER, '').trim()}`
@@ -193,7 +193,7 @@ export async function receiveLecture(
   if (latest) {
     const isFamiliar = source === 'link' && shownVersions.has(versionOf(lecture))
     await show(latest)
-    if (isFamiliar || isSame(latest.lessons, lecture.lessons)) return
+    if (isFamiliar || dequal(latest.lessons, lecture.lessons)) return
     return tell(
       `The ${source} has an earlier version of “${latest.title || 'Untitled'}”. This is the latest one.`,
       `Open the ${source}’s as a copy`,
@@ -222,7 +222,7 @@ export const followStorage = (store: StoreApi<Store>): Promise<void> =>
     const { lecture, presenting, screen } = store.getState()
     const stored = storedLecture(lecture?.id)
     if (!lecture || !stored || presenting || screen !== 'scenario') return
-    if (isSame({ ...stored, index: lecture.index }, lecture))
+    if (dequal({ ...stored, index: lecture.index }, lecture))
       return void shownVersions.add(versionOf(stored))
     await receiveLecture(store, lecture, 'link', async (latest) =>
       follow(store, latest, await readRows(latest)),
@@ -237,7 +237,7 @@ export async function openOwnLecture(
   index?: number,
 ): Promise<void> {
   const isNew = !storedLectures().some((each) =>
-    each.id === undefined ? isSame(each, former ?? lecture) : each.id === lecture.id,
+    each.id === undefined ? dequal(each, former ?? lecture) : each.id === lecture.id,
   )
   const title = isNew ? freeTitle(lecture.title) : lecture.title
   const kept = save(store, { ...lecture, title }, former ?? lecture)
