@@ -77,7 +77,7 @@ function impliedParameters({ nodes, parameters }: Protocol): Parameter[] {
   if (!hasOperations || parameters.some(({ key }) => key === 'byHand')) return []
   const says =
     'By hand, you ask for the operations in the Sandbox. Any workload in the code still runs, because the code does not read this parameter.'
-  return [{ ...byHandParameter([]), says }]
+  return [{ ...byHandParameter({ added: [] }), says }]
 }
 
 function derive(protocol: Protocol, given: Given): Derived {

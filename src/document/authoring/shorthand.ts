@@ -20,7 +20,7 @@ export type Outcome = NonNullable<ScenarioDocument['outcomes']>[number]
 interface ParameterOptions {
   /** Tells a student what the parameter changes, in whole sentences. */
   readonly description: string
-  /** See `added` in docs/scenario-format.md. */
+  /** For a new parameter of a released Python lesson. See `added` in docs/scenario-format.md. */
   readonly added?: readonly string[]
 }
 
@@ -60,13 +60,13 @@ export function choiceParameter<Value extends string = 'on' | 'off'>(
   return { key, label, says: description, kind: 'choice', values, default: initial, ...rest }
 }
 
-/** `added` names the programs' arguments that it sets. Give the lesson's own faults the condition `NOT_BY_HAND`. */
-export const byHandParameter = (added: readonly string[] = ['byHand']): Parameter =>
+/** Give the lesson's own faults the condition `NOT_BY_HAND`. */
+export const byHandParameter = (options: Pick<ParameterOptions, 'added'> = {}): Parameter =>
   choiceParameter('byHand', 'Workload', {
     description:
       'By hand, nothing happens until you select a machine and ask it for an operation, and no frame is lost at random.',
     values: { off: 'the lesson’s', on: 'by hand' },
-    added,
+    ...options,
   })
 
 /** Stands for the value of a parameter, or for the entry that `map` has for that value. */

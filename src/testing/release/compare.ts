@@ -1,6 +1,7 @@
 /** Compares a scenario with its file in baseline/, and with what releases recorded. */
 import { caseStudies, exercises, library, libraryDocument } from '../../registry/catalogue.ts'
 import { differences, readBaseline, writeBaseline } from './baseline-file.ts'
+import { recordsHash } from './corpus.ts'
 import { releasedIds, type Section, sectionsOf } from './sections.ts'
 
 /** One for each baseline file. */
@@ -13,7 +14,8 @@ const keeps = (value: string | undefined, released: string): boolean =>
   value === released || (released === 'not exercised' && value === 'exercised')
 
 /** The changes that no update of the baseline may hide. */
-function brokenPromises({ heading, values, released }: Section, current?: number): string[] {
+function brokenPromises({ heading, released, ...section }: Section, current?: number): string[] {
+  const values = { ...section.values, records: recordsHash(section.values.fingerprint ?? '') }
   const problems = released.flatMap(({ release, revision, values: kept, missingNames = [] }) => {
     const isRevised = revision !== null && current !== undefined && current > revision
     const changed = Object.keys(isRevised ? {} : kept).filter(

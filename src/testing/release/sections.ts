@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { findRecord } from '../../analysis/matching.ts'
 import { stepCursors } from '../../analysis/story/story-steps.ts'
 import { bindDocument } from '../../document/binding/bind.ts'
+import { setupFingerprint } from '../../document/binding/setup-fingerprint.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
@@ -23,7 +24,7 @@ import { cachedTrial } from '../library/cached-runs.ts'
 import { command } from '../runs/command.ts'
 import { trial } from '../runs/trial.ts'
 import type { Values } from './baseline-file.ts'
-import { corpus, findMissing, stepsOf } from './corpus.ts'
+import { corpus, findMissing, recordsHash, stepsOf } from './corpus.ts'
 import { digestOfText } from './digest.ts'
 import { type PinnedRun, pinnedRuns, resultsOf, simulate } from './pinned-runs.ts'
 import { practiceValues } from './practice.ts'
@@ -69,9 +70,17 @@ function valuesOfRun({ metrics, derived, checks, pairs: _, ...hashes }): Values 
   }
 }
 
+/** A new parameter changes the first half of a fingerprint. Nothing stored reads that half of a lesson on kernels. */
+const withSecondHalf = ({ fingerprint, ...values }: Values): Values => ({
+  ...values,
+  ...(fingerprint && { records: recordsHash(fingerprint) }),
+})
+
 /** A protocol's fingerprint hashes its text, so editing an invariant, a comment or a mark changes it, but not `events`. */
 function keptOfRun({ fingerprint, events, metrics, derived, checks }): Values {
-  return events ? { events } : valuesOfRun({ fingerprint, metrics, derived, checks })
+  return events
+    ? { events }
+    : withSecondHalf(valuesOfRun({ fingerprint, metrics, derived, checks }))
 }
 
 function instantsIn(document: ScenarioDocument, { inputs, names }: PinnedRun, trace): Values {
@@ -114,18 +123,33 @@ export const idOfFile = (file): string => (file.loaded ?? file.document).id
 const queriesOf = (queries): Values =>
   queries.length > 0 ? { 'records found': digestOfText(json(queries)) } : {}
 
+/** What decides a run, which `added` does not. */
+function setupOf(document: ScenarioDocument): object {
+  const { unhashed, ...bound } = bindDocument(document, {}).bound
+  return bound
+}
+
+/** The fingerprint of a lesson's run, with the first half of its copy. */
+function withOwnSetup(copy: ScenarioDocument, fingerprint: string, inputs?: object): string {
+  const { parameters, seed } = { ...defaultInputs(copy), ...inputs }
+  const { bound } = bindDocument(copy, parameters)
+  return `${setupFingerprint(bound, seed)}·${recordsHash(fingerprint)}`
+}
+
 function fileSection(file): Section {
   const { release, inputs, fingerprint, steps, queries = [] } = file
   const document = openFile(file)
   const current = libraryDocument(document.id)
   // A copy of a lesson shows whether its programs still run it. The lesson's own runs have the other results.
   const isCopy = current !== undefined && (file.name ?? document.id) === document.id
-  const isSameRun =
-    isCopy && isDeepStrictEqual(bindDocument(document, {}), bindDocument(current, {}))
+  const isSameRun = isCopy && isDeepStrictEqual(setupOf(document), setupOf(current))
   const run = isSameRun
     ? cachedTrial(current, inputs)
     : trial(document, inputs, isCopy && !steps ? 'nothing' : 'everything', { derived: false })
-  const { fingerprint: today, endReason } = run.summary
+  const { endReason } = run.summary
+  const today = isSameRun
+    ? withOwnSetup(document, run.summary.fingerprint, inputs)
+    : run.summary.fingerprint
   const found = queries.map(({ at }) => ({
     at,
     record: findRecord(run.trace, parseWithSchema(predicate, at)),
@@ -167,10 +191,12 @@ async function linkSection({ release, kind, link, state, output }): Promise<Sect
   if (status > 1) throw new Error(`A link of ${release} does not run: ${err}`)
   const { scenario, revision } = state.inputs
   const isOwn = !libraryDocument(scenario) || state.document?.protocol !== undefined
+  const isOnKernels = !isOwn && !state.document && libraryDocument(scenario).protocol === undefined
+  const kept = isOnKernels ? withSecondHalf(valuesOfOutput(output)) : valuesOfOutput(output)
   return {
     heading: `${kind} link ${link.split('.').at(-1)} of ${release}`,
     values: valuesOfOutput(JSON.parse(out)),
-    released: [{ release, revision: isOwn ? null : revision, values: valuesOfOutput(output) }],
+    released: [{ release, revision: isOwn ? null : revision, values: kept }],
   }
 }
 

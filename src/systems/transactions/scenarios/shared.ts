@@ -14,7 +14,6 @@ export const fanOutParameter = (
   choiceParameter('fanOut', 'Participants are called', {
     description,
     values: { sequential: 'one after another', parallel: 'in parallel' },
-    added: ['fanOut'],
   })
 
 const RECOVERED = { kind: 'recovered', entity: 'P*', where: { state: 'prepared' } }

@@ -54,13 +54,11 @@ export const parameters: readonly Parameter[] = [
   numberParameter('otherReaders', 'Other readers', [0, 0, 4], {
     description:
       'These workstations also cache the shared file, so a store must break their callbacks too.',
-    added: [],
   }),
   choiceParameter('fanOut', 'Callback breaks', {
     description:
       'Whether the server notifies the holders of callbacks one after another, or all at once.',
     values: { sequential: 'one after another', parallel: 'in parallel' },
-    added: ['fanOut'],
   }),
   byHandParameter(),
 ]

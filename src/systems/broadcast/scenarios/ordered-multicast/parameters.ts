@@ -56,7 +56,6 @@ export const parameters: readonly Parameter[] = [
     description:
       'Whether, by hand, a restarted member joins the group again, and fetches all earlier messages from the history buffer.',
     default: 'off',
-    added: ['rejoins'],
   }),
   byHandParameter(),
 ]

@@ -29,13 +29,11 @@ export const parameters: readonly Parameter[] = [
   choiceParameter('traitorsAt', 'Which lieutenants are traitors', {
     description: 'The traitors are the lieutenants with the highest numbers, or with the lowest.',
     values: { last: 'the last ones', first: 'the first ones' },
-    added: ['traitorsAt'],
   }),
   choiceParameter('tie', 'Rule for ties', {
     description:
       'With oral messages, a lieutenant follows this rule if it has as many votes for ATTACK as for RETREAT.',
     values: { retreat: 'retreat', attack: 'attack', commander: 'obey the commander' },
-    added: ['tie'],
   }),
   choiceParameter('strategy', 'Traitors’ strategy', {
     description: 'The strategy decides what a traitor sends in place of the correct order.',

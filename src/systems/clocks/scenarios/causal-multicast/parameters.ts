@@ -21,7 +21,7 @@ export const parameters: readonly Parameter[] = [
       'A vector has an entry for each. In the lesson’s workload, only the first three post.',
     values: { 3: '3', 4: '4', 5: '5' },
   }),
-  byHandParameter([]),
+  byHandParameter({ added: [] }),
   choiceParameter('saved', 'Save the state', {
     description:
       'A process keeps its vector clock and its messages on disk. Otherwise it restarts with a clock of zeros.',

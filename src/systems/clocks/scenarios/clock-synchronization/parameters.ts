@@ -27,5 +27,5 @@ export const parameters: readonly Parameter[] = [
   choiceParameter('discard', 'Discard slow replies', {
     description: 'A client ignores a reply if the measured delay exceeds 40 ms.',
   }),
-  byHandParameter([]),
+  byHandParameter({ added: [] }),
 ]

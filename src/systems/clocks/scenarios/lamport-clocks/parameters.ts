@@ -38,5 +38,5 @@ export const parameters: readonly Parameter[] = [
     values: { zero: 'all 0', apart: '0, 10, 20, …' },
     added: [],
   }),
-  byHandParameter([]),
+  byHandParameter({ added: [] }),
 ]

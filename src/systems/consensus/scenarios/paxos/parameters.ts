@@ -34,7 +34,7 @@ export const parameters: readonly Parameter[] = [
     values: { 3: '3', 5: '5' },
     added: [],
   }),
-  byHandParameter([]),
+  byHandParameter({ added: [] }),
   choiceParameter('retry', 'Automatic retries', {
     description:
       'A proposer tries a higher ballot after a timeout or a refusal. Otherwise it waits until you ask it to propose again.',

@@ -29,7 +29,7 @@ export const parameters: readonly Parameter[] = [
     'A server answers a repeated request with its saved reply, and does not execute it again.',
   ),
   rule('failover', 'View changes', 'The view server replaces a server whose pings have stopped.'),
-  byHandParameter([]),
+  byHandParameter({ added: [] }),
   choiceParameter('retry', 'Automatic retries', {
     description:
       'A client asks for the view and resends a request that is not answered in 20 ms. Otherwise it waits until you fire its timer.',

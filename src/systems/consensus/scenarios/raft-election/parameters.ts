@@ -35,7 +35,7 @@ export const parameters: readonly Parameter[] = [
     default: '5',
   }),
   {
-    ...byHandParameter([]),
+    ...byHandParameter({ added: [] }),
     says: 'By hand, the run ends 1.5 s after your last action. The election timers still run, and you can fire one first.',
   },
 ]

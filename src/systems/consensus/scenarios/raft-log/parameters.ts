@@ -23,7 +23,7 @@ export const parameters: readonly Parameter[] = [
     values: { 3: '3', 5: '5' },
   }),
   {
-    ...byHandParameter([]),
+    ...byHandParameter({ added: [] }),
     says: 'By hand, clients wait until you ask them, and election timeouts last 150 to 300 ms, so that you can fire one first.',
   },
   choiceParameter('retry', 'Automatic retries', {

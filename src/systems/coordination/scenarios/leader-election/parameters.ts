@@ -26,5 +26,5 @@ export const parameters: readonly Parameter[] = [
     description: 'They are numbered from 1, and the highest running one should lead.',
     values: { 3: '3', 4: '4', 5: '5', 6: '6', 7: '7', 8: '8' },
   }),
-  byHandParameter([]),
+  byHandParameter({ added: [] }),
 ]

@@ -37,5 +37,5 @@ export const parameters: readonly Parameter[] = [
     values: { zero: 'all 0', apart: '0, 1, 2, …' },
     added: [],
   }),
-  byHandParameter([]),
+  byHandParameter({ added: [] }),
 ]

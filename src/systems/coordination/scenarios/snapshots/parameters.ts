@@ -38,7 +38,7 @@ export const parameters: readonly Parameter[] = [
     values: { equal: '$100 each', unequal: '$500, $200, $50' },
     added: [],
   }),
-  byHandParameter([]),
+  byHandParameter({ added: [] }),
   choiceParameter('numbered', 'Number the snapshots', {
     description:
       'A marker carries the number of its snapshot, and a bank records again when it sees a higher number. Otherwise there is only one snapshot.',

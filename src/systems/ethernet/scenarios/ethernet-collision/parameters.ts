@@ -42,5 +42,5 @@ export const parameters: readonly Parameter[] = [
       'The kind of Ethernet sets the bit rate, and with it how long a frame occupies the cable.',
     values: { eth10: '10 Mb/s', eth3: '2.94 Mb/s' },
   }),
-  byHandParameter([]),
+  byHandParameter(),
 ]

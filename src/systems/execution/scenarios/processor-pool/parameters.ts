@@ -93,7 +93,6 @@ export const parameters: readonly Parameter[] = [
   choiceParameter('results', 'Result messages', {
     description: 'Whether a processor sends the result of each job to its workstation.',
     default: 'off',
-    added: ['receivers'],
   }),
   byHandParameter(),
 ]

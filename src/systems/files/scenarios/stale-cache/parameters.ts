@@ -49,13 +49,11 @@ export const parameters: readonly Parameter[] = [
     description:
       'Whether the server notifies the holders of callbacks one after another, or all at once.',
     values: { sequential: 'one after another', parallel: 'in parallel' },
-    added: ['fanOut'],
   }),
   choiceParameter('spareCopy', 'Spare copy on disk', {
     description:
       'Whether the server writes each file twice. Otherwise a crash during a disk write destroys the file.',
     default: 'off',
-    added: ['spareCopy'],
   }),
   byHandParameter(),
 ]

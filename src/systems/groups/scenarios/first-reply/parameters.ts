@@ -41,7 +41,6 @@ export const parameters: readonly Parameter[] = [
     description:
       'Whether, by hand, a machine that reboots starts a new replica. It joins the group, and its counter starts at 0.',
     default: 'off',
-    added: [],
   }),
-  byHandParameter([]),
+  byHandParameter(),
 ]

@@ -46,7 +46,6 @@ export const parameters: readonly Parameter[] = [
     description:
       'Whether, by hand, a machine starts a new operator or worker after a reboot, and replaces a destroyed worker for a new job.',
     default: 'off',
-    added: [],
   }),
   byHandParameter(),
 ]

@@ -40,13 +40,11 @@ export const parameters: readonly Parameter[] = [
   choiceParameter('sender', 'Message to the group', {
     description: 'Whether a process on D, which is not a member, sends the group one message.',
     values: { no: 'none', yes: 'one, from D' },
-    added: [],
   }),
   choiceParameter('processes', 'Processes', {
     description:
       'The lesson’s processes get the group’s identifier from a founder. Those that you start know it already, and their machines never run out of receive buffers.',
     values: { lesson: 'the lesson’s', started: 'those that you start' },
-    added: ['overrun'],
   }),
   byHandParameter(),
 ]

@@ -47,13 +47,11 @@ export const parameters: readonly Parameter[] = [
     description:
       'The server has this balance when it starts, and again after a reboot that erases it.',
     typed: true,
-    added: [],
   }),
   choiceParameter('storage', 'Balance kept', {
     description:
       'On disk, the balance survives a crash of S. As for the filter, the time of the write is left out.',
     values: { memory: 'in memory', disk: 'on disk' },
-    added: ['storage'],
   }),
   byHandParameter(),
 ]

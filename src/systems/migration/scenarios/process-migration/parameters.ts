@@ -90,7 +90,6 @@ export const parameters: readonly Parameter[] = [
     description:
       'Whether, by hand, each of the two machines can both send and receive the program. Its worker then also runs for 6 s longer.',
     default: 'off',
-    added: ['returns'],
   }),
   byHandParameter(),
 ]

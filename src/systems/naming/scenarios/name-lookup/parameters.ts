@@ -55,5 +55,5 @@ export const parameters: readonly Parameter[] = [
     description: 'Share of all frames that are lost.',
     unit: '%',
   }),
-  byHandParameter(['byHand', 'lookup']),
+  byHandParameter(),
 ]

@@ -36,7 +36,6 @@ export const parameters: readonly Parameter[] = [
   numberParameter('computeMicros', 'Work before the exchange', [0, 0, 100], {
     description: 'The last Transputer computes for this long before it outputs or inputs anything.',
     unit: 'µs',
-    added: ['computeMicros'],
   }),
   numberParameter('rounds', 'Rounds', [1, 1, 20], {
     description: 'The Transputers repeat the exchange or the matrix product this many times.',

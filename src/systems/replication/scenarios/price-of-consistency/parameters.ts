@@ -47,25 +47,21 @@ export const parameters: readonly Parameter[] = [
     values: { off: 'off', on: 'on' },
     default: 'off',
     fix: 'on',
-    added: ['writeBack'],
   }),
   choiceParameter('fanOut', 'Replicas are called', {
     description:
       'In parallel, a whole quorum is called at once, and a replica that fails is replaced by the next.',
     values: { sequential: 'one after another', parallel: 'in parallel' },
-    added: ['fanOut'],
   }),
   choiceParameter('writers', 'Writes are made by', {
     description:
       'With one writer, B sends its writes to A. Otherwise each client contacts the replicas itself, and A uses odd version numbers and B even ones. Only used with quorums.',
     values: { one: 'one writer on A', each: 'each client itself' },
-    added: ['writers'],
   }),
   choiceParameter('restart', 'Restart writers', {
     description:
       'Whether a client’s machine starts its writer again after a reboot. The writer keeps its last version numbers in stable storage, which takes no time here.',
     default: 'off',
-    added: [],
   }),
   byHandParameter(),
 ]

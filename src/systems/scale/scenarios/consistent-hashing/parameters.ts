@@ -34,7 +34,7 @@ export const parameters: readonly Parameter[] = [
       'The servers have these identifiers. One more can join, at the first free identifier from 26.',
     values: { paper: 'the ten of the paper', even: 'eight, evenly spaced' },
   }),
-  byHandParameter([]),
+  byHandParameter({ added: [] }),
   choiceParameter('saved', 'Save the state', {
     description:
       'A server keeps its keys and its list of members on disk. Otherwise it restarts with those that it had at first.',

@@ -26,5 +26,5 @@ export const parameters: readonly Parameter[] = [
     description:
       'The CRDT records each removal. Without tombstones, a replica simply deletes the addition.',
   }),
-  byHandParameter([]),
+  byHandParameter({ added: [] }),
 ]

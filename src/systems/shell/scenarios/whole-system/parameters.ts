@@ -37,18 +37,15 @@ export const parameters: readonly Parameter[] = [
     description:
       'Whether PREPARE and COMMIT go to one file server after another, or to all at once.',
     values: { sequential: 'one after another', parallel: 'in parallel' },
-    added: ['fanOut'],
   }),
   numberParameter('dirtyKBps', 'Dirty rate', [0, 0, 100], {
     description:
       'How fast cc and primes change their memory. A migration must copy the changed pages again.',
     unit: 'KB/s',
-    added: ['dirtyKBps'],
   }),
   choiceParameter('otherUsers', 'Other users', {
     description:
       'A simulated user saves, reads, builds and prints at every workstation but W1, in place of the scripted commands. Their workload is invented.',
     values: { off: 'off', on: 'for three minutes', brief: 'for twenty seconds' },
-    added: ['otherUsers'],
   }),
 ]

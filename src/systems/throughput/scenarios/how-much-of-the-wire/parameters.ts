@@ -54,6 +54,5 @@ export const parameters: readonly Parameter[] = [
       'The receiver needs this much extra processor time for each packet. At 0, slowing it has no effect.',
     unit: 'µs',
     step: 50,
-    added: ['receiverMicros'],
   }),
 ]

@@ -47,14 +47,12 @@ export const parameters: readonly Parameter[] = [
       description: `Account ${account} starts with this balance, if it exists: there is one account for each entry in the list.`,
       unit: 'dollars',
       typed: true,
-      added: [`opening${account}`],
     }),
   ),
   choiceParameter('abortsAbandoned', 'Abort abandoned transactions', {
     description:
       'Whether the server aborts a transaction that a client has left open, when that client begins another.',
     default: 'off',
-    added: ['abortsAbandoned'],
   }),
   byHandParameter(),
 ]

@@ -40,14 +40,12 @@ export const parameters: readonly Parameter[] = [
   numberParameter('coordinators', 'Coordinators', [1, 1, 2], {
     description:
       'The second coordinator, D, runs only the transactions that you ask it for. It can do so while C is down.',
-    added: [],
   }),
   numberParameter('staggerMs', 'Difference between timeouts', [0, 0, 500], {
     description:
       'Each participant waits this much longer than the one before it. If all time out together, a deadlock aborts both of its transactions.',
     unit: 'ms',
     step: 50,
-    added: ['staggerMs'],
   }),
   choiceParameter('flaw', 'Faulty variant', {
     description: 'Each variant breaks one of the protocol’s rules.',
@@ -57,7 +55,6 @@ export const parameters: readonly Parameter[] = [
       'early-vote': 'YES is sent before PREPARED is logged',
       impatient: 'a participant in doubt aborts alone',
     },
-    added: ['tell', 'vote', 'policy'],
   }),
-  byHandParameter(['byHand', 'patienceMs', 'idleRounds']),
+  byHandParameter(),
 ]
