@@ -188,9 +188,14 @@ test('clear empties the screen and keeps the history', () => {
   expect([lines.map(({ text }) => text), history]).toEqual([['/src'], ['ls', 'clear; pwd']])
 })
 
-test('the manual lists every command', () => {
-  const [table] = readFileSync('docs/shell.md', 'utf8').match(/\| For \| Commands \|.*?\n\n/s)
-  expect(new Set(table.match(/(?<= `)\w+/g))).toEqual(new Set(USAGE.keys()))
+test('help and the manual list every command, under the same purposes', () => {
+  const [table] = readFileSync('docs/shell.md', 'utf8').match(/^\| Files \|.*?(?=\n\n)/ms)
+  const rows = table.split('\n').map((row) => [row.split(' ')[1], row.match(/(?<= `)\w+/g)])
+  const { trace } = trial(wholeSystem, { interventions: [typed(0, 'help')] })
+  const printed = terminalState(terminalRecords(trace), 'W1').lines.map(({ text }) => text)
+  for (const [purpose, names] of rows)
+    expect(printed).toContain(`${purpose}: ${[...new Set(names)].join(' ')}`)
+  expect(new Set(rows.flatMap(([, names]) => names))).toEqual(new Set(USAGE.keys()))
 })
 
 test('exactly the commands that exist have a usage', () => {

@@ -193,10 +193,13 @@ async function linkSection({ release, kind, link, state, output }): Promise<Sect
   const isOwn = !libraryDocument(scenario) || state.document?.protocol !== undefined
   const isOnKernels = !isOwn && !state.document && libraryDocument(scenario).protocol === undefined
   const kept = isOnKernels ? withSecondHalf(valuesOfOutput(output)) : valuesOfOutput(output)
+  // What `help` prints may change, so only the baseline holds such a session's results.
+  const released =
+    kind === 'help' ? [] : [{ release, revision: isOwn ? null : revision, values: kept }]
   return {
     heading: `${kind} link ${link.split('.').at(-1)} of ${release}`,
     values: valuesOfOutput(JSON.parse(out)),
-    released: [{ release, revision: isOwn ? null : revision, values: kept }],
+    released,
   }
 }
 

@@ -59,7 +59,7 @@ function replyTo(trace: Trace, { index, time, host, line }: LessonRecord<'faultT
   return names === host ? '' : `[${names} ${verb === 'crash' ? 'crashed' : 'restarted'}]`
 }
 
-/** The shell's help gives P3 as its example in every system. Its output is part of the run, so the terminal adds the correction. */
+/** The shell's help and hints give P3 as their example, because a command does not know the system's hosts. The terminal corrects that. */
 function noteOn(trace: Trace, { output, host }: LessonRecord<'textShown'>): string {
   if (!output.includes('@ P3') || trace.find('P3') !== NONE) return ''
   const other = [...programsOf(trace)].find(

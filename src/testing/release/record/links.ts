@@ -114,7 +114,6 @@ function protocolFaultLinks() {
   })
 }
 
-/** What `help` prints is part of the run. */
 async function helpLink() {
   const lines = ['help', 'help make', 'ls'].map((line, i) => `${i + 1}s:type:W1:${line}`)
   const link = linkTo(withFaults(defaultInputs(libraryDocument('whole-system')), lines))

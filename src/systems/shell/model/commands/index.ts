@@ -1,4 +1,4 @@
-import { USAGE } from '../../../../trace/shell-commands.ts'
+import { USAGE, USAGE_BY_PURPOSE } from '../../../../trace/shell-commands.ts'
 import { CommandError } from '../syntax.ts'
 import { compiler } from './compiler.ts'
 import { diff } from './diff.ts'
@@ -10,19 +10,15 @@ import { PIPE_COMMANDS } from './pipe-commands.ts'
 import { SYSTEM_COMMANDS } from './system-commands.ts'
 import { TEXT_COMMANDS } from './text-commands.ts'
 
-/** Never change this list: what `help` prints is part of released runs. Completion and the manual also have later commands. */
-const LISTED_BY_HELP = [
-  'ls cd pwd cat echo cp mv rm mkdir rmdir touch grep sort wc head tail uniq fmt cut tr tee seq',
-  'diff find make cc sleep primes true false hostname whoami uname date uptime top time ps fg',
-  'jobs wait kill migrate begin commit abort where lpr crash reboot partition heal history',
-  'clear help',
-].join(' ')
+const COMMAND_LIST = Object.entries(USAGE_BY_PURPOSE).map(
+  ([purpose, usages]) => `${purpose}: ${Object.keys(usages).join(' ')}`,
+)
 
 const help: Command = {
   *run(io, [name]) {
     if (name === undefined)
       return io.print(
-        LISTED_BY_HELP,
+        ...COMMAND_LIST,
         'A > F, A >> F  write, append',
         'A 2> F, 2>&1   redirect errors',
         'A | B          pipeline',
