@@ -41,7 +41,7 @@ const status =
   run(...npmCommand('version', '--no-git-tag-version', 'minor'))
 if (status !== 0) process.exit(status)
 const next = JSON.parse(read('package.json')).version
-const opening = `## ${next}\n\n**What to do**\n\n<!-- steps of ${next} -->\n<!-- end -->\n\n**What is new**\n\n`
+const opening = `## ${next}\n\n**What to do**\n\n**What is new**\n\n`
 writeFileSync(join(root, 'CHANGELOG.md'), changelog.replace(`## ${version}`, `${opening}$&`))
 const turnFile = 'scripts/lib/turn.mjs'
 writeFileSync(join(root, turnFile), read(turnFile).replace(/TURN = \d+/, `TURN = ${TURN + 1}`))

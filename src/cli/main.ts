@@ -60,15 +60,6 @@ function print(value: unknown): void {
   process.stdout.write(`${JSON.stringify(value)}\n`)
 }
 
-/** Older scripts read a `wave`, which is 1 for these scenarios. */
-const FIRST_WAVE = `coordinator-in-doubt ethernet-collision ethernet-under-load file-server-cache
-  first-reply half-done-work host-selection immutable-versions intentions-list k-of-n-replies
-  lost-reply message-exchange multicast-or-unicast name-lookup nobody-holds-the-list
-  ordered-multicast page-read parallel-make pipeline price-of-consistency process-migration
-  processor-pool program-load remote-disk-beats-local remote-execution reply-implosion
-  slow-or-dead stable-storage stale-cache swap-the-name two-phase-commit
-  where-the-millisecond-goes`.split(/\s+/)
-
 function list(argv: readonly string[]): number {
   const strange = argv.find((word) => word !== '--json')
   if (strange !== undefined)
@@ -80,7 +71,6 @@ function list(argv: readonly string[]): number {
       revision: document.revision,
       title: document.title,
       section: document.section,
-      wave: FIRST_WAVE.includes(document.id) ? 1 : 2,
       switches: document.switches.map(describeParameter),
       metrics: [...new Set([...common, ...document.metrics.map((metric) => metric.name)])],
     })),

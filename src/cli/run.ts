@@ -11,7 +11,6 @@ import { BadInput } from '../engine/assert.ts'
 import { DISSECTOR } from '../export/dissector.ts'
 import { pcapng } from '../export/pcapng.ts'
 import { traceEvents } from '../export/trace-events.ts'
-import { MESSAGE_HELD } from '../protocol/held-messages.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { watchSteps } from '../runner/missing-steps.ts'
 import { watchNotes } from '../runner/notes.ts'
@@ -93,7 +92,8 @@ export async function run(argv: readonly string[]): Promise<Printed> {
       ...(derived ? derivedMetrics(document, inputs) : {}),
     },
     violations,
-    ...limitsOf(summary),
+    limits: summary.limits ?? [],
+    notJudged: summary.notJudged ?? [],
     endReason: summary.endReason,
     error: summary.error,
     ...(summary.unanswered ? { unanswered: summary.unanswered } : {}),
@@ -111,15 +111,6 @@ export async function run(argv: readonly string[]): Promise<Printed> {
   })
   reportOutput(summary)
   return { text: `${text}\n`, status: statusOf(summary) }
-}
-
-/** Liveness assumes that messages arrive, so a held one also fails an assumption. */
-function limitsOf({
-  limits = [],
-  notJudged = [],
-}: RunSummary): Pick<RunSummary, 'limits' | 'notJudged'> {
-  const held = notJudged.filter(({ limit }) => limit === MESSAGE_HELD.limit)
-  return { limits: [...limits, ...held], notJudged }
 }
 
 /** The library's own scenarios are tested to have none, which spares their runs the time. */

@@ -282,8 +282,6 @@ function parseOptions(argv: readonly string[], root: string): Options {
     argv,
     {
       guided: { type: 'boolean', default: false },
-      // An older name of --guided.
-      wide: { type: 'boolean', default: false },
       ...GUIDED_OPTIONS,
       seeds: { type: 'string' },
       from: { type: 'string', default: '1' },
@@ -294,7 +292,7 @@ function parseOptions(argv: readonly string[], root: string): Options {
     },
     USAGE,
   )
-  const isGuided = values.guided || values.wide
+  const isGuided = values.guided
   const misplaced = !isGuided && Object.keys(GUIDED_OPTIONS).find((name) => name in values)
   if (misplaced) throw new BadInput(`--${misplaced} needs --guided.`)
   const all = isGuided ? library : swept()

@@ -61,7 +61,7 @@ test.each([
   ['mutual-exclusion', ['call:P1:request', hold('P1/request.1'), hold('P2/reply.1')]],
 ])('%s is not judged after %j', async (id, entries) => {
   const held = [{ limit: 'message-held', says: expect.stringContaining('Not judged') }]
-  expect(await printed(id, ...entries)).toMatchObject({ status: 0, limits: held, notJudged: held })
+  expect(await printed(id, ...entries)).toMatchObject({ status: 0, limits: [], notJudged: held })
   expect(livenessAtEnd(byHand(id, entries))).toEqual(['not judged'])
 })
 

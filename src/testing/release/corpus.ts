@@ -105,12 +105,3 @@ export function stepsOf(document, inputs, trace, run: string | null = null) {
   const cursors = stepCursors(trace, placesIn(document, story, run))
   return Object.fromEntries(story.map(({ id }, i) => [id, cursors[i]]))
 }
-
-/** Every path in a JSON value, such as `.cuts[].state`. */
-export function fieldsOf(value: unknown, path = ''): string[] {
-  if (typeof value !== 'object' || value === null) return [path]
-  const below = Object.entries(value).flatMap(([key, each]) =>
-    fieldsOf(each, Array.isArray(value) ? `${path}[]` : `${path}.${key}`),
-  )
-  return [...new Set([path, ...below])].filter((each) => !each.endsWith('[]'))
-}

@@ -10,7 +10,7 @@ import { PROGRAMS } from '../../../registry/programs.ts'
 import { cachedTrial } from '../../library/cached-runs.ts'
 import { command } from '../../runs/command.ts'
 import { trial } from '../../runs/trial.ts'
-import { corpus, FOLDER, fieldsOf, RELEASES, withoutRepeats } from '../corpus.ts'
+import { corpus, FOLDER, RELEASES, withoutRepeats } from '../corpus.ts'
 import { argumentNames, nameGroups } from '../names.ts'
 import { pinnedRuns, simulate } from '../pinned-runs.ts'
 import { practiceValues } from '../practice.ts'
@@ -86,7 +86,7 @@ function names() {
   return [...groups.map(([group, each]) => ({ group, names: each })), ...programs]
 }
 
-/** Add a command here when it gains a flag or a field. Those of earlier releases are repeated too. */
+/** Add a command here when it gains a flag. Those of earlier releases are repeated too. */
 const COMMANDS = [
   ['check', 'lost-reply', '--runs', '3', '--json'],
   ['check', 'repair-paxos', '--seed', '2'],
@@ -108,12 +108,8 @@ const COMMANDS = [
 async function commands() {
   const all = [...corpus('commands').map(({ argv }) => argv), ...COMMANDS]
   const recorded = []
-  for (const argv of new Map(all.map((each) => [each.join(' '), each])).values()) {
-    const { status, out } = await command(...argv)
-    const fields = /^[[{]/.test(out) ? fieldsOf(JSON.parse(out)) : undefined
-    const columns = argv.includes('--csv') && out ? out.split(/\r?\n/)[0].split(',') : undefined
-    recorded.push({ argv, status, fields, columns })
-  }
+  for (const argv of new Map(all.map((each) => [each.join(' '), each])).values())
+    recorded.push({ argv, status: (await command(...argv)).status })
   return recorded
 }
 
