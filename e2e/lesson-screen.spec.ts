@@ -180,7 +180,7 @@ test('an old link with parameters can be compared, and a remote dismisses its no
   await app.openLink('s=1p.ordered-multicast@1~ordering=off!t=101649986.kych1b')
   await page.getByRole('button', { name: 'Parameters', exact: true }).click()
   await expect(page.getByRole('button', { name: 'Show both' })).toBeVisible()
-  await expect(page.locator('.notice')).toContainText('revision 1')
+  await expect(page.locator('.notice')).toContainText('has been corrected since the link was made')
   await app.press('PageDown')
   await expect(page.locator('.notice')).toBeHidden()
 })

@@ -20,6 +20,7 @@ import { BadInput } from '../engine/assert.ts'
 import { questionId } from '../practice/pool.ts'
 import { addContinuation } from '../practice/state.ts'
 import { library, libraryDocument, practices } from '../registry/catalogue.ts'
+import { runScenario } from '../runner/run.ts'
 import { derivedMetrics } from '../search/derive.ts'
 import { withLesson } from '../share/edited-lesson.ts'
 import { editionsOf } from '../share/editions.ts'
@@ -31,6 +32,7 @@ import {
 } from '../share/interventions.ts'
 import { decodeLink } from '../share/link.ts'
 import { resolveRevision } from '../share/revision.ts'
+import { linkFingerprint, RUN_DIFFERS, RUN_MAY_DIFFER, runsDiffer } from '../share/same-run.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../trace/run-inputs.ts'
 import { isFromTerminal, withFault } from '../trace/run-inputs.ts'
 import { typedFault } from '../trace/typed-faults.ts'
@@ -165,14 +167,23 @@ function linked(link: string): Selection {
   if (practice && (page || practice.length === 0))
     return { document, inputs: inputsOfQuestion(document, page) }
   if (page) return { document, inputs: inputsOfPage(document, page) }
-  if (revision.note) process.stderr.write(`${revision.note}\n`)
   const former = annotation && formerRunOf(decoded.state, document, editionsOf(document.id))
   if (former?.isCertain) process.stderr.write(`${former.notice}\n`)
-  return {
+  const selection = {
     document: former?.isCertain ? former.document : document,
     inputs: { ...inputs, revision: document.revision },
     challenge: challenge === undefined ? undefined : challengeNamed(document, challenge),
   }
+  const notice = revision.isRevised && revisionNotice(selection, decoded.state.fingerprint)
+  if (notice) process.stderr.write(`${notice}\n`)
+  return selection
+}
+
+/** For a link to an earlier revision. Null if its checksum shows that the run is the same. */
+function revisionNotice({ document, inputs }: Selection, theirs?: string): string | null {
+  if (!theirs) return RUN_MAY_DIFFER
+  const { fingerprint } = runScenario(document, inputs, { level: 'nothing' })
+  return runsDiffer(linkFingerprint(fingerprint), theirs, false) ? RUN_DIFFERS : null
 }
 
 /** The run of one question in a round of practice. */

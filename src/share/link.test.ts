@@ -322,9 +322,9 @@ describe('old links', () => {
   })
 })
 
-test('revisions: older opens with a note; a newer or impossible one does not', () => {
-  expect(resolveRevision(2, 2)).toEqual({ ok: true, note: null })
-  expect(resolveRevision(1, 2)).toEqual({ ok: true, note: expect.stringContaining('revision 1') })
+test('revisions: an older one opens; a newer or impossible one does not', () => {
+  expect(resolveRevision(2, 2)).toEqual({ ok: true, isRevised: false })
+  expect(resolveRevision(1, 2)).toEqual({ ok: true, isRevised: true })
   expect(resolveRevision(3, 2)).toEqual({
     ok: false,
     sentence: expect.stringContaining('a newer One Machine'),

@@ -1,3 +1,8 @@
+/** The notices for a link whose run this version simulates differently, or may. */
+export const RUN_DIFFERS = 'This run has changed since the link was made.'
+export const RUN_MAY_DIFFER =
+  'This scenario has been corrected since the link was made, so the run may have changed.'
+
 /**
  * Whether a link's checksum shows that this version runs it differently. The first half hashes the setup, and the second
  * the records. A lesson's Python code may be edited within a revision only if its messages and handlers stay the same,

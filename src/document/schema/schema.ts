@@ -154,7 +154,7 @@ export const documentSchema = objectOf({
   id: optional(kebab, 'The scenario’s name in links and on the command line.', 'untitled'),
   revision: optional(
     wholeNumber(1, 9999),
-    'Raise it when the run changes. An older link then opens with a notice.',
+    'Raise it when the run changes. An older link then opens with a notice, unless its checksum shows the same run.',
     1,
   ),
   title: optional(label, 'The heading on the card and above the run.', 'Untitled scenario'),

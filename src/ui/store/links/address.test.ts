@@ -7,6 +7,7 @@ import type { ScenarioDocument } from '../../../document/document.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { decodeLink, encodeLink } from '../../../share/link.ts'
 import { CARRIER } from '../../../share/payloads.ts'
+import { RUN_DIFFERS, RUN_MAY_DIFFER } from '../../../share/same-run.ts'
 import { USUAL_VIEW } from '../../../share/state.ts'
 import { makefileOf, withMakefile } from '../../../systems/make/intake/own-makefile.ts'
 import { parallelMake } from '../../../systems/make/scenarios/parallel-make/document.ts'
@@ -281,13 +282,17 @@ test('a link that loads slowly is not overwritten by the run that still plays', 
 })
 
 test.each([
-  ['the same checksum', 'paxos', 'aaaa.1111', 0, false],
-  ['an edited invariant or comment', 'paxos', 'bbbb.1111', 0, false],
-  ['an edited mark', 'paxos', 'bbbb.2222', 0, false],
-  ['other records from the same code', 'paxos', 'aaaa.2222', 0, true],
-  ['other records in a later revision', 'paxos', 'bbbb.2222', 1, true],
-  ['other records without Python code', 'lost-reply', 'bbbb.2222', 0, true],
-])('the checksum notice after %s', async (_, id, fingerprint, raised, isShown) => {
+  ['the same checksum', 'paxos', 'aaaa.1111', 0, null],
+  ['an edited invariant or comment', 'paxos', 'bbbb.1111', 0, null],
+  ['an edited mark', 'paxos', 'bbbb.2222', 0, null],
+  ['other records from the same code', 'paxos', 'aaaa.2222', 0, RUN_DIFFERS],
+  ['other records in a later revision', 'paxos', 'bbbb.2222', 1, RUN_DIFFERS],
+  ['other records without Python code', 'lost-reply', 'bbbb.2222', 0, RUN_DIFFERS],
+  ['a new parameter on kernels', 'lost-reply', 'bbbb.1111', 0, null],
+  ['the same records in a later revision', 'lost-reply', 'bbbb.1111', 1, null],
+  ['a later revision, without a checksum', 'lost-reply', undefined, 1, RUN_MAY_DIFFER],
+  ['the same revision, without a checksum', 'lost-reply', undefined, 0, null],
+])('the notice after %s', async (_, id, fingerprint, raised, sentence) => {
   const released = libraryDocument(id)
   const find = () => ({ ...released, revision: released.revision + raised })
   const place = { cursor: { time: 1, ordinal: 0 }, selection: null, view: USUAL_VIEW }
@@ -299,5 +304,5 @@ test.each([
   const { inputs } = store.getState()
   const run = trial(released)
   store.setState({ run: { ...run, inputs, summary: { ...run.summary, fingerprint: 'aaaa·1111' } } })
-  expect(/checksum/.test(store.getState().notice?.sentence ?? '')).toBe(isShown)
+  expect(store.getState().notice?.sentence ?? null).toBe(sentence)
 })

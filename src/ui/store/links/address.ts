@@ -32,7 +32,7 @@ import type { FindScenario, Store } from '../app-state.ts'
 import { valuesBeforeSlider } from '../changes/passing-values.ts'
 import { leaveTo } from '../inside/entering.ts'
 import { AddressWriter, urlOf } from './address-writer.ts'
-import { FingerprintNotice } from './fingerprint-notice.ts'
+import { compareWithLink } from './fingerprint-notice.ts'
 import { currentEntry, depthAmong, entryLink, type OuterEntry, withExits } from './history-entry.ts'
 import { type LinkResult, linkOf, readLink } from './link.ts'
 import { hasLinkChanged, hasMoved, hasOnlyTimePassed } from './link-changes.ts'
@@ -61,7 +61,6 @@ export class Address {
   private readonly store: StoreApi<Store>
   private readonly find: FindScenario
   private readonly writer: AddressWriter
-  private readonly fingerprint = new FingerprintNotice()
   /** Changes caused by opening a link are not written back. */
   private isOpening = false
   /** The state before the user's latest action, until that action has had its history entry. */
@@ -96,7 +95,6 @@ export class Address {
   }
 
   private onStateChange(state: Store, before: Store): void {
-    this.fingerprint.onStateChange(state, before)
     if (this.isOpening || this.writer.returning) return
     if (!state.playing) this.writer.scheduleIfDue()
     if (!hasLinkChanged(state, before)) return
@@ -203,9 +201,9 @@ export class Address {
     this.store.setState({
       earlierValues: currentEntry().earlierValues ?? valuesBeforeSlider(opening),
     })
-    this.fingerprint.expect(opening, read.note !== null)
     const sentence = `${read.note ?? ''} ${read.ignored}`.trim()
     if (sentence) getState().notify({ sentence })
+    compareWithLink(this.store, read)
   }
 
   private withoutWriting<Result>(action: () => Result): Result {

@@ -24,6 +24,7 @@ import { decodedPart, isOwnPage, partHere } from '../story/lecture-part.ts'
 import { showPage } from '../story/pages.ts'
 import { showStep } from '../story/step-runs.ts'
 import { storyOf } from '../story/steps.ts'
+import { compareWithLink } from './fingerprint-notice.ts'
 import { readLink } from './link.ts'
 import { openedRun } from './opening.ts'
 
@@ -134,4 +135,5 @@ export async function openLecture(
   openRun({ ...(isAsLinked ? opening : openingAtPage(opening, page)), lecture })
   const sentence = `${note ?? ''} ${missingPagesNotice(opening.document, part)}`.trim()
   if (sentence) notify({ sentence })
+  compareWithLink(store, read)
 }

@@ -17,7 +17,7 @@ import { type Author, decodeWith, encodeWith } from '../../../share/link-text.ts
 import { linkToPage, mayBeReleasedPage, mayNamePage } from '../../../share/page-links.ts'
 import type { Carrier } from '../../../share/payloads.ts'
 import { resolveRevision } from '../../../share/revision.ts'
-import { linkFingerprint } from '../../../share/same-run.ts'
+import { linkFingerprint, RUN_MAY_DIFFER } from '../../../share/same-run.ts'
 import type { LinkState } from '../../../share/state.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import { download } from '../../controls/download.ts'
@@ -203,6 +203,8 @@ export type LinkResult =
       readonly ok: true
       readonly opening: Opening
       readonly note: string | null
+      /** The link is to an earlier revision of its scenario. */
+      readonly isRevised: boolean
       /** Says which parts of the link have no effect; empty if all do. */
       readonly ignored: string
     }
@@ -372,8 +374,10 @@ function openingOf(state: LinkState, found: ScenarioDocument): LinkResult {
   // A question's `premise` never changed what the reader of a link saw.
   const fields = ignoredFieldsNotice({ ...document, predictions: [] })
   const ignored = [lost, view.isToScale && NOT_TO_SCALE, fields].filter(Boolean).join(' ')
-  // A page is shown as it is now, so an earlier revision is no cause for a notice.
-  return { ok: true, opening, note: state.page ? null : revision.note, ignored }
+  const { isRevised } = revision
+  // A page is shown as it is now, and a checksum is compared when its run arrives.
+  const note = isRevised && !state.page && !state.fingerprint ? RUN_MAY_DIFFER : null
+  return { ok: true, opening, note, isRevised, ignored }
 }
 
 function selectionOf({ selection, selectedIn, why, ...link }: LinkState): Mark | null {
