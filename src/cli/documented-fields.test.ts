@@ -18,11 +18,12 @@ const protocol = (start) =>
   `class A(Node):\n    def start(self):\n        ${start}\n\nrun_for(100)\n`
 const FAILING = file('failing.py', protocol('self.x = 1 // 0'))
 const IDLE = file('idle.py', protocol('pass'))
+const GOAL = '@eventually\ndef done():\n    return True\n'
 const SLOW = file(
   'slow.json',
   JSON.stringify({
-    protocol: `${protocol('self.x = [n for n in range(9000) for m in range(99) if m < 0]')}\n@eventually\ndef done():\n    return True\n`,
-    exercise: { goal: 'Be quick.', budget: 100_000 },
+    protocol: `${protocol('self.x = [n for n in range(20000)]')}${GOAL}`,
+    exercise: { goal: 'Be quick.', budget: 10_000 },
   }),
 )
 const CUT_SHORT = file(

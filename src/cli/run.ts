@@ -72,9 +72,7 @@ export async function run(argv: readonly string[]): Promise<Printed> {
   const invalid = summary.refusedCalls?.find(({ isInvalid }) => isInvalid)
   if (invalid) throw new BadInput(invalid.says)
   const [setup] = setups
-  if (setup && pcap !== undefined) writeParts(pcap, pcapng(trace, setup))
-  if (dissector !== undefined) writeParts(dissector, [DISSECTOR])
-  if (setup && json !== undefined) writeParts(json, traceEvents(trace, setup))
+  if (setup) writeExports(parsed.values, trace, setup)
   const makefile = makefileReport(document)
   const { fingerprint, simulatedNs, events, records, metrics, violations } = summary
   const text = JSON.stringify({
@@ -111,6 +109,16 @@ export async function run(argv: readonly string[]): Promise<Printed> {
   })
   reportOutput(summary)
   return { text: `${text}\n`, status: statusOf(summary) }
+}
+
+function writeExports(
+  files: Partial<Record<'pcap' | 'dissector' | 'trace', string>>,
+  trace: Trace,
+  setup: RunSetup,
+): void {
+  if (files.pcap !== undefined) writeParts(files.pcap, pcapng(trace, setup))
+  if (files.dissector !== undefined) writeParts(files.dissector, [DISSECTOR])
+  if (files.trace !== undefined) writeParts(files.trace, traceEvents(trace, setup))
 }
 
 /** The library's own scenarios are tested to have none, which spares their runs the time. */
