@@ -1,7 +1,7 @@
 /**
  * The bytes and the time from a link to its first page, on a slow line and on a fast one. On the fast line, most of the time
- * goes to starting the simulator, simulating the whole run and describing it. The last row compares the first question of a new
- * round of practice with its lesson's first step, on the fast line. Needs dist/.
+ * goes to starting the simulator, simulating the whole run and describing it. A link of 1.0.0 also has to be upgraded. The last row
+ * compares the first question of a new round of practice with its lesson's first step, on the fast line. Needs dist/.
  */
 import type { Browser } from '@playwright/test'
 import { linkToPractice } from '../src/ui/store/links/plain-links.ts'
@@ -15,7 +15,11 @@ const LESSONS = ['two-phase-commit', 'paxos', 'whole-system']
 const PRACTISED = { id: 'two-phase-commit', revision: 3 }
 /** A link should open no later than in the last release, with an allowance for noise and for new features. */
 const LIMIT = 1.05
-const BYTES_LIMIT = 1.02
+const BYTES_LIMIT = 1
+/** The step “promise” of two-phase commit, by the run and the instant that it had in 1.0.0. */
+const OLD_LINK =
+  '#s=1p.two-phase-commit@1!t=59421242.9!sel=P1.participant!pace=broken!print=ab1f.5bdb.mjn129'
+const OLD_LINK_LIMIT = 1.2
 
 type Line = 'slow' | 'fast'
 interface Sample {
@@ -42,6 +46,13 @@ export default async function bench(): Promise<void> {
         LIMIT,
       )
     }
+    const oldLinks = sites.map((site) => site + OLD_LINK)
+    for (const line of ['slow', 'fast'] as const) {
+      const [now, before] = await inTurn(browser, oldLinks, line)
+      const name = `A link of 1.0.0 on the ${line} line`
+      row(name, `${written(now)} (${base.name}: ${written(before)})`)
+      limitedRatio(`${name}: time against ${base.name}`, now.ms / before.ms, OLD_LINK_LIMIT)
+    }
     const [lesson] = await linksOf(browser, sites[0], [PRACTISED.id])
     const pair = [sites[0] + linkToPractice(PRACTISED), lesson]
     // A download that both share would hide the difference.
@@ -51,7 +62,7 @@ export default async function bench(): Promise<void> {
 }
 
 const written = ({ ms, bytes }: Sample): string =>
-  `${Math.round(bytes / 1000)} KB in ${(ms / 1000).toFixed(1)} s`
+  `${(bytes / 1000).toFixed(1)} KB in ${(ms / 1000).toFixed(1)} s`
 
 /** Opens the links in turn, and returns the medians of each. */
 async function inTurn(browser: Browser, links: readonly string[], line: Line): Promise<Sample[]> {

@@ -36,7 +36,7 @@ test('a released answer survives a reload, which no longer needs the table of re
 }) => {
   const requests = []
   page.on('request', (request) => requests.push(request.url()))
-  const loadsTable = () => requests.some((url) => url.includes('released-pages'))
+  const loadsTable = () => requests.some((url) => url.includes('upgrade-link'))
   const correct = app.story.getByRole('button', { name: /correct$/ })
   await app.open(ANSWER.slice(1))
   await expect(correct).toBeVisible()

@@ -44,7 +44,7 @@ export const SLOW = [
   'search/',
   'setup.',
   'share/edited-lesson.',
-  'share/editions.',
+  'upgrade/editions.',
   'systems/',
   'testing/audit/audit.',
   'testing/curve-sheet/',

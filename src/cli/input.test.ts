@@ -35,7 +35,7 @@ test.each([
   ['{"a": "b”, "c": 1}', 'column 9: quotes must be straight'],
   ['{"ms": 1,5}', 'write 1.5'],
   ['{"format": "1"}', 'leave out the quotes'],
-  ['{"news": 1, "format": 2}', 'a newer One Machine'],
+  ['{"news": 1, "format": 3}', 'a newer One Machine'],
 ])('%j: %s', async (text, message) => {
   expect((await command('run', '--file', file('bad.json', text))).err).toContain(message)
 })

@@ -23,8 +23,6 @@ import { library, libraryDocument, practices } from '../registry/catalogue.ts'
 import { runScenario } from '../runner/run.ts'
 import { derivedMetrics } from '../search/derive.ts'
 import { withLesson } from '../share/edited-lesson.ts'
-import { editionsOf } from '../share/editions.ts'
-import { formerRunOf } from '../share/former-run.ts'
 import {
   type ParsedIntervention,
   parseIntervention,
@@ -36,6 +34,8 @@ import { linkFingerprint, RUN_DIFFERS, RUN_MAY_DIFFER, runsDiffer } from '../sha
 import type { Intervention, ParameterValue, RunInputs } from '../trace/run-inputs.ts'
 import { isFromTerminal, withFault } from '../trace/run-inputs.ts'
 import { typedFault } from '../trace/typed-faults.ts'
+import { editionsOf } from '../upgrade/editions.ts'
+import { formerRunOf } from '../upgrade/former-run.ts'
 import { type Parsed, wholeNumber } from './arguments.ts'
 import { challengeNamed } from './challenge.ts'
 import { loadFile } from './files.ts'

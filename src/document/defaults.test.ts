@@ -18,7 +18,7 @@ test('hosts and processes are enough, and loading again changes nothing', () => 
     processes: [],
   })
   expect(document).toMatchObject({
-    format: 1,
+    format: 2,
     network: { preset: 'eth10', metres: 500 },
     hosts: [{ role: 'workstation', processor: 'sun10' }],
     until: { quiescent: true, atMostMs: 60_000 },

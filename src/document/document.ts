@@ -1,5 +1,6 @@
 /** The types of a scenario document, inferred from its schema. A document is data: nothing in it is executed. */
 import type { InferOutput } from 'valibot'
+import { FORMAT } from './format.ts'
 import type * as effects from './schema/effect-schema.ts'
 import type * as machines from './schema/machine-schema.ts'
 import type * as measurements from './schema/measurement-schema.ts'
@@ -68,5 +69,5 @@ export type Lesson = Pick<
 
 /** A document in the current format. */
 export function scenarioDocument(document: Omit<ScenarioDocument, 'format'>): ScenarioDocument {
-  return { format: 1, ...document }
+  return { format: FORMAT, ...document }
 }

@@ -6,6 +6,7 @@ import type { Locks, Protocol, ProtocolParameter } from '../protocol/model.ts'
 import { PythonError } from '../python/errors.ts'
 import { byHandParameter } from './authoring/shorthand.ts'
 import type { Exercise, HostSpec, MetricSpec, Parameter, ScenarioDocument } from './document.ts'
+import { FORMAT } from './format.ts'
 import { type Values, withDefaults } from './parameters.ts'
 import { quoteValue, Refusal } from './refusal.ts'
 import { stageOfProtocol } from './schema/stage-schema.ts'
@@ -120,7 +121,7 @@ function textOf(value: unknown, place: string): string {
 export function protocolDocument(
   document: Omit<ScenarioDocument, keyof Derived | 'format'> & Given & { protocol: string },
 ): ScenarioDocument {
-  return { format: 1, ...document, ...derive(loadProtocol(document), document) }
+  return { format: FORMAT, ...document, ...derive(loadProtocol(document), document) }
 }
 
 /** A repair exercise of the library: a scenario without a card, whose title is its docstring. */

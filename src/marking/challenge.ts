@@ -3,9 +3,10 @@ import { boldParts } from '../base/marked-text.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
 import { startOf, type Verdict } from '../search/results/challenge.ts'
-import { type FormerRun, formerRunOf } from '../share/former-run.ts'
 import { formatIntervention } from '../share/interventions.ts'
 import { USUAL_VIEW } from '../share/state.ts'
+import { findFormerRun } from '../upgrade/former-opening.ts'
+import { withFormerVerdict } from '../upgrade/former-verdict.ts'
 import { type AssignmentKind, type Judgement, sentenceOf } from './assignment.ts'
 
 export function reasonOf({ met, goalReached, problems, conditions }: Verdict): string {
@@ -27,25 +28,6 @@ const outcomeOf = (verdict: Verdict): Outcome => ({
   reason: reasonOf(verdict),
 })
 
-/** The verdict stays that of the teacher's run. A review is needed if the former run gives another. */
-function withFormerVerdict(
-  outcome: Outcome,
-  { isCertain, values }: FormerRun,
-  solvesFormer: boolean,
-): Outcome & Pick<Judgement, 'doubt' | 'deservesCredit'> {
-  const solves = solvesFormer ? 'solves' : 'does not solve'
-  const differs = solvesFormer !== outcome.met
-  if (!isCertain) {
-    const doubt = `The link does not show which version made it. Versions before 1.7.0 showed the run with ${values}, which this answer solves. Ask which run the student saw.`
-    return solvesFormer && differs ? { ...outcome, doubt } : outcome
-  }
-  const seen = `A version before 1.7.0 showed this student the run with ${values}, and the answer ${solves} that run.`
-  if (!differs) return { ...outcome, reason: `${outcome.reason} ${seen}` }
-  return solvesFormer
-    ? { ...outcome, deservesCredit: true, doubt: `Give credit. ${seen}` }
-    : { ...outcome, doubt: `${seen} It solves only yours.` }
-}
-
 /** What students are asked. It stays the same when a teacher later adds help, such as an explanation. */
 const taskOf = (document: ScenarioDocument | null): string =>
   JSON.stringify({
@@ -62,7 +44,6 @@ export const challengeAssignment: AssignmentKind = (teacher, document) => {
   const definition = taskOf(document)
   const start = startOf(document, challenge)
   const { lecture, fingerprint, step, selectedIn, ...source } = teacher
-  let editions: readonly ScenarioDocument[] | undefined
   return {
     title: challenge.goal,
     isUnchanged: (student) =>
@@ -85,11 +66,7 @@ export const challengeAssignment: AssignmentKind = (teacher, document) => {
       const run = { ...source, inputs, cursor: student.cursor, selection: null, view: USUAL_VIEW }
       const outcomeIn = (its: ScenarioDocument): Promise<Outcome> =>
         simulator.judgeAttempt({ document: its, challenge, inputs }).then(outcomeOf)
-      let former = formerRunOf(student, document, [])
-      if (former && !former.isCertain) {
-        editions ??= (await import('../share/editions.ts')).editionsOf(document.id)
-        former = formerRunOf(student, document, editions)
-      }
+      const former = await findFormerRun(student, document)
       const asShown = former && (await outcomeIn(former.document).catch(() => null))
       if (!former || !asShown) return { ...(await outcomeIn(document)), solution, run }
       // A fault may name a machine that only the former run has.

@@ -25,8 +25,8 @@ import {
 import { formatIntervention } from '../share/interventions.ts'
 import { keptDefaults } from '../share/own-copy.ts'
 import { USUAL_VIEW } from '../share/state.ts'
+import { currentExercise, taskOf } from '../upgrade/current-exercise.ts'
 import type { AssignmentKind, Judgement } from './assignment.ts'
-import { currentExercise, taskOf } from './current-exercise.ts'
 
 const FAULTS_NAMED = 8
 const SOLUTIONS_KEPT = 64

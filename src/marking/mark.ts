@@ -71,7 +71,7 @@ async function open(link: string, simulator: Simulator): Promise<OpenedLink | st
   if (!decoded.ok) return decoded.sentence
   let { state } = decoded
   if (state.edit) {
-    const { editionsOf } = await import('../share/editions.ts')
+    const { editionsOf } = await import('../upgrade/editions.ts')
     const edited = withLesson(state, null, editionsOf(state.inputs.scenario))
     if (!edited.ok) return edited.sentence
     state = { ...state, document: edited.document }

@@ -7,6 +7,7 @@ import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import { NEWER_VERSION } from '../document/refusal.ts'
 import { loadProtocol } from '../protocol/load.ts'
 import { RULES_FIGURE } from '../trace/run-rules.ts'
+import { nearestEdition } from '../upgrade/unnamed-edition.ts'
 import { checksum } from './encoding.ts'
 import { type Copy, type Original, ownCopy } from './own-copy.ts'
 import type { LessonEdit, LinkState } from './state.ts'
@@ -17,9 +18,6 @@ const DEFAULT_PICTURE =
 const PARTS_LEFT_OUT = 'Some of the lesson’s steps do not fit this code, and are left out.'
 const UNKNOWN_EDITION = `This link changes an edition of the lesson that does not exist here. Either that edition was never published, or the link needs ${NEWER_VERSION}.`
 const QUOTED_CHARS_MAX = 300
-
-/** The links of 1.0.0 and 1.1.0 hold the whole code, and do not say which of these two editions it came from. */
-const UNNAMED_EDITIONS = 2
 
 /** For each copy, the library's lesson that it was made from. */
 const lessons = new WeakMap<Original, Original>()
@@ -64,19 +62,6 @@ export function documentForLink(document: ScenarioDocument): Pick<LinkState, 'do
 export const editsCurrent = ({ edit }: LinkState, current?: ScenarioDocument | null): boolean =>
   Boolean(edit && current && edit.edition === editionOf(current))
 
-/** The edition that shares the largest part of its lines with the code; of equals, the later. */
-function nearest(
-  editions: readonly ScenarioDocument[],
-  code: string,
-): ScenarioDocument | undefined {
-  const own = new Set(code.split('\n'))
-  const likeness = editions.map(({ protocol = '' }) => {
-    const lines = [...new Set(protocol.split('\n'))]
-    return lines.filter((line) => own.has(line)).length / (lines.length + own.size)
-  })
-  return editions[likeness.lastIndexOf(Math.max(...likeness))]
-}
-
 export type OpenedEdit =
   | { readonly ok: true; readonly document: ScenarioDocument; readonly note: string | null }
   | { readonly ok: false; readonly sentence: string; readonly ownLines?: string }
@@ -101,7 +86,7 @@ export function withLesson(
     [current ?? [], editions].flat().find((each) => editionOf(each) === edition)
   if (!edit) {
     const own = whole as ScenarioDocument
-    const edition = nearest(editions.slice(0, UNNAMED_EDITIONS), own.protocol ?? '')
+    const edition = nearestEdition(editions, own.protocol ?? '')
     return inLesson(own, edition && named(editionOf(edition)))
   }
   const lesson = named(edit.edition)

@@ -11,6 +11,7 @@ import {
   Refusal,
   UNKNOWN_FIELD,
 } from '../document/refusal.ts'
+import { upgradeFields, VERSION, versionFor } from '../upgrade/link-fields.ts'
 import { CHECKSUM, checksum } from './encoding.ts'
 import type { LecturePart } from './lecture.ts'
 import type { Carrier } from './payloads.ts'
@@ -18,7 +19,6 @@ import { formatPreset, parsePreset } from './preset.ts'
 import { fromRaw, isPacked, type Raw, toRaw } from './raw.ts'
 import { signLink } from './signed.ts'
 import type { LinkState } from './state.ts'
-import { upgrade, VERSION, versionFor } from './upgraders.ts'
 
 /** Longer links are refused unread; beyond this the page offers a file. */
 export const LINK_CHARS_MAX = 24 * 1024
@@ -107,16 +107,15 @@ function decode(carrier: Carrier | null, text: string, author: Author): LinkStat
     isSameText((raw as Raw)[key], AS_IN_PART),
   )
   const written = Object.entries(raw).filter(([key]) => !inPart.some((each) => each === key))
-  const state = fromRaw(
-    upgrade(Object.fromEntries(written), version),
-    (parts, inputs) => carrier?.load(parts, inputs, isOwn) ?? {},
-  )
+  const { raw: current, ignored } = upgradeFields(Object.fromEntries(written), version)
+  const state = fromRaw(current, (parts, inputs) => carrier?.load(parts, inputs, isOwn) ?? {})
+  ignored.push(...(state.ignored ?? []))
   const taken = inPart.map((key) => {
     const value = stateOfPart(carrier, state)?.[key]
     if (!value) throw new Refusal('its lecture', 'lacks the lesson that the link shows')
     return [key, value]
   })
-  return { ...state, ...Object.fromEntries(taken) }
+  return { ...state, ...Object.fromEntries(taken), ...(ignored.length > 0 && { ignored }) }
 }
 
 /** The link in a text, if its checksum is right. Its content is not read. */

@@ -6,12 +6,12 @@ import { sweepSize } from '../testing/harness/sweep-size.ts'
 import { sample } from '../testing/samples/sample.ts'
 import { LAYERS } from '../trace/record.ts'
 import type { Intervention, ParameterValue } from '../trace/run-inputs.ts'
+import * as upgrading from '../upgrade/link-fields.ts'
 import { checksum } from './encoding.ts'
 import { decodeLink, encodeLink, LINK_CHARS_MAX } from './link.ts'
 import { inflate, parsePacked } from './packed.ts'
 import { resolveRevision } from './revision.ts'
 import { type LinkState, USUAL_VIEW } from './state.ts'
-import * as upgrading from './upgraders.ts'
 
 const plain: LinkState = {
   inputs: { scenario: 'message-exchange', revision: 1, parameters: {}, seed: 1, interventions: [] },

@@ -6,9 +6,9 @@ import { type LinkState, USUAL_VIEW } from './state.ts'
 /** False if the link holds work of the user's, or points at something in its run. */
 export function mayNamePage(link: LinkState): boolean {
   const { document, edit, annotation, challenge, main, changes, experiment, record, why } = link
-  const { compare, whatIf, timeRange, inside, topic, chosenEvent } = link.view
+  const { compare, whatIf, timeRange, inside, chosenEvent } = link.view
   const own = [document, edit, annotation, challenge, main, changes, experiment]
-  return [...own, record, why, compare, whatIf, timeRange, inside, topic, chosenEvent].every(
+  return [...own, record, why, compare, whatIf, timeRange, inside, chosenEvent].every(
     (part) => part === undefined || part === null,
   )
 }
@@ -28,9 +28,3 @@ export function linkToPage(link: LinkState, page: LessonPage): LinkState {
     view: view.pane === 'events' ? view : { ...view, layer: USUAL_VIEW.layer },
   }
 }
-
-/** Up to 1.3.0, a link to a page held the page's run, its fingerprint and its instant. See released-pages.ts. */
-export const mayBeReleasedPage = (link: LinkState): boolean =>
-  (link.fingerprint ?? link.step) !== undefined &&
-  !(link.isExact || link.practice) &&
-  mayNamePage(link)

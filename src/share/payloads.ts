@@ -4,22 +4,21 @@
  */
 
 import * as v from 'valibot'
-import { lessonOfDraft } from '../document/annotation/annotated-runs.ts'
 import { applyFinishedParts } from '../document/annotation/unfinished-steps.ts'
-import type { ScenarioDocument } from '../document/document.ts'
 import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import type { Plain } from '../document/loading/plain.ts'
 import { Refusal } from '../document/refusal.ts'
-import { type Annotation, annotation } from '../document/schema/annotation-schema.ts'
 import { objectOf, text } from '../document/schema/base-schemas.ts'
 import { parseWithSchema } from '../document/schema/parse-with-schema.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
+import { upgradeAnnotation } from '../upgrade/annotation.ts'
+import { withFinishedDraft } from '../upgrade/draft-steps.ts'
+import { withFormerRun } from '../upgrade/former-opening.ts'
+import type { UpgradedScenario } from '../upgrade/scenario.ts'
 import { documentForLink, editsCurrent, withLesson } from './edited-lesson.ts'
-import { formerRunOf } from './former-run.ts'
 import { lecture, type OwnLecture } from './lecture.ts'
 import { formatPacked, INFLATED_MAX, OWN_INFLATED_MAX, parsePacked } from './packed.ts'
-import type { Packed, PackedRaw, Raw } from './raw.ts'
-import { withReleasedRules } from './released-rules.ts'
+import type { PackedRaw, Raw, Unpacked } from './raw.ts'
 import type { LessonEdit } from './state.ts'
 import { studentsEdition } from './students-edition.ts'
 
@@ -27,20 +26,20 @@ export interface Carrier {
   format(raw: Raw): string
   /** `isOwn` means that this page wrote the link, which may then be as large as a file. */
   parse(text: string, isOwn: boolean): unknown
-  load(raw: PackedRaw, inputs: RunInputs, isOwn: boolean): Packed
+  load(raw: PackedRaw, inputs: RunInputs, isOwn: boolean): Unpacked
   readonly annotated: typeof applyFinishedParts
-  readonly lessonOfDraft: typeof lessonOfDraft
+  readonly withFinishedDraft: typeof withFinishedDraft
   readonly carried: typeof documentForLink
   readonly editsCurrent: typeof editsCurrent
-  readonly formerRunOf: typeof formerRunOf
+  readonly withFormerRun: typeof withFormerRun
   readonly studentsEdition: typeof studentsEdition
   readonly withLesson: typeof withLesson
 }
 
-function documentOf(raw: object, isOwn: boolean): ScenarioDocument {
+function documentOf(raw: object, isOwn: boolean): UpgradedScenario {
   const load = loadDocument(raw, { hosts: isOwn ? HOST_LIMITS.file : HOST_LIMITS.link })
   if (!load.ok) throw new Refusal('the scenario in it', load.sentence)
-  return load.document
+  return load
 }
 
 /** The seed and the faults are validated with the scenario that the edit gives. */
@@ -54,32 +53,34 @@ const edit = objectOf({
   interventions: v.exactOptional(v.unknown()),
 })
 
-/** A scenario in the link has its own rules, whose numbers have not changed. */
-function annotationOf(raw: PackedRaw, inputs: RunInputs): Annotation {
-  const parsed = parseWithSchema(annotation, raw.annotation as Plain)
-  return raw.document ? parsed : withReleasedRules(parsed, inputs)
-}
-
 function lectureOf(raw: object): OwnLecture {
   const parsed = parseWithSchema(lecture, raw as Plain)
   if (parsed.index >= parsed.lessons.length) throw new Refusal('its lecture', 'has no such lesson')
   return parsed
 }
 
+function load(raw: PackedRaw, inputs: RunInputs, isOwn: boolean): Unpacked {
+  const { document, ignored = [] } = raw.document ? documentOf(raw.document, isOwn) : {}
+  // Only the fields of a step ever changed what the reader of a link saw.
+  const ofSteps = ignored.filter(({ place }) => place.startsWith('story'))
+  return {
+    ...(ofSteps.length > 0 && { ignored: [...new Set(ofSteps.map(({ says }) => says))] }),
+    ...(document && { document }),
+    ...(raw.edit ? { edit: parseWithSchema(edit, raw.edit as Plain) as LessonEdit } : {}),
+    ...(raw.annotation ? { annotation: upgradeAnnotation(raw.annotation, inputs, document) } : {}),
+    ...(raw.lecture ? { lecture: lectureOf(raw.lecture) } : {}),
+  }
+}
+
 export const CARRIER: Carrier = {
   format: formatPacked,
   parse: (text, isOwn) => parsePacked(text, isOwn ? OWN_INFLATED_MAX : INFLATED_MAX),
-  load: (raw, inputs, isOwn) => ({
-    ...(raw.document ? { document: documentOf(raw.document, isOwn) } : {}),
-    ...(raw.edit ? { edit: parseWithSchema(edit, raw.edit as Plain) as LessonEdit } : {}),
-    ...(raw.annotation ? { annotation: annotationOf(raw, inputs) } : {}),
-    ...(raw.lecture ? { lecture: lectureOf(raw.lecture) } : {}),
-  }),
+  load,
   annotated: applyFinishedParts,
-  lessonOfDraft,
+  withFinishedDraft,
   carried: documentForLink,
   editsCurrent,
-  formerRunOf,
+  withFormerRun,
   studentsEdition,
   withLesson,
 }

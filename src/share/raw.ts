@@ -4,6 +4,7 @@
  */
 
 import * as v from 'valibot'
+import { FORMAT } from '../document/format.ts'
 import { LIMITS } from '../document/limits.ts'
 import { type Plain, toPlain } from '../document/loading/plain.ts'
 import { Refusal } from '../document/refusal.ts'
@@ -97,7 +98,7 @@ export function toRaw(state: LinkState): Raw {
   if (document) raw.document = document
   if (state.edit) raw.edit = state.edit
   if (state.isLesson) raw.lesson = 'library'
-  if (state.annotation) raw.annotation = state.annotation
+  if (state.annotation) raw.annotation = { format: FORMAT, ...state.annotation }
   if (state.lecture) raw.lecture = state.lecture
   return raw
 }
@@ -106,18 +107,16 @@ const writeCursor = ({ time, ordinal }: Cursor): string =>
   ordinal === -1 ? `${time}` : `${time}.${ordinal}`
 
 function viewToRaw(view: LinkView): Raw {
-  const { tab, pane, figure, topic, chosenEvent: event, diagramZoom, timeRange, unfolded } = view
+  const { tab, pane, figure, chosenEvent: event, diagramZoom, timeRange, unfolded } = view
   const zoom =
     diagramZoom && `${Number(diagramZoom.zoom.toFixed(3))},${Math.round(diagramZoom.pan)}`
   const range = timeRange && `${Math.round(timeRange.from)}-${Math.round(timeRange.to)}`
-  const place = tab === 'details' ? { view: tab } : { tab }
   return withoutAbsent({
-    ...place,
+    tab,
     pane,
     figure,
     inside: view.inside,
     left: view.left && writeCursor(view.left),
-    topic,
     event,
     part: view.rulePart,
     card: view.card,
@@ -131,22 +130,18 @@ function viewToRaw(view: LinkView): Raw {
 }
 
 function viewFromRaw(raw: v.InferOutput<typeof rawSchema>): Partial<LinkView> {
-  const { pane, figure, topic } = raw
-  // Earlier releases had the timeline and the wire in a view of their own.
-  const former = raw.wire ? { on: 'wire', off: 'timeline' }[raw.wire] : 'details'
+  const { tab, pane, figure } = raw
   const [zoom = 1, pan = 0] = raw.zoom?.split(',').map(Number) ?? []
   const [from = 0, to = 1] = raw.range?.split('-').map(Number) ?? []
   const magnification = raw.magnify === undefined ? undefined : Number(raw.magnify)
   if (zoom < 0.1 || to <= from || magnification === 0)
     throw new Refusal('', 'its zoom shows nothing')
   return withoutAbsent({
-    tab: raw.tab ?? (raw.view === 'details' ? former : undefined),
-    isToScale: raw.pace === 'real',
+    tab,
     pane,
     figure,
     inside: raw.inside,
     left: raw.left && readCursor(raw.left),
-    topic,
     chosenEvent: raw.event,
     rulePart: raw.part,
     card: raw.card,
@@ -197,7 +192,6 @@ const rawSchema = objectOf({
   sel: v.exactOptional(identity),
   in: v.exactOptional(oneOf(['2'] as const)),
   layer: v.exactOptional(oneOf(LAYERS)),
-  pace: v.exactOptional(oneOf(['real', 'even', 'broken'] as const)),
   tab: v.exactOptional(oneOf(['rules', 'states', 'timeline', 'wire'] as const)),
   pane: v.exactOptional(oneOf(PANES)),
   card: v.exactOptional(parameterKey),
@@ -210,7 +204,6 @@ const rawSchema = objectOf({
   figure: v.exactOptional(text(80)),
   inside: v.exactOptional(text(400)),
   left: v.exactOptional(instant),
-  topic: v.exactOptional(text(300)),
   event: v.exactOptional(text(300)),
   part: v.exactOptional(oneOf(RULE_PARTS)),
   rec: v.exactOptional(matching(/^\d{1,9}$/, 'the number of a record')),
@@ -220,8 +213,7 @@ const rawSchema = objectOf({
   magnify: v.exactOptional(matching(/^\d{1,16}(\.\d{1,12})?(e-\d\d?)?$/, 'a factor')),
   axis: v.exactOptional(oneOf(['events', 'time'] as const)),
   rows: v.exactOptional(text(4000)),
-  wire: v.exactOptional(oneOf(['on', 'off'] as const)),
-  view: v.exactOptional(oneOf(['details', 'code'] as const)),
+  view: v.exactOptional(oneOf(['code'] as const)),
   vs: v.exactOptional(
     objectOf({ switches: v.exactOptional(parameters), do: v.exactOptional(interventionTexts) }),
   ),
@@ -235,7 +227,8 @@ const rawSchema = objectOf({
 })
 
 /** The parts that only a packed link can carry. */
-export type Packed = Pick<LinkState, 'document' | 'edit' | 'annotation' | 'lecture'>
+type Packed = Pick<LinkState, 'document' | 'edit' | 'annotation' | 'lecture'>
+export type Unpacked = Packed & Pick<LinkState, 'ignored'>
 export type PackedRaw = Partial<Readonly<Record<keyof Packed, object>>>
 
 export const isPacked = ({ document, edit, annotation, lecture }: PackedRaw): boolean =>
@@ -243,7 +236,7 @@ export const isPacked = ({ document, edit, annotation, lecture }: PackedRaw): bo
 
 export function fromRaw(
   input: unknown,
-  load: (raw: PackedRaw, inputs: LinkState['inputs']) => Packed,
+  load: (raw: PackedRaw, inputs: LinkState['inputs']) => Unpacked,
 ): LinkState {
   const raw = parseWithSchema(rawSchema, toPlain(input) as Plain)
   const at = raw.scenario.indexOf('@')

@@ -32,7 +32,7 @@ export interface LinkState {
   readonly challenge?: string
   /** A page of the library's lesson, as it is now. It stands for the run and the cursor, which are left at their defaults. */
   readonly page?: LessonPage
-  /** The cursor is at no page's resting place, although a release up to 1.3.0 may have had one there. */
+  /** The cursor is at no page's resting place, so src/upgrade must not take it for one. */
   readonly isExact?: true
   /** The scenario opens in its Sandbox, with any work that this tab has done there. */
   readonly entersSandbox?: boolean
@@ -49,7 +49,7 @@ export interface LinkState {
   readonly experiment?: number
   /** The experiment's result stays on screen, although the cursor has gone back to one of its events. */
   readonly isRevealed?: true
-  /** Whether a sandbox of operations shows its numbered account. account-links.ts decides for a link that does not say. */
+  /** Whether a sandbox of operations shows its numbered account. upgrade/account-links.ts decides for a link that does not say. */
   readonly showsAccount?: boolean
   /** The fault that “Watch it” has added to the run of a “What if?” map, as `--at` takes it. */
   readonly watch?: string
@@ -66,6 +66,8 @@ export interface LinkState {
   readonly view: LinkView
   /** The fingerprint of the author's run, so that a build that simulates it differently can warn. */
   readonly fingerprint?: string
+  /** A sentence for each part of the stored link that has no effect today. It is never written. */
+  readonly ignored?: readonly string[]
 }
 
 /** A run that shows a rule being followed, the harm without the rule, or the same faults with it. */
@@ -89,10 +91,8 @@ export interface MapView {
 
 export interface LinkView {
   readonly layer: Layer
-  /** An older link asks for playback to scale. It is never written. */
-  readonly isToScale?: true
-  /** The diagram if absent. An older link's `details` leaves the choice to the scenario's `view.wire`. */
-  readonly tab?: 'rules' | 'states' | 'timeline' | 'wire' | 'details'
+  /** The diagram if absent. */
+  readonly tab?: 'rules' | 'states' | 'timeline' | 'wire'
   /** The side panel's pane, unless that is the story or `why`. */
   readonly pane?: (typeof PANES)[number]
   /** The “What if?” map is open, in place of any pane. */
@@ -103,8 +103,6 @@ export interface LinkView {
   readonly inside?: string
   /** The instant to which leaving that level returns. */
   readonly left?: Cursor
-  /** The command or transaction that the picture shows alone. */
-  readonly topic?: string
   /** The event of a figure whose concurrent events are shown. */
   readonly chosenEvent?: string
   /** The part of the rules that the user has opened. */

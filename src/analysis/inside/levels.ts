@@ -3,16 +3,18 @@
 import { cached } from '../../base/cached.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { frameLevel } from './frame.ts'
-import type { Level, LevelKind } from './level.ts'
+import type { Level } from './level.ts'
 import { messageLevel } from './message.ts'
 
 type Finder = (model: LessonModel, entity: string) => Level | undefined
 
-const FINDERS = new Map<LevelKind, Finder>([
+const FINDERS = new Map<string, Finder>([
   ['command', (model, entity) => model.levels?.named(model, 'command', entity)],
   ['transaction', (model, entity) => model.levels?.named(model, 'transaction', entity)],
   ['message', messageLevel],
   ['frame', frameLevel],
+  // As in `topic:command 2`, for a caller that does not know the command's process.
+  ['topic', (model, topic) => levelNamed(model, model.levels?.ofTopic(topic))],
 ])
 
 const foundIn = cached((_: LessonModel) => new Map<string, Level | undefined>())
@@ -22,8 +24,8 @@ export function levelNamed(shown: LessonModel, name: string | undefined): Level 
   if (name === undefined) return undefined
   const model = shown.whole ?? shown
   const found = foundIn(model)
-  const [kind, ...entity] = name.split(':')
-  if (!found.has(name)) found.set(name, FINDERS.get(kind as LevelKind)?.(model, entity.join(':')))
+  const [kind = '', ...entity] = name.split(':')
+  if (!found.has(name)) found.set(name, FINDERS.get(kind)?.(model, entity.join(':')))
   return found.get(name)
 }
 

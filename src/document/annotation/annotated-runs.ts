@@ -1,6 +1,5 @@
 /** The runs and pictures of a teacher's steps. */
 
-import { isByHand } from '../../trace/calls.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { earliestEndNs } from '../by-hand.ts'
 import { defaultInputs } from '../default-inputs.ts'
@@ -13,7 +12,7 @@ import {
   type Annotation,
   labelsOf,
 } from '../schema/annotation-schema.ts'
-import { type Picture, runKey } from '../story/pictures.ts'
+import type { Picture } from '../story/pictures.ts'
 import { tiesOfStep } from './annotated-ties.ts'
 
 /** Applies a run that an annotation stores, if there is one. */
@@ -37,30 +36,6 @@ export const usualRun = (document: ScenarioDocument): AnnotatedRun => ({
   seed: defaultInputs(document).seed,
   interventions: [],
 })
-
-/** The lesson that a draft of 1.8.0 or earlier stands for. Its steps without a run describe that of `inputs`. */
-export function lessonOfDraft(
-  document: ScenarioDocument,
-  draft: Annotation,
-  inputs: RunInputs,
-): Annotation {
-  const run = annotatedRun(document, inputs)
-  const steps = draft.steps.length > 0 ? draft.steps : [{ time: 0, title: '', text: '' }]
-  // A protocol excuses a held message only among a run's own actions, and not among the scenario's.
-  const needsNamedRun = document.protocol !== undefined && isByHand(run.switches)
-  if (!draft.runs && !needsNamedRun) return { ...draft, steps, run }
-  const { runs = [] } = draft
-  const known = runs.findIndex(
-    (each) => runKey(document, annotatedInputs(inputs, each)) === runKey(document, inputs),
-  )
-  const isNew = known < 0 && steps.some((step) => step.run === undefined)
-  return {
-    ...draft,
-    run: usualRun(document),
-    runs: isNew ? [...runs, { title: '', ...run }] : runs,
-    steps: steps.map((step) => ({ run: isNew ? runs.length : known, ...step })),
-  }
-}
 
 export const runId = (index: number): string => `run-${index + 1}`
 

@@ -41,7 +41,7 @@ describe('the shape', () => {
     ['processes', undefined, 'processes is missing'],
     ['titel', 'x', 'titel is not a known field'],
     ['until', { ms: 5 }, 'until: timeMs is missing; ms is not a known field'],
-    ['format', 2, /^a newer One Machine made this file/],
+    ['format', 3, /^a newer One Machine made this file/],
     ['hosts', [], 'hosts must have at least 1'],
     ['hosts.1.name', undefined, 'hosts[1]: name is missing'],
     ['hosts.1.metre', 'far', 'hosts[1] "F": metre must be a number'],
@@ -66,7 +66,7 @@ describe('the shape', () => {
       [{ name: 'x', begins: { kind: 'tea' } }],
       /^phases\[0\] "x": begins: kind must be a kind/,
     ],
-    ['view', { wire: 'yes' }, /^view: wire must be true or false$/],
+    ['view', { wireTab: 'yes' }, /^view: wireTab must be true or false$/],
     [
       'switches.0.kind',
       undefined,
@@ -142,7 +142,7 @@ describe('the shape', () => {
   test.each(['__proto__', 'constructor', 'toString', 'hasOwnProperty', 'prototype'])(
     'refuses the name %s, as a key and as a value',
     (name) => {
-      const text = JSON.stringify(sample).replace('"format":1', `"format":1,"${name}":{"a":1}`)
+      const text = JSON.stringify(sample).replace('"format":2', `"format":2,"${name}":{"a":1}`)
       expect(refusal(text)).toBe(`"${name}" cannot be a name`)
       expect(refusal(changeSample('hosts.1.name', name))).toMatch(/name (cannot have|must be)/)
       expect(refusal(changeSample('switches.0.key', name))).toMatch(/key (cannot have|must be)/)

@@ -1,9 +1,9 @@
 /** Loads and validates a scenario from untrusted input. */
+import { type UpgradedScenario, upgradeScenario } from '../../upgrade/scenario.ts'
 import { bindDocument } from '../binding/bind.ts'
-import type { ScenarioDocument } from '../document.ts'
 import { withOwnChecks, withOwnNames } from '../own-checks.ts'
 import { withAllMachines, withProtocol, withProtocolDefaults } from '../protocol.ts'
-import { NEWER_VERSION, orRefused, Refusal, type Refused } from '../refusal.ts'
+import { orRefused, Refusal, type Refused } from '../refusal.ts'
 import { parseWithSchema } from '../schema/parse-with-schema.ts'
 import { documentSchema } from '../schema/schema.ts'
 import { type Known, validateDocument } from '../validate/validate.ts'
@@ -17,21 +17,12 @@ import {
 import { parseJson } from './json.ts'
 import { type Plain, toPlain } from './plain.ts'
 
-export type Load = { readonly ok: true; readonly document: ScenarioDocument } | Refused
+export type Load = ({ readonly ok: true } & UpgradedScenario) | Refused
 
 /** The most machines that a document may have, by its source. */
 export const HOST_LIMITS = { link: 64, file: 256, library: 1024 } as const
 /** Large enough for a document that holds a makefile. */
 export const DOCUMENT_BYTES_MAX = 1024 * 1024
-
-function checkFormat(format: unknown): void {
-  if (format === '1') throw new Refusal('', 'format must be the number 1: leave out the quotes')
-  if (Number.isInteger(format) && Number(format) > 1)
-    throw new Refusal(
-      '',
-      `${NEWER_VERSION} made this file (format ${format}; this one reads format 1)`,
-    )
-}
 
 function dataOf(text: string): unknown {
   if (looksLikePython(text)) return protocolFile(text)
@@ -53,14 +44,12 @@ export function loadDocument(
     const plain = toPlain(data)
     if (plain === null || typeof plain !== 'object' || Array.isArray(plain))
       throw new Refusal('', 'a scenario is one object, which begins with {')
-    checkFormat('format' in plain ? plain.format : undefined)
-    const parsed = parseWithSchema(
-      documentSchema,
-      withProtocol(plain as Record<string, Plain>) as Plain,
+    const upgraded = upgradeScenario(plain as Record<string, Plain>, (fields) =>
+      parseWithSchema(documentSchema, withProtocol(fields)),
     )
-    const document = withOwnChecks(withProtocolDefaults(parsed))
+    const document = withOwnChecks(withProtocolDefaults(upgraded.document))
     validateDocument(withAllMachines(document), withOwnNames(document, known), limits.hosts)
-    return { ok: true, document } as const
+    return { ok: true, ...upgraded, document } as const
   })
   if (!load.ok) return load
   const bind = bindDocument(load.document)

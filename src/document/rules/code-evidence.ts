@@ -39,43 +39,9 @@ export function linesWith(protocol: string, piece: string): number[] {
     })
 }
 
-/** Files of the two Raft lessons that 1.6.0 saved have line numbers as evidence. This is the code that they mean. */
-const RELEASED_LINES: readonly Readonly<Record<string, string>>[] = [
-  {
-    33: 'if term > self.current_term:',
-    34: 'if self.role == "leader":\nif not STEP_DOWN',
-    61: 'free = self.voted_for',
-    74: 'stale = CHECK_TERM',
-    78: 'self.votes.append(sender)',
-    93: 'if term < self.current_term:',
-    95: 'elif self.role != "leader":',
-    96: 'self.role = "follower"\nself.reset_timer()',
-    100: 'def on_reject',
-  },
-  {
-    67: 'its own log is more up to date',
-    93: 'self.log.append(entry)',
-    104: 'self.log.append((self.term,',
-    133: 'self.log[i:] = entries',
-    136: 'self.send(sender, "appended"',
-    157: 'self.replicate(sender, index)',
-    163: 'record("applied"',
-  },
-]
-
 /** The line numbers that a pattern of records asks for, such as `*,12,*`. */
 export const numberedLines = ({ kind, where }: RecordPattern): string | undefined =>
   kind === 'linesExecuted' && typeof where?.lines === 'string' ? where.lines : undefined
-
-function releasedCode(protocol: string, pattern: RecordPattern): CodeEvidence | undefined {
-  const lines = numberedLines(pattern) ?? ''
-  const numbers = lines.match(/\d+/g)
-  if (!numbers || pattern.entity !== undefined) return undefined
-  const executes = RELEASED_LINES.map((pieces) =>
-    numbers.map((number) => pieces[number] ?? ''),
-  ).find((pieces) => pieces.every((piece) => linesWith(protocol, piece).length === 1))
-  return executes && { executes, inARow: /\d,\d/.test(lines) }
-}
 
 const linesOf = (protocol: string, { executes, inARow = false }: CodeEvidence): LineEvidence => ({
   // No line has the number 0, so a missing piece matches nothing.
@@ -83,25 +49,19 @@ const linesOf = (protocol: string, { executes, inARow = false }: CodeEvidence): 
   inARow,
 })
 
-export function resolvedPattern(
+const resolvedPattern = (
   protocol: string,
   pattern: CodeEvidence | RecordPattern,
-): LineEvidence | RecordPattern {
-  if ('executes' in pattern) return linesOf(protocol, pattern)
-  const code = releasedCode(protocol, pattern)
-  return code ? linesOf(protocol, code) : pattern
-}
+): LineEvidence | RecordPattern => ('executes' in pattern ? linesOf(protocol, pattern) : pattern)
 
 export function resolvedEvidence(
   protocol: string,
   evidence: readonly DeclaredEvidence[],
 ): RunEvidence[] {
-  const all = evidence.map((each): RunEvidence => {
+  return evidence.map((each): RunEvidence => {
     if ('message' in each || 'decides' in each) return each
     return 'kind' in each && each.unless
       ? { ...each, unless: resolvedPattern(protocol, each.unless) }
       : resolvedPattern(protocol, each)
   })
-  // 1.6.0 saved two patterns for the same code.
-  return [...new Map(all.map((each) => [JSON.stringify(each), each])).values()]
 }

@@ -5,6 +5,7 @@
 
 import * as v from 'valibot'
 import { TYPED_LINES_MAX } from '../../trace/terminal.ts'
+import { FORMAT } from '../format.ts'
 import { LIMITS } from '../limits.ts'
 import {
   actionFields,
@@ -91,10 +92,6 @@ const exactFault = withAmount(objectOf({ ...interventionFields, when }))
 export const ownFault = variant([[hasKey('timeMs'), placedFault]], exactFault)
 
 export const view = objectOf({
-  wire: optional(
-    v.boolean('must be true or false'),
-    'Whether an older link to Details opens the Wire tab instead of the Timeline.',
-  ),
   wireTab: optional(
     v.boolean('must be true or false'),
     'Whether the Wire is a tab, as it is by default in your own scenario. Otherwise it is under More.',
@@ -150,7 +147,11 @@ export const caseStudy = objectOf({
 
 export const documentSchema = objectOf({
   $schema: optional(text(300), 'The address of the JSON Schema, for text editors.'),
-  format: optional(v.literal(1, 'must be 1'), 'The version of this format.', 1),
+  format: optional(
+    wholeNumber(1, FORMAT),
+    'The version of this format. A file of an earlier version is converted as it is read.',
+    1,
+  ),
   id: optional(kebab, 'The scenario’s name in links and on the command line.', 'untitled'),
   revision: optional(
     wholeNumber(1, 9999),
@@ -163,10 +164,6 @@ export const documentSchema = objectOf({
     label,
     'A topic for search and `sim list`. The gallery groups by lecture instead.',
     'Your own',
-  ),
-  wave: optional(
-    v.picklist([1, 2], 'must be 1 or 2'),
-    'Older files have this number. It has no effect.',
   ),
   minutes: optional(number(1, 60), 'The estimated length of the lesson.', 5),
   pair: optional(camel, 'The key of the parameter that selects the faulty or the correct variant.'),

@@ -16,7 +16,6 @@ import {
   checkId,
   comparator,
   hasKey,
-  hostName,
   identity,
   intervention,
   isType,
@@ -338,8 +337,6 @@ export const storyStep = objectOf({
     'Entities to highlight, by identifier instead of by label. `*` is the process of the matched record.',
   ),
   layer: optional(oneOf(LAYERS), 'The lowest layer in the list of events, from this step on.'),
-  lanes: optional(list(hostName, 16, 1), 'Ignored; older files may have it.'),
-  logs: optional(yesOrNo, 'Ignored; older files may have it.'),
   ask: optional(kebab, 'The id of the question that it asks.'),
 })
 
@@ -385,7 +382,6 @@ export const prediction = objectOf({
     'The answers, each a `text` with a `test`. If no run decides, one has `"correct": true` instead. A wrong one may have `feedback` for the student who chose it.',
   ),
   because: optional(prose, 'The explanation shown with the answer.'),
-  premise: optional(list(fact, 8, 1), 'Ignored; older files may have it.'),
   reveal: optional(
     objectOf({ to: instant, ...picture, onPhone, ...voice }),
     '`to`, the instant up to which the answering run is played, any of a step’s picture fields, `onPhone`, and `ties` and `keywords` for `because`.',

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { exchange, trial } from '../../testing/runs/trial.ts'
 import { loadDocument } from '../loading/load.ts'
 
-const { wave: _, ...base } = exchange(1)
+const base = exchange(1)
 const load = (fields) => loadDocument({ ...base, ...fields }, { hosts: 8 })
 
-test('wave is optional and section is free text', () => {
+test('section is free text', () => {
   expect(load({ section: 'Week 3' }).ok).toBe(true)
 })
 

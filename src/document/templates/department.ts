@@ -1,5 +1,6 @@
 /** The survey's machines, a transaction and a process group, in a scenario for users to change. */
 export const department = `{
+  "format": 2,
   "title": "A small department",
   "hosts": [
     { "name": "F", "role": "file-server",

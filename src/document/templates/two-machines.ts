@@ -1,4 +1,5 @@
 export const twoMachines = `{
+  "format": 2,
   "title": "Request and reply",
   "hosts": [{ "name": "A" }, { "name": "B" }],
   "processes": [

@@ -4,7 +4,6 @@ import { nearest } from '../../base/nearest.ts'
 import { placeholderParts } from '../../trace/placeholder.ts'
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
 import type { Condition, Prediction, ScenarioDocument } from '../document.ts'
-import { machinesOf } from '../machines.ts'
 import { either, quoteValue, Refusal } from '../refusal.ts'
 import { type Picture, runOfStep } from '../story/pictures.ts'
 import { keywordOffsets, passagesOf, type Voice } from '../story/ties.ts'
@@ -13,9 +12,8 @@ import { checkRecord } from './validate-record.ts'
 import { checkStepSlider } from './validate-slider.ts'
 
 export function checkStorySteps(document: ScenarioDocument): void {
-  const isMachine = machinesOf(document.hosts)
   document.story.forEach((step, i) => {
-    const { id, ask, when, text, title, look = [], lanes = [], logs } = step
+    const { id, ask, when, text, title, look = [] } = step
     const place = `story[${i}] ${quoteValue(id)}`
     if (ask !== undefined && !document.predictions.some((each) => each.id === ask))
       throw new Refusal(place, `it asks ${quoteValue(ask)}, but no prediction has this id`)
@@ -42,10 +40,6 @@ export function checkStorySteps(document: ScenarioDocument): void {
       const problem = name === '*' ? null : identityProblem(document, name)
       if (problem !== null) throw new Refusal(`${place}: look`, problem)
     }
-    const strange = lanes.find((name) => !isMachine(name))
-    if (strange !== undefined)
-      throw new Refusal(place, `there is no machine ${quoteValue(strange)} to show a lane of`)
-    if (logs && lanes.length > 0) throw new Refusal(place, 'lanes and logs cannot be used together')
     if (placeholderParts(title).some((part) => typeof part !== 'string'))
       throw new Refusal(place, 'title cannot contain a placeholder; put it in the text')
     checkFigures(document, i, `${text} ${step.try ?? ''}`, place)

@@ -4,7 +4,7 @@ import { boldParts } from '../../base/marked-text.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { describePath } from '../../document/loading/plain.ts'
 import { quoteValue } from '../../document/refusal.ts'
-import { numberedLines, resolvedPattern } from '../../document/rules/code-evidence.ts'
+import { numberedLines } from '../../document/rules/code-evidence.ts'
 import { placedRules, type RuleInFile } from '../../document/rules/rule-places.ts'
 import { declaredRules } from '../../document/rules/rule-runs.ts'
 import { citedRules } from '../../trace/rule-citations.ts'
@@ -66,10 +66,9 @@ function citationWarnings(document: ScenarioDocument, { path, text }: PlacedText
     .map((id) => describeUnmatched(describePath(document, path), lack, id, ids))
 }
 
-function lineNumberWarnings(protocol: string, { rule, place }: RuleInFile): Warning[] {
+function lineNumberWarnings({ rule, place }: RuleInFile): Warning[] {
   const hasNumbers = rule.evidence
     .flatMap((each) => ('kind' in each ? [each, each.unless ?? []].flat() : []))
-    .map((pattern) => resolvedPattern(protocol, pattern))
     .some((pattern) => 'kind' in pattern && numberedLines(pattern))
   const says =
     'It names lines by their numbers, which any edit may shift. Quote their code with “executes”.'
@@ -77,7 +76,7 @@ function lineNumberWarnings(protocol: string, { rule, place }: RuleInFile): Warn
 }
 
 export function ruleTextWarnings(document: ScenarioDocument): Warning[] {
-  const { rules, story, predictions, takeaway, whatIf, notes, outcomes, protocol = '' } = document
+  const { rules, story, predictions, takeaway, whatIf, notes, outcomes } = document
   const worded = textsIn({ rules }).filter(({ path }) => WORDED_FIELDS.includes(path.at(-1)))
   const bold = worded.flatMap(({ text }) => boldParts(text).filter((_, i) => i % 2 === 1))
   return [
@@ -88,7 +87,7 @@ export function ruleTextWarnings(document: ScenarioDocument): Warning[] {
     ...textsIn({ rules, story, predictions, takeaway, whatIf, notes, outcomes }).flatMap((each) =>
       citationWarnings(document, each),
     ),
-    ...placedRules(document).flatMap((each) => lineNumberWarnings(protocol, each)),
+    ...placedRules(document).flatMap(lineNumberWarnings),
   ]
 }
 

@@ -17,7 +17,7 @@ function numbersIn(value: unknown, path: Path = []): Path[] {
     .filter(([key]) => !TOLD.includes(String(key)))
     .flatMap(([key, item]) => numbersIn(item, [...path, key]))
 }
-const TOLD = ['story', 'predictions', 'metrics', 'figures', 'format', 'revision', 'minutes', 'wave']
+const TOLD = ['story', 'predictions', 'metrics', 'figures', 'format', 'revision', 'minutes']
 
 function withNumber(document: unknown, path: Path, value: number): unknown {
   const [key, ...rest] = path

@@ -5,8 +5,10 @@ import { libraryDocument } from '../../registry/catalogue.ts'
 import { PROGRAMS } from '../../registry/programs.ts'
 import { decodeLink } from '../../share/link.ts'
 import { readLink } from '../../ui/store/links/link.ts'
+import { withoutDefects } from '../../upgrade/defect-argument.ts'
 import { command } from '../runs/command.ts'
-import { corpus, findMissing, RELEASES, writtenBy } from './corpus.ts'
+import { corpus, findMissing, isDraftOfSteps, RELEASES, writtenBy } from './corpus.ts'
+import { keptFields } from './kept-fields.ts'
 import { argumentNames, idsOf, nameGroups } from './names.ts'
 import { idOfFile, openFile } from './sections.ts'
 
@@ -44,16 +46,19 @@ test.for(scenarios.map((each) => [each.name, each.release, each]))(
 
 test.for(files.filter((each) => each.fingerprint).map((each) => [each.name, each.release, each]))(
   '%s, saved as a file by %s, opens whole',
-  ([, , file]) => expect(openFile(file)).toMatchObject(file.loaded ?? file.document),
+  ([, , file]) => expect(openFile(file)).toMatchObject(keptFields(file.loaded ?? file.document)),
 )
 
 test.for(corpus('links').map((each, i) => [i, each.state.inputs.scenario, each]))(
   'link %i to %s opens whole',
   async ([, , { link, state }]) => {
-    expect(decodeLink(link)).toMatchObject({ ok: true, state })
+    const document = state.document && { document: keptFields(state.document) }
+    expect(decodeLink(link)).toMatchObject({ ok: true, state: { ...state, ...document } })
     const { opening, sentence } = await readLink(link, libraryDocument)
     expect(sentence).toBeUndefined()
     const { inputs: runInputs, cursor, challenge = null, lecture = null, annotation = null } = state
+    // opening.test.ts follows a draft of steps, which opens as its lesson.
+    if (isDraftOfSteps(state)) return
     const inputs = { ...runInputs, revision: opening.document.revision }
     expect(opening).toMatchObject({ challenge, lecture, annotation })
     // opening.test.ts shows that only a link that was made on a page opens one.
@@ -63,13 +68,28 @@ test.for(corpus('links').map((each, i) => [i, each.state.inputs.scenario, each])
   },
 )
 
+/** The argument that stands for a released `name=word` today. */
+function upgradedArgument(program, name, word = 'none') {
+  const processes = [{ program, args: { [name]: word } }]
+  return Object.entries(withoutDefects({ processes, switches: [] }).processes[0].args)[0]
+}
+
+function upgradedName(program, released) {
+  const [name, word] = released.split(/=(.*)/)
+  const upgraded = upgradedArgument(program, name, word)
+  return word === undefined ? upgraded[0] : upgraded.join('=')
+}
+
 test('programs, arguments, checks, metrics, faults and records keep their names and defaults', () => {
   const current = nameGroups()
   for (const { group, program, names, defaults = {} } of corpus('names')) {
     const args = program ? PROGRAMS.get(program).args : {}
-    expect(findMissing(names, current[group] ?? argumentNames(args)), group ?? program).toEqual([])
-    for (const [name, value] of Object.entries(defaults))
+    const wanted = program ? names.map((name) => upgradedName(program, name)) : names
+    expect(findMissing(wanted, current[group] ?? argumentNames(args)), group ?? program).toEqual([])
+    for (const released of Object.entries(defaults)) {
+      const [name, value] = upgradedArgument(program, ...released)
       expect(args[name].default, `${program} ${name}`).toEqual(value)
+    }
   }
 })
 

@@ -13,14 +13,19 @@ export const RELEASES: readonly string[] = JSON.parse(
   readFileSync(`${FOLDER}/releases.json`, 'utf8'),
 )
 
+/** The view “Details” had the Timeline and the Wire, and by default the scenario chose between them. */
+function withTab({ view: { details, wire, pacing, ...view }, inputs, document }) {
+  const usual = document ? document.view?.wire : inputs.scenario === 'ethernet-collision'
+  return { ...view, ...(details && { tab: (wire ?? usual) ? 'wire' : 'timeline' }) }
+}
+
 /** The corpus holds run inputs as the releases named them in memory. Documents and links keep their stored names. */
 function withCurrentNames(key: string, value) {
   if (!value || typeof value !== 'object') return value
-  if (key === 'view' && 'layer' in value) {
-    const { details, wire, pacing, ...view } = value
-    const tab = wire === undefined ? 'details' : wire ? 'wire' : 'timeline'
-    return { ...view, ...(details && { tab }), ...(pacing === 'real' && { isToScale: true }) }
-  }
+  if (key === 'state' && value.view)
+    value.view = withTab({ ...value, inputs: value.inputs ?? value.tuple })
+  // Only a link of 1.4.0 or earlier had a topic, and screens.test.ts follows those.
+  if (key === 'facts' && value.topic === null) delete value.topic
   const { tuple, switches, ...rest } = value
   if (key === 'tuple' || key === 'compare')
     return switches ? { ...rest, parameters: switches } : value
@@ -105,3 +110,6 @@ export function stepsOf(document, inputs, trace, run: string | null = null) {
   const cursors = stepCursors(trace, placesIn(document, story, run))
   return Object.fromEntries(story.map(({ id }, i) => [id, cursors[i]]))
 }
+
+export const isDraftOfSteps = ({ annotation, lecture }): boolean =>
+  Boolean(annotation && !annotation.run && !annotation.challenge && !lecture)

@@ -1,9 +1,10 @@
 // Fields that only older files and links have must still change the picture, or get a notice.
 import { expect, test } from 'vitest'
 import { stepCursors } from '../../analysis/story/story-steps.ts'
+import { bindDocument } from '../../document/binding/bind.ts'
+import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
 import { activeSteps } from '../../document/story/active-steps.ts'
-import { ignoredFieldsNotice } from '../../document/validate/ignored-fields.ts'
-import { documents, libraryDocument } from '../../registry/catalogue.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
 import { signLink } from '../../share/signed.ts'
 import { stepOfPicture } from '../../ui/picture/composition.ts'
@@ -14,6 +15,7 @@ import { timelineScenes } from '../../ui/timeline/scene.ts'
 import { trial } from '../runs/trial.ts'
 import { corpus } from './corpus.ts'
 import { openFile } from './sections.ts'
+import { storedLink } from './stored-link.ts'
 
 const SIZE = { width: 1000, height: 600 }
 
@@ -106,12 +108,46 @@ test.each([
   },
 )
 
-test('what has no equivalent gets a notice, which no scenario of the library needs', () => {
-  expect(readLink(collision('pace=real'), libraryDocument).ignored).toMatch(/playback to scale/)
-  const notices = corpus('scenarios').map((file) =>
-    ignoredFieldsNotice(file.loaded ?? file.document),
+test('a scenario in a link still chooses the tab of its details', async () => {
+  const tabOf = async (view) => {
+    const document = { ...saved('lost-reply'), format: 1, view }
+    const raw = { scenario: `lost-reply@${document.revision}`, view: 'details', document }
+    return (await readLink(storedLink(raw), libraryDocument)).opening.tab
+  }
+  expect([await tabOf({ wire: true }), await tabOf({})]).toEqual(['wire', 'timeline'])
+})
+
+test('what has no equivalent gets a notice', async () => {
+  const noticeOf = async (link) => (await readLink(link, libraryDocument)).ignored
+  expect(await noticeOf(collision('pace=real'))).toMatch(/playback to scale/)
+  expect(await noticeOf(collision('topic=command$201!vs'))).toMatch(/not shown alone/)
+  const files = corpus('scenarios').flatMap(({ document }) =>
+    /"(logs|premise)":|"lanes":/.test(JSON.stringify(document ?? '')) ? [document] : [],
   )
-  for (const field of ['lanes', 'logs', 'premise'])
-    expect(notices.join()).toContain(`“${field}” is ignored`)
-  expect(documents.filter(ignoredFieldsNotice)).toEqual([])
+  const fileWith = (field) =>
+    files.find((file) =>
+      loadDocument(file, { hosts: HOST_LIMITS.file }).ignored?.some(({ says }) =>
+        says.includes(`“${field}” is ignored`),
+      ),
+    )
+  for (const field of ['lanes', 'logs', 'premise']) expect(fileWith(field), field).toBeDefined()
+  const document = fileWith('lanes')
+  const link = storedLink({ scenario: `${document.id}@${document.revision}`, document })
+  expect(await noticeOf(link)).toContain('“lanes” is ignored')
+})
+
+test.each([
+  ['no-reordering', {}],
+  [{ switch: 'flaw' }, { flaw: 'no-reordering' }],
+  [{ switch: 'flaw', map: { none: 'no-reordering', 'no-reordering': 'none' } }, {}],
+])('the argument defect: %j leaves out the same step as omit', (defect, parameters) => {
+  const lesson = libraryDocument('circuit-or-messages')
+  const values = ['none', 'no-reordering'].map((value) => ({ value, label: value }))
+  const flaw = { key: 'flaw', label: 'Flaw', kind: 'choice', values, default: 'none' }
+  const argumentsWith = (more) => {
+    const processes = lesson.processes.map((each) => ({ ...each, args: { ...each.args, ...more } }))
+    const document = { ...lesson, format: 1, switches: [...lesson.switches, flaw], processes }
+    return bindDocument(openFile({ document }), parameters).bound.processes.map(({ args }) => args)
+  }
+  expect(argumentsWith({ defect })).toEqual(argumentsWith({ omit: 'reordering' }))
 })

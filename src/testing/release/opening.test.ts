@@ -7,12 +7,11 @@ import { activeSteps, stepIndex } from '../../document/story/active-steps.ts'
 import { isComposed, namedInputs, runOfStep } from '../../document/story/pictures.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { decodeLink } from '../../share/link.ts'
-import { pageKeysOf } from '../../share/released-pages.ts'
 import { readLink } from '../../ui/store/links/link.ts'
 import { Runs } from '../../ui/store/runs/runs.ts'
-import { draftOf } from '../../ui/store/scenario.ts'
 import { createAppStore } from '../../ui/store/store.ts'
-import { corpus } from './corpus.ts'
+import { pageKeysOf } from '../../upgrade/released-pages.ts'
+import { corpus, isDraftOfSteps } from './corpus.ts'
 
 globalThis.requestAnimationFrame ??= () => 0
 
@@ -34,6 +33,15 @@ test('every released link to an instant opens on its run and instant, and a plai
   const pageLinks = new Set(corpus('pages').map(({ link }) => placeKey(decodeLink(link).state)))
   for (const { link, state } of links) {
     const { opening } = await readLink(link, libraryDocument)
+    if (isDraftOfSteps(state)) {
+      // A draft of steps opens as its lesson, which has the link's run as its own.
+      const { run, runs = [], steps } = opening.annotation
+      const linked = annotatedRun(opening.base.document, state.inputs)
+      expect([run, ...runs], link).toContainEqual(expect.objectContaining(linked))
+      const drafted = decodeLink(link).state.annotation.steps
+      expect(steps.slice(0, drafted.length), link).toMatchObject(drafted)
+      continue
+    }
     // page-tests.ts follows the links that were made on a page.
     if (opening.page) {
       expect(pageLinks.has(placeKey(state)), link).toBe(true)
@@ -42,15 +50,6 @@ test('every released link to an instant opens on its run and instant, and a plai
     const { document } = opening
     const store = createAppStore(libraryDocument)
     store.getState().openRun(opening)
-    const draft = draftOf(opening)
-    if (draft && !draft.challenge) {
-      // A draft of steps opens as its lesson, which has the link's run as its own.
-      const { run, runs = [], steps } = store.getState().annotation
-      const linked = annotatedRun(document, opening.inputs)
-      expect([run, ...runs], link).toContainEqual(expect.objectContaining(linked))
-      expect(steps.slice(0, draft.steps.length), link).toMatchObject(draft.steps)
-      continue
-    }
     // The step with the alias may need other parameters, and then the nearest one stands for it.
     const isAlias = document.story.some(({ aliases }) => aliases?.includes(state.step))
     const replacement = isAlias && activeSteps(document)[stepIndex(document, state.step)]

@@ -4,6 +4,7 @@ import { withRuleIds, withRuleLabels } from '../../document/rules/rule-highlight
 import { declaredRules } from '../../document/rules/rule-runs.ts'
 import { library } from '../../registry/catalogue.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
+import { toRaw } from '../../share/raw.ts'
 import { sceneOf } from '../../ui/picture/scene.ts'
 import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { sampleOfLessons } from '../harness/sweep-size.ts'
@@ -13,6 +14,7 @@ import { idsOf } from './names.ts'
 import { demonstrationFacts, followedIn } from './rule-facts.ts'
 import { pageAt, stateAt } from './screen-facts.ts'
 import { openFile } from './sections.ts'
+import { storedLink } from './stored-link.ts'
 
 const ofLesson = (name, { id }) => corpus(name).filter(({ scenario }) => scenario === id)
 const lessons = library.filter((lesson) => ofLesson('rules', lesson).length > 0)
@@ -53,12 +55,14 @@ test('a number means the rule in its step’s own run, and stays if the link hol
   const step = { ...state.annotation.steps[0], highlight: 'P1, Rule 2', ties }
   const runs = [{ ...state.annotation.run, title: '', switches: { algorithm: 'ring' } }]
   const annotation = { ...state.annotation, runs, steps: [step, { ...step, run: 0 }] }
-  expect(stepsIn(encodeLink({ ...state, annotation }))).toMatchObject([
+  expect(stepsIn(storedLink({ ...toRaw(state), annotation }))).toMatchObject([
     { highlight: 'P1, rule:challenge', ties: [{ highlight: 'rule:suspect' }] },
     { highlight: 'P1, rule:pass-on', ties: [{ highlight: 'rule:initiate' }] },
   ])
   const document = lessons.find(({ id }) => id === 'leader-election')
-  expect(stepsIn(encodeLink({ ...state, annotation, document }))).toEqual(annotation.steps)
+  expect(stepsIn(storedLink({ ...toRaw(state), annotation, document }))).toEqual(annotation.steps)
+  // Today's steps are never converted.
+  expect(stepsIn(encodeLink({ ...state, annotation }))).toEqual(annotation.steps)
 })
 
 test('the form stores a rule’s id, and shows what was typed', () => {

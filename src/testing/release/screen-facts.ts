@@ -40,7 +40,7 @@ function accountPage(state: AppState): string {
 }
 
 export function factsOf(state: AppState): object {
-  const { run, cursor, topic } = state
+  const { run, cursor } = state
   const model = lessonModelOf(run)
   const asked = askedIn(model, run.inputs.interventions, run.summary.didNotApply)
   const tab = tabHere(state)
@@ -52,7 +52,6 @@ export function factsOf(state: AppState): object {
     isExplained: Boolean(experimentHere(state)?.explanation),
     tab,
     figure: tab === 'diagram' && state.figure !== null ? stepFocus(state).figures[0] : null,
-    topic: [...model.topics.values()].flat().includes(topic) ? topic : null,
     calls: asked.flatMap(({ call }) => (call ? `${call.target}: ${call.text}` : [])),
     notes: state.annotation ? teacherNotes(state) : [],
     actions: findMissing(run.inputs.interventions.map(formatIntervention), run.summary.didNotApply),

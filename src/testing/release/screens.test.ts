@@ -3,6 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, onTestFinished, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { selectPath, usePath } from '../../ui/gallery/path.ts'
+import { lessonModelOf } from '../../ui/picture/load-model.ts'
 import { StoreContext } from '../../ui/store/context.ts'
 import { readLink } from '../../ui/store/links/link.ts'
 import { NotesPane } from '../../ui/story/notes-pane.tsx'
@@ -13,7 +14,9 @@ import { openFile } from './sections.ts'
 
 test.for(corpus('screens'))('the link of $release to $name opens that screen', async (entry) => {
   const state = await stateAt(entry.link)
-  expect(factsOf(state), entry.link).toMatchObject(entry.facts)
+  const { topic, ...facts } = entry.facts
+  expect(factsOf(state), entry.link).toMatchObject(facts)
+  if (topic) expect(state.inside, entry.link).toBe(lessonModelOf(state.run).levels.ofTopic(topic))
   if (entry.drawn) expect(findMissing(entry.drawn, drawnIn(state)), entry.link).toEqual([])
 })
 

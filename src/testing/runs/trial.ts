@@ -72,12 +72,11 @@ export interface Room {
 /** A document with nothing in it but machines and parts. */
 export function room(parts: Room): ScenarioDocument {
   return {
-    format: 1,
+    format: 2,
     id: 'trial',
     revision: 1,
     title: 'Trial',
     section: 'Communication',
-    wave: 1,
     minutes: 1,
     asks: 'What happens?',
     from: 'a test',

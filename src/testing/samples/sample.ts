@@ -2,12 +2,11 @@
 import type { ScenarioDocument } from '../../document/document.ts'
 
 export const sample: ScenarioDocument = {
-  format: 1,
+  format: 2,
   id: 'my-exchange',
   revision: 1,
   title: 'My exchange',
   section: 'Communication',
-  wave: 1,
   minutes: 5,
   pair: 'table',
   asks: 'What happens?',

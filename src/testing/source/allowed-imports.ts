@@ -26,6 +26,7 @@ const data = [
   'what-if/results',
   'experiment',
   'share',
+  'upgrade',
   'export',
   'marking',
 ]
@@ -147,7 +148,7 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
     packages: ['valibot'],
   },
   document: {
-    imports: ['trace', 'engine', 'python', 'protocol/load', 'protocol/model'],
+    imports: ['trace', 'engine', 'python', 'protocol/load', 'protocol/model', 'upgrade/scenario'],
     packages: ['valibot'],
   },
   checks: { imports: ['trace'] },
@@ -161,9 +162,10 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
   'what-if/results': { imports: ['trace', 'document', 'analysis'], types: ['experiment'] },
   'search/random': { imports: ['trace', 'engine', 'document', 'analysis'] },
   share: {
-    imports: ['trace', 'engine', 'document', 'protocol/load', 'python/errors'],
+    imports: ['trace', 'engine', 'document', 'protocol/load', 'python/errors', 'upgrade'],
     packages: ['valibot', 'fflate', 'diff', '@scure/base'],
   },
+  upgrade: { imports: ['trace', 'document', 'share'] },
   marking: {
     imports: [
       'python',
@@ -174,6 +176,7 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
       'lab',
       'search/results',
       'share',
+      'upgrade',
     ],
     packages: [
       'papaparse',
@@ -241,5 +244,14 @@ export const NOT_IN_PAGE = [
   'registry/generated/scenarios.ts',
 ]
 export const PAGE = ['ui', 'systems/*/view', 'registry/views.ts']
-/** All other code must be deterministic. `what-if` and `practice` wait for the systems' descriptions, which are loaded on demand. */
-export const IMPURE = [...PAGE, 'worker', 'cli', 'marking', 'what-if', 'practice']
+/** All other code must be deterministic. `what-if` and `practice` wait for the systems' descriptions, and an old answer for the editions or the library, which are loaded on demand. */
+export const IMPURE = [
+  ...PAGE,
+  'worker',
+  'cli',
+  'marking',
+  'what-if',
+  'practice',
+  'upgrade/current-exercise.ts',
+  'upgrade/former-opening.ts',
+]

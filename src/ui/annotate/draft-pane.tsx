@@ -1,13 +1,14 @@
 /** Where a teacher writes a challenge about the run on screen. */
 
 import { type ReactElement, useEffect } from 'react'
-import { lessonOfDraft } from '../../document/annotation/annotated-runs.ts'
 import { applyFinishedParts } from '../../document/annotation/unfinished-steps.ts'
 import { type Annotation, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
+import { lessonOfDraft } from '../../upgrade/draft-steps.ts'
 import { MenuButton } from '../act/menu-button.tsx'
 import { Button } from '../controls/button.tsx'
 import { TextField } from '../controls/fields.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
+import { linkOf, readLink } from '../store/links/link.ts'
 import { draftOf } from '../store/scenario.ts'
 import { finishDraft } from '../store/story/annotating.ts'
 import { Done } from '../story/done.tsx'
@@ -43,13 +44,16 @@ export function DraftPane(): ReactElement | null {
   if (!draft.challenge) return <RefusedDraft draft={draft} />
   const { challenge, ...lesson } = draft
   const edit = (changes: Partial<Annotation>): void => editChallenge(store, changes)
-  /** A draft of an earlier release may also have steps, which `annotation` then opens. */
-  const discard = (annotation: Annotation | null): void => {
-    const { document, authored, inputs, cursor, openRun, notify } = store.getState()
+  /** `annotation` is what remains. It is read from a link, so that a draft's steps open as their lesson. */
+  const discard = async (annotation: Annotation | null): Promise<void> => {
+    const state = store.getState()
+    const { document, authored, inputs, cursor, openRun, notify } = state
     if (!document || !inputs) return
     const opening = { document, authored, inputs, cursor }
-    const restore = deleteChallenge(store.getState())
-    openRun({ ...opening, annotation })
+    const restore = deleteChallenge(state)
+    const link = annotation && linkOf({ ...state, annotation })
+    const read = link ? await readLink(link, () => document, 'ourselves') : null
+    openRun(read?.ok ? read.opening : { ...opening, annotation })
     const undo = (): void => {
       restore()
       openRun({ ...opening, annotation: draft })

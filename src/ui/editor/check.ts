@@ -2,16 +2,16 @@
 import known from 'virtual:known'
 import { moment } from '../../analysis/wording/numbers.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
 import type { Refused } from '../../document/refusal.ts'
 import type { RunSummary } from '../../trace/setup.ts'
+import type { UpgradedScenario } from '../../upgrade/scenario.ts'
 import type { SimulationClient } from '../../worker/client.ts'
 import { HOST_LIMITS, loadDocument } from '../store/links/own-document.ts'
 import { endedWords } from '../transport/end-reason.ts'
 import { type Problem, problemAt, scriptFailures } from './problem.ts'
 
 export type Verdict =
-  | { readonly ok: true; readonly document: ScenarioDocument }
+  | ({ readonly ok: true } & UpgradedScenario)
   | { readonly ok: false; readonly problem: Problem; readonly others?: readonly Problem[] }
 
 /** The simulator's own budget takes minutes to use up, which is too long to wait after each edit. */

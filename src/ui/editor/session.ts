@@ -67,11 +67,11 @@ function take(text: string, verdict: Verdict): void {
   const inOrder = errors.sort((a, b) => a.from - b.from)
   useChecked.setState({ text, problems: inOrder, isStale: !verdict.ok })
   if (!verdict.ok) return
-  const { document } = verdict
+  const { document, ignored = [] } = verdict
   followTitle(document.title, [shownTitle ?? [], TEMPLATES.map(({ title }) => title)].flat())
   shownTitle = document.title
   preview.show(document, async (state) => {
-    const shown = { ...state, document }
+    const shown = { ...state, document, ignored }
     // The preview reports a picture that fails to load.
     const highlights = await highlightWarnings(text, shown).catch(() => [])
     const isCurrent = (): boolean => useChecked.getState().text === text && state.refused === null

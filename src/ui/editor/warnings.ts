@@ -1,15 +1,14 @@
 /** The likely mistakes in a valid scenario and its run. */
 
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
 import { scriptWarnings } from '../../document/script/script-warnings.ts'
 import { runKey, runOfStep } from '../../document/story/pictures.ts'
 import { gatewayWarnings } from '../../document/validate/gateway-warnings.ts'
-import { ignoredFields } from '../../document/validate/ignored-fields.ts'
 import { sliderWarnings } from '../../document/validate/slider-warnings.ts'
 import { hasEndedNormally } from '../../experiment/warnings/lesson.ts'
 import { runsForWarnings, scenarioWarnings } from '../../experiment/warnings/scenario.ts'
 import { formatIntervention, type RunInputs } from '../../trace/run-inputs.ts'
+import type { UpgradedScenario } from '../../upgrade/scenario.ts'
 import { stepOfPicture } from '../picture/composition.ts'
 import { loadLessonModel } from '../picture/load-model.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
@@ -20,9 +19,7 @@ import { highlightProblem } from '../timeline/unmatched-highlights.ts'
 import { endedWords } from '../transport/end-reason.ts'
 import { type Problem, problemAt, scriptFailures } from './problem.ts'
 
-type Shown = Pick<AppState, 'run' | 'inputs' | 'storySteps' | 'named' | 'main'> & {
-  readonly document: ScenarioDocument
-}
+type Shown = Pick<AppState, 'run' | 'inputs' | 'storySteps' | 'named' | 'main'> & UpgradedScenario
 
 export function warningsOf(text: string, state: Shown): readonly Problem[] {
   const { run, storySteps } = state
@@ -45,7 +42,7 @@ export function warningsOf(text: string, state: Shown): readonly Problem[] {
     ...scriptWarnings(state.document),
     ...gatewayWarnings(state.document, run.inputs.parameters),
     ...sliderWarnings(state.document),
-    ...ignoredFields(state.document),
+    ...(state.ignored ?? []),
     ...(summary.warnings ?? []),
   ].map(({ place, says }) => warn(place, says))
   return [

@@ -7,6 +7,7 @@ import { objectOf } from '../../document/schema/base-schemas.ts'
 import { parseWithSchema } from '../../document/schema/parse-with-schema.ts'
 import { checksum } from '../../share/encoding.ts'
 import { type LectureContents as Contents, lectureContents } from '../../share/lecture.ts'
+import { SINGLE_KEY, singleLecture } from '../../upgrade/single-lecture.ts'
 import {
   readPreference,
   recallOfLecture,
@@ -15,8 +16,6 @@ import {
 } from '../store/memory.ts'
 
 const KEY = 'lectures'
-/** Where earlier versions keep their only lecture. It is read, but never changed. */
-const SINGLE_KEY = 'own-lecture'
 
 export const NOT_STORED =
   'This browser’s storage is full or turned off, so the lecture lasts only as long as this tab. Save it as a file.'
@@ -69,14 +68,13 @@ export const isLecture = (entry: unknown): entry is Contents =>
 
 function stored(): Stored {
   const { lectures: listed = [], current, versions, migrated } = parsed(readPreference(KEY))
-  const single = readPreference(SINGLE_KEY)
-  const sum = single === null ? '' : checksum(single)
-  const all = [listed, single === null || sum === migrated ? [] : [parsed(single)]].flat()
+  const single = singleLecture(readPreference, migrated)
+  const all = [listed, single.texts.map(parsed)].flat()
   const lectures = all.filter(isLecture)
   const unread = all.filter((entry) => !isLecture(entry))
   const lists = Object.entries(versions ?? {}).filter(([, list]) => typeof list === 'string')
   const known = { lectures, versions: Object.fromEntries(lists), unread }
-  return { ...known, current: Number(current) | 0, migrated: sum }
+  return { ...known, current: Number(current) | 0, migrated: single.migrated }
 }
 
 /** A lecture's new contents, or null if it is deleted. */

@@ -10,7 +10,6 @@ import {
   protocolFile,
 } from '../../document/loading/input-file.ts'
 import { NEWER_VERSION } from '../../document/refusal.ts'
-import { ignoredFieldsNotice } from '../../document/validate/ignored-fields.ts'
 import { isSavedSession } from '../../document/with-session.ts'
 import type { FindScenario, Store } from '../store/app-state.ts'
 import { loadFailure, notLoaded } from '../store/load-failure.ts'
@@ -63,10 +62,10 @@ async function openScenario(store: StoreApi<Store>, name: string, text: string):
       sentence: `${name} cannot be opened: ${load.sentence.replace(/\.$/, '')}. Correct the file and open it again.`,
       action: { label: 'Open in the editor', run: () => editText(store.getState(), name, text) },
     })
-  const { document } = load
+  const { document, ignored } = load
   openRun(ownOpening(document))
-  const ignored = ignoredFieldsNotice(document)
-  if (ignored) notify({ sentence: `${name} is open. ${ignored}` })
+  const warnings = new Set(ignored?.map(({ says }) => says))
+  if (ignored) notify({ sentence: [`${name} is open.`, ...warnings].join(' ') })
   // A line typed at the start would replace the saved ones.
   if (isSavedSession(document)) afterRun(store, () => store.getState().toEnd())
 }

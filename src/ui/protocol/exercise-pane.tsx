@@ -2,7 +2,6 @@
 import { type ReactElement, useEffect, useMemo } from 'react'
 import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
 import type { Exercise, ScenarioDocument } from '../../document/document.ts'
-import { taskOf } from '../../marking/current-exercise.ts'
 import {
   isOwnCheck,
   isStarter,
@@ -11,6 +10,7 @@ import {
   shortfallOf,
 } from '../../protocol/exercise.ts'
 import { outageText } from '../../protocol/long-outage.ts'
+import { taskOf } from '../../upgrade/current-exercise.ts'
 import { Button } from '../controls/button.tsx'
 import { listDrafts } from '../editor/drafts.ts'
 import { useApp, useAppStore } from '../store/context.ts'

@@ -7,10 +7,10 @@ import { bindDocument } from '../../document/binding/bind.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { newProtocol } from '../../document/templates/new-protocol.ts'
-import { currentExercise } from '../../marking/current-exercise.ts'
 import { editedCopy } from '../../share/edited-lesson.ts'
 import type { CodeProblem, Original } from '../../share/own-copy.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
+import { currentExercise } from '../../upgrade/current-exercise.ts'
 import {
   type Draft,
   editDraft,

@@ -2,6 +2,7 @@
 import { expect, test, vi } from 'vitest'
 import { ownInterventions } from '../../document/binding/placed-faults.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
+import { startLink as linkToStart } from '../../testing/page/lecturer.ts'
 import { pageUser, userOf } from '../../testing/page/page-user.ts'
 import { openFile } from '../loading/open-file.ts'
 import { pressesHere } from '../sandbox/pressing.ts'
@@ -23,15 +24,13 @@ async function crashesAfter(link) {
 }
 
 test('the link to a teacher’s lesson holds its faults, and from the start it leaves out only later ones', async () => {
-  const { state, act } = await userOf('two-phase-commit')
-  const { document, inputs } = state()
+  const { state, act, follow } = pageUser()
   const annotation = {
     title: 'Mine',
     steps: [{ time: 70_000_000, title: '', text: 'P2 is down.' }],
     takeaway: '',
   }
-  const prepared = { ...inputs, interventions: [CRASH] }
-  await act((s) => s.openRun({ document, authored: false, annotation, inputs: prepared }))
+  await follow(linkToStart('two-phase-commit', { annotation }, { interventions: [CRASH] }))
   const whole =
     'The link holds your lesson, with its steps, parameters and faults, and opens it at its start.'
   expect(linkContents(state(), true, false)).toBe(whole)

@@ -45,7 +45,7 @@ export interface Mark {
   readonly comparedRun?: 1 | 2
 }
 
-/** The change that the second run lacks. A link of 1.7.0 or earlier may name any run instead. */
+/** The change that the second run lacks. A link may name any run instead. */
 export type Comparison =
   | { readonly kind: 'value'; readonly key: string }
   | { readonly kind: 'faults' }
@@ -212,8 +212,6 @@ export interface AppState {
   readonly inside: string | null
   /** The ways out of that level, the outermost first. */
   readonly exits: readonly Exit[]
-  /** The command or transaction that a link of 1.4.0 or earlier shows alone. It opens as a level. */
-  readonly topic: string | null
   /** The event of a figure whose concurrent events the user has asked for. */
   readonly chosenEvent: string | null
   /** The part of the rules that the user has opened, in place of the page's own. */

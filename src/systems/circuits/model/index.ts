@@ -5,7 +5,6 @@ import { arg, defineProgram, Emit, Listen, NEVER } from '../../../kernel/api.ts'
 import { streamByte, streamHash } from '../records.ts'
 import { Channel } from './channel.ts'
 import { CIRCUIT_FORMAT } from './extension.ts'
-import { omitArguments, omittedStep } from './omit.ts'
 
 interface Workload {
   /** Sizes of successive writes, given the `writeBytes` argument. */
@@ -29,7 +28,11 @@ const SHARED = {
   bufferPackets: arg.number('receive window', 8),
   readBytes: arg.number('most bytes per read from a circuit', 350),
   keepalive: arg.oneOf(['off', 'on'], 'whether an idle circuit probes its peer', 'on'),
-  ...omitArguments('reordering', 'reassembly', 'release'),
+  omit: arg.oneOf(
+    ['nothing', 'reordering', 'reassembly', 'release'],
+    'for mutation tests: a step to leave out',
+    'nothing',
+  ),
 }
 
 function* listen(args: Arguments<typeof SHARED>, self: Pid, port: Pid): Step<Channel> {
@@ -53,7 +56,7 @@ function* listen(args: Arguments<typeof SHARED>, self: Pid, port: Pid): Step<Cha
     retransmitNs: 100e6,
     retriesMax: 8,
     ackDelayNs: 5e6,
-    omit: omittedStep(args),
+    omit: args.omit,
   })
 }
 

@@ -24,7 +24,6 @@ import {
 import { Channel } from '../../circuits/model/channel.ts'
 import { CIRCUIT_FORMAT } from '../../circuits/model/extension.ts'
 import { EMPTY, type Link, type LinkPacket } from '../../circuits/model/link.ts'
-import { omitArguments, omittedStep } from '../../circuits/model/omit.ts'
 
 const WORDS = 5
 const HEADER_BYTES = 4 * (WORDS + 1)
@@ -34,7 +33,11 @@ const SLACK_NS = 400e6
 export const TRUNK_ARGS = {
   windowPackets: arg.number('the circuit’s receive window', 16),
   delayMs: arg.number('the one-way delay that the circuit’s timer allows for', 25),
-  ...omitArguments('reordering', 'keepalive'),
+  omit: arg.oneOf(
+    ['nothing', 'reordering', 'keepalive'],
+    'for mutation tests: a step to leave out',
+    'nothing',
+  ),
 }
 
 export interface TrunkOptions {
@@ -55,7 +58,7 @@ export function trunkOptions(
     port,
     windowPackets: Math.max(1, Math.floor(args.windowPackets)),
     delayNs: args.delayMs * 1e6,
-    omit: omittedStep(args),
+    omit: args.omit,
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { outcome } from '../../../document/authoring/lesson-parts.ts'
 import { choiceParameter, type Outcome } from '../../../document/authoring/shorthand.ts'
+import { FORMAT } from '../../../document/format.ts'
 import { host } from '../../routing/scenarios/shared.ts'
 
 export const ON_RESET = choiceParameter('onReset', 'When the circuit breaks', {
@@ -11,7 +12,7 @@ export const ON_RESET = choiceParameter('onReset', 'When the circuit breaks', {
 })
 
 export const SITES = {
-  format: 1,
+  format: FORMAT,
   section: 'Wide area and future',
   from: 'S2 Future ¶2: private networks behind gateways, firewalls and protocol conversion.',
   network: { preset: 'eth10', metres: 100 },

@@ -2,14 +2,13 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import type { Level } from '../../../analysis/inside/level.ts'
-import { lessonModelOf } from '../../picture/load-model.ts'
 import type { AppState, Exit, Store } from '../app-state.ts'
 import type { Behaviour } from '../modes/behaviour.ts'
 import { isReady } from '../runs/when-ready.ts'
 import { findLevel, levelHere, offeredLevel, pathOf, shownLevel } from './level-here.ts'
 import { isAtLevelEnd, playLevel, seekInLevel, showLevelFrom, skipLevel } from './level-playback.ts'
 
-const CLEARED = { topic: null, menu: null, selection: null, timeRange: null } as const
+const CLEARED = { menu: null, selection: null, timeRange: null } as const
 const TEXT_SHOWN = { pane: 'story', listsSuggestions: false } as const
 export const MISSING_LEVEL =
   'This run does not have the thing that the link looks inside, so the whole run is shown.'
@@ -133,19 +132,17 @@ export const insideBehaviour = (ofMode: Behaviour): Behaviour => ({
   play: playLevel,
 })
 
-/** Opens the level of an older link's topic, and closes a level that cannot be shown. */
+/** Closes a level that cannot be shown, and gives one that is named by its topic its own name. */
 export function checkLevels(store: StoreApi<Store>): void {
   store.subscribe(() => {
     const state = store.getState()
-    const { inside, topic, waiting, held, run } = state
-    if ((inside ?? topic) === null || held || waiting.length > 0 || !isReady(state)) return
-    if (inside === null) {
-      const level = findLevel(state, lessonModelOf(run)?.levels?.ofTopic(topic ?? ''))
-      if (level && !state.other) store.setState({ inside: level.name })
-    } else if (state.other) leaveTo(store, null)
-    else if (!levelHere(state)) {
+    const { inside, waiting, held } = state
+    if (inside === null || held || waiting.length > 0 || !isReady(state)) return
+    const level = levelHere(state)
+    if (state.other) leaveTo(store, null)
+    else if (!level) {
       leaveTo(store, null)
       state.notify({ sentence: MISSING_LEVEL })
-    }
+    } else if (level.name !== inside) store.setState({ inside: level.name })
   })
 }

@@ -76,7 +76,6 @@ function actionsOf(store, pick) {
   const suggestions = stepHere(state)?.suggestions ?? document.suggestions ?? []
   const choices = document.switches.filter(({ kind }) => kind === 'choice')
   const parameter = pick(choices)
-  const topics = [...(pictureRuns(state)[0]?.model.topics.values() ?? [])].flat()
   const showRule = (kinds) => () => {
     const kind = pick(kinds)
     const rules = rulesIn(run.setup.rules).filter(({ isNeeded }) => isNeeded || kind === 'example')
@@ -125,7 +124,6 @@ function actionsOf(store, pick) {
     compare: comparisonsHere(state)[0] && (() => state.compare(state.other ? null : undefined)),
     undo: experimentHere(state) && (() => state.undo()),
     figure: hasShell(state) && (() => store.setState({ figure: pick(['activity', 'replicas']) })),
-    topic: topics.length > 0 && (() => store.setState({ topic: pick(topics) })),
   }).filter(([, act]) => act)
 }
 

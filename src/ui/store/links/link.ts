@@ -10,16 +10,16 @@ import { MAY_BE_NEWER, orRefused, type Refused } from '../../../document/refusal
 import type { Annotation } from '../../../document/schema/annotation-schema.ts'
 import { pageIndex } from '../../../document/story/pages.ts'
 import { isComposed, TAKEAWAY } from '../../../document/story/pictures.ts'
-import { ignoredFieldsNotice } from '../../../document/validate/ignored-fields.ts'
-import { mayPredateSandbox, opensAccount } from '../../../share/account-links.ts'
 import { fitsLink, formatIntervention } from '../../../share/interventions.ts'
 import { type Author, decodeWith, encodeWith } from '../../../share/link-text.ts'
-import { linkToPage, mayBeReleasedPage, mayNamePage } from '../../../share/page-links.ts'
+import { linkToPage, mayNamePage } from '../../../share/page-links.ts'
 import type { Carrier } from '../../../share/payloads.ts'
 import { resolveRevision } from '../../../share/revision.ts'
 import { linkFingerprint, RUN_MAY_DIFFER } from '../../../share/same-run.ts'
 import type { LinkState } from '../../../share/state.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
+import { mayPredateSandbox, opensAccount } from '../../../upgrade/account-links.ts'
+import { mayBeOld, mayBeReleasedPage } from '../../../upgrade/old-links.ts'
 import { download } from '../../controls/download.ts'
 import type { AppState, FindScenario, Mark, Notice, Opening, Source } from '../app-state.ts'
 import { comparedInputs } from '../changes/before.ts'
@@ -32,7 +32,6 @@ import { isOnlyCode, isRound } from '../scenario.ts'
 import { restingPage } from '../story/pages.ts'
 import { currentStep, outside, storyOf } from '../story/steps.ts'
 import { loadedCarrier, setCarrier } from './carrier.ts'
-import { withFormerRun } from './former-opening.ts'
 import { missingPartNotice } from './missing-part.ts'
 import {
   courseLink,
@@ -210,9 +209,6 @@ export type LinkResult =
     }
   | ({ readonly ok: false } & Notice)
 
-const NOT_TO_SCALE =
-  'This link asks for playback to scale, which no longer exists. The Timeline can draw time to scale.'
-
 /** Decodes a link. Returns a promise, which never rejects, if its scenario must be loaded first. */
 export function readLink(
   hash: string,
@@ -248,13 +244,21 @@ export function readLink(
       sentence: `This link is to a scenario “${scenario}” that does not exist here. ${MAY_BE_NEWER}`,
     }
   if (state.practice) return roundOpening(state, found)
-  const paged = mayBeReleasedPage(state) ? withReleasedPage(state) : state
-  if (!(found instanceof Promise || paged instanceof Promise))
-    return withFormerRun(carrier, paged, openingOf(paged, found))
-  return Promise.all([paged, found]).then(
-    ([link, document]) => withFormerRun(carrier, link, openingOf(link, document)),
+  const upgrades = mayBeOld(state) ? import('../../../upgrade/upgrade-link.ts') : null
+  if (!(found instanceof Promise || upgrades)) return openingAsSeen(state, found)
+  return Promise.all([upgrades, found]).then(
+    ([loaded, document]) => openingAsSeen(loaded?.upgradeLink(state, document) ?? state, document),
     () => ({ ok: false, ...notLoaded(scenario) }),
   )
+}
+
+const noEdition = (): LinkResult => ({ ok: false, ...loadFailure('The lesson’s earlier edition') })
+
+/** An answer to a challenge opens on the run that its student saw. */
+function openingAsSeen(link: LinkState, found: ScenarioDocument): LinkResult | Promise<LinkResult> {
+  const result = openingOf(link, found)
+  const seen = (result.ok && loadedCarrier()?.withFormerRun(link, result)) || result
+  return seen instanceof Promise ? seen.catch(noEdition) : seen
 }
 
 async function roundOpening(
@@ -272,12 +276,6 @@ async function roundOpening(
   const base = { document: await found, authored: false }
   const opening = { ...result.opening, authored: true, base }
   return { ...result, opening, ignored: round.notice || result.ignored }
-}
-
-async function withReleasedPage(link: LinkState): Promise<LinkState> {
-  const { releasedPage } = await import('../../../share/released-pages.ts')
-  const page = releasedPage(link)
-  return page ? linkToPage(link, page) : link
 }
 
 function offerToSave(lines: string | undefined): Pick<Notice, 'action'> {
@@ -299,9 +297,9 @@ function editedOpening(
     return result.ok ? { ...result, note } : result
   }
   if (editsCurrent(state, lesson)) return open([])
-  return import('../../../share/editions.ts').then(
+  return import('../../../upgrade/editions.ts').then(
     ({ editionsOf }) => open(editionsOf(state.inputs.scenario)),
-    () => ({ ok: false, ...loadFailure('The lesson’s earlier edition') }),
+    noEdition,
   )
 }
 
@@ -324,9 +322,10 @@ const cannotOpen = (reason: string): LinkResult => ({
   sentence: `This link cannot be opened: ${reason.replace(/\.$/, '')}. ${MAY_BE_NEWER}`,
 })
 
-function openingOf(state: LinkState, found: ScenarioDocument): LinkResult {
+function openingOf(link: LinkState, found: ScenarioDocument): LinkResult {
+  const state = loadedCarrier()?.withFinishedDraft(link, found) ?? link
   const { inputs, view, challenge = null, lecture = null } = state
-  const revision = resolveRevision(inputs.revision, found.revision)
+  const revision = resolveRevision(link.inputs.revision, found.revision)
   if (!revision.ok) return revision
   const base = { document: found, authored: state.document !== undefined }
   const result = withAnnotation(base, state.annotation ?? null)
@@ -345,7 +344,6 @@ function openingOf(state: LinkState, found: ScenarioDocument): LinkResult {
   const isUnknown = state.page !== undefined && pageIndex(document, state.page) < 0
   const page = isUnknown ? undefined : state.page
   const lost = missingPartNotice(document, state)
-  const details = document.view?.wire ? 'wire' : 'timeline'
   const opening: Opening = {
     ...result.source,
     challenge,
@@ -367,16 +365,14 @@ function openingOf(state: LinkState, found: ScenarioDocument): LinkResult {
     isMap: view.whatIf !== undefined,
     selection: selectionOf(state),
     viewpoint: viewpointOf(state),
-    tab: view.tab === 'details' ? details : (view.tab ?? 'diagram'),
+    tab: view.tab ?? 'diagram',
     code: view.code ?? false,
     compare: view.compare,
   }
-  // A question's `premise` never changed what the reader of a link saw.
-  const fields = ignoredFieldsNotice({ ...document, predictions: [] })
-  const ignored = [lost, view.isToScale && NOT_TO_SCALE, fields].filter(Boolean).join(' ')
+  const ignored = [lost, ...(link.ignored ?? [])].filter(Boolean).join(' ')
   const { isRevised } = revision
   // A page is shown as it is now, and a checksum is compared when its run arrives.
-  const note = isRevised && !state.page && !state.fingerprint ? RUN_MAY_DIFFER : null
+  const note = isRevised && !link.page && !state.fingerprint ? RUN_MAY_DIFFER : null
   return { ok: true, opening, note, isRevised, ignored }
 }
 

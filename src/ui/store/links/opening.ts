@@ -34,13 +34,12 @@ import { resumeSession } from '../modes/shell.ts'
 import { jump } from '../playback/lesson-playback.ts'
 import { withBusyHorizon } from '../runs/busy-horizon.ts'
 import { afterRun, isReady, whenReady } from '../runs/when-ready.ts'
-import { draftOf, hasStory } from '../scenario.ts'
+import { hasStory } from '../scenario.ts'
 import { isLessonRun, openedPage, showPage } from '../story/pages.ts'
 import { showStep, showTakeaway } from '../story/step-runs.ts'
 import { storyOf } from '../story/steps.ts'
 import { carriedOver } from './carried-over.ts'
-import { loadedCarrier } from './carrier.ts'
-import { mainOf, withAnnotation } from './link.ts'
+import { mainOf } from './link.ts'
 
 /** The named run that an opening shows. */
 export function openedRun(opening: Opening): string | null {
@@ -61,22 +60,7 @@ export function openedRun(opening: Opening): string | null {
   return isOwnWork ? null : named
 }
 
-/** A draft of steps, which earlier releases made, opens as its lesson. Null if the opening is no such draft. */
-function openingOfDraft(opening: Opening): Opening | null {
-  const { document, authored, inputs, cursor, lecture } = opening
-  const [draft, carrier] = [draftOf(opening), loadedCarrier()]
-  if (!draft || draft.challenge || lecture || !carrier) return null
-  const annotation = carrier.lessonOfDraft(document, draft, inputs)
-  const result = withAnnotation({ document, authored }, annotation)
-  if (!result.ok) return null
-  const { source } = result
-  const step = source.document.story[draft.steps.findIndex(({ time }) => time === cursor?.time)]
-  const page = step && { step: step.id }
-  return { ...source, inputs: defaultInputs(source.document), tab: 'diagram', page }
-}
-
-export function openRun(store: StoreApi<Store>, given: Opening): void {
-  const linked = openingOfDraft(given) ?? given
+export function openRun(store: StoreApi<Store>, linked: Opening): void {
   const { demonstration, ...rest } = linked
   const hasRun = linked.experiment !== undefined || linked.inputs.interventions.length > 0
   if (!demonstration || hasRun || !hasStory(linked)) return openAsLinked(store, linked)

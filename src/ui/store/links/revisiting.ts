@@ -58,7 +58,6 @@ export function revisit(store: StoreApi<Store>, opening: Opening): void {
   store.setState({
     playing: false,
     inside: null,
-    topic: null,
     pinned: pinnedBy(opening, named),
     code: opening.code ?? false,
   })

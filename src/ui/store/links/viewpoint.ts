@@ -10,8 +10,7 @@ import { isProtocolTab } from '../pictures/protocol-tabs.ts'
 
 /** What belongs to a tab that is not shown is left out. */
 export function linkedViewpoint(state: AppState): Omit<LinkView, 'compare'> {
-  const { tab, pane, figure, inside, exits, topic, chosenEvent, layer, diagramZoom, timeRange } =
-    state
+  const { tab, pane, figure, inside, exits, chosenEvent, layer, diagramZoom, timeRange } = state
   const unfolded = unfoldedInLink(state)
   const left = exits.find((exit) => exit.inside === null)?.playback?.cursor
   // The account of a value is about the card's parameter.
@@ -25,7 +24,6 @@ export function linkedViewpoint(state: AppState): Omit<LinkView, 'compare'> {
     ...(pane !== 'story' && pane !== 'why' && { pane }),
     ...(card !== null && { card }),
     ...(figure !== null && { figure }),
-    ...(topic !== null && { topic }),
     ...(chosenEvent !== null && { chosenEvent }),
     ...(state.rulePart !== null && { rulePart: state.rulePart }),
     ...(tab === 'diagram'
@@ -37,7 +35,7 @@ export function linkedViewpoint(state: AppState): Omit<LinkView, 'compare'> {
 }
 
 export function viewpointOf({ view, why }: LinkState): Viewpoint {
-  const { tab, isToScale, code, compare, left, pane = 'story', ...chosen } = view
+  const { tab, code, compare, left, pane = 'story', ...chosen } = view
   return {
     ...fieldsWith('link', 'view'),
     ...chosen,

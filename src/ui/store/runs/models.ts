@@ -27,10 +27,10 @@ function recentAmongUsers(state: AppState, run: RunView): RecordIndex {
 
 /** Where the model of a long session may begin: a few lines or seconds back, until the user looks at something earlier. */
 export function recentFrom(state: AppState): RecordIndex {
-  const { run, cursor, topic, other, mode } = state
+  const { run, cursor, other, mode } = state
   const lines: readonly Intervention[] = run?.inputs.interventions.filter(isTyped) ?? []
   const time = lines.at(-RECENT_LINES)?.time ?? 0
-  const needsAll = topic !== null || other !== null || mode.kind === 'map' || experimentHere(state)
+  const needsAll = other !== null || mode.kind === 'map' || experimentHere(state)
   if (run?.setup.otherUsers && mode.kind === 'shell' && !needsAll)
     return recentAmongUsers(state, run)
   const isEnough = lines.length > LONG_SESSION && cursor.time >= time && !needsAll

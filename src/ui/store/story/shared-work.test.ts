@@ -1,7 +1,6 @@
 // What a teacher makes with changed parameters and another seed is the same for the students.
 import { expect, test } from 'vitest'
 import { fault } from '../../../document/authoring/shorthand.ts'
-import { defaultInputs } from '../../../document/default-inputs.ts'
 import { HOST_LIMITS, loadDocument } from '../../../document/loading/load.ts'
 import { valuesOf } from '../../../document/parameters.ts'
 import { lessonInputs } from '../../../document/story/pages.ts'
@@ -10,6 +9,7 @@ import { library, libraryDocument } from '../../../registry/catalogue.ts'
 import { judgeAttempt } from '../../../search/attempt.ts'
 import { decodeLink, offerLink } from '../../../share/link.ts'
 import { ownCopy } from '../../../share/own-copy.ts'
+import { startLink } from '../../../testing/page/lecturer.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { recordRun } from '../../../testing/runs/trial.ts'
 import { entryLinksOf } from '../links/entry-links.ts'
@@ -36,9 +36,8 @@ function resultOf(document, inputs) {
 
 function sharedLink(document, run, draft) {
   const { store, state } = testPage()
-  const inputs = { ...defaultInputs(document), ...run }
   const annotation = { title: '', steps: [], takeaway: '', ...draft }
-  state().openRun({ document, authored: false, inputs, annotation })
+  state().openRun(readLink(startLink(document.id, { annotation }, run), libraryDocument).opening)
   expect(finishDraft(store), state().notice?.sentence).toBe(true)
   return entryLinksOf(state()).address
 }

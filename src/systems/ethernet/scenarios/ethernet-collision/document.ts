@@ -64,7 +64,7 @@ export const ethernetCollision = scenarioDocument({
     ],
     quiesces: [is('backoff', 'on')],
   },
-  view: { wireTab: true, wire: true, stage },
+  view: { wireTab: true, stage },
   metrics: [
     metric('attemptsMax', 'Most attempts for one frame'),
     metric('framesAbandoned', 'Frames dropped after 16 attempts'),

@@ -3,10 +3,10 @@
  * may have left since. The table is frozen, because later links name their page. Only such a link loads this module.
  */
 import type { LessonPage } from '../document/story/pages.ts'
-import { formatPreset } from './preset.ts'
-import { toRaw } from './raw.ts'
+import { formatPreset } from '../share/preset.ts'
+import { toRaw } from '../share/raw.ts'
+import type { LinkState } from '../share/state.ts'
 import TABLE from './released-pages.json'
-import type { LinkState } from './state.ts'
 
 /** By run, and then by instant and step: the page's step, its question if it has one, and `answer` for the answer. */
 export type PageTable = Record<string, Record<string, string>>

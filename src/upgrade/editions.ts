@@ -3,9 +3,9 @@
  * holds each scenario as its packed changes from the edition before. `npm run editions` adds the current ones.
  */
 import type { ScenarioDocument } from '../document/document.ts'
+import { OWN_INFLATED_MAX, parsePacked } from '../share/packed.ts'
+import { type TextChanges, withChanges } from '../share/text-changes.ts'
 import stored from './editions.json'
-import { OWN_INFLATED_MAX, parsePacked } from './packed.ts'
-import { type TextChanges, withChanges } from './text-changes.ts'
 
 export const PACKED_EDITIONS: ReadonlyMap<string, readonly string[]> = new Map(
   Object.entries(stored),

@@ -9,7 +9,7 @@ import type { ScenarioDocument } from '../document/document.ts'
 import { type Values, valuesOf, withDefaults } from '../document/parameters.ts'
 import { withMachinesOf } from '../document/protocol.ts'
 import { orRefused } from '../document/refusal.ts'
-import type { LinkState } from './state.ts'
+import type { LinkState } from '../share/state.ts'
 
 export interface FormerRun {
   readonly document: ScenarioDocument

@@ -1,6 +1,5 @@
 /** A link, file or draft may hold an earlier release's copy of a library exercise. The page and marking both renew it. */
-import type { Exercise } from '../document/document.ts'
-import type { Simulator } from './assignment.ts'
+import type { Exercise, ScenarioDocument } from '../document/document.ts'
 
 /** The exercises that were released without `marking`, by their tasks, because a draft keeps no id. */
 const RELEASED = new Map([
@@ -28,7 +27,9 @@ export const taskOf = (exercise: Exercise | undefined): string =>
 /** Returns the given exercise itself, unless the library marks the same task better. A teacher's own `marking` stays. */
 export async function currentExercise(
   exercise: Exercise,
-  findScenario: Simulator['findScenario'],
+  findScenario: (
+    id: string,
+  ) => ScenarioDocument | undefined | Promise<ScenarioDocument | undefined>,
 ): Promise<Exercise> {
   const id = exercise.marking ? undefined : RELEASED.get(exercise.goal)
   const library = id === undefined ? undefined : (await findScenario(id))?.exercise

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { defaultInputs } from '../document/default-inputs.ts'
+import { exerciseAssignment } from '../marking/exercise.ts'
 import { exercises, libraryDocument } from '../registry/catalogue.ts'
 import { Check } from '../search/check.ts'
 import { first } from '../testing/fixtures/answers/counter.ts'
 import { applyEdits } from '../testing/fixtures/answers/edits.ts'
 import { currentExercise } from './current-exercise.ts'
-import { exerciseAssignment } from './exercise.ts'
 
 const released = ({ goal, hint, starter }) => ({ goal, hint, starter })
 

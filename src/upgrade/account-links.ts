@@ -1,7 +1,8 @@
 /** Decides whether a link to operations by hand opens their numbered account or the Sandbox. */
+
+import type { LinkState } from '../share/state.ts'
 import { isByHand, isCall } from '../trace/calls.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
-import type { LinkState } from './state.ts'
 
 /** Up to 1.3.0, operations were always shown with their account. Since then, each action in a Sandbox sets a horizon. */
 export const mayPredateSandbox = ({ parameters, interventions, horizonNs }: RunInputs): boolean =>

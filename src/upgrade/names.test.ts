@@ -1,0 +1,30 @@
+// What src/upgrade converts is known nowhere else, so that the rest of the code has only today's forms.
+import { readdirSync, readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+
+const MIGRATED = [
+  // Keys of links
+  /['"]details['"]/,
+  /pace === ['"]real['"]|raw\.(pace|wire|topic)\b/,
+  /\btopic:\$\{|(state|view)\.topic\b/,
+  // Fields of scenarios
+  /\bdefect\b/,
+  /view\??\.wire\b|\bwire: (true|optional)/,
+  /['"]wave['"]|\bwave: (\d|optional)|document\.wave\b/,
+  /['"]premise['"],|\bpremise: (\[|optional)/,
+  /['"]logs['"], ['"]use|\blogs: (true|optional)|step\.(lanes|logs)\b/,
+  // Storage
+  /['"]own-lecture['"]/,
+]
+
+const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })
+  .map((name) => name.replaceAll('\\', '/'))
+  .filter((name) => /\.tsx?$/.test(name) && !/\.test\.|^testing\//.test(name))
+  .map((name) => ({ name, text: readFileSync(`src/${name}`, 'utf8') }))
+
+test.each(MIGRATED)('only src/upgrade has %s', (pattern) => {
+  const names = sources.filter(({ text }) => pattern.test(text)).map(({ name }) => name)
+  expect(names.filter((name) => !name.startsWith('upgrade/'))).toEqual([])
+  // A pattern that matches nothing would guard nothing.
+  expect(names).not.toEqual([])
+})

@@ -1,0 +1,12 @@
+/** Tells from a link alone whether an earlier release may have made it. Every link passes here, so this holds no table. */
+import { mayNamePage } from '../share/page-links.ts'
+import type { LinkState } from '../share/state.ts'
+
+/** Up to 1.3.0, a link to a page held the page's run, its fingerprint and its instant. See released-pages.ts. */
+export const mayBeReleasedPage = (link: LinkState): boolean =>
+  (link.fingerprint ?? link.step) !== undefined &&
+  !(link.isExact || link.practice) &&
+  mayNamePage(link)
+
+/** Whether the page has to load upgrade-link.ts for the link. */
+export const mayBeOld = (link: LinkState): boolean => mayBeReleasedPage(link)
