@@ -1,14 +1,21 @@
-/** Comma-separated values, as RFC 4180 has them, with plain line ends. */
+/** Comma-separated values with plain line ends, in which no text can become a spreadsheet's formula. */
+import Papa from 'papaparse'
+
 export type Cell = string | number | boolean | null
 
-export function csv(head: readonly string[], rows: readonly (readonly Cell[])[]): string {
-  return `${[head, ...rows].map((row) => row.map(cell).join(',')).join('\n')}\n`
-}
+/** Papa Parse's own pattern misses a text of several lines. */
+const FORMULA = /^[=+\-@\t\r]/
 
-function cell(value: Cell): string {
-  if (value === null) return ''
-  const text = String(value)
-  // Spreadsheets would evaluate such text as a formula.
-  const safe = typeof value === 'string' && /^[=+\-@\t]/.test(text) ? `'${text}` : text
-  return /[",\n\r]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe
+/**
+ * In many countries a spreadsheet splits at semicolons, and then ignores the quotes around most of our cells.
+ * So `Eve;=1+41` would give it the cell `=1+41`, and is written as `Eve;'=1+41`.
+ */
+const BEFORE_INNER_FORMULA = /[;\t\r\n](?="*[=+\-@])/g
+
+const escaped = (cell: Cell): Cell =>
+  typeof cell === 'string' ? cell.replace(BEFORE_INNER_FORMULA, "$&'") : cell
+
+export function csv(head: readonly string[], rows: readonly (readonly Cell[])[]): string {
+  const cells = [head, ...rows].map((row) => row.map(escaped))
+  return `${Papa.unparse(cells, { newline: '\n', escapeFormulae: FORMULA })}\n`
 }

@@ -1,6 +1,5 @@
 /** The lab's table as data: what the headless command prints and the page downloads. */
 import { type Category, isRecalled } from '../analysis/wording/provenance.ts'
-import { csv } from './csv.ts'
 import type { Expected } from './expected.ts'
 import { runsOf } from './measure.ts'
 import { PAPERS } from './papers.ts'
@@ -85,77 +84,6 @@ export function formatTolerance(expected: Expected): string {
     case 'more-than':
       return 'more than'
   }
-}
-
-const HEAD = [
-  'id',
-  'paper',
-  'figure',
-  'published',
-  'published to',
-  'tolerance',
-  'unit',
-  'source',
-  'tag',
-  'certainty',
-  'use',
-  'gated',
-  'network',
-  'clock',
-  'scenario',
-  'switches',
-  'seeds',
-  'metric',
-  'mean',
-  'sd',
-  'min',
-  'max',
-  'deviation %',
-  'within tolerance',
-  'verdict',
-  'note',
-  'category',
-  'recalled',
-] as const
-
-export function tableCsv(rows: readonly TableRow[]): string {
-  return csv(
-    HEAD,
-    rows.map((row) => {
-      const { published, simulated } = row
-      const isBand = typeof published !== 'number'
-      return [
-        row.id,
-        row.paper,
-        row.figure,
-        isBand ? published.from : published,
-        isBand ? published.to : null,
-        row.tolerance,
-        row.unit,
-        row.source,
-        row.tag,
-        row.certainty,
-        row.use,
-        row.gated,
-        row.network,
-        row.clock,
-        row.runs.map(({ scenario }) => scenario).join(' and '),
-        row.runs.map(({ switches: parameters }) => parameterWords(parameters)).join(' and '),
-        row.seeds.length,
-        row.metric,
-        simulated?.mean ?? null,
-        simulated?.sd ?? null,
-        simulated?.min ?? null,
-        simulated?.max ?? null,
-        row.deviationPercent,
-        row.withinTolerance,
-        row.verdict,
-        row.note,
-        row.category,
-        row.recalled,
-      ]
-    }),
-  )
 }
 
 export function parameterWords(parameters: Readonly<Record<string, unknown>>): string {

@@ -156,6 +156,7 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
   analysis: { imports: ['trace', 'registry/analysis', 'registry/generated/descriptions'] },
   'analysis/lesson/description': { imports: ['trace', 'analysis', 'registry/protocols'] },
   lab: { imports: ['trace', 'document', 'analysis'] },
+  'lab/csv': { imports: [], packages: ['papaparse'] },
   experiment: { imports: ['trace', 'document', 'analysis'] },
   export: { imports: ['trace', 'analysis'], packages: ['fflate'] },
   'search/results': { imports: ['trace', 'document', 'analysis', 'lab'], types: ['experiment'] },
