@@ -72,8 +72,11 @@ const event = objectOf({
   /** The instant, and how long after the event it comes, ns. */
   time: wholeNumber(0, Number.MAX_SAFE_INTEGER),
   delay: wholeNumber(0, Number.MAX_SAFE_INTEGER),
-  /** The sentence that describes the event, and how many earlier events have the same. */
+  /** The sentence that describes the event. */
   sentence,
+  /** The sender of its message, which a sentence such as “YES reaches C.” leaves out. */
+  sender: v.exactOptional(sentence),
+  /** How many earlier events have the same sentence, and the same sender if that is given. */
   repeats: wholeNumber(0, Number.MAX_SAFE_INTEGER),
   /** A checksum of what had happened by the instant when it was chosen or checked. */
   history: v.exactOptional(text(6)),

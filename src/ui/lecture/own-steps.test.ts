@@ -119,6 +119,25 @@ test('a step follows a moved fault or a changed value, and says Check once its e
   expect(times(staggered).at(-1)).toBeLessThan(times(before).at(-1))
 })
 
+const THIRD_VOTE = 'YES from P3 does not reach C'
+
+test.each([
+  ['a step', (event) => event],
+  // Without a sender, the events of all senders are counted. This is the first of them too.
+  ['a step without its event’s sender', ({ sender: _, ...event }) => event],
+])('%s stays with its sender when a correction loses other messages too', async (_, stored) => {
+  const user = lecturer()
+  const crashAt = (time) => [CALL, { ...CRASH, time }, RESTART]
+  await user.follow(sandboxLink(crashAt(87.65 * MS), { showsAccount: true }))
+  await user.finish(addAllPages(user.store))
+  const rowIn = (rows) => rows.find(({ title }) => title === THIRD_VOTE)
+  const { key, step } = rowIn(await user.rows())
+  await user.edit(changeStep(key, { ...step, events: step.events.map(stored) }))
+  expect(rowIn(await correct(user, crashAt(80 * MS))).step.time).toBe(step.time)
+  // C now takes this vote.
+  expect(rowIn(await correct(user, crashAt(89 * MS))).remark).toBe(CHECK)
+})
+
 const WRITE = { time: 0, action: 'call', target: 'C1', text: 'write 1' }
 const LOST_ACK = { time: 3_331_000, action: 'lose', target: 'S2/ack.1' }
 const PRIMARY_CRASH = { time: 30 * MS, action: 'crash', target: 'S1' }

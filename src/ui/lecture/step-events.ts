@@ -33,6 +33,20 @@ function sentenceOf(model: LessonModel, record: RecordIndex): string {
   return `${machineNamer(model)(trace.nameOf(decision.host))} ${decision.act}.`
 }
 
+/** The sender of the message that ends or is taken at each record. A crash may end several, and its sentence tells of the first. */
+function sendersOf({ unfolded }: LessonModel): Map<RecordIndex, string> {
+  const messages = unfolded.all.filter(({ type }) => type === 'message').reverse()
+  return new Map(
+    messages.flatMap(({ node, end, arrivals }) =>
+      [end, ...arrivals.flatMap(({ taken }) => taken ?? [])].map((at) => [at, node.id] as const),
+    ),
+  )
+}
+
+/** Whether `event` is of the kind that `wanted` describes. A description without a sender fits every sender. */
+export const fits = (wanted: Event, event: Event | undefined): boolean =>
+  event?.sentence === wanted.sentence && (wanted.sender ?? event.sender) === event.sender
+
 /** A checksum of the crashes, decisions and results up to `time`. Their times and order do not count, nor how often a decision is repeated. */
 function historyAt(model: LessonModel, time: number): string {
   const { trace, outages } = model
@@ -56,19 +70,21 @@ function historyAt(model: LessonModel, time: number): string {
 export const eventsOf = cached((model: LessonModel): Event[] => {
   const { events, trace, inputs } = model
   const requests = (inputs?.interventions ?? []).filter((each) => isCall(each) || isTyped(each))
-  const last = new Map([
-    [0, 'The run begins.'],
-    ...requests.map((each) => [each.time, `${capital(actionWords(model, each))}.`] as const),
-    ...events.map((record) => [trace.time(record), sentenceOf(model, record)] as const),
+  const senders = sendersOf(model)
+  const last = new Map<number, readonly [words: string, sender?: string | undefined]>([
+    [0, ['The run begins.']],
+    ...requests.map((each) => [each.time, [`${capital(actionWords(model, each))}.`]] as const),
+    ...events.map((at) => [trace.time(at), [sentenceOf(model, at), senders.get(at)]] as const),
   ])
   const counts = new Map<string, number>()
   return [...last]
     .sort(([a], [b]) => a - b)
-    .map(([time, words]) => {
+    .map(([time, [words, sender]]) => {
       const sentence = withoutMarks(words).slice(0, TEXT_LIMITS.sentence)
-      const repeats = counts.get(sentence) ?? 0
-      counts.set(sentence, repeats + 1)
-      return { time, sentence, repeats }
+      const key = `${sender} ${sentence}`
+      const repeats = counts.get(key) ?? 0
+      counts.set(key, repeats + 1)
+      return { time, sentence, ...(sender && { sender }), repeats }
     })
 })
 
@@ -80,13 +96,25 @@ export function eventAt(model: LessonModel, time: number): StepEvent | undefined
 export const storedEvent = (step: AnnotatedStep, time = step.time): StepEvent | undefined =>
   step.events?.find((each) => each.time === time)
 
+const findEvent = (wanted: Event, model: LessonModel): Event | undefined =>
+  eventsOf(model).filter((each) => fits(wanted, each))[wanted.repeats]
+
+/** Names the sender of a stored event, if the run has that event at its instant. */
+function withSender(stored: StepEvent, model: LessonModel): StepEvent {
+  const found = findEvent(stored, model)
+  const isThere = found && found === eventsOf(model).findLast(({ time }) => time <= stored.time)
+  return isThere ? { ...stored, ...found, time: stored.time } : stored
+}
+
 /** Adds the events that the step lacks. It keeps the others, since a later correction may bring a lost one back. */
 export function withEvents<Step extends AnnotatedStep>(step: Step, model: LessonModel): Step {
   const { time, from, question, ties = [] } = step
   const instants = new Set([time, from, question?.until, ...ties.map((tie) => tie.time)])
-  const events = [...instants].flatMap((each) =>
-    each === undefined ? [] : (storedEvent(step, each) ?? eventAt(model, each) ?? []),
-  )
+  const events = [...instants].flatMap((each) => {
+    if (each === undefined) return []
+    const stored = storedEvent(step, each)
+    return stored ? withSender(stored, model) : (eventAt(model, each) ?? [])
+  })
   return { ...step, events }
 }
 
@@ -102,12 +130,9 @@ export function placedAt(
 
 /** The instant as long after the same event, but before the next one. Null if the run lacks the event. */
 function movedEvent(event: StepEvent, model: LessonModel): StepEvent | null {
-  const all = eventsOf(model)
-  const same = all.find(
-    ({ sentence, repeats }) => sentence === event.sentence && repeats === event.repeats,
-  )
+  const same = findEvent(event, model)
   if (!same) return null
-  const next = all.find(({ time }) => time > same.time)
+  const next = eventsOf(model).find(({ time }) => time > same.time)
   const last = next ? next.time - 1 : Math.floor(model.trace.simulatedNs)
   return { ...event, time: Math.max(same.time, Math.min(same.time + event.delay, last)) }
 }

@@ -19,7 +19,7 @@ import { startCorrection } from './correcting.ts'
 import { editLecture } from './editing.ts'
 import type { Row } from './outline.ts'
 import { changeStep, renameLesson, renameRun } from './own-steps.ts'
-import { eventAt, eventsOf, placedAt, storedEvent } from './step-events.ts'
+import { eventAt, eventsOf, fits, placedAt, storedEvent } from './step-events.ts'
 import { TypedField } from './typed-field.tsx'
 
 interface Props {
@@ -100,7 +100,7 @@ function Check({ step, onChange }: Props): ReactElement | null {
   const end = Math.floor(model.trace.simulatedNs)
   if (!step.needsCheck && step.time <= end) return null
   const event = storedEvent(step)
-  const isLost = event && event.sentence !== eventAt(model, step.time)?.sentence
+  const isLost = event && !fits(event, eventAt(model, step.time))
   const confirm = (): void => onChange(placedAt(step, Math.min(step.time, end), model))
   return (
     <>
