@@ -13,6 +13,7 @@ import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js'
 import type { ScenarioDocument } from '../document/document.ts'
 import {
   formatProblem,
+  isLecture,
   isMakefile,
   isProtocol,
   makefileAmong,
@@ -127,6 +128,10 @@ export function loadFile(
   const text = readText(path)
   const problem = formatProblem(basename(path), text)
   if (problem) throw new BadInput(problem, path)
+  if (isLecture(text))
+    throw new BadInput(
+      `${path} is a lecture, not a scenario. Open it in the page with “Open a lecture file”. To run one of its pages here, copy that page’s link from Share, and give it to --link.`,
+    )
   if (isMakefile(basename(path), text)) {
     const packed = packMakefile(text, diskFolder(dirname(path)), goal, overrides(variables))
     const load = withMakefile(libraryDocument('parallel-make') as ScenarioDocument, packed)

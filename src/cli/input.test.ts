@@ -130,3 +130,10 @@ test('exports leave the result unchanged, and do not overwrite the input', async
   expect((await command('run', '--file', input, '--trace', input)).status).toBe(2)
   expect(readFileSync(input, 'utf8')).toBe(json)
 })
+
+test('a lecture is named as one, with the way to run a page of it', async () => {
+  const lessons = [{ title: 'Commit', link: '#s=1p.two-phase-commit@3!t=0.j5v30p' }]
+  const text = JSON.stringify({ format: 'one-machine-lecture-1', title: 'Mine', lessons })
+  const { status, err } = await command('run', '--file', file('mine.lecture.json', text))
+  expect([status, err]).toEqual([2, expect.stringMatching(/is a lecture, not a scenario.*--link/)])
+})

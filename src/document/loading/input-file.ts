@@ -32,6 +32,8 @@ const EXERCISE_LINE = new RegExp(`\\n${EXERCISE_COMMENT.trim()} ?(.*)\\n?`)
 export const packedExerciseIn = (text: string): string | undefined =>
   EXERCISE_LINE.exec(text)?.[1]?.trim()
 
+export const isLecture = (text: string): boolean => /"format"\s*:\s*"one-machine-lecture/.test(text)
+
 /** The document that a Python file stands for. */
 export const protocolFile = (text: string): { id: string; protocol: string } => ({
   id: 'protocol',

@@ -4,6 +4,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import {
   formatProblem,
+  isLecture,
   isMakefile,
   isProtocol,
   packedExerciseIn,
@@ -29,8 +30,7 @@ export async function openFile(
 ): Promise<void> {
   const problem = formatProblem(input.name, input.text)
   if (problem) store.getState().notify({ sentence: `${input.name} cannot be opened. ${problem}` })
-  else if (/"format"\s*:\s*"one-machine-lecture/.test(input.text))
-    await openLectureFile(store, input)
+  else if (isLecture(input.text)) await openLectureFile(store, input)
   else if (isMakefile(input.name, input.text))
     await openMakefile(store, find, input.name, input.text)
   else if (isProtocol(input.name, input.text) && packedExerciseIn(input.text) !== undefined)
