@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { linesOf } from './rule-lines.ts'
 
 const broken = (text, room) => linesOf([{ text }], room).map(({ from, to }) => text.slice(from, to))
@@ -24,4 +24,12 @@ test.each([
 test('Chinese punctuation stays with its word', () => {
   for (let room = 5; room < 20; room++)
     expect(broken(CHINESE, room).filter((line) => /^[，。）]|（$/.test(line))).toEqual([])
+})
+
+test('Chinese is broken into lines in a browser that cannot find its words', () => {
+  const segmenter = Object.getOwnPropertyDescriptor(Intl, 'Segmenter')
+  onTestFinished(() => Object.defineProperty(Intl, 'Segmenter', segmenter))
+  delete Intl.Segmenter
+  expect(linesOf([{ text: CHINESE }], 8).filter(({ width }) => width > 8)).toEqual([])
+  expect(broken(CHINESE, 8).join('')).toBe(CHINESE)
 })

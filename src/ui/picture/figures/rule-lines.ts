@@ -45,7 +45,8 @@ export function spansOf(pieces: Pieces, { from, to }: Omit<Stretch, 'width'>): S
 function wordStarts(text: string): number[] {
   const bound = figuresIn(text).map((part, i) => (i % 2 === 1 ? part.replaceAll(' ', '_') : part))
   const starts = [0, ...[...bound.join('').matchAll(/ [^ ]/g)].map(({ index }) => index + 1)]
-  if (!UNSPACED.test(text)) return starts
+  // Firefox has no segmenter before version 125. `linesOf` then breaks such text between any two letters.
+  if (!UNSPACED.test(text) || !('Segmenter' in Intl)) return starts
   const words = new Intl.Segmenter('en', { granularity: 'word' }).segment(text)
   for (const { segment, index } of words) {
     const before = text[index - 1] ?? ''
