@@ -1,4 +1,5 @@
 // npm run bench [-- [--write] name …]: runs each bench/<name>.bench.ts. --write puts the results into bench/README.md.
+import './lib/swallowed-options.mjs'
 import { execFileSync, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'

@@ -1,4 +1,5 @@
 // Runs the tests that cover the whole library, for the named scenarios or systems only.
+import './lib/swallowed-options.mjs'
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { ensureInstalled, root, runTool } from './lib/project.mjs'

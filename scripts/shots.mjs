@@ -1,4 +1,5 @@
 // npm run shots -- <scenario id or link> …: see docs/writing-a-system.md.
+import './lib/swallowed-options.mjs'
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'

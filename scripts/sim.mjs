@@ -1,4 +1,5 @@
 // npm run --silent sim -- …: the simulation without a page. Standard output is the command's alone.
+import './lib/swallowed-options.mjs'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'

@@ -1,4 +1,5 @@
 // npm run sweep -- …: every scenario with faults drawn from many seeds.
+import './lib/swallowed-options.mjs'
 import { pathToFileURL } from 'node:url'
 import { bundle, root } from './lib/project.mjs'
 

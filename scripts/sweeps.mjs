@@ -1,4 +1,5 @@
 // npm run sweep:<name> and npm run sentences: runs one of the long searches in src/testing.
+import './lib/swallowed-options.mjs'
 import { pathToFileURL } from 'node:url'
 import { write } from './lib/pages.mjs'
 import { bundle } from './lib/project.mjs'

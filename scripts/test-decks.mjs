@@ -1,4 +1,5 @@
 // npm run test:decks -- [--no-build] [lecture id …]: exports the lectures as PowerPoint decks, and converts them with LibreOffice.
+import './lib/swallowed-options.mjs'
 import { spawnSync } from 'node:child_process'
 import { pathToFileURL } from 'node:url'
 import { build } from 'vite'

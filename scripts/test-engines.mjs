@@ -1,4 +1,5 @@
 // npm run test:engines -- [--no-build] [firefox] [webkit]: see docs/testing.md.
+import './lib/swallowed-options.mjs'
 import { pathToFileURL } from 'node:url'
 import { build } from 'vite'
 import { bundle, root } from './lib/project.mjs'

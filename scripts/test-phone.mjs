@@ -1,4 +1,5 @@
 // npm run test:phone -- [--no-build] [scenario id …]: walks through the lessons in a phone's window; see docs/testing.md.
+import './lib/swallowed-options.mjs'
 import { pathToFileURL } from 'node:url'
 import { chromium } from '@playwright/test'
 import { build, preview } from 'vite'

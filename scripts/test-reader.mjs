@@ -1,4 +1,5 @@
 // npm run test:reader -- [--no-build]: listens to the page with the screen reader Orca; see docs/testing.md.
+import './lib/swallowed-options.mjs'
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

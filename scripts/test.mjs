@@ -1,5 +1,6 @@
 // npm test [-- [--failed | --shard=i/n] stage … [arguments]], and test:slow, test:full and test:changed [-- branch]: see docs/testing.md.
 // The last line is always `N passed, N failed`, unit and browser tests together.
+import './lib/swallowed-options.mjs'
 import { spawn } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'

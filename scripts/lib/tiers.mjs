@@ -45,6 +45,7 @@ export const SLOW = [
   'setup.',
   'share/edited-lesson.',
   'upgrade/editions.',
+  'swallowed-options.',
   'systems/',
   'testing/audit/audit.',
   'testing/curve-sheet/',
