@@ -127,7 +127,7 @@ export function rewordedStep(
   step: StoryStep,
 ): StoryStep {
   const words = wordsOf(part, step.id)
-  const { note: usual, ...captioned } = withCaption(document, step, words)
+  const { note: usual, slider, ...captioned } = withCaption(document, step, words)
   const note = noteOfPage(document, part, step.id, usual)
   const question = words && ownQuestion(words)
   // A step may have its run only through the question that the lecturer's replaces.
@@ -136,6 +136,8 @@ export function rewordedStep(
     ...captioned,
     title: words?.title?.trim() || step.title,
     ...(note && { note }),
+    // A slider prints its run's result, which may be the answer.
+    ...(slider && !question && { slider }),
     ...(question && { ask: question.id, ...(run !== null && { run }) }),
   }
 }

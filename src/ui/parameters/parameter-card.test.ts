@@ -233,17 +233,6 @@ test.each([300, 500])(
   },
 )
 
-test.each([
-  ['protocolMicros', 0],
-  ['overlap', 'off'],
-])('an open question hides the card after a change of %s too', async (key, value) => {
-  const user = await userOf('how-much-of-the-wire', { page: { step: 'overlap', question: 'rate' } })
-  await user.act((s) => s.openCard(key))
-  await user.act((s) => s.setParameter(key, value))
-  expect(experimentHere(user.state())).not.toBeNull()
-  expect(user.text(ParametersPane)).toContain('The result is hidden')
-})
-
 test('an empty Sandbox says that it has nothing to measure', async () => {
   const user = await userOf('whole-system')
   await user.act((s) => s.visit('sandbox'))

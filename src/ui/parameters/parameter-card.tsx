@@ -11,14 +11,13 @@ import { movingFocus } from '../controls/focus.ts'
 import { ShowBoth } from '../experiment/show-both.tsx'
 import { canSweep, sweepQuery } from '../lab/sweep-entry.ts'
 import type { AppState } from '../store/app-state.ts'
-import { userFaults } from '../store/changes/faults.ts'
 import { isBusy } from '../store/changes/other-users.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { experimentHere, placeOf } from '../store/modes/mode.ts'
+import { placeOf } from '../store/modes/mode.ts'
 import { isEmptySandbox } from '../store/modes/operations.ts'
 import { usePlots } from '../store/pictures/use-plots.ts'
 import { sliderQuestionHere } from '../store/story/notes.ts'
-import { questionHere } from '../store/story/questions.ts'
+import { hasOpenQuestion, keepsOwnValues } from '../store/story/questions.ts'
 import { AnnounceText } from '../story/announce.tsx'
 import { useComposedRuns } from '../story/use-composed-runs.ts'
 import {
@@ -47,6 +46,7 @@ import { useCurve } from './use-curve.ts'
 import { Verdicts } from './verdicts.tsx'
 import './parameter-card.css'
 
+const HIDDEN = 'The result is hidden until you have answered the lesson’s question.'
 const BRIEF_RUN = 'in a separate run of twenty seconds, without your actions'
 
 interface Props {
@@ -54,17 +54,10 @@ interface Props {
   readonly parameter: Parameter
 }
 
-/** A new value may turn a question's step into an experiment. Its run “before” is still the one that answers the question. */
-function hasOpenQuestion(state: AppState): boolean {
-  const page = userFaults(state).length > 0 ? undefined : experimentHere(state)?.page
-  const asked = questionHere(state)?.id ?? state.document?.story.find(({ id }) => id === page)?.ask
-  return state.hiddenFrom !== null || (asked !== undefined && !state.answers[asked]?.revealed)
-}
-
 function reasonWithoutCard(state: AppState): string | null {
   if (isBusy(state)) return null
-  if (hasOpenQuestion(state))
-    return 'The result is hidden until you have answered the lesson’s question.'
+  if (keepsOwnValues(state)) return `${HIDDEN} Its picture keeps the lesson’s own values.`
+  if (state.hiddenFrom !== null || hasOpenQuestion(state)) return HIDDEN
   return placeOf(state) === 'sandbox' && isEmptySandbox(state)
     ? 'Do something in the Sandbox first. Its result for each value then appears here.'
     : null

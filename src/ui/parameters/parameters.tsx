@@ -20,13 +20,22 @@ import type { AppState } from '../store/app-state.ts'
 import { beforeValue, startingValue } from '../store/changes/before.ts'
 import { isBusy } from '../store/changes/other-users.ts'
 import { setParameters } from '../store/changes/parameter-actions.ts'
+import { withValues } from '../store/changes/values.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { placeOf } from '../store/modes/mode.ts'
+import { keepsOwnValues } from '../store/story/questions.ts'
 import { NumberLine } from './number-line.tsx'
 import { ParameterCard } from './parameter-card.tsx'
 
+/** Beside an open question, the controls show the values that wait for the following steps. */
+const withWaitingValues = (state: AppState): AppState =>
+  state.inputs && keepsOwnValues(state)
+    ? { ...state, inputs: withValues(state.inputs, state.changes) }
+    : state
+
 /** The starting values of the parameters that the user has changed. */
-function replacedValues(state: AppState): Values {
+function replacedValues(shown: AppState): Values {
+  const state = withWaitingValues(shown)
   if (!state.document) return {}
   return Object.fromEntries(
     applicableParameters(state.document, state.inputs?.parameters)
@@ -52,7 +61,7 @@ export function ParameterValues(): ReactElement {
   const store = useAppStore()
   const document = useApp((s) => s.document)
   const refused = useApp((s) => s.refused)
-  const turned = useApp((s) => s.inputs?.parameters)
+  const turned = useApp(useShallow((s) => withWaitingValues(s).inputs?.parameters))
   const starting = useApp(useShallow(replacedValues))
   const isSandbox = useApp((s) => placeOf(s) === 'sandbox')
   const card = useApp(cardHere)

@@ -8,9 +8,10 @@ import { isByHand } from '../../../trace/calls.ts'
 import { hasOtherUsers } from '../../../trace/other-users.ts'
 import type { ParameterValue } from '../../../trace/run-inputs.ts'
 import type { AppState, Notice, Store } from '../app-state.ts'
+import { bookmarkOf } from '../modes/bookmark.ts'
 import { changeRun } from '../modes/change-run.ts'
 import { resumeStory } from '../modes/experiment.ts'
-import { go } from '../modes/go.ts'
+import { go, returnTo } from '../modes/go.ts'
 import {
   demonstrationBehind,
   type Experiment,
@@ -27,6 +28,7 @@ import { shownState } from '../runs/held.ts'
 import { removedMachineNotice } from '../runs/removed-machine.ts'
 import { afterRun, whenReady } from '../runs/when-ready.ts'
 import { hasStory, showsCode } from '../scenario.ts'
+import { hasOpenQuestion, keepsOwnValues } from '../story/questions.ts'
 import { mainInputs, returnToPage, showStep } from '../story/step-runs.ts'
 import { pageHere, storyOf } from '../story/steps.ts'
 import { beforeValue } from './before.ts'
@@ -72,6 +74,9 @@ export function explainChanges(
 
 export const NOTHING_CHANGED = 'Nothing was changed.'
 
+/** A question about the main run follows the user's values. A run without its event would be explained, with the answer. */
+const ANSWER_FIRST = `The question does not arise with this value, so answer it first. ${NOTHING_CHANGED}`
+
 /** Why the values cannot be set. The simulator accepts a line that names a missing machine, so a session is checked here too. */
 export function obstacleTo(store: StoreApi<Store>, values: Values): Notice | null {
   const state = store.getState()
@@ -94,7 +99,7 @@ function keptAfter(state: AppState, values: Values): Pick<AppState, 'changes' | 
   const own = withoutChanges({ ...state, document, changes: values }, inputs)
   const usual = Object.keys(values).filter((key) => parameterIn(document, own, key) === values[key])
   const [rest, added] = [withoutValues(state, usual), withoutKeys(values, usual)]
-  const isKept = hasStory(state) && !showsCode(state) && !hasTyped(state)
+  const isKept = keepsOwnValues(state) || (hasStory(state) && !showsCode(state) && !hasTyped(state))
   return isKept && Object.keys(added).length > 0 ? withKept({ ...state, ...rest }, added) : rest
 }
 
@@ -143,7 +148,7 @@ export function setParameters(store: StoreApi<Store>, values: Values, arePassing
   const isCorrectedByHand = state.mode.kind === 'draft' && isByHand(inputs.parameters)
   const keepOrder = isByHandHere(state) || isCorrectedByHand ? watchOrder(store) : undefined
   const reportTargets = watchTargets(store)
-  changeRun(store, withValues(inputs, values), {
+  changeRun(store, keepsOwnValues(state) ? inputs : withValues(inputs, values), {
     ...keptAfter(state, values),
     earlierValues: earlierValuesOf(state, arePassing),
     comparison: comparisonAfter(state, values),
@@ -161,9 +166,17 @@ export function setParameters(store: StoreApi<Store>, values: Values, arePassing
   if (waiting.length > 0) return store.setState({ waiting })
   const hasPage = state.named !== null || experiment || page !== undefined
   afterRun(store, () => {
+    if (hasOpenQuestion(state) && lacksStep(store.getState(), page))
+      return returnTo(store, bookmarkOf(state), { notice: { sentence: ANSWER_FIRST } })
     if (hasPage) stayOnPage(store, page, experiment)
     reportTargets()
   })
+}
+
+/** Whether the story has the step, but its events do not happen in the run on screen. */
+function lacksStep(state: AppState, page: string | undefined): boolean {
+  const index = storyOf(state).findIndex(({ id }) => id === page)
+  return index >= 0 && state.refused === null && !state.storySteps[index]
 }
 
 /** A session's work that had finished is shown finished again, so that its new time can be read at once. */

@@ -11,7 +11,7 @@ import { experimentHere, showsOperations } from '../modes/mode.ts'
 import { modeAfter } from '../modes/recognise.ts'
 import { hasStory, showsCode } from '../scenario.ts'
 import { isLessonRun } from '../story/pages.ts'
-import { questionHere } from '../story/questions.ts'
+import { hasOpenQuestion } from '../story/questions.ts'
 import { hasTyped } from './faults.ts'
 import { isBusy } from './other-users.ts'
 import { isSameRun } from './values.ts'
@@ -22,10 +22,7 @@ export const canMap = (state: AppState): boolean =>
 
 /** The map would also give away the answer to an open question. With other users, each of its runs would take seconds. */
 export function offersMap(state: AppState): boolean {
-  const { answers, refused } = state
-  if (!canMap(state) || refused !== null || isBusy(state)) return false
-  const question = questionHere(state)
-  return !question || answers[question.id]?.revealed === true
+  return canMap(state) && state.refused === null && !isBusy(state) && !hasOpenQuestion(state)
 }
 
 /** A link's step, and so its question, is known only when its run has arrived. */

@@ -40,6 +40,19 @@ export function isAtOpenQuestion(state: AppState): boolean {
 
 const isOpen = (answer: Answer | undefined): boolean => !answer?.revealed
 
+/** Whether the step on screen has a question whose answer has never been revealed. */
+export function hasOpenQuestion(state: AppState): boolean {
+  const question = questionHere(state)
+  return question !== null && isOpen(state.answers[question.id])
+}
+
+/**
+ * Whether a changed value must wait for the following steps. The question is about a named run, and the explanation of
+ * any other run would compare the two, as in “172 ms → 197 ms”, where 172 ms is the answer.
+ */
+export const keepsOwnValues = (state: AppState): boolean =>
+  state.named !== null && hasOpenQuestion(state)
+
 /** Whether the user has neither answered the current step's question nor seen its answer. */
 export function awaitsChoice(state: AppState): boolean {
   const question = questionHere(state)
