@@ -125,9 +125,11 @@ function turnEndsValues(store: StoreApi<Store>, turn: Turn): boolean {
     (turn.direction > 0 || movedSlider(state) !== null) && pageToReturnTo(state) === pageHere(state)
   if (!endPassingValues(store)) return false
   if (goesOn)
-    whenReady(store, () =>
-      (isAtTakeaway(store.getState()) ? TAKEAWAY_PAGE : STEPS).turn(store, turn),
-    )
+    whenReady(store, () => {
+      const now = store.getState()
+      const page = isAtTakeaway(now) ? TAKEAWAY_PAGE : answerHere(now) ? ANSWER : STEPS
+      page.turn(store, turn)
+    })
   return true
 }
 

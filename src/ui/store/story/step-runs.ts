@@ -29,10 +29,11 @@ import {
   withValues,
 } from '../changes/values.ts'
 import { resetFor } from '../fields.ts'
+import { showAnswer } from '../modes/answer.ts'
 import { storyInputs } from '../modes/bookmark.ts'
 import { go } from '../modes/go.ts'
 import { answerHere, experimentHere, isAtTakeaway, STORY } from '../modes/mode.ts'
-import { endOf, jump, playTo } from '../playback/lesson-playback.ts'
+import { endOf, finishApproach, jump, playTo } from '../playback/lesson-playback.ts'
 import { isRunComplete } from '../runs/on-screen.ts'
 import { afterRun } from '../runs/when-ready.ts'
 import { hasStory, isOnlyCode, isRound } from '../scenario.ts'
@@ -245,6 +246,15 @@ export function showTakeaway(store: StoreApi<Store>): void {
   })
 }
 
+/** A question that has been revealed is not asked again. An open pane stays, and shows the step behind it. */
+function returnToStep(store: StoreApi<Store>, index: number): void {
+  const state = store.getState()
+  const isRevealed = state.answers[storyOf(state)[index]?.ask ?? '']?.revealed
+  if (!isRevealed || state.pane !== 'story') return showStep(store, index)
+  const moves = [() => showStep(store, index), () => showAnswer(store), () => finishApproach(store)]
+  store.setState(({ waiting }) => ({ waiting: [...moves, ...waiting] }))
+}
+
 /** Shows a step, or the takeaway, once the requested run has arrived. If the values leave the step out, it shows the nearest. */
 export function returnToPage(store: StoreApi<Store>, id: string | undefined): void {
   afterRun(store, () => {
@@ -253,6 +263,6 @@ export function returnToPage(store: StoreApi<Store>, id: string | undefined): vo
     const index = state.document ? stepIndex(state.document, id, parameters) : -1
     if (!hasStory(state) || experimentHere(state)?.explanation === null) return
     if (id === TAKEAWAY) showTakeaway(store)
-    else if (index >= 0 || isComposed(state.document)) showStep(store, Math.max(0, index))
+    else if (index >= 0 || isComposed(state.document)) returnToStep(store, Math.max(0, index))
   })
 }
