@@ -9,13 +9,12 @@ import { ownQuestion, rewordedStep, wordsOf } from '../../../share/lecture-words
 import type { AppState, Caption } from '../app-state.ts'
 import { decodedPart, type InLecture, partHere } from './lecture-part.ts'
 
-/** The store compares steps and questions by identity. */
+/** The store compares steps and questions by identity, so a step must be the same object in the stories of all values. */
 const rewordedStories = cached((part: LecturePart) =>
-  cached((document: ScenarioDocument) =>
-    cached((story: readonly StoryStep[]) =>
-      story.map((step) => rewordedStep(document, part, step)),
-    ),
-  ),
+  cached((document: ScenarioDocument) => {
+    const reworded = cached((step: StoryStep) => rewordedStep(document, part, step))
+    return cached((story: readonly StoryStep[]) => story.map(reworded))
+  }),
 )
 const questionsOf = cached(({ words = [] }: LecturePart) =>
   words.flatMap((each) => ownQuestion(each) ?? []),

@@ -2,7 +2,9 @@
 
 import { compareCursors } from '../../../analysis/cursors.ts'
 import { storyStepAt } from '../../../analysis/story/story-steps.ts'
+import { cached } from '../../../base/cached.ts'
 import type { Prediction, ScenarioDocument, StoryStep } from '../../../document/document.ts'
+import type { Values } from '../../../document/parameters.ts'
 import { activeSteps } from '../../../document/story/active-steps.ts'
 import {
   answerPicture,
@@ -192,10 +194,11 @@ export function pageHere(here: AppState): string | undefined {
 }
 
 const NO_STEPS: readonly StoryStep[] = []
-const storyCache = new WeakMap<
-  ScenarioDocument,
-  { parameters: object | null; story: readonly StoryStep[] }
->()
+const NO_VALUES: Values = {}
+/** While a run is simulated, the held picture and the side column ask in turn, each with its own values. */
+const storyWith = cached((document: ScenarioDocument) =>
+  cached((parameters: Values) => activeSteps(document, parameters)),
+)
 
 /** The steps of the run on screen, indexed like `storySteps`. */
 export function storyOf(
@@ -205,12 +208,8 @@ export function storyOf(
 ): readonly StoryStep[] {
   const { document, run, inputs } = state
   if (!document || !hasStory(state)) return NO_STEPS
-  const parameters = (state.named ? state.main : (run?.inputs ?? inputs))?.parameters ?? null
-  const known = storyCache.get(document)
-  if (known && known.parameters === parameters) return withOwnWords(state, known.story)
-  const story = activeSteps(document, parameters ?? {})
-  storyCache.set(document, { parameters, story })
-  return withOwnWords(state, story)
+  const parameters = (state.named ? state.main : (run?.inputs ?? inputs))?.parameters ?? NO_VALUES
+  return withOwnWords(state, storyWith(document)(parameters))
 }
 
 export function predictionOf(state: AppState, id: string | undefined | null): Prediction | null {
