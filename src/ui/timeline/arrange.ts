@@ -28,7 +28,10 @@ import { sessionRows } from './session-rows.ts'
 export const TITLE = 24
 /** A step often ends just as a transaction's state begins, whose words then need about this many px. */
 const ROOM_FOR_OUTCOME = 150
-/** The names of the rows are not known before the axis is, and leave it about this much of a chart's width. */
+/**
+ * The names of the rows are not known before the axis is, so their width is estimated. The axis gets 864 px of a chart
+ * of 1,000, and 284 of a chart of 400.
+ */
 const axisWidth = (width: number): number => width - Math.min(136, 0.29 * width)
 
 export interface Settings extends Framing {

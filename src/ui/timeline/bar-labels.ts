@@ -31,7 +31,12 @@ function formsAt(bar: Bar, { prefix, time }: Now): readonly string[] {
   return [...forms.map((form) => `${form} · ${left}`), left, ...forms]
 }
 
-/** Writes each label at the start of its bar, and returns the bars that are too short for that. */
+/**
+ * Writes the longest form of each label that fits inside its bar, and returns the bars that are too short for any. A
+ * label stands near the bar’s start unless an arrow or a later bar covers that place.
+ * A label of 60 px in a bar of 208 px may stand 8, 32, 74 or 144 px from the start, and takes the first of these that
+ * is clear.
+ */
 export function labelInside(plot: Plot, bars: readonly Bar[]): Bar[] {
   return bars.filter((bar, i) => {
     const { box, level } = bar
@@ -119,7 +124,11 @@ export function inOrder(marks: readonly Bar[]): Bar[] {
   })
 }
 
-/** Writes a label to the left or right of its bar, within the bar's own height. False if there is no room. */
+/**
+ * Writes a label beside its bar, within the bar’s own height, so that it cannot seem to name the next row. It needs
+ * 8 px more than its width, to stand clear of the next bar: a label of 50 px needs a gap of 61, because it also keeps
+ * 3 px from its own. False if there is no room.
+ */
 function labelInRow(plot: Plot, bar: Bar, row: readonly Bar[]): boolean {
   const { box, matches } = bar
   const { model, show } = plot.moment
@@ -209,6 +218,10 @@ function isOverAnotherBar({ filled }: Plot, { box: own }: Bar, label: Box): bool
   )
 }
 
+/**
+ * Finds a place for a label above or below its bar: centred, or else to the right or left. A label of 60 px for a mark
+ * at 200 px tries the centres 200, 230 and 170.
+ */
 function placeAround(
   plot: Plot,
   bar: Bar,

@@ -43,7 +43,11 @@ export interface Stack {
 
 type InView = Pick<Plot, 'moment' | 'range'>
 
-/** Each span takes the first level that is free when it begins, and a child one below its parent's, which it keeps until that ends. */
+/**
+ * Each span takes the first level that is free when it begins, and a child one below its parent's, which it keeps until
+ * that ends.
+ * So spans from 0 to 5, 2 to 8 and 6 to 9 take the levels 0, 1 and 0.
+ */
 export function levelsInOrder(spans: readonly Span[], most = Number.POSITIVE_INFINITY): number[] {
   const ends: number[] = []
   const byName = new Map<string | undefined, { level: number; end: number }>()
@@ -64,7 +68,11 @@ function declaredStack(track: Track, found: readonly Span[]): Stack {
   return { track, spans: found.map((span, i) => [span, own[i] ?? 0, track]), levels }
 }
 
-/** `extras` are spans of other tracks. They take the levels that the track's own leave free. */
+/**
+ * Puts each span in view on the first level where it overlaps no other. An overlap of up to a 300th of the range is too
+ * short to see: in a range of 300 ms, bars from 0 to 101 ms and from 100 to 200 ms share a level.
+ * `extras` are spans of other tracks. They take the levels that the track’s own leave free.
+ */
 export function stackOf(
   { moment, range }: InView,
   track: Track,
@@ -90,7 +98,10 @@ export function stackOf(
   return { track, spans, levels: levels.length }
 }
 
-/** The height of a column is the share of its time that the spans cover. Any span at all makes it visible. */
+/**
+ * Draws spans as columns of 4 px, whose height is the share of their time that the spans cover. Any span at all makes a
+ * column visible: in a row of 18 px, a disk that is busy half of the time has 9 px, and a single access 6.
+ */
 export function drawHistogram(
   plot: Plot,
   spans: Intervals<Span>,
@@ -140,6 +151,10 @@ export function boxAt({ xOf }: Plot, { box, end }: Bar, now: Now): Box {
   return { ...box, width: Math.max(THINNEST, xOf(end, now) - box.x) }
 }
 
+/**
+ * Divides a bar into its stages if it is at least 150 px wide. In 100 px, “voting” and “committing” would have no room
+ * for their words, so the bar stays whole, and takes the words of its latest stage.
+ */
 function partsOf(
   { moment, xOf, range }: Plot,
   span: Span,

@@ -26,7 +26,11 @@ const kindName = ({ train, label }: Item): string => train ?? label.replace(/ [^
 const shareAnEnd = ({ item: a }: TiedArrow, { item: b }: TiedArrow): boolean =>
   a.node === b.node || a.arrivals.some(({ to }) => b.arrivals.some((each) => each.to === to))
 
-/** Groups neighbouring arrows that have the same label, as `PREPARE × 3`. A few arrows must also share a sender or a receiver. */
+/**
+ * Groups neighbouring arrows that have the same label, so that they share it. Each must leave within 70 px of the one
+ * before: PREPAREs at 0, 40 and 80 px are “PREPARE × 3”, and a fourth at 160 px has its own label.
+ * Among at most 40 arrows, they must also share a sender or a receiver.
+ */
 export function burstsOf({ model, show }: Moment, arrows: readonly TiedArrow[]): TiedArrow[][] {
   const bursts: TiedArrow[][] = []
   const alike = new Map<string, TiedArrow[][]>()

@@ -88,7 +88,10 @@ function withoutPartialNews<T extends PlacedStretch>(stretch: T, i: number, all:
   return isPartial && stretch.lastingWords ? { ...stretch, words: stretch.lastingWords } : stretch
 }
 
-/** Among other groups, a bar whose stretches are all too short for its name is drawn whole, with only that name. */
+/**
+ * Among other groups, a bar whose stretches are all too short for its name is drawn whole, with only that name.
+ * So a job whose three stretches are 20 px each reads “job 2”, and not three blanks.
+ */
 function undivided(
   { name, shortNames = [], isAmongOthers }: DeclaredBar,
   stretches: readonly (Stretch & Span)[],

@@ -88,7 +88,11 @@ function drawProcessors(plot: Plot, rows: readonly Row[], bottom: number): void 
   drawNote(plot, isIdle ? 'No events in this range' : 'The bars show busy processors', bottom)
 }
 
-/** Whether a mark only announces a bar: it has the bar's label, as “log COMMIT” has, or its instant and its colour. */
+/**
+ * Whether a mark only announces a bar, so that one label serves both. It has the bar’s instant and colour, or else its
+ * label: the mark “log COMMIT” announces a write of that name that begins 10 px later and is 20 px long, but not one
+ * that begins 30 px later.
+ */
 function announces(mark: Bar, bar: Bar): boolean {
   const distance = Math.abs(mark.box.x - bar.box.x)
   const isAlike = mark.tone === bar.tone && !['plain', 'muted'].includes(mark.tone)
@@ -104,7 +108,10 @@ function isSaid({ axis, moment: { model } }: Plot, rows: readonly Row[], mark: B
   )
 }
 
-/** A protocol's timers are marks too, unless they would hide the rest. */
+/**
+ * Draws a lane’s marks. A protocol’s timers that fire are marks too, unless they would hide the rest: three timeouts
+ * are marked, but four heartbeat timers are not.
+ */
 function drawMarks(plot: Plot, { node, y, bar }: Row, withNotes: boolean): Bar[] {
   const { model } = plot.moment
   if (!node) return []

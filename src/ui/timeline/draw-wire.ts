@@ -163,7 +163,10 @@ function drawCable(plot: Plot, y: Position): void {
   }
 }
 
-/** Moves rows apart until neighbours are `pitch` from each other, and keeps them above `bottom`. */
+/**
+ * Moves rows apart until neighbours are `pitch` from each other, and keeps them above `bottom`.
+ * With a pitch of 22, rows that belong at 100, 105 and 200 px stand at 100, 122 and 200.
+ */
 function spread(wanted: readonly number[], pitch: number, bottom: number): number[] {
   const order = [...wanted.keys()].sort((a, b) => (wanted[a] ?? 0) - (wanted[b] ?? 0))
   const placed = [...wanted]
@@ -228,7 +231,11 @@ const isOtherFrame = (trace: Trace, level: Level | undefined, entity: number): b
   level?.kind === 'frame' &&
   level.name !== levelName('frame', trace.nameOf(trace.within(entity, EntityType.frame)))
 
-/** In a level, the machines that neither take part nor transmit have no row. */
+/**
+ * In a level, the machines that neither take part nor transmit have no row. A frame among more than eight keeps only
+ * its contenders, and of more than five contenders only those that it collides with.
+ * So if 20 stations contend, and a frame of A collides with B’s and then with C’s, the rows are A, B and C.
+ */
 function hostsOf({ range }: Plot, whole: LessonModel, level?: Level): readonly HostSetup[] {
   const { trace, setup } = whole
   const opens = level ? transmissionsSince(whole, range.from, trace.firstAt(range.to)) : []

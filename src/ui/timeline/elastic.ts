@@ -53,7 +53,11 @@ const roomFor = (label: Label): number =>
 const timeOf = ({ moment, range }: ElasticRun, record: number): number =>
   Math.min(range.to, record < moment.prefix ? moment.model.trace.time(record) : range.to)
 
-/** A message needs room for its label unless its round has had that, as the second PREPARE has. A mark's label reaches to the next mark of its lane. */
+/**
+ * Gives each message and mark the width that its label needs. A label that one of the last six events has had needs
+ * none: of three PREPAREs, the first asks for its label’s width, and the others for an arrow’s 34 px.
+ * A mark asks for half of its label’s width, up to the next mark of its lane.
+ */
 function demandsOfEvents(run: ElasticRun, items: readonly Item[]): Demand[] {
   return items.map((item, i) => {
     const from = timeOf(run, item.at)
@@ -69,7 +73,10 @@ function demandsOfEvents(run: ElasticRun, items: readonly Item[]): Demand[] {
   })
 }
 
-/** A bar needs room for its words. Those among repeats, such as the timer of each retransmission, get none. */
+/**
+ * Gives each bar the width of its words, so that 1 ms of “in doubt” can be read beside a timeout of 400 ms. The bars
+ * among repeats, such as the timer of each retransmission, get none.
+ */
 function demandsOfBars(run: ElasticRun, isAmongRepeats: (at: number) => boolean): Demand[] {
   const { moment, rows, range } = run
   const demand = (at: number, end: number, width: number, isBusy = false): Demand => ({
@@ -100,7 +107,10 @@ function demandsOfBars(run: ElasticRun, isAmongRepeats: (at: number) => boolean)
     .filter(({ from, to }) => from < to)
 }
 
-/** The longest idle gaps that have room for their lengths. Beside a timeout of 400 ms, a pause of 12 ms is not worth naming. */
+/**
+ * Chooses the idle gaps whose lengths the axis names: the longest, one for each 190 px or part of that. A gap of at
+ * most a tenth of the longest is not worth naming, so of 400, 100 and 12 ms, the last is left out.
+ */
 function waitsAmong(
   gaps: readonly TimeRange[],
   demands: readonly Demand[],
@@ -124,7 +134,11 @@ const widthsFor = (demands: readonly Demand[]): ((time: number) => number) =>
     () => 0,
   ).secondsAt
 
-/** However much the events are squeezed, a wait keeps the room for its length, and for the state that it is in, such as “R1 is down”. */
+/**
+ * Keeps 66 px for each wait’s length, or more for a state such as “R1 is down”, however much the events are squeezed.
+ * In a chart of 866 px, one wait leaves 800 for the events. If they ask for 1,600, all will be halved, so the wait asks
+ * for 132.
+ */
 function withRoomForWaits(
   demands: readonly Demand[],
   waits: readonly TimeRange[],
@@ -144,7 +158,12 @@ function withRoomForWaits(
   return widthsFor([...demands, ...kept.map((wait) => ({ ...wait, width: wait.width * squeeze }))])
 }
 
-/** Nobody has composed an experiment's range. If it is too full, as with the 40 broadcasts around a new ring, more counts as a repeat. */
+/**
+ * Finds the repeats, which get no room. An experiment’s range has no author who keeps it short, so ever more counts as
+ * a repeat until the rest fits.
+ * In a chart of 800 px, the events may ask for 1,360. The 40 broadcasts around a new ring ask for more, and so only the
+ * first of each name keeps its room.
+ */
 function repeatsThatFit(
   run: ElasticRun,
   items: readonly Item[],
@@ -164,7 +183,11 @@ function repeatsThatFit(
   return repeats
 }
 
-/** The axis in px from an arbitrary start, or undefined if the range has no messages or too many. */
+/**
+ * The axis in px from an arbitrary start, or undefined if the range has no messages or too many.
+ * Events are 12 px apart, or less if they are closer than the median message takes to cross. With messages of 2 ms, a
+ * gap of 1 ms gets 6 px, and one of more than 20 ms may be a wait.
+ */
 function spread(run: ElasticRun, chartWidth: number): Axis | undefined {
   const { moment, range } = run
   const { trace, unfolded } = moment.model
@@ -205,7 +228,10 @@ function spread(run: ElasticRun, chartWidth: number): Axis | undefined {
   return { place, folds, isElastic: true, events, repeats }
 }
 
-/** The room after the range. A last stretch that is 100 px long already needs only 40 more for “committed at C”. */
+/**
+ * The room after the range, for the words of a state that has just begun. The state and the margin have 140 px
+ * together, so one that is 100 px long gets 40 more for “committed at C”. The margin is at least 36 px.
+ */
 function marginAfter(run: ElasticRun, { place }: Axis): number {
   const widths = run.rows
     .flatMap(({ stack }) => stack?.spans ?? [])

@@ -102,7 +102,11 @@ function withEarlierEvents({ model, step, title }: PictureRun): PictureRun['step
   return { ...step, show: { ...step.show, messagesFrom } }
 }
 
-/** A run may go on after its last frame. The axis doubles once for that, because a longer silence would squeeze the events. */
+/**
+ * A run may go on after its last frame. The axis doubles once for that, because a longer silence would squeeze the
+ * events.
+ * If the last frame ends at 4 s, a cursor at 5 s extends it to 8 s, but one at 9 s does not.
+ */
 function reaching(run: FramedRun, time: number): FramedRun {
   const { frame, cursor, step, model } = run
   if (!frame || time <= cursor.time || time > 2 * frame.to) return run
@@ -110,7 +114,10 @@ function reaching(run: FramedRun, time: number): FramedRun {
   return { ...run, frame: { ...frame, to: to.time }, cursor: to, step: { ...step, to } }
 }
 
-/** The run after Fit run. A step may go on for an hour after `time`, so an axis to scale doubles whenever it is full. */
+/**
+ * The run after Fit run. A step may go on for an hour after `time`, so an axis to scale doubles whenever it is full.
+ * If the step ends at 64 s, a cursor at 5 s has an axis of 8 s, and one at 9 s an axis of 16 s.
+ */
 export function fitted(
   given: FramedRun,
   { isLive, isElastic }: Framing & { readonly isElastic?: boolean },

@@ -19,7 +19,11 @@ interface InView {
   readonly isCompared: boolean
 }
 
-/** The disk accesses of a folded lane's machine, and unless the lane is flat, the timers that lead to its marks. */
+/**
+ * The disk accesses of a folded lane's machine, and unless the lane is flat, the timers that lead to its marks.
+ * A lane thus shows why its machine is silent: 20 ms between PREPARE and YES appear as the bar “log PREPARED”. A disk
+ * with nine or more accesses in view would fill the lane, and shows none.
+ */
 export function extrasOf(
   { moment: { model }, range, isCompared }: InView,
   node: LessonNode,

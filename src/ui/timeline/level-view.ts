@@ -29,7 +29,11 @@ export const levelOf = (run: PictureRun | undefined): Level | undefined =>
 
 export const chartOfLevel = cached((level: Level) => level.chart())
 
-/** The axis of a level that has come as far as `time`. */
+/**
+ * The axis of a level that has come as far as `time`.
+ * It grows in steps, so that it neither moves in every frame nor tells when the level will end. A transaction begins
+ * with 60 ms, and has 90 ms once it passes those, and then 135.
+ */
 export function axisOf(
   model: LessonModel,
   level: Level,
@@ -55,7 +59,10 @@ export function axisOf(
   return { frame: { from, to: length > FIRST_NS[kind] ? Math.min(to, end) : end }, waits }
 }
 
-/** Joins the waits that are closest to each other, until at most `most` remain. */
+/**
+ * Joins the waits that are closest to each other until at most `most` remain, because each fold needs room. With room
+ * for two, 0–10, 11–20 and 50–60 ms become 0–20 and 50–60 ms.
+ */
 export function joinedWaits(waits: readonly TimeRange[], most: number): TimeRange[] {
   const kept = waits
     .slice(1)

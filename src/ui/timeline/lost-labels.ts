@@ -11,7 +11,10 @@ export const isLost = ({ item }: Arrow): boolean => item.arrivals.some(({ lost }
 export const sendersOf = (burst: readonly Arrow[]): string =>
   `${[...new Set(burst.map(({ item }) => item.node.name))].join(', ')}: `
 
-/** Signs that would cover each other are drawn once. */
+/**
+ * Signs that would cover each other are drawn once. Of crosses at 100, 105 and 120 px on one row, the second is left
+ * out, because it is within 12 px of the first.
+ */
 export function withDistinctSigns(failed: readonly Ray[]): Ray[] {
   const kept: Ray[] = []
   const coreOf = ({ tip }: Ray) => boxAround(tip, SIGN_WIDTH * 0.75, 4)

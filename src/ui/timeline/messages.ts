@@ -42,7 +42,11 @@ const NEAR = 16
 /** Magnified this many times, the retransmissions of a wait are far enough apart to be drawn in full. */
 const CLOSE_UP = 3
 
-/** Points on the burst's arrows, in the gaps between rows from the sender onwards. */
+/**
+ * The points on a burst’s arrows where a label would cover no row’s bars, the best first. An arrow that falls by 100 px
+ * offers its middle and the points 21 px above and below that, and then the gaps beside the rows, from the sender
+ * onwards.
+ */
 function anchorsOf(burst: readonly TiedArrow[], rows: readonly Row[]): Point[] {
   const rays = burst.flatMap((arrow) => arrow.rays)
   const samples = [...new Set([rays[rays.length >> 1], rays[0], rays.at(-1)])] as Ray[]
@@ -87,7 +91,11 @@ const bundleAt = ({ arrows }: Plot, [x, y]: Point, reach = BURST_GAP / 2): numbe
 /** Where a label stands at an instant, if it is shown. */
 type LabelPlace = (now: Now) => Box | undefined
 
-/** A label slides along its arrow, behind the head, until it has reached `box`. Meanwhile it gives way to the `earlier` labels. */
+/**
+ * A label slides along its arrow, behind the head, until it has reached `box`. Meanwhile it gives way to the `earlier`
+ * labels.
+ * So PREPARE can be read as soon as it leaves C, although its final place is half-way to P3.
+ */
 function labelPlace(
   plot: Plot,
   burst: readonly TiedArrow[],
@@ -134,7 +142,11 @@ const isOnOtherWorkstation = (
       !burst.some(({ item }) => item.node === node || item.arrivals.some(({ to }) => to === node)),
   )
 
-/** The centres that a label of some width may have. A leader line must not begin inside another label. */
+/**
+ * The centres that a label of some width may have: on its arrow, or 7 px beside the bundle that the arrow is in. If
+ * arrows pass at 100, 110 and 120 px, a label of 60 px for the second may stand at 110, 157 or 63.
+ * A leader line must not begin inside another label.
+ */
 function placesFor(
   plot: Plot,
   burst: readonly TiedArrow[],
@@ -281,7 +293,11 @@ function drawRepeats(plot: Plot, arrows: readonly TiedArrow[]): void {
   for (const arrow of arrows.slice(-MOST_LABELS)) addTarget(plot, arrow)
 }
 
-/** Draws the lines, and returns a function that writes the labels once all lines are drawn. */
+/**
+ * Draws the lines, and returns a function that writes the labels once all lines are drawn.
+ * The more messages there are, the less each gets. 30 arrows are 2 px thick, and have up to 28 labels. 50 are thinner,
+ * and have 8 labels. 100 are faint lines without heads, unless they are highlighted.
+ */
 export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly Row[]): () => void {
   const { sketch, layers, moment, axis, range } = plot
   const isClose = (axis.place(range.to) - axis.place(range.from)) * CLOSE_UP <= 1

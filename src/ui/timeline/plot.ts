@@ -143,7 +143,10 @@ export function drawAxis(
   }
 }
 
-/** Has three digits, or more down to a microsecond: 1.134 s beside 1.135 s. */
+/**
+ * Writes a tick’s time with three digits, or with enough to tell it from its neighbour, down to a microsecond. So
+ * 1,134 ms is “1.13 s” if the next tick is 100 ms away, and “1.134 s” if it is 1 ms away.
+ */
 function tickText(time: number, apart: number): string {
   const [unit, ns] = time >= 1e9 ? ['s', 1e9] : time >= 1e6 ? ['ms', 1e6] : ['µs', 1e3]
   const digits = clamp(
@@ -232,7 +235,10 @@ export const formsOf = ({ label, forms }: Pick<Look, 'label' | 'forms'>): readon
 
 export const HEAD_COST = 3
 
-/** How much of the arrows a box hides. A head counts most, and an arrow of the label's own least: YES would rather lie on its vote than on PREPARE. */
+/**
+ * How much of the arrows a label would hide. A head costs 3, another message’s line 2 and its own line 0.2, so YES
+ * would rather lie on its vote than on PREPARE.
+ */
 export function costOf({ arrows }: Plot, box: Box, own: readonly Point[]): number {
   const covers = ([x, y]: Point, by: number): boolean =>
     x > box.x - by && x < box.x + box.width + by && y > box.y - by && y < box.y + box.height + by
@@ -261,7 +267,11 @@ export function placeLabel(...[plot, look, places]: Parameters<typeof findPlace>
   return box
 }
 
-/** Finds room for the longest possible form of a label. `places` gives its possible centres, the best first. */
+/**
+ * Finds room for the longest possible form of a label. `places` gives its possible centres, the best first.
+ * Each later place costs 0.05 more, and a filled bar under it costs 2. So the fifth place, if it is clear, costs 0.2,
+ * and is preferred to a first one on another message’s line.
+ */
 export function findPlace(
   plot: Plot,
   look: Label,

@@ -31,7 +31,10 @@ function rangeOfFigure(
   return isTimed && figure.from < time ? { from: figure.from, to: time } : undefined
 }
 
-/** A range begins at its first message if only a long silence precedes that, such as 49 ms before a round trip of 2 ms. */
+/**
+ * Begins a range at its first message if more than half of the range is silence before that. Otherwise 49 ms of nothing
+ * would leave a round trip of 2 ms only 4 % of the width.
+ */
 function afterIdleStart({ model }: Moment, { from, to }: TimeRange): TimeRange {
   const { trace, unfolded, events } = model
   const first = unfolded.all[countBefore(unfolded, trace.firstAt(from))]
@@ -42,7 +45,13 @@ function afterIdleStart({ model }: Moment, { from, to }: TimeRange): TimeRange {
   return { from: isIdle ? sent : from, to }
 }
 
-/** `moment` is the step's end. */
+/**
+ * The range that shows what a step is about, where `moment` is the step’s end. The author’s range comes first, and then
+ * that of a figure with a time axis.
+ * Otherwise a step at the 40th event begins 12 events earlier beside a sequence diagram. Beside another figure it shows
+ * the whole run if that is short or over, or else 24 events. It also reaches back to its highlights, and to the
+ * previous step.
+ */
 export function rangeOfStep(moment: Moment, given: PictureStep | undefined): TimeRange {
   const { model, range, highlighted, prefix, time: to } = moment
   const { trace, unfolded, events } = model

@@ -27,7 +27,10 @@ export const LIKENESSES: readonly Likeness[] = [
   (item) => `${nameOf(item)},${item.arrivals.some(({ lost }) => lost)}`,
 ]
 
-/** As a last resort, the many marks “deliver A1”, “deliver B1” and so on are only ticks. A timeout or a failure is never routine. */
+/**
+ * As a last resort, three or more marks with one verb are only ticks, such as “deliver A1”, “deliver B1” and “deliver
+ * C1”. A timeout or a failure is never routine.
+ */
 function routineMarks(items: readonly Item[]): Item[] {
   const marks = items.filter(
     ({ type, tone }) => type === 'mark' && !['timer', 'loss'].includes(tone),
@@ -40,8 +43,11 @@ const isAttempt = ({ dashed, tone, arrivals }: Item): boolean =>
   !!dashed || tone === 'timer' || arrivals.some(({ lost }) => lost)
 
 /**
- * The later rounds of the Diagram's cycles, and further attempts even if they form no cycle: three participants that ask a
- * crashed coordinator each have their own timer. With a `likeness`, every message that is like an earlier one is a repeat too.
+ * Finds the events that need no room of their own. These are the later rounds of the Diagram’s cycles, and further
+ * attempts even if they form no cycle, as when three participants ask a crashed coordinator on their own timers.
+ * If a SEND is lost five times and then arrives, the second to fifth are repeats. The sixth is news, because it ends
+ * otherwise.
+ * With a `likeness`, every message that is like an earlier one is a repeat too.
  */
 export function repeatsAmong(
   { model, show, highlighted }: Moment,
@@ -84,7 +90,10 @@ export function repeatsAmong(
   return new Set([...repeats].map(({ at }) => at).filter((at) => !news.has(at)))
 }
 
-/** The repeats of each new message. A repeat belongs to the latest earlier one that it is most like. */
+/**
+ * The repeats of each new message. A repeat belongs to the latest earlier one that it is most like.
+ * If P1 and then P2 ask DECISION?, a further one of P1 counts for P1’s label, although P2’s is later.
+ */
 export function repeatsOfEach(
   messages: readonly Item[],
   repeats: ReadonlySet<RecordIndex>,

@@ -153,7 +153,11 @@ export function inAuthorsOrder(
   return lanesFirst.length > 0 ? nodes.toSorted((a, b) => placeOf(a) - placeOf(b)) : nodes
 }
 
-/** Idle machines go first if room is short, and the highlighted ones last: of twenty stations, the one that is “sending” stays. */
+/**
+ * Chooses the machines that get a row. All do if each can have 48 px. Otherwise idle machines go first, and highlighted
+ * ones last.
+ * In 300 px, six machines all have rows. Of twenty, of which four send or receive, those four do.
+ */
 function chooseNodes(view: View, height: number): LessonNode[] {
   const { moment, outer: range } = view
   const { model, highlighted, highlights } = moment
@@ -279,7 +283,12 @@ function isHighlighted({ moment }: View, { name, stack }: Unplaced): boolean {
   )
 }
 
-/** The rows may need more than `height`. They then scroll. */
+/**
+ * Chooses the rows above the lanes, and drops those that only repeat the arrows if the lanes would be too close: below
+ * 38 px each for up to eight machines, and below 21 px for more.
+ * So on an axis to scale, five machines keep the Ethernet’s row of 27 px in a height of 217 px, but not in less. The
+ * rows may need more than `height`, and then scroll.
+ */
 export function rowsOf(view: View, top: number, height: number): Row[] {
   const { model } = view.moment
   const { overview, networks, transactions } = runTracks(view.whole)
@@ -340,7 +349,10 @@ export function rowsOf(view: View, top: number, height: number): Row[] {
   return placeRows(all, top, height, TIGHT_PITCH)
 }
 
-/** The lanes share the height that the other rows leave. */
+/**
+ * The lanes share the height that the other rows leave, up to 190 px each. Below a track of 27 px, four lanes in 427 px
+ * have 100 px each. If they would have less than `leastPitch`, they take 21 px each, and scroll.
+ */
 export function placeRows(
   all: readonly Unplaced[],
   top: number,

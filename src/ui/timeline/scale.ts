@@ -35,7 +35,10 @@ export interface Drawn {
   readonly fitsRun?: boolean | undefined
 }
 
-/** Messages, work and timers that fire take time that matters. Of a state such as “crashed”, only the start and the end do. */
+/**
+ * Finds the times that must not be folded: those of messages, work and timers that fire. Of a state, only the start and
+ * the end count, so a machine that is down from 10 to 900 ms leaves the time between free to fold.
+ */
 function busyTimes(
   { moment: { model, prefix }, rows, offset, fitsRun }: Drawn,
   shared: TimeRange,
@@ -85,7 +88,12 @@ function busyTimes(
   ]
 }
 
-/** The gaps that are long beside the rest of the range, and clearly longer than those that stay: of 98, 3 and 2 ms, only the first. */
+/**
+ * Chooses the gaps to fold. The shortest of them must exceed half of what stays unfolded, and 1.5 times the next gap.
+ * A range of 110 ms has gaps of 98, 3 and 2 ms. The first leaves 12 ms, and is folded. The second would leave 9, and
+ * stays.
+ * A fold spares a thirtieth of the rest at each end, here 0.4 ms, so that it touches no event.
+ */
 function longGaps(busy: readonly TimeRange[], range: TimeRange, width: number): TimeRange[] {
   const gaps: TimeRange[] = []
   let reached = range.from
@@ -120,7 +128,10 @@ const hasMessages = (
     MOST_MESSAGES,
   ).some(({ at }) => at < prefix)
 
-/** The stretches in which all the runs are idle, or only wait while that squeezes everything else: 600 ms of retries after a vote of 3 ms. */
+/**
+ * Folds the stretches in which all runs are idle. It also folds those in which they only wait or retry, if that makes
+ * the rest over three times as wide: 600 ms of retries after a vote of 3 ms would leave the vote 4 px of 800.
+ */
 export function foldsOf(runs: readonly Drawn[], range: TimeRange, width: number): Fold[] {
   if (!runs.some((run) => hasMessages(run, range))) return []
   const busy = runs.flatMap((run) => busyTimes(run, range)).sort((a, b) => a.from - b.from)
@@ -142,7 +153,10 @@ export function foldsOf(runs: readonly Drawn[], range: TimeRange, width: number)
   return isTimed && gain(folds) < 2 * SQUEEZE ? [] : folds
 }
 
-/** A range with room at both ends for labels. */
+/**
+ * A range with room for labels at both ends: 3 % of its unfolded time before it, and usually 8 % after it. So 100 to
+ * 200 ms becomes 97 to 208 ms.
+ */
 export function padRange(
   range: TimeRange,
   folds: readonly TimeRange[],
@@ -155,7 +169,12 @@ export function padRange(
   }
 }
 
-/** `range` takes about `width` px. */
+/**
+ * Lays `range` over about `width` px. An idle fold takes 58 px, the waits share 30 % of the width, and the rest is to
+ * scale.
+ * In 800 px, a range of 110 ms with 100 ms folded has 74 px for each other ms if the fold is idle, and 56 px if it is a
+ * wait.
+ */
 export function foldedAxis(range: TimeRange, folds: readonly Fold[], width: number): Axis {
   const waitShare = WAITS_SHARE / folds.filter(({ isWait }) => isWait).length
   const shares = folds.map(({ isWait }) => Math.max(FOLD_WIDTH / width, isWait ? waitShare : 0))

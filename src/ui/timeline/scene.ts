@@ -135,7 +135,10 @@ function labelHighlights(sketch: Sketch, run: PictureRun): Drawing {
   return { width: sketch.width, shapes: sketch.shapes.slice(before), highlights: [], targets: [] }
 }
 
-/** How much the picture is magnified in a box. It leaves room for many machines, or for two runs. */
+/**
+ * How much the picture is magnified in a box, so that its type grows with the screen. Many machines, or two runs, need
+ * more height: in 1,600 × 740 px, one run of three machines is magnified 2 times, and two runs 1.68 times.
+ */
 export function timelineScale(runs: readonly PictureRun[], { width, height }: Size): number {
   // A session's machines share rows before its type shrinks.
   if (levelOf(runs[0]) || isSession(runs)) return clamp(Math.min(width / 950, height / 250), 0.9, 3)
@@ -143,7 +146,11 @@ export function timelineScale(runs: readonly PictureRun[], { width, height }: Si
   return clamp(Math.min(width / 800, height / (isCrowded ? 440 : 370)), 0.9, 3)
 }
 
-/** Returns a function that tells how much Present magnifies the picture: as much as leaves room for labels between the lanes. */
+/**
+ * Returns a function that tells how much Present magnifies the picture: as much as leaves room for labels between the
+ * lanes.
+ * In 1,400 × 600 px, rows that need 400 px are magnified 1.62 times, as usual, and rows that need 300 px 2 times.
+ */
 export function presentedScales(): (
   runs: readonly PictureRun[],
   size: Size,

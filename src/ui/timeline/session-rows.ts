@@ -229,7 +229,11 @@ const FOLD_AGAIN: Unplaced = {
   fold: { id: EVERYTHING, isOpen: true },
 }
 
-/** The rows fill the height exactly. Only those that the user unfolds make the Timeline scroll. */
+/**
+ * The rows fill the height exactly. Only those that the user unfolds make the Timeline scroll.
+ * Machines share rows, one kind after another, until the least heights fit. Each row then gets the same part of what it
+ * lacks to its good height. If the rows need 200 px and should have 300, then in 250 px a row of 14 to 22 px has 18.
+ */
 export function sessionRows(view: View, top: number, height: number): Row[] {
   const folded = { ...view, unfolded: [] }
   const heights = heightsIn(view)

@@ -25,7 +25,11 @@ const withMachineName = (track: Track): Track => ({
   },
 })
 
-/** A bar follows its machine's last one, or takes the level that has been free longest. If none is free, it adds one. */
+/**
+ * A bar follows its machine's last one, or takes the level that has been free longest. If none is free, it adds one.
+ * So if P1 compiles a.c and then b.c while P2 compiles c.c, both bars of P1 lie on one level, and read as one machine’s
+ * work.
+ */
 export function sharedStack(
   { moment: { model }, range }: View,
   members: readonly LessonNode[],

@@ -44,6 +44,10 @@ const namesOf = (names: readonly string[]): string =>
 
 type Burst = [DrawnSignal, ...DrawnSignal[]]
 
+/**
+ * Groups a sender’s equal signals, so that they share a label. Of three DATA frames at 0, 50 and 100 px, the first two
+ * share one, and the third is over 90 px from the first.
+ */
 function burstsOf({ x }: Plot, signals: readonly DrawnSignal[]): Burst[] {
   const bursts: Burst[] = []
   for (const signal of signals) {

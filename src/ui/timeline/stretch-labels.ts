@@ -164,7 +164,10 @@ function join(sketch: Sketch, first: PlacedStretch, second: PlacedStretch): Plac
   }
 }
 
-/** “committed at D” is said once, although each participant that hears of it begins a stretch. */
+/**
+ * Joins neighbouring stretches that would look the same. So “committed at D” is said once, although each participant
+ * that hears of it begins a stretch.
+ */
 function joinAlike(
   sketch: Sketch,
   stretches: readonly PlacedStretch[],

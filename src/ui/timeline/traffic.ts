@@ -20,6 +20,10 @@ const REACH = 22
 const LABEL = 'collision'
 const LABEL_SIZE = 12
 
+/**
+ * Draws a network’s load, and thins out its collisions so that each can be seen and hit. Of collisions at 0, 2, 10 and
+ * 30 px, the second has no triangle, and only the first and the last have a button.
+ */
 export function drawTraffic(plot: Plot, { name, network, y, bar }: Row): void {
   if (!network) return
   const { sketch, layers, past, xOf } = plot

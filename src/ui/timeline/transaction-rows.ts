@@ -30,7 +30,10 @@ function abortsOf({ spans }: Track): Track {
   return trackOf('Aborts', marks.sort(byRecord), ownLook)
 }
 
-/** More than `most` stay in their shared track. A range without any has the outcome of the last one before it. */
+/**
+ * Gives each transaction a row, below its parent’s, so that its states have room for their words: “T1”, “↳ T2” and
+ * “T3”. More than `most` stay in their shared track. A range without any has the outcome of the last one before it.
+ */
 export function transactionRows(
   { model: { trace }, isQuestionOpen }: Moment,
   shared: Track,

@@ -24,7 +24,11 @@ const TICK_DISTANCE = 2.2
 /** In px. Only a strip that has shrunk has closer ticks. */
 const LEAST_TICK_GAP = 52
 
-/** The playhead moves to the right until it is near the edge, and then the strip scrolls, or shrinks after Fit run. */
+/**
+ * The playhead moves to the right until it is near the edge, and then the strip scrolls, or shrinks after Fit run.
+ * In 1,164 px, a strip of varying pace has 44 px for each unit. The playhead stops at 1,100 px, after 25 units, which
+ * leaves 64 px for the label of what has just begun.
+ */
 export function windowAt(
   strip: Strip,
   { readyNs = 0, paceNs }: Partial<SandboxView>,

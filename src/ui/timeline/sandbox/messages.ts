@@ -79,7 +79,10 @@ function raysSoFar(
 const passesThrough = (line: Line, box: Box): boolean =>
   crosses(line, centreOf(box)[1]) && touches(growBox(box, -2), line)
 
-/** A place on a message's longest arrow, once all have ended, if that is flat enough to show on both sides of a label. */
+/**
+ * A place on a message’s longest arrow, once all have ended, if the arrow shows on both sides of a label. For a label
+ * of 50 px, it must be over 100 px wide and 54 px high.
+ */
 function placeOnArrow(rays: readonly Ray[], width: number): Box[] {
   const rise = ({ line: [from, to] }: Ray): number => Math.abs(to[1] - from[1])
   const [from, to] = rays.reduce((a, b) => (rise(b) > rise(a) ? b : a)).line
@@ -89,7 +92,12 @@ function placeOnArrow(rays: readonly Ray[], width: number): Box[] {
     : []
 }
 
-/** A label stands before its arrow, beside the sender's row, or else on it. It gives way only to earlier labels, and so it never moves. */
+/**
+ * A label stands before its arrow, beside the sender's row, or else on it. It gives way only to earlier labels, and so
+ * it never moves.
+ * It is left out if the same words end less than 40 px before its arrow, so PREPAREs that leave 15 px apart have one
+ * label among three.
+ */
 function labelsOf(plot: Plot, arrows: readonly Arrow[], rows: readonly Row[]): Map<Item, Box> {
   const placed: { text: string; box: Box }[] = []
   const boxes = new Map<Item, Box>()

@@ -106,7 +106,10 @@ function rowsOfLane(view: InView, node: LessonNode, unfolded: readonly string[])
   ]
 }
 
-/** If the machines do not all fit, each gets its row when it first takes part. */
+/**
+ * If the machines do not all fit, each gets its row when it first takes part or is struck. A height of 200 px holds
+ * nine rows of 21 px, so of twelve machines only the first has a row from the start.
+ */
 export function nodesAt({ model, prefix }: Moment, height: number): LessonNode[] {
   const all = lanesAt(model, prefix).filter((lane) => !isTrack(lane))
   if (all.length * LEAST_PITCH <= height) return all
@@ -124,6 +127,11 @@ function hasMissed(track: Track, { prefix }: Moment): boolean {
   return !!miss && miss.at < prefix && track.lookOf(miss, prefix).tone === 'loss'
 }
 
+/**
+ * Lays out the rows so that they seldom move while the user works. On kernels, 54 px are kept free for the first two
+ * tracks, such as those of T1 and T2. The network has a row if each machine keeps 34 px, so five machines need 197 px
+ * for it.
+ */
 export function sandboxRows(
   view: InView & Pick<View, 'omitted'>,
   nodes: readonly LessonNode[],

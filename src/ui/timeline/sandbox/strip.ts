@@ -81,8 +81,10 @@ function happeningsOf(model: LessonModel): Happening[] {
 }
 
 /**
- * A new message takes one unit to cross, and any other time is logarithmic since the last event. If `secondNs` pass in each
- * second, the other time is even instead, so that timeouts can be compared.
+ * A new message takes one unit to cross, and any other time is logarithmic since the last event. If `secondNs` pass in
+ * each second, the other time is even instead, so that timeouts can be compared.
+ * After a message of 1 ms, each doubling of a wait takes 0.3 units. So a timeout of 100 ms takes about 2 units, and one
+ * of 10 s about 4.
  */
 function layOut(model: LessonModel, secondNs: number | undefined): Strip {
   const strip: Stretch[] = []
