@@ -9,7 +9,7 @@ import { lecturePart } from '../../share/lecture.ts'
 import { checksumOfPage } from '../../share/lecture-words.ts'
 import { lecturer, startLink } from '../../testing/page/lecturer.ts'
 import { undoChanges } from '../store/changes/parameter-actions.ts'
-import { questionHere } from '../store/story/questions.ts'
+import { isAnswerShown, questionHere } from '../store/story/questions.ts'
 import { pageHere, pictureHere } from '../store/story/steps.ts'
 import { openOwnLecture } from './editing.ts'
 
@@ -90,7 +90,7 @@ test.each([
       await user.act((s) => s.resume())
       await user.act(() => undoChanges(user.store))
       expect([pageHere(user.state()), user.state().changes]).toEqual([page, {}])
-      expect(user.column()).toContain(row.title)
+      expect(user.column()).toContain(isAnswerShown(user.state()) ? QUESTION.because : row.title)
     }
   }
   expect([...reached].sort()).toEqual(['answer', 'question', 'words'])

@@ -157,8 +157,16 @@ test('a point without a tick has no result, which would stand over its neighbour
   expect(texts).toEqual(['10', 'at 10', '104', 'at 104'])
 })
 
+/** An open question would hide the card. */
+async function userAtCard(lesson: string, step: string, key: string) {
+  const user = await userOf(lesson, { page: { step } })
+  await user.act((s) => s.reveal())
+  await user.act((s) => s.openCard(key))
+  return user
+}
+
 async function textOfCard(lesson: string, step: string, key: string, value: string | number) {
-  return cardOf(await userOf(lesson, { page: { step } }), key).textAt(value)
+  return cardOf(await userAtCard(lesson, step, key), key).textAt(value)
 }
 
 test('a ring that holds no election after a crash is not said to lose a message', async () => {
@@ -180,7 +188,7 @@ test('copies that are written at once have no first', async () => {
 })
 
 test('more AFS workstations add to the server’s load', async () => {
-  const user = await userOf('andrew-or-nfs', { page: { step: 'partition' } })
+  const user = await userAtCard('andrew-or-nfs', 'partition', 'loadUnits')
   const card = cardOf(user, 'loadUnits')
   await user.act((s) => s.setParameter('loadUnits', 2))
   expect(user.text(CardContent, { curve: card.curve() })).toMatch(/43 → 86.*still add to its load/s)
