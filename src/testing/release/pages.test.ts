@@ -4,7 +4,6 @@ import { describe, expect, test } from 'vitest'
 import { TAKEAWAY } from '../../document/story/pictures.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { encodeLink } from '../../share/link.ts'
-import { linkFingerprint } from '../../share/same-run.ts'
 import { signLink } from '../../share/signed.ts'
 import { linkOf, readLink } from '../../ui/store/links/link.ts'
 import { experimentHere } from '../../ui/store/modes/mode.ts'
@@ -14,7 +13,7 @@ import { pageKeysOf } from '../../upgrade/released-pages.ts'
 import { sampleOfLessons } from '../harness/sweep-size.ts'
 import { testPage } from '../page/page.ts'
 import { command } from '../runs/command.ts'
-import { RELEASES, writtenBy } from './corpus.ts'
+import { RELEASES, recordsHash, writtenBy } from './corpus.ts'
 import { follow, pagesOf, stateOf } from './page-tests.ts'
 
 /** Links of later releases name their page, so the table ends here. */
@@ -44,7 +43,9 @@ describe('other links', () => {
 
   test('the command line keeps the run of a released link, and runs what a named page shows', async () => {
     for (const { link } of ofRelease('11773b3a', 'lost-reply'))
-      expect(linkFingerprint(await fingerprintOf(link)), link).toBe(stateOf(link).fingerprint)
+      expect(recordsHash(await fingerprintOf(link)), link).toBe(
+        stateOf(link).fingerprint.split('.')[1],
+      )
     // The answers of these lessons lie in the question's own run, in another, and at a threshold.
     for (const id of ['lost-reply', 'ethernet-collision', 'parallel-make'])
       for (const { link, seen } of await pagesOf(libraryDocument(id)))
