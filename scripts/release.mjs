@@ -36,6 +36,8 @@ const entry = await bundleRecorder()
 console.log(`Recording ${version}. This takes some minutes.`)
 const commit = git('rev-parse', '--short=8', 'HEAD')
 await (await import(pathToFileURL(entry).href)).record(commit)
+// The corpus is read when the module loads, so only a second copy of it knows the new folder.
+await (await import(`${pathToFileURL(entry).href}?again`)).recordHighlights()
 const status =
   run(...npmCommand('run', '--silent', 'baseline')) ||
   run(...npmCommand('version', '--no-git-tag-version', 'minor'))

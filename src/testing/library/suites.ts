@@ -8,6 +8,7 @@ import { library } from '../../registry/catalogue.ts'
 import { scenarios } from '../../registry/generated/scenarios.ts'
 import { sampleOfLessons } from '../harness/sweep-size.ts'
 import { testBaseline } from '../release/baseline-tests.ts'
+import { testHighlights } from '../release/highlight-tests.ts'
 import { testPages } from '../release/page-tests.ts'
 import { testSuggestions } from '../release/suggestion-tests.ts'
 import { testTeacherSteps } from '../release/teacher-step-tests.ts'
@@ -61,6 +62,7 @@ const SUITES: readonly Suite[] = [
   testWarnings,
   testBaseline,
   testTeacherSteps,
+  testHighlights,
   testSuggestions,
   testPages,
   testRenderer,

@@ -2,15 +2,19 @@
 import { nowAt } from '../../analysis/lesson/figure.ts'
 import { Highlights } from '../../analysis/lesson/highlights.ts'
 import { stepCursors } from '../../analysis/story/story-steps.ts'
+import { applyAnnotation } from '../../document/annotation/annotation.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { AnnotatedStep, Annotation } from '../../document/schema/annotation-schema.ts'
 import { namedInputs, type Picture } from '../../document/story/pictures.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import type { Cursor } from '../../trace/cursor.ts'
+import type { RunInputs } from '../../trace/run-inputs.ts'
 import { stepOfPicture } from '../../ui/picture/composition.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import type { PictureRun } from '../../ui/picture/moment.ts'
 import { type Panel, sceneOf } from '../../ui/picture/scene.ts'
 import { withChart } from '../../ui/timeline/still-chart.ts'
-import { cachedPlots, cachedTrial } from '../library/cached-runs.ts'
+import { cachedPlots, cachedTrial, cacheForRun } from '../library/cached-runs.ts'
 import type { Trial } from '../runs/trial.ts'
 
 export interface Effects {
@@ -55,6 +59,29 @@ export const withFileFields = (picture: Picture, inFile: Partial<Picture> = {}):
   show: { ...picture.show, ...inFile.show },
 })
 
+/** The lesson that a corpus entry's steps make of a library lesson. */
+export function teachersDocument(
+  lesson: ScenarioDocument,
+  { runs, steps }: RecordedSteps,
+): ScenarioDocument {
+  const annotation = { title: '', takeaway: '', runs, steps: steps.map(({ step }) => step) }
+  const load = applyAnnotation(lesson, annotation)
+  if (!load.ok) throw new Error(load.sentence)
+  const story = load.document.story.map((step, i) => ({
+    ...step,
+    ...withFileFields(step, steps[i].inFile),
+  }))
+  return { ...load.document, story }
+}
+
+/** The fields that decide what a picture shows in its run. Several releases have stored the same ones, with other words. */
+export function pictureKey(picture: Picture): string {
+  const { at, from, historyFrom, tab, figure, figures, highlight, look, show, inside } = picture
+  const ties = picture.ties?.map((tie) => [tie.at, tie.highlight])
+  const range = [at, from, historyFrom]
+  return JSON.stringify([range, tab, figure, figures, highlight, look, show, inside, ties])
+}
+
 /** Draws the steps of a teacher's document. Its runs are the lesson's, so other tests have made them already. */
 export class TeacherPictures {
   private readonly lesson: ScenarioDocument
@@ -65,21 +92,32 @@ export class TeacherPictures {
     this.own = own
   }
 
-  trial({ run }: Picture): Trial {
-    return cachedTrial(this.lesson, run ? namedInputs(this.own, run) : {})
+  inputs({ run }: Picture): Partial<RunInputs> {
+    return run ? namedInputs(this.own, run) : {}
   }
 
-  async draw(picture: Picture): Promise<Drawing> {
-    const model = await loadLessonModel(this.trial(picture))
-    const [cursor] = stepCursors(model.trace, [picture])
-    if (!cursor) throw new Error(`The run ends before ${JSON.stringify(picture.at)}.`)
-    // Without the story, the other steps reserve no room for their machines.
-    const step = stepOfPicture({ ...this.own, story: [] }, picture, model, cursor)
-    const run = { model, cursor, step, plots: cachedPlots(this.lesson, step.figures) }
-    // The page draws a teacher's steps to scale.
-    const drawn =
-      picture.tab === 'timeline' ? withChart(run, picture.tab, { isToScale: true }) : run
-    return { run, panels: sceneOf([drawn], undefined, SIZE) }
+  trial(picture: Picture): Trial {
+    return cachedTrial(this.lesson, this.inputs(picture))
+  }
+
+  /** At its end, or else at the cursor of one of its ties. */
+  draw(picture: Picture, inputs = this.inputs(picture), tied?: Cursor): Promise<Drawing> {
+    const key = JSON.stringify([pictureKey(picture), this.own.view?.figure, tied])
+    return cacheForRun(this.lesson, inputs, key, async () => {
+      const model = await loadLessonModel(cachedTrial(this.lesson, inputs))
+      const [end] = stepCursors(model.trace, [picture])
+      if (!end) throw new Error(`The run ends before ${JSON.stringify(picture.at)}.`)
+      const cursor = tied ?? end
+      // Without the story, the other steps reserve no room for their machines.
+      const step = stepOfPicture({ ...this.own, story: [] }, picture, model, end, cursor)
+      // A saved copy has its lesson's sweeps, which are slow to make.
+      const plots = cachedPlots(libraryDocument(this.lesson.id) ?? this.lesson, step.figures)
+      const run = { model, cursor, step, plots }
+      // The page draws a teacher's steps to scale.
+      const drawn =
+        picture.tab === 'timeline' ? withChart(run, picture.tab, { isToScale: true }) : run
+      return { run, panels: sceneOf([drawn], undefined, SIZE) }
+    })
   }
 
   /** Only the given `fields` are tried, because each costs another picture. */

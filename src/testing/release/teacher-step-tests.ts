@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { applyAnnotation } from '../../document/annotation/annotation.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { Picture } from '../../document/story/pictures.ts'
 import { cacheForRun } from '../library/cached-runs.ts'
@@ -8,7 +7,7 @@ import {
   type Effects,
   type RecordedSteps,
   TeacherPictures,
-  withFileFields,
+  teachersDocument,
 } from './step-effects.ts'
 
 async function lostEffects(
@@ -38,13 +37,11 @@ async function lostEffects(
 
 async function problemsOf(lesson: ScenarioDocument, entry: RecordedSteps): Promise<string[]> {
   const { runs, steps, revision, fingerprints } = entry
-  const annotation = { title: '', takeaway: '', runs, steps: steps.map(({ step }) => step) }
-  const load = applyAnnotation(lesson, annotation)
-  if (!load.ok) return [load.sentence]
-  const pictures = new TeacherPictures(lesson, load.document)
+  const own = teachersDocument(lesson, entry)
+  const pictures = new TeacherPictures(lesson, own)
   const problems: string[] = []
   for (const [i, { step, inFile, effects }] of steps.entries()) {
-    const picture = withFileFields(load.document.story[i], inFile)
+    const picture = own.story[i]
     const { fingerprint } = pictures.trial(picture).summary
     // In a corrected run, the step's time may mean another event. The page says that the lesson was revised.
     const isSameRun = recordsHash(fingerprint) === recordsHash(fingerprints[step.run])

@@ -36,6 +36,8 @@ import { recordTimelines } from './timelines.ts'
 import { recordViews } from './views.ts'
 import { recordWork } from './work.ts'
 
+export { recordHighlights } from './highlights.ts'
+
 const documents = [...library, ...exercises, ...caseStudies]
 const fixture = (name: string): string => `src/testing/fixtures/${name}`
 
