@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { defaultInputs } from '../document/default-inputs.ts'
 import { runScenario } from '../runner/run.ts'
 import { Check } from '../search/check.ts'
-import { exercises as paxosExercises } from '../systems/consensus/scenarios/paxos/exercise.ts'
-import { exercises as cacheExercises } from '../systems/scale/scenarios/global-names/exercise.ts'
+import { exercise as paxos } from '../systems/consensus/scenarios/paxos/exercise.ts'
+import { exercise as cache } from '../systems/scale/scenarios/global-names/exercise.ts'
 import { exercise as teacher } from '../systems/transactions/scenarios/two-phase-commit/exercise.ts'
 import { answers } from '../testing/fixtures/answers/commit-recovery.ts'
 import { applyEdits } from '../testing/fixtures/answers/edits.ts'
@@ -42,7 +42,6 @@ test.each(Object.keys(answers.right).filter((name) => name.includes('backoff')))
 )
 
 test('a backoff by the clock that outlasts the simulator’s limits is too slow, not wrong', () => {
-  const [, cache] = cacheExercises
   const code = applyEdits(cache.protocol, cacheAnswers.patient['queries with a tenfold backoff'])
   const check = checkOf(answerDocument(cache, cache.exercise, code))
   expect(check.scan(LONGEST + 50, LONGEST + 51).hasFailed).toBe(false)
@@ -50,7 +49,6 @@ test('a backoff by the clock that outlasts the simulator’s limits is too slow,
 })
 
 test('a partition that outlasts the usual run still heals, so that a slow answer is not wrong', () => {
-  const [, paxos] = paxosExercises
   const code = applyEdits(paxos.protocol, paxosAnswers.slow['a first ballot after 100 s'])
   const check = checkOf(answerDocument(paxos, paxos.exercise, code))
   expect(check.scan(1070, 1071).hasFailed).toBe(false)

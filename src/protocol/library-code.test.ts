@@ -17,7 +17,7 @@ const textsOf = (pattern) =>
 const lessons = textsOf(/\/protocol\.py$/)
 const caseStudies = textsOf(/case-studies\/.*(?<!-display)\.py$/)
 const displays = textsOf(/display\.py$/)
-const exercises = textsOf(/\/exercise(-\d)?\.py$/)
+const exercises = textsOf(/\/exercise\.py$/)
 
 /** The names of the whole system that a class uses, itself or through the file's functions. */
 function viewsOfHandlers(text) {

@@ -14,6 +14,7 @@ import { otherProgram } from '../document/other-program.ts'
 import type { Challenge } from '../document/schema/challenge-schema.ts'
 import { anchoredProse, type Prose } from '../document/story/lesson-prose.ts'
 import type { Practice } from '../document/story/practice.ts'
+import { RETIRED_EXERCISES } from '../upgrade/exercises/index.ts'
 import { rejectDuplicates } from './duplicates.ts'
 import { caseStudies as studies } from './generated/caseStudies.ts'
 import { glossary as glossaries } from './generated/glossary.ts'
@@ -33,9 +34,10 @@ export const library: readonly ScenarioDocument[] = entries.map(({ document }) =
 /** Documents without a card: runs that published figures ask for, opened from the lab. */
 export const measured: readonly ScenarioDocument[] = MEASURED
 
-export const exercises: readonly ScenarioDocument[] = entries.flatMap(
-  (entry) => entry.exercises ?? [],
-)
+export const exercises: readonly ScenarioDocument[] = [
+  ...entries.flatMap((entry) => entry.exercises ?? []),
+  ...RETIRED_EXERCISES,
+]
 
 /** By the id of their lesson. */
 export const practices: Readonly<Record<string, Practice>> = Object.fromEntries(
@@ -99,9 +101,7 @@ export function badgeOf({
 export const gallery: readonly GalleryEntry[] = entries.map(
   ({ document, exercises: own, practice }) => ({
     ...(own && {
-      exercises: own
-        .filter(({ exercise }) => !exercise?.successor)
-        .map(({ id, revision, title }) => ({ id, revision, title })),
+      exercises: own.map(({ id, revision, title }) => ({ id, revision, title })),
     }),
     id: document.id,
     revision: document.revision,

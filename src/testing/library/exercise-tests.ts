@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { answerDocument, exerciseAssignment } from '../../marking/exercise.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
 import { Check } from '../../search/check.ts'
 import { CHECK_RUNS } from '../../search/results/check.ts'
 import { applyEdits } from '../fixtures/answers/edits.ts'
@@ -43,7 +44,7 @@ export function testExercises(_, { exercises = [] }) {
 
     test('has three right answers, and eight wrong ones or a successor', () => {
       expect(Object.keys(right).length).toBeGreaterThanOrEqual(3)
-      if (successor) expect(exercises.map(({ id }) => id)).toContain(successor)
+      if (successor) expect(libraryDocument(successor)?.exercise).toBeDefined()
       else expect(Object.keys({ ...wrong, ...vacuous }).length).toBeGreaterThanOrEqual(8)
     })
 

@@ -218,7 +218,7 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
   },
   // An audit that shared code with the explainer or the renderer would share their mistakes.
   'testing/audit': { imports: ['trace'], types: ['document', 'analysis', 'experiment', 'ui'] },
-  registry: { imports: [...runner, 'systems'] },
+  registry: { imports: [...runner, 'systems', 'upgrade'] },
   'registry/generated/records': { imports: ['systems/*/records'] },
   'registry/generated/analysis': { imports: ['systems/*/analysis'] },
   'registry/generated/descriptions': { imports: ['systems/*/analysis'] },
@@ -241,6 +241,7 @@ export const NOT_IN_PAGE = [
   'systems/*/model',
   'systems/*/checks',
   'document/bibliography',
+  'upgrade/exercises',
   'registry/catalogue.ts',
   'registry/generated/scenarios.ts',
 ]

@@ -1,13 +1,13 @@
 import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
 import { document } from './document.ts'
-import { exercises } from './exercise.ts'
+import { exercise } from './exercise.ts'
 import { practice } from './practice.ts'
 
 export const entry: LibraryEntry = {
   position: 109,
   lecture: { id: 'consensus', position: 3 },
   document,
-  exercises,
+  exercises: [exercise],
   terms: [
     'Raft',
     'leader election',

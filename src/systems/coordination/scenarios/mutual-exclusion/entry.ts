@@ -1,13 +1,13 @@
 import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
 import { document } from './document.ts'
-import { exercises } from './exercise.ts'
+import { exercise } from './exercise.ts'
 import { practice } from './practice.ts'
 
 export const entry: LibraryEntry = {
   position: 105,
   lecture: { id: 'time', position: 5 },
   document,
-  exercises,
+  exercises: [exercise],
   terms: [
     'distributed mutual exclusion',
     'Ricart-Agrawala',

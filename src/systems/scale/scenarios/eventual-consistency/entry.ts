@@ -1,12 +1,12 @@
 import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
 import { document } from './document.ts'
-import { exercises } from './exercise.ts'
+import { exercise } from './exercise.ts'
 
 export const entry: LibraryEntry = {
   position: 111,
   lecture: { id: 'scale', position: 1 },
   document,
-  exercises,
+  exercises: [exercise],
   terms: [
     'eventual consistency',
     'CRDT',

@@ -1,26 +1,13 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
 import { exerciseDocument } from '../../../../document/protocol.ts'
 import starter from './exercise.py?raw'
-import secondStarter from './exercise-2.py?raw'
-import marking from './exercise-marking.py?raw'
 
-const first = exerciseDocument('repair-counter', {
-  goal: 'The replicas converge, but they lose clicks. Make every click count.',
-  hint: 'One number cannot say whose clicks it includes. Keep a count for each replica.',
-  starter,
-  marking,
-  budget: 500_000,
-  successor: 'repair-counter-2',
-})
-
-const second = exerciseDocument('repair-counter-2', {
+export const exercise: ScenarioDocument = exerciseDocument('repair-counter-2', {
   goal: 'The replicas converge, but they lose additions. Make every addition count. A replica must answer reads at once, its total must never decrease, and it must pass on its news at least every 100 ms.',
   hint: 'One number cannot say whose additions it includes. Keep a count for each replica, and remember that an old message may arrive after a newer one.',
-  starter: secondStarter,
+  starter,
   locked: ['User'],
   budget: 600_000,
   lateCopies: true,
   longOutageMs: 86_400_000,
 })
-
-export const exercises: readonly ScenarioDocument[] = [first, second]
