@@ -45,6 +45,7 @@ export const SLOW = [
   'setup.',
   'share/edited-lesson.',
   'upgrade/editions.',
+  'upgrade/exercises/',
   'swallowed-options.',
   'systems/',
   'testing/audit/audit.',

@@ -15,6 +15,7 @@ import type { Challenge } from '../document/schema/challenge-schema.ts'
 import { anchoredProse, type Prose } from '../document/story/lesson-prose.ts'
 import type { Practice } from '../document/story/practice.ts'
 import { RETIRED_EXERCISES } from '../upgrade/exercises/index.ts'
+import { withFormerPlaces } from '../upgrade/former-places.ts'
 import { rejectDuplicates } from './duplicates.ts'
 import { caseStudies as studies } from './generated/caseStudies.ts'
 import { glossary as glossaries } from './generated/glossary.ts'
@@ -27,6 +28,7 @@ rejectDuplicates('scenario id', scenarios, (own) => own.map(({ document }) => do
 /** In the order of the command line's list. The gallery follows `lectures`. */
 export const entries: readonly LibraryEntry[] = Object.values(scenarios)
   .flat()
+  .map((entry) => ({ ...entry, document: withFormerPlaces(entry.document) }))
   .sort((a, b) => a.position - b.position)
 
 export const library: readonly ScenarioDocument[] = entries.map(({ document }) => document)

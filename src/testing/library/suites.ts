@@ -4,7 +4,7 @@ import { describe } from 'vitest'
 import { TURN } from '../../../scripts/lib/turn.mjs'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { LibraryEntry } from '../../document/library-entry.ts'
-import { library } from '../../registry/catalogue.ts'
+import { entries, library } from '../../registry/catalogue.ts'
 import { scenarios } from '../../registry/generated/scenarios.ts'
 import { sampleOfLessons } from '../harness/sweep-size.ts'
 import { testBaseline } from '../release/baseline-tests.ts'
@@ -115,7 +115,8 @@ const WALKS: readonly Suite[] = [
 ]
 
 export function testSystem(name: string): void {
-  for (const entry of scenarios[name])
+  const ids = scenarios[name].map(({ document }) => document.id)
+  for (const entry of entries.filter(({ document }) => ids.includes(document.id)))
     describe(entry.document.id, () => {
       for (const suite of [...SUITES, ...WALKS]) suite(entry.document, entry)
     })

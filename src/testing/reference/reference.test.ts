@@ -33,7 +33,9 @@ const systems = Object.keys(DEPENDENCIES)
       programs: index('model').programs ?? [],
       checkers: index('checks').checkers ?? [],
       metrics: index('metrics').metrics ?? [],
-      scenarios: entries.filter((entry) => scenariosOf[name]?.includes(entry)),
+      scenarios: entries.filter(({ document }) =>
+        scenariosOf[name]?.some((entry) => entry.document.id === document.id),
+      ),
     }
   })
 

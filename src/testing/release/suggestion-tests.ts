@@ -73,9 +73,10 @@ export function testSuggestions(document: ScenarioDocument): void {
         outcomes,
         runs,
       })
-      expect(lost, 'Keep each suggestion in its run, with its old instant in formerlyAt').toEqual(
-        [],
-      )
+      expect(
+        lost,
+        'Keep each suggestion in its run, with its old instant in upgrade/former-places.ts',
+      ).toEqual([])
     })
   }
 }

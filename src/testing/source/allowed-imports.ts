@@ -242,6 +242,7 @@ export const NOT_IN_PAGE = [
   'systems/*/checks',
   'document/bibliography',
   'upgrade/exercises',
+  'upgrade/former-places.ts',
   'registry/catalogue.ts',
   'registry/generated/scenarios.ts',
 ]

@@ -93,7 +93,6 @@ export const lesson: Lesson = {
       run: 'locks',
       from: UPDATING,
       at: { ms: 685.3 },
-      formerlyAt: [{ kind: 'homeUpdated' }],
       show: UPDATES,
       text: 'Now A and B share an object of three pages. A takes a write lock, to add 1 to a counter in page 0. B wants to add 10, but the object is IN USE. A sends its page back in a PAGE OUT, and C raises the version from v1 to v2.',
       ties: [

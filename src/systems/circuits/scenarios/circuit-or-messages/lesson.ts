@@ -103,7 +103,6 @@ export const lesson: Lesson = {
       run: 'slow-reader',
       from: FULL,
       at: { kind: 'packetIn', entity: 'A.writer/link1/DATA.4' },
-      formerlyAt: [{ kind: 'packetIn', entity: 'A.writer/link1/DATA.6' }],
       assumes: [is('transport', 'circuit')],
       text: 'When B reads the three packets in one larger read, its buffers are free again.\n\nIts WINDOW UPDATE moves the **sliding window** to 4–6, and A sends those. This **flow control** protects a slow reader.',
       note: 'Why allow three packets, and not just one? With a window of one, A would be idle for a round trip after every packet. To keep the network busy, the window must hold what can be sent in one round trip: the **bandwidth-delay product**. At 10 Mb/s and with a round trip of 2 ms, that is 2,500 bytes.',

@@ -7,7 +7,6 @@ import {
 } from '../../../../document/authoring/rule-parts.ts'
 import { fault, is } from '../../../../document/authoring/shorthand.ts'
 import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
-import { handled } from '../../../coordination/scenarios/instants.ts'
 import { DECIDES, IN_TURN, TOGETHER } from './shared.ts'
 
 const ANY_ONE = struck(is('quorum', '1'), 'a majority', 'one acceptor')
@@ -84,25 +83,8 @@ const proposer: Rule[] = [
   ),
   rule('decide', 'Once a majority has answered **ACCEPTED**, decide that value and stop.', {
     evidence: [DECIDES],
-    changes: [ANY_ONE],
     // This variant also weakens the rule before, so it cannot show that this one is needed.
-    formerNeeds: [
-      {
-        seed: IN_TURN,
-        interventions: [fault(0, 'isolate', 'A3,P2')],
-        without: { quorum: '1' },
-        harm: {
-          title: 'Each side of a partition decides its own value',
-          text: 'P2 is cut off with A3, which has never heard of X. One acceptor is enough for P2, so it decides Y after P1 has decided X.',
-          at: BOTH_DECIDE,
-        },
-        otherwise: {
-          title: 'Only the side with a majority decides',
-          text: 'P1 reaches A1 and A2, and decides X. P2 gets only A3’s promise, so it can do nothing but try again.',
-          at: handled('P2', 'promise', 2),
-        },
-      },
-    ],
+    changes: [ANY_ONE],
   }),
   rule('back-off', 'On **NACK**, give up the ballot. Retry after a random wait.', {
     evidence: [decision('gives up ballot *')],

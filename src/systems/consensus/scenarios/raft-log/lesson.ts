@@ -39,7 +39,6 @@ export const lesson: Lesson = {
       run: 'slow',
       from: { ms: 54.8 },
       at: { ms: 58.4 },
-      formerlyAt: [{ ms: 61.5 }],
       ...onStage('write*', 'AppendEntries*', 'OK', 'Reply*'),
       highlight: ['OK', 'Reply*'],
       text: 'S2 has stored the entry, and answers OK. Two servers of three are a majority, so the entry is **committed**, and turns solid. S1 applies it, and replies without waiting for S3. Its next message will tell the followers of the commit.',

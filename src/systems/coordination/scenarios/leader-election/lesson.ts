@@ -112,7 +112,6 @@ export const lesson: Lesson = {
       text: 'In the **ring election** of Chang and Roberts, five running processes form a ring, in any order. P2 sends an ELECTION with its own number. P1 passes on the 2, which is higher than its own. P4 replaces it with 4, P3 passes that on, and P5 replaces it with 5.',
       highlight: ['ELECTION*'],
       suggestions: [{ label: 'Crash P3', action: 'crash', target: 'P3' }],
-      formerlyAt: [handled('P5', 'election')],
       ties: [
         { sentence: 'P2 sends', at: handled('P2', 'silence') },
         { sentence: 'P1 passes', at: handled('P1', 'election') },

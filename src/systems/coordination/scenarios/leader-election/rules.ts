@@ -63,7 +63,6 @@ const bully: Rule[] = [
           title: 'For a moment, all five processes lead',
           text: 'P1 starts an election, and every higher process holds its own. None of them gets an OK, so each of them wins.',
           at: { ms: 37.9 },
-          formerlyAt: { ms: 37 },
           ...FIRST_ELECTION,
           show: { ...show, axis: 'time' },
         },
@@ -118,7 +117,6 @@ const bully: Rule[] = [
           title: 'For a moment, P4 and P5 both lead',
           text: 'P5’s OK is slow, so P4’s ELECTION is answered only after 6 ms. P4 stops waiting after 5 ms and takes P5 for crashed, and both win.',
           at: { ms: 32.9 },
-          formerlyAt: violated('unique'),
           ...TOP_TWO,
         },
         otherwise: {

@@ -76,7 +76,6 @@ export const lesson: Lesson = {
       historyFrom: { ms: 7.5 },
       from: { ms: 10.5 },
       at: { ms: 17 },
-      formerlyAt: [{ ms: 18 }],
       ...HISTORY,
       text: 'When P1 leaves, it sends RELEASE. S sends a GRANT to P3, the first in its queue.\n\nAn entry costs three messages, and the server is a single point of failure.',
       highlight: ['RELEASE', 'GRANT'],
@@ -88,7 +87,6 @@ export const lesson: Lesson = {
       run: 'ring',
       from: { ms: 0 },
       at: { ms: 12 },
-      formerlyAt: [{ ms: 18 }],
       show: { ...HISTORY.show, axis: 'time' },
       text: 'The second algorithm has no server. Four processes pass one **token** around a ring. P1 is idle at first, so it passes the token on at once. Only the token’s holder may enter. When P2 leaves, it passes the token to P3. Waiting processes thus enter in the order of the ring.',
       ties: [
@@ -102,7 +100,6 @@ export const lesson: Lesson = {
       run: 'peers',
       from: { ms: 0 },
       at: { ms: 2.95 },
-      formerlyAt: [{ ms: 2.5 }],
       ...MESSAGES,
       text: 'In the third algorithm, a process needs a reply from **all** the others. We return to three processes. P1 sends a REQUEST with the stamp 1.1: logical time 1, process 1. P2 asks independently, with 1.2. The lower stamp has priority.',
       ties: [

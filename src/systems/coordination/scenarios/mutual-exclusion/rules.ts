@@ -8,9 +8,8 @@ import {
 } from '../../../../document/authoring/rule-parts.ts'
 import { call, fault, is, isNot } from '../../../../document/authoring/shorthand.ts'
 import type { ProtocolRules, Rule, RuleRun } from '../../../../document/schema/rule-schema.ts'
-import { handled } from '../instants.ts'
 import { byHand, delay } from '../practice-parts.ts'
-import { CENTRAL, ONCE, PEERS, RING, TIE } from './shared.ts'
+import { CENTRAL, ONCE, PEERS, RING } from './shared.ts'
 
 const ENTERS = decision('enters')
 const WAITS = decision('waits to enter')
@@ -36,7 +35,6 @@ const BOTH_ASK =
 const P2_WAITS = {
   title: 'P1 enters, and P2 waits',
   ...AFTER_THE_REPLIES,
-  formerlyAt: handled('P2', 'reply'),
 }
 
 function restart(id: string, text: string, run: RuleRun, machine: string): Rule {
@@ -77,22 +75,6 @@ const peer: Rule[] = [
         ...EXCHANGE,
       },
     },
-    formerNeeds: [
-      {
-        ...TIE,
-        without: { bug: 'no-clock' },
-        harm: {
-          title: BOTH_INSIDE,
-          text: 'P1 replies to P2’s REQUEST 1.2, and then asks with the lower stamp 1.1. P2 has entered by the time that this arrives, but it gives way to a lower stamp, and replies.',
-          at: handled('P1', 'reply', 2),
-        },
-        otherwise: {
-          title: 'P2 enters, and P1 waits',
-          text: 'P1 has received the time 1, so it asks with the stamp 2.1. P2 and P3 have lower stamps, and defer their replies.',
-          at: handled('P3', 'request', 2),
-        },
-      },
-    ],
   }),
   rule(
     'request',
@@ -109,7 +91,6 @@ const peer: Rule[] = [
           title: BOTH_INSIDE,
           text: 'P1 and P2 both ask with the stamp 1. Neither stamp is lower, so each replies to the other.',
           ...AFTER_THE_REPLIES,
-          formerlyAt: handled('P2', 'reply', 2),
         },
         otherwise: {
           ...P2_WAITS,
@@ -138,7 +119,6 @@ const peer: Rule[] = [
           text: 'P1 has the lower stamp, but replies to P2’s REQUEST all the same. P3 (not drawn) replies to both, so both enter.',
           highlight: ['P1: REPLY'],
           ...AFTER_THE_REPLIES,
-          formerlyAt: handled('P2', 'reply', 2),
         },
         otherwise: {
           ...P2_WAITS,

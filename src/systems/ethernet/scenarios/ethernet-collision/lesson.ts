@@ -6,7 +6,6 @@ import { notes } from './notes.ts'
 import { rules } from './rules.ts'
 
 const collision = (station: string) => ({ kind: 'collision', entity: `${station}/frame1/try1` })
-const S1_BACKS_OFF = { kind: 'backoffOpen', entity: 'S1/frame1' }
 const CRASH_S2 = {
   label: 'Crash S2 during the collision',
   action: 'crash',
@@ -103,7 +102,6 @@ export const lesson: Lesson = {
       ask: 'fixed-backoff',
       historyFrom: START,
       from: collision('S2'),
-      formerlyAt: [S1_BACKS_OFF],
     }),
     step.withoutButtons('rules', 'The whole protocol', {
       run: 'rules',

@@ -43,7 +43,6 @@ export const lesson: Lesson = {
         { sentence: 'This contention', at: sent(1) },
       ],
       keywords: { collide: 'collision', backoff: '* slot*', contention: 'contention' },
-      formerlyAt: [sent(3)],
     }),
     step('range', 'Backoff adapts to the load', {
       run: 'crowd',

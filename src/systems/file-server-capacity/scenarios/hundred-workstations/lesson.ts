@@ -36,7 +36,6 @@ export const lesson: Lesson = {
       run: 'ten',
       from: { ms: 300 },
       at: { ms: 325 },
-      formerlyAt: [{ ms: 585 }],
       show: ONE_REQUEST,
       text: 'Ten diskless workstations share the file server F1. Each pauses for a **think time** of about a second. Then it sends a READ, and is drawn solid while it waits. If the server’s processor or disk is busy, the request waits in a queue.',
       highlight: ['READ'],
@@ -63,7 +62,6 @@ export const lesson: Lesson = {
       from: { ms: 19000 },
       // At the end of the run, one request is on the cable, where the stage does not show it.
       at: { ms: 19985 },
-      formerlyAt: [END],
       figure: 'utilization',
       slider: { switch: 'workstations', metric: 'responseMs', max: 20 },
       text: 'Ten workstations make about 10 requests a second. Each resource is therefore busy for 10 times its demand in every second: the disk for 190 ms, or 19 %.\n\nThe resource with the largest demand is always the busiest: it is the **bottleneck**.',

@@ -169,7 +169,6 @@ export const lesson: Lesson = {
       show: { ...SAVER, cards: false },
       text: 'F delays writes. It acknowledged the WRITE from S five seconds ago, and the block is still dirty.',
       note: 'S cannot repair this by retransmitting. It has its ACK, so it has no reason to think that anything is wrong. A shorter delay leaves fewer writes at risk, but a crash just after an ACK still loses that write. A program that must not lose its data therefore asks the server to write it to the disk, and waits. In Unix that call is fsync.\n\nAfter the reboot, block 547 is in the cache because F has read it ahead.',
-      formerlyAt: [READ_BACK],
       ask: 'lost',
       suggestions: [{ label: 'Flush within 2 s', set: { delaySeconds: 2 } }],
     }),

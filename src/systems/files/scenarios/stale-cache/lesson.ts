@@ -118,7 +118,6 @@ export const lesson: Lesson = {
 
       from: { ms: 3200 },
       at: { ms: 3899 },
-      formerlyAt: [{ ms: 4900 }],
       show: ALL_LANES,
       onPhone: 'machines',
       text: 'All three workstations now have version 1 and a callback. F is **stateful**: its memory holds a table of these callbacks.',

@@ -124,7 +124,6 @@ export const lesson: Lesson = {
       aliases: ['end-at-home', 'end-unlisted'],
       from: { ms: 940 },
       at: { ms: 1150 },
-      formerlyAt: [{ kind: 'joined', where: { member: 'D.*' } }, { ms: 1210 }],
       show: { lanes: ['A', 'D'], messages: [...PROBING, 'A: in group *'] },
       text: 'We start again, without a list, and A’s group has the identifier 256. During a partition, D happens to pick 256 for its own group, and sends PROBE.',
       note: 'Healing the partition does not repair this, because the kernels never compare their tables. A message to 256 would then reach the members of both groups.\n\nWith k groups out of reach and N possible identifiers, a new group clashes with a probability of about k/N. The model normally has 16,000 identifiers. This run allows only one, to force the clash.',

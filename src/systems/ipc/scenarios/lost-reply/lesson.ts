@@ -74,7 +74,6 @@ export const lesson: Lesson = {
       aliases: ['frames'],
       from: CALLED,
       at: TIMED_OUT,
-      formerlyAt: [LOST],
       text: 'In run 1, S sends its REPLY with the new balance of 105. The reply never reaches A.\n\nIn run 2, the request is lost instead, so the balance is still 100.\n\nA hears nothing in either run, just as if S had crashed. At its timeout, it cannot tell whether S executed the request.',
       note: 'A must do the same in both runs, and also if S has crashed. If it gives up, the request of run 2 is never executed. If it sends the request again, S receives it twice in run 1.\n\nCould acknowledgements make both sides certain? This is the **two generals problem**. Any message between two generals may be lost. Neither may attack alone, and both must attack if nothing is lost. The second general learns of the plan only from a message.\n\nSuppose that a protocol solves this. Of its runs in which both attack, take one with the fewest delivered messages. Now let the last of these be lost, and let nothing arrive later. Its sender sees no difference, and still attacks, so the other general must attack too. But that run has one delivered message fewer, which is a contradiction. So no number of acknowledgements is enough.',
       show: { cards: false },

@@ -37,7 +37,6 @@ export const lesson: Lesson = {
       aliases: ['problem'],
       run: 'remote',
       at: BOTH_WAIT,
-      formerlyAt: [CALLED],
       ...KERNELS,
       text: 'A client and a server share no memory, so they communicate by **message passing**, through their kernels.\n\nThe client passes its request to **Send**. It names the server’s process, not its machine.',
       keywords: { Send: 'Send()' },

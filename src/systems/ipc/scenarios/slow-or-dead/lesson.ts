@@ -93,7 +93,6 @@ export const lesson: Lesson = {
       note: 'Giving up is a decision of A’s alone, and S is not told of it. A could send a message to cancel the job, but that message might be lost, or arrive after the job has taken effect.\n\nThe duplicate filter does not protect a program that simply calls again after the error. The new call has a new sequence number, so S would run the job a second time.',
       show: TO_SCALE,
       ask: 'executed',
-      formerlyAt: [RETURNED],
     }),
     step('pending', 'Heartbeats let a slow call succeed', {
       aliases: ['alive', 'answered-reply-pending', 'answered-probe'],

@@ -128,7 +128,6 @@ export const lesson: Lesson = {
       aliases: ['taken-for-made'],
       from: { ms: 6000 },
       at: { ms: 9890 },
-      formerlyAt: [{ ms: 21_500 }],
       ...SCHEDULE,
       text: 'With four workers again, P2 builds m7.o and then starts on m10.o.',
       note: 'M cannot tell a crashed worker from one that is cut off, so the first attempt may have finished, or may still be running. Repeating it is safe because a compilation reads its sources and replaces its output: two runs leave the same file as one, provided that each replaces it in a single step. A job that appended to a file or sent mail could not simply be run again.',

@@ -70,7 +70,6 @@ export const lesson: Lesson = {
     }),
     step('alias', 'Is it the same as a local call?', {
       at: { kind: 'rpcBegun' },
-      formerlyAt: [UNMARSHALLED],
       text: 'The caller passes x twice. In a local call, a and b are both x, so “b = a − b” sets x to 0.',
       note: 'The procedure swaps without a temporary variable: a = a + b, then b = a − b, then a = a − b. If a and b are one variable, the second assignment subtracts it from itself.\n\nThe stubs work as designed. Copy-restore is sure to behave like passing by reference only if the procedure has no second way to reach the variable, and nobody else uses it during the call.',
       figures: ['procedure', 'comparison'],

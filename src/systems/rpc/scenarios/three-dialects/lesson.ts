@@ -120,7 +120,6 @@ export const lesson: Lesson = {
       text: 'In Birrell and Nelson’s RPC, unlike in V, the server will ask for an acknowledgement if none comes.\n\nThe second CALL proves that the first RESULT arrived, and frees the saved copy.\n\nSo a busy client needs only two packets per call, as in V.',
       show: PAIR,
       suggestions: CEDAR,
-      formerlyAt: [RELEASED],
       ties: [
         { sentence: 'The second', at: FIRST_RELEASED, highlight: ['CALL'] },
         { sentence: 'So a busy', at: SECOND_CALL, highlight: ['B1: Packets'] },

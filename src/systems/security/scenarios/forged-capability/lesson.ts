@@ -55,7 +55,6 @@ export const lesson: Lesson = {
       run: 'checked',
       from: { kind: 'replied', nth: 2 },
       at: { kind: 'sendClose', entity: 'A.*', nth: -1 },
-      formerlyAt: [{ kind: 'capabilityHeld', nth: 2 }],
       assumes: [is('checkField', 'on')],
       text: 'A asks S for a read-only capability, whose check is F(R\u00a0xor\u00a0rights). F is a **one-way function**: it is easy to compute, but too hard to reverse. A gives the new capability to Mallory and B.',
       note: 'The check binds the rights to the secret. Why is R xor rights not enough? Mallory knows her rights, so she could undo the xor, recover R, and build the owner’s capability. F prevents that step backwards. F itself need not be secret: anyone may compute it, but only someone who knows R has the right input.',

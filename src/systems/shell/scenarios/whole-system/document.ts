@@ -168,7 +168,6 @@ export const wholeSystem = scenarioDocument({
     metric('cableBusyPercent', 'Load of the cable', '%'),
   ],
   sessionParameters: { fanOut: 'parallel', dirtyKBps: 80 },
-  formerSessionParameters: [{ fanOut: 'parallel' }],
   sessionCommands: [
     // Without -B, a second press would find nothing to compile.
     { label: 'Run the build', text: 'make -B' },

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { sceneInputs, sceneOfRun } from '../../../../document/story/scenes.ts'
 import { explain } from '../../../../experiment/explain.ts'
 import { sessionBaseline } from '../../../../experiment/session-baseline.ts'
+import { libraryDocument } from '../../../../registry/catalogue.ts'
 import { explainedRun } from '../../../../testing/experiments/experiments.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
 import { CAUSE_RADIUS, placeCauses } from '../../../../ui/picture/cause-places.ts'
@@ -266,7 +267,10 @@ test('the number of a command comes before the message that it causes', async ()
 
 test('a released link to a scene, whose programs dirty no pages, is still that scene', () => {
   const sceneWith = (parameters) =>
-    sceneOfRun(wholeSystem, { ...sceneInputs(wholeSystem, SCENES[0]), parameters })
+    sceneOfRun(libraryDocument(wholeSystem.id), {
+      ...sceneInputs(wholeSystem, SCENES[0]),
+      parameters,
+    })
   expect(sceneWith({ fanOut: 'parallel' })).toEqual(SCENES[0])
   expect(sceneWith({})).toBeUndefined()
 })

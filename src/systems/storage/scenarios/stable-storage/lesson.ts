@@ -64,7 +64,6 @@ export const lesson: Lesson = {
       run: 'in-order',
       from: DOWN,
       at: { ms: 527.5 },
-      formerlyAt: [{ ms: 524 }],
       ...CHART,
       text: 'After a restart, **Cleanup** reads both copies. Disk 1 fails its checksum three times. So Cleanup overwrites it from disk 2. The balance is 100, as if the write had never begun.',
       note: 'Cleanup reads a block several times because a read can fail although the block is sound.\n\nLosing the new value is acceptable here. StablePut had not returned, so nobody was told that the balance was 70. A crash during an atomic write may leave the old value or the new one. Once the write has returned, the new one is certain.',

@@ -36,7 +36,6 @@ export const lesson: Lesson = {
       ...STAGES,
       text: 'A host sends a file. Protocol code prepares packet #1, the network interface copies it, and the wire carries it. Each stage takes 0.8 ms.\n\nOnly then does packet #2 begin, so the wire is mostly idle.\n\nThe file’s **throughput** is a third of the wire’s **bandwidth**.',
       note: 'A packet of 10 KB has 80,000 bits, which take 0.8 ms at 100 Mb/s. That is the wire’s bandwidth, its rate while it is busy. Throughput counts the data delivered over the whole time. Here one packet arrives every 2.4 ms, and 80,000 bits in 2.4 ms are 33 Mb/s. When the stages take turns, the time per packet is the sum of their times.',
-      formerlyAt: [{ ms: 9.6 }],
       ties: [
         { sentence: 'Only then', at: delivered(1) },
         { sentence: 'The file’s', at: delivered(4) },
