@@ -19,6 +19,8 @@ export const LIMITS = {
   horizonNs: 6 * 3600e9,
   sandboxButtons: 3,
   ties: 3,
+  /** The patterns of one picture or tie. */
+  highlights: 16,
   /** Of one role. */
   rules: 24,
   storySteps: 40,

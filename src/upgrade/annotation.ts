@@ -3,6 +3,7 @@ import type { ScenarioDocument } from '../document/document.ts'
 import { type Annotation, annotation } from '../document/schema/annotation-schema.ts'
 import { parseWithSchema } from '../document/schema/parse-with-schema.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
+import { annotationWithCurrentLabels } from './former-labels.ts'
 import { withReleasedRules } from './released-rules.ts'
 import { storedFormat } from './stored-format.ts'
 
@@ -12,9 +13,13 @@ export function upgradeAnnotation(
   inputs: RunInputs,
   own: ScenarioDocument | undefined,
 ): Annotation {
-  const isCurrent = storedFormat(format, 'its steps') >= 2
-  const parsed = parseWithSchema(annotation, stored)
-  if (isCurrent) return parsed
+  const version = storedFormat(format, 'its steps')
+  const parsed = annotationWithCurrentLabels(
+    parseWithSchema(annotation, stored),
+    version,
+    own ?? inputs.scenario,
+  )
+  if (version >= 2) return parsed
   // A scenario in the link has its own rules, whose numbers have not changed.
   return own ? parsed : withReleasedRules(parsed, inputs)
 }

@@ -2,6 +2,7 @@
 import type { ScenarioDocument } from '../document/document.ts'
 import { FORMAT } from '../document/format.ts'
 import { withoutDefects } from './defect-argument.ts'
+import { withCurrentLabels } from './former-labels.ts'
 import { withQuotedEvidence } from './line-evidence.ts'
 import { type Fields, type IgnoredField, withoutRetiredFields } from './retired-fields.ts'
 import { storedFormat } from './stored-format.ts'
@@ -17,8 +18,9 @@ export function upgradeScenario(
   stored: Fields,
   parse: (fields: Fields) => ScenarioDocument,
 ): UpgradedScenario {
-  if (storedFormat(stored.format, 'this file') >= 2) return { document: parse(stored) }
+  const format = storedFormat(stored.format, 'this file')
+  if (format >= 2) return { document: withCurrentLabels(parse(stored), format) }
   const { fields, ignored } = withoutRetiredFields(stored)
   const document = withQuotedEvidence(withoutDefects(parse({ ...fields, format: FORMAT })))
-  return { document, ...(ignored.length > 0 && { ignored }) }
+  return { document: withCurrentLabels(document, format), ...(ignored.length > 0 && { ignored }) }
 }

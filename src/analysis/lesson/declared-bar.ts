@@ -68,8 +68,6 @@ export interface DeclaredBar {
   readonly interruptions?: readonly RecordIndex[] | undefined
   /** What a click selects; by default the entity of the stretch's record. */
   readonly entity?: EntityId | undefined
-  /** Former labels of the whole bar, by which stored steps still find it. */
-  readonly aliases?: readonly string[] | undefined
 }
 
 /** What follows a transaction's name where its outcome has no room. */

@@ -91,7 +91,7 @@ export interface MessageStyle {
   readonly dashed?: boolean
   /** Lets differently labelled messages collapse: `DATA #1` … `DATA #64` become `DATA × 64`. */
   readonly train?: string
-  /** Another name by which steps find it, such as a former label. */
+  /** A more general name by which steps find it too, such as `DATA` for `DATA, wrong address`. */
   readonly alias?: string
   /** Keeps it with its request even if its tone is not `reply`. Reply packets have this by default. */
   readonly isReply?: boolean
@@ -257,7 +257,7 @@ export interface Lesson extends LessonRun {
   summary(sent: When, from: Where, arrivals: readonly Arrival<Where>[], style: SummaryStyle): void
   /** The receiver takes the exchange's message, which may have arrived earlier. A Receive counts by default. */
   taken(at: When, exchange: EntityId, by: Where): void
-  /** `train` is a longer name, which labels its repeats and which a step may use for it. Stored steps may use `alias`. */
+  /** `train` is a longer name, which labels its repeats and which a step may use for it. A step may also call it `alias`. */
   mark(at: When, where: Where, label: string, tone?: Tone, train?: string, alias?: string): void
   /** A bar on a lane. Without an end (undefined or NONE) it lasts until a crash or the end of the run. */
   span(from: When, to: When | undefined, where: Where, label: string, options?: SpanOptions): void

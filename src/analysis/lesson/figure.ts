@@ -93,7 +93,7 @@ export interface GanttBar {
   readonly label: string
   /** What the picture's words call it, if it has no label. */
   readonly name?: string
-  /** A former label, which the highlights of stored lessons may still name. */
+  /** Another name by which steps find it. */
   readonly alias?: string
   readonly tone?: Tone
   /** Two bars that overlap in time share their row: a `strip` runs along the top without its label, `under` it the other. */
@@ -203,7 +203,7 @@ export interface Graph {
   readonly nodes: readonly {
     readonly id: string
     readonly label?: string
-    /** A former label, which the highlights of stored lessons may still name. */
+    /** Another name by which steps find it. */
     readonly alias?: string
     readonly machine?: string
     readonly note?: string

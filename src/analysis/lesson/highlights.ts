@@ -121,7 +121,7 @@ export class Highlights {
     return [...this.of(reason), ...(reason === 'cut off' ? this.of('lost') : [])]
   }
 
-  /** The patterns that match an item's label, or its former one. */
+  /** The patterns that match an item's label, or its alias. */
   ofLabel(item: Item): string[] {
     return [item.label, item.alias ?? ''].flatMap((each) => this.of(each, item.node.name, item))
   }

@@ -105,7 +105,7 @@ export interface Item extends Timed, OfPower {
   /** It is withheld while a question is open. */
   readonly isOutcome?: boolean
   readonly train?: string
-  /** A former label, by which stored steps still find it. */
+  /** Another name by which steps find it. */
   readonly alias?: string
   readonly isReply?: boolean
   /** All the items that this one stands for, if it is a collapsed repeat. */

@@ -39,7 +39,7 @@ export interface Look {
   readonly isState?: boolean
   /** What to write, from the longest form to the shortest. By default they are derived from the label. */
   readonly forms?: readonly string[]
-  /** A former label, by which stored steps still find it. */
+  /** Another name by which steps find it. */
   readonly alias?: string | undefined
   /** Its neighbours look alike, so a label beside it points at it. */
   readonly isPointedAt?: boolean

@@ -180,7 +180,7 @@ export const composition = {
     'What to draw side by side: `sequence`, `topology`, `protocol-rules`, a system’s figure, or `plot:` and the id of a plot.',
   ),
   highlight: optional(
-    list(label, 16),
+    list(label, LIMITS.highlights),
     'The labels to highlight, as they are drawn. `*` matches any text.',
   ),
   show: optional(subject, 'What the picture keeps.'),
@@ -219,7 +219,10 @@ export const onPhone = optional(
 export const tie = objectOf({
   sentence: required(prose, 'The first words of a sentence of the text.'),
   at: required(instant, 'The event at which the sentence appears.'),
-  highlight: optional(list(label, 16), 'The labels to highlight from then until the next tie.'),
+  highlight: optional(
+    list(label, LIMITS.highlights),
+    'The labels to highlight from then until the next tie.',
+  ),
 })
 const voice = {
   ties: optional(

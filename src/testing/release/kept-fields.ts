@@ -1,3 +1,5 @@
+import { withCurrentLabels } from '../../upgrade/former-labels.ts'
+
 /** The fields of a released scenario that src/upgrade leaves as they are. Other tests show that the rest keep their effect. */
 
 const hasLineNumbers = (evidence): boolean => JSON.stringify(evidence).includes('"linesExecuted"')
@@ -11,5 +13,6 @@ export function keptFields({ format, wave, ...document }): object {
   // rules.test.ts
   for (const rule of kept.rules?.roles.flatMap(({ rules }) => rules) ?? [])
     if (hasLineNumbers(rule.evidence)) delete rule.evidence
-  return kept
+  // highlight-tests.ts
+  return withCurrentLabels(kept, format ?? 1)
 }

@@ -3,6 +3,7 @@ import { nowAt } from '../../analysis/lesson/figure.ts'
 import { Highlights } from '../../analysis/lesson/highlights.ts'
 import { stepCursors } from '../../analysis/story/story-steps.ts'
 import { applyAnnotation } from '../../document/annotation/annotation.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { AnnotatedStep, Annotation } from '../../document/schema/annotation-schema.ts'
 import { namedInputs, type Picture } from '../../document/story/pictures.ts'
@@ -14,6 +15,8 @@ import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import type { PictureRun } from '../../ui/picture/moment.ts'
 import { type Panel, sceneOf } from '../../ui/picture/scene.ts'
 import { withChart } from '../../ui/timeline/still-chart.ts'
+import { upgradeAnnotation } from '../../upgrade/annotation.ts'
+import { withCurrentLabels } from '../../upgrade/former-labels.ts'
 import { cachedPlots, cachedTrial, cacheForRun } from '../library/cached-runs.ts'
 import type { Trial } from '../runs/trial.ts'
 
@@ -37,6 +40,8 @@ export interface RecordedStep {
 
 /** An entry of the corpus: a teacher's steps over the runs of one lesson. */
 export interface RecordedSteps {
+  /** As an annotation stores it. */
+  readonly format?: number
   readonly scenario: string
   readonly revision: number
   readonly runs: NonNullable<Annotation['runs']>
@@ -62,14 +67,18 @@ export const withFileFields = (picture: Picture, inFile: Partial<Picture> = {}):
 /** The lesson that a corpus entry's steps make of a library lesson. */
 export function teachersDocument(
   lesson: ScenarioDocument,
-  { runs, steps }: RecordedSteps,
+  { format, runs, steps }: RecordedSteps,
 ): ScenarioDocument {
-  const annotation = { title: '', takeaway: '', runs, steps: steps.map(({ step }) => step) }
-  const load = applyAnnotation(lesson, annotation)
+  const stored = { format, title: '', takeaway: '', runs, steps: steps.map(({ step }) => step) }
+  const load = applyAnnotation(lesson, upgradeAnnotation(stored, defaultInputs(lesson), undefined))
   if (!load.ok) throw new Error(load.sentence)
+  const file = withCurrentLabels(
+    { ...lesson, story: steps.map(({ inFile }) => inFile) },
+    format ?? 1,
+  )
   const story = load.document.story.map((step, i) => ({
     ...step,
-    ...withFileFields(step, steps[i].inFile),
+    ...withFileFields(step, file.story[i]),
   }))
   return { ...load.document, story }
 }

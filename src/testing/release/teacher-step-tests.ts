@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { Picture } from '../../document/story/pictures.ts'
+import { withCurrentLabels } from '../../upgrade/former-labels.ts'
 import { cacheForRun } from '../library/cached-runs.ts'
 import { corpus, findMissing, recordsHash } from './corpus.ts'
 import {
@@ -35,6 +36,19 @@ async function lostEffects(
   return lost
 }
 
+function inCurrentLabels(lesson: ScenarioDocument, effects: Effects, format = 1): Effects {
+  const current = (highlight) =>
+    withCurrentLabels({ ...lesson, story: [{ highlight }] }, format).story[0].highlight.slice(
+      0,
+      highlight.length,
+    )
+  return {
+    ...effects,
+    highlights: current(effects.highlights),
+    messages: current(effects.messages),
+  }
+}
+
 async function problemsOf(lesson: ScenarioDocument, entry: RecordedSteps): Promise<string[]> {
   const { runs, steps, revision, fingerprints } = entry
   const own = teachersDocument(lesson, entry)
@@ -48,7 +62,9 @@ async function problemsOf(lesson: ScenarioDocument, entry: RecordedSteps): Promi
     if (lesson.revision > revision && !isSameRun) continue
     // Several releases have recorded the same step, at different places in their stories.
     const key = JSON.stringify([{ ...picture, id: null, run: runs[step.run] }, effects])
-    const lost = await cacheForRun(lesson, {}, key, () => lostEffects(pictures, picture, effects))
+    const lost = await cacheForRun(lesson, {}, key, () =>
+      lostEffects(pictures, picture, inCurrentLabels(lesson, effects, entry.format)),
+    )
     if (lost.length > 0)
       problems.push(`${lost.join('; ')} in ${JSON.stringify({ ...step, ...inFile })}`)
   }

@@ -166,7 +166,7 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
     imports: ['trace', 'engine', 'document', 'protocol/load', 'python/errors', 'upgrade'],
     packages: ['valibot', 'fflate', 'diff', '@scure/base'],
   },
-  upgrade: { imports: ['trace', 'document', 'share'] },
+  upgrade: { imports: ['trace', 'document', 'share', 'analysis/matching'] },
   marking: {
     imports: [
       'python',

@@ -109,7 +109,7 @@ test('the Diagram’s band has the words of the bar once a crash has cut its pha
 test.each([
   ['two-phase-commit', 'answer to blocking', 'Transaction: T1 at P1, P2, P3 · deciding'],
   ['intentions-list', 'cut', 'T1 · ends in a crash'],
-  ['nested-transactions', 'takeaway', '↳ children: * ends in provisional commit'],
+  ['nested-transactions', 'takeaway', 'Transaction: * ends in provisional commit'],
 ])('a stored step of %s finds a bar by its former words', async (id, name, label) => {
   const slides = await slidesOf(libraryDocument(id))
   const [{ model, step }] = slides.find((slide) => slide.name === name).runs

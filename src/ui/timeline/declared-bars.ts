@@ -19,8 +19,8 @@ import { holds, labelStretches, type PlacedStretch, type Room } from './stretch-
 export const THINNEST = 3
 /** A stretch of this width has room for a label such as “−W3”. */
 const LABELLED = 42
-/** The names of rows by which stored steps know a bar. */
-const FORMER_ROWS = { transaction: ['Transaction', '↳ children'], group: ['Group'] } as const
+/** The Diagram's lanes for these bars, so that `Group: *` highlights the same in both tabs. */
+const LANES = { transaction: 'Transaction', group: 'Group' } as const
 
 type Level = Pick<Box, 'y' | 'height'>
 
@@ -76,9 +76,9 @@ function matchesOf(
   const names = [
     ...words.flatMap((each) => [each, `${bar.name} · ${each}`]),
     ...aliases,
-    ...(isLatest ? [bar.name, ...(bar.aliases ?? [])] : []),
+    ...(isLatest ? [bar.name] : []),
   ]
-  const rows = [owner, ...FORMER_ROWS[bar.kind]]
+  const rows = [owner, LANES[bar.kind]]
   return [...new Set(rows.flatMap((row) => names.flatMap((name) => highlights.of(name, row))))]
 }
 

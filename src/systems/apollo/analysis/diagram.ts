@@ -22,8 +22,7 @@ export function describeLesson(lesson: Lesson): void {
     if (program !== 'object-mapper' || !code) return undefined
     if (request === 'unlock object') return isReply ? null : 'UNLOCK'
     if (code === 'page in') return `PAGE IN #${value}`
-    if (code === 'page out')
-      return { label: `PAGE OUT (v${Math.floor(value / PAGES_MAX)})`, alias: 'PAGE OUT' }
+    if (code === 'page out') return `PAGE OUT (v${Math.floor(value / PAGES_MAX)})`
     if (code === 'try again') return { label: 'IN USE', tone: 'timer' }
     if (code === 'clash') return { label: 'CLASH', tone: 'loss' }
     if (code !== 'ok') return undefined

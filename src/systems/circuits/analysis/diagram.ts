@@ -81,10 +81,8 @@ function addFigures(lesson: Lesson): void {
   }))
   for (const read of reads) {
     const { host, bytes } = read
-    // Stored steps may highlight the former label.
-    const alias = bytes === 1 ? 'reads 1 bytes' : undefined
     const label = `reads ${bytes} ${bytes === 1 ? 'byte' : 'bytes'}`
-    lesson.mark(read, host, label, undefined, `reads ${bytes} B`, alias)
+    lesson.mark(read, host, label, undefined, `reads ${bytes} B`)
   }
   addWindowFigure(lesson, 'link-writer')
 }

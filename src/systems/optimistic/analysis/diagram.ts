@@ -58,8 +58,8 @@ function nameMessages(lesson: Lesson): void {
     if (request === 'test-and-set' && isReply) {
       const clerk = clerks.get(exchange)
       return value === proposed.get(exchange)
-        ? { label: `SET ${clerk}`, alias: 'SET' }
-        : { label: `TAKEN ${clerk}`, alias: 'TAKEN', tone: 'loss' }
+        ? `SET ${clerk}`
+        : { label: `TAKEN ${clerk}`, tone: 'loss' }
     }
     proposed.set(exchange, Number(text))
     if (request === 'test-and-set') {

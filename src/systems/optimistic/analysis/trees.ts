@@ -84,13 +84,10 @@ export function treeGraph(trees: readonly TreeState[], pages: number): Graph {
         const id = `${clerk} ${child}`
         const x = left + share * copied.indexOf(child)
         const label = isLeaf(child) ? rangeName(child) : `index of ${rangeName(child)}`
-        const details = isLeaf(child)
-          ? { note: `${copy.value} sold` }
-          : { alias: `copy of ${rangeName(child)}` }
         nodes.push({
           id,
           label,
-          ...details,
+          ...(isLeaf(child) && { note: `${copy.value} sold` }),
           tone: child === conflict ? 'loss' : 'request',
           at: [x + share / 2, y],
         })

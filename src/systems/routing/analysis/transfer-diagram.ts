@@ -175,7 +175,7 @@ export function describeLesson(lesson: Lesson): void {
     if (type === 'ROUTES') {
       if (!changes.has(entity)) return null
       const offer = routeOf(hostName(trace, from), nowAt(sent, trace.time(sent)))?.distance ?? '∞'
-      return { label: `ROUTES(${offer})`, alias: type, tone: 'group', dashed: false }
+      return { label: `ROUTES(${offer})`, tone: 'group', dashed: false }
     }
     const tone = type === 'RESET' ? 'loss' : type === 'ACCEPT' ? 'reply' : 'request'
     // Only a datagram has a length field.

@@ -45,12 +45,10 @@ export function toneOfReply(packet: Packet): Pick<MessageStyle, 'tone'> {
   return packet.isReply && packet.request === 'get records' ? { tone: 'reply' } : {}
 }
 
-/** Stored steps know every change as a WRITE of its first file, DECISION? as INQUIRE, and all data of a migration as PAGE. */
+/** A step may call any change a WRITE of its first file, and all data of a migration PAGE. */
 export function labelWithAlias(label: string): { label: string; alias?: string } {
   if (label === KERNEL_STATE) return { label, alias: 'PAGE' }
-  const alias = label
-    .replace(/^(?:WRITE|DELETE|CHANGE)\b(.*?)(?: and \d+ more)?$/s, 'WRITE$1')
-    .replace(/^DECISION\?/, 'INQUIRE')
+  const alias = label.replace(/^(?:WRITE|DELETE|CHANGE)\b(.*?)(?: and \d+ more)?$/s, 'WRITE$1')
   return alias === label ? { label } : { label, alias }
 }
 

@@ -2,6 +2,7 @@
 import { pictureOfStep, runId } from '../../../document/annotation/annotated-runs.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
+import { FORMAT } from '../../../document/format.ts'
 import { LIMITS } from '../../../document/limits.ts'
 import {
   type AnnotatedStep,
@@ -204,6 +205,7 @@ async function stepsFor(lesson: ScenarioDocument): Promise<RecordedSteps[]> {
   const entries: RecordedSteps[] = []
   while (steps.length > 0)
     entries.push({
+      format: FORMAT,
       scenario,
       revision,
       runs,

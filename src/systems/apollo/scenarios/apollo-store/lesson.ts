@@ -13,7 +13,7 @@ const UPDATES = {
     'page fault',
     'PAGE IN*',
     'store *',
-    'PAGE OUT',
+    'PAGE OUT *',
     'disk write',
     'error',
   ],
@@ -99,8 +99,8 @@ export const lesson: Lesson = {
         { sentence: 'B wants', at: { ms: 622.9 }, highlight: ['Locks'] },
         { sentence: 'A sends', at: { kind: 'homeUpdated' }, highlight: ['C: Object'] },
       ],
-      keywords: { 'IN USE': 'IN USE', 'PAGE OUT': 'PAGE OUT' },
-      highlight: ['IN USE', 'PAGE OUT'],
+      keywords: { 'IN USE': 'IN USE', 'PAGE OUT': 'PAGE OUT *' },
+      highlight: ['IN USE', 'PAGE OUT *'],
       suggestions: [
         {
           label: 'Crash A while it holds the lock',
@@ -151,7 +151,7 @@ export const lesson: Lesson = {
     step('ask-clash', 'What if nobody locks?', {
       from: UPDATING,
       at: { ms: 660 },
-      show: { messages: ['PAGE IN*', 'load *', 'store *', 'PAGE OUT', 'CLASH'] },
+      show: { messages: ['PAGE IN*', 'load *', 'store *', 'PAGE OUT *', 'CLASH'] },
       text: 'Without locks, A and B both load the counter 0. C stores a page only if it was copied from the object’s current version.',
       note: 'If C accepted B’s page, A’s addition would silently disappear: a **lost update**. The version check turns that into an error that B can see. B can then fetch the new page and add its 10 again. Checking afterwards and retrying is called **optimistic concurrency control**, and it pays when conflicts are rare.',
       highlight: ['load 0'],
