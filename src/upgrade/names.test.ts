@@ -15,6 +15,11 @@ const MIGRATED = [
   /['"]logs['"], ['"]use|\blogs: (true|optional)|step\.(lanes|logs)\b/,
   // Storage
   /['"]own-lecture['"]/,
+  // Labels
+  /\bINQUIRE\b|reads 1 bytes|↳ children|alias: '(PAGE OUT|SET|TAKEN)'|['`]copy of (…|\$\{rangeName)/,
+  // The library's former places, and its retired exercises
+  /\b(formerlyAt|formerNeeds|formerSessionParameters)(: (?!optional\()| \}\))/,
+  /successor: ['"]repair-/,
 ]
 
 const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })
