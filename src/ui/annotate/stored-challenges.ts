@@ -1,5 +1,6 @@
 /** The challenges that a teacher has written in this browser. Each is stored as the link of its draft, whenever it is edited. */
 
+import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../analysis/cursors.ts'
 import { cached } from '../../base/cached.ts'
@@ -8,7 +9,6 @@ import type { Annotation } from '../../document/schema/annotation-schema.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
 import { USUAL_VIEW } from '../../share/state.ts'
 import { withPurpose } from '../../share/students-challenge.ts'
-import { isSame } from '../picture/is-same.ts'
 import type { AppState, Store } from '../store/app-state.ts'
 import '../store/links/own-document.ts'
 import {
@@ -74,7 +74,7 @@ const storedAfter = new WeakMap<Annotation, string | undefined>()
 /** Whether the storage has a version that the draft on screen does not come from, such as another tab's or another computer's. */
 function isOtherVersion(state: AppState, { link }: StoredChallenge): boolean {
   if (state.annotation && storedAfter.get(state.annotation) === link) return false
-  return !isSame(editsIn(link), editsIn(linkOfDraft(state)))
+  return !dequal(editsIn(link), editsIn(linkOfDraft(state)))
 }
 
 function entryOf({ annotation }: AppState): StoredChallenge | null {
@@ -89,7 +89,7 @@ function keep(store: StoreApi<Store>, before: AppState, draft: Annotation): void
   const isCopy = stored !== null && isOtherVersion(before, stored)
   const id = (!isCopy && draft.challenge.id) || newChallengeId()
   const named = { ...draft, challenge: { ...withPurpose(draft.challenge), id } }
-  const annotation = isSame(named, draft) ? draft : named
+  const annotation = dequal(named, draft) ? draft : named
   if (annotation !== store.getState().annotation) store.setState({ annotation })
   const { notice, notify } = store.getState()
   const link = linkOfDraft(store.getState())

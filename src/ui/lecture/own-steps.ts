@@ -1,5 +1,6 @@
 /** Edits a lecturer's own steps as rows, and stores them again in the annotations of their parts' links. */
 
+import { dequal } from 'dequal'
 import { usualRun } from '../../document/annotation/annotated-runs.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { AnnotatedRun, Annotation } from '../../document/schema/annotation-schema.ts'
@@ -8,7 +9,6 @@ import { type OwnStep, ownStepsOf, withSteps } from '../../share/annotated-steps
 import { lecturePart } from '../../share/lecture.ts'
 import { encodeLink } from '../../share/link.ts'
 import type { LinkState } from '../../share/state.ts'
-import { isSame } from '../picture/is-same.ts'
 import { decodedPart } from '../store/story/lecture-part.ts'
 import { haveSameLesson, lessonId, type Row } from './outline.ts'
 import { insertRows, type RowEdit } from './row-edits.ts'
@@ -97,7 +97,7 @@ export const replaceRun = (
   })
 
 const haveSameScenario = (a: Row, b: Row): boolean =>
-  a.step !== undefined && isSame(a.opening?.base?.document, b.opening?.base?.document)
+  a.step !== undefined && dequal(a.opening?.base?.document, b.opening?.base?.document)
 
 /** Whether the steps of `host`'s run show the same in `run`, because that only goes on after them. */
 function fitsRun(rows: readonly Row[], host: Row, run: AnnotatedRun): boolean {
@@ -110,7 +110,7 @@ function fitsRun(rows: readonly Row[], host: Row, run: AnnotatedRun): boolean {
   // The answer to a question, and the second run of a comparison, are played to the end.
   const isCompared = linkOf(host).annotation.steps.some(({ compare }) => compare !== undefined)
   return (
-    isSame([switches, seed, interventions], [run.switches, run.seed, earlier]) &&
+    dequal([switches, seed, interventions], [run.switches, run.seed, earlier]) &&
     later.every(
       ({ time }) => !isCompared && steps.every((step) => !step.question && step.time < time),
     )
@@ -152,7 +152,7 @@ function withLessonStored(rows: readonly Row[], host: Row): readonly Row[] {
     link.annotation,
     its.flatMap(({ step }) => step ?? []),
   )
-  if (isSame(annotation, { ...link.annotation, steps: ownStepsOf(link.annotation) })) return rows
+  if (dequal(annotation, { ...link.annotation, steps: ownStepsOf(link.annotation) })) return rows
   const lesson = [...its.map((_, i) => `step-${i + 1}`), TAKEAWAY]
   return withLink(rows, host, { ...link, annotation }, (row) => {
     const index = its.findIndex(({ key }) => key === row.key)

@@ -1,9 +1,9 @@
 /** Puts an edited version of the lecturer's own steps on screen, without simulating their runs again. */
 
+import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import { stepCursors } from '../../analysis/story/story-steps.ts'
 import type { OwnLecture } from '../../share/lecture.ts'
-import { isSame } from '../picture/is-same.ts'
 import type { AppState, Store } from '../store/app-state.ts'
 import { stepPlaces } from '../store/changes/values.ts'
 import { turnToPage } from '../store/links/lecture.ts'
@@ -14,7 +14,7 @@ import { syncQuestion } from '../store/story/questions.ts'
 import type { Row } from './outline.ts'
 
 export const hasStepsOf = ({ annotation }: AppState, { opening }: Row): boolean =>
-  !opening?.annotation || isSame(annotation, opening.annotation)
+  !opening?.annotation || dequal(annotation, opening.annotation)
 
 function runsIn({ annotation, base }: Partial<Pick<AppState, 'annotation' | 'base'>>): unknown {
   return [base?.document, annotation?.run, annotation?.runs?.map(({ title: _, ...run }) => run)]
@@ -33,7 +33,7 @@ export function replaceSteps(
   const { opening, page } = row
   const before = store.getState()
   const isAtHand = isOnPage(before) && isReady(before) && before.refused === null
-  if (!opening?.annotation || !page || !isAtHand || !isSame(runsIn(before), runsIn(opening)))
+  if (!opening?.annotation || !page || !isAtHand || !dequal(runsIn(before), runsIn(opening)))
     return false
   leaveAnswer(store)
   const state = store.getState()
@@ -45,7 +45,7 @@ export function replaceSteps(
     pinned: Math.min(row.lesson.indexOf(page), document.story.length - 1),
     // An answer belongs to the wording that was asked.
     ...{ answers: {}, openQuestion: null, approach: null, playing: false },
-    ...(!isSame(decidersOf(document), decidersOf(state.document)) && { backgroundResults: {} }),
+    ...(!dequal(decidersOf(document), decidersOf(state.document)) && { backgroundResults: {} }),
     edits: state.edits + 1,
   })
   syncQuestion(store)

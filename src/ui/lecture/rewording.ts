@@ -1,11 +1,11 @@
 /** Turns what a lecturer types into the words that are stored for a page. */
 
+import { dequal } from 'dequal'
 import { type Figures, fillKnownSentences } from '../../analysis/story/placeholders.ts'
 import { asPlainText } from '../../document/annotation/unfinished-steps.ts'
 import { sentencesIn } from '../../document/story/ties.ts'
 import type { PageWords } from '../../share/lecture.ts'
 import { captionOfPassages, checksumOfPage, libraryWords } from '../../share/lecture-words.ts'
-import { isSame } from '../picture/is-same.ts'
 import type { Row } from './outline.ts'
 import type { RowEdit } from './row-edits.ts'
 
@@ -48,7 +48,7 @@ function reworded(row: Row, change: Change): Row {
   const { title, passages, note, question, checksum } = change({ ...usual, page, ...own })
   const judged = {
     ...(title !== undefined && title !== usual.title && { title }),
-    ...(passages && !isSame(passages, usual.passages) && { passages }),
+    ...(passages && !dequal(passages, usual.passages) && { passages }),
     ...(question && { question }),
   }
   const words = {
