@@ -9,7 +9,7 @@ import { readyAt, withBrowser } from './browser.ts'
 import { firstLoadBytes } from './first-load.ts'
 import { linksOf, PAGE, ROUNDS, SLOW_LINE } from './from-link.ts'
 import { baseSite } from './released-site.ts'
-import { limitedRatio, median, row } from './statistics.ts'
+import { detail, limitedRatio, median, releaseRatio, row } from './statistics.ts'
 
 const LESSONS = ['two-phase-commit', 'paxos', 'whole-system']
 const PRACTISED = { id: 'two-phase-commit', revision: 3 }
@@ -36,11 +36,12 @@ export default async function bench(): Promise<void> {
     for (const [lesson, id] of ids.entries()) {
       const both = links.map((own) => own[lesson])
       const [now, before] = await inTurn(browser, both, 'slow')
-      row(`${id} on the slow line`, `${written(now)} (${base.name}: ${written(before)})`)
-      limitedRatio(`${id}: bytes against ${base.name}`, now.bytes / before.bytes, BYTES_LIMIT)
-      limitedRatio(`${id}: time against ${base.name}`, now.ms / before.ms, LIMIT)
+      row(`${id} on the slow line`, written(now))
+      detail(`${id} in ${base.name}`, written(before))
+      releaseRatio(`${id}: bytes against ${base.name}`, now.bytes / before.bytes, BYTES_LIMIT)
+      releaseRatio(`${id}: time against ${base.name}`, now.ms / before.ms, LIMIT)
       const [fast, fastBefore] = await inTurn(browser, both, 'fast')
-      limitedRatio(
+      releaseRatio(
         `${id}: time on a fast line against ${base.name}`,
         fast.ms / fastBefore.ms,
         LIMIT,
@@ -50,8 +51,8 @@ export default async function bench(): Promise<void> {
     for (const line of ['slow', 'fast'] as const) {
       const [now, before] = await inTurn(browser, oldLinks, line)
       const name = `A link of 1.0.0 on the ${line} line`
-      row(name, `${written(now)} (${base.name}: ${written(before)})`)
-      limitedRatio(`${name}: time against ${base.name}`, now.ms / before.ms, OLD_LINK_LIMIT)
+      detail(name, `${written(now)} (${base.name}: ${written(before)})`)
+      releaseRatio(`${name}: time against ${base.name}`, now.ms / before.ms, OLD_LINK_LIMIT)
     }
     const [lesson] = await linksOf(browser, sites[0], [PRACTISED.id])
     const pair = [sites[0] + linkToPractice(PRACTISED), lesson]
