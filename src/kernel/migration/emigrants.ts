@@ -44,7 +44,7 @@ export function manyHaveLeft({ departures }: Kernel): boolean {
 /** While the kernel asks, `waiting` holds what to do when it has finished. */
 const search = (): { waiting: (() => void)[] | null } => ({ waiting: null })
 
-/** One bit for each number of the machine's range whose emigrant has not answered. */
+/** One bit for each number of the machine's range whose emigrant has not answered: 0b101 for the first and the third. */
 function unheardSince(kernel: Kernel, sinceNs: number): number {
   const unheard = [...kernel.emigrants].filter(([, heardNs]) => heardNs < sinceNs)
   return unheard.reduce((bits, [number]) => bits | (1 << (number - firstGuestOf(kernel))), 0) >>> 0
@@ -73,10 +73,11 @@ export function askForEmigrants(kernel: Kernel, asker: Process, then: () => void
     }
     transmit(kernel, {
       type: 'WHERE',
-      sequence: unheard,
+      sequence: 0,
       from: kernel.server,
       to: NO_PROCESS,
       argument: firstGuestOf(kernel),
+      wantedGuests: unheard,
       message: null,
       exchange,
       address: network.preset.broadcast,
@@ -107,7 +108,7 @@ export function onWhere(kernel: Kernel, packet: Packet, frame: Frame): void {
     ({ logicalHost, elsewhere }) =>
       !elsewhere &&
       isInRange(packet.argument, logicalHost) &&
-      (packet.sequence >>> (logicalHost - packet.argument)) & 1,
+      (packet.wantedGuests >>> (logicalHost - packet.argument)) & 1,
   )
   if (guests.length === 0) return ignore(kernel, frame, IgnoreReason.notMine)
   for (const { logicalHost } of guests)

@@ -29,6 +29,8 @@ export interface Packet {
   readonly to: Pid
   /** Depends on the type: the logical id in GETPID, the reason in NACK, the new receiver in FORWARD. */
   readonly argument: number
+  /** In WHERE, a bit for each guest that is asked for, from the logical host in `argument` on. */
+  readonly wantedGuests: number
   readonly message: Message | null
   readonly carried: Carried | null
   /** This frame's fragment of a datagram. */
@@ -119,7 +121,8 @@ export function encodeFrame(
   view.setUint8(head, PacketType[packet.type])
   view.setUint8(head + 1, flagsOf(packet))
   view.setUint16(head + 2, packet.boot)
-  view.setUint32(head + 4, packet.sequence)
+  // WHERE has no sequence number, and carries its bits in that place.
+  view.setUint32(head + 4, packet.type === 'WHERE' ? packet.wantedGuests : packet.sequence)
   view.setUint32(head + 8, packet.from)
   view.setUint32(head + 12, packet.to)
   view.setUint32(head + 16, packet.argument)

@@ -26,6 +26,7 @@ export interface Outgoing {
   readonly from: Pid
   readonly to: Pid
   readonly argument?: number
+  readonly wantedGuests?: number
   readonly boundTo?: number
   readonly message: Message | null
   readonly carried?: Carried
@@ -81,6 +82,7 @@ function handOver({ kernel, out, bytes }: { kernel: Kernel; out: Outgoing; bytes
     from: out.from,
     to: out.to,
     argument: out.argument ?? 0,
+    wantedGuests: out.wantedGuests ?? 0,
     message: out.message,
     carried: out.carried ?? null,
     part: out.part ?? null,
