@@ -41,13 +41,19 @@ const LINKS = { name: 'reverse-path', document: libraryDocument('reverse-path') 
 describe.each([...USERS_WORK, LINKS])('just before an arrival in $name', ({ document }) => {
   test('a fault changes no earlier event', async () => {
     const { arrivals, strike } = await trialsOf(document)
-    for (const action of ['isolate', 'crash', 'reboot']) {
-      const differences = await strike(arrivals[0], action, arrivals[0].node)
-      expect(
-        differences.filter(({ afterNs }) => afterNs < 0),
-        action,
-      ).toEqual([])
-    }
+    // The later two have earlier events that could change, such as a message that still waits.
+    const struck = new Set([arrivals[0], arrivals[arrivals.length >> 1], arrivals.at(-1)])
+    expect(struck.size).toBeGreaterThan(1)
+    for (const arrival of struck)
+      for (const action of ['isolate', 'crash', 'reboot']) {
+        const differences = await strike(arrival, action, arrival.node)
+        const fault = `${action} before ${arrival.label} reaches ${arrival.node.name}`
+        if (action === 'crash') expect(differences, fault).not.toEqual([])
+        expect(
+          differences.filter(({ afterNs }) => afterNs < 0),
+          fault,
+        ).toEqual([])
+      }
   })
 })
 
