@@ -11,7 +11,7 @@ import type { Delivery, Message } from './network.ts'
 
 export class ForgottenTimeout extends FaultChooser implements Listener {
   private readonly victim = this.plan.pick(this.powers.victims.reboot)
-  /** The victim gets so many more messages in time. */
+  /** How many more messages reach the victim without delay, before the rest are held back. */
   private timely = this.plan.pick([0, 0, 1, 2])
   private isOver = false
   private readonly outage: Intervention[] = []

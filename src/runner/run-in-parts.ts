@@ -325,7 +325,10 @@ function isSame(
   )
 }
 
-/** What companions gave, the last few of them: all runs of a sweep are held against the same one. */
+/**
+ * The metrics of the latest companion runs. A companion is the run by which a `pair` metric divides, such as the build on
+ * one processor for a speed-up. All points of a sweep over the processors have the same one, which is simulated once.
+ */
 const companions = new LruCache<string, RunSummary['metrics'] | null>(8)
 
 /** Null where it cannot be run: a fault may strike a machine that it does not have. */
