@@ -1,7 +1,5 @@
 /** Maps simulated time to seconds of watching, and back. Every pace is built with it. */
-import { distinctAscending } from '../../base/arithmetic.ts'
-import { groupBy } from '../../base/group-by.ts'
-import { countWhile } from '../../base/search.ts'
+import { stretchedScale } from '../../base/stretched-scale.ts'
 
 export interface TimeMap {
   secondsAt(ns: number): number
@@ -17,18 +15,6 @@ export interface Stretch {
   readonly seconds: number
 }
 
-/** Interpolates between two ascending lists of equal length, and stays at their ends. */
-function along(from: readonly number[], to: readonly number[], value: number): number {
-  const passed = Math.max(
-    1,
-    countWhile(from, (each) => each <= value),
-  )
-  const [left, right] = [from[passed - 1] as number, from[passed]]
-  const base = to[passed - 1] as number
-  if (right === undefined || value <= left) return base
-  return base + (((to[passed] as number) - base) * (value - left)) / (right - left)
-}
-
 /**
  * The slowest stretch sets the pace while it lasts. The time outside all stretches consists of waits, each of which ends
  * at the next stretch or at the next of `marks`.
@@ -38,20 +24,6 @@ export function timeMapOf(
   stretches: readonly Stretch[],
   waitSeconds: (ns: number, from: number) => number,
 ): TimeMap {
-  const times = distinctAscending([...marks, ...stretches.flatMap(({ from, to }) => [from, to])])
-  const starting = groupBy(stretches, ({ from }) => from)
-  const seconds = [0]
-  let current: Stretch[] = []
-  for (const [i, from] of times.slice(0, -1).entries()) {
-    const ns = (times[i + 1] as number) - from
-    current = [...current, ...(starting.get(from) ?? [])].filter(({ to }) => to > from)
-    const shares = current.map((each) => (each.seconds * ns) / (each.to - each.from))
-    const taken = shares.length > 0 ? Math.max(...shares) : waitSeconds(ns, from)
-    seconds.push((seconds[i] as number) + taken)
-  }
-  return {
-    changesNs: times,
-    secondsAt: (ns) => along(times, seconds, ns),
-    timeAt: (second) => along(seconds, times, second),
-  }
+  const scale = stretchedScale(marks, stretches, ({ seconds }) => seconds, waitSeconds)
+  return { changesNs: scale.changes, secondsAt: scale.placeOf, timeAt: scale.timeAt }
 }

@@ -3,11 +3,11 @@ import { scaleLinear } from 'd3-scale'
 import type { Item } from '../../analysis/lesson/model.ts'
 import { isStep } from '../../analysis/lesson/picture-mode.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
-import { timeMapOf } from '../../analysis/sandbox/time-map.ts'
 import { type Axis, withInverse } from '../../analysis/timeline/axis.ts'
 import { spansIn, type TimeRange, untilNext } from '../../analysis/timeline/track.ts'
 import { distinctAscending, sum } from '../../base/arithmetic.ts'
 import { countWhile } from '../../base/search.ts'
+import { stretchedScale } from '../../base/stretched-scale.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
 import type { Moment } from '../picture/moment.ts'
 import { LONG } from '../picture/sequence/timing.ts'
@@ -126,13 +126,14 @@ function waitsAmong(
     .sort((a, b) => a.from - b.from)
 }
 
-/** Where each instant lies if every demand is met. */
+/** Where each instant lies, in px, if every demand is met. */
 const widthsFor = (demands: readonly Demand[]): ((time: number) => number) =>
-  timeMapOf(
+  stretchedScale(
     [],
-    demands.map(({ from, to, width }) => ({ from, to, seconds: width })),
+    demands,
+    ({ width }) => width,
     () => 0,
-  ).secondsAt
+  ).placeOf
 
 /**
  * Keeps 66 px for each wait’s length, or more for a state such as “R1 is down”, however much the events are squeezed.
