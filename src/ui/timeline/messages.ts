@@ -295,8 +295,8 @@ function drawRepeats(plot: Plot, arrows: readonly TiedArrow[]): void {
 
 /**
  * Draws the lines, and returns a function that writes the labels once all lines are drawn.
- * The more messages there are, the less each gets. 30 arrows are 2 px thick, and have up to 28 labels. 50 are thinner,
- * and have 8 labels. 100 are faint lines without heads, unless they are highlighted.
+ * The more messages there are, the less each gets. 25 arrows are 2 px thick, and may all have labels. 50 are thinner,
+ * and only 8 of their bursts have labels. 100 are faint lines without heads, unless they are highlighted.
  */
 export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly Row[]): () => void {
   const { sketch, layers, moment, axis, range } = plot

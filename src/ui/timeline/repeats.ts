@@ -1,4 +1,5 @@
 /** Finds the messages and marks that only repeat earlier ones in view. They get no room, and the first one's label counts them. */
+import { messageName, verbOfMark } from '../../analysis/lesson/label-names.ts'
 import type { Item } from '../../analysis/lesson/model.ts'
 import { foldRepeats } from '../../analysis/lesson/repeats.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -17,14 +18,11 @@ const routeOf: Likeness = ({ node, arrivals }) =>
 /** A retransmission that gets through is not of the same kind as those that were lost. */
 const kindOf: Likeness = (item) => `${item.train ?? item.label},${routeOf(item)}`
 
-/** `DATA #2 A1` and `DATA(3)` are both `DATA`. */
-const nameOf: Likeness = ({ label }) => label.replace(/^([A-Z][A-Z?_ -]*[A-Z?])[ (].*/, '$1')
-
 /** Ever looser: R2's `DATA B2` is like its own `DATA B1`, and then also like R3's `DATA C1`. */
 export const LIKENESSES: readonly Likeness[] = [
   kindOf,
-  (item) => `${nameOf(item)},${routeOf(item)}`,
-  (item) => `${nameOf(item)},${item.arrivals.some(({ lost }) => lost)}`,
+  (item) => `${messageName(item)},${routeOf(item)}`,
+  (item) => `${messageName(item)},${item.arrivals.some(({ lost }) => lost)}`,
 ]
 
 /**
@@ -35,7 +33,7 @@ function routineMarks(items: readonly Item[]): Item[] {
   const marks = items.filter(
     ({ type, tone }) => type === 'mark' && !['timer', 'loss'].includes(tone),
   )
-  const byVerb = groupBy(marks, ({ label }) => /[a-z]+/.exec(label)?.[0])
+  const byVerb = groupBy(marks, verbOfMark)
   return [...byVerb.values()].filter(({ length }) => length >= FEWEST_ATTEMPTS).flat()
 }
 
