@@ -13,7 +13,7 @@ import { at, typed } from '../src/testing/shell/session.ts'
 import type { Chunk } from '../src/trace/record.ts'
 import type { Intervention, RunInputs } from '../src/trace/run-inputs.ts'
 import { loadLessonModel } from '../src/ui/picture/load-model.ts'
-import { AHEAD_NS, BEHIND_NS } from '../src/ui/store/runs/busy-window.ts'
+import { AHEAD_NS, BEHIND_NS } from '../src/ui/store/runs/other-users-window.ts'
 import { runViewOf } from '../src/ui/store/runs/run-view.ts'
 import { goal, limitedRatio, median, row, usedBytes } from './statistics.ts'
 

@@ -4,7 +4,7 @@ import { Button } from '../controls/button.tsx'
 import { isNarrowWindow } from '../controls/use-narrow.ts'
 import type { AppState } from '../store/app-state.ts'
 import { canCompareValue, comparisonsHere } from '../store/changes/before.ts'
-import { isBusy } from '../store/changes/other-users.ts'
+import { isAmongOtherUsers } from '../store/changes/other-users.ts'
 import { useApp } from '../store/context.ts'
 import { scrollToPicture } from '../story/page-scrolling.ts'
 
@@ -21,7 +21,7 @@ export function ShowBoth({ parameter: key, look = 'line' }: Props): ReactElement
   const compare = useApp((s) => s.compare)
   const isShown = useApp((s) => isComparing(s, key))
   const hasChange = useApp((s) => Boolean(key ? canCompareValue(s, key) : comparisonsHere(s)[0]))
-  if (useApp(isBusy) || (!isShown && !hasChange)) return null
+  if (useApp(isAmongOtherUsers) || (!isShown && !hasChange)) return null
   const show = ({ currentTarget }: MouseEvent): void => {
     compare(key ? { kind: 'value', key } : undefined)
     if (isNarrowWindow()) scrollToPicture(currentTarget)

@@ -11,7 +11,7 @@ import { movingFocus } from '../controls/focus.ts'
 import { ShowBoth } from '../experiment/show-both.tsx'
 import { canSweep, sweepQuery } from '../lab/sweep-entry.ts'
 import type { AppState } from '../store/app-state.ts'
-import { isBusy } from '../store/changes/other-users.ts'
+import { isAmongOtherUsers } from '../store/changes/other-users.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { placeOf } from '../store/modes/mode.ts'
 import { isEmptySandbox } from '../store/modes/operations.ts'
@@ -55,7 +55,7 @@ interface Props {
 }
 
 function reasonWithoutCard(state: AppState): string | null {
-  if (isBusy(state)) return null
+  if (isAmongOtherUsers(state)) return null
   if (keepsOwnValues(state)) return `${HIDDEN} Its picture keeps the lesson’s own values.`
   if (state.hiddenFrom !== null || hasOpenQuestion(state)) return HIDDEN
   return placeOf(state) === 'sandbox' && isEmptySandbox(state)
@@ -111,7 +111,7 @@ export function CardContent({ curve, rival, onSimulateRest }: ContentProps): Rea
   const metric = chosen ?? usual
   const isChanged = now.value !== startingValue
   const canExplain = useApp(canExplainValue) && isChanged
-  const hasOthers = useApp(isBusy)
+  const hasOthers = useApp(isAmongOtherUsers)
   const canEnlarge = useApp(canSweep) && !hasOthers
   const question = useApp((s) => sliderQuestionHere(s, parameter.key))
   const effect = effectHere(curve)

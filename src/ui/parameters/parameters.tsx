@@ -18,7 +18,7 @@ import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { beforeValue, startingValue } from '../store/changes/before.ts'
-import { isBusy } from '../store/changes/other-users.ts'
+import { isAmongOtherUsers } from '../store/changes/other-users.ts'
 import { setParameters } from '../store/changes/parameter-actions.ts'
 import { withValues } from '../store/changes/values.ts'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -48,7 +48,7 @@ function replacedValues(shown: AppState): Values {
 function cardHere(state: AppState): string | undefined {
   const { card, comparison, challenge } = state
   if (challenge !== null || card === 'byHand' || card === 'otherUsers') return undefined
-  if (isBusy(state)) return card ?? 'pool'
+  if (isAmongOtherUsers(state)) return card ?? 'pool'
   return (
     card ??
     (comparison?.kind === 'value'

@@ -1,7 +1,7 @@
 /** The switch that seats simulated users at the other workstations. What they do loads only when it is on. */
 import type { ReactElement } from 'react'
 import { part } from '../loading/part.tsx'
-import { isBusy, offersOtherUsers } from '../store/changes/other-users.ts'
+import { isAmongOtherUsers, offersOtherUsers } from '../store/changes/other-users.ts'
 import { setOtherUsers } from '../store/changes/parameter-actions.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 
@@ -9,7 +9,7 @@ const UsersReport = part(() => import('./users-report.tsx').then((its) => its.Us
 
 export function OtherUsers(): ReactElement | null {
   const store = useAppStore()
-  const isOn = useApp(isBusy)
+  const isOn = useApp(isAmongOtherUsers)
   if (!useApp(offersOtherUsers)) return null
   return (
     <section className="other-users" data-on={isOn}>

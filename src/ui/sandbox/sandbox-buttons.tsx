@@ -2,7 +2,7 @@
 
 import type { PropsWithChildren, ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
-import { isBusy } from '../store/changes/other-users.ts'
+import { isAmongOtherUsers } from '../store/changes/other-users.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { isEmptySandbox } from '../store/modes/operations.ts'
 import { startAgain } from '../store/modes/places.ts'
@@ -19,7 +19,7 @@ export function SandboxButtons({ children, last }: PropsWithChildren<Props>): Re
   const isEmpty = useApp(isEmptySandbox)
   const canUndo = useApp((s) => s.back !== null) || !isEmpty
   // Other users have worked in it, even if the real one has not.
-  const isNew = !useApp(isBusy) && isEmpty
+  const isNew = !useApp(isAmongOtherUsers) && isEmpty
   return (
     <div className="pane-buttons sandbox-buttons">
       <Button look="line" aria-disabled={!canUndo} onClick={undo}>

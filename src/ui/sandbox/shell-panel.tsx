@@ -15,7 +15,7 @@ import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { commandsHere } from '../store/changes/offered-commands.ts'
-import { isBusy } from '../store/changes/other-users.ts'
+import { isAmongOtherUsers } from '../store/changes/other-users.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { experimentHere } from '../store/modes/mode.ts'
 import { isEmptySandbox } from '../store/modes/operations.ts'
@@ -87,7 +87,7 @@ function Session(): ReactElement {
   const advice = useApp(adviceHere)
   const isPresented = useApp((s) => s.presenting)
   const isPhone = useTerminalTab()
-  const hasOthers = useApp((s) => isBusy(s) || isBusy(shownState(s)))
+  const hasOthers = useApp((s) => isAmongOtherUsers(s) || isAmongOtherUsers(shownState(s)))
   const isNew = useApp(isEmptySandbox) && !hasOthers
   // A single question is a hint for getting started, whereas several are worked through.
   const hasOneQuestion = useApp((s) => columnQuestions(s).length === 1)
@@ -123,7 +123,7 @@ function Session(): ReactElement {
 function ExplainButton(): ReactElement | null {
   const store = useAppStore()
   const isExplainable = useApp((s) => !experimentHere(s) && !userFaults(s).every(isTyped))
-  if (useApp(isBusy)) return null
+  if (useApp(isAmongOtherUsers)) return null
   return (
     <Button
       look="line"
@@ -154,7 +154,7 @@ function ExplainedSession(): ReactElement {
 export function ShellPanel(): ReactElement {
   const isExplained = useApp((s) => experimentHere(s) !== null)
   const isPhone = useTerminalTab()
-  const isFull = useApp(isBusy) || isPhone
+  const isFull = useApp(isAmongOtherUsers) || isPhone
   return (
     <>
       {isExplained ? <ExplainedSession /> : <Session />}

@@ -4,7 +4,7 @@ import { Button } from '../controls/button.tsx'
 import { loadWhatIf } from '../loading/parts.ts'
 import { Menu } from '../more/menu.tsx'
 import type { AppState } from '../store/app-state.ts'
-import { isBusy } from '../store/changes/other-users.ts'
+import { isAmongOtherUsers } from '../store/changes/other-users.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { type Place, placeOf } from '../store/modes/mode.ts'
 import { mayVisit, placesHere } from '../store/modes/places.ts'
@@ -35,7 +35,7 @@ function PlaceButton({ place, onChoose }: Props): ReactElement | null {
   const isOffered = useApp((s) => placesHere(s).includes(place))
   const isHere = useApp((s) => placeOf(s) === place)
   const isOpen = useApp((s) => mayVisit(s, place))
-  const hasOthers = useApp(isBusy)
+  const hasOthers = useApp(isAmongOtherUsers)
   const refused = useApp((s) => s.refused)
   // A protocol without a story has a run, but no lesson.
   const label = useApp((s) => (place === 'lesson' && isOnlyCode(s) ? 'Run' : LABELS[place]))

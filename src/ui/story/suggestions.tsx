@@ -13,7 +13,7 @@ import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { leftExperiment, returnToExperiment } from '../store/modes/experiment.ts'
 import { experimentHere } from '../store/modes/mode.ts'
-import { busyQuestions } from '../store/modes/sandbox-answer.ts'
+import { otherUsersQuestions } from '../store/modes/sandbox-answer.ts'
 import { sceneHere } from '../store/modes/shell.ts'
 import { hasStory, showsCode } from '../store/scenario.ts'
 import { openingCommand } from '../store/story/opening-command.ts'
@@ -106,7 +106,7 @@ export function SuggestionList(): ReactElement | null {
   const store = useAppStore()
   const left = useApp(leftExperiment)
   // A scene would send the other users away.
-  const hasQuestions = useApp((s) => busyQuestions(s).length > 0)
+  const hasQuestions = useApp((s) => otherUsersQuestions(s).length > 0)
   if (!useApp((s) => s.listsSuggestions && s.run !== null)) return null
   return (
     <div
@@ -122,7 +122,7 @@ export function SuggestionList(): ReactElement | null {
         </Button>
       ) : null}
       {hasQuestions ? (
-        <QuestionList select={busyQuestions} />
+        <QuestionList select={otherUsersQuestions} />
       ) : (
         <SuggestionButtons select={allSuggestions} />
       )}

@@ -5,7 +5,7 @@ import { loadTerminal } from '../../registry/views.ts'
 import { isWindow, watchWindow } from '../controls/use-narrow.ts'
 import { part } from '../loading/part.tsx'
 import type { AppState } from '../store/app-state.ts'
-import { isBusy } from '../store/changes/other-users.ts'
+import { isAmongOtherUsers } from '../store/changes/other-users.ts'
 import { useApp } from '../store/context.ts'
 import { isAtTakeaway } from '../store/modes/mode.ts'
 import {
@@ -52,7 +52,9 @@ export function useUsersTab(
   showsTerminal: boolean,
 ): { isShown: boolean; show(isShown: boolean): void } | undefined {
   const [isWanted, show] = useState(true)
-  const isOffered = useApp((s) => isPhone && isBusy(s) && hasClock(s) && s.inside === null)
+  const isOffered = useApp(
+    (s) => isPhone && isAmongOtherUsers(s) && hasClock(s) && s.inside === null,
+  )
   const isTimeline = useApp((s) => s.tab === 'timeline')
   return isOffered ? { isShown: isWanted && isTimeline && !showsTerminal, show } : undefined
 }

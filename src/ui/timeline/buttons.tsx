@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
-import { isBusy } from '../store/changes/other-users.ts'
+import { isAmongOtherUsers } from '../store/changes/other-users.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { shownLevel } from '../store/inside/level-here.ts'
 import { switchTimelineAxis } from '../store/pictures/timeline-zoom.ts'
@@ -8,7 +8,9 @@ import './buttons.css'
 
 export function TimelineButtons(): ReactElement {
   const store = useAppStore()
-  const follows = useApp((s) => (s.mode.kind === 'operations' || isBusy(s)) && s.tab === 'timeline')
+  const follows = useApp(
+    (s) => (s.mode.kind === 'operations' || isAmongOtherUsers(s)) && s.tab === 'timeline',
+  )
   const isInside = useApp((s) => shownLevel(s) !== undefined)
   const drawnAxis = useApp((s) => s.drawnAxis)
   const hasOwnRange = useApp((s) => s.timeRange === null)

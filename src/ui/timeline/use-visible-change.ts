@@ -8,14 +8,14 @@ import { drawnTimeline } from '../store/pictures/timeline-zoom.ts'
 /** In px. */
 const LEAST_MOVE = 0.5
 /** Among other users there are events in every frame, and the playhead takes about three frames to move this far. */
-const LEAST_BUSY_MOVE = 1.5
+const LEAST_MOVE_AMONG_USERS = 1.5
 
 const eventsPassed = ({ model, cursor }: PictureRun): number =>
   countBelow(model.events, model.trace.prefix(cursor))
 
 const isNear = (run: PictureRun, old: PictureRun, moved: number): boolean =>
   run.model.setup.otherUsers
-    ? moved < LEAST_BUSY_MOVE
+    ? moved < LEAST_MOVE_AMONG_USERS
     : moved < LEAST_MOVE && eventsPassed(run) === eventsPassed(old)
 
 /** During a session's playback, returns the last runs until an event happens or the playhead moves visibly. */

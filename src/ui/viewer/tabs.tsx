@@ -7,7 +7,7 @@ import { Button } from '../controls/button.tsx'
 import { LevelPath } from '../inside/level-path.tsx'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState } from '../store/app-state.ts'
-import { isBusy } from '../store/changes/other-users.ts'
+import { isAmongOtherUsers } from '../store/changes/other-users.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { onlyTab } from '../store/inside/level-here.ts'
 import { isProtocolTab, type ProtocolTab } from '../store/pictures/protocol-tabs.ts'
@@ -119,7 +119,7 @@ export function Tabs({ terminal, users, hidesChart }: Props): ReactElement {
   const { setState } = useAppStore()
   const tab = useApp(tabHere)
   // In real time, single messages and frames would only flash by.
-  const isRealTime = useApp((s) => isBusy(s) && hasClock(s) && s.inside === null)
+  const isRealTime = useApp((s) => isAmongOtherUsers(s) && hasClock(s) && s.inside === null)
   const isWired = (useApp(hasWireTab) && !isRealTime) || tab === 'wire'
   const isShell = useApp(hasShell)
   const figure = useApp(

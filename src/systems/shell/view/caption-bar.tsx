@@ -2,7 +2,7 @@
 import { type PropsWithChildren, type ReactElement, useState } from 'react'
 import type { AppState } from '../../../ui/store/app-state.ts'
 import { hasTyped } from '../../../ui/store/changes/faults.ts'
-import { isBusy } from '../../../ui/store/changes/other-users.ts'
+import { isAmongOtherUsers } from '../../../ui/store/changes/other-users.ts'
 import { useApp } from '../../../ui/store/context.ts'
 import { isOpeningLine } from '../../../ui/store/modes/operations.ts'
 import { hasBackgroundJob, isPaused } from '../../../ui/store/playback/sandbox-clock.ts'
@@ -45,7 +45,7 @@ export function CommandCaption(): ReactElement {
   const hasJob = useApp((s) => hasBackgroundJob(shownState(s)))
   const actions = useApp((s) => shownState(s).run?.inputs.interventions.length)
   const paused = useApp(isPaused)
-  const invitation = useApp(isBusy) ? BUSY_INVITATION : INVITATION
+  const invitation = useApp(isAmongOtherUsers) ? BUSY_INVITATION : INVITATION
   return (
     <>
       <Narration key={actions} caption={caption} />

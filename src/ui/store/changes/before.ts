@@ -11,7 +11,7 @@ import type { AppState, Comparison } from '../app-state.ts'
 import { answerHere } from '../modes/mode.ts'
 import { removedNameFinder } from '../runs/removed-machine.ts'
 import { hasTyped, isGivenFault } from './faults.ts'
-import { isBusy } from './other-users.ts'
+import { isAmongOtherUsers } from './other-users.ts'
 import { isSameRun, parameterIn } from './values.ts'
 
 function startingValues(state: AppState): Values {
@@ -77,7 +77,7 @@ function beforeFaults(state: AppState): RunInputs | null {
 
 /** The second run of a comparison. A slider that passes its starting value keeps both pictures. With other users, half a picture would be unreadable. */
 export function comparedInputs(state: AppState, comparison = state.comparison): RunInputs | null {
-  if (!comparison || isBusy(state)) return null
+  if (!comparison || isAmongOtherUsers(state)) return null
   if (comparison.kind === 'linked') return comparison.inputs
   if (comparison.kind === 'faults') return beforeFaults(state)
   const before = beforeValue(state, comparison.key)
@@ -86,7 +86,7 @@ export function comparedInputs(state: AppState, comparison = state.comparison): 
 
 /** One comparison for each of the user's changes: the faults, and then the values from the latest. An answer's run is the author's. */
 export function comparisonsHere(state: AppState): Comparison[] {
-  if (answerHere(state) || isBusy(state)) return []
+  if (answerHere(state) || isAmongOtherUsers(state)) return []
   const keys = Object.keys({ ...startingValues(state), ...state.inputs?.parameters }).reverse()
   const ofValues = keys
     .filter((key) => canCompareValue(state, key))

@@ -12,8 +12,8 @@ import type { AppState, Notice, Store } from '../app-state.ts'
 export const offersOtherUsers = ({ document }: AppState): boolean =>
   document?.switches.some(({ key }) => key === 'otherUsers') ?? false
 
-/** The only workstation is the real user's. */
-export const isBusy = ({ inputs }: AppState): boolean =>
+/** Whether simulated users are at work. A system with one workstation has none, because that is the real user's. */
+export const isAmongOtherUsers = ({ inputs }: AppState): boolean =>
   !!inputs && hasOtherUsers(inputs.parameters) && inputs.parameters.workstations !== 1
 
 /** Null unless the user has typed on another workstation than the first. */

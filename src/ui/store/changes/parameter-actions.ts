@@ -35,7 +35,7 @@ import { beforeValue } from './before.ts'
 import { isByHandHere, watchTargets } from './by-hand.ts'
 import { watchOrder } from './entry-order.ts'
 import { hasTyped } from './faults.ts'
-import { isBusy, occupiedNotice } from './other-users.ts'
+import { isAmongOtherUsers, occupiedNotice } from './other-users.ts'
 import { earlierValuesOf } from './passing-values.ts'
 import {
   differingValues,
@@ -183,9 +183,9 @@ function lacksStep(state: AppState, page: string | undefined): boolean {
 function keepFinished(store: StoreApi<Store>, before: AppState): void {
   const settledNs = hasClock(before) ? clockOf(before)?.settledNs : undefined
   // Other users go on working, so their run has no such end.
-  if (settledNs === undefined || isBusy(store.getState())) return
-  if (before.cursor.time < settledNs && !isBusy(before)) return
-  const latestNs = isBusy(before) ? before.cursor.time : Infinity
+  if (settledNs === undefined || isAmongOtherUsers(store.getState())) return
+  if (before.cursor.time < settledNs && !isAmongOtherUsers(before)) return
+  const latestNs = isAmongOtherUsers(before) ? before.cursor.time : Infinity
   afterRun(store, () =>
     goOnFrom(store, Math.min(latestNs, clockOf(store.getState())?.settledNs ?? settledNs)),
   )

@@ -13,7 +13,7 @@ import { hasStory, showsCode } from '../scenario.ts'
 import { isLessonRun } from '../story/pages.ts'
 import { hasOpenQuestion } from '../story/questions.ts'
 import { hasTyped } from './faults.ts'
-import { isBusy } from './other-users.ts'
+import { isAmongOtherUsers } from './other-users.ts'
 import { isSameRun } from './values.ts'
 
 /** The map would give away a challenge or an exercise. */
@@ -22,7 +22,9 @@ export const canMap = (state: AppState): boolean =>
 
 /** The map would also give away the answer to an open question. With other users, each of its runs would take seconds. */
 export function offersMap(state: AppState): boolean {
-  return canMap(state) && state.refused === null && !isBusy(state) && !hasOpenQuestion(state)
+  return (
+    canMap(state) && state.refused === null && !isAmongOtherUsers(state) && !hasOpenQuestion(state)
+  )
 }
 
 /** A link's step, and so its question, is known only when its run has arrived. */

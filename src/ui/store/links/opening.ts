@@ -32,7 +32,7 @@ import { visit } from '../modes/places.ts'
 import { linkedMode, modeWith } from '../modes/recognise.ts'
 import { resumeSession } from '../modes/shell.ts'
 import { jump } from '../playback/lesson-playback.ts'
-import { withBusyHorizon } from '../runs/busy-horizon.ts'
+import { withOtherUsersHorizon } from '../runs/other-users-horizon.ts'
 import { afterRun, isReady, whenReady } from '../runs/when-ready.ts'
 import { hasStory } from '../scenario.ts'
 import { isLessonRun, openedPage, showPage } from '../story/pages.ts'
@@ -119,7 +119,7 @@ function openAsLinked(store: StoreApi<Store>, linked: Opening): void {
     !mode.experiment &&
     !opening.fingerprint &&
     inputs.horizonNs === undefined
-  go(store, { ...to, mode, ...(canWait && { inputs: withBusyHorizon(opened, inputs) }) })
+  go(store, { ...to, mode, ...(canWait && { inputs: withOtherUsersHorizon(opened, inputs) }) })
   if (page) openPage(store, page, opening)
   else if (opening.answer) afterRun(store, () => openAnswer(store, opening))
   else openInstant(store, opening)

@@ -6,9 +6,9 @@ import { namedInputs, runKey } from '../../../document/story/pictures.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { userFaults } from '../changes/faults.ts'
-import { isBusy } from '../changes/other-users.ts'
-import { withBusyHorizon } from '../runs/busy-horizon.ts'
+import { isAmongOtherUsers } from '../changes/other-users.ts'
 import { isRunComplete } from '../runs/on-screen.ts'
+import { withOtherUsersHorizon } from '../runs/other-users-horizon.ts'
 import { syncQuestion } from '../story/questions.ts'
 import { type Bookmark, bookmarkOf, isLeftPage } from './bookmark.ts'
 import { go } from './go.ts'
@@ -45,7 +45,7 @@ function keptRuns(state: AppState, document: ScenarioDocument, mode: Mode): AppS
     ...(document.runs ?? []).map(({ id }) => namedInputs(document, id)),
     ...marked.flatMap(({ inputs, back }) => [inputs, back?.inputs]),
     // A run with other users takes up to 50 MB, so a second Undo simulates it again.
-    isBusy(state) ? undefined : state.back?.inputs,
+    isAmongOtherUsers(state) ? undefined : state.back?.inputs,
     experimentHere({ mode })?.baseline,
   ].flatMap((each) => (each ? runKey(document, each) : []))
   return new Map([...state.prepared].filter(([key]) => keys.includes(key)))
@@ -62,7 +62,7 @@ export function changeRun(
   const { document } = before
   if (!document) return
   const changed = { ...before, ...along, inputs: before.inputs }
-  const inputs = withBusyHorizon(changed, asked)
+  const inputs = withOtherUsersHorizon(changed, asked)
   const after = modeAfter(changed, inputs)
   const mode = along.mode ?? after.mode
   const change = {

@@ -9,7 +9,7 @@ import { hasOtherUsers } from '../../../trace/other-users.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { sortedByTime } from '../changes/added.ts'
-import { isBusy } from '../changes/other-users.ts'
+import { isAmongOtherUsers } from '../changes/other-users.ts'
 import { describeValues, differingValues } from '../changes/values.ts'
 import { type PlacedStep, placeStep } from '../changes/written-steps.ts'
 import { resetFor } from '../fields.ts'
@@ -32,8 +32,8 @@ export const columnQuestions = ({ document }: AppState): Question[] =>
   document?.byHand?.questions?.filter((each) => !isAboutOthers(each)) ?? []
 
 /** The users' rows fill the column, so the questions about them are among the things to try. */
-export const busyQuestions = (state: AppState): Question[] =>
-  isClocked(state.mode) && isBusy(state)
+export const otherUsersQuestions = (state: AppState): Question[] =>
+  isClocked(state.mode) && isAmongOtherUsers(state)
     ? (state.document?.byHand?.questions?.filter(isAboutOthers) ?? [])
     : []
 

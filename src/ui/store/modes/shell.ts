@@ -11,7 +11,7 @@ import { isWindow } from '../../controls/use-narrow.ts'
 import type { AppState, RunView, Store } from '../app-state.ts'
 import { explanationHere } from '../changes/experiment.ts'
 import { hasTyped } from '../changes/faults.ts'
-import { isBusy } from '../changes/other-users.ts'
+import { isAmongOtherUsers } from '../changes/other-users.ts'
 import { resetFor } from '../fields.ts'
 import {
   canPageExperiment,
@@ -116,7 +116,7 @@ export function beginShell(store: StoreApi<Store>, along: Partial<AppState>): vo
     store,
     inputs,
     { ...along, tab, mode: shellMode(null), named: null, cursor: BEGIN },
-    () => store.setState((state) => ({ cursor: isBusy(state) ? BEGIN : endOf(state) })),
+    () => store.setState((state) => ({ cursor: isAmongOtherUsers(state) ? BEGIN : endOf(state) })),
   )
 }
 

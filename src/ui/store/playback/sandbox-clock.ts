@@ -17,7 +17,7 @@ import type { Operation } from '../../../trace/work.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { hasTyped } from '../changes/faults.ts'
-import { isBusy } from '../changes/other-users.ts'
+import { isAmongOtherUsers } from '../changes/other-users.ts'
 import { lastShownNs, levelHere } from '../inside/level-here.ts'
 import { skipLevel } from '../inside/level-playback.ts'
 import { updateMode } from '../modes/go.ts'
@@ -75,7 +75,9 @@ export const followsClock = (state: AppState): boolean => hasClock(state) && sta
 
 /** Whether the playback bar offers Pause. With reduced motion, other users work only after Play. */
 export const isRunning = (state: AppState): boolean =>
-  followsClock(state) && !(isBusy(state) && prefersNoAnimation()) ? !isPaused(state) : state.playing
+  followsClock(state) && !(isAmongOtherUsers(state) && prefersNoAnimation())
+    ? !isPaused(state)
+    : state.playing
 
 export const canAdvance = (state: AppState): boolean =>
   state.cursor.time < (clockOf(state)?.stopNs ?? 0)
@@ -157,7 +159,7 @@ function isPauseOver(state: AppState): boolean {
     !mode.staysPaused &&
     !awaitsLinkCursor &&
     !canAdvance(state) &&
-    !isBusy(state)
+    !isAmongOtherUsers(state)
   )
 }
 

@@ -8,7 +8,7 @@ import { partingOf } from '../../../experiment/parting.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { Comparison, RunView, Store } from '../app-state.ts'
 import { comparedInputs, comparisonsHere } from '../changes/before.ts'
-import { isBusy } from '../changes/other-users.ts'
+import { isAmongOtherUsers } from '../changes/other-users.ts'
 import { isSameRun } from '../changes/values.ts'
 import { cursorIn } from '../pictures/other-cursor.ts'
 import { withoutComparison } from './on-screen.ts'
@@ -18,7 +18,7 @@ export function compare(
   comparison: Comparison | null | undefined = comparisonsHere(store.getState())[0],
 ): void {
   const state = store.getState()
-  if (comparison !== null && isBusy(state))
+  if (comparison !== null && isAmongOtherUsers(state))
     state.notify({ sentence: 'Two runs can be shown only without other users.' })
   else if (comparison === undefined)
     state.notify({ sentence: 'There is only one run. Add a fault or change a parameter first.' })

@@ -8,9 +8,9 @@ import type { RunInputs } from '../../../trace/run-inputs.ts'
 import { loadLessonModel } from '../../picture/load-model.ts'
 import type { AppState, RunView, Store } from '../app-state.ts'
 import { clockOf, hasClock, isPaused } from '../playback/sandbox-clock.ts'
-import { longerBusyRun } from './busy-horizon.ts'
 import { eventScale } from './event-scale.ts'
 import { recentFrom } from './models.ts'
+import { longerRunWithOtherUsers } from './other-users-horizon.ts'
 import { inSlices } from './slices.ts'
 import { isReady } from './when-ready.ts'
 
@@ -26,7 +26,8 @@ export function withHorizonAt({ document }: AppState, inputs: RunInputs, ns: num
 function extended(state: AppState): RunInputs | null {
   const { inputs, cursor, rate } = state
   const clock = clockOf(state)
-  if (clock?.model.setup.otherUsers) return longerBusyRun(state, clock.stopNs, isPaused(state))
+  if (clock?.model.setup.otherUsers)
+    return longerRunWithOtherUsers(state, clock.stopNs, isPaused(state))
   if (!inputs || !clock?.goesOn || clock.limitNs <= clock.restNs) return null
   const left = clock.secondsAt(clock.restNs) - clock.secondsAt(cursor.time)
   // A paused link keeps its run until the user needs more of it.

@@ -11,8 +11,8 @@ import { loadFailure } from '../load-failure.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { secondRunOf } from '../pictures/step-focus.ts'
 import { rivalRun, variedRival } from '../story/rival.ts'
-import { BEHIND_NS } from './busy-window.ts'
 import { eventScale } from './event-scale.ts'
+import { BEHIND_NS } from './other-users-window.ts'
 
 const LONG_SESSION = 20
 const RECENT_LINES = 3

@@ -12,8 +12,9 @@ export function trailCursor(store: StoreApi<Store>): void {
   store.subscribe(() => {
     const state = store.getState()
     // In a shell that comes to rest, the worker keeps the end of the run for the next line instead.
-    const isBusy = state.run?.setup.otherUsers !== undefined && followsClock(state)
-    const trails = (state.mode.kind === 'operations' || isBusy) && isReady(state) && !state.held
+    const hasOtherUsers = state.run?.setup.otherUsers !== undefined && followsClock(state)
+    const trails =
+      (state.mode.kind === 'operations' || hasOtherUsers) && isReady(state) && !state.held
     const clock = trails ? clockOf(state) : null
     const seconds = clock ? clock.secondsAt(state.cursor.time) - SECONDS_BEHIND : 0
     if (clock && seconds > 0) state.runs.trail(Math.floor(clock.timeAt(seconds)))

@@ -20,7 +20,7 @@ import type { Cursor } from '../../../trace/cursor.ts'
 import { placeholderParts } from '../../../trace/placeholder.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { Approach, AppState, RunView, Store } from '../app-state.ts'
-import { isBusy } from '../changes/other-users.ts'
+import { isAmongOtherUsers } from '../changes/other-users.ts'
 import {
   comparedKeys,
   isSameRun,
@@ -85,9 +85,9 @@ export function runToPrepare(state: AppState): RunInputs | undefined {
   ]
     .flat()
     .find((inputs) => !prepared.has(runKey(document, inputs)))
-  // The worker keeps a busy session's simulations for the next action, and any other run would end them.
-  const isBusySession = state.mode.kind === 'shell' && isBusy(state)
-  if (awaited || !hasStory(state) || isBusySession) return awaited
+  // The worker keeps the simulations of a session with other users for the next action, and any other run would end them.
+  const isSharedSession = state.mode.kind === 'shell' && isAmongOtherUsers(state)
+  if (awaited || !hasStory(state) || isSharedSession) return awaited
   return namedRuns(document).find(({ key }) => !prepared.has(key))?.inputs
 }
 

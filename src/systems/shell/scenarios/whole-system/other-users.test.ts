@@ -7,7 +7,7 @@ import { pageAfter } from '../../../../testing/sandbox/sandbox-column.ts'
 import { at, session, typed } from '../../../../testing/shell/session.ts'
 import { lessonModelOf } from '../../../../ui/picture/load-model.ts'
 import { setOtherUsers } from '../../../../ui/store/changes/parameter-actions.ts'
-import { busyQuestions, columnQuestions } from '../../../../ui/store/modes/sandbox-answer.ts'
+import { columnQuestions, otherUsersQuestions } from '../../../../ui/store/modes/sandbox-answer.ts'
 import { wholeSystem } from './document.ts'
 import { SHARED_STEP, SHARING_QUESTIONS } from './other-users.ts'
 
@@ -62,9 +62,9 @@ test('W2’s crash fails only appends to the shared file, and only until W2 is b
 test('the three questions are offered only among other users, and stay out of the column', async () => {
   const { store, state, act, open } = testPage(libraryDocument, { plays: false })
   await open(wholeSystem, { entersSandbox: true })
-  expect([busyQuestions(state()), columnQuestions(state()).length]).toEqual([[], 1])
+  expect([otherUsersQuestions(state()), columnQuestions(state()).length]).toEqual([[], 1])
   await act(() => setOtherUsers(store, true))
-  expect(busyQuestions(state())).toEqual(SHARING_QUESTIONS)
+  expect(otherUsersQuestions(state())).toEqual(SHARING_QUESTIONS)
 })
 
 test('the lesson’s step shows three builds, and a line there joins them', async () => {
@@ -76,5 +76,5 @@ test('the lesson’s step shows three builds, and a line there joins them', asyn
   expect(['W2', 'W3', 'W4'].map(lineOn)).toEqual(Array(3).fill('make -B'))
   await act((s) => s.applySuggestion(SHARED_STEP.suggestions[0]))
   expect(state().inputs.interventions).toEqual([typed(cursor.time / SECOND, 'make')])
-  expect(busyQuestions(state())).toEqual(SHARING_QUESTIONS)
+  expect(otherUsersQuestions(state())).toEqual(SHARING_QUESTIONS)
 })

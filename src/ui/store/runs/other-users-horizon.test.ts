@@ -12,8 +12,8 @@ import { sceneOf } from '../../picture/scene.ts'
 import { timelineScenes } from '../../timeline/scene.ts'
 import { linkOf } from '../links/link.ts'
 import { pictureRuns } from '../pictures/step-focus.ts'
-import { BEHIND_NS } from './busy-window.ts'
 import { recentFrom } from './models.ts'
+import { BEHIND_NS } from './other-users-window.ts'
 
 const SECOND = 1e9
 const document = libraryDocument('whole-system')

@@ -6,13 +6,13 @@ import { hasOtherUsers } from '../../../trace/other-users.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState } from '../app-state.ts'
 import { hasTyped } from '../changes/faults.ts'
-import { AHEAD_NS } from './busy-window.ts'
+import { AHEAD_NS } from './other-users-window.ts'
 
 /** `inputs` take the place of the state's, at its cursor. A run that loses its other users also loses its horizon. */
-export function withBusyHorizon(state: AppState, inputs: RunInputs): RunInputs {
+export function withOtherUsersHorizon(state: AppState, inputs: RunInputs): RunInputs {
   if (!hasOtherUsers(inputs.parameters) || !hasTyped({ ...state, inputs })) {
-    const wasBusy = state.inputs && hasOtherUsers(state.inputs.parameters) && hasTyped(state)
-    return wasBusy ? withHorizonOf(inputs, state.document ?? undefined) : inputs
+    const hadOtherUsers = state.inputs && hasOtherUsers(state.inputs.parameters) && hasTyped(state)
+    return hadOtherUsers ? withHorizonOf(inputs, state.document ?? undefined) : inputs
   }
   const presentNs = Math.max(state.cursor.time, ...inputs.interventions.map(({ time }) => time))
   const seconds = Math.ceil((presentNs + AHEAD_NS.afterAction) / NS_PER_SECOND)
@@ -20,7 +20,7 @@ export function withBusyHorizon(state: AppState, inputs: RunInputs): RunInputs {
 }
 
 /** Null while the run is long enough. The clock can go no further than `stopNs` in it. */
-export function longerBusyRun(
+export function longerRunWithOtherUsers(
   { run, inputs, cursor }: AppState,
   stopNs: number,
   isPaused: boolean,
