@@ -1,8 +1,8 @@
 /** `sim what-if`: the map of one kind of fault, without the page. */
 import { count } from '../analysis/wording/numbers.ts'
 import { NS_PER_MS } from '../base/time-units.ts'
+import { FAULT_KINDS } from '../document/fault-kinds.ts'
 import { either } from '../document/refusal.ts'
-import { FAULT_KINDS } from '../document/schema/case-schema.ts'
 import { BadInput } from '../engine/assert.ts'
 import { wrongIn } from '../experiment/ending.ts'
 import { formatIntervention, parseTime } from '../share/interventions.ts'

@@ -2,6 +2,7 @@
 export const LIMITS = {
   switches: 24,
   effects: 64,
+  titleCharacters: 80,
   protocolCharacters: 100_000,
   constraints: 16,
   checks: 32,

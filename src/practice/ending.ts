@@ -1,6 +1,6 @@
 /** “How does it end?”: the run pauses before a fault, and is explained as the “What if?” map explains it. */
 import { sentAt } from '../analysis/lesson/highlights.ts'
-import { FAULT_KINDS, type FaultKind } from '../document/schema/case-schema.ts'
+import { FAULT_KINDS, type FaultKind } from '../document/fault-kinds.ts'
 import { roundOf } from '../document/story/case-rounds.ts'
 import type { EndingQuestion } from '../document/story/practice.ts'
 import { holds } from '../experiment/cases.ts'

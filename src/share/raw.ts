@@ -4,6 +4,7 @@
  */
 
 import * as v from 'valibot'
+import { FAULT_KINDS } from '../document/fault-kinds.ts'
 import { FORMAT } from '../document/format.ts'
 import { LIMITS } from '../document/limits.ts'
 import { type Plain, toPlain } from '../document/loading/plain.ts'
@@ -20,7 +21,6 @@ import {
   text,
   wholeNumber,
 } from '../document/schema/base-schemas.ts'
-import { FAULT_KINDS } from '../document/schema/case-schema.ts'
 import { parseWithSchema } from '../document/schema/parse-with-schema.ts'
 import type { Cursor } from '../trace/cursor.ts'
 import { LAYERS } from '../trace/record.ts'

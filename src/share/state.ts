@@ -1,8 +1,8 @@
 /** The contents of a link: the arguments of the run and of the picture. */
 
 import type { ScenarioDocument } from '../document/document.ts'
+import type { FaultKind } from '../document/fault-kinds.ts'
 import type { Annotation } from '../document/schema/annotation-schema.ts'
-import type { FaultKind } from '../document/schema/case-schema.ts'
 import type { LessonPage } from '../document/story/pages.ts'
 import type { Cursor } from '../trace/cursor.ts'
 import type { Layer } from '../trace/record.ts'

@@ -1,8 +1,9 @@
 /** Rewrites the patterns with which stored steps name a label that has since been reworded. */
 import { identityMatcher } from '../analysis/matching.ts'
+import { labelsOf } from '../document/annotation/labels.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { LIMITS } from '../document/limits.ts'
-import { type Annotation, labelsOf, TEXT_LIMITS } from '../document/schema/annotation-schema.ts'
+import { type Annotation, TEXT_LIMITS } from '../document/schema/annotation-schema.ts'
 
 interface Rewording {
   /** The first format whose steps know the new labels. */

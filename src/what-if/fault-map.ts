@@ -1,7 +1,7 @@
 /** Tries the faults of a “What if?” map. Each is a whole run, which is explained as the user's own experiment would be. */
 
 import type { ScenarioDocument } from '../document/document.ts'
-import type { FaultKind } from '../document/schema/case-schema.ts'
+import type { FaultKind } from '../document/fault-kinds.ts'
 import { roundOf } from '../document/story/case-rounds.ts'
 import { BadInput } from '../engine/assert.ts'
 import { endingOf } from '../experiment/ending.ts'

@@ -6,14 +6,10 @@ import { defaultInputs } from '../default-inputs.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { horizonOf, withHorizonOf } from '../horizon.ts'
 import { changedParameters } from '../parameters.ts'
-import {
-  type AnnotatedRun,
-  type AnnotatedStep,
-  type Annotation,
-  labelsOf,
-} from '../schema/annotation-schema.ts'
+import type { AnnotatedRun, AnnotatedStep, Annotation } from '../schema/annotation-schema.ts'
 import type { Picture } from '../story/pictures.ts'
 import { tiesOfStep } from './annotated-ties.ts'
+import { labelsOf } from './labels.ts'
 
 /** Applies a run that an annotation stores, if there is one. */
 export function annotatedInputs(inputs: RunInputs, run: Annotation['run']): RunInputs {

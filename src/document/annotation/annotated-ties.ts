@@ -1,6 +1,7 @@
 /** The ties of a teacher's step. They count its sentences, so that rewording one keeps its tie. */
-import { type AnnotatedStep, type AnnotatedTie, labelsOf } from '../schema/annotation-schema.ts'
+import type { AnnotatedStep, AnnotatedTie } from '../schema/annotation-schema.ts'
 import { sentencesIn, type Tie } from '../story/ties.ts'
+import { labelsOf } from './labels.ts'
 
 const trimmedSentences = (text: string): string[] =>
   sentencesIn(text.trim()).map((sentence) => sentence.trim())

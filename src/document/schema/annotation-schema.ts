@@ -26,7 +26,7 @@ import {
 import { decider, levelName, tab } from './story-schema.ts'
 
 export const TEXT_LIMITS = {
-  title: 80,
+  title: LIMITS.titleCharacters,
   value: 60,
   choice: 120,
   sentence: 300,
@@ -175,11 +175,3 @@ export type StepEvent = v.InferOutput<typeof event>
 export type AnnotatedTie = v.InferOutput<typeof tie>
 export type AnnotatedQuestion = v.InferOutput<typeof question>
 export type AnnotatedChallenge = v.InferOutput<typeof challenge>
-
-/** A comma in brackets, as in `ACCEPT(11, X)`, is part of a label, unless that would be too long for one. */
-export const labelsOf = (highlight = ''): string[] =>
-  highlight
-    .split(/,(?![^(]*\)|[^[]*\])/)
-    .flatMap((label) => (label.trim().length > TEXT_LIMITS.title ? label.split(',') : label))
-    .map((label) => label.trim())
-    .filter(Boolean)

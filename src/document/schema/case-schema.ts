@@ -1,5 +1,7 @@
 /** The written cases of the “What if?” map; see “Cases” in docs/writing-a-scenario.md. None of them affects a run. */
+
 import type * as v from 'valibot'
+import { MACHINE_FAULTS } from '../fault-kinds.ts'
 import {
   hasKey,
   kebab,
@@ -14,10 +16,6 @@ import {
   variant,
 } from './base-schemas.ts'
 import { fact, instant, ordinal, predicateOf } from './story-schema.ts'
-
-export const MACHINE_FAULTS = ['crash', 'reboot', 'isolate'] as const
-export const FAULT_KINDS = [...MACHINE_FAULTS, 'lose'] as const
-export type FaultKind = (typeof FAULT_KINDS)[number]
 
 const labels = list(label, 16, 1)
 /** Its entity may contain a placeholder, and is checked when that is filled. */

@@ -5,12 +5,8 @@ import { identityMatcher } from '../../analysis/matching.ts'
 import { withoutMarks } from '../../analysis/wording/marks.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import {
-  type CaseCondition,
-  type CaseRound,
-  FAULT_KINDS,
-  type WrittenCase,
-} from '../../document/schema/case-schema.ts'
+import { FAULT_KINDS } from '../../document/fault-kinds.ts'
+import type { CaseCondition, CaseRound, WrittenCase } from '../../document/schema/case-schema.ts'
 import { inputsOfRound } from '../../document/story/case-rounds.ts'
 import { type Candidate, candidatesOf, isInRound } from '../../experiment/cases.ts'
 import { contextOf } from '../../experiment/context.ts'

@@ -2,7 +2,7 @@
 
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { FAULT_KINDS } from '../../document/schema/case-schema.ts'
+import { FAULT_KINDS } from '../../document/fault-kinds.ts'
 import { namedInputs, runKey, runOfStep } from '../../document/story/pictures.ts'
 import type { ExplainedRun } from '../../experiment/explanation.ts'
 import { formatIntervention } from '../../share/interventions.ts'

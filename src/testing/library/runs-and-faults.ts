@@ -3,7 +3,7 @@
 import { NS_PER_MS } from '../../base/time-units.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { FAULT_KINDS } from '../../document/schema/case-schema.ts'
+import { FAULT_KINDS } from '../../document/fault-kinds.ts'
 import { roundOf } from '../../document/story/case-rounds.ts'
 import { namedInputs, runKey } from '../../document/story/pictures.ts'
 import type { ExplainedRun } from '../../experiment/explanation.ts'

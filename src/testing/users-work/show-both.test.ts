@@ -1,7 +1,7 @@
 // Two runs that are alike up to a fault must look alike up to it, wherever the cursor is.
 import { expect, test } from 'vitest'
 import { defaultInputs } from '../../document/default-inputs.ts'
-import { FAULT_KINDS } from '../../document/schema/case-schema.ts'
+import { FAULT_KINDS } from '../../document/fault-kinds.ts'
 import { parseFault } from '../../search/mutants.ts'
 import { formatIntervention } from '../../share/interventions.ts'
 import { sceneOf } from '../../ui/picture/scene.ts'

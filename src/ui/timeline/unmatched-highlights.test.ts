@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { labelsOf } from '../../document/schema/annotation-schema.ts'
+import { labelsOf } from '../../document/annotation/labels.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { slidesOf } from '../../testing/library/slides.ts'
 import { sceneOf } from '../picture/scene.ts'

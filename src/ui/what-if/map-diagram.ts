@@ -3,7 +3,7 @@
 import type { LessonModel, LessonNode } from '../../analysis/lesson/model.ts'
 import { applySummaries, type Subject, withSubject } from '../../analysis/lesson/subject.ts'
 import { countWhile } from '../../base/search.ts'
-import type { FaultKind } from '../../document/schema/case-schema.ts'
+import type { FaultKind } from '../../document/fault-kinds.ts'
 import { isMapped } from '../../experiment/fault-points.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import { type Moment, momentOf } from '../picture/moment.ts'

@@ -2,7 +2,7 @@
 
 import type { ReactElement } from 'react'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import type { FaultKind } from '../../document/schema/case-schema.ts'
+import type { FaultKind } from '../../document/fault-kinds.ts'
 import type { Stretch } from '../../experiment/fault-points.ts'
 import { lineText, type MapLine } from '../../what-if/results/window-list.ts'
 import type { Size } from '../picture/scene.ts'

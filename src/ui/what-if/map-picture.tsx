@@ -2,7 +2,7 @@
 
 import { type ReactElement, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { FAULT_KINDS } from '../../document/schema/case-schema.ts'
+import { FAULT_KINDS } from '../../document/fault-kinds.ts'
 import { roundOf } from '../../document/story/case-rounds.ts'
 import { wrongIn } from '../../experiment/ending.ts'
 import { stretchOf } from '../../experiment/fault-points.ts'

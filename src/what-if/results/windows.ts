@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import type { FaultKind } from '../../document/schema/case-schema.ts'
+import type { FaultKind } from '../../document/fault-kinds.ts'
 import type { EndResult } from '../../experiment/ending.ts'
 import type { Verdict } from '../../experiment/explanation.ts'
 import type { FaultPoint, Stretch } from '../../experiment/fault-points.ts'

@@ -1,14 +1,11 @@
 /** Writes a teacher's steps for every lesson, and records what their fields do. */
 import { pictureOfStep, runId } from '../../../document/annotation/annotated-runs.ts'
+import { labelsOf } from '../../../document/annotation/labels.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import { FORMAT } from '../../../document/format.ts'
 import { LIMITS } from '../../../document/limits.ts'
-import {
-  type AnnotatedStep,
-  labelsOf,
-  TEXT_LIMITS,
-} from '../../../document/schema/annotation-schema.ts'
+import { type AnnotatedStep, TEXT_LIMITS } from '../../../document/schema/annotation-schema.ts'
 import { namedInputs, type Picture } from '../../../document/story/pictures.ts'
 import { library } from '../../../registry/catalogue.ts'
 import type { PictureRun } from '../../../ui/picture/moment.ts'

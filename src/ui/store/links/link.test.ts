@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { levelOfPacket } from '../../../analysis/inside/packet-level.ts'
-import { FAULT_KINDS } from '../../../document/schema/case-schema.ts'
+import { FAULT_KINDS } from '../../../document/fault-kinds.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { signLink } from '../../../share/signed.ts'
 import { sweepCases, sweepSize } from '../../../testing/harness/sweep-size.ts'

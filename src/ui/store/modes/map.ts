@@ -1,11 +1,8 @@
 /** The modes of “What if?”: the map with its list, and one of its faults while it is watched. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import {
-  type CaseRound,
-  FAULT_KINDS,
-  type FaultKind,
-} from '../../../document/schema/case-schema.ts'
+import { FAULT_KINDS, type FaultKind } from '../../../document/fault-kinds.ts'
+import type { CaseRound } from '../../../document/schema/case-schema.ts'
 import { inputsOfRound } from '../../../document/story/case-rounds.ts'
 import { runOfStep } from '../../../document/story/pictures.ts'
 import { formatIntervention } from '../../../share/interventions.ts'
