@@ -17,6 +17,8 @@ const CHANGES = [
 async function* valueLinks(): AsyncGenerator<NamedLink> {
   for (const [id, step, key, values] of CHANGES) {
     const { state, act } = await pageAt(linkToStep(libraryDocument(id), step), testPage())
+    // A value does not change the run of an open question.
+    await act(({ reveal }) => reveal())
     await act(({ setPane }) => setPane('parameters'))
     yield [`the parameters of ${id}`, linkOf(state())]
     for (const value of values) await act(({ setParameter }) => setParameter(key, value))
