@@ -28,7 +28,7 @@ import { stageLabeller } from './stage-labels.ts'
 import { hostsOf } from './stage-plan.ts'
 import { describeSummary } from './summary.ts'
 import { describeTracks } from './tracks.ts'
-import { inDoubt, packetTopics, transactionsOf } from './transactions.ts'
+import { isInDoubtAbout, packetTopics } from './transactions.ts'
 import { baseName, commandOf, commandTopic, shortLabel } from './work.ts'
 
 /** Longer text would widen every tile, and rearrange the picture in the middle of a session. */
@@ -240,10 +240,7 @@ function replicaFigure(lesson: Lesson, servers: readonly string[]): FigureSource
           const text = version > 0 ? `v${version}` : version < 0 ? 'deleted' : 'missing'
           if (versions.every((other) => Math.abs(other) <= Math.abs(version)))
             return { text, tone: 'plain' }
-          const hasVoted = transactionsOf(lesson.trace).some(
-            (each) =>
-              each.paths.includes(label) && inDoubt(each, now.prefix).includes(servers[i] ?? ''),
-          )
+          const hasVoted = isInDoubtAbout(lesson.trace, servers[i] ?? '', label, now.prefix)
           return hasVoted ? { text: 'in doubt', tone: 'timer' } : { text, tone: 'loss' }
         }),
       }))

@@ -1,7 +1,7 @@
 /** On each file server's card: its latest file and version, or the one in which it is behind the others. */
 import type { Lesson, LessonRecord, RecordIndex } from '../../../analysis/api.ts'
 import { count, NONE } from '../../../analysis/api.ts'
-import { inDoubt, transactionsOf } from './transactions.ts'
+import { isInDoubtAbout, transactionWithId } from './transactions.ts'
 import { baseName, directoryOf } from './work.ts'
 
 const NAME_CHARACTERS = 8
@@ -83,34 +83,38 @@ export function describeReplicas(lesson: Lesson, names: readonly string[]): Repl
     lesson.chip(shown.at, end, name, shown.text, { durable: true })
     if (shown.isStale) lesson.chip(shown.at, end, name, 'stale', { tone: 'pending', durable: true })
   }
-  const transactions = transactionsOf(lesson.trace)
-  for (const record of stored.filter((each) => !isInitial(each))) {
-    const { index, host, path, version } = record
-    // A server that has voted has the new version in its log.
-    const voters = transactions
-      .filter(({ proposed, paths }) => proposed < index && paths.includes(path))
-      .flatMap((each) => inDoubt(each, index))
+  const compare = (server: Server, path: string, index: RecordIndex): void => {
+    const versionAt = ({ versions }: Server): number => Math.abs(versions.get(path) ?? 0)
+    const isOlder = servers.some((other) => versionAt(other) > versionAt(server))
+    server.behind.delete(path)
+    if (isOlder && !isInDoubtAbout(lesson.trace, server.name, path, index + 1))
+      server.behind.add(path)
+  }
+  const show = (server: Server, at: RecordIndex): void => {
+    const file = [...server.behind].at(-1) ?? server.latest
+    const text = file ? textOf(lesson, server, file) : countText(server.versions)
+    const isStale = server.behind.size > 0
+    if (text === server.shown.text && isStale === server.shown.isStale) return
+    endChip(server, at)
+    server.shown = { at, text, isStale }
+  }
+  // An abort ends a doubt without storing anything, and another attempt may have committed meanwhile.
+  const aborts = lesson.records('decided').filter(({ decision }) => decision !== 'commit')
+  const changes = [...stored.filter((each) => !isInitial(each)), ...aborts]
+  for (const record of changes.sort((a, b) => a.index - b.index)) {
+    const own = servers.find(({ name }) => name === record.host)
+    if (!own) continue
+    if (record.type === 'decided') {
+      for (const path of transactionWithId(lesson.trace, record.name)?.paths ?? [])
+        compare(own, path, record.index)
+      show(own, record.index)
+      continue
+    }
+    own.versions.set(record.path, record.version)
+    if (isServing(record)) own.latest = record.path
     for (const server of servers) {
-      if (server.name === host) {
-        server.versions.set(path, version)
-        if (isServing(record)) server.latest = path
-      }
-      const newest = Math.max(
-        ...servers.map(({ versions }) => Math.abs(versions.get(path) ?? 0)),
-        Math.abs(version),
-      )
-      server.behind.delete(path)
-      if (Math.abs(server.versions.get(path) ?? 0) < newest && !voters.includes(server.name))
-        server.behind.add(path)
-      const file = [...server.behind].at(-1) ?? server.latest
-      const shown = {
-        at: index,
-        text: file ? textOf(lesson, server, file) : countText(server.versions),
-        isStale: server.behind.size > 0,
-      }
-      if (shown.text === server.shown.text && shown.isStale === server.shown.isStale) continue
-      endChip(server, index)
-      server.shown = shown
+      compare(server, record.path, record.index)
+      show(server, record.index)
     }
   }
   for (const server of servers) endChip(server, NONE)

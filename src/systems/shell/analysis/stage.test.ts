@@ -4,6 +4,7 @@ import { levelName } from '../../../analysis/inside/level.ts'
 import { rowOf } from '../../../analysis/lesson/row-of.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { eventLinesOf } from '../../../analysis/sandbox/event-lines.ts'
+import { staleServers } from '../../../analysis/sandbox/session-state.ts'
 import { namedInputs } from '../../../document/story/pictures.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { trial } from '../../../testing/runs/trial.ts'
@@ -248,3 +249,33 @@ test.for([0, 0.005])(
     expect(disksAt(2e9)[0].cells).toEqual(disksAt(2e9)[1].cells)
   },
 )
+
+test('the stage and Files agree that a server is stale once it aborts an attempt that was repeated without it', async () => {
+  const save = [typed(0, ''), typed(0.039, 'echo one > note')]
+  const values = { fanOut: 'parallel' }
+  const saved = await modelOf(values, save)
+  const vote = recordsOf(saved.trace, ['voted']).find(({ host }) => host === 'F3')
+  const model = await modelOf(values, [
+    ...save,
+    at(vote.time / 1e9 - 0.001, 'isolate', 'F3'),
+    at(3, 'heal', 'cable'),
+  ])
+  const { length } = model.trace
+  const aborted = recordsOf(model.trace, ['decided']).find(({ host }) => host === 'F3')
+  const shownAt = (prefix) =>
+    ['File', 'Replica'].map(
+      (label) =>
+        latest(
+          rowOf(
+            model.cards.find(({ name }) => name === 'F3'),
+            label,
+          ).history,
+          prefix,
+        ).chips[0]?.text,
+    )
+  expect(aborted.decision).toBe('abort')
+  expect(shownAt(model.trace.firstAt(2.9e9))).toEqual(['note', 'in doubt'])
+  expect(staleServers(model, aborted.index - 1)).toEqual([])
+  expect(shownAt(length)).toEqual(['no note', 'stale'])
+  expect(staleServers(model, length)).toEqual(['F3'])
+})

@@ -241,6 +241,17 @@ export const inDoubt = ({ votes, decisions }: Transaction, prefix: number): stri
     )
     .map(({ host }) => host)
 
+/** Such a server has the file's next version in its log, so its older copy does not count as stale. */
+export const isInDoubtAbout = (
+  trace: Trace,
+  server: string,
+  path: string,
+  prefix: number,
+): boolean =>
+  transactionsOf(trace).some(
+    (each) => each.paths.includes(path) && inDoubt(each, prefix).includes(server),
+  )
+
 const allStops = cached((trace: Trace) => recordsOf(trace, ['inquiriesStopped']))
 
 /** A server in doubt stops asking for the decision after a few rounds, until a request meets its lock. */
