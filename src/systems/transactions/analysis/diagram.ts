@@ -300,38 +300,42 @@ const VOTES: ByCode<Chip> = {
 }
 
 const NO_VOTE: Chip = { text: '', tone: 'muted' }
-/** The number of cells for votes on the lesson's stage. A sandbox has one for each participant. */
+const NOT_ASKED: Chip = { text: '–', tone: 'muted' }
+/** The most cells for votes on the lesson's stage. A sandbox has one for each participant. */
 const VOTE_CELLS = 3
-
-/** Each participant's vote is in its own cell, if there are enough. */
-function voteCells(lesson: Lesson, votes: ReadonlyMap<string, Chip>): Chip[] {
-  const sites = lesson.processes('commit-participant').map((each) => hostName(lesson.trace, each))
-  const cells = [...new Set(sites)].map((site) => votes.get(site) ?? NO_VOTE)
-  if (cells.length > VOTE_CELLS && !isRunByHand(lesson)) return [...votes.values()]
-  return cells.slice(0, cells.findLastIndex((cell) => cell !== NO_VOTE) + 1)
-}
 
 /** The votes that have reached a coordinator since it last began to commit, for the stage. */
 function describeVotes(lesson: Lesson): void {
   const commits = lesson.records('commitBegun')
-  const asked = new Map(
-    lesson.packets
-      .filter(({ code }) => code === 'prepare')
-      .map(({ exchange, value }) => [exchange, `T${value}`]),
-  )
+  const prepares = lesson.packets.filter(({ code }) => code === 'prepare')
+  const asked = new Map(prepares.map(({ exchange, value }) => [exchange, `T${value}`]))
+  const hosts = lesson.processes('commit-participant').map((each) => hostName(lesson.trace, each))
+  const sites = [...new Set(hosts)]
+  const hasOwnCells = sites.length <= VOTE_CELLS || isRunByHand(lesson)
+  const options = { stageOnly: true, ...(hasOwnCells && { capacity: sites.length }) }
+  const cellsOf = (votes: ReadonlyMap<string, Chip>): Chip[] => {
+    if (!hasOwnCells) return [...votes.values()].filter((vote) => vote !== NOT_ASKED)
+    const cells = sites.map((site) => votes.get(site) ?? NO_VOTE)
+    return cells.slice(0, cells.findLastIndex((cell) => cell !== NO_VOTE) + 1)
+  }
   const replies = groupBy(lesson.packets, ({ exchange }) => asked.get(exchange))
   // A restarted coordinator has forgotten that it asked, and drops a late vote.
   const ends = lesson.records('commitBegun', 'crash', 'reboot')
   for (const { index, host, name } of commits) {
     const next =
       ends.find((each) => each.index > index && each.host === host)?.index ?? lesson.trace.length
-    const votes = new Map<string, Chip>()
-    lesson.row(index, host, 'Votes', [], { stageOnly: true })
+    // An empty cell must mean a vote that is missing, so a site that takes no part has a dash.
+    const prepare = prepares.find(({ value }) => `T${value}` === name)
+    // PREPARE begins with one bit for each site that is asked.
+    const bits = prepare ? Number.parseInt(prepare.text, 10) : -1
+    const others = sites.filter((_, place) => (bits & (1 << place)) === 0)
+    const votes = new Map(others.map((site) => [site, NOT_ASKED]))
+    lesson.row(index, host, 'Votes', cellsOf(votes), options)
     for (const { code, from, arrivals } of replies.get(name) ?? []) {
       const [vote, arrival] = [VOTES[code], arrivals.find(({ lost }) => !lost)]
       if (!vote || !arrival || arrival.at > next) continue
       votes.set(hostName(lesson.trace, from), vote)
-      lesson.row(arrival.at, host, 'Votes', voteCells(lesson, votes), { stageOnly: true })
+      lesson.row(arrival.at, host, 'Votes', cellsOf(votes), options)
     }
   }
 }

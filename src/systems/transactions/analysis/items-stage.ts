@@ -25,7 +25,7 @@ function planOf(coordinators: string[], participants: string[], items: number): 
         names: coordinators,
         label: coordinators.length > 1 ? 'Coordinators' : 'Coordinator',
         inside: [LOG],
-        outside: [{ state: 'Votes', as: 'cells', room: Math.max(3, participants.length) }, STATUS],
+        outside: [{ state: 'Votes', as: 'cells', room: participants.length }, STATUS],
       },
       {
         ...site,

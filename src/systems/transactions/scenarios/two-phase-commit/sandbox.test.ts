@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { paceOf } from '../../../../analysis/sandbox/pace.ts'
+import { explainedRun } from '../../../../testing/experiments/experiments.ts'
 import { frameAt, watchedUntil } from '../../../../testing/library/sandbox-frames.ts'
 import { pausedSandbox } from '../../../../testing/library/sandbox-tests.ts'
 import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
@@ -91,6 +92,26 @@ test('transactions in opposite orders deadlock, which the rows name, although no
 test('each participant’s vote has its own cell', async () => {
   const { stageAt } = await play(FIRST, '68ms:crash:P1')
   expect(stageAt(100, 'C')).toEqual(['', 'YES', 'YES', expect.stringMatching(/^T1/)])
+})
+
+test.each([1, 2])(
+  'the coordinator of %i participants has no cell for a further vote',
+  async (participants) => {
+    const inLesson = await explainedRun(twoPhaseCommit, { parameters: { participants } })
+    const inSandbox = await sandboxRun(twoPhaseCommit, [FIRST], { participants })
+    for (const { model } of [inLesson, inSandbox]) {
+      const { room } = model.stage.machines[0].outside.find(({ state }) => state === 'Votes')
+      const { capacity = room } = model.cards[0].stageRows.find(({ label }) => label === 'Votes')
+      expect(Math.min(room, capacity)).toBe(participants)
+    }
+  },
+)
+
+test('a site that takes no part in a transaction has a dash instead of a missing vote', async () => {
+  const calls = ['begin T', 'write T a 50', 'write T c 150', 'commit T']
+  const { stageAt } = await play(...calls.map((call) => `60ms:call:C:${call}`))
+  expect(stageAt(400, 'C')).toEqual(expect.arrayContaining(['YES', '–']))
+  expect(stageAt(400, 'C')).not.toContain('')
 })
 
 test('a transaction takes at most fifteen seconds, of which three lie between the first vote and the decision', async () => {
