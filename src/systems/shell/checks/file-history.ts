@@ -94,7 +94,9 @@ export class FileHistory {
     // A migrated program is a new entity with the same memory.
     const frozen = new Map<number, number>()
     context.on('guestFrozen', ({ entity, digest }) => frozen.set(digest, commands.get(entity) ?? 0))
-    context.on('guestThawed', ({ entity, digest }) => commands.set(entity, frozen.get(digest) ?? 0))
+    context.on('guestThawed', ({ entity, digest, hasMoved }) => {
+      if (hasMoved) commands.set(entity, frozen.get(digest) ?? 0)
+    })
   }
 
   private systemOf(process: EntityId): string {
