@@ -308,6 +308,19 @@ describe('kill', () => {
   )
 })
 
+describe('a lost stage of a pipeline', () => {
+  const lost = (line) =>
+    outputs([typed(1, line), at(1.04, 'crash', 'P1'), typed(9, 'cat log')], { pool: 2 })
+  test.each(['cat >> log', 'tee log > /dev/null'])('does not deny what %s has written', (stage) =>
+    expect(lost(`echo k @ P1 | ${stage} @ P2`)).toEqual([
+      'echo: lost contact with the program started on P1; the outcome is unknown',
+      'k',
+    ]),
+  )
+  test('is safe to repeat if no other stage can write', () =>
+    expect(lost('echo k @ P1 | cat 2> /dev/null @ P2')[0]).toMatch(/it changed no files$/))
+})
+
 describe('messages', () => {
   test('a terminal says that its shell is gone', () => {
     const { notices } = session([at(1, 'destroy', 'W1.shell'), typed(2, 'ls')])

@@ -52,6 +52,8 @@ const REASONS = {
   conflict: 'Conflict with another transaction',
   aborted: 'Transaction aborted',
   transactionTooLarge: 'Too many files changed in one transaction',
+  requestTooLarge: 'Too much data in one transaction',
+  logFull: 'No space left in a file server’s log',
   recovering: 'No quorum: a file server with a damaged disk has yet to catch up from the others',
   fenced: 'Refused, because the program was given up for lost',
   unknown: 'Lost contact during commit: the outcome is unknown',

@@ -85,8 +85,16 @@ function endOf({ message: told, result }: Answer, resumesIfGone: boolean): Migra
 
 type TicketState = 'given' | 'here' | 'never'
 
+interface Taking {
+  readonly room: Pid
+  readonly kilobytes: number
+  readonly announces: boolean
+  /** Whether this host has been told to kill the program while that was on its way. */
+  readonly isKilled?: () => boolean
+}
+
 /** Restores the program from the copied memory, resumes it and announces its location. */
-export function* taker(itsRoom: Pid, kilobytes: number, announces: boolean): Program {
+export function* taker(taking: Taking): Program {
   const tickets = new Map<number, TicketState>()
   for (;;) {
     const { from, message: request } = yield* Receive()
@@ -100,7 +108,7 @@ export function* taker(itsRoom: Pid, kilobytes: number, announces: boolean): Pro
     const ticket = request.value
     if (tickets.get(ticket) === 'given') {
       const takes = request.code === Request.takeOver
-      const here = takes && (yield* take(request, itsRoom, kilobytes, announces))
+      const here = takes && (yield* take(request, taking))
       tickets.set(ticket, here ? 'here' : 'never')
     }
     yield* Reply(message(ANSWERS[tickets.get(ticket) ?? 'given']), from)
@@ -112,9 +120,13 @@ const ANSWERS: Readonly<Record<TicketState, number>> = {
   never: Result.refused,
 }
 
-function* take({ text }: Message, of: Pid, kilobytes: number, announces: boolean): Step<boolean> {
+function* take({ text }: Message, { room, kilobytes, announces, isKilled }: Taking): Step<boolean> {
+  if (isKilled?.()) {
+    yield* Because('refuses the program', 'it was killed while it was on its way')
+    return false
+  }
   const [guest, state] = text.split(' ').map(Number)
-  const place = { of, start: FIRST_ADDRESS, count: kilobytes * 1024 }
+  const place = { of: room, start: FIRST_ADDRESS, count: kilobytes * 1024 }
   if (!(yield* Adopt(guest as Pid, place, state as number))) return false
   Object.assign(yield* SharedMemory(moverState), { obstacle: '', arrived: guest })
   yield* Guest('thaw', guest as Pid)

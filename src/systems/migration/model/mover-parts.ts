@@ -103,7 +103,12 @@ const takerProgram = defineProgram({
     kilobytes,
     announce: arg.flag('whether the new location is broadcast', 'on'),
   },
-  create: (args, self) => taker(beside(self, args.rooms)[0] as Pid, args.kilobytes, args.announce),
+  create: (args, self) =>
+    taker({
+      room: beside(self, args.rooms)[0] as Pid,
+      kilobytes: args.kilobytes,
+      announces: args.announce,
+    }),
 })
 
 const steadyClientProgram = defineProgram({

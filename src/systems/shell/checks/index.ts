@@ -2,6 +2,7 @@ import type { Checker } from '../../../checks/api.ts'
 import { commandsEnd, noAddressInProgram, printedOnce } from './commands.ts'
 import { commitsAreSerial, readsSeeCommits } from './files.ts'
 import { inputOutlivesReader, linesAreRead, oneReader } from './input.ts'
+import { killedJobsEnd } from './killed-jobs.ts'
 import { serversAgree, votersAreCurrent } from './recovery.ts'
 
 export const checkers: readonly Checker[] = [
@@ -10,6 +11,7 @@ export const checkers: readonly Checker[] = [
   serversAgree,
   votersAreCurrent,
   commandsEnd,
+  killedJobsEnd,
   noAddressInProgram,
   printedOnce,
   oneReader,

@@ -6,7 +6,7 @@ import { FileError } from '../../files/model/file-client.ts'
 import { INTERRUPTED } from '../records.ts'
 import { type Ending, requireOperands } from './commands/io.ts'
 import { expandArguments, resolve } from './commands/names.ts'
-import { listTasks, processNumber } from './commands/system-commands.ts'
+import { findTasks, processNumber } from './commands/system-commands.ts'
 import { atomically } from './files/file-system.ts'
 import { QuorumStore } from './files/quorum-store.ts'
 import { callTransaction, storeFor } from './files/transaction-server.ts'
@@ -25,10 +25,10 @@ import { RunsHere } from './system-calls.ts'
 
 /** Returns its command line. Its parent notices and fences it, and make takes its recipes with it. */
 function* killProgram({ rpc, session }: Shell, number: string): Step<string> {
-  const task = (yield* listTasks(rpc, session)).find(({ pid }) => processNumber(pid) === number)
+  const [task] = yield* findTasks(rpc, session, ({ pid }) => processNumber(pid) === number)
   if (!task) throw new CommandError(`${number}: no such job or process`)
-  if (!(yield* killAt(task.manager, task.pid)))
-    throw new CommandError(`${task.host} did not answer`)
+  const silent = yield* killAt(rpc, [task], task.pid)
+  if (silent.length > 0) throw new CommandError(`${silent.join(', ')} did not answer`)
   if (/^make\b/.test(task.text)) yield* killPrograms(rpc, session.managers, task.job)
   return task.text
 }

@@ -22,6 +22,8 @@ const CAUSES: Partial<Record<Cause, string>> = {
   unknown: 'its outcome is unknown',
   unconfirmed: 'its abort is unconfirmed',
   full: 'the disks are full',
+  logFull: 'a log is full',
+  requestTooLarge: 'too much data',
   io: 'a disk error',
 }
 
@@ -43,6 +45,8 @@ export function whyFailed({ error, detail = '' }: Refusals, served: readonly str
     unconfirmed: 'an abort is final only once a file server logs it, and none has confirmed that',
     fenced: 'its workstation has given the program up, and accepts no commit from it',
     full: 'the file servers have no space left',
+    logFull: `the log of ${detail} has no space for the change`,
+    requestTooLarge: `the changes do not fit in one request, for which ${detail}`,
   }
   return reasons[error] ?? (detail || 'the file servers refuse the request')
 }

@@ -72,7 +72,11 @@ export class Rpc {
       if (reply?.code !== Request.moreSpace) return { ok: false, error: 'unreachable' }
       length = reply.value
     }
-    return { ok: false, error: 'tooLarge' }
+    return {
+      ok: false,
+      error: 'requestTooLarge',
+      detail: `the limit is ${this.buffer.length / 1024} KB`,
+    }
   }
 
   /** A message without a segment has the body null. A request whose body does not arrive whole is refused here. */

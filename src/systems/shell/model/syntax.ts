@@ -146,6 +146,15 @@ function parseCommand(tokens: string[], values: Values): SimpleCommand {
 export const isRedirected = ({ input, output, errors }: SimpleCommand): boolean =>
   (input ?? output ?? errors) !== undefined
 
+/** The files that its redirections write, and whether each is appended to. */
+export function outputFiles(command: SimpleCommand): Map<string, boolean> {
+  const { replaced = [], errors = {} } = command
+  const files = new Map<string, boolean>()
+  for (const { output = STDOUT, append = false } of [...replaced, command, errors])
+    if (!output.startsWith('&') && output !== NULL_DEVICE) files.set(output, append)
+  return files
+}
+
 export function parseLine(line: string, values: Values): ParsedJob[] {
   const tokens = (line.match(TOKEN) ?? []).filter((token) => !token.startsWith('#'))
   if (tokens.includes('|&')) throw unsupportedSyntax('|&', 'use 2>&1 |')

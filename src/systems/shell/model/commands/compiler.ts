@@ -12,6 +12,7 @@ const NS_PER_BYTE = 4 * NS_PER_MS
 const STARTUP_NS = 300 * NS_PER_MS
 
 export const compiler: Command = {
+  writes: true,
   *transact(io, args, files) {
     const { flags, operands } = parseOptions(
       args.filter((word) => !/^-(?:[OgW]|l.|std=)/.test(word)),

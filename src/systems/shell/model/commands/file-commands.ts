@@ -12,8 +12,8 @@ import { matchesGlob } from './patterns.ts'
 
 type Body = (io: Io, files: FileSystem, flags: Map<string, string>, names: string[]) => Ending
 
-const fileCommand = (options: string, body: Body, failure = 1): Command => ({
-  failure,
+const fileCommand = (options: string, body: Body): Command => ({
+  writes: true,
   *transact(io, args, files) {
     const { flags, operands } = parseOptions(args, options)
     if (flags.has('R')) flags.set('r', '')
@@ -186,7 +186,7 @@ export const FILE_COMMANDS: Readonly<Record<string, Command>> = {
   cp: fileCommand('frR', transfer(false)),
   mv: fileCommand('f', transfer(true)),
   find,
-  ls: fileCommand('1aAdFhlRt', ls, 2),
+  ls: { ...fileCommand('1aAdFhlRt', ls), failure: 2, writes: false },
   rm: fileCommand('frR', function* (io, files, flags, names) {
     if (!flags.has('f')) requireOperands(names)
     yield* io.forAll(names, "cannot remove '%'", function* (name) {

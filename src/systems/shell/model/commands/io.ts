@@ -24,6 +24,7 @@ import {
   CommandError,
   errorText,
   NULL_DEVICE,
+  outputFiles,
   Refusal,
   STDERR,
   STDOUT,
@@ -38,6 +39,8 @@ export type Ending = Step<number | void>
 export type Command = {
   /** The exit status after an error, if it is not 1. */
   readonly failure?: number
+  /** It may change files or print, even without a redirection. */
+  readonly writes?: boolean
 } & (
   | /** Runs as one transaction, and is repeated after a conflict. */
   { transact(io: Io, args: readonly string[], files: FileSystem): Ending }
@@ -64,7 +67,7 @@ export class Io {
   /** The text that waits for each destination. */
   private readonly pending = new Map<string, string>()
   /** The files of the output redirections, and whether each is appended to. */
-  private readonly outputs = new Map<string, boolean>()
+  private readonly outputs: Map<string, boolean>
   private piped: string | null = null
   private isInputRead = false
   private readonly dirtyKBps: number
@@ -77,12 +80,11 @@ export class Io {
     this.session = task.session
     this.replicas = new QuorumStore(rpc, task.session)
     this.store = storeFor(rpc, task.session, this.replicas)
-    const { output = STDOUT, errors = {}, replaced = [], pipeOut, parent } = task
+    const { output = STDOUT, errors = {}, pipeOut, parent } = task
     const actual = (to: string): string => (to === STDOUT && !pipeOut && !parent ? STDERR : to)
     this.out = actual(output)
     this.err = actual(errors.output ?? STDERR)
-    for (const { output: name = STDOUT, append = false } of [...replaced, task, errors])
-      if (!name.startsWith('&') && name !== NULL_DEVICE) this.outputs.set(name, append)
+    this.outputs = outputFiles(task)
   }
 
   get isTerminal(): boolean {

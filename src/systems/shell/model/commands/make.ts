@@ -255,6 +255,7 @@ class Builder {
 
 export const makeCommand: Command = {
   failure: 2,
+  writes: true,
   *run(io, args) {
     const { jobs, flags, operands } = optionsOf(args)
     const workers = Array.from({ length: jobs }, (_, i) => (io.self + 1 + i) as Pid)

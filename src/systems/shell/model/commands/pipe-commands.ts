@@ -74,6 +74,7 @@ const tr: Command = {
 }
 
 const tee: Command = {
+  writes: true,
   *transact(io, args, files) {
     const { flags, operands } = parseOptions(args, 'a')
     const text = yield* io.read(files, '-')

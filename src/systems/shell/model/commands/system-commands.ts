@@ -40,22 +40,40 @@ interface Located extends TaskInfo {
 
 export const processNumber = (pid: Pid): string => String(logicalHostOf(pid))
 
-/** One multicast finds the hosts that run anything; each of those is then asked for its list. */
-export function* listTasks(rpc: Rpc, session: Session): Step<Located[]> {
+/**
+ * One multicast finds the hosts that run anything; each of those is then asked for its list. A program that migrates
+ * in between is in no list, and `hasChanged` then says that a host listed fewer programs than it had reported.
+ */
+function* listTasks(rpc: Rpc, session: Session): Step<{ tasks: Located[]; hasChanged: boolean }> {
   const tasks: Located[] = []
+  let hasChanged = false
   for (const { from, message: reply } of yield* gather(session.managers, message(Request.list))) {
     if (reply.value === 0) continue
     const listed = yield* rpc.call<TaskInfo[]>(from, Request.listTasks, '', { replyBytes: 512 })
-    if (listed.ok)
-      tasks.push(...listed.body.map((task) => ({ ...task, host: reply.text, manager: from })))
+    if (!listed.ok) continue
+    tasks.push(...listed.body.map((task) => ({ ...task, host: reply.text, manager: from })))
+    hasChanged ||= listed.body.length < reply.value
   }
-  return tasks
+  return { tasks, hasChanged }
+}
+
+/** Looks a second time if it finds none while programs come and go. */
+export function* findTasks(
+  rpc: Rpc,
+  session: Session,
+  isWanted: (task: Located) => boolean,
+): Step<Located[]> {
+  const { tasks, hasChanged } = yield* listTasks(rpc, session)
+  const isMissed = hasChanged && !tasks.some(isWanted)
+  return (isMissed ? (yield* listTasks(rpc, session)).tasks : tasks).filter(isWanted)
 }
 
 function* migrate(io: Io, [what, destination = '*']: readonly string[]): Step {
   const { rpc, session } = io
   if (!what) throw new CommandError('usage: migrate %JOB|PID|HOST [HOST]')
-  const named = (yield* listTasks(rpc, session)).filter(
+  const named = yield* findTasks(
+    rpc,
+    session,
     ({ pid, job, host }) =>
       pid !== io.self &&
       (job === io.task.namedJob || [processNumber(pid), host].includes(what.toUpperCase())),
@@ -155,6 +173,8 @@ function* lpr(io: Io, args: readonly string[]): Step {
     { ticket: opened.value, name, text },
     { label: name },
   )
+  if (!printed.ok && printed.error === 'requestTooLarge')
+    throw new CommandError(`Too much data in one print job (${printed.detail})`)
   if (!printed.ok) throw new CommandError(`${device}: lost contact; the job may be incomplete`)
   io.print(`${name}: ${toUtf8(text).length} bytes to ${device}`)
 }
@@ -187,7 +207,7 @@ function loadText({ value, text }: Message): string {
 export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
   migrate: { run: migrate },
   where: { run: where },
-  lpr: { run: lpr },
+  lpr: { run: lpr, writes: true },
   true: { *run() {} },
   false: {
     *run() {
@@ -234,7 +254,7 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
       const row = (pid: string, group: string, host: string, text: string): void =>
         io.print(`${pid.padEnd(6)} ${group.padEnd(6)} ${host.padEnd(4)} ${text}`)
       row('PID', 'GROUP', 'HOST', 'COMMAND')
-      for (const { pid, job, host, text } of yield* listTasks(io.rpc, io.session))
+      for (const { pid, job, host, text } of (yield* listTasks(io.rpc, io.session)).tasks)
         row(processNumber(pid), processNumber(job), host, text)
     },
   },

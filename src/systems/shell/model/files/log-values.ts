@@ -11,6 +11,10 @@ const CONTINUED = 101
 /** Fits the smallest usual block, 512 bytes. */
 const RECORD_CHARACTERS = 480
 
+/** The most blocks that a value takes. */
+export const blocksFor = (value: unknown): number =>
+  Math.ceil(marshal(value).length / RECORD_CHARACTERS)
+
 export function* writeValue(
   log: Log,
   transaction: number,

@@ -48,11 +48,15 @@ function imageOf(args: Arguments<typeof REPLICA_ARGS>): Entry[] {
     })
 }
 
-function* replicaServer(self: Pid, options: Omit<ReplicaOptions, 'name'>, watcher: Pid): Program {
+function* replicaServer(
+  self: Pid,
+  options: Omit<ReplicaOptions, 'name'>,
+  { watcher, logBlocks }: Arguments<typeof REPLICA_ARGS>,
+): Program {
   const rpc = yield* Rpc.open()
   const name = yield* HostName()
   const isReboot = (yield* GetTime()) > 50 * NS_PER_MS
-  const log = yield* RepairableLog.salvage(describeLogRecord, LOG_BLOCKS)
+  const log = yield* RepairableLog.salvage(describeLogRecord, logBlocks)
   if (!log) return yield* Note('There is no disk for the log.')
   const site = new ReplicaSite(log, rpc, { ...options, name })
   if (site.isRecovering) site.onNeeded = yield* startRejoining(self, options, log.lostBeforeMs)
@@ -62,7 +66,7 @@ function* replicaServer(self: Pid, options: Omit<ReplicaOptions, 'name'>, watche
     place: options.place,
     watcher,
     group: NO_PROCESS,
-    logBlocks: LOG_BLOCKS,
+    logBlocks,
     votesNo: false,
   })
 }
@@ -81,6 +85,7 @@ const REPLICA_ARGS = {
   naming: SESSION_ARGUMENTS.naming,
   files: arg.list('initial files: path and lines', ''),
   capacityKB: arg.number('space for file contents, KB', 256),
+  logBlocks: arg.number('the length of its log, in blocks', LOG_BLOCKS),
   validation: arg.flag('whether a commit checks the versions that were read', 'on'),
   damageCheck: DAMAGE_CHECK,
 }
@@ -104,7 +109,7 @@ export const FILE_PROGRAMS: readonly ProgramDefinition[] = [
         heedsDamage: args.damageCheck,
         copies,
       }
-      return replicaServer(self, options, args.watcher)
+      return replicaServer(self, options, args)
     },
   }),
   defineProgram({

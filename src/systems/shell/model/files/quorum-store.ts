@@ -57,6 +57,9 @@ type Failure = Refusals & Partial<Pick<Votes<unknown>, 'replies'>>
 /** With the backoff, about six seconds: long enough for an abandoned transaction to time out. */
 const LOCKED_ATTEMPTS = 24
 
+/** The other servers may still form a majority, so their reasons matter more. */
+const OF_ONE_SERVER: readonly FileErrorCode[] = ['recovering', 'logFull']
+
 export class QuorumStore implements Store {
   /** In a network operating system, the only server to ask: the one that the user named. */
   host = ''
@@ -242,7 +245,7 @@ export class QuorumStore implements Store {
         }
         answered.add(server)
         if (result.ok) votes.replies.set(result.body.replica, { server, value: result.body.value })
-        else if (result.error !== 'recovering' || votes.error === silence)
+        else if (!OF_ONE_SERVER.includes(result.error) || votes.error === silence)
           Object.assign(votes, { error: result.error, detail: result.detail })
         if (votes.replies.size >= wanted || votes.error === 'conflict') return votes
       }

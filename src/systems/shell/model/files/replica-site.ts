@@ -9,7 +9,7 @@ import type { Tid } from '../../../transactions/model/commitment/transaction.ts'
 import { lockName } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import { type Incoming, type Rpc, replyOk } from '../rpc.ts'
-import { readValues, writeValue } from './log-values.ts'
+import { blocksFor, readValues, writeValue } from './log-values.ts'
 import {
   absentEntry,
   type Change,
@@ -44,6 +44,9 @@ interface Staged extends Change {
 
 /** Names ever used, since a deleted file keeps its entry. */
 const ENTRIES_MAX = 500
+
+/** The change itself, which PREPARE lengthens by a date and a name for each file, and then PREPARED and the outcome. */
+const blocksToCommit = (change: Staged): number => blocksFor(change) + change.writes.length + 2
 
 export class ReplicaSite extends Site {
   /** Called when a request finds the server still recovering. */
@@ -236,6 +239,8 @@ export class ReplicaSite extends Site {
     if (this.branches.has(tid)) return this.options.place
     this.validate(change)
     this.requireSpace(change)
+    if (!this.hasLogSpace(blocksToCommit(change)))
+      throw new FileError('logFull', '', this.assignment.name)
     this.staged.set(tid, change)
     const items = change.writes.map(({ path, version }) => [lockName(path), version] as const)
     // A branch that only read must also hold its read locks until the decision.
@@ -259,10 +264,27 @@ export class ReplicaSite extends Site {
       throw new FileError('full')
   }
 
+  /**
+   * Keeps space for every open transaction to end, since its locks would otherwise stay for good. One block always
+   * stays free, so that a server with a full log still counts as working, and serves reads.
+   */
+  private hasLogSpace(blocks: number): boolean {
+    const reserved = [...this.branches.values()].reduce((sum, { tid, prepared }) => {
+      const change = this.staged.get(tid)
+      return sum + (change && !prepared ? blocksToCommit(change) : 1)
+    }, 0)
+    return reserved + blocks < this.log.freeBlocks
+  }
+
+  /** Logs a value outside any transaction. */
+  private *force(value: unknown): Step<boolean> {
+    return this.hasLogSpace(blocksFor(value)) && (yield* writeValue(this.log, 0, value, 'force'))
+  }
+
   private *assign(changed: Partial<Assignment>): Step {
     this.requireEnded(() => true)
     const assignment = { ...this.assignment, ...changed }
-    if (!(yield* writeValue(this.log, 0, assignment, 'force'))) throw new FileError('unreachable')
+    if (!(yield* this.force(assignment))) throw new FileError('unreachable')
     this.assignment = assignment
     yield* Emit('replicaAssigned', { replica: assignment.replica, machine: assignment.name })
   }
@@ -270,8 +292,7 @@ export class ReplicaSite extends Site {
   /** Stores versions that were committed elsewhere. */
   private *install(entries: readonly Entry[]): Step {
     const writes = entries.filter((entry) => this.isNewer(entry))
-    if (writes.length > 0 && (yield* writeValue(this.log, 0, { writes }, 'force')))
-      yield* this.apply(writes)
+    if (writes.length > 0 && (yield* this.force({ writes }))) yield* this.apply(writes)
   }
 
   private isNewer({ path, version }: Entry): boolean {

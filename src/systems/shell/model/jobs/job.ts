@@ -3,13 +3,14 @@
 import type { GuestProcess, Pid, Program, Step } from '../../../../kernel/api.ts'
 import { ClearEnvironment, GetTime, message, NO_PROCESS, Send } from '../../../../kernel/api.ts'
 import { FAULT } from '../../records.ts'
+import { COMMANDS } from '../commands/index.ts'
 import { exitStatusOf } from '../faults.ts'
 import { failTransaction } from '../files/transaction-server.ts'
 import { Request } from '../protocol.ts'
 import { type Incoming, Rpc, replyOk } from '../rpc.ts'
 import { display, joinJob, type Session } from '../session.ts'
-import { errorText, type ParsedJob } from '../syntax.ts'
-import { runTask, type Task } from './launch.ts'
+import { errorText, outputFiles, type ParsedJob, type SimpleCommand } from '../syntax.ts'
+import { HostLost, runTask, type Task, unknownOutcome } from './launch.ts'
 import { guestProcess } from './migration.ts'
 import { textPipe } from './pipes.ts'
 
@@ -23,7 +24,11 @@ export function* elapsedSince(startNs: number): Step<string> {
   return `real ${(((yield* GetTime()) - startNs) / 1e9).toFixed(3)} s\n`
 }
 
-function* waitForStage(task: Task, leader: Pid): Program {
+const mayWrite = (stage: SimpleCommand): boolean =>
+  outputFiles(stage).size > 0 || COMMANDS.get(stage.words[0] ?? '')?.writes === true
+
+/** `others` are the other stages of its pipeline. */
+function* waitForStage(task: Task, leader: Pid, others: readonly SimpleCommand[]): Program {
   const { session, words, pipeIn, pipeOut } = task
   const rpc = yield* Rpc.open(4096)
   yield* joinJob(session)
@@ -32,7 +37,10 @@ function* waitForStage(task: Task, leader: Pid): Program {
     status = yield* runTask(rpc, task)
   } catch (error) {
     status = exitStatusOf(error)
-    yield* display(rpc, session, `${words[0]}: ${errorText(error)}\n`)
+    // The other stages go on, so the user must not read that the line is safe to repeat.
+    const isUnsafe = error instanceof HostLost && others.some(mayWrite)
+    const text = errorText(isUnsafe ? unknownOutcome(error.loss) : error)
+    yield* display(rpc, session, `${words[0]}: ${text}\n`)
   }
   if (status === FAULT) yield* failTransaction(rpc, session)
   // A stage that crashed cannot close its pipes itself.
@@ -96,6 +104,7 @@ export function jobProcesses(job: ParsedJob, session: Session, number: number): 
             pipeOut: pipeAfter(leader, i),
           },
           leader,
+          job.stages.toSpliced(i, 1),
         ),
       ),
     ),

@@ -9,9 +9,35 @@ import { gather, type Rpc } from '../rpc.ts'
 import type { Session } from '../session.ts'
 import type { Placement } from './launch.ts'
 
-/** False if the manager did not answer. `target` is a job or a process. */
-export function* killAt(manager: Pid, target: Pid): Step<boolean> {
-  return (yield* Send(manager, message(Request.kill, target))).message !== null
+type Manager = Pick<Placement, 'host' | 'manager'>
+
+/**
+ * Destroys a job or a process at these managers, and wherever they have sent it. Returns the hosts that did not answer.
+ * `asked` has the managers that need no further request.
+ */
+export function* killAt(
+  rpc: Rpc,
+  managers: readonly Manager[],
+  target: Pid,
+  asked: Set<Pid> = new Set(),
+): Step<string[]> {
+  const silent: string[] = []
+  for (const { manager, host } of managers) {
+    if (asked.has(manager)) continue
+    asked.add(manager)
+    const { message: reply } = yield* Send(manager, message(Request.kill, target))
+    if (!reply) silent.push(host)
+    else if (reply.value > 0)
+      silent.push(...(yield* killAt(rpc, yield* placementsAt(rpc, manager, target), target, asked)))
+  }
+  return silent
+}
+
+function* placementsAt(rpc: Rpc, manager: Pid, target: Pid): Step<Placement[]> {
+  const placed = yield* rpc.call<Placement[]>(manager, Request.listPlacements, target, {
+    replyBytes: 512,
+  })
+  return placed.ok ? placed.body : []
 }
 
 /** Has the managers destroy the job's programs. Returns the hosts that have one and did not answer. */
@@ -19,15 +45,8 @@ export function* killPrograms(rpc: Rpc, managers: Pid, job: Pid): Step<string[]>
   const replies = yield* gather(managers, message(Request.kill, job))
   const asked = new Set(replies.map(({ from }) => from))
   const silent: string[] = []
-  for (const { from } of replies.filter((reply) => reply.message.value > 0)) {
-    const placed = yield* rpc.call<Placement[]>(from, Request.listPlacements, job, {
-      replyBytes: 512,
-    })
-    for (const { manager, host } of placed.ok ? placed.body : []) {
-      if (!asked.has(manager) && !(yield* killAt(manager, job))) silent.push(host)
-      asked.add(manager)
-    }
-  }
+  for (const { from } of replies.filter((reply) => reply.message.value > 0))
+    silent.push(...(yield* killAt(rpc, yield* placementsAt(rpc, from, job), job, asked)))
   return silent.sort()
 }
 

@@ -57,7 +57,17 @@ const PLACEMENT_ATTEMPTS = 6
 export const KILLED = 'killed'
 
 /** The program stopped answering. It has had no effect and is fenced, so it can be repeated. */
-export class HostLost extends SystemFault {}
+export class HostLost extends SystemFault {
+  readonly loss: string
+
+  constructor(loss: string) {
+    super(`${loss}; it changed no files`)
+    this.loss = loss
+  }
+}
+
+export const unknownOutcome = (loss: string): SystemFault =>
+  new SystemFault(`${loss}; the outcome is unknown`)
 
 export function* reportLoad(runServer: Pid, manager: Pid, load: number): Step {
   const { message: reply } = yield* Send(runServer, message(Request.status, manager, String(load)))
@@ -177,7 +187,5 @@ export function* runTask(rpc: Rpc, task: Task): Step<number> {
     alive?.text === KILLED
       ? `killed on ${host}`
       : `lost contact with the program started on ${host}`
-  throw effect === NO_EFFECT
-    ? new HostLost(`${what}; it changed no files`)
-    : new SystemFault(`${what}; the outcome is unknown`)
+  throw effect === NO_EFFECT ? new HostLost(what) : unknownOutcome(what)
 }

@@ -34,6 +34,8 @@ interface Resident extends TaskInfo {
   state: 'created' | 'running' | 'expected' | 'helper' | 'ended'
   /** When its environment may be reclaimed, unless it is running. */
   expiresNs: number
+  /** Where a helper is sending its program. */
+  readonly destination?: Placement | undefined
 }
 
 interface ManagerOptions {
@@ -43,6 +45,8 @@ interface ManagerOptions {
   readonly isPool: boolean
   readonly dirtyKBps: number
   readonly startNs: number
+  /** Mutant: without this it resumes a program that was killed on its way here. */
+  readonly refusesKilled: boolean
 }
 
 const LOAD_MAX = 12
@@ -101,11 +105,15 @@ class Manager {
     yield* replyOk(request, this.load, code === Request.list ? this.host : '')
   }
 
-  /** The value is a job or a process. The reply counts the job's programs that this host has sent elsewhere. */
+  /** The value is a job or a process. The reply counts those of its programs that this host has sent elsewhere. */
   private *kill(request: Incoming): Step {
     const target = request.message.value >>> 0
-    for (const { pid, job } of [...this.residents.values()]) {
+    const isHere = this.residents.has(target as Pid)
+    for (const { pid, job, state, destination } of [...this.residents.values()]) {
       if (job !== target && pid !== target) continue
+      // Unless its migration has failed, the destination may have the program, or be about to resume it.
+      const hasStayed = state === 'ended' && isHere
+      if (destination && job === target && !hasStayed) this.placements.push({ ...destination, job })
       this.killed.add(pid)
       yield* this.clear(pid)
     }
@@ -126,7 +134,11 @@ class Manager {
     yield* replyOk(request)
   }
 
-  private *set(info: TaskInfo, state: Resident['state'], forNs: number = ABANDONED_NS): Step {
+  private *set(
+    info: Omit<Resident, 'state' | 'expiresNs'>,
+    state: Resident['state'],
+    forNs: number = ABANDONED_NS,
+  ): Step {
     this.killed.delete(info.pid)
     this.residents.set(info.pid, { ...info, state, expiresNs: (yield* GetTime()) + forNs })
   }
@@ -173,11 +185,12 @@ class Manager {
     const isMoving = this.inState('helper').some(({ job }) => job === task.pid)
     const mayLeave = this.residents.get(task.pid)?.state === 'running' && !isMoving
     if (receiver && !mayLeave) return yield* replyError(request, 'missing')
+    const isKilled = (): boolean => this.options.refusesKilled && this.killed.has(task.pid)
     const pid = yield* MakeEnvironment(
-      receiver ? senderProcesses(task.pid, receiver, command) : receiverProcesses(),
+      receiver ? senderProcesses(task.pid, receiver, command) : receiverProcesses(isKilled),
     )
     if (pid === NO_PROCESS) return yield* replyError(request, 'full')
-    yield* this.set({ pid, job: receiver ? task.pid : NO_PROCESS, text: '' }, 'helper')
+    yield* this.set({ pid, job: receiver ? task.pid : NO_PROCESS, text: '', destination }, 'helper')
     if (destination) this.placements.push(destination)
     else yield* this.set(task, 'expected')
     yield* this.rpc.reply(request, { pid, host: this.host })
@@ -213,6 +226,7 @@ export const managerProgram = defineProgram({
     runServers: arg.processes('the run server that it reports its load to, or none'),
     pool: arg.flag('whether it takes programs started with @ *', 'yes'),
     dirtyKBps: arg.number('how fast a program that computes changes its memory, KB/s', 0),
+    killCheck: arg.flag('whether it refuses a program that was killed during its migration', 'on'),
   },
   *create(args, self) {
     yield* taskManager({
@@ -222,6 +236,7 @@ export const managerProgram = defineProgram({
       isPool: args.pool,
       dirtyKBps: args.dirtyKBps,
       startNs: yield* GetTime(),
+      refusesKilled: args.killCheck,
     })
   },
 })

@@ -35,10 +35,12 @@ export const guestProcess = (name: string, create: GuestProcess['create']): Gues
   create,
 })
 
-export function receiverProcesses(): GuestProcess[] {
+export function receiverProcesses(isKilled: () => boolean): GuestProcess[] {
   return [
     guestProcess('receiver', () => room(20 * NS_PER_MS)),
-    guestProcess('adopter', (_self, first) => taker(first, KILOBYTES, true)),
+    guestProcess('adopter', (_self, first) =>
+      taker({ room: first, kilobytes: KILOBYTES, announces: true, isKilled }),
+    ),
   ]
 }
 

@@ -149,6 +149,7 @@ export const wholeSystem = scenarioDocument({
     'printed-once',
     'servers-agree',
     'voters-are-current',
+    'killed-jobs-end',
   ],
   tolerates: SHELL_TOLERATES,
   phases: [

@@ -61,6 +61,11 @@ export const entry: LibraryEntry = {
         '2.2s:type:W1:touch b',
       ],
     }),
+    mutant('refusing a program that was killed on its way', 'killed-jobs-end', {
+      parameters: { tour: 'off' },
+      args: { 'task-manager': { killCheck: 'off' } },
+      faults: ['1s:type:W1:sleep 9 @ P2 &', '2s:type:W2:migrate P2 P3', '2450ms:type:W1:kill %1'],
+    }),
     mutant('reporting errors', 'commands-end', {
       parameters: { tour: 'off' },
       args: { 'command-shell': { onError: 'retry' } },

@@ -71,9 +71,13 @@ export class RepairableLog extends Log {
     return this.damaged.length > 0
   }
 
+  get freeBlocks(): number {
+    return this.place.blocks - this.nextBlock
+  }
+
   /** After a failure it tries the disk again, which may have been replaced. */
   *isWritable(): Step<boolean> {
-    if (this.nextBlock >= this.place.blocks) return false
+    if (this.freeBlocks <= 0) return false
     if (!this.hasDiskFailed) return true
     const { bytes } = yield* DiskWrite(this.nextBlock, EMPTY)
     if (!bytes) return false
