@@ -9,6 +9,7 @@ import type { Trace } from '../trace/trace.ts'
 const AT_RECEIVER = [
   'accepted',
   'overrun',
+  'frameHeld',
   'damaged',
   'packetIn',
   'duplicate',

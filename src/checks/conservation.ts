@@ -70,6 +70,10 @@ export const conservation: Checker = {
     context.on('transmitOpen', ({ entity }) => untallied.add(entity))
     context.on(OUTCOMES, outcome)
     context.on('tally', tally)
+    context.on('frameHeld', ({ entity }) => {
+      for (const attempt of untallied)
+        if (context.parentOf(attempt) === entity) untallied.delete(attempt)
+    })
     return (_endNs, reason) => {
       if (reason !== EndReason.quiescent) return
       for (const attempt of untallied) {

@@ -7,6 +7,7 @@ import { indexesOf, injectedIn } from '../analysis/lesson/records.ts'
 import {
   actWords,
   driftWords,
+  holdWords,
   joinWithAnd,
   jumpWords,
   linkWords,
@@ -70,7 +71,7 @@ function onMessage(model: LessonModel, what: Intervention, record: RecordIndex):
     corrupt: 'is corrupted',
     duplicate: 'is duplicated',
     delay: `is delayed by ${length((what.amount ?? 1000) * NS_PER_US)}`,
-    hold: `is held back for ${length((what.amount ?? 1000) * NS_PER_US)}`,
+    hold: `is held back ${holdWords(what.amount)}`,
   }[what.action as string]
   const item = fate && struckMessage(model, what, record)
   if (!item) return null

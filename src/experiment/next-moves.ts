@@ -1,8 +1,7 @@
 /** What a user would try after a result: repairing the fault, repeating it, or moving it. */
 import { sliceOf } from '../analysis/lesson/slice.ts'
-import { NS_PER_US } from '../base/time-units.ts'
 import { ACTION_TABLE, repairOf, repairs } from '../trace/actions.ts'
-import { HELD_US } from '../trace/calls.ts'
+import { isHeldAt, releasedAt } from '../trace/calls.ts'
 import { EntityType } from '../trace/entities.ts'
 import { NONE } from '../trace/record.ts'
 import { formatIntervention, type Intervention } from '../trace/run-inputs.ts'
@@ -50,11 +49,10 @@ function earlierRepair(context: Context, fault: Fault, time: number): NextMove[]
 }
 
 function releaseOf({ intervention: replaces, item }: Fault, time: number): NextMove[] {
-  const amount = Math.ceil((time - replaces.time) / NS_PER_US)
-  if (replaces.action !== 'hold' || replaces.amount !== HELD_US || amount >= HELD_US) return []
+  if (!isHeldAt(replaces, time)) return []
   const receiver = replaces.target.split('@')[1]
   const label = `Release ${item ? messageName(item) : 'the message'}${receiver ? ` at ${receiver}` : ''}`
-  return [{ label: asTitle(label), intervention: { ...replaces, amount }, replaces }]
+  return [{ label: asTitle(label), intervention: releasedAt(replaces, time), replaces }]
 }
 
 function repeatOf({ events, run }: Context, { intervention, item, at }: Fault): NextMove[] {

@@ -16,6 +16,8 @@ import type { Recorder } from './recorder.ts'
 /** Returns false if there was nothing to act on. */
 type Act = (record: RecordIndex) => boolean
 
+/** A hold without an amount must not end by itself, and no protocol runs for a day. */
+const BEYOND_EVERY_RUN_US = 86_400e6
 const DEFAULT_US = 1000
 /** Machines stand this far apart, for a cut that is given in metres. */
 export const METRES_APART = 10
@@ -288,7 +290,8 @@ export class Faults {
   }
 
   /** The fault hits the first matching message in flight, or else the next one sent. */
-  private trap({ action, target, amount = DEFAULT_US }: Intervention, index: number): Act {
+  private trap(what: Intervention, index: number): Act {
+    const { action, target, amount = action === 'hold' ? BEYOND_EVERY_RUN_US : DEFAULT_US } = what
     const [matches, receiver] = this.messagesOf(target, action)
     return (record) =>
       this.setTrap((message, id) => {

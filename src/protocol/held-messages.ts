@@ -2,19 +2,13 @@
 import { AssertionFailure } from '../engine/assert.ts'
 import { DEFAULT_LIMITS, Simulation } from '../engine/simulation.ts'
 import type { Value } from '../python/values.ts'
-import { HELD_US } from '../trace/calls.ts'
-import type { KnownLimit } from '../trace/fold.ts'
+import { waitsForRelease } from '../trace/calls.ts'
 import { EndReason } from '../trace/kinds.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import { Cluster } from './cluster.ts'
 import { Faults } from './faults.ts'
 import type { Protocol } from './model.ts'
 import { type Delivery, GAP_NS } from './network.ts'
-
-export const MESSAGE_HELD: KnownLimit = {
-  limit: 'message-held',
-  says: 'A message is still held when the run ends. Release it to get a verdict.',
-}
 
 /** Only a hold shields a message from every partition. */
 const heldIn = ({ network, sim }: Cluster): Delivery[] =>
@@ -23,8 +17,7 @@ const heldIn = ({ network, sim }: Cluster): Delivery[] =>
     .filter(({ exposedNs, dueNs }) => exposedNs === Number.POSITIVE_INFINITY && dueNs > sim.now)
 
 export const awaitsRelease = (cluster: Cluster, entries: readonly Intervention[]): boolean =>
-  entries.some(({ action, amount }) => action === 'hold' && amount === HELD_US) &&
-  heldIn(cluster).length > 0
+  entries.some(waitsForRelease) && heldIn(cluster).length > 0
 
 /**
  * Repeats a run, releases its held messages at `endNs`, and gives the work time to settle. Returns the result of each

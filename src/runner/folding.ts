@@ -1,4 +1,5 @@
 /** Attaches metrics and checkers to a run as read-only observers. */
+
 import type { Simulation } from '../engine/simulation.ts'
 import type { CheckNotes } from '../trace/check-notes.ts'
 import { EntityType } from '../trace/entities.ts'
@@ -7,6 +8,7 @@ import { Kind } from '../trace/kinds.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
 import type { ParameterValue } from '../trace/run-inputs.ts'
 import type { LimitReached, RunSetup, RunSummary } from '../trace/setup.ts'
+import { startCheck } from './held-frames.ts'
 
 type Violation = RunSummary['violations'][number]
 
@@ -108,7 +110,7 @@ export function watch(
     let reported = 0
     const own: CheckNotes = { turns: [], since: new Map() }
     notes.set(checker.id, own)
-    return checker.start(context, {
+    return startCheck(checker, context, {
       exercised: () => {
         if (exercised) return
         exercised = true

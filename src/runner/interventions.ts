@@ -307,7 +307,7 @@ function armTrap(
       action,
       matches,
       host,
-      delayNs: Math.round((what.amount ?? 1000) * 1000),
+      delayNs: Math.round((what.amount ?? (action === 'hold' ? Infinity : 1000)) * 1000),
       record,
       frame: null,
       taken: () => void missing.delete(index),

@@ -8,7 +8,7 @@ import { trial } from '../testing/runs/trial.ts'
 
 const POST = 'call:P1:multicast X'
 const PROPOSE = 'call:P1:propose X'
-const hold = (message) => `hold:${message}=10s`
+const hold = (message) => `hold:${message}`
 
 async function printed(id, ...entries) {
   const { text, status } = await run([
@@ -58,6 +58,7 @@ test.each([
 test.each([
   ['causal-multicast', [POST, hold('P1/post.1@P3')]],
   ['mutual-exclusion', ['call:P1:request', hold('*')]],
+  ['mutual-exclusion', ['call:P1:request', 'hold:*=10s']],
   ['mutual-exclusion', ['call:P1:request', hold('P1/request.1'), hold('P2/reply.1')]],
 ])('%s is not judged after %j', async (id, entries) => {
   const held = [{ limit: 'message-held', says: expect.stringContaining('Not judged') }]

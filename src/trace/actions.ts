@@ -32,7 +32,7 @@ export interface ActionInfo {
   readonly needsProtocol?: true
 }
 
-const DURATION = { unit: 'us', min: 1, max: 1e9 }
+export const DURATION = { unit: 'us', min: 1, max: 1e9 }
 
 const TABLE = {
   lose: { target: 'message', words: 'drop a message' },
@@ -71,7 +71,11 @@ const TABLE = {
     repairLabel: () => 'Repair the link',
     needsProtocol: true,
   },
-  hold: { target: 'message', words: 'hold a message back', amount: DURATION },
+  hold: {
+    target: 'message',
+    words: 'hold a message back',
+    amount: { ...DURATION, optional: true },
+  },
   stall: {
     target: 'message',
     words: 'pause a machine before it sends',

@@ -1,4 +1,7 @@
 /** The operations that a user can ask a machine for, and the text of such a call, as in `send P2`. */
+import { clamp } from '../base/arithmetic.ts'
+import { NS_PER_US } from '../base/time-units.ts'
+import { DURATION } from './actions.ts'
 import type { Intervention, ParameterValue } from './run-inputs.ts'
 
 /** Without `choices`, a `range` or a `type`, it is any word. */
@@ -60,8 +63,22 @@ export interface RefusedCall {
   readonly isInvalid: boolean
 }
 
-/** A hold of this length outlasts most runs, so that its message waits until the user releases it. */
+/** A message that takes this long has been held by the user. Links of 1.9.0 and earlier have this amount in such a hold. */
 export const HELD_US = 10e6
+
+/** A hold without an amount never ends by itself. The user releases its message by giving it one. */
+export const waitsForRelease = ({ action, amount = HELD_US }: Intervention): boolean =>
+  action === 'hold' && amount === HELD_US
+
+/** Whether its message is still waiting for the user at that time. */
+export const isHeldAt = (hold: Intervention, ns: number): boolean =>
+  waitsForRelease(hold) && hold.time <= ns && ns < hold.time + (hold.amount ?? Infinity) * NS_PER_US
+
+/** The hold that ends at that time, or as late as an amount allows. */
+export const releasedAt = (hold: Intervention, ns: number): Intervention => ({
+  ...hold,
+  amount: clamp(Math.ceil((ns - hold.time) / NS_PER_US), DURATION.min, DURATION.max),
+})
 
 const WORD_LENGTH_MAX = 24
 

@@ -185,6 +185,9 @@ export const records = {
     receiver: entity('the host whose kernel is notified of it'),
   }),
   queueFull: point(88, 'frame', 'interface: a new frame is dropped', { queueLength: number() }),
+  frameHeld: point(89, 'frame', 'frame: it waits until the user releases it', {
+    receiver: entity('the host that it has yet to reach'),
+  }),
   // Moving data
   granted: point(120, 'message', 'exchange', {
     start: number('of the segment'),

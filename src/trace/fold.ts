@@ -108,3 +108,8 @@ export const NOT_AT_REST: KnownLimit = {
   limit: 'not-at-rest',
   says: 'The run reached its time limit before it came to rest.',
 }
+
+export const MESSAGE_HELD: KnownLimit = {
+  limit: 'message-held',
+  says: 'A message is still held when the run ends. Release it to get a verdict.',
+}

@@ -52,6 +52,7 @@ const AT_HOST: ReadonlyMap<number, string> = new Map([
   [Kind.overrun, 'missed: overrun'],
   [Kind.damaged, 'damaged'],
   [Kind.lost, 'lost'],
+  [Kind.frameHeld, 'held back'],
   [Kind.duplicate, 'duplicate'],
   [Kind.ignored, 'ignored'],
 ])

@@ -87,11 +87,14 @@ function resolve(
   return drafts.flatMap((item) => {
     const node = find(item.where)
     if (!node || item.at === NONE) return []
-    const arrivals = (item.arrivals ?? []).flatMap((arrival) => {
+    const outcomes = (item.arrivals ?? []).flatMap((arrival) => {
       const to = find(arrival.to)
       return to && to !== node ? [{ ...arrival, to }] : []
     })
-    if (item.arrivals?.length && arrivals.length === 0) return []
+    if (item.arrivals?.length && outcomes.length === 0) return []
+    // A frame that the user holds has neither arrived nor been lost.
+    const held = outcomes.filter(({ lost }) => lost === 'held').map(({ to }) => to)
+    const arrivals = outcomes.filter(({ lost }) => lost !== 'held')
     let end = Math.max(item.end ?? item.at, ...arrivals.map(({ at }) => at))
     if (item.type === 'span' && !item.durable)
       end = Math.min(
@@ -99,7 +102,7 @@ function resolve(
         outages.find(({ host, at }) => host === node.host && at > item.at)?.at ?? NONE,
       )
     const via = item.via?.flatMap((where) => find(where) ?? []) ?? []
-    const underWayTo = item.underWayTo?.flatMap((where) => find(where) ?? [])
+    const underWayTo = held[0] ? held : item.underWayTo?.flatMap((where) => find(where) ?? [])
     return [{ ...item, node, arrivals, via, underWayTo, end, entity: run.trace.entity(item.at) }]
   })
 }

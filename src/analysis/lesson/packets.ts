@@ -86,12 +86,21 @@ function contents(
   }
 }
 
-const OUTCOMES = ['accepted', 'packetIn', 'ignored', 'overrun', 'damaged', 'lost'] as const
+const OUTCOMES = [
+  'accepted',
+  'packetIn',
+  'ignored',
+  'overrun',
+  'damaged',
+  'lost',
+  'frameHeld',
+] as const
 const OUTCOME_KINDS: ReadonlySet<number> = new Set(OUTCOMES.map((type) => Kind[type]))
 
 function lossOf(record: RecordOf<(typeof OUTCOMES)[number]>): string | undefined {
   if (record.type === 'lost' && record.reason === 'cut') return 'cut off'
   if (record.type === 'lost') return record.reason === 'powerOff' ? 'host down' : 'lost'
+  if (record.type === 'frameHeld') return 'held'
   return record.type === 'overrun' || record.type === 'damaged' ? record.type : undefined
 }
 

@@ -33,6 +33,10 @@ export function linkWords(target: string): string {
   return `the link ${isOneWay ? `from ${from} to` : `between ${from} and`} ${to}`
 }
 
+/** How long a hold lasts, given its amount. */
+export const holdWords = (us = 0): string =>
+  us > 0 ? `for ${length(us * 1000)}` : 'until it is released'
+
 /** The verb is separate so that it can agree with "you" or "the scenario". */
 type Act = (target: string, amount: number, text?: string) => readonly [verb: string, rest: string]
 export const ACTS: Readonly<Record<ActionName, Act>> = {
@@ -61,7 +65,7 @@ export const ACTS: Readonly<Record<ActionName, Act>> = {
   halt: (t) => ['halt', `the processor of ${t}`],
   disconnect: (t) => ['break', t],
   reconnect: (t) => ['repair', t],
-  hold: (t, n) => ['hold', `${t} back for ${length(n * 1000)}`],
+  hold: (t, n) => ['hold', `${t} back ${holdWords(n)}`],
   stall: (t, n) => ['pause', `the sender of ${t} for ${length(n * 1000)}, just before it leaves`],
   drift: (t, n) => ['make', `the clock of ${t} run ${driftWords(n)}`],
   jump: (t, n) => ['make', `the clock of ${t} jump ${jumpWords(n)}`],

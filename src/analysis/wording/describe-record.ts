@@ -289,6 +289,8 @@ const SENTENCES: { readonly [K in KindName]: (record: InRun<K>) => string } = {
     `${frameName(trace, entity)} is **damaged** at ${at(trace, receiver)}: ${DAMAGED[reason] ?? 'it has a bad checksum'}.`,
   lost: ({ trace, entity, receiver, reason }) =>
     `${frameName(trace, entity)} is **lost** ${receiver < 0 ? 'on the cable' : `at ${at(trace, receiver)}`}: ${LOST[reason] ?? 'it never arrived'}.`,
+  frameHeld: ({ trace, entity, receiver }) =>
+    `${frameName(trace, entity)} is **held back** on its way to ${at(trace, receiver)}.`,
   tally: ({ trace, entity, taps }) =>
     `${frameName(trace, entity)} has passed ${count(taps, 'other tap')}.`,
   queueFull: ({ host, queueLength }) =>

@@ -23,6 +23,7 @@ const OF_FRAMES = [
   'overrun',
   'damaged',
   'lost',
+  'frameHeld',
 ]
 
 /** The error as the end of a sentence, with the likely name; null if the record can be about `entity`. */

@@ -153,10 +153,19 @@ export abstract class Channel {
           trap.action === 'delay' ? trap.delayNs : Math.max(0, trap.releaseNs - this.sim.now)
         continue
       }
+      if (lateNs === Number.POSITIVE_INFINITY) continue
       sent.pending++
       sent.copies++
       this.sim.after(lateNs + sent.planned - sent.begin, this.take, late)
     }
+    if (lateNs === Number.POSITIVE_INFINITY)
+      return void this.sim.emit(
+        Kind.frameHeld,
+        sent.frame.entity,
+        station.hostEntity,
+        0,
+        late.delayedBy,
+      )
     if (late !== reception) return void this.sim.after(lateNs, this.take, late)
     if (this.lossPercent > 0 && station.random('loss').chance(this.lossPercent))
       return this.lose(sent, station, LossReason.rate)

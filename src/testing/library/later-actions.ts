@@ -5,7 +5,6 @@ import type { ScenarioDocument } from '../../document/document.ts'
 import { RandomStream } from '../../engine/random.ts'
 import { pick } from '../../search/random/sampling.ts'
 import { formatIntervention } from '../../share/interventions.ts'
-import { HELD_US } from '../../trace/calls.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
 import { sceneOf } from '../../ui/picture/scene.ts'
 import { type SandboxRun, sandboxStep } from '../../ui/store/pictures/sandbox-focus.ts'
@@ -72,7 +71,7 @@ export async function changesByLaterActions(
   const onMessage: Intervention[] =
     whole.model.setup.protocol && message
       ? [
-          { time, action: 'hold', target: `${message}@${target}`, amount: HELD_US },
+          { time, action: 'hold', target: `${message}@${target}` },
           { time, action: pick(random, ['delay', 'lose'] as const), target: message, amount: 5000 },
           { time, action: 'pause', target, amount: 5000 },
         ]

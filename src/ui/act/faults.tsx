@@ -5,7 +5,6 @@ import { type FaultChoice, faultMenu, type Place } from '../../analysis/faults/f
 import { machineNamer } from '../../analysis/lesson/work.ts'
 import { figureAt } from '../../experiment/picture.ts'
 import { permits } from '../../search/results/challenge.ts'
-import { HELD_US } from '../../trace/calls.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { Field } from '../../trace/fields.ts'
 import { NONE } from '../../trace/record.ts'
@@ -147,8 +146,8 @@ export function Faults({ place, entity, receiver: aim, isMore }: Props): ReactEl
     if (action === 'isolate' && hasOnlyStations(place)) return []
     if (receiver && !AT_ONE_RECEIVER.includes(action)) return []
     if (action !== 'hold' || state.challenge || !(receiver || isByHandHere(state))) return [own]
-    const held = { ...intervention, amount: HELD_US }
-    return [{ label: 'Hold it until you release it', vain: own.vain, intervention: held }, own]
+    const label = `Hold it until you release it${place.setup.protocol ? '' : ', with its retransmissions'}`
+    return [{ label, vain: own.vain, intervention: { time, action, target } }, own]
   })
   const all = permittedFaults(state, aimed)
   const repairs = repairsOf(place, entity, all)
@@ -159,7 +158,7 @@ export function Faults({ place, entity, receiver: aim, isMore }: Props): ReactEl
     !(action === 'isolate' && showsOnlyInside(state)) &&
     (COMMON.includes(action) ||
       (state.challenge !== null && action === 'reboot') ||
-      (action === 'hold' && amount === HELD_US))
+      (action === 'hold' && amount === undefined))
   const first = [...all.filter(isCommon), ...repairs]
   // If no fault has an effect, the first one says why.
   const shown = all.every(({ vain }) => vain) ? all.slice(0, 1) : first

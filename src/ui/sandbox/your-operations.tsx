@@ -6,8 +6,7 @@ import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { actionWords } from '../../analysis/sandbox/event-lines.ts'
 import { linesNotBegun } from '../../analysis/sandbox/typed-commands.ts'
 import { shortTime } from '../../analysis/wording/numbers.ts'
-import { NS_PER_US } from '../../base/time-units.ts'
-import { HELD_US } from '../../trace/calls.ts'
+import { isHeldAt, releasedAt } from '../../trace/calls.ts'
 import { formatIntervention, type Intervention, isTyped } from '../../trace/run-inputs.ts'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
@@ -201,13 +200,7 @@ export function LaterActions({ most = 3 }: { readonly most?: number }): ReactEle
 }
 
 const heldMessages = ({ inputs, cursor }: AppState): Intervention[] =>
-  inputs?.interventions.filter(
-    ({ action, amount, time }) =>
-      action === 'hold' &&
-      amount === HELD_US &&
-      time <= cursor.time &&
-      cursor.time < time + HELD_US * NS_PER_US,
-  ) ?? []
+  inputs?.interventions.filter((each) => isHeldAt(each, cursor.time)) ?? []
 
 function heldName({ trace, unfolded }: LessonModel, { target }: Intervention): string {
   const [name = '', receiver] = target.split('@')
@@ -224,8 +217,7 @@ export function HeldMessages(): ReactElement | null {
   if (!model || count === 0) return null
   const release = (held: Intervention): void => {
     const state = store.getState()
-    const amount = Math.max(1, Math.ceil((presentOf(state) - held.time) / NS_PER_US))
-    state.intervene({ ...held, amount }, held)
+    state.intervene(releasedAt(held, presentOf(state)), held)
   }
   return (
     <div className="suggestions">

@@ -6,6 +6,7 @@ import type {
   Lesson,
   LessonRecord,
   RecordIndex,
+  Wait,
   WorkDraft,
 } from '../../../analysis/api.ts'
 import {
@@ -156,6 +157,12 @@ function callSends(lesson: Lesson): CallSend[] {
   })
 }
 
+/** A late request can be executed after its call has failed, and only that settles the call's fate. */
+const lateExecution = (close: RecordIndex, executed = 0): { waits: Wait[] } | undefined =>
+  executed > close
+    ? { waits: [{ at: close, words: 'fails, but may still be executed' }] }
+    : undefined
+
 export function describeWork(lesson: Lesson, work: WorkDraft): void {
   const { trace } = lesson
   const executionsOf = groupBy(lesson.records('executed'), ({ entity }) => entity)
@@ -207,6 +214,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
     work.operation(asked ?? start, Math.max(crash?.index ?? close, last?.index ?? 0), entity, {
       ...fate,
       ...(asked && isAnswered && { result: String(value) }),
+      ...(!isAnswered && lateExecution(close, last?.index)),
       label,
       plural: 'calls',
       restsOn: [

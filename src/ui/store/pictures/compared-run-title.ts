@@ -2,6 +2,7 @@ import { withDiagramNames } from '../../../analysis/lesson/diagram-names.ts'
 import { machineNamer } from '../../../analysis/lesson/work.ts'
 import {
   driftWords,
+  holdWords,
   jumpWords,
   targetEntity,
   targetName,
@@ -53,7 +54,7 @@ const DONE: Readonly<Record<ActionName, (amount: number) => string>> = {
   halt: () => 'has a dead processor',
   disconnect: () => 'fails',
   reconnect: () => 'is repaired',
-  hold: (us) => `is held back for ${length(us * 1000)}`,
+  hold: (us) => `is held back ${holdWords(us)}`,
   fire: () => 'fires early',
   call: () => 'is asked for an operation',
   stall: (us) => `leaves after a pause of ${length(us * 1000)}`,
