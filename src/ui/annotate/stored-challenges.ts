@@ -20,6 +20,7 @@ import {
 import { askForPersistentStorage } from '../store/persistent-storage.ts'
 import { draftOf } from '../store/scenario.ts'
 import { newChallengeId } from '../store/story/annotating.ts'
+import { updateLectures } from './challenge-in-lectures.ts'
 
 const PREFIX = 'challenge.'
 
@@ -96,6 +97,7 @@ function keep(store: StoreApi<Store>, before: AppState, draft: Annotation): void
   writePreference(PREFIX + id, `${Date.now()}${link}`)
   const written = entryAt(PREFIX + id)?.link
   storedAfter.set(annotation, written)
+  updateLectures(store, id)
   if (written === link) askForPersistentStorage()
   const sentence = written !== link ? NOT_STORED : isCopy && BOTH_KEPT
   if (sentence && sentence !== notice?.sentence) notify({ sentence })

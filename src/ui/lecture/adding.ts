@@ -26,7 +26,7 @@ import {
   stepOnScreen,
   stepsOfExplanation,
 } from './new-steps.ts'
-import { partOfRun, type Row, readRows, runsOfRows, shortened } from './outline.ts'
+import { challengeTitle, partOfRun, type Row, readRows, runsOfRows, shortened } from './outline.ts'
 import { lessonOnScreen, outlineHere, pageOnScreen, rowHere } from './outline-here.ts'
 import { insertSteps } from './own-steps.ts'
 import { insertRows, type RowEdit, removeRow } from './row-edits.ts'
@@ -35,7 +35,7 @@ import { currentLecture, newLectureId, useLecture } from './stored-lecture.ts'
 function titleOf(link: LinkState, { document, challenge }: Opening): string {
   const { inputs, view, entersSandbox, practice } = link
   const goal = document.challenges?.find(({ id }) => id === challenge)?.goal
-  if (goal !== undefined) return `Challenge: ${goal}`
+  if (goal !== undefined) return challengeTitle(goal)
   if (practice || !isOwnPageLink(link)) return document.title
   if (view.whatIf || link.watch) return `What if? ${document.title}`
   if (view.compare) return `Two runs: ${document.title}`

@@ -30,6 +30,8 @@ export const UNFINISHED = 'Unfinished question'
 export const shortened = (title: string): string =>
   title.length > TEXT_LIMITS.title ? `${title.slice(0, TEXT_LIMITS.title - 1)}…` : title
 
+export const challengeTitle = (goal: string): string => shortened(`Challenge: ${goal.trim()}`)
+
 export interface Row {
   /** Names the row in every version of its lecture. */
   readonly key: string

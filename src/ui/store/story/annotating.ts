@@ -55,6 +55,20 @@ function isReachedAlready({ run }: AppState, finished: ScenarioDocument): boolea
   return judge(finished, challenge, { ...run, summary: run.summary }).goalReached
 }
 
+/** The draft on screen with its run. The faults with which its author has tried it are kept apart. Null if it is no challenge. */
+export function finishedChallenge(state: AppState): Annotation | null {
+  const [{ document, inputs }, draft] = [state, draftOf(state)]
+  const challenge = draft?.challenge
+  if (!challenge || !document || !inputs) return null
+  const given = inputs.interventions.filter((each) => isGiven(challenge, each))
+  const trial = given.length < inputs.interventions.length && { trial: inputs.interventions }
+  return {
+    ...draft,
+    challenge: { ...withPurpose(challenge), ...trial },
+    run: { ...annotatedRun(document, inputs), interventions: given },
+  }
+}
+
 /** Opens the drafted challenge as students will see it. False, with a notice, if the draft is incomplete. */
 export function finishDraft(store: StoreApi<Store>): boolean {
   const state = store.getState()
@@ -65,16 +79,11 @@ export function finishDraft(store: StoreApi<Store>): boolean {
     state.notify({ sentence: sentence.replace(/\.?$/, '.') })
     return false
   }
-  const { challenge } = draft
-  if (!challenge) return refuse('Keep this run first, or cancel the correction.')
-  const given = inputs.interventions.filter((each) => isGiven(challenge, each))
-  const solution = inputs.interventions.filter((each) => !given.includes(each))
-  const trial = solution.length > 0 && { trial: inputs.interventions }
-  const annotation = {
-    ...draft,
-    challenge: { ...withPurpose(challenge), ...trial },
-    run: { ...annotatedRun(document, inputs), interventions: given },
-  }
+  const annotation = finishedChallenge(state)
+  if (!annotation) return refuse('Keep this run first, or cancel the correction.')
+  const solution = inputs.interventions.filter(
+    (each) => !annotation.run?.interventions.includes(each),
+  )
   const result = withAnnotation({ document, authored }, annotation)
   if (!result.ok) return refuse(result.sentence)
   const { source } = result
