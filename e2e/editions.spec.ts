@@ -57,4 +57,12 @@ test('on a borrowed computer, every way out gives the students’ edition, and a
   await page.getByText('Your own copy, not for students').click()
   for (const output of [await field('Your own link'), await saved('Save your own copy')])
     expect(marksIn(output)).toEqual(marksIn(own))
+
+  await page.keyboard.press('Escape')
+  await button('More').click()
+  await button('Open in the editor').click()
+  await page.getByRole('link', { name: /^Back to/ }).click()
+  await app.settled()
+  expect(marksIn(await linkOf(page))).toEqual([])
+  expect(marksIn(await page.evaluate('history.state.teachersLink'))).toEqual(marksIn(own))
 })

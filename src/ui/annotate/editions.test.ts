@@ -9,7 +9,11 @@ import { challengeForStudents } from '../../share/students-challenge.ts'
 import { pageUser, userOf } from '../../testing/page/page-user.ts'
 import { simulator } from '../../testing/samples/class-lists.ts'
 import { ChallengePane } from '../challenge/challenge-pane.tsx'
+import { addToCurrentLecture } from '../lecture/adding.ts'
+import { storedLectures } from '../lecture/stored-lecture.ts'
 import { Items } from '../more/items.tsx'
+import { sharedLink, sharedState } from '../share/share-dialog.tsx'
+import { studentsLesson } from '../share/students-lesson.ts'
 import { linkOf, linkStateOf } from '../store/links/link.ts'
 import { draftChallenge, finishDraft } from '../store/story/annotating.ts'
 import { newChallenge } from './new-challenge.ts'
@@ -239,4 +243,34 @@ test('a full storage gets a sentence, and a later edit is stored in the same pla
   isFull = false
   teacher.type({ hint: 'second' })
   expect(storedHints()).toEqual(['second'])
+})
+
+test('a lecture follows the edits of its challenge, and stays in the link when its author adds a fault', async () => {
+  const teacher = await author({ purpose: 'practice' })
+  await teacher.finish()
+  await teacher.act(() => addToCurrentLecture(teacher.store))
+  await teacher.edit()
+  teacher.type({ purpose: 'credit', goal: 'Block all.' })
+  teacher.type({ value: '' })
+  expect(stored()).toHaveLength(1)
+  const [lecture] = storedLectures()
+  expect(lecture.lessons.map(({ title }) => title)).toEqual(['Challenge: Block all.'])
+
+  await teacher.act((s) => s.openLecture({ ...lecture, index: 0 }))
+  await teacher.act((s) => s.intervene(CRASH))
+  const { state } = decodeLink(sharedLink(sharedState(teacher.state()), false, { hasNotes: false }))
+  expect(state.annotation.challenge).toMatchObject({ purpose: 'credit', value: 'in-doubt' })
+  expect(JSON.stringify(state) + contentsOf(state.lecture.lessons[0].link.join(''))).not.toMatch(
+    SECRETS,
+  )
+})
+
+test('the slides and the handout of a challenge are made from the students’ link to it', async () => {
+  const teacher = await author()
+  await teacher.finish()
+  await teacher.act((s) => s.intervene(CRASH))
+  const { lessons } = studentsLesson(teacher.state(), { hasNotes: false })
+  const link = lessons[0].link.join('')
+  expect(contentsOf(link)).not.toMatch(SECRETS)
+  expect((await reader(link)).text(ChallengePane)).toContain('Block them.')
 })

@@ -1,5 +1,6 @@
-import type { ReactElement } from 'react'
+import type { MouseEvent, ReactElement } from 'react'
 import { useApp, useAppStore } from '../store/context.ts'
+import type { Entry } from '../store/links/history-entry.ts'
 import { returnLabel } from '../story/return-label.ts'
 import { passageIn } from '../text-page/passage.ts'
 import { HAS_TEXT_PAGES } from '../text-page/text-link.tsx'
@@ -24,7 +25,14 @@ export function Home(): ReactElement {
         <Glyph name="i-mark" size={24} />
         <span>One Machine</span>
       </a>
-      {origin ? <Return to={origin.link} label={returnLabel(origin)} title={origin.title} /> : null}
+      {origin ? (
+        <Return
+          to={origin.address}
+          teachersLink={origin.link}
+          label={returnLabel(origin)}
+          title={origin.title}
+        />
+      ) : null}
       {HAS_TEXT_PAGES && passage ? <Return to={passage} label="Back to the text" /> : null}
     </>
   )
@@ -32,15 +40,24 @@ export function Home(): ReactElement {
 
 function Return({
   to,
+  teachersLink = to,
   label,
   title,
 }: {
   readonly to: string
+  /** What a click opens, if `to` is only the students' edition of it. */
+  readonly teachersLink?: string
   readonly label: string
   readonly title?: string
 }): ReactElement {
+  const follow = (event: MouseEvent): void => {
+    if (teachersLink === to || event.ctrlKey || event.metaKey || event.shiftKey) return
+    event.preventDefault()
+    history.pushState({ own: true, teachersLink } satisfies Entry, '', to)
+    dispatchEvent(new PopStateEvent('popstate'))
+  }
   return (
-    <a className="btn line" href={to} title={title} aria-label={label}>
+    <a className="btn line" onClick={follow} href={to} title={title} aria-label={label}>
       <Glyph name="i-back" size={14} />
       <span className="wide-only">{label}</span>
     </a>

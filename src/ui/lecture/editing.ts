@@ -5,7 +5,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { MAY_BE_NEWER } from '../../document/refusal.ts'
 import { type LectureContents, PARTS_MAX } from '../../share/lecture.ts'
 import { atFirstPart } from '../../share/lecture-pages.ts'
-import type { Store } from '../store/app-state.ts'
+import type { AppState, Store } from '../store/app-state.ts'
 import { leaveAnswer } from '../store/modes/answer.ts'
 import { isLeftPage } from '../store/modes/bookmark.ts'
 import { isKeptWork, moveWork } from '../store/modes/kept-work.ts'
@@ -109,8 +109,8 @@ async function apply(store: StoreApi<Store>, edit: Edit): Promise<string | null>
   const shown = outlineHere(store.getState())
   const stored = storedLecture(shown.id)
   const before = stored ?? {
-    id: newLectureId(),
-    title: freeTitle(shown.title, 'copy'),
+    id: shown.id ?? newLectureId(),
+    title: freeTitle(shown.title, shown.id === undefined ? 'copy' : ''),
     lessons: shown.lessons,
   }
   const read = await readRows(before)
@@ -138,6 +138,10 @@ async function apply(store: StoreApi<Store>, edit: Edit): Promise<string | null>
     })
   return null
 }
+
+/** A teacher's edition from another browser keeps its id and its title, so that it is recognised when it is taken back. */
+export const editingLabel = ({ lecture }: AppState): string =>
+  lecture?.id === undefined ? 'Edit a copy' : 'Edit in this browser'
 
 /** The first edit of the library's outline, or of somebody else's, makes a copy. Returns why the edit was refused, or null. */
 export const tryEdit = (store: StoreApi<Store>, edit: Edit): Promise<string | null> =>

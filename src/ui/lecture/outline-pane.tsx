@@ -9,7 +9,13 @@ import { Dialog } from '../dialogs/dialog.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { addAllPages, addWhatIsOnScreen } from './adding.ts'
 import { type Direction, historyOf, useEdits } from './edit-history.ts'
-import { deleteLectureHere, editLecture, followStorage, undoOrRedo } from './editing.ts'
+import {
+  deleteLectureHere,
+  editingLabel,
+  editLecture,
+  followStorage,
+  undoOrRedo,
+} from './editing.ts'
 import { saveLecture } from './lecture-file.ts'
 import { canCopyExplanation } from './new-steps.ts'
 import { minutesOf, type Row, shownRows } from './outline.ts'
@@ -69,6 +75,7 @@ function Outline({
   const title = useApp((s) => outlineHere(s).title)
   // On a phone, the library's outline is only a list for jumping.
   const isEditable = isOwn || (!isShared && onClose !== undefined)
+  const label = useApp(editingLabel)
   const pane = useRef<HTMLElement>(null)
   useKeptFocus(pane)
   const close = (): void => {
@@ -97,7 +104,7 @@ function Outline({
           </>
         ) : (
           <Button look="line" onClick={() => editLecture(store, { says: '' })}>
-            Edit a copy
+            {label}
           </Button>
         )}
         {isEditable || !isShared ? <AddAllPages /> : null}

@@ -8,7 +8,7 @@ import { Button } from '../controls/button.tsx'
 import { isNarrowWindow } from '../controls/use-narrow.ts'
 import { offersSweep, sweepQuery } from '../lab/sweep-entry.ts'
 import { addsAllPages, addToCurrentLecture } from '../lecture/adding.ts'
-import { editLecture } from '../lecture/editing.ts'
+import { editingLabel, editLecture } from '../lecture/editing.ts'
 import { hasRoomForOutline, offersOutline } from '../lecture/outline-form.ts'
 import { useLecture } from '../lecture/stored-lecture.ts'
 import { editText } from '../loading/edit-text.ts'
@@ -73,6 +73,9 @@ function linkToMark(state: Store): string {
   return encodeWith(loadedCarrier(), challengeForStudents(link))
 }
 
+const COPY_OF_CHALLENGE =
+  'You are editing a copy. To change your lecture, add the copy to it, and remove the earlier challenge.'
+
 function challengeLabel(state: Store): string {
   if (!state.annotation?.challenge) return 'Make a challenge'
   return isAuthorsChallenge(state) ? 'Edit your challenge' : 'Edit this challenge'
@@ -93,17 +96,19 @@ function teachingItems(store: StoreApi<Store>): Item[] {
   const edit = async (): Promise<void> =>
     editText(state, `${fileStem(state)}.json`, await (await FILES.json(state)).text())
   const isAssignment = state.challenge !== null || state.document?.exercise !== undefined
+  const openForm = (): void => {
+    draftChallenge(store, newChallenge(store.getState()))
+    if (isOwnLecture && state.annotation?.challenge && !isAuthorsChallenge(state))
+      state.notify({ sentence: COPY_OF_CHALLENGE })
+  }
   const isFinished = !draftOf(state)
   const hasAuthor = state.lecture !== null || (state.annotation !== null && !isAssignment)
   return [
     offersOutline(state) && !hasRoomForOutline() && ['Outline', showOutline],
-    isFinished && hasAuthor && !isOwnLecture && ['Edit a copy', editCopy],
+    isFinished && hasAuthor && !isOwnLecture && [editingLabel(state), editCopy],
     isFinished &&
       !isRound(state) &&
-      !isAssessed(state) && [
-        challengeLabel(state),
-        () => whenReady(store, () => draftChallenge(store, newChallenge(store.getState()))),
-      ],
+      !isAssessed(state) && [challengeLabel(state), () => whenReady(store, openForm)],
     isFinished &&
       !isOwnLecture && [
         addsAllPages(state) ? 'Add all pages to your lecture' : 'Add to your lecture',

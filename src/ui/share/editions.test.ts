@@ -12,6 +12,7 @@ import {
 } from '../../testing/fixtures/private-lecture.ts'
 import { FakeBrowser } from '../../testing/page/fake-browser.ts'
 import { lecturer, startLink } from '../../testing/page/lecturer.ts'
+import { Home } from '../chrome/home.tsx'
 import { openLectureFile } from '../lecture/adding.ts'
 import { lectureText } from '../lecture/lecture-file.ts'
 import { partOfRun, readRows, runsOfRows, shownRows } from '../lecture/outline.ts'
@@ -122,7 +123,9 @@ async function tabOfTeacher(prepare = () => undefined) {
   vi.useFakeTimers({ shouldAdvanceTime: true, toFake: ['setTimeout', 'clearTimeout'] })
   const browser = new FakeBrowser(vi.stubGlobal)
   location.hash = linkOf(user.state())
-  new Address(user.store, libraryDocument).start()
+  await user.act((s) => s.gallery())
+  await user.act(() => new Address(user.store, libraryDocument).start())
+  expect(marksIn(location.hash)).toEqual([])
   prepare()
   const turn = async () => {
     browser.send('keydown')
@@ -163,4 +166,19 @@ test('a history that refuses the teacher’s edition leaves it in the address, a
   await tab.turn()
   expect(decodeLink(location.hash).state.lecture.lessons).toEqual(PRIVATE_LECTURE.lessons)
   expect(tab.state().notice.sentence).toContain('the address bar holds it')
+})
+
+test('the way back from another screen can be copied without giving anything away', async () => {
+  const teacher = await teacherAt(2, 'step-2')
+  vi.stubGlobal('location', { pathname: '/' })
+  await teacher.act((s) => s.openMarking(''))
+  expect(teacher.markup(Home)).toContain('href="#s=')
+  expect(marksIn(teacher.markup(Home))).toEqual([])
+  expect(marksIn(teacher.state().origin.link)).toContain('SECRETexplanation')
+})
+
+test('a teacher’s edition that is edited in another browser keeps its id and its title', async () => {
+  const teacher = await teacherAt(1)
+  await teacher.edit((rows) => rows)
+  expect(storedLectures()).toMatchObject([{ id: 'private', title: 'Week 7' }])
 })

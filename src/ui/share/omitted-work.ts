@@ -2,6 +2,7 @@
 import type { AppState } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { placeOf } from '../store/modes/mode.ts'
+import { isAuthorsChallenge } from '../store/scenario.ts'
 import { isOnOwnPage, partHere } from '../store/story/lecture-part.ts'
 import { hasValuesOfPart } from '../store/story/own-words.ts'
 import { editedLessonHere, lessonWithOwnPages } from './deck/deck-contents.ts'
@@ -22,8 +23,12 @@ function pagesThatOmit(state: AppState): string {
 const OWN_PAGE =
   'The lecture’s slides and handout have this page as it was added, and only a link to a Sandbox or a map.'
 
+const OWN_SOLUTION =
+  'Only the picture and the whole run contain your faults. For students, press Start again before you save those.'
+
 /** Empty if the slides and the handout leave nothing out. They take the user's values, unless they are made from a lecture. */
 export function omittedFromPages(state: AppState): string {
+  if (isAuthorsChallenge(state)) return userFaults(state).length > 0 ? OWN_SOLUTION : ''
   if (isOnOwnPage(state))
     return lessonWithOwnPages(state) ? OWN_PAGE : `${OWN_PAGE} The lesson’s do not have it.`
   const work = workOnScreen(state)

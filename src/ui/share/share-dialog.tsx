@@ -6,7 +6,6 @@ import { decodeLink, encodeLink } from '../../share/link.ts'
 import type { Edition } from '../../share/students-steps.ts'
 import { Dialog } from '../dialogs/dialog.tsx'
 import { saveStudentsLecture } from '../lecture/lecture-file.ts'
-import { useIsOwnLecture } from '../lecture/use-rows.ts'
 import { ShareNote } from '../protocol/share-note.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
@@ -50,6 +49,10 @@ function lengthNote(url: string, opens: boolean, inLecture: boolean): string {
   return url.length > LARGE_QR_MAX_LENGTH ? 'This link is too long for a QR code.' : ''
 }
 
+/** What a teacher has tried on their own or a skipped challenge is no answer to hand in, so the lecture stays. */
+export const sharedState = (state: AppState): AppState =>
+  isAuthorsChallenge(state) || isPrivatePage(state) ? state : forHandingIn(state)
+
 /** The link for students. */
 export function sharedLink(state: AppState, isFromStart: boolean, edition: Edition): string {
   const [{ document, lecture }, here] = [state, linkOnScreen(state)]
@@ -89,7 +92,8 @@ function challengeContents({ annotation }: AppState): string {
 export function linkContents(state: AppState, isFromStart: boolean, isPage: boolean): string {
   if (state.lecture && (isFromStart || isPrivatePage(state)))
     return `${isFromStart ? '' : `${PRIVATE_PAGE} `}The link holds the lecture, and opens it at its first page. ${LATER_EDITS}`
-  if (isAuthorsChallenge(state)) return challengeContents(state)
+  if (isAuthorsChallenge(state))
+    return `${challengeContents(state)}${state.lecture ? ' It also holds the lecture.' : ''}`
   const faults = state.inputs?.interventions ?? []
   const fits = fitsLink(faults)
   const problem = fits ? '' : `${tooManyFaults(faults)} `
@@ -113,7 +117,7 @@ export function ShareDialog(): ReactElement {
   const { getState } = useAppStore()
   const document = useApp((s) => s.document)
   // biome-ignore lint/correctness/useExhaustiveDependencies: an edit may load after the dialog has opened
-  const state = useMemo(() => forHandingIn(getState()), [getState, document])
+  const state = useMemo(() => sharedState(getState()), [getState, document])
   // A teacher who has previewed a lesson to its end, or edited a lecture, wants students to begin it.
   const [isFromStart, setFromStart] = useState(
     (isAtTakeaway(state) && state.base !== null) ||
@@ -130,7 +134,6 @@ export function ShareDialog(): ReactElement {
   const fits = fitsLink(state.inputs?.interventions ?? [])
   const [isForClass, setForClass] = useState(state.presenting)
   const { lecture } = state
-  const isOwnLecture = useIsOwnLecture()
   const isOnePage = state.lecture !== null && url.length > LARGE_QR_MAX_LENGTH
   const projected = isOnePage && isForClass ? addressOfPage(page, state, edition) : url
   // If no code can open this run, the whole dialog says why.
@@ -145,7 +148,7 @@ export function ShareDialog(): ReactElement {
   return (
     <Dialog title={state.lecture ? 'Share this lecture' : 'Share this instant'} wide>
       {/* In Present the class sees this dialog, and the presenter's outline has the marks. */}
-      {isOwnLecture && !state.presenting ? <UnreadyPages /> : null}
+      {lecture?.id !== undefined && !state.presenting ? <UnreadyPages /> : null}
       <div className="share-link">
         <div>
           <p>{linkContents(state, isFromStart, isPage)}</p>

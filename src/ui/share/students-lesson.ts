@@ -1,15 +1,29 @@
-import type { LectureContents } from '../../share/lecture.ts'
+import { type LectureContents, lecturePart } from '../../share/lecture.ts'
+import { encodeLink } from '../../share/link.ts'
 import type { Edition } from '../../share/students-steps.ts'
 import type { AppState, Opening } from '../store/app-state.ts'
 import { lessonWithOwnPages } from './deck/deck-contents.ts'
-import { studentsLecture, studentsScenario } from './students-work.ts'
+import { fromStart } from './from-start.ts'
+import {
+  forStudents,
+  linkOnScreen,
+  studentsLecture,
+  studentsScenario,
+  withoutLecture,
+} from './students-work.ts'
 import { openingOnScreen } from './walk-lesson.ts'
 
-/** The lesson on screen as students get it: its parts if a lecture has changed it, and otherwise its start. */
+/** The lesson on screen as students get it: its parts if a lecture has changed it, or else its start. A teacher's challenge is one part. */
 export function studentsLesson(own: AppState, edition: Edition): LectureContents | Opening {
   const edited = lessonWithOwnPages(own)
   if (edited) return studentsLecture(edited, edition)
   const state = studentsScenario(own, edition)
-  if (!state.document) throw new Error('No lesson is open.')
+  const link = linkOnScreen(own)
+  if (!state.document || !link) throw new Error('No lesson is open.')
+  if (state.annotation?.challenge && link.challenge !== undefined) {
+    const start = withoutLecture(fromStart(forStudents(link, edition), state.document, undefined))
+    const { title } = state.document
+    return { title, lessons: [lecturePart(title, encodeLink(start))] }
+  }
   return openingOnScreen(state, state.document)
 }

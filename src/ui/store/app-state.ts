@@ -126,7 +126,13 @@ export interface AppState {
   /** The short course's page: a lesson's id for its opening, `COURSE_END`, or empty for the list. */
   readonly coursePage: string
   /** The lesson from which the lab, the editor or the marking page was opened. */
-  readonly origin: { readonly title: string; readonly link: string; readonly mode: Mode } | null
+  readonly origin: {
+    readonly title: string
+    readonly link: string
+    /** The students' edition of `link`, which may be copied from the page. */
+    readonly address: string
+    readonly mode: Mode
+  } | null
   /** The teacher's link with which the marking page was opened. */
   readonly markedLink: string
   /** A class list that waits for the marking page to read it. */

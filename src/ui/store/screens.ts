@@ -5,8 +5,9 @@ import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { AppActions } from './app-actions.ts'
 import type { AppState, FindScenario, Store } from './app-state.ts'
+import { entryLinksOf } from './links/entry-links.ts'
 import { openLecture } from './links/lecture.ts'
-import { linkOf, readLink } from './links/link.ts'
+import { readLink } from './links/link.ts'
 import { openRun } from './links/opening.ts'
 import { linkToPractice } from './links/plain-links.ts'
 import { notLoaded } from './load-failure.ts'
@@ -64,7 +65,8 @@ function leave(store: StoreApi<Store>, to: Pick<AppState, 'screen'> & Partial<Ap
   rememberPresenting(false)
   const state = store.getState()
   const left = state.screen === 'scenario' && state.document
-  const origin = left ? { title: left.title, link: linkOf(state), mode: state.mode } : state.origin
+  const { address, teachersLink: link = address } = entryLinksOf(state)
+  const origin = left ? { title: left.title, link, address, mode: state.mode } : state.origin
   store.setState({
     ...to,
     origin: to.screen === 'gallery' ? null : origin,

@@ -12,7 +12,13 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Store } from '../app-state.ts'
 import { rememberUnwritten, takeUnwritten } from '../memory.ts'
-import { type EntryLinks, entryLinksOf, formatEntryLinks, parseEntryLinks } from './entry-links.ts'
+import {
+  type EntryLinks,
+  entryLinksOf,
+  formatEntryLinks,
+  linksOfAddress,
+  parseEntryLinks,
+} from './entry-links.ts'
 import { currentEntry, type Entry, type OuterEntry, storedExits } from './history-entry.ts'
 import { needsUpdate } from './needs-update.ts'
 
@@ -127,6 +133,12 @@ export class AddressWriter {
     else if (link !== null)
       this.record({ ...currentEntry(), own: true }, parseEntryLinks(link), false)
     this.noteEntry()
+  }
+
+  /** A teacher's link that has been opened leaves the address bar at once, because the class may be looking. */
+  hideTeachersLink(): void {
+    const links = currentEntry().teachersLink ? null : linksOfAddress(location.hash)
+    if (links) this.record(currentEntry(), links, false)
   }
 
   /** Keeps the latest link for a reload, or for a return to this page. */

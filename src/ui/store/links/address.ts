@@ -194,6 +194,7 @@ export class Address {
       getState().notify(read)
       return
     }
+    if (read.opening.lecture || read.opening.annotation) this.writer.hideTeachersLink()
     if (goesInside && this.withoutWriting(() => revisitLevel(this.store, read.opening)))
       return this.writer.write('replace')
     const opening = withExits(read.opening)

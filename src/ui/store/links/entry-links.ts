@@ -1,6 +1,8 @@
 /** The two links of a history entry: the whole one, and the students' edition, which the address bar shows. */
 
-import { encodeWith } from '../../../share/link-text.ts'
+import { decodeWith, encodeWith } from '../../../share/link-text.ts'
+import type { Carrier } from '../../../share/payloads.ts'
+import type { LinkState } from '../../../share/state.ts'
 import type { AppState } from '../app-state.ts'
 import { loadedCarrier } from './carrier.ts'
 import { linkOf, linkStateOf } from './link.ts'
@@ -15,11 +17,23 @@ export function entryLinksOf(state: AppState): EntryLinks {
   const [{ screen, document, inputs }, carrier] = [state, loadedCarrier()]
   if (screen !== 'scenario' || !document || !inputs || !carrier)
     return { address: linkOf(state), teachersLink: undefined }
-  const own = linkStateOf({ ...state, document, inputs })
+  return linksOf(carrier, linkStateOf({ ...state, document, inputs }))
+}
+
+function linksOf(carrier: Carrier, own: LinkState): EntryLinks {
   const students = carrier.studentsEdition(carrier, own, { hasNotes: false })
   const link = encodeWith(carrier, own)
   const address = students === own ? link : encodeWith(carrier, students)
   return { address, teachersLink: address === link ? undefined : link }
+}
+
+/** The links for an address that has come from elsewhere. Null if it has nothing private. */
+export function linksOfAddress(link: string): EntryLinks | null {
+  const carrier = loadedCarrier()
+  const decoded = decodeWith(carrier, link, 'ourselves')
+  if (!carrier || !decoded?.ok) return null
+  const { address, teachersLink } = linksOf(carrier, decoded.state)
+  return teachersLink === undefined ? null : { address, teachersLink: link }
 }
 
 /** For the tab's storage. No link has a line break. */
