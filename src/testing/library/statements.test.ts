@@ -5,8 +5,10 @@ import { hostName } from '../../analysis/api.ts'
 import { hasFailed, invariantsAt } from '../../analysis/invariants.ts'
 import { packetsOf } from '../../analysis/lesson/packets.ts'
 import { recordsOf } from '../../analysis/lesson/records.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import { glossary, libraryDocument } from '../../registry/catalogue.ts'
 import { termFinder } from '../../ui/glossary/find-terms.ts'
+import { upgradeAnnotation } from '../../upgrade/annotation.ts'
 import { faultsIn } from '../experiments/experiment-text.ts'
 import { figureOf } from '../pictures/lesson-run.ts'
 import { wordsOfSketch } from '../pictures/sketch-words.ts'
@@ -54,9 +56,12 @@ describe('optimistic-pages', () => {
 
   test('a copied index is not called a copy of its pages, but stored highlights still find it', async () => {
     const slide = await slideOf(id, 'sharing')
+    const step = { time: 0, title: '', text: '', highlight: 'copy of pages 0–4' }
+    const stored = { title: '', takeaway: '', steps: [step] }
+    const [{ highlight }] = upgradeAnnotation(stored, defaultInputs(libraryDocument(id))).steps
     const runs = slide.runs.map((run) => ({
       ...run,
-      step: { ...run.step, highlight: ['copy of pages 0–4'] },
+      step: { ...run.step, highlight: [highlight] },
     }))
     const panels = panelsOf({ runs })
     const words = panels.map(({ sketch }) => wordsOfSketch(sketch)).join()
