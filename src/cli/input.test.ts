@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { FORMAT } from '../document/format.ts'
 import { checksum } from '../share/encoding.ts'
 import { decodeLink } from '../share/link.ts'
 import { command } from '../testing/runs/command.ts'
@@ -35,7 +36,7 @@ test.each([
   ['{"a": "b”, "c": 1}', 'column 9: quotes must be straight'],
   ['{"ms": 1,5}', 'write 1.5'],
   ['{"format": "1"}', 'leave out the quotes'],
-  ['{"news": 1, "format": 3}', 'a newer One Machine'],
+  [`{"news": 1, "format": ${FORMAT + 1}}`, 'a newer One Machine'],
 ])('%j: %s', async (text, message) => {
   expect((await command('run', '--file', file('bad.json', text))).err).toContain(message)
 })

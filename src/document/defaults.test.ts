@@ -3,6 +3,7 @@ import { TEMPLATES } from '../registry/templates.ts'
 import { trial } from '../testing/runs/trial.ts'
 import { bindDocument } from './binding/bind.ts'
 import type { ScenarioDocument } from './document.ts'
+import { FORMAT } from './format.ts'
 import { loadDocument } from './loading/load.ts'
 
 function loaded(input: unknown): ScenarioDocument {
@@ -18,7 +19,7 @@ test('hosts and processes are enough, and loading again changes nothing', () => 
     processes: [],
   })
   expect(document).toMatchObject({
-    format: 2,
+    format: FORMAT,
     network: { preset: 'eth10', metres: 500 },
     hosts: [{ role: 'workstation', processor: 'sun10' }],
     until: { quiescent: true, atMostMs: 60_000 },

@@ -19,8 +19,9 @@ export function upgradeScenario(
   parse: (fields: Fields) => ScenarioDocument,
 ): UpgradedScenario {
   const format = storedFormat(stored.format, 'this file')
-  if (format >= 2) return { document: withCurrentLabels(parse(stored), format) }
-  const { fields, ignored } = withoutRetiredFields(stored)
-  const document = withQuotedEvidence(withoutDefects(parse({ ...fields, format: FORMAT })))
+  const { fields, ignored } =
+    format < 2 ? withoutRetiredFields(stored) : { fields: stored, ignored: [] }
+  const parsed = parse({ ...fields, format: FORMAT })
+  const document = format < 2 ? withQuotedEvidence(withoutDefects(parsed)) : parsed
   return { document: withCurrentLabels(document, format), ...(ignored.length > 0 && { ignored }) }
 }

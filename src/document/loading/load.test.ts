@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { changeSample } from '../../testing/samples/changed-sample.ts'
 import { sample } from '../../testing/samples/sample.ts'
 import type { ScenarioDocument } from '../document.ts'
+import { FORMAT } from '../format.ts'
 import type { Known } from '../validate/validate.ts'
 import { DOCUMENT_BYTES_MAX, HOST_LIMITS, loadDocument } from './load.ts'
 
@@ -41,7 +42,7 @@ describe('the shape', () => {
     ['processes', undefined, 'processes is missing'],
     ['titel', 'x', 'titel is not a known field'],
     ['until', { ms: 5 }, 'until: timeMs is missing; ms is not a known field'],
-    ['format', 3, /^a newer One Machine made this file/],
+    ['format', FORMAT + 1, /^a newer One Machine made this file/],
     ['hosts', [], 'hosts must have at least 1'],
     ['hosts.1.name', undefined, 'hosts[1]: name is missing'],
     ['hosts.1.metre', 'far', 'hosts[1] "F": metre must be a number'],
@@ -142,7 +143,7 @@ describe('the shape', () => {
   test.each(['__proto__', 'constructor', 'toString', 'hasOwnProperty', 'prototype'])(
     'refuses the name %s, as a key and as a value',
     (name) => {
-      const text = JSON.stringify(sample).replace('"format":2', `"format":2,"${name}":{"a":1}`)
+      const text = JSON.stringify(sample).replace(`"format":${FORMAT}`, `$&,"${name}":{"a":1}`)
       expect(refusal(text)).toBe(`"${name}" cannot be a name`)
       expect(refusal(changeSample('hosts.1.name', name))).toMatch(/name (cannot have|must be)/)
       expect(refusal(changeSample('switches.0.key', name))).toMatch(/key (cannot have|must be)/)

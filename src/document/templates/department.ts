@@ -1,6 +1,8 @@
+import { FORMAT } from '../format.ts'
+
 /** The survey's machines, a transaction and a process group, in a scenario for users to change. */
 export const department = `{
-  "format": 2,
+  "format": ${FORMAT},
   "title": "A small department",
   "hosts": [
     { "name": "F", "role": "file-server",

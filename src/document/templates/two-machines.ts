@@ -1,5 +1,7 @@
+import { FORMAT } from '../format.ts'
+
 export const twoMachines = `{
-  "format": 2,
+  "format": ${FORMAT},
   "title": "Request and reply",
   "hosts": [{ "name": "A" }, { "name": "B" }],
   "processes": [

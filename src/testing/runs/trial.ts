@@ -1,5 +1,6 @@
 /** A run with everything in hand, for tests: the whole trace, the setup and the summary. */
 import type { ScenarioDocument } from '../../document/document.ts'
+import { FORMAT } from '../../document/format.ts'
 import { defaultInputs, type RunOptions, runScenario } from '../../runner/run.ts'
 import type { Chunk, RecordingLevel } from '../../trace/record.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
@@ -72,7 +73,7 @@ export interface Room {
 /** A document with nothing in it but machines and parts. */
 export function room(parts: Room): ScenarioDocument {
   return {
-    format: 2,
+    format: FORMAT,
     id: 'trial',
     revision: 1,
     title: 'Trial',

@@ -1,8 +1,9 @@
 /** A small document that uses every part of the format: what the tests take apart. */
 import type { ScenarioDocument } from '../../document/document.ts'
+import { FORMAT } from '../../document/format.ts'
 
 export const sample: ScenarioDocument = {
-  format: 2,
+  format: FORMAT,
   id: 'my-exchange',
   revision: 1,
   title: 'My exchange',
