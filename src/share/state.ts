@@ -103,6 +103,8 @@ export interface LinkView {
   readonly inside?: string
   /** The instant to which leaving that level returns. */
   readonly left?: Cursor
+  /** The command or transaction that two compared runs show alone. One run opens it as a level instead. */
+  readonly topic?: string
   /** The event of a figure whose concurrent events are shown. */
   readonly chosenEvent?: string
   /** The part of the rules that the user has opened. */

@@ -1,34 +1,52 @@
-/** The programs of circuits and gateways took `defect: "no-release"` for what is now `omit: "release"`. */
+/**
+ * The programs of circuits and gateways took `defect: "no-release"` for what is now `omit: "release"`.
+ * If a process had both arguments, `omit` counted only while `defect` was "none".
+ */
 import type { Argument, ProcessSpec, ScenarioDocument } from '../document/document.ts'
+import type { ParameterValue } from '../trace/run-inputs.ts'
 
 const PROGRAMS = ['link-writer', 'link-reader', 'gateway-proxy', 'gateway-agent']
 
-/** Undefined if no one argument can stand for the two, as when each follows a parameter. The run then refuses `defect`. */
-function omitted(
-  defect: Argument,
-  omit: Argument,
+type Binding = Extract<Argument, { readonly switch: string }>
+
+/** Each value of the parameter that `defect` follows, with the word that it gives. */
+function wordsOf(
+  { switch: key, map }: Binding,
   { switches }: ScenarioDocument,
-): Argument | undefined {
-  if (defect === 'none') return omit
-  if (typeof defect === 'string') return defect.replace(/^no-/, '')
-  if (typeof defect !== 'object' || !('switch' in defect) || typeof omit !== 'string')
-    return undefined
-  const parameter = switches.find(({ key }) => key === defect.switch)
-  const words = parameter?.kind === 'choice' ? parameter.values.map(({ value }) => value) : []
-  const pairs = defect.map ? Object.entries(defect.map) : words.map((word) => [word, word])
-  const map = pairs.map(([key, word]) => [
-    key,
-    word === 'none' ? omit : `${word}`.replace(/^no-/, ''),
-  ])
-  return { switch: defect.switch, map: Object.fromEntries(map) }
+): (readonly [value: ParameterValue, word: ParameterValue])[] {
+  const parameter = switches.find((each) => each.key === key)
+  const values =
+    parameter?.kind === 'choice'
+      ? parameter.values.map(({ value }) => value)
+      : Object.keys(map ?? {}).map(Number)
+  return values.map((value) => [value, map?.[`${value}`] ?? value])
+}
+
+function withoutDefect(process: ProcessSpec, document: ScenarioDocument): ProcessSpec[] {
+  const { defect, ...args } = process.args ?? {}
+  if (defect === undefined || !PROGRAMS.includes(`${process.program}`)) return [process]
+  const { omit = 'nothing' } = args
+  const omitFor = <Own extends Argument>(word: ParameterValue, own: Own): Own | string =>
+    word === 'none' ? own : `${word}`.replace(/^no-/, '')
+  const omitting = (step: Argument): ProcessSpec => ({ ...process, args: { ...args, omit: step } })
+  if (typeof defect === 'string') return [omitting(omitFor(defect, omit))]
+  // A `defect` that gives no words was never valid, and is still refused.
+  if (typeof defect !== 'object' || !('switch' in defect)) return [process]
+  const words = wordsOf(defect, document)
+  if (words.length === 0) return [process]
+  if (typeof omit === 'string') {
+    const map = Object.fromEntries(words.map(([value, word]) => [value, omitFor(word, omit)]))
+    return [omitting({ switch: defect.switch, map })]
+  }
+  // One argument cannot follow two parameters. The process is therefore listed once for each value of the first,
+  // with a condition such as `flaw = none`, so that every run has only one of the copies.
+  return words.map(([value, word]) => ({
+    ...omitting(omitFor(word, omit)),
+    when: [...(process.when ?? []), { switch: defect.switch, is: '=', value }],
+  }))
 }
 
 export function withoutDefects(document: ScenarioDocument): ScenarioDocument {
-  const converted = (process: ProcessSpec): ProcessSpec => {
-    const { defect, ...args } = process.args ?? {}
-    if (defect === undefined || !PROGRAMS.includes(`${process.program}`)) return process
-    const omit = omitted(defect, args.omit ?? 'nothing', document)
-    return omit === undefined ? process : { ...process, args: { ...args, omit } }
-  }
-  return { ...document, processes: document.processes.map(converted) }
+  const processes = document.processes.flatMap((each) => withoutDefect(each, document))
+  return { ...document, processes }
 }

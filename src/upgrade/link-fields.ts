@@ -1,6 +1,7 @@
 /**
- * Converts the keys of a link before they are validated. Decoding is synchronous, so this is loaded with every link, and
- * holds no table. A released upgrader never changes, and share/corpus.txt has links of every version.
+ * Converts the keys of a link before they are validated. The page loads this file for every link, so keep it small.
+ * Stored links rely on the existing `upgraders`, so do not edit one. To change a key, add another and raise `VERSION`.
+ * The tests open links of every version from share/corpus.txt.
  */
 import { Refusal } from '../document/refusal.ts'
 import type { Raw } from '../share/raw.ts'
@@ -26,13 +27,13 @@ export const upgraders: readonly ((raw: Raw) => Raw)[] = [
 
 const NOT_TO_SCALE =
   'This link asks for playback to scale, which no longer exists. The Timeline can draw time to scale.'
-const NOT_ALONE = 'Two runs are now compared whole, so the link’s command is not shown alone.'
 
 /** The view “Details” had the Timeline and the Wire. Without `wire`, the scenario's `view.wire` chose between them. */
 function tabOfDetails({ scenario, document }: Raw, wire: unknown): string {
   const own = document as { view?: { wire?: unknown } } | undefined
-  const isUsual = own ? own.view?.wire : `${scenario}`.startsWith('ethernet-collision@')
-  return (wire ? wire === 'on' : isUsual) ? 'wire' : 'timeline'
+  // In the library, only the lesson on Ethernet collisions set `view.wire`.
+  const prefersWire = own ? own.view?.wire : `${scenario}`.startsWith('ethernet-collision@')
+  return (wire ? wire === 'on' : prefersWire) ? 'wire' : 'timeline'
 }
 
 /** `ignored` says what has no equivalent today. */
@@ -42,9 +43,9 @@ export function upgradeFields(stored: Raw, version: number): { raw: Raw; ignored
   const { pace, wire, topic, view, ...rest } = upgraded
   const raw = {
     ...(view === 'details' ? { tab: tabOfDetails(rest, wire) } : view !== undefined && { view }),
-    ...(topic && !rest.vs ? { inside: `topic:${topic}` } : {}),
+    // Two compared runs cannot be looked inside, so they keep their topic.
+    ...(topic ? (rest.vs ? { topic } : { inside: `topic:${topic}` }) : {}),
     ...rest,
   }
-  const ignored = [pace === 'real' ? NOT_TO_SCALE : [], topic && rest.vs ? NOT_ALONE : []].flat()
-  return { raw, ignored }
+  return { raw, ignored: pace === 'real' ? [NOT_TO_SCALE] : [] }
 }

@@ -1,12 +1,13 @@
-// What src/upgrade converts is known nowhere else, so that the rest of the code has only today's forms.
+// A name that src/upgrade converts must not appear in any other source. The few old forms that it cannot convert, such as
+// a label's `alias`, are not listed here. ARCHITECTURE.md names them under “Change a stored form”.
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
 const MIGRATED = [
   // Keys of links
   /['"]details['"]/,
-  /pace === ['"]real['"]|raw\.(pace|wire|topic)\b/,
-  /\btopic:\$\{|(state|view)\.topic\b/,
+  /pace === ['"]real['"]|raw\.(pace|wire)\b/,
+  /\btopic:\$\{/,
   // Fields of scenarios
   /\bdefect\b/,
   /view\??\.wire\b|\bwire: (true|optional)/,

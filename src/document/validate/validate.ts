@@ -81,9 +81,10 @@ function checkNames(document: ScenarioDocument): void {
     'processes',
     'processes',
     [...document.processes, ...(document.groups ?? [])].map(({ name }) => name),
-    // Processes on different hosts may share a name, but not with a group.
-    document.processes.map(({ name, host }) =>
-      document.groups?.some((group) => group.name === name) ? '' : JSON.stringify(host),
+    // Processes on different hosts or with different conditions may share a name, but not with a group.
+    // Binding refuses a run that has two of them on one machine.
+    document.processes.map(({ name, host, when = [] }) =>
+      document.groups?.some((group) => group.name === name) ? '' : JSON.stringify([host, when]),
     ),
   )
   checkUnique(

@@ -10,8 +10,10 @@ import { signLink } from '../../share/signed.ts'
 import { stepOfPicture } from '../../ui/picture/composition.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import { sceneOf } from '../../ui/picture/scene.ts'
-import { readLink } from '../../ui/store/links/link.ts'
+import { linkOf, readLink } from '../../ui/store/links/link.ts'
+import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { timelineScenes } from '../../ui/timeline/scene.ts'
+import { pageUser } from '../page/page-user.ts'
 import { trial } from '../runs/trial.ts'
 import { corpus } from './corpus.ts'
 import { openFile } from './sections.ts'
@@ -117,10 +119,23 @@ test('a scenario in a link still chooses the tab of its details', async () => {
   expect([await tabOf({ wire: true }), await tabOf({})]).toEqual(['wire', 'timeline'])
 })
 
+test('two compared runs show a link’s topic alone, until the comparison ends', async () => {
+  const user = pageUser({ plays: false })
+  const topics = () => pictureRuns(user.state()).map(({ step }) => step.show?.topic)
+  const run = 'p.whole-system@2!do=0ns:type:W1:ls!do=1s:type:W1:ps!t=1500000000'
+  await user.follow(signLink(`${run}!topic=command$201!vs!if=0ns:type:W1:ls`))
+  expect(topics()).toEqual(['command 1', 'command 1'])
+  const address = linkOf(user.state())
+  user.state().compare(null)
+  expect(topics()).toEqual([undefined])
+  expect(linkOf(user.state())).not.toContain('topic')
+  await user.follow(address)
+  expect(topics()).toEqual(['command 1', 'command 1'])
+})
+
 test('what has no equivalent gets a notice', async () => {
   const noticeOf = async (link) => (await readLink(link, libraryDocument)).ignored
   expect(await noticeOf(collision('pace=real'))).toMatch(/playback to scale/)
-  expect(await noticeOf(collision('topic=command$201!vs'))).toMatch(/not shown alone/)
   const files = corpus('scenarios').flatMap(({ document }) =>
     /"(logs|premise)":|"lanes":/.test(JSON.stringify(document ?? '')) ? [document] : [],
   )
@@ -150,4 +165,30 @@ test.each([
     return bindDocument(openFile({ document }), parameters).bound.processes.map(({ args }) => args)
   }
   expect(argumentsWith({ defect })).toEqual(argumentsWith({ omit: 'reordering' }))
+})
+
+test.each(['flaw', 'step'])('defect takes precedence over an omit that follows “%s”', (key) => {
+  const lesson = libraryDocument('circuit-or-messages')
+  const values = ['off', 'on'].map((value) => ({ value, label: value }))
+  const choice = (key) => ({ key, label: key, kind: 'choice', values, default: 'off' })
+  const fileWith = (more) => {
+    const processes = lesson.processes.map((each) => ({ ...each, args: { ...each.args, ...more } }))
+    const switches = [...lesson.switches, choice('flaw'), choice('step')]
+    return openFile({ document: { ...lesson, format: 1, switches, processes } })
+  }
+  const omit = { switch: key, map: { off: 'release', on: 'reassembly' } }
+  const old = fileWith({
+    defect: { switch: 'flaw', map: { off: 'none', on: 'no-reordering' } },
+    omit,
+  })
+  const savedAgain = openFile({ document: old })
+  for (const flaw of ['off', 'on']) {
+    const expected = fileWith({ omit: flaw === 'on' ? 'reordering' : omit })
+    for (const step of ['off', 'on'])
+      for (const document of [old, savedAgain])
+        expect(bindDocument(document, { flaw, step })).toEqual({
+          ok: true,
+          bound: bindDocument(expected, { flaw, step }).bound,
+        })
+  }
 })

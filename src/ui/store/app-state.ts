@@ -218,6 +218,8 @@ export interface AppState {
   readonly inside: string | null
   /** The ways out of that level, the outermost first. */
   readonly exits: readonly Exit[]
+  /** The command or transaction that both compared runs show alone. Only a link sets it, and it ends with the comparison. */
+  readonly topic: string | null
   /** The event of a figure whose concurrent events the user has asked for. */
   readonly chosenEvent: string | null
   /** The part of the rules that the user has opened, in place of the page's own. */

@@ -100,6 +100,7 @@ const FIELDS = {
   figure: { initial: null, resets: ['opening', 'sandbox', 'page', 'scene'], ...KEPT_VIEW },
   inside: { initial: null, ...OF_LEVEL },
   exits: { initial: [], ...OF_LEVEL },
+  topic: { initial: null, ...OF_LEVEL },
   chosenEvent: { initial: null, resets: ['opening', 'sandbox', 'page'], ...KEPT_VIEW },
   rulePart: { initial: null, resets: ['opening', 'place'], ...KEPT_VIEW },
   timeRange: { initial: null, resets: ['opening', 'sandbox'], ...KEPT_VIEW },

@@ -24,6 +24,7 @@ export function linkedViewpoint(state: AppState): Omit<LinkView, 'compare'> {
     ...(pane !== 'story' && pane !== 'why' && { pane }),
     ...(card !== null && { card }),
     ...(figure !== null && { figure }),
+    ...(state.comparison && state.topic !== null && { topic: state.topic }),
     ...(chosenEvent !== null && { chosenEvent }),
     ...(state.rulePart !== null && { rulePart: state.rulePart }),
     ...(tab === 'diagram'

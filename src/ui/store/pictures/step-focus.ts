@@ -85,8 +85,9 @@ function levelFocus(state: AppState, level: Level): PictureStep {
 function chosenFocus(state: AppState): PictureStep {
   const level = levelHere(state)
   if (level) return levelFocus(state, level)
-  const { figure } = state
+  const { figure, topic } = state
   const focus = FOCUS[runModeOf(state).kind](state)
+  if (topic !== null) return { to: focus.to, figures: [figure ?? 'sequence'], show: { topic } }
   return figure === null || figure === focus.figures?.[0]
     ? focus
     : { to: focus.to, figures: [figure] }

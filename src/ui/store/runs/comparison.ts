@@ -70,6 +70,6 @@ export function followComparison(store: StoreApi<Store>): void {
     if (state.notice?.action?.run === state.toDifference) state.notify(null)
     if (document && wanted && known && isSameRun(document, wanted, known)) return
     if (wanted) runs.startOther(wanted)
-    else store.setState({ comparison: null, other: null, pendingOther: null })
+    else store.setState({ comparison: null, other: null, pendingOther: null, topic: null })
   })
 }
