@@ -1,4 +1,7 @@
-/** Decides whether a link to operations by hand opens their numbered account or the Sandbox. */
+/**
+ * A link with a user's operations opens either the Sandbox or their *account*, which explains the run in numbered steps.
+ * This file decides which, for a link that does not say.
+ */
 
 import type { LinkState } from '../share/state.ts'
 import { isByHand, isCall } from '../trace/calls.ts'
@@ -10,7 +13,8 @@ export const mayPredateSandbox = ({ parameters, interventions, horizonNs }: RunI
 
 export function opensAccount(link: LinkState): boolean {
   const { showsAccount, inputs, document, edit, experiment = 1 } = link
-  // An edit of the code drops a Sandbox's horizon. Release 1.4.0 did not mark such a link, but it named no later page.
+  // Editing the code removes a Sandbox's horizon, so such a link of 1.4.0 looks like one from before the Sandbox existed.
+  // It opens the Sandbox, unless it points to the account's second step or a later one, which no link to a Sandbox did.
   const mayBeEditedSandbox = (edit ?? document?.protocol) !== undefined && experiment === 1
   return showsAccount ?? (mayPredateSandbox(inputs) && !mayBeEditedSandbox)
 }

@@ -10,7 +10,7 @@ import { type LinkState, USUAL_VIEW } from '../share/state.ts'
 import { isByHand } from '../trace/calls.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
 
-/** The steps without a run describe that of `inputs`. */
+/** `inputs` is the run in the draft's link. A step that names no run of its own was written about that one. */
 export function lessonOfDraft(
   document: ScenarioDocument,
   draft: Annotation,
@@ -18,7 +18,8 @@ export function lessonOfDraft(
 ): Annotation {
   const run = annotatedRun(document, inputs)
   const steps = draft.steps.length > 0 ? draft.steps : [{ time: 0, title: '', text: '' }]
-  // A protocol excuses a held message only among a run's own actions, and not among the scenario's.
+  // In a protocol's Sandbox, waiting for a message that the user holds back is not reported as a violation.
+  // It would be reported if the hold became one of the scenario's faults, so the actions go into a named run.
   const needsNamedRun = document.protocol !== undefined && isByHand(run.switches)
   if (!draft.runs && !needsNamedRun) return { ...draft, steps, run }
   const { runs = [] } = draft

@@ -6,13 +6,16 @@ import { LIMITS } from '../document/limits.ts'
 import { type Annotation, TEXT_LIMITS } from '../document/schema/annotation-schema.ts'
 
 interface Rewording {
-  /** The first format whose steps know the new labels. */
+  /** The `FORMAT` when the label was reworded. Only steps that were stored with a lower number are rewritten. */
   readonly format: number
-  /** A program that the scenario runs. A Python lesson has none, because its files hold their own labels. */
+  /**
+   * Saved files are recognised by this: the row applies to any file that runs the program, because a user may change a file's id.
+   * A Python lesson needs none, because a saved file has its own copy of the code that makes the labels.
+   */
   readonly program?: string
-  /** The library's lessons that have the labels. */
+  /** The library's lessons that have the labels. A link to a teacher's steps is recognised by these ids. */
   readonly lessons: readonly string[]
-  /** By former label: the pattern for today's. `…` stands for a part that both have. */
+  /** Each old label, with the pattern that replaces it. `…` is text that is copied from one to the other, and `*` matches any text. */
   readonly labels: Readonly<Record<string, string>>
 }
 
@@ -59,8 +62,11 @@ function rewritten(pattern: string, [former, today]: Row): string {
   return pattern.replace(whole, `$<owner>${today.replace('…', '$<part>')}$<instant>`)
 }
 
-/** `INQ*` may mean other labels besides INQUIRE, so it stays, and needs `DECISION?*` beside it. */
-function lostBy(pattern: string, [former, today]: Row): string[] {
+/**
+ * Returns a pattern for the new label if the stored pattern matched the old label but misses the new one.
+ * For example, `INQ*` matched INQUIRE, and gets `DECISION?*` beside it. It is not replaced, because it may match other labels too.
+ */
+function patternsToAdd(pattern: string, [former, today]: Row): string[] {
   const owner = pattern.match(/^.*: /)?.[0] ?? ''
   const matches = (label: string): boolean =>
     identityMatcher(pattern)(owner + label.replace('…', ''))
@@ -71,7 +77,7 @@ function rewrittenList(stored: readonly string[], rows: readonly Row[]): readonl
   let patterns = stored
   for (const row of rows) {
     const own = patterns.map((each) => rewritten(each, row))
-    const added = new Set(own.flatMap((each) => lostBy(each, row)))
+    const added = new Set(own.flatMap((each) => patternsToAdd(each, row)))
     patterns = [...own, ...[...added].filter((each) => !own.includes(each))]
   }
   return patterns.slice(0, Math.max(stored.length, LIMITS.highlights))
@@ -88,7 +94,10 @@ function rowsFor(format: number, source: ScenarioDocument | string): Row[] {
   )
 }
 
-/** Rewrites the fields of any depth that hold patterns. `key` is the field that holds the value, or its list. */
+/**
+ * Rewrites the patterns anywhere in a part of a scenario. `key` is the name of the field in which `value` was found.
+ * The items of a list get the list's name, so each item of `evidence: […]` has the key `evidence`.
+ */
 function withRows(value: unknown, key: string, rows: readonly Row[]): unknown {
   if (Array.isArray(value) && ['highlight', 'messages'].includes(key))
     return rewrittenList(value, rows)
@@ -115,7 +124,10 @@ export function annotationWithCurrentLabels(
   source: ScenarioDocument | string,
 ): Annotation {
   const rows = rowsFor(format, source)
-  const typed = <Part extends { highlight?: string; messages?: string }>(part: Part): Part => {
+  // A teacher types the patterns as one text with commas, such as `SET, TAKEN`, whereas a file has a list.
+  const withRewrittenTexts = <Part extends { highlight?: string; messages?: string }>(
+    part: Part,
+  ): Part => {
     const fields = (['highlight', 'messages'] as const).flatMap((field) => {
       const stored = labelsOf(part[field])
       const text = rewrittenList(stored, rows).join(', ')
@@ -125,8 +137,8 @@ export function annotationWithCurrentLabels(
     return { ...part, ...Object.fromEntries(fields) }
   }
   const steps = annotation.steps.map((step) => ({
-    ...typed(step),
-    ...(step.ties && { ties: step.ties.map(typed) }),
+    ...withRewrittenTexts(step),
+    ...(step.ties && { ties: step.ties.map(withRewrittenTexts) }),
   }))
   return { ...annotation, steps }
 }

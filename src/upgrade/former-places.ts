@@ -1,6 +1,8 @@
 /**
- * Where the library's steps and demonstrations used to rest, and the runs that it no longer offers. A link cannot be rewritten
- * for these, because its faults and parameters are its run. The catalogue adds them to the lessons instead, in the fields that a user's file has for this.
+ * The instants at which the library's steps and demonstrations used to rest, and the runs that it no longer offers.
+ * Suppose that a step has moved from 61.5 ms to 70 ms, and an old link has the crash that it suggested at 61.5 ms.
+ * Moving that crash would change the link's run, so the link stays as it is, and the lesson must recognise the old instant.
+ * The catalogue therefore adds these entries to the lessons, in fields such as `formerlyAt`, which a user's file can have too.
  */
 import type { ScenarioDocument, StoryStep } from '../document/document.ts'
 import type { Rule, RuleNeed } from '../document/schema/rule-schema.ts'

@@ -1,6 +1,7 @@
 /**
- * Before 1.7.0, a teacher's challenge on a Python protocol lost its parameters, so students saw the *former run*, which has
- * the code's own. This file recognises the answers that were made on that run.
+ * Before 1.7.0, a challenge on a Python protocol ignored the teacher's parameters, and used the defaults in the code.
+ * If the teacher chose three servers and the code's default was five, students saw five. That is the *former run*.
+ * This file recognises the answers that were made on it.
  */
 import { bindDocument } from '../document/binding/bind.ts'
 import { setupFingerprint } from '../document/binding/setup-fingerprint.ts'
@@ -50,7 +51,7 @@ function hasSetupOf(link: LinkState, edition: ScenarioDocument, defaults: Values
   return bind.ok && setupFingerprint(bind.bound, seed) === link.fingerprint?.split('.')[0]
 }
 
-/** Those machines of the document's run that the link's faults name. */
+/** The machines that the link's faults name and that this scenario has. A crash of S5 shows that the student saw more than three servers. */
 function namedMachines({ inputs }: LinkState, document: ScenarioDocument): string[] {
   const names = inputs.interventions.flatMap(({ target }) => target.split(/[,@/.]/))
   const bind = bindDocument(withMachinesOf(document, inputs.parameters), inputs.parameters)

@@ -4,7 +4,7 @@ import { linesWith, numberedLines } from '../document/rules/code-evidence.ts'
 import type { CodeEvidence, DeclaredEvidence, Rule } from '../document/schema/rule-schema.ts'
 import type { RecordPattern } from '../trace/run-rules.ts'
 
-/** For each lesson, the code that its numbers mean. */
+/** A piece of the code that stood at each line number in 1.6.0. The first entry is for raft-election, and the second for raft-log. */
 const RELEASED_LINES: readonly Readonly<Record<string, string>>[] = [
   {
     33: 'if term > self.current_term:',

@@ -1,4 +1,4 @@
-/** Tells from a link alone whether an earlier release may have made it. Every link passes here, so this holds no table. */
+/** Tells from a link alone whether an earlier release may have made it. The page loads this file for every link, so keep it small. */
 import { mayNamePage } from '../share/page-links.ts'
 import type { LinkState } from '../share/state.ts'
 
@@ -7,6 +7,3 @@ export const mayBeReleasedPage = (link: LinkState): boolean =>
   (link.fingerprint ?? link.step) !== undefined &&
   !(link.isExact || link.practice) &&
   mayNamePage(link)
-
-/** Whether the page has to load upgrade-link.ts for the link. */
-export const mayBeOld = (link: LinkState): boolean => mayBeReleasedPage(link)

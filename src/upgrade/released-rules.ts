@@ -91,7 +91,10 @@ const LISTS: Readonly<Record<string, (parameters: Parameters) => (string | false
   ],
 }
 
-/** Later releases store ids, which stay as they are. `inputs` is the link's run, which a draft describes. */
+/**
+ * Replaces the rules' numbers with their ids, and leaves the ids that later releases stored. The numbers depend on the
+ * parameters of a step's run. A draft may store no run, and then the parameters come from `inputs`, which is the run in its link.
+ */
 export function withReleasedRules(annotation: Annotation, inputs: RunInputs): Annotation {
   const listOf = Object.hasOwn(LISTS, inputs.scenario) && LISTS[inputs.scenario]
   if (!listOf) return annotation

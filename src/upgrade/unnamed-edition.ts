@@ -1,7 +1,7 @@
 /** The links of 1.0.0 and 1.1.0 to an edited lesson hold the whole code, and do not say which edition it came from. */
 import type { ScenarioDocument } from '../document/document.ts'
 
-/** Each of those releases had one. */
+/** Releases 1.0.0 and 1.1.0 each published one edition of a lesson, so the code came from one of the first two. */
 const UNNAMED_EDITIONS = 2
 
 /** The edition that shares the largest part of its lines with the code; of equals, the later. */

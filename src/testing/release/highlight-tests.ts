@@ -3,6 +3,9 @@ import { expect, test } from 'vitest'
 import { sampleOf } from '../harness/sweep-size.ts'
 import { highlightedIn, picturesOf, RECORDED, SOURCES } from './stored-highlights.ts'
 
+export const REWORDING_ADVICE =
+  'If you have reworded a label, add a row to src/upgrade/former-labels.ts'
+
 /** Call it beside the lesson's other tests, whose runs and drawings it shares. */
 export function testHighlights({ id }: { readonly id: string }): void {
   const own = RECORDED.filter(({ scenario }) => scenario === id)
@@ -20,8 +23,9 @@ export function testHighlights({ id }: { readonly id: string }): void {
         expect(found, `${name} has lost its highlights`).toBeDefined()
         const today = await highlightedIn(opened, found)
         // A corrected run has other events. The baseline requires a new revision for it.
-        if (today[0] === recorded[0])
-          expect.soft(today, `${name}: ${JSON.stringify(found.picture)}`).toEqual(recorded)
+        if (today[0] !== recorded[0]) continue
+        const message = `${name}: ${JSON.stringify(found.picture)}. ${REWORDING_ADVICE}`
+        expect.soft(today, message).toEqual(recorded)
       }
     })
 }

@@ -4,6 +4,7 @@ import type { Picture } from '../../document/story/pictures.ts'
 import { withCurrentLabels } from '../../upgrade/former-labels.ts'
 import { cacheForRun } from '../library/cached-runs.ts'
 import { corpus, findMissing, recordsHash } from './corpus.ts'
+import { REWORDING_ADVICE } from './highlight-tests.ts'
 import {
   type Effects,
   type RecordedSteps,
@@ -75,6 +76,6 @@ async function problemsOf(lesson: ScenarioDocument, entry: RecordedSteps): Promi
 export function testTeacherSteps(lesson: ScenarioDocument): void {
   for (const entry of corpus('steps').filter(({ scenario }) => scenario === lesson.id))
     test(`a teacher’s steps of ${entry.release} still draw and highlight`, async () => {
-      expect(await problemsOf(lesson, entry)).toEqual([])
+      expect(await problemsOf(lesson, entry), REWORDING_ADVICE).toEqual([])
     })
 }

@@ -19,7 +19,7 @@ import { linkFingerprint, RUN_MAY_DIFFER } from '../../../share/same-run.ts'
 import type { LinkState } from '../../../share/state.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import { mayPredateSandbox, opensAccount } from '../../../upgrade/account-links.ts'
-import { mayBeOld, mayBeReleasedPage } from '../../../upgrade/old-links.ts'
+import { mayBeReleasedPage } from '../../../upgrade/old-links.ts'
 import { download } from '../../controls/download.ts'
 import type { AppState, FindScenario, Mark, Notice, Opening, Source } from '../app-state.ts'
 import { comparedInputs } from '../changes/before.ts'
@@ -244,10 +244,10 @@ export function readLink(
       sentence: `This link is to a scenario “${scenario}” that does not exist here. ${MAY_BE_NEWER}`,
     }
   if (state.practice) return roundOpening(state, found)
-  const upgrades = mayBeOld(state) ? import('../../../upgrade/upgrade-link.ts') : null
+  const upgrades = mayBeReleasedPage(state) ? import('../../../upgrade/upgrade-link.ts') : null
   if (!(found instanceof Promise || upgrades)) return openingAsSeen(state, found)
   return Promise.all([upgrades, found]).then(
-    ([loaded, document]) => openingAsSeen(loaded?.upgradeLink(state, document) ?? state, document),
+    ([loaded, document]) => openingAsSeen(loaded?.upgradeLink(state) ?? state, document),
     () => ({ ok: false, ...notLoaded(scenario) }),
   )
 }
