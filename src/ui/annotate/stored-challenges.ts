@@ -97,10 +97,10 @@ function keep(store: StoreApi<Store>, before: AppState, draft: Annotation): void
   writePreference(PREFIX + id, `${Date.now()}${link}`)
   const written = entryAt(PREFIX + id)?.link
   storedAfter.set(annotation, written)
-  updateLectures(store, id)
   if (written === link) askForPersistentStorage()
   const sentence = written !== link ? NOT_STORED : isCopy && BOTH_KEPT
   if (sentence && sentence !== notice?.sentence) notify({ sentence })
+  updateLectures(store, before)
 }
 
 export function editChallenge(store: StoreApi<Store>, changes: Partial<Annotation>): void {
