@@ -210,12 +210,16 @@ export async function receiveLecture(
   tell(
     `This browser has another version of “${known.title || 'Untitled'}”. Both are kept.`,
     `Replace it with the ${source}’s`,
-    () => {
+    async () => {
       const { lessons } = storedLecture(copy.id) ?? copy
       const replacement = { ...known, title: lecture.title, lessons }
       deleteLecture(copy.id)
       recordEdit({ lecture: storedLecture(known.id) ?? known, row: undefined }, replacement)
-      return openOwnLecture(store, replacement, copy)
+      await openOwnLecture(store, replacement, copy)
+      if (useLecture.getState().isSaved)
+        store.getState().notify({
+          sentence: `This is now the ${source}’s version. Undo in the outline brings the other back.`,
+        })
     },
   )
 }
