@@ -6,6 +6,8 @@ import { signLink } from '../../share/signed.ts'
 import { fixtureDocument } from '../../testing/fixtures/scenarios.ts'
 import { lecturer, startLink } from '../../testing/page/lecturer.ts'
 import { pageUser, userOf } from '../../testing/page/page-user.ts'
+import { FILES } from '../share/files.ts'
+import { omittedFromFile } from '../share/omitted-work.ts'
 import { comparisonsHere } from '../store/changes/before.ts'
 import { offersMap } from '../store/changes/what-if.ts'
 import { linkOf } from '../store/links/link.ts'
@@ -34,6 +36,9 @@ test('a value waits for the steps after the question, also in a link', async () 
   expect(user.column()).not.toContain('172')
   expect(comparisonsHere(user.state())).toEqual([])
   expect(user.text(ParametersPane)).toContain('1 changed')
+  const saved = JSON.parse(await (await FILES.json(user.state())).text())
+  expect(saved.story).toHaveLength(user.state().document.story.length)
+  expect(omittedFromFile(user.state())).toContain('does not contain your values')
   const reader = pageUser()
   await reader.follow(linkOf(user.state()))
   expect([isAsking(reader.state()), reader.state().changes]).toEqual([true, { hops: 5 }])

@@ -1,15 +1,12 @@
 /** The files that Share saves. Each exporter loads when it is first used. */
 
-import { defaultInputs } from '../../document/default-inputs.ts'
 import { fileStemOf } from '../../document/file-names.ts'
 import { DOCUMENT_BYTES_MAX } from '../../document/loading/load.ts'
-import { changedParameters } from '../../document/parameters.ts'
 import { withSession } from '../../document/with-session.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 import { loadFailure } from '../store/load-failure.ts'
-import { mainInputs } from '../store/story/step-runs.ts'
-import { workOnScreen } from './omitted-work.ts'
+import { placeOfValues, workOnScreen } from './omitted-work.ts'
 
 export function failedToLoad(): never {
   throw new Error(`${loadFailure('The exporter').sentence} Reload the page.`)
@@ -35,12 +32,12 @@ async function collect(parts: Iterable<BlobPart>, type: string): Promise<Blob> {
 
 /** With any work of the user's, it is the run on screen. Otherwise it is the whole lesson. */
 function savedScenario(state: AppState): AppState['document'] {
-  const { document, inputs, changes } = state
+  const { document, inputs } = state
   if (!document || !inputs) return document
-  const { parameters, seed } = mainInputs(state, document)
-  const values = { ...changedParameters(document, parameters), ...changes }
-  const hasValues = Object.keys(values).length > 0 || seed !== defaultInputs(document).seed
-  const hasWork = hasValues || workOnScreen(state) !== null || inputs.interventions.some(isTyped)
+  const hasWork =
+    placeOfValues(state) === 'on screen' ||
+    workOnScreen(state) !== null ||
+    inputs.interventions.some(isTyped)
   return hasWork ? withSession(document, inputs) : document
 }
 

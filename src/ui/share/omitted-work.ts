@@ -1,10 +1,15 @@
 /** Says which of the user's work on screen an export does not contain. */
+import { defaultInputs } from '../../document/default-inputs.ts'
+import { changedParameters } from '../../document/parameters.ts'
+import { lessonInputs } from '../../document/story/pages.ts'
 import type { AppState } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
+import { isSameRun } from '../store/changes/values.ts'
 import { placeOf } from '../store/modes/mode.ts'
 import { isAuthorsChallenge } from '../store/scenario.ts'
 import { isOnOwnPage, partHere } from '../store/story/lecture-part.ts'
 import { hasValuesOfPart } from '../store/story/own-words.ts'
+import { mainInputs } from '../store/story/step-runs.ts'
 import { editedLessonHere, lessonWithOwnPages } from './deck/deck-contents.ts'
 
 /** Null if the run on screen is one of the lesson's own, whatever its values. */
@@ -12,6 +17,16 @@ export function workOnScreen(state: AppState): string | null {
   if (placeOf(state) === 'sandbox') return 'your Sandbox'
   if (['experiment', 'watch'].includes(state.mode.kind)) return 'this experiment'
   return userFaults(state).length > 0 ? 'your faults' : null
+}
+
+/** Which run has the user's values or seed. A page may be shown without them, as an open question is. Null if there are none. */
+export function placeOfValues(state: AppState): 'on screen' | 'elsewhere' | null {
+  const { document, inputs, changes, named } = state
+  if (!document || !inputs) return null
+  const { parameters, seed } = mainInputs(state, document)
+  const values = { ...changedParameters(document, parameters), ...changes }
+  if (Object.keys(values).length === 0 && seed === defaultInputs(document).seed) return null
+  return isSameRun(document, inputs, lessonInputs(document, named)) ? 'elsewhere' : 'on screen'
 }
 
 /** The slides of the lesson by itself do have the user's values, unless the lecture has edited that lesson. */
@@ -38,7 +53,10 @@ export function omittedFromPages(state: AppState): string {
 }
 
 /** Empty if the scenario's file leaves nothing out. */
-export const omittedFromFile = (state: AppState): string =>
-  editedLessonHere(state)
-    ? 'The scenario’s file does not contain the lecture’s edits. The lecture’s file does.'
+export function omittedFromFile(state: AppState): string {
+  if (editedLessonHere(state))
+    return 'The scenario’s file does not contain the lecture’s edits. The lecture’s file does.'
+  return placeOfValues(state) === 'elsewhere' && !workOnScreen(state)
+    ? 'The scenario’s file does not contain your values, because this page is shown without them.'
     : ''
+}
