@@ -142,7 +142,10 @@ test('a teacher’s lecture is exported with its cases, after a cancelled attemp
   await expect(page.getByRole('dialog')).toContainText('will not open on another computer')
   expect([contents.title, ...contents.caption]).toEqual(['Week 7', 'Part 1', 'Part 2', 'Part 3'])
   expect(experiment.caption.join(' ')).toContain('P2 crashes')
-  expect(challenge.caption).toEqual([lesson.challenges[0].goal])
+  expect(challenge.caption).toEqual([
+    lesson.challenges[0].goal,
+    expect.stringMatching(/^Budget: \d+ faults?\. You may /),
+  ])
   expect(next.title).toBe(libraryDocument('lost-reply').title)
 
   const written = later.findLast(({ title }) => /^\d+\. /.test(title))

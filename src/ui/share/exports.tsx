@@ -129,7 +129,7 @@ export function Exports({ page, url, edition, isOpen }: Props): ReactElement {
       <CopyField
         label="The embed code"
         action="Copy embed code"
-        text={iframeCode(url, getState().document?.title ?? '')}
+        text={iframeCode(url, getState().lecture?.title || (getState().document?.title ?? ''))}
       />
       {IS_FULL_SITE ? (
         <p>

@@ -1,4 +1,5 @@
 /** The one slide of a lecture's challenge or own page, such as an experiment, a rule's demonstration or a Sandbox. */
+import { budgetWords } from '../../../search/results/challenge.ts'
 import { isByHand } from '../../../trace/calls.ts'
 import { experimentProgress } from '../../experiment/experiment-text.tsx'
 import { harmSentence } from '../../experiment/harms.tsx'
@@ -45,7 +46,7 @@ function slideOf(state: AppState, url: string): Slide {
     return isChangedHere(state) ? experimentSlide(state, url) : { ...stepSlide(state), url }
   return {
     title: `Challenge: ${state.document?.title}`,
-    caption: captionOf(state, task.goal),
+    caption: [...captionOf(state, task.goal), plainParagraph(`Budget: ${budgetWords(task)}`)],
     notes: task.hint ? [`Hint. ${task.hint}`] : [],
     url,
     draw: () => drawDiagram(state),
