@@ -3,14 +3,18 @@
 import type { ScenarioDocument } from '../document/document.ts'
 import { horizonOf } from '../document/horizon.ts'
 import type { AnnotatedChallenge, AnnotatedRun } from '../document/schema/annotation-schema.ts'
-import { type Intervention, isTyped } from '../trace/run-inputs.ts'
+import { type Intervention, isOpeningLine, isTyped } from '../trace/run-inputs.ts'
 import { type LinkState, USUAL_VIEW } from './state.ts'
 
-/** Typed commands are a challenge's workload, unless typing is what it asks for. Faults would give its solution away. */
+/**
+ * Typed commands are a challenge's workload, unless typing is what it asks for. Faults would give its solution away.
+ * The empty line with which a Sandbox begins is no work of the author's, so it never counts against the budget.
+ */
 export const isGiven = (
   { actions }: Pick<AnnotatedChallenge, 'actions'>,
   intervention: Intervention,
-): boolean => isTyped(intervention) && !actions.includes(intervention.action)
+): boolean =>
+  isOpeningLine(intervention) || (isTyped(intervention) && !actions.includes(intervention.action))
 
 /** The link's scenario at the start of a run, without anything that the link's author has done or looked at. */
 function atStart(

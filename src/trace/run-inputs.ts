@@ -70,3 +70,7 @@ export const withFault = (inputs: RunInputs, fault: Intervention): RunInputs => 
   ...inputs,
   interventions: [...inputs.interventions, fault].sort((a, b) => a.time - b.time),
 })
+
+/** A scenario types its own commands until the user's first line, so an empty shell sandbox begins with an empty line. */
+export const isOpeningLine = (line: Intervention): boolean =>
+  isTyped(line) && line.time === 0 && line.text === ''

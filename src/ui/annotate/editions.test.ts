@@ -15,7 +15,7 @@ import { Items } from '../more/items.tsx'
 import { sharedLink, sharedState } from '../share/share-dialog.tsx'
 import { studentsLesson } from '../share/students-lesson.ts'
 import { linkOf, linkStateOf } from '../store/links/link.ts'
-import { draftChallenge, finishDraft } from '../store/story/annotating.ts'
+import { draftChallenge, finishDraft, finishedChallenge } from '../store/story/annotating.ts'
 import { newChallenge } from './new-challenge.ts'
 import { OwnChallenges } from './own-challenges.tsx'
 import {
@@ -273,4 +273,40 @@ test('the slides and the handout of a challenge are made from the students’ li
   const link = lessons[0].link.join('')
   expect(contentsOf(link)).not.toMatch(SECRETS)
   expect((await reader(link)).text(ChallengePane)).toContain('Block them.')
+})
+
+test('a lecture keeps a version of its challenge that was edited elsewhere, and follows the edits of that one', async () => {
+  const teacher = await author({ hint: 'home' })
+  await teacher.finish()
+  await teacher.act(() => addToCurrentLecture(teacher.store))
+  const [[key, atHome]] = [...items].filter(([name]) => name.includes('challenge.'))
+  await teacher.edit()
+  teacher.type({ hint: 'away' })
+  items.set(key, atHome)
+  const hintInLecture = () =>
+    decodeLink(storedLectures()[0].lessons[0].link.join('')).state.annotation.challenge.hint
+
+  const home = await reader(storedChallenges()[0].link)
+  home.type({ goal: 'Block all.' })
+  expect(hintInLecture()).toBe('away')
+  expect(home.state().notice.sentence).toContain(
+    'has another version of this challenge, and keeps it',
+  )
+
+  await home.act((s) => s.openLecture({ ...storedLectures()[0], index: 0 }))
+  await home.edit()
+  home.type({ value: '' })
+  home.type({ value: 'in-doubt', hint: 'away, corrected' })
+  expect(hintInLecture()).toBe('away, corrected')
+  expect(storedHints().sort()).toEqual(['away, corrected', 'home'])
+})
+
+test('the empty line with which a shell’s Sandbox begins is not one of the author’s faults', async () => {
+  const teacher = withForm(await userOf('whole-system', { entersSandbox: true }))
+  await teacher.act((s) => s.typeLine('W1', 'echo one'))
+  await teacher.edit()
+  teacher.type({ actions: ['type'] })
+  const { run, challenge } = finishedChallenge(teacher.state())
+  expect(challenge.trial.map(({ text }) => text)).toEqual(['', 'echo one'])
+  expect(run.interventions.map(({ text }) => text)).toEqual([''])
 })

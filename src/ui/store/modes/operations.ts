@@ -1,7 +1,7 @@
 /** The sandbox of operations: the lesson's system without its workload, which does what the user asks. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { type Intervention, isTyped } from '../../../trace/run-inputs.ts'
+import { type Intervention, isOpeningLine } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { isGivenFault } from '../changes/faults.ts'
 import { withValues } from '../changes/values.ts'
@@ -68,10 +68,6 @@ export function removeLastEntry(store: StoreApi<Store>): void {
     if (!hasClock(store.getState())) showResult(store)
   })
 }
-
-/** A scenario types its own commands until the user's first line, so an empty shell sandbox begins with an empty line. */
-export const isOpeningLine = (line: Intervention): boolean =>
-  isTyped(line) && line.time === 0 && line.text === ''
 
 export const isEmptySandbox = ({ inputs }: AppState): boolean =>
   inputs?.interventions.every(isOpeningLine) ?? true
