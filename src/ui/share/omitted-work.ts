@@ -55,7 +55,7 @@ export function omittedFromPages(state: AppState): string {
 /** Empty if the scenario's file leaves nothing out. */
 export function omittedFromFile(state: AppState): string {
   if (editedLessonHere(state))
-    return 'The scenario’s file does not contain the lecture’s edits. The lecture’s file does.'
+    return 'The scenario’s file does not contain the lecture’s edits. The link does.'
   return placeOfValues(state) === 'elsewhere' && !workOnScreen(state)
     ? 'The scenario’s file does not contain your values, because this page is shown without them.'
     : ''
