@@ -124,6 +124,12 @@ test('a teacher’s lecture is exported with its cases, after a cancelled attemp
   await page.keyboard.press('s')
   await app.exports()
   const button = page.getByRole('button', { name: 'Slides of the whole lecture' })
+  await button.press('Enter')
+  await expect(page.getByRole('progressbar', { name: 'Slides made' })).toBeVisible()
+  const saving = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Save the scenario as a file' }).press('Enter')
+  await saving
+  await expect(page.getByText(/^The unfinished export was cancelled\. .*\.json/)).toBeVisible()
   let downloads = 0
   const countDownload = () => downloads++
   page.on('download', countDownload)

@@ -14,11 +14,14 @@ export function useTask(): Tasks {
   const [status, setStatus] = useState('')
   const current = useRef<AbortController>(null)
   useEffect(() => () => current.current?.abort(), [])
+  const isRunning = useRef(false)
   const start = async (task: Task): Promise<void> => {
+    const interruption = isRunning.current ? 'The unfinished export was cancelled. ' : ''
+    isRunning.current = true
     current.current?.abort()
     current.current = new AbortController()
     const { signal } = current.current
-    setStatus('Preparing…')
+    setStatus(`${interruption}Preparing…`)
     // A sandbox blocks downloads and printing without telling the page.
     const hint =
       parent === window
@@ -28,9 +31,12 @@ export function useTask(): Tasks {
       (done) => done + hint,
       (error: Error) => `Not exported. ${error.message}`,
     )
-    if (!signal.aborted) setStatus(message)
+    if (signal.aborted) return
+    isRunning.current = false
+    setStatus(interruption + message)
   }
   const cancel = (): void => {
+    isRunning.current = false
     current.current?.abort()
     setStatus('The export was cancelled.')
   }
