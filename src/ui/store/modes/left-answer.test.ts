@@ -1,4 +1,4 @@
-// Whoever leaves an answer for an experiment comes back to the answer, and is not asked again.
+// After an experiment that began at a revealed answer, the user returns to that answer, and not to its question.
 import { expect, test } from 'vitest'
 import { userOf } from '../../../testing/page/page-user.ts'
 import { undoChanges } from '../changes/parameter-actions.ts'
