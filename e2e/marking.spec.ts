@@ -78,8 +78,8 @@ test('a teacher sets a challenge, two students solve it, and an exported spreads
   await code.continue()
   await expect(page.getByLabel('Your link to the challenge')).toHaveValue(/^#s=/)
   await expect(page.locator('tbody tr')).toHaveText([
-    /^Zoë <b>Li<\/b>001✓ Solved1.*rules\..*crash:CGroup 1 \(2 rows\)Open$/,
-    /^Ek, Bo002✓ Solved1.*rules\..*crash:COpen$/,
+    /^Zoë <b>Li<\/b>001✓ Solved1.*rules\..*At [\d.]+\sms: crash CGroup 1 \(2 rows\)Open$/,
+    /^Ek, Bo002✓ Solved1.*rules\..*At [\d.]+\sms: crash COpen$/,
     /^Cy003✓ Solved1.*Group 1/,
     /^Di004! Damaged link.*incomplete/,
     /^Ed005✕ Not solved0/,
@@ -108,7 +108,7 @@ test('a teacher sets a challenge, two students solve it, and an exported spreads
   await expect(page.locator('tbody th')).toHaveText(['Ada Quill', 'Bo MarshParticipant 72'])
   await page.getByRole('combobox', { name: /^Names/ }).selectOption('Nickname')
   await expect(page.locator('tbody th')).toHaveText(['Addy', 'Bo MarshParticipant 72'])
-  await expect(page.getByText('Names are from “Nickname”')).toBeVisible()
+  await expect(page.getByText('Names are in “Nickname”')).toBeVisible()
 
   const sections = zipSync({
     'Mon/Ada/a.txt': Buffer.from(`Name: \xc0\xe4\xe0\n${zoe}`, 'latin1'),

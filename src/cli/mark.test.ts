@@ -55,7 +55,7 @@ test('a row of totals is named on standard error, and is not in the output', asy
   writeFileSync(file, `Name,Link\nAl,${link()}\nTotal,1`)
   const { out, err } = await command('mark', file, '--challenge', link(), '--json')
   expect(JSON.parse(out).map(({ name }) => name)).toEqual(['Al'])
-  expect(err).toBe(`Names are from “Name”, ids from no column and links from “Link”.
+  expect(err).toBe(`Names are in “Name”. Links are in “Link”.
 Rows that were not counted as students: “Total, 1”.
 Marking 1 row…
 0 of 1 solved.

@@ -95,7 +95,7 @@ test('the columns are named, and can be chosen', async () => {
     RIGHT,
   ])
   expect(await read(list)).toMatchObject({
-    source: 'Names are from “Name”, ids from “ID” and links from “Part A”.',
+    source: 'Names are in “Name”. Ids are in “ID”. Links are in “Part A”.',
     notes: ['The links in “Part B” were not marked.'],
   })
   const columns = { name: ['nick', '1'], id: 'Mail', link: 'part b' }

@@ -231,8 +231,12 @@ export function chooseColumns(
 
 export function columnsSentence({ headings, name, id, link }: Columns): string {
   const label = (column: number): string => labelOf(headings, column)
-  const unnamed = headings.some(isHeading) ? 'no column' : 'each row’s first text'
-  const names = name.map(label).join(' and ') || unnamed
-  const ids = id === null ? 'no column' : label(id)
-  return `Names are from ${names}, ids from ${ids} and links from ${link === null ? 'the whole row' : label(link)}.`
+  const nameless = headings.some(isHeading)
+    ? 'No column has names.'
+    : 'The first text of each row is taken as its name.'
+  return [
+    name.length > 0 ? `Names are in ${name.map(label).join(' and ')}.` : nameless,
+    ...(id === null ? [] : [`Ids are in ${label(id)}.`]),
+    link === null ? 'Links may be anywhere in a row.' : `Links are in ${label(link)}.`,
+  ].join(' ')
 }

@@ -1,8 +1,11 @@
 /** The marks of a class. On a narrow screen, each row is a card. */
 import type { ReactElement } from 'react'
-import { count } from '../../analysis/wording/numbers.ts'
+import { ACTS, targetName } from '../../analysis/wording/describe-intervention.ts'
+import { withoutMarks } from '../../analysis/wording/marks.ts'
+import { count, shortTime } from '../../analysis/wording/numbers.ts'
 import type { Mark } from '../../marking/mark.ts'
 import { marksCsv } from '../../marking/reports.ts'
+import { parseIntervention } from '../../share/interventions.ts'
 import { Button } from '../controls/button.tsx'
 import { download } from '../controls/download.ts'
 import { ROLE } from '../lab/table-roles.ts'
@@ -19,9 +22,18 @@ const HEADS = ['Verdict', 'Faults used', 'Reason', 'Changes', 'Identical solutio
 /** Longer changes are folded. */
 const OPEN_LINES_MAX = 6
 
+/** The saved marks keep a fault in the form that the command line reads. */
+function inWords(line: string): string {
+  const parsed = parseIntervention(line)
+  if (!parsed.ok) return line
+  const { action, time, amount = 0, text } = parsed.intervention
+  const words = ACTS[action](targetName(null, parsed.intervention), amount, text)
+  return withoutMarks(`At ${shortTime(time)}: ${words.join(' ')}`)
+}
+
 function Changes({ text }: { readonly text: string }): ReactElement {
   const lines = text.split('\n')
-  const code = <pre>{text}</pre>
+  const code = <pre>{lines.map(inWords).join('\n')}</pre>
   if (lines.length <= OPEN_LINES_MAX) return code
   const [added, removed] = ['+', '-'].map(
     (sign) => lines.filter(([first]) => first === sign).length,
