@@ -82,7 +82,7 @@ test('an experiment becomes a lesson with a question, follows a corrected fault,
   await page.getByLabel('Result that decides the answer').selectOption('participantState')
   await expect(page.getByRole('group', { name: /Choice 1 ✓ correct/ })).toBeVisible()
   await page.getByLabel('Text', { exact: true }).first().fill('They are blocked')
-  await page.getByText('Highlights, picture and ties').click()
+  await page.getByText('Change the picture').click()
   expect(await app.findings()).toEqual([])
 
   await button(page, 'Correct a fault or value').click()
@@ -252,7 +252,7 @@ test('a teacher ties a sentence to an event, and the link keeps the tie', async 
   await addStep(app, 9, 'The request travels. S executes it.')
   await page.getByLabel('Heading').fill('Tied')
   await page.getByLabel('Position in the run').fill('6')
-  await page.getByText('Highlights, picture and ties').click()
+  await page.getByText('Change the picture').click()
   const fields = page.getByRole('group', { name: 'S executes it.' })
   await fields.getByRole('button', { name: /^Tie to/ }).click()
   await fields.getByLabel('Labels that light up').fill('S: Balance')

@@ -243,7 +243,7 @@ test('a syllabus topic leads to its lesson, and Back to the topic', async ({ app
   await page.goBack()
   await expect(lesson).toBeFocused()
   await expect(lesson).toBeInViewport()
-  await page.getByRole('link', { name: 'One Machine, all scenarios' }).click()
+  await page.getByRole('link', { name: 'One Machine, all lessons' }).click()
   await expect(page.getByRole('link', { name: /^Start here/ })).toBeInViewport()
 })
 

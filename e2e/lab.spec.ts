@@ -132,7 +132,7 @@ test('a sweep’s form keeps what is typed, loses a fault on request, and outlas
 })
 
 const ABSENT = [
-  ['a scenario', 'scenario=nothing', /There is no scenario “nothing” here/],
+  ['a scenario', 'scenario=nothing', /There is no lesson “nothing” here/],
   ['a parameter', 'scenario=lost-reply&switch=colour', /no parameter “colour”/],
   ['a value', 'scenario=lost-reply&switch=lossPercent&values=0..99', /^Frame loss takes 0 to 30/],
   ['a range', 'scenario=lost-reply&switch=lossPercent&values=%00', /is not a range/],
@@ -146,7 +146,7 @@ test('a lesson leads to the parameter sweep, whose fields write its link, and th
   await app.openLesson('lost-reply')
   await app.tab('Timeline')
   await app.more('Parameter sweep')
-  const scenario = page.getByRole('combobox', { name: 'Scenario' })
+  const scenario = page.getByRole('combobox', { name: 'Lesson' })
   await expect(scenario).toHaveValue('lost-reply')
   await scenario.selectOption('message-exchange')
   await page.getByRole('combobox', { name: 'Parameter' }).selectOption('clock')

@@ -79,7 +79,7 @@ test('a teacher compares two runs without writing JSON', async ({ app, page }) =
   await openMenuFromAnywhere(page, 'F')
   await choose(page, 'Crash it')
   await addStep('A machine crashes')
-  await page.getByText('Highlights, picture and ties').click()
+  await page.getByText('Change the picture').click()
   await page.getByLabel('Title of this run').fill('Broken')
   await page.getByLabel('Compare with').selectOption('Run 1')
   await page.getByLabel('Hide the machines').check()

@@ -30,7 +30,7 @@ test('each compared run has its own status at its own cursor', () => {
     { ...kept, prefix: kept.trace.length },
     { ...off, prefix: 0 },
   ]
-  expect(states(begins, 'executed-at-most-once')).toEqual(['holds', 'not yet exercised'])
+  expect(states(begins, 'executed-at-most-once')).toEqual(['holds', 'not tested yet'])
   expect(states(ends.slice(1), 'executed-at-most-once')).toEqual(['violated'])
 })
 
@@ -53,7 +53,7 @@ test('an invariant that is never exercised is reported as such only at the end',
   const end = statesAt(whole.trace.length)
   expect(end).toContain(never)
   expect(end).toContain('holds')
-  expect(new Set(statesAt(0))).toEqual(new Set(['not yet exercised', 'pending']))
+  expect(new Set(statesAt(0))).toEqual(new Set(['not tested yet', 'pending']))
 })
 
 async function slide(lesson: string, name: string) {
@@ -99,7 +99,7 @@ test('a violation that an audit finds shows from the crash that caused it', () =
   const [crash = 0] = records(audited.trace, Kind.crash)
   const stateAt = (prefix: number) =>
     invariantsAt(audited, prefix).find(({ id }) => id === 'atomic-outcome')?.state
-  expect([crash, crash + 1].map(stateAt)).toEqual(['not yet exercised', 'violated'])
+  expect([crash, crash + 1].map(stateAt)).toEqual(['not tested yet', 'violated'])
 })
 
 test('an added check has a status, although it leaves no record or entity', () => {
@@ -107,7 +107,7 @@ test('an added check has a status, although it leaves no record or entity', () =
   const [firstReply] = records(whole.trace, Kind.sendClose)
   const stateAt = (prefix: number) => states([{ ...whole, prefix }], 'own-packets')?.[0]
   expect([firstReply, firstReply + 2, whole.trace.length].map(stateAt)).toEqual([
-    'not yet exercised',
+    'not tested yet',
     'not violated so far',
     'holds',
   ])

@@ -10,7 +10,7 @@ import { replaceTransactionIds } from './wording/transaction-names.ts'
 
 /** Every check is a property of the whole run, so it "holds" only once the run has ended. */
 export type InvariantState =
-  | 'not yet exercised'
+  | 'not tested yet'
   | 'not exercised in this run'
   | 'not violated so far'
   | 'pending'
@@ -128,7 +128,7 @@ function unfailedState(
   const { kind } = check
   if (!trace.isWhole || prefix < trace.length) {
     if (kind === 'liveness') return isMet(trace, check, prefix) ? 'met so far' : 'pending'
-    return isExercised ? 'not violated so far' : 'not yet exercised'
+    return isExercised ? 'not violated so far' : 'not tested yet'
   }
   if (!isExercised) return 'not exercised in this run'
   // A run that was stopped at a limit may have left operations unfinished.

@@ -108,7 +108,7 @@ function withViolation(context: Context, account: Account): Account {
     ? { title: fateSentence(operation), text: '' }
     : violationWords(context, failure)
   const isPast = failure.kind !== 'liveness' && witness < (context.entries.at(-1)?.record ?? 0)
-  const when = isPast ? 'This comes before your last change.' : ''
+  const when = isPast ? 'This happened earlier.' : ''
   return {
     ...account,
     verdict: 'violation',

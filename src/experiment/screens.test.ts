@@ -147,7 +147,7 @@ test('the picture rests on two leaders, although they last only 2 ms', async () 
 
 test('after a partition heals, the picture goes on until one leader is left', async () => {
   const { text, openBars } = await changed('leader-election', {}, '1ms:isolate:P4 120ms:heal:cable')
-  expect(text).toBe('This comes before your last change.')
+  expect(text).toBe('This happened earlier.')
   expect(openBars).toEqual(['leader'])
 })
 

@@ -131,7 +131,7 @@ describe('lamps', () => {
   test('are dark, then kept, and say nothing of what is to come', () => {
     const early = invariantsAt(lost, 0)
     for (const { kind, state } of early)
-      expect(state).toBe(kind === 'liveness' ? 'pending' : 'not yet exercised')
+      expect(state).toBe(kind === 'liveness' ? 'pending' : 'not tested yet')
     const late = invariantsAt(lost, lost.trace.length)
     expect(late.find(({ id }) => id === 'executed-at-most-once')?.state).toBe('holds')
   })

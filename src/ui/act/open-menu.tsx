@@ -135,7 +135,7 @@ export function OpenMenu({
         </p>
         {machine && menu.isOnLane ? <TimeSteps {...{ menu, model, machine }} /> : null}
       </header>
-      {(subject ? subject.comparedRun === 2 : state.other) ? <p>A fault goes into run 1.</p> : null}
+      {(subject ? subject.comparedRun === 2 : state.other) ? <p>Faults apply to run 1.</p> : null}
       {subject || isMore ? null : <MenuList {...{ place, model }} onChoose={show} />}
       <Choices key={subject?.entity} {...props} {...{ place, machine, isMore }} />
       {challenge ? <p>Budget: {budgetWords(challenge)}</p> : null}

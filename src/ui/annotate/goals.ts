@@ -10,7 +10,7 @@ import type { CheckSetup } from '../../trace/setup.ts'
 import { COMPARISONS } from './metrics.ts'
 
 export const VIOLATED = 'Violated'
-export const FAILED = 'Violated or assumption failed'
+export const FAILED = 'Fails for any reason'
 
 /** The scenario's own checks. One that the simulator makes in every run is offered only to a question or goal that already has it. */
 export function offeredChecks(
@@ -45,7 +45,7 @@ export function whyNotReached(
     if (label === undefined || limit?.limit === NOT_EVALUABLE) return []
     if (limit)
       return `“${label}” is not violated, because its assumption failed. To count that, choose “${FAILED}”.`
-    return `“${label}” ${summary.exercised.includes(id) ? 'is not violated' : 'is not exercised'} in this run.`
+    return `“${label}” ${summary.exercised.includes(id) ? 'is not violated' : 'is not tested'} in this run.`
   })
   const results = (challenge.metWhen ?? []).flatMap((fact) => {
     if (!('metric' in fact)) return []

@@ -16,7 +16,7 @@ export function Home(): ReactElement {
       <a
         className="mark"
         href={location.pathname}
-        aria-label="One Machine, all scenarios"
+        aria-label="One Machine, all lessons"
         onClick={(event) => {
           event.preventDefault()
           store.getState().gallery()

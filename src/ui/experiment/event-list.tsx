@@ -46,7 +46,7 @@ function Line({
       {said(line.end ?? line.at, `${isScheduled ? origin : ''}${line.sentence}${count}`)}
       {isExact ? null : (
         <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-          <summary>{repeats.length} more, with other details</summary>
+          <summary>{repeats.length} more like this</summary>
           {isOpen &&
             repeats.map(({ at, sentence }) => (
               <p key={`${at} ${sentence}`}>{said(at, sentence)}</p>

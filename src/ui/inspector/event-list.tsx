@@ -3,6 +3,7 @@ import { type KeyboardEvent, type ReactElement, useEffect, useId, useState } fro
 import { listedEventsOf } from '../../analysis/lesson/listed-events.ts'
 import { withMessageLabels } from '../../analysis/lesson/message-labels.ts'
 import { recordText } from '../../analysis/wording/describe-record.ts'
+import { capital } from '../../analysis/wording/names.ts'
 import { moment } from '../../analysis/wording/numbers.ts'
 import { countWhile } from '../../base/search.ts'
 import { CHANGE, fieldInfo } from '../../trace/fields.ts'
@@ -122,10 +123,10 @@ export function EventList(): ReactElement | null {
           value={showsRecords ? layer : PICTURE}
           onChange={({ target }) => choose(target.value)}
         >
-          <option value={PICTURE}>the picture’s events</option>
-          {LAYERS.map((each) => (
+          <option value={PICTURE}>The picture’s events</option>
+          {LAYERS.map((each, i) => (
             <option key={each} value={each}>
-              records down to the {each} layer
+              {capital(each)}s{i > 0 ? ' and above' : ''}
             </option>
           ))}
         </select>

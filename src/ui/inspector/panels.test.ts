@@ -108,7 +108,7 @@ test('each packet of a burst has its own times, and no packet follows from the l
 
 test('the measurements mention their warm-up', async () => {
   await visit('file-server-cache@4!page=delayed-write')
-  expect(text(RunPane)).toContain('after its warm-up of 3')
+  expect(text(RunPane)).toContain('after a warm-up of 3')
 })
 
 test('the title of a crash agrees with its line', async () => {

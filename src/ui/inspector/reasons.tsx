@@ -20,7 +20,7 @@ export function Reasons({ model, record, prefix }: Props): ReactElement | null {
   if (!reasons[0]) return null
   const sentences = reasons.map((each) => decisionSentence(model, each))
   // The records show that an event follows from a decision's work, but not that it carries the decision out.
-  if (trace.time(reasons[0].at) < trace.time(record)) sentences.unshift('Preceding decision:')
+  if (trace.time(reasons[0].at) < trace.time(record)) sentences.unshift('Just before this:')
   return (
     <p className="told reasons">
       <Bold text={sentences.join(' ')} />

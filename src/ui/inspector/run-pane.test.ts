@@ -7,11 +7,11 @@ const atStep = (lesson, step) => userOf(lesson, { page: { step } })
 test('an untested property says so, and the measurements wait for the answer', async () => {
   const { text, act } = await atStep('chorus-ports', 'left')
   expect(text(RunPane)).toMatch(
-    /Not yet exercised: Migration loses no message.*The simulator’s own checks.*Causes precede effects/s,
+    /Not tested yet: Migration loses no message.*The simulator’s own checks.*Causes precede effects/s,
   )
   expect(text(RunPane)).not.toContain('Measured')
   await act((s) => s.reveal())
-  expect(text(RunPane)).toMatch(/^\s*Measured by the end of this run/)
+  expect(text(RunPane)).toMatch(/^\s*Final results/)
 })
 
 test('each of two runs has its measurements under its own title', async () => {

@@ -64,7 +64,7 @@ export function Lab(): ReactElement {
       </header>
       <main className="wrap lab-main">
         {documents === null ? (
-          <p className="quiet">Loading scenarios…</p>
+          <p className="quiet">Loading the lessons…</p>
         ) : typeof documents === 'string' ? (
           <p>{documents}</p>
         ) : view === 'figures' ? (

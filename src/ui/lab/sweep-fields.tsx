@@ -31,7 +31,7 @@ export function SweepFields({ form, documents }: Props): ReactElement {
   return (
     <form className="sweep-form" onSubmit={(event) => event.preventDefault()}>
       <SelectField
-        label="Scenario"
+        label="Lesson"
         value={form.scenario}
         options={documents.map(({ id, title }) => ({ value: id, label: title }))}
         onChange={(scenario) => openLab(String(new URLSearchParams({ view: 'sweep', scenario })))}

@@ -50,7 +50,7 @@ export function chartOfForm(
 ): { readonly ok: true; readonly chart: Chart } | Refused {
   const document = documents.find(({ id }) => id === form.scenario)
   if (!document)
-    return { ok: false, sentence: `There is no scenario “${form.scenario}” here.`, place: '' }
+    return { ok: false, sentence: `There is no lesson “${form.scenario}” here.`, place: '' }
   const planned = orRefused(() => ({ ok: true as const, chart: chartOf(document, form) }))
   return planned.ok ? planned : { ...planned, sentence: withLabel(document, planned.sentence) }
 }

@@ -13,8 +13,7 @@ export function useDocuments(): readonly ScenarioDocument[] | string | null {
     let here = true
     Promise.all(labDocumentIds.map((id) => findScenario(id))).then(
       (all) => here && setDocuments(all.filter((each) => each !== undefined)),
-      () =>
-        here && setDocuments('The scenarios could not be loaded. Reload the page to try again.'),
+      () => here && setDocuments('The lessons could not be loaded. Reload the page to try again.'),
     )
     return () => {
       here = false

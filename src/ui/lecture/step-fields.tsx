@@ -79,7 +79,7 @@ export function StepFields({ row }: { readonly row: Row }): ReactElement | null 
         />
       </details>
       <details className="drawer">
-        <summary>Highlights, picture and ties</summary>
+        <summary>Change the picture</summary>
         <div className="form">
           <StepPictureForm step={step} onChange={(changed) => onChange(changed, 'picture')} />
           <Titles row={row} />

@@ -65,7 +65,7 @@ export function ParameterValues(): ReactElement {
   const starting = useApp(useShallow(replacedValues))
   const isSandbox = useApp((s) => placeOf(s) === 'sandbox')
   const card = useApp(cardHere)
-  if (!document?.switches.length) return <p>This scenario has no parameters.</p>
+  if (!document?.switches.length) return <p>There are no parameters to change.</p>
   const offered = applicableParameters(document, turned)
   const changed = Object.keys(starting)
   const used = storyParameters(document).filter((each) => offered.includes(each))
@@ -223,7 +223,7 @@ function TypedLine({ its, value }: LineProps<Parameter>): ReactElement {
         <input
           type="text"
           value={typed ?? own}
-          placeholder={its.kind === 'choice' ? 'Numbers with commas' : String(its.default)}
+          placeholder={its.kind === 'choice' ? 'Numbers, separated by commas' : String(its.default)}
           aria-invalid={problem !== ''}
           onChange={(event) => setTyped(event.target.value)}
           onBlur={(event) => submit(event.target.value)}

@@ -35,9 +35,7 @@ export function clockNote(state: AppState): string {
   if (!['time', 'quiescent'].includes(summary.endReason))
     return 'The run stops at a limit of the simulator. Press Undo or Start again.'
   if (clock.goesOn || sandboxAnswerHere(state)) return ''
-  return isPaused(state)
-    ? 'The clock is paused.'
-    : 'Nothing more will happen by itself, so the clock waits for your next action.'
+  return isPaused(state) ? 'The clock is paused.' : 'Waiting for you.'
 }
 
 export function OperationsPanel(): ReactElement {
@@ -48,7 +46,7 @@ export function OperationsPanel(): ReactElement {
       <Answer />
       <FoldingColumn>
         <Questions>
-          <p data-fold="hint">Select a machine or a message to change it.</p>
+          <p data-fold="hint">Click a machine to crash it, or a message to drop it.</p>
         </Questions>
         <YourOperations />
         <DeadEndAdvice />

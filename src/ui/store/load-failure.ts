@@ -10,4 +10,4 @@ export function loadFailure(what: string): Notice {
   }
 }
 
-export const notLoaded = (id: string): Notice => loadFailure(`The scenario “${id}”`)
+export const notLoaded = (id: string): Notice => loadFailure(`The lesson “${id}”`)

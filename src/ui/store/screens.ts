@@ -97,7 +97,7 @@ function open(store: StoreApi<Store>, find: FindScenario, id: string): void {
   const found = find(id)
   if (!found) {
     store.setState({ screen: 'gallery' })
-    return notify({ sentence: `There is no scenario “${id}”. Choose one below.` })
+    return notify({ sentence: `There is no lesson “${id}”. Choose one below.` })
   }
   const start = (document: ScenarioDocument): void => {
     openRun({ document, authored: false, inputs: defaultInputs(document), tab: 'diagram' })

@@ -141,7 +141,7 @@ function questionSentences(state: AppState): string[] {
       verdict(question, answer, result),
       words.reasonNotice,
       ...paragraphsOf(words.reason),
-      feedback && !state.presenting ? `Why not your answer? ${feedback}` : '',
+      feedback && !state.presenting ? `Why that is wrong: ${feedback}` : '',
     ]
   }
   if (answerHere(state) || state.approach || sideOfStep(state) === 'before') return []

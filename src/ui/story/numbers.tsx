@@ -132,8 +132,8 @@ function MetricTable({ listsAll = false }: { readonly listsAll?: boolean }): Rea
   return (
     <table className="measures run-metrics">
       <caption>
-        Measured by the end of {isPair ? 'each' : 'this'} run
-        {warmUpMs ? ', some only after its warm-up' : ''}
+        Final results
+        {warmUpMs ? ', some measured only after a warm-up' : ''}
         {warmUpMs && typeof warmUpMs === 'number' ? ` of ${length(warmUpMs * NS_PER_MS)}` : ''}
       </caption>
       {isPair ? (

@@ -127,7 +127,7 @@ function Feedback({ answer }: Pick<AnswerProps, 'answer'>): ReactElement | null 
   const text = useApp((s) => !s.presenting && pageText(s).question?.feedback[answer.choice ?? -1])
   return text ? (
     <div className="feedback">
-      <Prose text={`**Why not your answer?** ${text}`} />
+      <Prose text={`**Why that is wrong:** ${text}`} />
     </div>
   ) : null
 }

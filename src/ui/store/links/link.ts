@@ -241,7 +241,7 @@ export function readLink(
   if (!found)
     return {
       ok: false,
-      sentence: `This link is to a scenario “${scenario}” that does not exist here. ${MAY_BE_NEWER}`,
+      sentence: `This link is to a lesson “${scenario}” that does not exist here. ${MAY_BE_NEWER}`,
     }
   if (state.practice) return roundOpening(state, found)
   const upgrades = mayBeReleasedPage(state) ? import('../../../upgrade/upgrade-link.ts') : null
@@ -340,7 +340,7 @@ function openingOf(link: LinkState, found: ScenarioDocument): LinkResult {
   const unknown = orRefused(() => ({ ok: true, values: valuesOf(document, state.changes ?? {}) }))
   if ('sentence' in unknown) return cannotOpen(unknown.sentence)
   if (challenge !== null && !document.challenges?.some(({ id }) => id === challenge))
-    return cannotOpen(`the scenario has no challenge “${challenge}”`)
+    return cannotOpen(`the lesson has no challenge “${challenge}”`)
   const isUnknown = state.page !== undefined && pageIndex(document, state.page) < 0
   const page = isUnknown ? undefined : state.page
   const lost = missingPartNotice(document, state)
