@@ -32,7 +32,7 @@ export type DecodedLink =
   | { readonly ok: true; readonly state: LinkState }
   | { readonly ok: false; readonly sentence: string }
 
-/** `p`: a library scenario and its changes. `d`: deflated, with a document, annotation or lecture. */
+/** `p`: a library scenario and its changes. `d`: deflated, with a document, an annotation, a lecture or a title. */
 const CODECS = { p: true, d: true }
 
 /** Stands for an annotation or a scenario that the lecture's part on screen holds already. */
@@ -58,7 +58,7 @@ export const isSameText = (a: unknown, b: unknown): boolean =>
   JSON.stringify(a) === JSON.stringify(b)
 
 export function encodeWith(carrier: Carrier | null, state: LinkState): string {
-  const packs = isPacked(state)
+  const packs = isPacked(state) || state.ownScenario !== undefined
   if (packs && !carrier) throw new Error('No encoder is available for a packed link.')
   const { annotation, document } = state
   const part = (annotation ?? document) && stateOfPart(carrier, state)

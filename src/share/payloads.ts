@@ -8,7 +8,8 @@ import { applyFinishedParts } from '../document/annotation/unfinished-steps.ts'
 import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import type { Plain } from '../document/loading/plain.ts'
 import { Refusal } from '../document/refusal.ts'
-import { objectOf, text } from '../document/schema/base-schemas.ts'
+import { TEXT_LIMITS } from '../document/schema/annotation-schema.ts'
+import { kebab, objectOf, text } from '../document/schema/base-schemas.ts'
 import { parseWithSchema } from '../document/schema/parse-with-schema.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
 import { upgradeAnnotation } from '../upgrade/annotation.ts'
@@ -53,6 +54,12 @@ const edit = objectOf({
   interventions: v.exactOptional(v.unknown()),
 })
 
+const ownScenario = objectOf({
+  id: v.exactOptional(kebab),
+  title: text(TEXT_LIMITS.title, 0),
+  instructions: text(TEXT_LIMITS.prose, 0),
+})
+
 function lectureOf(raw: object): OwnLecture {
   const parsed = parseWithSchema(lecture, raw as Plain)
   if (parsed.index >= parsed.lessons.length) throw new Refusal('its lecture', 'has no such lesson')
@@ -69,6 +76,7 @@ function load(raw: PackedRaw, inputs: RunInputs, isOwn: boolean): Unpacked {
     ...(raw.edit ? { edit: parseWithSchema(edit, raw.edit as Plain) as LessonEdit } : {}),
     ...(raw.annotation ? { annotation: upgradeAnnotation(raw.annotation, inputs, document) } : {}),
     ...(raw.lecture ? { lecture: lectureOf(raw.lecture) } : {}),
+    ...(raw.own ? { ownScenario: parseWithSchema(ownScenario, raw.own as Plain) } : {}),
   }
 }
 

@@ -100,6 +100,7 @@ export function toRaw(state: LinkState): Raw {
   if (state.isLesson) raw.lesson = 'library'
   if (state.annotation) raw.annotation = { format: FORMAT, ...state.annotation }
   if (state.lecture) raw.lecture = state.lecture
+  if (state.ownScenario) raw.own = state.ownScenario
   return raw
 }
 
@@ -227,15 +228,16 @@ const rawSchema = objectOf({
   lesson: v.exactOptional(oneOf(['library'] as const)),
   annotation: packed,
   lecture: packed,
+  own: packed,
 })
 
 /** The parts that only a packed link can carry. */
 type Packed = Pick<LinkState, 'document' | 'edit' | 'annotation' | 'lecture'>
-export type Unpacked = Packed & Pick<LinkState, 'ignored'>
-export type PackedRaw = Partial<Readonly<Record<keyof Packed, object>>>
+export type Unpacked = Packed & Pick<LinkState, 'ownScenario' | 'ignored'>
+export type PackedRaw = Partial<Readonly<Record<keyof Packed | 'own', object>>>
 
-export const isPacked = ({ document, edit, annotation, lecture }: PackedRaw): boolean =>
-  Boolean(document ?? edit ?? annotation ?? lecture)
+export const isPacked = ({ document, edit, annotation, lecture, own }: PackedRaw): boolean =>
+  Boolean(document ?? edit ?? annotation ?? lecture ?? own)
 
 export function fromRaw(
   input: unknown,

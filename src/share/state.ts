@@ -28,6 +28,7 @@ export interface LinkState {
   /** The ids of the questions in a round of practice. Without any, a new round is drawn. */
   readonly practice?: readonly string[]
   readonly lecture?: OwnLecture
+  readonly ownScenario?: OwnScenario
   /** The id of the challenge that the run is an attempt at. */
   readonly challenge?: string
   /** A page of the library's lesson, as it is now. It stands for the run and the cursor, which are left at their defaults. */
@@ -68,6 +69,14 @@ export interface LinkState {
   readonly fingerprint?: string
   /** A sentence for each part of the stored link that has no effect today. It is never written. */
   readonly ignored?: readonly string[]
+}
+
+/** What makes a shell's Sandbox a user's own scenario. */
+export interface OwnScenario {
+  /** Its name in its author's browser. The students' edition has none, so nothing that is done there is stored. */
+  readonly id?: string
+  readonly title: string
+  readonly instructions: string
 }
 
 /** A run that shows a rule being followed, the harm without the rule, or the same faults with it. */

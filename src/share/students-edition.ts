@@ -77,9 +77,16 @@ function emptyLink({ inputs, document }: LinkState): LinkState {
   }
 }
 
+/** Without its id, a scenario never replaces the one that its author's browser has stored. */
+export function withoutScenarioId(link: LinkState): LinkState {
+  if (link.ownScenario?.id === undefined) return link
+  const { id, ...ownScenario } = link.ownScenario
+  return { ...link, ownScenario }
+}
+
 /** A link to a page that students do not get leads to the lecture's first page instead. */
 export function studentsEdition(carrier: Carrier, given: LinkState, edition: Edition): LinkState {
-  const link = challengeForStudents(given)
+  const link = challengeForStudents(withoutScenarioId(given))
   if (!link.lecture) return withoutNotes(link, edition)
   const { lessons, index } = link.lecture
   const parts = partsForStudents(carrier, lessons, edition)

@@ -10,6 +10,7 @@ import { part } from './loading/part.tsx'
 import { loadDialogs, loadLab, loadRuntime, loadScenario } from './loading/parts.ts'
 import type { Store } from './store/app-state.ts'
 import { StoreContext, useApp } from './store/context.ts'
+import { titleHere } from './store/own-scenario.ts'
 
 const opening = <OpeningFrame />
 const failed = (
@@ -118,7 +119,7 @@ const TITLES: Partial<Record<Store['screen'], string>> = {
 }
 
 function useTitle(): void {
-  const title = useApp((s) => (s.screen === 'scenario' ? s.document?.title : TITLES[s.screen]))
+  const title = useApp((s) => (s.screen === 'scenario' ? titleHere(s) : TITLES[s.screen]))
   useEffect(() => {
     document.title = title ? `${title} · One Machine` : 'One Machine'
   }, [title])

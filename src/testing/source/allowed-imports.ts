@@ -53,6 +53,7 @@ const FEATURES = inPage(
   ...[
     'marking',
     'more',
+    'own-scenario',
     'parameters',
     'presenter',
     'protocol',

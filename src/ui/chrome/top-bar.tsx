@@ -5,10 +5,13 @@ import { Button } from '../controls/button.tsx'
 import { useHeadingFocus } from '../controls/focus.ts'
 import { useIsNarrow } from '../controls/use-narrow.ts'
 import { offersOutline, useOutlineForm, useRoomForOutline } from '../lecture/outline-form.ts'
+import { part } from '../loading/part.tsx'
 import { More } from '../more/more.tsx'
+import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { linkOf } from '../store/links/link.ts'
 import { placeOf } from '../store/modes/mode.ts'
+import { offersTitle, titleHere } from '../store/own-scenario.ts'
 import { isOnlyCode, showsCode } from '../store/scenario.ts'
 import { lessonPlace } from '../store/story/lecture-part.ts'
 import { PlaceMenu, PlaceSwitch } from '../story/place-switch.tsx'
@@ -19,10 +22,22 @@ import { Tabs } from '../viewer/tabs.tsx'
 import { Home } from './home.tsx'
 import { PresenterButton } from './presenter-button.tsx'
 
+const Title = (): string => useApp(titleHere) ?? 'Protocol'
+
+const TitleField = part(
+  () => import('../own-scenario/title-field.tsx').then((its) => its.TitleField),
+  <Title />,
+  <Title />,
+)
+
+const subtitleHere = ({ ownScenario, document }: AppState): string | undefined =>
+  ownScenario ? undefined : document?.subtitle
+
 export function TopBar({ children }: PropsWithChildren): ReactElement {
   const document = useApp((s) => s.document)
   const bare = useApp((s) => s.presenting || s.embed)
   const isMap = useApp((s) => s.mode.kind === 'map')
+  const isTitleTyped = useApp(offersTitle) && !bare
   const isNarrow = useIsNarrow()
   const isInside = useApp((s) => s.inside !== null)
   const hasTabsInPicture = useSideTerminals() || isNarrow || isInside
@@ -33,9 +48,9 @@ export function TopBar({ children }: PropsWithChildren): ReactElement {
     <header className="top scenario-top">
       {bare ? null : <Home />}
       <h1 ref={heading} tabIndex={-1}>
-        {document?.title ?? 'Protocol'}
+        {isTitleTyped ? <TitleField /> : <Title />}
       </h1>
-      <span className="subtitle">{document?.subtitle}</span>
+      <span className="subtitle">{useApp(subtitleHere)}</span>
       {bare && !isMap && !hasTabsInPicture ? <Tabs /> : null}
       {children}
       <StopComparing />

@@ -6,6 +6,7 @@ import { cardsOf } from '../loading/library.ts'
 import { IS_FULL_SITE } from '../loading/offline.ts'
 import { part } from '../loading/part.tsx'
 import { UpdateOffer } from '../loading/update-offer.tsx'
+import { NewScenarioButton, OwnScenarios } from '../own-scenario/gallery-parts.tsx'
 import { Lead, Shelf } from './cards.tsx'
 import { CaseStudies } from './case-studies.tsx'
 import { CourseOutline } from './course-outline.tsx'
@@ -51,6 +52,8 @@ export function Gallery(): ReactElement {
               partition the network.
             </p>
             {welcomes ? <Continue /> : null}
+            {welcomes ? <NewScenarioButton /> : null}
+            {welcomes ? <OwnScenarios /> : null}
           </div>
           {welcomes ? <Lead /> : null}
           {welcomes ? <CourseOutline /> : null}

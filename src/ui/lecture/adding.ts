@@ -15,6 +15,7 @@ import type { Opening, Store } from '../store/app-state.ts'
 import { isSameRun } from '../store/changes/values.ts'
 import { linkOf, readLink } from '../store/links/link.ts'
 import { demonstrationHere, isOnPage } from '../store/modes/mode.ts'
+import { newId } from '../store/new-id.ts'
 import { drawnTimeline } from '../store/pictures/timeline-zoom.ts'
 import { recordEdit } from './edit-history.ts'
 import { editLecture, openOwnLecture, receiveLecture, TOO_MANY_PARTS, tryEdit } from './editing.ts'
@@ -30,7 +31,7 @@ import { challengeTitle, partOfRun, type Row, readRows, runsOfRows, shortened } 
 import { lessonOnScreen, outlineHere, pageOnScreen, rowHere } from './outline-here.ts'
 import { insertSteps } from './own-steps.ts'
 import { insertRows, type RowEdit, removeRow } from './row-edits.ts'
-import { currentLecture, newLectureId, useLecture } from './stored-lecture.ts'
+import { currentLecture, useLecture } from './stored-lecture.ts'
 
 function titleOf(link: LinkState, { document, challenge }: Opening): string {
   const { inputs, view, entersSandbox, practice } = link
@@ -81,7 +82,7 @@ async function openWith(
   lecture: LectureContents | undefined,
   added: LectureContents,
 ): Promise<string | null> {
-  const { id = newLectureId(), title = '', lessons = [] } = lecture ?? {}
+  const { id = newId(), title = '', lessons = [] } = lecture ?? {}
   const all = { id, title: title || added.title, lessons: [...lessons, ...added.lessons] }
   if (all.lessons.length > PARTS_MAX) return TOO_MANY_PARTS
   if (lecture?.id) recordEdit({ lecture, row: undefined }, all)

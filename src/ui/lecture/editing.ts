@@ -9,8 +9,10 @@ import type { AppState, Store } from '../store/app-state.ts'
 import { leaveAnswer } from '../store/modes/answer.ts'
 import { isLeftPage } from '../store/modes/bookmark.ts'
 import { isKeptWork, moveWork } from '../store/modes/kept-work.ts'
+import { newId } from '../store/new-id.ts'
 import { askForPersistentStorage } from '../store/persistent-storage.ts'
 import { syncQuestion } from '../store/story/questions.ts'
+import { type KeptLecture, versionOf } from './browser-store.ts'
 import { type Direction, forgetEdits, recordEdit, takeVersion } from './edit-history.ts'
 import { partOfRun, type Row, readRows, runsOfRows, shownRows } from './outline.ts'
 import { openPageOf, outlineHere, rowHere, showRow } from './outline-here.ts'
@@ -20,15 +22,12 @@ import type { RowEdit } from './row-edits.ts'
 import {
   deleteLecture,
   freeTitle,
-  type KeptLecture,
   keepLecture,
   NOT_STORED,
-  newLectureId,
   storedLecture,
   storedLectures,
   storedVersionOf,
   useLecture,
-  versionOf,
 } from './stored-lecture.ts'
 
 export const TOO_MANY_PARTS = `A lecture has at most ${PARTS_MAX} parts. Each lesson is one, and moving or inserting a page divides it.`
@@ -109,7 +108,7 @@ async function apply(store: StoreApi<Store>, edit: Edit): Promise<string | null>
   const shown = outlineHere(store.getState())
   const stored = storedLecture(shown.id)
   const before = stored ?? {
-    id: shown.id ?? newLectureId(),
+    id: shown.id ?? newId(),
     title: freeTitle(shown.title, shown.id === undefined ? 'copy' : ''),
     lessons: shown.lessons,
   }
@@ -174,7 +173,7 @@ type Show = (lecture: LectureContents) => Promise<void>
 const keepCopy = (store: StoreApi<Store>, lecture: LectureContents, source: Source): KeptLecture =>
   save(
     store,
-    { ...lecture, id: newLectureId(), title: freeTitle(lecture.title, `from the ${source}`) },
+    { ...lecture, id: newId(), title: freeTitle(lecture.title, `from the ${source}`) },
     lecture,
   )
 

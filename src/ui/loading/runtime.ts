@@ -4,6 +4,7 @@ import { listenToKeys, press } from '../keyboard/keyboard.ts'
 import type { Store } from '../store/app-state.ts'
 import { Address } from '../store/links/address.ts'
 import { keepSandboxes } from '../store/links/kept-sandboxes.ts'
+import { loadFailure } from '../store/load-failure.ts'
 import { startPlayback } from '../store/playback/playback.ts'
 import { Runs } from '../store/runs/runs.ts'
 import { addActions } from '../store/store.ts'
@@ -17,6 +18,18 @@ export { openFile } from './open-file.ts'
 /** A worker's first run in Python also compiles the interpreter, so the gallery makes a short one while it is being read. */
 const WARM_UP = { lesson: 'paxos', afterMs: 600 }
 
+/** The storage is loaded with the first scenario of the user's. It is told how that was opened, in case an edit comes first. */
+function keepOwnScenarios(store: StoreApi<Store>): void {
+  const stop = store.subscribe((opened) => {
+    if (!opened.ownScenario?.id) return
+    stop()
+    import('../own-scenario/keeping.ts').then(
+      ({ keepScenarios }) => keepScenarios(store, opened),
+      () => opened.notify(loadFailure('The storage of your scenarios')),
+    )
+  })
+}
+
 /** `pressed` holds the keys that were pressed while this module was loading. */
 export function start(store: StoreApi<Store>, pressed: readonly KeyboardEvent[]): void {
   const runs = new Runs(store)
@@ -25,6 +38,7 @@ export function start(store: StoreApi<Store>, pressed: readonly KeyboardEvent[])
   startPlayback(store)
   recordProgress(store)
   keepRounds(store)
+  keepOwnScenarios(store)
   addEventListener('pagehide', keepSandboxes(store))
   for (const event of pressed) press(store, event)
   new Address(store, findScenario).start()

@@ -16,6 +16,7 @@ import { hasPassingValues } from '../store/changes/passing-values.ts'
 import { isMapping } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { answerHere, isOnPage, placeOf } from '../store/modes/mode.ts'
+import { titleHere } from '../store/own-scenario.ts'
 import { borrowFrames } from '../store/playback/frame.ts'
 import { codeCoversPage } from '../store/scenario.ts'
 import { PlaceSwitch } from '../story/place-switch.tsx'
@@ -122,7 +123,7 @@ function Notes({ cues }: { readonly cues: Cues }): ReactElement {
 }
 
 function Position(): ReactElement {
-  const title = useApp((s) => s.document?.title)
+  const title = useApp(titleHere)
   const step = useApp((s) =>
     placeOf(s) === 'lesson' || ['watch', 'account'].includes(s.mode.kind) ? progressLabel(s) : '',
   )

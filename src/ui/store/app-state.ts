@@ -8,7 +8,7 @@ import type { LessonPage } from '../../document/story/pages.ts'
 import type { Explanation } from '../../experiment/explanation.ts'
 import type { ChosenRange } from '../../share/chosen-range.ts'
 import type { OwnLecture } from '../../share/lecture.ts'
-import type { LinkState, MapView } from '../../share/state.ts'
+import type { LinkState, MapView, OwnScenario } from '../../share/state.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { Layer, RecordIndex } from '../../trace/record.ts'
 import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
@@ -148,6 +148,8 @@ export interface AppState {
   readonly challenge: string | null
   /** A teacher's own lecture, which decides what comes next. */
   readonly lecture: OwnLecture | null
+  /** The title and instructions of the Sandbox on screen. They stay with its bookmark when another run takes its place. */
+  readonly ownScenario: OwnScenario | null
   /** Whether the user has opened or closed the outline; null if they have done neither. */
   readonly showsOutline: boolean | null
   /** The requested run. The previous run stays on screen until this one starts to arrive. */
@@ -320,6 +322,7 @@ export interface Opening
   extends Source,
     Partial<Pick<AppState, 'annotation' | 'base' | 'challenge' | 'lecture'>> {
   readonly inputs: RunInputs
+  readonly ownScenario?: LinkState['ownScenario']
   /** Takes the place of the run and the cursor. */
   readonly page?: LessonPage | undefined
   /** The fingerprint of the run in which `cursor` was taken. */

@@ -56,6 +56,7 @@ const FIELDS = {
   back: { initial: null, ...OF_SCENARIO, ...POSITION },
   bookmarks: { initial: [] },
   inputs: { initial: null, ...POSITION },
+  ownScenario: { initial: null, ...OF_SCENARIO, ...POSITION },
   named: { initial: null, ...OF_SCENARIO, ...POSITION },
   main: { initial: null, ...OF_SCENARIO, ...POSITION },
   changes: { initial: {}, ...OF_SCENARIO, ...POSITION },

@@ -15,6 +15,7 @@ import { rememberPresenting } from './memory.ts'
 import { isLeftPage } from './modes/bookmark.ts'
 import { go } from './modes/go.ts'
 import { STORY } from './modes/mode.ts'
+import { titleHere } from './own-scenario.ts'
 
 type ScreenActions = Pick<
   AppActions,
@@ -38,6 +39,7 @@ const NO_SCENARIO: Partial<AppState> = {
   base: null,
   challenge: null,
   lecture: null,
+  ownScenario: null,
   selection: null,
 }
 
@@ -66,7 +68,9 @@ function leave(store: StoreApi<Store>, to: Pick<AppState, 'screen'> & Partial<Ap
   const state = store.getState()
   const left = state.screen === 'scenario' && state.document
   const { address, teachersLink: link = address } = entryLinksOf(state)
-  const origin = left ? { title: left.title, link, address, mode: state.mode } : state.origin
+  const origin = left
+    ? { title: titleHere(state) ?? left.title, link, address, mode: state.mode }
+    : state.origin
   store.setState({
     ...to,
     origin: to.screen === 'gallery' ? null : origin,

@@ -194,7 +194,8 @@ export class Address {
       getState().notify(read)
       return
     }
-    if (read.opening.lecture || read.opening.annotation) this.writer.hideTeachersLink()
+    const { lecture, annotation, ownScenario } = read.opening
+    if (lecture || annotation || ownScenario) this.writer.hideTeachersLink()
     if (goesInside && this.withoutWriting(() => revisitLevel(this.store, read.opening)))
       return this.writer.write('replace')
     const opening = withExits(read.opening)

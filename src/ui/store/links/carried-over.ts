@@ -44,7 +44,10 @@ export function carriedOver(
     const sandbox = own.flatMap((each) => forEditedCode(each, opening))
     return { held: heldAfter(before), bookmarks: [...leftPages, ...sandbox] }
   }
-  if (before.document?.id !== opening.document.id || !isOpen(before, scenario))
+  // The gallery lists the user's scenarios, so a lesson that is opened from there has its own Sandbox again.
+  const hasLeftScenario =
+    screen !== 'scenario' && [before, ...bookmarks].some((each) => each.ownScenario)
+  if (hasLeftScenario || before.document?.id !== opening.document.id || !isOpen(before, scenario))
     return { held: null, bookmarks: leftPages }
   return {
     held: screen === 'scenario' ? heldAfter(before) : null,

@@ -126,7 +126,8 @@ export function keepSandboxes(store: StoreApi<Store>): () => void {
 
   function save(state: AppState): void {
     const [name, sandbox] = [nameOf(state), sandboxOf(state)]
-    if (name === null) return
+    // A user's own scenario has its own storage, and must not take the place of the lesson's Sandbox.
+    if (name === null || sandbox?.ownScenario) return
     if (sandbox?.inputs && failed.has(sandbox.inputs)) return report(HAS_FAILED)
     const link = sandbox ? linkToSandbox(state, sandbox) : null
     links.set(name, link)
@@ -160,7 +161,9 @@ export function keepSandboxes(store: StoreApi<Store>): () => void {
     if (SCENARIO.some((key) => state[key] !== before[key])) {
       save(before)
       restore(state)
-    } else if (isLeft(state, before)) save(state)
+    } else if (state.ownScenario && !before.ownScenario) save(before)
+    else if (state.screen === 'scenario' && before.screen !== 'scenario') restore(state)
+    else if (isLeft(state, before)) save(state)
   })
   return () => save(store.getState())
 }

@@ -86,12 +86,13 @@ function linkToInstant(state: ScenarioState): LinkState {
       cursor: BEGIN,
       selection: null,
       mode: STORY,
+      ownScenario: null,
     })
   }
   const main = state.named === null ? questionBookmark(state)?.inputs : state.main
   const { time, ordinal } = state.cursor
   const summary = state.run?.inputs === inputs ? state.run.summary : null
-  const { annotation, challenge, lecture } = state
+  const { annotation, challenge, lecture, ownScenario } = state
   const record = state.selection?.record
   const source = state.base ?? { document, authored: state.authored }
   // A teacher's steps and challenges rely on the lesson as it is now.
@@ -105,6 +106,7 @@ function linkToInstant(state: ScenarioState): LinkState {
     ...(annotation ? { annotation } : {}),
     ...(isRound(state) && { practice: document.story.map(({ id }) => id) }),
     ...(lecture ? { lecture } : {}),
+    ...(ownScenario && { ownScenario }),
     ...(challenge === null ? {} : { challenge }),
     cursor: { time: Math.round(time), ordinal },
     ...modeInLink(outside(state)),
@@ -348,6 +350,7 @@ function openingOf(link: LinkState, found: ScenarioDocument): LinkResult {
     ...result.source,
     challenge,
     lecture,
+    ownScenario: state.ownScenario,
     inputs: isUnknown ? defaultInputs(document) : { ...inputs, revision: document.revision },
     page,
     cursor: state.cursor,

@@ -95,6 +95,7 @@ function openAsLinked(store: StoreApi<Store>, linked: Opening): void {
   const to = {
     ...scenario,
     ...carriedOver(before, scenario, opening),
+    ownScenario: opening.ownScenario ?? null,
     named,
     main: opening.main ? main : null,
     changes: opening.changes ?? {},

@@ -39,6 +39,7 @@ function sandboxLeft(state: AppState, opening: Opening): Bookmark | null {
 /** Opens a link of the history, with the runs on screen if it needs no others. */
 export function revisit(store: StoreApi<Store>, opening: Opening): void {
   const state = store.getState()
+  if (!dequal(opening.ownScenario ?? null, state.ownScenario)) return reopen(store, opening)
   const left = sandboxLeft(state, opening)
   // The link alone would open it paused.
   if (left)

@@ -71,6 +71,7 @@ export function go(store: StoreApi<Store>, to: Destination, then?: () => void): 
     ...(isOtherRun && before.notice?.isAboutRun && { notice: null }),
     ...(opens && NEW_SCENARIO),
     ...to,
+    ...(placeOf(to) === 'lesson' && { ownScenario: null }),
   }
   // The same run has other steps under another name, or with other values of the user's.
   const isRenamed = wanted.named !== before.named || wanted.changes !== before.changes

@@ -5,6 +5,7 @@ import { hasSandbox } from '../../../document/by-hand.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { offersMap } from '../changes/what-if.ts'
 import { resetFor } from '../fields.ts'
+import { newScenario } from '../own-scenario.ts'
 import { finishApproach } from '../playback/lesson-playback.ts'
 import { whenReady } from '../runs/when-ready.ts'
 import { hasStory, isRound } from '../scenario.ts'
@@ -36,7 +37,9 @@ export const mayVisit = (state: AppState, place: Place): boolean =>
 
 function beginSandbox(store: StoreApi<Store>, back: AppState['back']): void {
   const state = store.getState()
-  const along = { ...ARRIVAL, ...resetFor('sandbox'), back, waiting: state.waiting }
+  // An author begins another scenario, and keeps the first. A student stays in the one that they were given.
+  const ownScenario = state.ownScenario?.id ? newScenario() : state.ownScenario
+  const along = { ...ARRIVAL, ...resetFor('sandbox'), back, ownScenario, waiting: state.waiting }
   if (offersShell(state)) beginShell(store, along)
   else beginOperations(store, along)
 }
@@ -53,8 +56,14 @@ export function startAgain(store: StoreApi<Store>): void {
   // An answer's values are not the user's, so it is their own session that starts again.
   const { back } = store.getState()
   if (back && sandboxAnswerHere(store.getState())) returnTo(store, back)
+  const isKept = store.getState().ownScenario?.id !== undefined
   beginSandbox(store, undoBookmark(store.getState()))
-  store.setState({ announcement: 'The Sandbox starts again.' })
+  const sentence = 'This is a new scenario. The last one is in the gallery, and Undo returns to it.'
+  store.setState(
+    isKept
+      ? { notice: { sentence, isBrief: true } }
+      : { announcement: 'The Sandbox starts again.' },
+  )
 }
 
 /** Returns to a fault that was being watched, if its map was opened from the run that is on screen again. */

@@ -60,7 +60,14 @@ export function showAnswer(store: StoreApi<Store>, question: AnsweredQuestion): 
   // One Undo takes back several answers in a row.
   const back = (before.mode.answer && before.back) || undoBookmark(before)
   const mode = { ...before.mode, isPaused: false, seenNs: 0, answer: { question, endNs: 0 } }
-  const along = { ...resetFor('place'), ...resetFor('sandbox'), named: null, mode, back }
+  const along = {
+    ...resetFor('place'),
+    ...resetFor('sandbox'),
+    named: null,
+    ownScenario: null,
+    mode,
+    back,
+  }
   const empty = emptySession(before, document, question)
   // Other users never rest, and their run is simulated only a few seconds beyond the cursor.
   const hasOthers = hasOtherUsers(empty.parameters)

@@ -148,7 +148,16 @@ export function playScene(store: StoreApi<Store>, scene: Scene): void {
   changeRun(
     store,
     inputs,
-    { ...CLEARED, ...undo, mode, tab: sessionTab(state), named: null, changes: {}, cursor },
+    {
+      ...CLEARED,
+      ...undo,
+      mode,
+      tab: sessionTab(state),
+      named: null,
+      ownScenario: null,
+      changes: {},
+      cursor,
+    },
     () =>
       explanationHere(store.getState()) ? playExperiment(store, cursor, 0) : resumeSession(store),
   )

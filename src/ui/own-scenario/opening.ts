@@ -1,0 +1,62 @@
+/** Begins a scenario, and opens or deletes one that this browser keeps. */
+import type { StoreApi } from 'zustand/vanilla'
+import { defaultInputs } from '../../document/default-inputs.ts'
+import { findScenario } from '../loading/library.ts'
+import type { Opening, Store } from '../store/app-state.ts'
+import { readLink } from '../store/links/link.ts'
+import { notLoaded } from '../store/load-failure.ts'
+import { newScenario, shownTitle } from '../store/own-scenario.ts'
+import { endOf } from '../store/playback/lesson-playback.ts'
+import { afterRun } from '../store/runs/when-ready.ts'
+import { SCENARIOS, storedLink } from './stored-scenarios.ts'
+import { versions } from './versions.ts'
+
+const SYSTEM = 'whole-system'
+const MACHINES = { workstations: 2, pool: 4, fileServers: 3, printers: 0 }
+
+/** The next action follows the last one. */
+export function openAtEnd(store: StoreApi<Store>, opening: Opening): void {
+  store.getState().openRun({ ...opening, tab: 'timeline' })
+  afterRun(store, () => store.setState((state) => ({ cursor: endOf(state) })))
+}
+
+export async function beginScenario(store: StoreApi<Store>): Promise<void> {
+  const document = await Promise.resolve(findScenario(SYSTEM)).catch(() => undefined)
+  if (!document) return store.getState().notify(notLoaded(SYSTEM))
+  const inputs: Opening['inputs'] = {
+    ...defaultInputs(document),
+    parameters: { ...document.sessionParameters, ...document.byHand?.values, ...MACHINES },
+    interventions: [{ time: 0, action: 'type', target: 'W1', text: '' }],
+  }
+  openAtEnd(store, { document, authored: false, inputs, ownScenario: newScenario() })
+}
+
+export async function openStored(store: StoreApi<Store>, id: string): Promise<void> {
+  const { notify } = store.getState()
+  const link = storedLink(SCENARIOS.find(id))
+  if (link === undefined) return notify({ sentence: 'This scenario has been deleted.' })
+  const read = await readLink(link, findScenario, 'ourselves')
+  if (!read.ok) return notify(read)
+  const ownScenario = { ...newScenario(), ...read.opening.ownScenario, id }
+  versions.set(ownScenario, { stored: link })
+  openAtEnd(store, { ...read.opening, ownScenario })
+  const sentence = `${read.note ?? ''} ${read.ignored}`.trim()
+  if (sentence) notify({ sentence })
+}
+
+export function deleteStored(store: StoreApi<Store>, id: string): void {
+  const stored = SCENARIOS.find(id)
+  if (!stored) return
+  const { notify } = store.getState()
+  const restore = SCENARIOS.delete(id)
+  notify({
+    sentence: `The scenario “${shownTitle(stored)}” is deleted.`,
+    action: {
+      label: 'Undo',
+      run: () => {
+        restore()
+        notify(null)
+      },
+    },
+  })
+}
