@@ -27,7 +27,11 @@ const FIRST_BOOT = 1
 export interface KernelConfig {
   readonly name: string
   /** The site's host table. It does not say which hosts are up. */
-  readonly hosts: readonly { readonly name: string }[]
+  readonly hosts: readonly {
+    readonly name: string
+    readonly role: string
+    readonly label?: string
+  }[]
   readonly logicalHost: number
   readonly hardware: HostHardware
   readonly promiscuous: boolean

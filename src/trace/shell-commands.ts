@@ -1,5 +1,10 @@
 import { FAULT_USAGE } from './typed-faults.ts'
 
+/** The first operand of the command `group`. */
+export const GROUP_ACTIONS = ['join', 'leave', 'send', 'members', 'kill'] as const
+/** The name by which `group` knows the file servers. */
+export const FILE_SERVERS_GROUP = 'files'
+
 /** The usages of the shell's commands, in the groups in which `help` lists them. */
 export const USAGE_BY_PURPOSE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Files: {
@@ -36,11 +41,13 @@ export const USAGE_BY_PURPOSE: Readonly<Record<string, Readonly<Record<string, s
   },
   Processes: {
     ps: ': list the programs on all hosts, with their process groups',
-    top: ': print the uptime and load of all hosts, once',
+    top: ': print the uptime and load of the hosts whose replies arrive, once',
     jobs: ': list background jobs',
     fg: '[%JOB]: bring a job to the foreground, where Ctrl-C kills it',
     wait: '[%JOB...]: wait for background jobs',
-    kill: '%JOB|PID: destroy a job as a group, or one program',
+    kill: '%JOB|GROUP|PID: destroy a job as a group, or one program',
+    group:
+      'join|leave NAME [HOST...], send [-a] NAME TEXT, members|kill NAME: use a named process group; -a prints every reply',
     migrate: '%JOB|PID|HOST [HOST]: move a running program',
     time: 'COMMAND: measure simulated time',
     sleep: 'SECONDS: wait',

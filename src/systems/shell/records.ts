@@ -1,5 +1,6 @@
 /** Record kinds of systems/shell. A command's number is that of its typed line. */
-import { entity, flag, hash, number, point, stored, text } from '../../trace/declaration.ts'
+import { entity, flag, hash, number, oneOf, point, stored, text } from '../../trace/declaration.ts'
+import { GROUP_ACTIONS } from '../../trace/shell-commands.ts'
 
 /** The exit status after a failure of the system: Unix's EX_TEMPFAIL. */
 export const FAULT = 75
@@ -17,6 +18,7 @@ export const Rule = {
   lost: 'lost program',
   retry: 'retries a recipe',
   kill: 'kills a job',
+  stopsWaiting: 'stops waiting',
   /** Stated at the `changeWrites` of a deletion, whose fields are those of a write. */
   deletion: 'deletion',
 } as const
@@ -25,6 +27,9 @@ export const Rule = {
 export const FAILS = 'fails: '
 /** The cause of a failure in which the only server with a file does not answer. */
 export const UNREACHABLE = 'no file server'
+
+/** What precedes a group's name in that of its entity, so that it cannot be another entity's. */
+export const GROUP_ENTITY_PREFIX = 'group-'
 
 /** The name in the trace of a server's lock on a file. */
 export const lockName = (path: string): string => path.slice(1).replace(/[^A-Za-z0-9]/g, '-')
@@ -131,4 +136,16 @@ export const records = {
   }),
   replicaDamaged: point(1032, 'transaction', 'process, a file server: its log has lost records'),
   replicaRejoined: point(1033, 'transaction', 'process, a file server: it has made up for them'),
+  // Named groups
+  groupAddressed: point(1034, 'transaction', 'process that runs the command `group`', {
+    action: oneOf(GROUP_ACTIONS),
+    group: text('its name'),
+  }),
+  groupAnswered: point(1035, 'transaction', 'process that runs the command `group`', {
+    answers: number('the members that are known to have joined, left, replied or ended'),
+  }),
+  textReceived: point(1036, 'transaction', 'process, a member of a named group', {
+    sender: entity(),
+    text: text(),
+  }),
 }

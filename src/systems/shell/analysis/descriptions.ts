@@ -53,6 +53,9 @@ export const descriptions = {
     `The file server named ${machine} holds ${replica > 0 ? `replica ${replica}` : 'no replica'}.`,
   replicaDamaged: ({ who }) =>
     `${who} finds its **log damaged**, and will not vote until it has caught up.`,
+  groupAddressed: ({ who, action, group }) => `${who} runs “group ${action}” for ${group}.`,
+  groupAnswered: ({ who, answers }) => `${who} has heard from ${count(answers, 'member')}.`,
+  textReceived: ({ who, text }) => `${who} receives “${text}”.`,
   replicaRejoined: ({ who }) => `${who} has repaired its log and **rejoins**.`,
   serversSought: ({ who }) => `${who} queries the file-server group.`,
   hintFailed: ({ trace, server }) =>

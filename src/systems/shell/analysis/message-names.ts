@@ -29,6 +29,10 @@ const NAMES: Readonly<Record<number, readonly [string, string?]>> = {
   1025: ['STATE?'],
   1030: ['FIND', 'HERE'],
   1031: ['PRINT', 'DONE'],
+  1032: ['SEND', 'REPLY'],
+  1033: ['MEMBERS?', 'HERE'],
+  1034: ['JOIN', 'OK'],
+  1035: ['LEAVE', 'OK'],
 }
 const STAGE_CHANGE = 1013
 const FAILED = 309

@@ -12,8 +12,9 @@ import { QuorumStore } from './files/quorum-store.ts'
 import { callTransaction, storeFor } from './files/transaction-server.ts'
 import { TO_FOREGROUND } from './jobs/job.ts'
 import { destroyJob, killAt, killPrograms, survivalText } from './jobs/kill.ts'
+import type { TaskInfo } from './jobs/manager.ts'
 import { Request } from './protocol.ts'
-import type { Shell } from './shell.ts'
+import type { Shell, ShellJob } from './shell.ts'
 import {
   CommandError,
   errorText,
@@ -23,14 +24,38 @@ import {
 } from './syntax.ts'
 import { RunsHere } from './system-calls.ts'
 
-/** Returns its command line. Its parent notices and fences it, and make takes its recipes with it. */
-function* killProgram({ rpc, session }: Shell, number: string): Step<string> {
-  const [task] = yield* findTasks(rpc, session, ({ pid }) => processNumber(pid) === number)
-  if (!task) throw new CommandError(`${number}: no such job or process`)
-  const silent = yield* killAt(rpc, [task], task.pid)
-  if (silent.length > 0) throw new CommandError(`${silent.join(', ')} did not answer`)
-  if (/^make\b/.test(task.text)) yield* killPrograms(rpc, session.managers, task.job)
-  return task.text
+/** Returns its command line. */
+function* killJob(shell: Shell, job: ShellJob): Step<string> {
+  const silent = yield* destroyJob(shell.rpc, job.session)
+  if (silent.length > 0) throw new CommandError(survivalText(silent))
+  return job.text
+}
+
+/**
+ * Takes a PID or a GROUP that `ps` prints, and returns what it has killed. A program's parent notices and fences it, and
+ * make takes its recipes with it.
+ */
+function* killListed(shell: Shell, word: string): Step<string> {
+  const { rpc, session } = shell
+  const isProgram = ({ pid }: TaskInfo): boolean => processNumber(pid) === word
+  const found = yield* findTasks(
+    rpc,
+    session,
+    (task) => isProgram(task) || (task.group ?? processNumber(task.job)) === word,
+  )
+  const [first] = found
+  if (!first) throw new CommandError(`${word}: no such job or process`)
+  const program = found.find(isProgram)
+  if (!program && first.group) throw new CommandError(`${word}: use group kill ${word}`)
+  const own = [...shell.jobs.values()].find((job) => job.session.job === first.job)
+  if (!program && own) return yield* killJob(shell, own)
+  const tasks = program ? [program] : found
+  for (const task of tasks) {
+    const silent = yield* killAt(rpc, [task], task.pid)
+    if (silent.length > 0) throw new CommandError(`${silent.join(', ')} did not answer`)
+    if (/^make\b/.test(task.text)) yield* killPrograms(rpc, session.managers, task.job)
+  }
+  return tasks.map(({ text, group }) => (group ? `${text} of ${group}` : text)).join(', ')
 }
 
 function* endTransaction(shell: Shell, code: number): Step {
@@ -124,9 +149,7 @@ const builtins: Readonly<Record<string, Builtin>> = {
     if (signal) throw unsupportedSyntax(signal, 'a job can only be destroyed')
     for (const word of requireOperands(args.filter((each) => !each.startsWith('-')))) {
       const own = shell.jobNamed(word)
-      const silent = own ? yield* destroyJob(shell.rpc, own.session) : []
-      if (silent.length > 0) throw new CommandError(survivalText(silent))
-      yield* shell.print(`Killed  ${own?.text ?? (yield* killProgram(shell, word))}`)
+      yield* shell.print(`Killed  ${yield* own ? killJob(shell, own) : killListed(shell, word)}`)
     }
   },
 }

@@ -41,6 +41,12 @@ export const protocol = {
   uptime: [1029, 'uptime'],
   openPrintJob: [1030, 'open print job'],
   printFile: [1031, 'print'],
+  /** To a named group. The value is the time of sending, ms, by which a member recognises a late duplicate. */
+  groupText: [1032, 'group text'],
+  whoIsMember: [1033, 'who is a member'],
+  /** To a manager. The value is the group, and the text its name. */
+  joinGroup: [1034, 'join group'],
+  leaveGroup: [1035, 'leave group'],
 } as const satisfies Protocol
 
 export const Request = codesOf({

@@ -1,6 +1,14 @@
 /** Requests and replies too large for a 32-byte message. The body travels in a granted segment; `value` is its length. */
 
-import type { LateReply, Message, Pid, Received, Segment, Step } from '../../../kernel/api.ts'
+import type {
+  Answer,
+  LateReply,
+  Message,
+  Pid,
+  Received,
+  Segment,
+  Step,
+} from '../../../kernel/api.ts'
 import {
   Allocate,
   GetReply,
@@ -134,17 +142,23 @@ export function* replyError({ from }: Received, error: FileErrorCode): Step {
   yield* Reply(message(Result.failed, 0, error), from)
 }
 
+/** How long the sender of a multicast waits for a further reply. */
+export const PATIENCE_NS = 60 * NS_PER_MS
+
 /** Multicasts a request and collects replies until there are enough or none has come for a while. */
-export function* gather(
-  group: Pid,
-  request: Message,
+export function* gather(group: Pid, request: Message, enough?: number): Step<LateReply[]> {
+  return yield* repliesAfter(yield* Send(group, request), enough)
+}
+
+/** A group's first answer, and those that follow it. */
+export function* repliesAfter(
+  first: Answer,
   enough: number = Number.POSITIVE_INFINITY,
 ): Step<LateReply[]> {
-  const first = yield* Send(group, request)
   if (!first.message) return []
   const replies = [{ from: first.from, message: first.message }]
   while (replies.length < enough) {
-    const next = yield* GetReply(60 * NS_PER_MS)
+    const next = yield* GetReply(PATIENCE_NS)
     if (!next) break
     replies.push(next)
   }

@@ -1,11 +1,14 @@
 /** Local system calls that take no time. Memory is read through a call so that a migrated program can be replayed. */
 
+import { cached } from '../../../base/cached.ts'
 import { SystemCall } from '../../../engine/program.ts'
-import type { Pid } from '../../../kernel/api.ts'
+import { groupOf, NO_PROCESS, type Pid } from '../../../kernel/api.ts'
 import { handle, type KernelExtension } from '../../../kernel/extension.ts'
-import type { Kernel } from '../../../kernel/kernel.ts'
+import type { Kernel, KernelConfig } from '../../../kernel/kernel.ts'
 import type { Process } from '../../../kernel/process/process.ts'
+import { EntityType } from '../../../trace/entities.ts'
 import { byteString, bytesOf } from '../../files/model/byte-string.ts'
+import { GROUP_ENTITY_PREFIX } from '../records.ts'
 
 class LocalCall<Result> extends SystemCall<
   Result,
@@ -37,10 +40,36 @@ export function HostName(): SystemCall<string> {
   return new LocalCall({ run: (kernel) => kernel.name })
 }
 
-export function IsHost(name: string): SystemCall<boolean> {
+/** Looks a name up in the site's host table, whatever its case. */
+export function SiteHost(name: string): SystemCall<KernelConfig['hosts'][number] | undefined> {
   return new LocalCall({
     run: ({ config }) =>
-      config.hosts.some((host) => host.name.toUpperCase() === name.toUpperCase()),
+      config.hosts.find((host) => host.name.toUpperCase() === name.toUpperCase()),
+  })
+}
+
+/** The scenario's own groups have lower numbers, and jobs a higher one. */
+const FIRST_NAMED_GROUP = 100
+export const GROUP_NAMES_MAX = 100
+const agreedGroups = cached((_run: Kernel['sim']) => new Map<string, Pid>())
+
+/**
+ * All hosts have agreed on a well-known group's identifier beforehand, as on the host table. A session's names are not
+ * known beforehand, so each gets the next identifier when it is first used, or NO_PROCESS if none is left.
+ * This says nothing about the group's members.
+ */
+export function WellKnownGroup(name: string): SystemCall<Pid> {
+  return new LocalCall({
+    run: ({ sim, host, observer }) => {
+      const agreed = agreedGroups(sim)
+      if (!agreed.has(name) && agreed.size < GROUP_NAMES_MAX) {
+        const group = groupOf(0, FIRST_NAMED_GROUP + agreed.size)
+        const run = sim.entities.parentOf(host)
+        agreed.set(name, group)
+        observer.set(group, sim.entity(EntityType.group, run, GROUP_ENTITY_PREFIX + name))
+      }
+      return agreed.get(name) ?? NO_PROCESS
+    },
   })
 }
 

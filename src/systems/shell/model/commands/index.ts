@@ -4,6 +4,7 @@ import { compiler } from './compiler.ts'
 import { diff } from './diff.ts'
 import { FILE_COMMANDS } from './file-commands.ts'
 import { grep } from './grep.ts'
+import { group } from './group.ts'
 import type { Command } from './io.ts'
 import { makeCommand } from './make.ts'
 import { PIPE_COMMANDS } from './pipe-commands.ts'
@@ -39,6 +40,7 @@ export const COMMANDS: ReadonlyMap<string, Command> = new Map(
     ...SYSTEM_COMMANDS,
     ...PIPE_COMMANDS,
     grep,
+    group,
     diff,
     cc: compiler,
     make: makeCommand,

@@ -48,11 +48,13 @@ function* listTasks(rpc: Rpc, session: Session): Step<{ tasks: Located[]; hasCha
   const tasks: Located[] = []
   let hasChanged = false
   for (const { from, message: reply } of yield* gather(session.managers, message(Request.list))) {
-    if (reply.value === 0) continue
+    const [host = '', members = 0] = reply.text.split(' ')
+    const reported = reply.value + Number(members)
+    if (reported === 0) continue
     const listed = yield* rpc.call<TaskInfo[]>(from, Request.listTasks, '', { replyBytes: 512 })
     if (!listed.ok) continue
-    tasks.push(...listed.body.map((task) => ({ ...task, host: reply.text, manager: from })))
-    hasChanged ||= listed.body.length < reply.value
+    tasks.push(...listed.body.map((task) => ({ ...task, host, manager: from })))
+    hasChanged ||= listed.body.length < reported
   }
   return { tasks, hasChanged }
 }
@@ -78,7 +80,7 @@ function* migrate(io: Io, [what, destination = '*']: readonly string[]): Step {
       pid !== io.self &&
       (job === io.task.namedJob || [processNumber(pid), host].includes(what.toUpperCase())),
   )
-  const task = named.find(({ text }) => !/^(make|migrate)\b/.test(text))
+  const task = named.find(({ text, group }) => !group && !/^(make|migrate)\b/.test(text))
   if (!task)
     throw new CommandError(
       named[0] ? `${named[0].text}: this program cannot migrate` : 'no such process',
@@ -251,11 +253,13 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
     *run(io, args) {
       if (args.some((word) => !/^-?[aAefux]+$/.test(word)))
         throw unsupportedSyntax('selecting processes')
+      const { tasks } = yield* listTasks(io.rpc, io.session)
+      const width = Math.max(6, ...tasks.map(({ group = '' }) => group.length))
       const row = (pid: string, group: string, host: string, text: string): void =>
-        io.print(`${pid.padEnd(6)} ${group.padEnd(6)} ${host.padEnd(4)} ${text}`)
+        io.print(`${pid.padEnd(6)} ${group.padEnd(width)} ${host.padEnd(4)} ${text}`)
       row('PID', 'GROUP', 'HOST', 'COMMAND')
-      for (const { pid, job, host, text } of (yield* listTasks(io.rpc, io.session)).tasks)
-        row(processNumber(pid), processNumber(job), host, text)
+      for (const { pid, job, group, host, text } of tasks)
+        row(processNumber(pid), group ?? processNumber(job), host, text)
     },
   },
   top: withoutArguments(function* ({ session }) {

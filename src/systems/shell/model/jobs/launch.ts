@@ -18,7 +18,7 @@ import { Request } from '../protocol.ts'
 import type { CallResult, Rpc } from '../rpc.ts'
 import { childSession, type Session } from '../session.ts'
 import { Refusal, type SimpleCommand } from '../syntax.ts'
-import { IsHost } from '../system-calls.ts'
+import { SiteHost } from '../system-calls.ts'
 
 export interface Task extends SimpleCommand {
   readonly session: Session
@@ -80,7 +80,7 @@ export function* findManager(session: Session, host: string): Step<Pid> {
     session.managers,
     message(Request.whoIsWilling, 0, host),
   )
-  if (!reply && host !== '*' && !(yield* IsHost(host)))
+  if (!reply && host !== '*' && !(yield* SiteHost(host)))
     throw new Refusal(`${host}: unknown host; @ names a host unless it is quoted`)
   if (!reply && host !== '*') {
     yield* Because(

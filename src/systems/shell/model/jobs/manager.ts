@@ -8,6 +8,7 @@ import {
   CreateSemaphore,
   defineProgram,
   Fork,
+  Forward,
   GetTime,
   JoinGroup,
   MakeEnvironment,
@@ -21,6 +22,7 @@ import { Request } from '../protocol.ts'
 import { type Incoming, Rpc, replyError, replyOk } from '../rpc.ts'
 import { HostName, RunsHere } from '../system-calls.ts'
 import { KILLED, LOCAL_MANAGER, type Placement, reportLoad, type Task } from './launch.ts'
+import { MEMBER, MEMBERS_PER_HOST_MAX, Membership, memberProcess } from './member.ts'
 import { type MoveRequest, receiverProcesses, senderProcesses } from './migration.ts'
 import { taskProcesses } from './task.ts'
 
@@ -28,11 +30,13 @@ export interface TaskInfo {
   readonly pid: Pid
   readonly job: Pid
   readonly text: string
+  /** The name of a member's group, whose identifier is `job`. */
+  readonly group?: string | undefined
 }
 
 interface Resident extends TaskInfo {
-  state: 'created' | 'running' | 'expected' | 'helper' | 'ended'
-  /** When its environment may be reclaimed, unless it is running. */
+  state: 'created' | 'running' | 'expected' | 'helper' | 'ended' | 'member'
+  /** When its environment may be reclaimed, unless it is running or a member. */
   expiresNs: number
   /** Where a helper is sending its program. */
   readonly destination?: Placement | undefined
@@ -86,8 +90,15 @@ class Manager {
     if (code === Request.listTasks)
       return yield* this.rpc.reply(
         request,
-        this.inState('running').map(({ pid, job, text }) => ({ pid, job, text })),
+        this.inState('running', 'member').map(({ pid, job, text, group }) => ({
+          pid,
+          job,
+          text,
+          group,
+        })),
       )
+    if (code === Request.joinGroup || code === Request.leaveGroup)
+      return yield* this.changeMember(request)
     if (code === Request.expectTask || code === Request.moveAway)
       return yield* this.startHelper(request)
     if (code === Request.uptime) {
@@ -102,7 +113,32 @@ class Manager {
     const sender = this.residents.get(request.from)
     if (sender && code === Request.start) sender.state = 'running'
     if (sender && code === Request.exited) yield* this.set(sender, 'ended', LINGER_NS)
-    yield* replyOk(request, this.load, code === Request.list ? this.host : '')
+    yield* replyOk(request, this.load, code === Request.list ? this.listing : '')
+  }
+
+  /** The host's name, and the number of its members if it has any. They only wait, and so are no load. */
+  private get listing(): string {
+    const { length } = this.inState('member')
+    return length > 0 ? `${this.host} ${length}` : this.host
+  }
+
+  private *changeMember(request: Incoming): Step {
+    const { code, value, text: group } = request.message
+    const job = value as Pid
+    const members = this.inState('member')
+    const present = members.find((each) => each.job === job)
+    if ((code === Request.joinGroup) === (present !== undefined))
+      return yield* replyOk(request, Membership.unchanged)
+    if (present) {
+      yield* this.clear(present.pid)
+      return yield* replyOk(request, Membership.changed)
+    }
+    if (members.length === MEMBERS_PER_HOST_MAX) return yield* replyOk(request, Membership.full)
+    yield* Compute(CREATE_NS)
+    const pid = yield* MakeEnvironment([memberProcess(job)])
+    if (pid === NO_PROCESS) return yield* replyOk(request, Membership.full)
+    yield* this.set({ pid, job, text: MEMBER, group }, 'member')
+    yield* Forward(request.message, request.from, pid)
   }
 
   /** The value is a job or a process. The reply counts those of its programs that this host has sent elsewhere. */
@@ -153,8 +189,8 @@ class Manager {
     for (const resident of [...this.residents.values()]) {
       const isHere = yield* RunsHere(resident.pid)
       if (resident.state === 'expected' && isHere) resident.state = 'running'
-      if (resident.state === 'running' ? !isHere : resident.expiresNs < now)
-        yield* this.clear(resident.pid)
+      const mayStay = resident.state === 'running' || resident.state === 'member'
+      if (mayStay ? !isHere : resident.expiresNs < now) yield* this.clear(resident.pid)
     }
     for (const { pid } of this.inState('ended')
       .sort((a, b) => b.expiresNs - a.expiresNs)

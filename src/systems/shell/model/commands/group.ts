@@ -1,0 +1,172 @@
+/** Named process groups. Each kernel knows only its own members, so a command learns of them from their replies. */
+
+import type { Pid, Step } from '../../../../kernel/api.ts'
+import {
+  Because,
+  count,
+  DestroyAll,
+  Emit,
+  GetTime,
+  message,
+  NO_PROCESS,
+  NS_PER_MS,
+  Send,
+} from '../../../../kernel/api.ts'
+import { FILE_SERVERS_GROUP, GROUP_ACTIONS } from '../../../../trace/shell-commands.ts'
+import { FAILS, FAULT, Rule } from '../../records.ts'
+import { announceEffect } from '../files/fences.ts'
+import { MEMBERS_PER_HOST_MAX, Membership } from '../jobs/member.ts'
+import { Request } from '../protocol.ts'
+import { gather, PATIENCE_NS, repliesAfter } from '../rpc.ts'
+import { CommandError, Refusal } from '../syntax.ts'
+import { GROUP_NAMES_MAX, HostName, SiteHost, WellKnownGroup } from '../system-calls.ts'
+import type { Command, Ending, Io } from './io.ts'
+
+type Action = (typeof GROUP_ACTIONS)[number]
+
+/** What a message of 32 bytes has room for. */
+const TEXT_CHARACTERS_MAX = 24
+const STOPPED_WAITING = `Stopped waiting after ${PATIENCE_NS / NS_PER_MS} ms of silence, because nobody holds the list of members.`
+
+const usage = (form: string): Refusal => new Refusal(`usage: group ${form}`)
+
+function* groupNamed(name: string): Step<Pid> {
+  if (!/^[A-Za-z][A-Za-z0-9]{0,7}$/.test(name))
+    throw new Refusal(`${name}: a group’s name has up to 8 letters or digits, and a letter first`)
+  if (yield* SiteHost(name)) throw new Refusal(`${name}: that is the name of a machine`)
+  const group = yield* WellKnownGroup(name)
+  if (group === NO_PROCESS)
+    throw new Refusal(`${name}: a session can name at most ${GROUP_NAMES_MAX} groups`)
+  return group
+}
+
+/** Checks all the hosts before any is asked. */
+function* hostsNamed(words: readonly string[]): Step<Set<string>> {
+  const names = new Set<string>()
+  for (const word of words.length > 0 ? words : [yield* HostName()]) {
+    const host = yield* SiteHost(word)
+    if (!host) throw new Refusal(`${word}: unknown host`)
+    if (host.role !== 'workstation' && host.role !== 'pool')
+      throw new Refusal(
+        `${host.name} is a ${host.label ?? host.role.replace('-', ' ')}; only workstations and processors run members`,
+      )
+    names.add(host.name)
+  }
+  return names
+}
+
+/** Asks each host's manager to start or end its member. A host that fails does not stop the others. */
+function* changeMembers(io: Io, action: 'join' | 'leave', args: readonly string[]): Ending {
+  const [name, ...words] = args
+  if (name === undefined) throw usage(`${action} NAME [HOST...]`)
+  const hosts = yield* hostsNamed(words)
+  const group = yield* begin(io, action, name)
+  const [code, changed, unchanged] =
+    action === 'join'
+      ? [Request.joinGroup, 'has joined', 'is already a member of']
+      : [Request.leaveGroup, 'has left', 'is not a member of']
+  let [answers, isFault] = [0, false]
+  for (const host of hosts) {
+    const found = yield* Send(io.session.managers, message(Request.whoIsWilling, 0, host))
+    const reply = found.message && (yield* Send(found.from, message(code, group, name))).message
+    if (!reply) {
+      isFault = true
+      yield* Because(`gives up on ${host}`, 'it does not answer', `${FAILS}${host} does not answer`)
+      const outcome = found.message
+        ? `it may have ${changed.slice(4)}`
+        : 'nothing has changed there'
+      io.warn(`${host} does not answer, so it is down or cut off; ${outcome}`)
+    } else if (reply.value === Membership.full)
+      io.warn(`${host} has no room: a host can be in ${MEMBERS_PER_HOST_MAX} groups`)
+    else {
+      const isChanged = reply.value === Membership.changed
+      if (isChanged || action === 'join') answers++
+      io.print(`${host} ${isChanged ? changed : unchanged} ${name}`)
+    }
+  }
+  yield* Emit('groupAnswered', { answers })
+  return isFault ? FAULT : undefined
+}
+
+/** Returns the group. Whatever changes a member must not be repeated if this program is lost. */
+function* begin({ session }: Io, action: Action, name: string): Step<Pid> {
+  const isFileServers = name === FILE_SERVERS_GROUP
+  if (isFileServers && action !== 'members')
+    throw new Refusal(`${name}: the file servers’ group can only be asked, with group members`)
+  const group = (isFileServers && session.volumes[0]?.group) || (yield* groupNamed(name))
+  if (action !== 'members') yield* announceEffect(session)
+  yield* Emit('groupAddressed', { action, group: name })
+  return group
+}
+
+function* requireAnswers(name: string, answers: number): Step {
+  yield* Emit('groupAnswered', { answers })
+  if (answers > 0) return
+  yield* Because('gives up', `no member of ${name} answers`, `${FAILS}no reply`)
+  throw new CommandError(`${name}: no reply; the group is empty, or no member can be reached`)
+}
+
+function* stopWaiting(name: string): Step {
+  yield* Because(
+    'stops waiting for replies',
+    `none has come for ${PATIENCE_NS / NS_PER_MS} ms, and nobody holds the list of the members of ${name}`,
+    Rule.stopsWaiting,
+  )
+}
+
+function* send(io: Io, args: readonly string[]): Step {
+  const wantsAll = args[0] === '-a'
+  const [name, ...words] = args.slice(wantsAll ? 1 : 0)
+  const text = words.join(' ')
+  if (name === undefined || name.startsWith('-') || text.trim() === '')
+    throw usage('send [-a] NAME TEXT')
+  if (/[^ -~]/.test(text)) throw new Refusal('a message holds only printable ASCII characters')
+  if (text.length > TEXT_CHARACTERS_MAX)
+    throw new Refusal(
+      `the text has ${text.length} characters, but a message holds only ${TEXT_CHARACTERS_MAX}`,
+    )
+  const group = yield* begin(io, 'send', name)
+  const sentMs = Math.floor((yield* GetTime()) / NS_PER_MS)
+  const request = message(Request.groupText, sentMs, text)
+  const replies = yield* gather(group, request, wantsAll ? undefined : 1)
+  yield* requireAnswers(name, replies.length)
+  io.print(...replies.map((reply) => `${reply.message.text} has received “${text}”`))
+  if (!wantsAll) return
+  yield* stopWaiting(name)
+  io.print(STOPPED_WAITING)
+}
+
+function* members(io: Io, [name, extra]: readonly string[]): Step {
+  if (name === undefined || extra !== undefined) throw usage('members NAME')
+  const code = name === FILE_SERVERS_GROUP ? Request.locateServer : Request.whoIsMember
+  const replies = yield* gather(yield* begin(io, 'members', name), message(code))
+  yield* requireAnswers(name, replies.length)
+  yield* stopWaiting(name)
+  io.print(replies.map((reply) => reply.message.text).join(' '))
+}
+
+function* kill(io: Io, [name, extra]: readonly string[]): Step {
+  if (name === undefined || extra !== undefined) throw usage('kill NAME')
+  const replies = yield* repliesAfter(yield* DestroyAll(yield* begin(io, 'kill', name)))
+  const killed = replies.reduce((sum, reply) => sum + reply.message.value, 0)
+  yield* requireAnswers(name, killed)
+  yield* stopWaiting(name)
+  io.print(`Killed ${count(killed, 'member')} of ${name}, by the replies that arrived`)
+}
+
+const ACTIONS: Readonly<Record<Action, (io: Io, args: readonly string[]) => Ending>> = {
+  join: (io, args) => changeMembers(io, 'join', args),
+  leave: (io, args) => changeMembers(io, 'leave', args),
+  send,
+  members,
+  kill,
+}
+
+export const group: Command = {
+  writes: true,
+  run(io, [word, ...args]) {
+    const action = GROUP_ACTIONS.find((each) => each === word)
+    if (!action) throw usage(`${GROUP_ACTIONS.join('|')} NAME ...`)
+    return ACTIONS[action](io, args)
+  },
+}
