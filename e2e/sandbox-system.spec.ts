@@ -52,7 +52,7 @@ test('the machines, the Timeline and the terminals are together, and the Lesson 
   await expect(app.story.getByRole('row', { name: /make -B/ })).toContainText(/done in 3\.\d s/)
   expect(await app.findings()).toEqual([])
   await page.getByRole('slider', { name: 'Position in the run' }).fill('1')
-  await expect(app.story.getByRole('region', { name: 'Later actions' })).toContainText('make')
+  await expect(app.story.getByRole('row', { name: /make -B/ })).toContainText('to come')
 })
 
 test('menus cut the cable, save a file, repair a server and add machines, and the terminal in use has the room', async ({

@@ -22,6 +22,7 @@ import { addContinuation } from '../practice/state.ts'
 import { library, libraryDocument, practices } from '../registry/catalogue.ts'
 import { runScenario } from '../runner/run.ts'
 import { derivedMetrics } from '../search/derive.ts'
+import { readAssignment, readPair } from '../share/assignments.ts'
 import { withLesson } from '../share/edited-lesson.ts'
 import {
   type ParsedIntervention,
@@ -128,7 +129,7 @@ function source(
   const document =
     file === undefined
       ? scenarioNamed(positionals[0] ?? '')
-      : loadFile(file, goal, new Map(variables?.map((each) => pairOf('--var', each))))
+      : loadFile(file, goal, new Map(variables?.map((each) => orBadInput(readPair('--var', each)))))
   return { document, inputs: defaultInputs(document) }
 }
 
@@ -216,16 +217,9 @@ function inputsOfPage(document: ScenarioDocument, page: LessonPage): RunInputs {
   return answeringInputs(document, inputs, question, threshold)
 }
 
-function pairOf(option: string, text: string): [string, string] {
-  const at = text.indexOf('=')
-  if (at < 1) throw new BadInput(`${option} takes key=value, not “${text}”.`)
-  return [text.slice(0, at).trim(), text.slice(at + 1).trim()]
-}
-
-function spelledAs(word: string, names: readonly string[]): string {
-  return names.includes(word)
-    ? word
-    : (names.find((name) => name.toLowerCase() === word.toLowerCase()) ?? word)
+function orBadInput<Value>(read: Value | string): Value {
+  if (typeof read === 'string') throw new BadInput(read)
+  return read
 }
 
 export function setParameter(
@@ -233,24 +227,8 @@ export function setParameter(
   assignment: string,
   document: ScenarioDocument | null,
 ): void {
-  const [name, word] = pairOf('--set', assignment)
-  const parameters = document?.switches ?? []
-  const key = spelledAs(
-    name,
-    parameters.map((each) => each.key),
-  )
-  if (!/^[A-Za-z][\w-]*$/.test(key)) throw new BadInput(`“${key}” is not a parameter name.`)
-  const parameter = parameters.find((each) => each.key === key)
-  const choices = parameter?.kind === 'choice' ? parameter.values.map(({ value }) => value) : []
-  if (choices.length === 0 && /^\d+,\d+$/.test(word))
-    throw new BadInput(`Write ${key} without a comma: 1.5 or 1500, not ${word}.`)
-  const isNumber = word !== '' && Number.isFinite(Number(word))
-  // Python writes the float 10 as 10.0.
-  const own =
-    document?.protocol &&
-    (choices.find((each) => each === word) ??
-      choices.find((each) => isNumber && Number(each) === Number(word)))
-  values[key] = own || (isNumber ? Number(word) : spelledAs(word, choices))
+  const [key, value] = orBadInput(readAssignment('--set', assignment, document))
+  values[key] = value
 }
 
 function interventionOf(parsed: ParsedIntervention): Intervention {

@@ -3,6 +3,9 @@
 export const loadTerminal = (): Promise<typeof import('../systems/shell/view/terminal.tsx')> =>
   import('../systems/shell/view/terminal.tsx')
 
+export const loadActionList = (): Promise<typeof import('../systems/shell/view/action-list.tsx')> =>
+  import('../systems/shell/view/action-list.tsx')
+
 export const loadMakefile = (): Promise<
   typeof import('../systems/make/view/makefile-dialog.tsx')
 > => import('../systems/make/view/makefile-dialog.tsx')

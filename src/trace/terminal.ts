@@ -25,6 +25,9 @@ export function lineProblem(text: string): string | null {
     : null
 }
 
+/** A line without the spaces around it, such as the one that completion adds. A space after a backslash is part of a word. */
+export const trimmedLine = (text: string): string => text.replace(/^\s+|(?<!\\)\s+$/g, '')
+
 export const SCREEN_KINDS = [
   Kind.commandBegun,
   Kind.faultTyped,

@@ -64,7 +64,8 @@ export function runCommand(
       return state.notify({
         sentence: `${shell.host} is still running “${shell.line}”. Wait for it, or press Skip ahead or Stop.`,
       })
-    state.listSuggestions(false)
+    // The result must be in view, but the questions under Things to try stay.
+    state.listSuggestions(state.listsSuggestions && state.mode.kind === 'shell')
     state.typeLine(shell.host, withNewNumber(state, text))
   })
 }

@@ -69,14 +69,7 @@ function Line({ line, age }: { readonly line: EventLine; readonly age: number })
   )
 }
 
-/** The latest `least` events never fold away. */
-export function LatestEvents({
-  most = 4,
-  least = 1,
-}: {
-  readonly most?: number
-  readonly least?: number
-}): ReactElement | null {
+export function LatestEvents({ most = 4 }: { readonly most?: number }): ReactElement | null {
   const lines = useApp(linesHere)
   const happened = useApp(countHappened)
   const rows = useApp(rowsHere)
@@ -100,7 +93,7 @@ export function LatestEvents({
       />
       <ol>
         {shown.map(({ line, place }, i) => (
-          <Line key={place} line={line} age={i < shown.length - least ? shown.length - 1 - i : 0} />
+          <Line key={place} line={line} age={shown.length - 1 - i} />
         ))}
       </ol>
     </section>

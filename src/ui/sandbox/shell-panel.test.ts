@@ -4,11 +4,13 @@ import { typedCommandsOf } from '../../analysis/sandbox/typed-commands.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { Terminal } from '../../systems/shell/view/terminal.tsx'
-import { pageUser } from '../../testing/page/page-user.ts'
+import { pageUser, textOf } from '../../testing/page/page-user.ts'
 import { at, typed } from '../../testing/shell/session.ts'
+import { runCommand } from '../act/session-commands.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { lookInside } from '../store/inside/entering.ts'
-import { ShellPanel } from './shell-panel.tsx'
+import { SuggestionList } from '../story/suggestions.tsx'
+import { ActionList, ShellPanel } from './shell-panel.tsx'
 import { UsersReport } from './users-report.tsx'
 
 const document = libraryDocument('whole-system')
@@ -22,11 +24,18 @@ async function session(parameters, ...actions) {
     user.store.setState({ cursor: { time: seconds * 1e9, ordinal: -1 }, playing: false })
     return user.text(ShellPanel)
   }
-  return { ...user, columnAt }
+  const rowsAt = (seconds: number): string[] =>
+    columnAt(seconds) &&
+    user
+      .markup(ActionList)
+      .match(/<tr.*?<\/tr>/g)
+      .map((row) => textOf(row).trim().split(/\n+/).join(' · '))
+  return { ...user, columnAt, rowsAt }
 }
 
 let busy: Awaited<ReturnType<typeof session>>
 beforeAll(async () => {
+  await ActionList.ahead()
   busy = await session(
     BUSY,
     typed(1, 'sleep 4 &'),
@@ -37,38 +46,74 @@ beforeAll(async () => {
   )
 })
 
-test('among other users, a background job keeps its row until it has ended, and does not fold away', () => {
-  const listedAt = (seconds) => busy.columnAt(seconds).match(/(?<=^W1: “)[^”]*/gm)
-  expect([4, 7.5].map(listedAt)).toEqual([['sleep 4 &', 'hostname'], ['whoami']])
-  expect(busy.columnAt(6)).toMatch(/“sleep 4 &”\ndone/)
-  busy.columnAt(4)
-  expect(busy.markup(ShellPanel).match(/<tr[^>]*>/g)).toEqual([
-    '<tr data-state="waiting">',
-    '<tr data-state="done" data-fold="row 0">',
+test('among other users, the list has the user’s own actions, and no result from after the cursor', () => {
+  expect(busy.rowsAt(2.5)).toEqual([
+    '1 s · W1 · sleep 4 & · runs on W1',
+    expect.stringMatching(/^2 s · W1 · pwd · done/),
+    '3 s · W1 · hostname · to come',
+    '7 s · W1 · whoami · to come',
+    '8 s · P4 · crash P4 · to come',
   ])
+  expect(busy.columnAt(2.5)).toMatch(/Remove later actions\n.*Other users/s)
+  expect(busy.rowsAt(6)[0]).toMatch(/sleep 4 & · done in 4/)
+  expect(busy.rowsAt(9).at(-1)).toBe('8 s · P4 · crash P4 · done')
 })
 
-test('the count of actions includes later lines, so it does not fall on going back', () => {
-  const countAt = (seconds) => /All (\d+) actions/.exec(busy.columnAt(seconds))[1]
-  expect([0.5, 2.5, 9].map(countAt)).toEqual(['5', '5', '5'])
-})
-
-test('the count of actions includes a line that is typed ahead, and Ctrl-C', async () => {
-  const { columnAt } = await session(
+test('a line says that it waits for its shell, and what has kept it from running', async () => {
+  const { rowsAt } = await session(
     {},
     typed(1, 'sleep 9'),
     typed(2, '^C'),
     typed(3, 'sleep 2'),
-    typed(4, 'pwd'),
+    typed(4, 'jobs'),
+    typed(6, 'sleep 2'),
+    typed(7, 'pwd'),
+    at(7.5, 'crash', 'W1'),
+    typed(8, 'ls'),
+    at(9, 'lose', 'W2.sh/send99'),
   )
-  const countAt = (seconds) => /All (\d+) actions/.exec(columnAt(seconds))[1]
-  expect([0.5, 1.5, 2, 2.5, 4, 4.5, 6].map(countAt)).toEqual(Array(7).fill('4'))
+  expect(rowsAt(4.5)[3]).toBe('4 s · W1 · jobs · waits for its shell')
+  expect(rowsAt(10)).toEqual([
+    expect.stringMatching(/^1 s · W1 · sleep 9 · stopped after/),
+    '2 s · W1 · ^C · done',
+    expect.stringMatching(/^3 s · W1 · sleep 2 · done in [\d.]+ s$/),
+    expect.stringMatching(/^4 s · W1 · jobs · done · waited 1\.\d+ s for its shell$/),
+    expect.stringMatching(/^6 s · W1 · sleep 2 · interrupted/),
+    '7 s · W1 · pwd · lost when W1 crashed',
+    '7.5 s · W1 · crash W1 · done',
+    '8 s · W1 · ls · not typed: W1 is down',
+    '9 s · drop a message · no effect: no such message',
+  ])
 })
 
-test('the next action stands above the other users, who would push it out of view', () => {
-  expect(busy.columnAt(2.5)).toMatch(
-    /At 3 s you type hostname on W1\.\nThere are 2 more\.\nRemove later actions\n.*Other users/s,
+test('a line that opens or closes a transaction has its name or its outcome', async () => {
+  const lines = [
+    ['begin', 'T1'],
+    ['cat main.c > copy', 'done in'],
+    ['commit', 'committed'],
+    ['commit', 'fails after'],
+    ['begin; begin', 'T2'],
+    ['commit', 'done in'],
+    ['abort', 'aborted'],
+    ['echo begin', 'done in'],
+    ['begin; cat copy > other', 'T3'],
+  ]
+  const { rowsAt } = await session(
+    {},
+    ...lines.map(([line], i) => typed(i + 1, line)),
+    { ...typed(10, 'rm copy'), target: 'W2' },
+    typed(11, 'commit'),
   )
+  const results = rowsAt(20).map((row) => row.split(' · ')[3].replace(/ \d.*|:.*/, ''))
+  expect(results).toEqual([...lines.map(([, result]) => result), 'done in', 'aborted'])
+})
+
+test('Things to try has the questions, and stays open while the user acts', async () => {
+  const { act, fault, text, store } = await session({})
+  await act((s) => s.listSuggestions(true))
+  await act(() => runCommand(store, { label: 'List', text: 'ls' }))
+  await fault('crash', 'F1')
+  expect(text(SuggestionList)).toMatch(/Does the build still finish\?.*Lost quorum/s)
 })
 
 test('Look inside is the last button, so that a second press hits no other', () => {

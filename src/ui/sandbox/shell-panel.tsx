@@ -1,13 +1,11 @@
-/** The side column of a typed session. Nothing in it moves when a line or a fault is added. */
+/** The side column of a typed session. Its buttons keep their places when a line or a fault is added. */
 
-import type { ReactElement } from 'react'
-import { useShallow } from 'zustand/react/shallow'
+import type { PropsWithChildren, ReactElement } from 'react'
 import { repairAdvice, staleServers } from '../../analysis/sandbox/session-state.ts'
-import { loadTerminal } from '../../registry/views.ts'
+import { loadActionList, loadTerminal } from '../../registry/views.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
 import { jobToStop, runCommand, stopJob } from '../act/session-commands.ts'
 import { Button } from '../controls/button.tsx'
-import { movingFocus } from '../controls/focus.ts'
 import { ExperimentAccount, NextMoves, PageButtons } from '../experiment/experiment-pane.tsx'
 import { LookInsideButton } from '../inside/look-inside-button.tsx'
 import { part } from '../loading/part.tsx'
@@ -31,38 +29,42 @@ import { LatestReason } from './latest-reason.tsx'
 import { OtherUsers } from './other-users.tsx'
 import { Answer, Questions } from './questions.tsx'
 import { SandboxButtons } from './sandbox-buttons.tsx'
-import { LaterActions, YourOperations } from './your-operations.tsx'
 import './sandbox.css'
 
 const CommandCaption = part(async () => (await loadTerminal()).CommandCaption)
 
-/** The other commands are in the workstations' menus. */
-const BUTTONS = 2
+export const ActionList = part(async () => (await loadActionList()).ActionList)
 
-function SessionButtons(): ReactElement {
+/** Nobody has worked in it, not even other users. */
+const isUnused = (state: AppState): boolean =>
+  isEmptySandbox(state) && !isAmongOtherUsers(state) && !isAmongOtherUsers(shownState(state))
+
+function SessionButtons({ children }: PropsWithChildren): ReactElement {
   const store = useAppStore()
-  const commands = useApp(useShallow(commandsHere)).slice(0, BUTTONS)
+  // The other commands are in the workstations' menus.
+  const command = useApp((s) => commandsHere(s)[0])
   const isExplained = useApp((s) => experimentHere(s) !== null)
   const running = useApp((s) => jobToStop(s)?.line)
   return (
-    <div className={isExplained ? 'session-buttons' : 'foot session-buttons'}>
-      {commands.map((command, i) => (
-        <Button
-          key={command.label}
-          look={i === 0 ? 'solid' : 'line'}
-          onClick={() => runCommand(store, command)}
-        >
+    <div
+      className={isExplained ? 'session-buttons' : 'foot session-buttons'}
+      data-unused={useApp(isUnused)}
+    >
+      {command ? (
+        <Button look="solid" onClick={() => runCommand(store, command)}>
           {command.label}
         </Button>
-      ))}
+      ) : null}
       <Button
         look="line"
+        className="needs-work"
         title={running ? `Stop “${running}”` : 'No job is running.'}
         aria-disabled={!running}
         onClick={() => stopJob(store)}
       >
         Stop
       </Button>
+      {children}
       <SuggestionsButton look="line" />
     </div>
   )
@@ -74,47 +76,34 @@ function adviceHere(state: AppState): string | undefined {
   return model && server ? repairAdvice(model, server, prefix) : undefined
 }
 
-function TourButton(): ReactElement | null {
-  const visit = useApp((s) => s.visit)
-  return useApp((s) => s.document?.story.length) ? (
-    <Button className="tour-button" onClick={movingFocus(() => visit('lesson'))}>
-      Take the guided tour
-    </Button>
-  ) : null
-}
-
 function Session(): ReactElement {
   const advice = useApp(adviceHere)
   const isPresented = useApp((s) => s.presenting)
   const isPhone = useTerminalTab()
   const hasOthers = useApp((s) => isAmongOtherUsers(s) || isAmongOtherUsers(shownState(s)))
-  const isNew = useApp(isEmptySandbox) && !hasOthers
-  // A single question is a hint for getting started, whereas several are worked through.
+  // Things to try has all the questions. Several are worked through, and so stay in view while it is closed.
   const hasOneQuestion = useApp((s) => columnQuestions(s).length === 1)
   const isBrief = isPhone || isPresented
   return (
     <>
-      <SessionButtons />
       <Answer />
+      <ActionList />
       <FoldingColumn className="session-text">
-        <h2 className="aside">Your session</h2>
-        {isPresented ? null : (
-          <Questions areHidden={hasOneQuestion && !isNew}>
-            {isNew ? <TourButton /> : null}
-          </Questions>
-        )}
-        <YourOperations most={isBrief || hasOthers ? 1 : 3} mostRunning={isBrief ? 1 : 2} />
         <CommandCaption />
         {isBrief && !hasOthers ? <LatestReason /> : null}
-        {/* The users' section fills the column, and would push this out of view. */}
-        {hasOthers ? <LaterActions most={1} /> : null}
-        <OtherUsers />
         {advice ? <p className="repair-advice">{advice}</p> : null}
         <InvariantList failedOnly />
-        {hasOthers ? null : <LaterActions />}
-        {isPresented || hasOthers ? null : <LatestEvents most={isPhone ? 0 : 2} least={2} />}
+        {isPresented || hasOthers ? null : <LatestEvents most={isPhone ? 0 : 2} />}
+        <OtherUsers />
+        {isPresented ? null : <Questions areHidden={hasOneQuestion} />}
       </FoldingColumn>
-      {isPhone || hasOthers ? null : <LookInsideButton />}
+      <SessionButtons>
+        {isPhone || hasOthers ? null : (
+          <span className="level-place">
+            <LookInsideButton isShort />
+          </span>
+        )}
+      </SessionButtons>
     </>
   )
 }
@@ -127,6 +116,7 @@ function ExplainButton(): ReactElement | null {
   return (
     <Button
       look="line"
+      className="needs-work"
       aria-label="Explain the fault"
       aria-disabled={!isExplainable}
       onClick={() => isExplainable && explainFaults(store)}

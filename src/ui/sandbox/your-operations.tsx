@@ -32,14 +32,10 @@ function linesWithoutRow(state: AppState): Intervention[] {
   return [...earlier, ...laterActions(state).filter(isTypedLine)]
 }
 
-function Row({
-  row,
-  isKept = false,
-  children,
-}: PropsWithChildren<{ row: PressRow; isKept?: boolean }>): ReactElement {
+function Row({ row, children }: PropsWithChildren<{ row: PressRow }>): ReactElement {
   const { label, state, outcomes, reasons, laterReasons, age } = row
   return (
-    <tr data-state={state} data-fold={isKept ? undefined : `row ${age}`}>
+    <tr data-state={state} data-fold={`row ${age}`}>
       <th scope="row">{label}</th>
       <td>
         {outcomes.map((each, n) => (
@@ -118,18 +114,12 @@ function AllActions({
     .map(({ element }) => element)
 }
 
-interface Props {
-  /** How many of the rows with the latest news are listed. */
-  readonly most?: number
-  /** How many older rows stay for as long as their work goes on, as a background job's does. */
-  readonly mostRunning?: number
-}
+/** How many of the rows with the latest news are listed. */
+const MOST_ROWS = 6
+const MOST_LATER_ACTIONS = 3
 
-export function YourOperations({ most = 6, mostRunning = 0 }: Props): ReactElement | null {
+export function YourOperations(): ReactElement | null {
   const rows = useApp(rowsHere)
-  const running = rows
-    .filter(({ state, age }) => state === 'waiting' && age > 0)
-    .filter((_, i, all) => i >= all.length - mostRunning)
   const actions = useOwnActions()
   const isBesideCard = useApp((s) => s.pane === 'parameters')
   const [showsAll, setShowsAll] = useState(false)
@@ -155,9 +145,9 @@ export function YourOperations({ most = 6, mostRunning = 0 }: Props): ReactEleme
               <AllActions rows={rows} actions={actions} otherLines={otherLines} />
             ) : (
               rows.map((row, i) =>
-                row.age < most || running.includes(row) ? (
+                row.age < MOST_ROWS ? (
                   // biome-ignore lint/suspicious/noArrayIndexKey: operations can be equal, and hold no state
-                  <Row key={i} row={row} isKept={running.includes(row)} />
+                  <Row key={i} row={row} />
                 ) : null,
               )
             )}
@@ -169,26 +159,27 @@ export function YourOperations({ most = 6, mostRunning = 0 }: Props): ReactEleme
 }
 
 /** What the user did after the instant on screen. It happens again unless it is removed. */
-export function LaterActions({ most = 3 }: { readonly most?: number }): ReactElement | null {
+export function LaterActions(): ReactElement | null {
   const store = useAppStore()
   const model = useApp((s) => lessonModelOf(runHere(s)))
   useApp((s) => s.inputs)
   const count = useApp((s) => (sandboxAnswerHere(s) ? 0 : laterActions(s).length))
   if (!model || count === 0) return null
+  const more = count - MOST_LATER_ACTIONS
   return (
     <section className="later-actions" aria-label="Later actions">
       <ul>
         {laterActions(store.getState())
-          .slice(0, most)
+          .slice(0, MOST_LATER_ACTIONS)
           .map((action, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: actions can be equal, and hold no state
             <li key={i}>
               <Bold text={`At ${shortTime(action.time)} ${actionWords(model, action)}.`} />
             </li>
           ))}
-        {count > most ? (
+        {more > 0 ? (
           <li>
-            There {count - most > 1 ? 'are' : 'is'} {count - most} more.
+            There {more > 1 ? 'are' : 'is'} {more} more.
           </li>
         ) : null}
       </ul>

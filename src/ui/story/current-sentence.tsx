@@ -28,6 +28,9 @@ function summaryOfSandbox(panel: Element, isAfterFault: boolean): Node | undefin
     part && isBelowFoot(part) ? new Text(words) : undefined
   const later = panel.querySelector('.later-actions')
   if (later) return leadTo(later, 'Your later actions will happen again')
+  const action = panel.querySelector('.action-rows [aria-current="true"]')
+  const [line, outcome] = action?.querySelectorAll('th, .action-result') ?? []
+  if (line && outcome) return leadTo(outcome, `${line.textContent}: ${outcome.textContent}`)
   if (isAfterFault)
     return leadTo(panel.querySelector('.sandbox-events li:last-child'), 'What has happened')
   const [label, result] =

@@ -13,7 +13,7 @@ import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { leftExperiment, returnToExperiment } from '../store/modes/experiment.ts'
 import { experimentHere } from '../store/modes/mode.ts'
-import { otherUsersQuestions } from '../store/modes/sandbox-answer.ts'
+import { otherUsersQuestions, sessionQuestions } from '../store/modes/sandbox-answer.ts'
 import { sceneHere } from '../store/modes/shell.ts'
 import { hasStory, showsCode } from '../store/scenario.ts'
 import { openingCommand } from '../store/story/opening-command.ts'
@@ -85,6 +85,7 @@ export function StepSuggestions(): ReactElement | null {
 const hasMore = (state: AppState): boolean =>
   allSuggestions(state).length > stepSuggestions(state).length ||
   hasMakefile(state) ||
+  sessionQuestions(state).length > 0 ||
   leftExperiment(state) !== undefined
 
 /** An experiment and a protocol's code take the place of the step, and so of its suggestions. */
@@ -106,7 +107,7 @@ export function SuggestionList(): ReactElement | null {
   const store = useAppStore()
   const left = useApp(leftExperiment)
   // A scene would send the other users away.
-  const hasQuestions = useApp((s) => otherUsersQuestions(s).length > 0)
+  const hasOthers = useApp((s) => otherUsersQuestions(s).length > 0)
   if (!useApp((s) => s.listsSuggestions && s.run !== null)) return null
   return (
     <div
@@ -121,11 +122,8 @@ export function SuggestionList(): ReactElement | null {
           Back to your experiment
         </Button>
       ) : null}
-      {hasQuestions ? (
-        <QuestionList select={otherUsersQuestions} />
-      ) : (
-        <SuggestionButtons select={allSuggestions} />
-      )}
+      <QuestionList select={sessionQuestions} />
+      {hasOthers ? null : <SuggestionButtons select={allSuggestions} />}
       <Makefiles />
       <MenuButton look="line" />
       <small>You can also select any machine or message in the picture.</small>

@@ -162,6 +162,19 @@ function placesOf(trace: Trace, { command, host, index }: Command['begun']): Wai
     })
 }
 
+/** The name of the transaction that a command leaves open, or the outcome of the one that it closes. */
+function transactionWords(trace: Trace, { begun, end }: Command): string | undefined {
+  const isOwn = ({ process }: Transaction, at: RecordIndex): boolean =>
+    at <= (end?.index ?? 0) && commandOf(trace, process, at) === begun.command
+  const explicit = transactionsOf(trace).filter(({ isExplicit }) => isExplicit)
+  const opened = explicit.find((each) => isOwn(each, each.from) && !isOwn(each, each.to))
+  // Servers in doubt may learn the outcome of a commit while a later command runs.
+  const closed = explicit.findLast(
+    (each) => isOwn(each, each.to) && (each.proposed === NONE || each.command === begun.command),
+  )
+  return opened?.name ?? closed?.outcome
+}
+
 function describeCommand(
   lesson: Lesson,
   work: WorkDraft,
@@ -172,7 +185,9 @@ function describeCommand(
   const { host, index } = begun
   const label = quotedLine(lesson.trace, begun.command)
   const names = { label, plural: 'commands', waits: placesOf(lesson.trace, begun) }
-  const time = end && duration(lesson.trace.time(end.index) - begun.time)
+  const ns = end ? lesson.trace.time(end.index) - begun.time : 0
+  const time = duration(ns)
+  const ofTransaction = transactionWords(lesson.trace, command)
   if (!end) {
     const crash = work.model.outages.find(
       (each) => each.at > index && lesson.trace.nameOf(each.host) === host,
@@ -193,6 +208,7 @@ function describeCommand(
     const { cause, restsOn } = failureOf(lesson.trace, command)
     // Other file servers may be up, although the one with the file is not.
     const told = cause === UNREACHABLE ? 'its server is silent' : cause
+    const failure = ofTransaction === 'aborted' ? 'aborted' : `fails after ${time}`
     describeReads(work, restsOn)
     work.operation(begun, end, host, {
       ...names,
@@ -202,13 +218,14 @@ function describeCommand(
           ? `${label} is stopped on ${host}`
           : `${label} fails on ${host}: ${told}`,
       ),
-      words: end.status === INTERRUPTED ? `stopped after ${time}` : `fails after ${time}: ${told}`,
+      words: end.status === INTERRUPTED ? `stopped after ${time}` : `${failure}: ${told}`,
       restsOn,
     })
   } else {
     const grounds = successOf(command)
     describeReads(work, grounds)
     const result = end.status === undefined ? 'ends' : 'succeeds'
+    const doneWords = ofTransaction ?? (ns > 0 ? `done in ${time}` : 'done')
     const restsOn = [
       ...grounds,
       ...moves.filter((each) => index < each.index && each.index < end.index),
@@ -216,7 +233,7 @@ function describeCommand(
     work.operation(begun, end, host, {
       ...names,
       ...done(result, `${label} ${result}`),
-      words: end.status === undefined ? `ended after ${time}` : `done in ${time}`,
+      words: end.status === undefined ? `ended after ${time}` : doneWords,
       restsOn,
     })
   }

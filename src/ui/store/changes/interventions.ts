@@ -41,7 +41,8 @@ export function injectFault(
     selection: null,
     dialog: null,
     pane: 'story',
-    listsSuggestions: false,
+    // In a typed session the list has the questions from which the user is working.
+    listsSuggestions: state.listsSuggestions && state.mode.kind === 'shell',
     // A notice about an earlier entry, such as its refusal, would cover the new result.
     notice: null,
     announcement: actionSentence(state, fault),

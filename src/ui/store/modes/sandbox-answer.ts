@@ -37,6 +37,13 @@ export const otherUsersQuestions = (state: AppState): Question[] =>
     ? (state.document?.byHand?.questions?.filter(isAboutOthers) ?? [])
     : []
 
+/** The questions that Things to try lists in a typed session. */
+export function sessionQuestions(state: AppState): Question[] {
+  if (state.mode.kind !== 'shell') return []
+  const aboutOthers = otherUsersQuestions(state)
+  return aboutOthers.length > 0 ? aboutOthers : columnQuestions(state)
+}
+
 /** An answer is written for the author's values and seed, whatever the user has chosen. */
 function emptySession(
   state: AppState,

@@ -1,4 +1,5 @@
 // What the terminals, the side column and the picture say during a session in the whole system.
+
 import { expect, test } from 'vitest'
 import { terminalRecords, terminalState } from '../../../systems/shell/analysis/screen.ts'
 import { commandTopic } from '../../../systems/shell/analysis/work.ts'
@@ -7,6 +8,7 @@ import { pageUser, textOf, userOf } from '../../../testing/page/page-user.ts'
 import { typedFault } from '../../../trace/typed-faults.ts'
 import { runCommand } from '../../act/session-commands.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
+import { ActionList } from '../../sandbox/shell-panel.tsx'
 import { allSuggestions } from '../../story/suggestions.tsx'
 import { commandsHere } from '../changes/offered-commands.ts'
 import { lookInside } from '../inside/entering.ts'
@@ -165,6 +167,7 @@ test('a build fails without a majority, and succeeds after a restart; a paused c
   expect(output()).toMatch(/No quorum.*cc -c main.c.*'calc' done/)
 
   await act((s) => s.seek({ time: 1e6, ordinal: -1 }))
+  await ActionList.ahead()
   expect(column()).toMatch(/make.*Remove later actions/s)
   expect(terminalOf(user)).toContain('placeholder="type to insert a line here"')
   await act(() => removeLaterActions(store))

@@ -1,0 +1,108 @@
+/** Changes the actions of a session. Each change is one Undo. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import { fitsLink, formatIntervention, tooManyFaults } from '../../../share/interventions.ts'
+import {
+  type Intervention,
+  isFromTerminal,
+  isOpeningLine,
+  type RunInputs,
+} from '../../../trace/run-inputs.ts'
+import type { AppState, Store } from '../../../ui/store/app-state.ts'
+import { sortedByTime } from '../../../ui/store/changes/added.ts'
+import { watchTargets } from '../../../ui/store/changes/by-hand.ts'
+import { isAmongOtherUsers } from '../../../ui/store/changes/other-users.ts'
+import { differingValues } from '../../../ui/store/changes/values.ts'
+import { changeRun } from '../../../ui/store/modes/change-run.ts'
+import { clockOf, goOnFrom, reachedNs } from '../../../ui/store/playback/sandbox-clock.ts'
+import { shownState } from '../../../ui/store/runs/held.ts'
+import { readSession, type TextProblem } from './action-text.ts'
+
+/** Commands, transactions and messages are numbered in order, so after an edit a name may mean another. */
+const FORGOTTEN = { selection: null, selectedBar: null, chosenEvent: null, notice: null } as const
+
+/** Whether the picture shows all the work finished. Other users never finish. */
+function showsEnd(state: AppState): boolean {
+  const clock = clockOf(shownState(state))
+  return !!clock && state.cursor.time >= Math.min(clock.settledNs, clock.stopNs)
+}
+
+/**
+ * Runs the session with other inputs. The picture stays at its instant, or at the end if it was there. `then` is not
+ * called if the simulator refuses the run.
+ */
+function replaceSession(
+  store: StoreApi<Store>,
+  inputs: RunInputs,
+  announcement: string,
+  then?: () => void,
+): void {
+  const before = store.getState()
+  const isAtEnd = showsEnd(before) && !isAmongOtherUsers(before)
+  const reportTargets = watchTargets(store)
+  changeRun(store, inputs, { ...FORGOTTEN, named: null, announcement }, () => {
+    const state = store.getState()
+    if (state.refused !== null) return
+    const stopNs = clockOf(state)?.stopNs ?? 0
+    const keepsInstant = !isAtEnd || isAmongOtherUsers(state)
+    goOnFrom(store, keepsInstant ? Math.min(before.cursor.time, stopNs) : stopNs)
+    reportTargets()
+    then?.()
+  })
+}
+
+/** Without any line, the run would be the lesson's again. */
+function withOpening(
+  actions: readonly Intervention[],
+  terminal: string,
+  hadOne: boolean,
+): readonly Intervention[] {
+  const isNeeded = (hadOne || !actions.some(isFromTerminal)) && !actions.some(isOpeningLine)
+  const opening = { time: 0, action: 'type', target: terminal, text: '' } as const
+  return sortedByTime(isNeeded ? [opening, ...actions] : actions)
+}
+
+const isSame = (a: readonly Intervention[], b: readonly Intervention[]): boolean =>
+  a.map(formatIntervention).join('\n') === b.map(formatIntervention).join('\n')
+
+/** Without a replacement, the action is removed. One that is moved to the instant of others follows them. */
+export function editAction(
+  store: StoreApi<Store>,
+  action: Intervention,
+  replacement?: Intervention,
+): void {
+  const state = store.getState()
+  const { inputs, cursor } = state
+  const index = inputs?.interventions.indexOf(action) ?? -1
+  if (!inputs || index < 0) return
+  // Choosing the action has gone back to its instant, where nothing shows of what the edit changes.
+  if (cursor.time === action.time) goOnFrom(store, reachedNs(state))
+  const others = inputs.interventions.toSpliced(index, 1)
+  const place = replacement?.time === action.time ? index : others.length
+  const actions = replacement ? others.toSpliced(place, 0, replacement) : others
+  const interventions = withOpening(actions, action.typedOn ?? action.target, false)
+  const announcement = replacement ? 'The action is changed.' : 'The action is removed.'
+  replaceSession(store, { ...inputs, interventions }, announcement)
+}
+
+/** Makes the session that the text describes, and calls `done` once that has run. */
+export function applyText(
+  store: StoreApi<Store>,
+  text: string,
+  done: () => void,
+): TextProblem | undefined {
+  const { document, inputs } = store.getState()
+  if (!document || !inputs) return undefined
+  const session = readSession(document, inputs, text)
+  if ('line' in session) return session
+  const { system, actions, parameters, seed } = session
+  if (!fitsLink(actions)) return { line: 1, sentence: tooManyFaults(actions) }
+  const hadOpening = inputs.interventions.some(isOpeningLine)
+  const interventions = withOpening(actions, system.terminals[0] ?? '', hadOpening)
+  const next = { ...inputs, parameters, seed, interventions }
+  const hasSameValues =
+    seed === inputs.seed && Object.keys(differingValues(document, next, inputs)).length === 0
+  if (hasSameValues && isSame(interventions, inputs.interventions)) done()
+  else replaceSession(store, next, 'The text is applied.', done)
+  return undefined
+}
