@@ -66,7 +66,9 @@ test('menus cut the cable, save a file, repair a server and add machines, and th
     await choose(page, choice)
   }
   await act(button(page, 'The cable'), 'Cut off F3 and L1')
-  await act(machine(page, 'W2'), 'Save a file')
+  await act(machine(page, 'W2'), 'Write a file…')
+  await page.getByRole('textbox', { name: 'Contents' }).fill('draft')
+  await page.keyboard.press('Enter')
   await expect(app.story).toContainText('F3 has missed a write, and does not know that.')
   const used = await page.getByRole('region', { name: 'Terminal on W2' }).boundingBox()
   expect(used.height).toBeGreaterThan(2 * (await terminal(page).boundingBox()).height)

@@ -33,7 +33,7 @@ import { showDetails } from './pick.ts'
 import { entityOf } from './pointing.ts'
 import { OwnOperations } from './process-operations.tsx'
 import { RuleMenu } from './rule-menu.tsx'
-import { SessionActs } from './session-acts.tsx'
+import { CommandForm, SessionActs } from './session-acts.tsx'
 import { machineOf, titleOf } from './subject.ts'
 import { TimeSteps } from './time-steps.tsx'
 
@@ -94,6 +94,7 @@ export function OpenMenu({
   const place = menuPlaceOf(run, { time, ordinal: -1 }, subject?.entity)
   const title = titleOf(model, place, menu)
   const machine = subject && machineOf(model, subject.entity)
+  if (menu.form && machine) return <CommandForm {...{ menu, model, machine }} {...position} />
   const challenge = challengeHere(state)
   const show = (next: Menu['subject']): void => {
     setListed(next ?? listed)
@@ -178,7 +179,7 @@ export function Choices({ menu, run, place, machine, isMore }: ChoicesProps): Re
   return (
     <>
       {areLast ? null : operations}
-      {machine ? <SessionActs {...{ place, machine }} /> : null}
+      {machine ? <SessionActs {...{ menu, place, machine }} /> : null}
       {cuts.length > 0 ? <Acts choices={cuts} /> : faults}
       {machine ? <RingTimer {...{ machine, time }} /> : null}
       {machine && hasOnlyStations(place) ? <CableCut place={place} /> : null}

@@ -1,26 +1,37 @@
-/** What the menus of a system with a shell add: a workstation's commands, a processor's migration, and the repair of a stale file server. */
-import type { ReactElement } from 'react'
+/** What the menus of a system with a shell add: the lines that they type, and the repair of a stale file server. */
+import { type ReactElement, useEffect } from 'react'
 import type { Place } from '../../analysis/faults/fault-menu.ts'
-import { occupyingLine, repairAdvice, staleServers } from '../../analysis/sandbox/session-state.ts'
+import { repairAdvice, staleServers } from '../../analysis/sandbox/session-state.ts'
+import { part } from '../loading/part.tsx'
 import { lessonModelOf } from '../picture/load-model.ts'
-import { endHeldPlayback, instantOnScreen } from '../store/action-menu.ts'
-import { commandsHere } from '../store/changes/offered-commands.ts'
+import type { ActionMenu } from '../store/action-menu.ts'
 import { useAppStore } from '../store/context.ts'
-import { offersShell, ownHosts } from '../store/modes/shell.ts'
-import { isDown } from './asking.ts'
+import { offersShell } from '../store/modes/shell.ts'
 import { Acts } from './faults.tsx'
-import { jobToStop, migrationOf, runCommand, stopJob } from './session-commands.ts'
+import { entriesOf, typeFromMenu } from './menu-lines.ts'
+
+export const CommandForm = part(() => import('./command-form.tsx').then((its) => its.CommandForm))
 
 interface Props {
+  readonly menu: ActionMenu
   readonly place: Place
   readonly machine: string
 }
 
-export function SessionActs({ place: { time, prefix }, machine }: Props): ReactElement | null {
+export function SessionActs({
+  menu,
+  place: { time, prefix },
+  machine,
+}: Props): ReactElement | null {
   const store = useAppStore()
   const state = store.getState()
   const model = lessonModelOf(state.run)
-  if (!state.run || !model || !offersShell(state) || state.challenge) return null
+  const hasShell = offersShell(state) && !state.challenge
+  useEffect(() => {
+    // The form reports a failure when it is opened.
+    if (hasShell) CommandForm.ahead().catch(() => {})
+  }, [hasShell])
+  if (!model || !hasShell) return null
   if (staleServers(model, prefix).includes(machine)) {
     const intervention = { time, action: 'reboot', target: machine } as const
     return (
@@ -30,37 +41,22 @@ export function SessionActs({ place: { time, prefix }, machine }: Props): ReactE
       </>
     )
   }
-  // A line is typed at the instant on screen, whereas a lane's menu may be about another.
-  const canType = time === instantOnScreen(state) && !isDown(state, machine, time)
-  if (!canType) return null
-  const item = (label: string, action: () => void): ReactElement => (
-    <button
-      key={label}
-      type="button"
-      className="act"
-      onClick={() => {
-        endHeldPlayback(store)
-        store.setState({ menu: null })
-        action()
-      }}
-    >
-      {label}
-    </button>
-  )
-  const migration = migrationOf(state, machine)
-  if (migration)
-    return (
-      <div className="acts operations">
-        {item(migration.label, () => runCommand(store, migration))}
-      </div>
-    )
-  if (!ownHosts(state.run).includes(machine)) return null
-  const job = jobToStop(state, machine)
-  const commands = occupyingLine(model, machine, prefix) ? [] : commandsHere(state)
   return (
     <div className="acts operations">
-      {job ? item(`Stop “${job.line}”`, () => stopJob(store, machine)) : null}
-      {commands.map((each) => item(each.label, () => runCommand(store, each, machine)))}
+      {entriesOf(state, machine, time).map((entry) => (
+        <button
+          key={entry.label}
+          type="button"
+          className="act"
+          onClick={() =>
+            'form' in entry
+              ? store.setState({ menu: { ...menu, form: entry.form } })
+              : typeFromMenu(store, menu, machine, entry)
+          }
+        >
+          {entry.label}
+        </button>
+      ))}
     </div>
   )
 }

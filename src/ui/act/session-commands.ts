@@ -26,7 +26,7 @@ export function migrationOf(
     : undefined
 }
 
-function withNewNumber({ inputs }: AppState, text: string): string {
+export function withNewNumber({ inputs }: AppState, text: string): string {
   const typed = new Set(inputs?.interventions.map((each) => each.text))
   for (let n = 1; ; n++) {
     const line = text.replaceAll('{n}', `${n}`)
@@ -36,18 +36,14 @@ function withNewNumber({ inputs }: AppState, text: string): string {
 
 const programOf = (line = ''): string | undefined => line.split(' ')[0]
 
-/** Types on `chosen`, or else on the first workstation that is free. A double click does not start the same work twice. */
-export function runCommand(
-  store: StoreApi<Store>,
-  { text }: SessionCommand,
-  chosen?: string,
-): void {
+/** Types on the first workstation that is free. A double click does not start the same work twice. */
+export function runCommand(store: StoreApi<Store>, { text }: SessionCommand): void {
   whenReady(store, () => {
     const state = store.getState()
     const { run, cursor } = state
     const model = lessonModelOf(run)
     if (!run || !model) return
-    const shells = (chosen ? [chosen] : ownHosts(run))
+    const shells = ownHosts(run)
       .filter((host) => !isDown(state, host, cursor.time))
       .map((host) => ({ host, line: occupyingLine(model, host, run.trace.prefix(cursor)) }))
     const shell =
@@ -80,9 +76,9 @@ export function jobToStop(state: AppState, host?: string): RunningJob | undefine
   )
 }
 
-export function stopJob(store: StoreApi<Store>, host?: string): void {
+export function stopJob(store: StoreApi<Store>): void {
   whenReady(store, () => {
-    const job = jobToStop(store.getState(), host)
+    const job = jobToStop(store.getState())
     if (job) store.getState().typeLine(job.host, job.stop)
   })
 }

@@ -18,6 +18,8 @@ export interface ActionMenu {
   readonly count?: string
   /** In place of a subject, the id of one of the protocol's rules. */
   readonly rule?: string
+  /** The command whose arguments it asks for, or the list of the author's commands. */
+  readonly form?: 'send' | 'join' | 'write' | 'read' | 'commands' | undefined
   readonly time: number
   /** What it opens beside. Without it, the menu finds its machine in the picture. */
   readonly anchor?: Anchor | undefined

@@ -63,7 +63,7 @@ export function setCount(store: StoreApi<Store>, { key, value }: CountChoice): v
     store.setState({
       notice: added
         ? {
-            sentence: `A workstation’s menu now has “${added.label}”, which types “${added.text}”.`,
+            sentence: `A workstation’s menu now has “${added.label}” under More commands, which types “${added.text}”.`,
           }
         : null,
       announcement: describeValues(state.document, { [key]: value }),

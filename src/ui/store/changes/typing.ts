@@ -27,7 +27,7 @@ function parametersOf({ document, inputs, run, cursor }: AppState): RunInputs['p
   return { ...(isNew && document?.sessionParameters), ...inputs?.parameters }
 }
 
-/** A suggestion may name another instant, `at`. Undo still returns to the one on screen. */
+/** A suggestion or a menu names its instant, `at`. Undo still returns to the one on screen. */
 export function typeAtCursor(
   store: StoreApi<Store>,
   target: string,
@@ -49,7 +49,7 @@ export function typeAtCursor(
   // From the end of the run the worker can continue instead of starting over.
   const model = lessonModelOf(state.run)
   const isIdle =
-    model !== null && !model.setup.otherUsers && state.cursor.time >= lastEventNs(model)
+    !at && model !== null && !model.setup.otherUsers && state.cursor.time >= lastEventNs(model)
   const time = Math.ceil(Math.max(state.cursor.time, isIdle ? endOf(state).time : 0) / 1e6) * 1e6
   const line = { time, ...(fault ?? { action: 'type', target, text }) }
   const interventions = sortedByTime([...before, line])
