@@ -1,6 +1,6 @@
 /**
  * Elapsed times after the first `npm start`, in a copy of the checkout that has its packages and no caches, against the last
- * release. A window of 1920 × 1080 has the first row of lessons in view. A second start opens Start here as soon as the gallery
+ * release. A window of 1920 × 1080 has the first row of lessons in view. A second start opens lesson 1 as soon as the gallery
  * appears.
  */
 import { execFileSync, spawn } from 'node:child_process'
@@ -15,7 +15,7 @@ import { median, ratioRow, row } from './statistics.ts'
 
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 1)
 const TIMEOUT_MS = 600_000
-/** This screen has the Start here card and the first row of lessons. */
+/** This screen has the card of lesson 1 and the first row of lessons. */
 const VIEWPORT = { width: 1920, height: 1080 }
 
 const MEASURES = {

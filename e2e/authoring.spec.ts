@@ -189,7 +189,7 @@ test('a teacher writes a challenge; Show me solves it, and can be cancelled', as
   await expect(app.story).toContainText('The search was cancelled.')
 
   await app.open()
-  await button(page, 'Challenges').click()
+  await button(page, 'Test yourself').click()
   await page.getByRole('button', { name: /^Leave a participant in doubt\. Edited/ }).click()
   await expect(page.getByLabel('Value', { exact: true })).toHaveValue('impossible')
 })

@@ -38,7 +38,7 @@ test('the short course keeps its order in a shared link, continues after the las
   page,
 }) => {
   await app.open()
-  await page.getByRole('link', { name: /^Start here/ }).click()
+  await page.getByRole('link', { name: 'Start the course' }).click()
   await expect(app.story).toContainText('Lesson 1 of 12')
   await expect(page).toHaveURL(/\?path=short-course#.*whole-system/)
 
@@ -56,8 +56,10 @@ test('the short course keeps its order in a shared link, continues after the las
   await expect(page.getByRole('heading', { name: 'All twelve lessons' })).toBeVisible()
 
   await app.open()
+  await page.getByRole('link', { name: /^You have finished 1 of/ }).click()
   await expect(page.getByRole('img', { name: 'finished' })).toHaveCount(1)
-  await page.getByRole('link', { name: 'Continue the course' }).click()
+  await page.goBack()
+  await page.getByRole('link', { name: /^Continue: CSMA/ }).click()
   await expect(page.getByRole('main')).toContainText('lesson 2 of 12')
   await page.goBack()
   await expect(page.locator('.scn')).toHaveCount(12)
@@ -97,21 +99,21 @@ test('Present, a teacher’s lecture and an embed do not meet the course’s ope
   await expect(page.getByRole('button', { name: 'Next lesson' })).toHaveCount(0)
 })
 
-test('the search and the filter for practice lead into a round', async ({ app, page }) => {
+test('the search and Test yourself lead into a round', async ({ app, page }) => {
   await app.open()
   const rounds = page.getByRole('link', { name: /^Practise: / })
-  const filter = page.getByRole('button', { name: 'Practice' })
+  const filter = page.getByRole('button', { name: 'Test yourself' })
   await expect(filter).toBeVisible()
   await expect(rounds).toHaveCount(0)
   await page.getByRole('searchbox').fill('practise paxos')
   await expect(rounds.first()).toHaveText('Practise: Paxos')
   await page.getByRole('searchbox').clear()
-  const lectures = page.getByRole('navigation', { name: 'All lectures' })
-  await expect(lectures).toBeVisible()
+  const lessons = page.locator('.scn')
+  const all = await lessons.count()
   await filter.click()
-  await expect(lectures).toBeHidden()
-  await expect(page.locator('#scn-whole-system')).toHaveCount(0)
-  await expect(rounds).toHaveCount(await page.locator('.scn').count())
+  const headings = page.locator('.shelf h2')
+  await expect(headings).toContainText(['Practice', 'Challenges', 'Exercises', /^1\. /])
+  expect(await lessons.count()).toBeLessThan(all)
   await rounds.filter({ hasText: 'Two-phase commit' }).click()
   await expect(app.story.getByRole('button', { name: 'Reveal' })).toBeVisible()
   await expect(page).toHaveURL(/two-phase-commit@.*practice=/)
@@ -122,7 +124,7 @@ test('the search and the filter for practice lead into a round', async ({ app, p
 test('the menus fit a phone, and the keyboard reaches every tool', async ({ app, page }) => {
   await page.setViewportSize({ width: 320, height: 700 })
   await app.open()
-  for (const name of ['Lectures', 'More filters', 'Tools']) {
+  for (const name of ['Lectures', 'Filter', 'Tools']) {
     const button = page.getByRole('button', { name })
     await button.evaluate((its) => its.scrollIntoView({ block: 'center' }))
     await button.press('Enter')
@@ -194,7 +196,7 @@ test('on a phone the search is legible, and Back leads to the card that was open
   expect(await app.tooWide()).toBe(0)
   await field.clear()
 
-  await page.getByRole('button', { name: 'More filters' }).click()
+  await page.getByRole('button', { name: 'Filter' }).click()
   await page.getByRole('button', { name: 'With a faulty variant' }).click()
   await page.getByRole('searchbox').fill('crash')
   await page.getByText('Best match first').waitFor()
@@ -213,8 +215,8 @@ test('on a phone the search is legible, and Back leads to the card that was open
 test('on a phone the lectures hold every lesson in compact cards', async ({ app, page }) => {
   await page.setViewportSize(PHONE)
   await app.open()
-  const all = await page.getByRole('button', { name: /^All \d+$/ }).innerText()
-  const lessons = Number(all.replace('All ', ''))
+  const all = await page.getByRole('button', { name: /^All \d+ lessons$/ }).innerText()
+  const lessons = Number(all.replace(/\D/g, ''))
   await expect(page.locator('.scn')).toHaveCount(lessons)
   const height = await page.evaluate(() => document.documentElement.scrollHeight)
   expect(height / lessons).toBeLessThan(120.5)
@@ -244,10 +246,10 @@ test('a syllabus topic leads to its lesson, and Back to the topic', async ({ app
   await expect(lesson).toBeFocused()
   await expect(lesson).toBeInViewport()
   await page.getByRole('link', { name: 'One Machine, all lessons' }).click()
-  await expect(page.getByRole('link', { name: /^Start here/ })).toBeInViewport()
+  await expect(page.getByRole('link', { name: 'Start the course' })).toBeInViewport()
 })
 
-test('the Start here card plays until it is paused, and not if motion is reduced', async ({
+test('the card of lesson 1 plays until it is paused, and not if motion is reduced', async ({
   app,
   page,
 }) => {
@@ -305,9 +307,9 @@ test('a card shows its lesson’s picture, and tasks and related lessons can be 
   await page.locator('#scn-paxos').scrollIntoViewIfNeeded()
   await expect(page.locator('#scn-paxos .thumb')).toContainText('accepted')
   await page.getByRole('searchbox').fill('')
-  await page.getByRole('button', { name: 'Exercises' }).click()
+  await page.getByRole('button', { name: 'Test yourself' }).click()
   await expect(exercises.nth(5)).toBeVisible()
-  await page.getByRole('button', { name: /^All \d+$/ }).click()
+  await page.getByRole('button', { name: /^All \d+ lessons$/ }).click()
   await page.getByRole('button', { name: 'Lectures' }).click()
   await page.getByRole('button', { name: 'Replication and consistency' }).click()
   for (const id of ['primary-backup', 'raft-log', 'eventual-consistency'])

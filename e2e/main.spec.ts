@@ -13,7 +13,7 @@ test('a lesson opens from the gallery, plays to its next step, pauses, and Back 
   await app.lesson('lost-reply')
   expect(await linkOf(page)).toContain('#s=')
   await page.goBack()
-  await expect(page.getByRole('heading', { name: 'Many machines, one image.' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Many machines, one computer.' })).toBeVisible()
   await page.goForward()
   await app.settled()
 

@@ -16,13 +16,15 @@ test('on a desktop, a projector and a phone, the gallery says where to start', a
   page,
 }) => {
   await app.open()
-  const lead = page.getByRole('link', { name: /^Start here/ })
+  const lead = page.getByRole('link', { name: /^Lesson 1/ })
+  const start = page.getByRole('link', { name: 'Start the course' })
   // Before the page is there nobody hears a key.
   await expect(lead).toBeVisible()
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
   for (const [width, height, usual] of SIZES) {
     await page.setViewportSize({ width, height })
     await app.inEachTheme(async (theme) => {
+      await expect(start).toBeInViewport({ ratio: 1 })
       await expect(lead).toBeInViewport({ ratio: 1 })
       if (theme === usual) expect(await app.findings(), theme).toEqual([])
       expect(await app.tooWide(), `${theme} at ${width}`).toBe(0)

@@ -91,8 +91,8 @@ export class AppPage {
 
   /** Opens a scenario from its card, with the pointer or with the Enter key, and turns animation off. */
   async scenario(title: RegExp | string, by: 'pointer' | 'key' = 'pointer'): Promise<void> {
-    const outsideCourse = this.page.locator('a:not(.course a)')
-    const card = this.page.getByRole('link', { name: title }).and(outsideCourse).first()
+    const outsideList = this.page.locator('a:not(.lecture-list a)')
+    const card = this.page.getByRole('link', { name: title }).and(outsideList).first()
     await this.page.emulateMedia({ reducedMotion: 'reduce' })
     if (by === 'key') await card.press('Enter')
     else await card.click()

@@ -41,7 +41,7 @@ for (const [fate, body] of FATES) {
       .getByRole('link', { name: /One Machine/ })
       .first()
       .click()
-    await expect(page.getByRole('heading', { name: 'Many machines, one image.' })).toBeVisible()
+    await expect(page.getByRole('heading', { name: 'Many machines, one computer.' })).toBeVisible()
   })
 }
 

@@ -1,7 +1,6 @@
 /** The short course's own pages: its list of lessons, their openings and its ending. */
 import { type ReactElement, useLayoutEffect } from 'react'
 import { Home } from '../chrome/home.tsx'
-import { CourseOutline } from '../gallery/course-outline.tsx'
 import { courseLessons } from '../gallery/course-places.ts'
 import { selectPath, shortCourse } from '../gallery/path.ts'
 import { useStoredProgress } from '../gallery/progress.tsx'
@@ -9,6 +8,7 @@ import { part } from '../loading/part.tsx'
 import { useApp } from '../store/context.ts'
 import { COURSE_END } from '../store/links/plain-links.ts'
 import { Opening } from './opening.tsx'
+import { CourseOutline } from './outline.tsx'
 import { CoursePage } from './page.tsx'
 import { OPENINGS } from './thread.ts'
 import './course.css'
@@ -41,7 +41,7 @@ function Content({ page }: { readonly page: string }): ReactElement {
   return (
     <CoursePage title="All twelve lessons">
       {page === '' || lesson ? null : <p>The course has no such page. Choose a lesson below.</p>}
-      <CourseOutline isMain />
+      <CourseOutline />
     </CoursePage>
   )
 }

@@ -1,4 +1,4 @@
-/** Scenario cards, and a titled row of them. */
+/** Lessons' cards, and a titled row of them. */
 import { type ReactElement, type ReactNode, useState } from 'react'
 import type { GalleryEntry } from '../../registry/catalogue.ts'
 import { Button } from '../controls/button.tsx'
@@ -8,7 +8,7 @@ import { linkTo, linkToSandbox } from '../store/links/plain-links.ts'
 import { LEAD } from '../thumbs/film.ts'
 import { Thumb } from '../thumbs/thumb.tsx'
 import { selectPath, shortCourse } from './path.ts'
-import { ProgressMark, useProgress } from './progress.tsx'
+import { ProgressMark } from './progress.tsx'
 import { leaveBy } from './state.ts'
 import { useExpectedLesson } from './use-expected-lesson.ts'
 
@@ -61,14 +61,13 @@ export function Shelf({
 export function Lead(): ReactElement | null {
   const [plays, setPlays] = useState(() => !matchMedia('(prefers-reduced-motion: reduce)').matches)
   const [entry] = cardsOf([LEAD.lesson])
-  const isBegun = useProgress(({ all }) => all.some(({ lesson }) => lesson === LEAD.lesson))
   if (!entry) return null
   return (
     <div className="lead-place">
       <ScenarioLink entry={entry} place="lead" className="lead" path={shortCourse.id}>
         <Thumb id={LEAD.film} plays={plays} />
         <div>
-          <span className="lead-sign">{isBegun ? 'Lesson 1' : 'Start here'}</span>
+          <span className="lead-sign">Lesson 1</span>
           <h2 className="lead-title">{entry.title}</h2>
           <Summary entry={entry} />
         </div>
@@ -89,7 +88,7 @@ export function ScenarioLink({
   children,
 }: {
   readonly entry: GalleryEntry
-  /** Distinguishes links to the same scenario, so that Back returns to this one. */
+  /** Distinguishes links to the same lesson, so that Back returns to this one. */
   readonly place: string
   readonly className?: string
   /** The id of a lecture that the link begins to follow. */

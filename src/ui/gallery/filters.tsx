@@ -6,13 +6,13 @@ import { gallery } from '../loading/library.ts'
 import { Menu } from '../more/menu.tsx'
 import { usePath } from './path.ts'
 import { useGallery } from './state.ts'
-import { hasTasks, type TaskKind } from './tasks.tsx'
+import { hasTasks, TASK_KINDS } from './tasks.tsx'
 
 export interface Filter {
   readonly label: string
   readonly keeps: (entry: GalleryEntry) => boolean
-  /** These are listed before the lessons. */
-  readonly tasks?: TaskKind | undefined
+  /** The practice, challenges and exercises are listed before the lessons. */
+  readonly listsTasks?: boolean
 }
 
 const SHORT_MINUTES = 6
@@ -20,9 +20,11 @@ const SHORT_MINUTES = 6
 export const ALL: Filter = { label: 'All', keeps: () => true }
 const IN_ROW: readonly Filter[] = [
   ALL,
-  { label: 'Practice', keeps: (entry) => hasTasks(entry, 'practice'), tasks: 'practice' },
-  { label: 'Challenges', keeps: (entry) => hasTasks(entry, 'challenges'), tasks: 'challenges' },
-  { label: 'Exercises', keeps: (entry) => hasTasks(entry, 'exercises'), tasks: 'exercises' },
+  {
+    label: 'Test yourself',
+    keeps: (entry) => TASK_KINDS.some((kind) => hasTasks(entry, kind)),
+    listsTasks: true,
+  },
 ]
 const IN_MENU: readonly Filter[] = [
   { label: `Under ${SHORT_MINUTES} min`, keeps: ({ minutes }) => minutes < SHORT_MINUTES },
@@ -48,10 +50,10 @@ export function Filters(): ReactElement {
           aria-pressed={filter === current}
           onClick={() => select(filter)}
         >
-          {filter === ALL && !path ? `All ${gallery.length}` : filter.label}
+          {filter === ALL && !path ? `All ${gallery.length} lessons` : filter.label}
         </Button>
       ))}
-      <Menu label={isInMenu ? current.label : 'More filters'} look={isInMenu ? 'solid' : 'line'}>
+      <Menu label={isInMenu ? current.label : 'Filter'} look={isInMenu ? 'solid' : 'line'}>
         {(close) => (
           <div>
             {IN_MENU.map((filter) => (

@@ -6,16 +6,15 @@ import { cardsOf } from '../loading/library.ts'
 import { IS_FULL_SITE } from '../loading/offline.ts'
 import { part } from '../loading/part.tsx'
 import { UpdateOffer } from '../loading/update-offer.tsx'
-import { NewScenarioButton, OwnScenarios } from '../own-scenario/gallery-parts.tsx'
 import { Lead, Shelf } from './cards.tsx'
 import { CaseStudies } from './case-studies.tsx'
-import { CourseOutline } from './course-outline.tsx'
 import { ALL, Filters, useFilter } from './filters.tsx'
 import { Header } from './header.tsx'
 import { duration, Lecture, LectureLink } from './lecture.tsx'
 import { useDrop } from './open-file.tsx'
 import { lessonsOf, shortCourse, usePath } from './path.ts'
-import { Continue, useStoredProgress } from './progress.tsx'
+import { useStoredProgress } from './progress.tsx'
+import { LectureList, StartButtons } from './start.tsx'
 import { useGallery, useRestoredPosition } from './state.ts'
 import { Tasks } from './tasks.tsx'
 import './gallery.css'
@@ -29,7 +28,7 @@ const OwnChallenges = part(() =>
 
 export function Gallery(): ReactElement {
   const query = useGallery((state) => state.query)
-  const { keeps, tasks } = useFilter()
+  const { keeps, listsTasks = false } = useFilter()
   const path = usePath()
   const searching = query.trim() !== ''
   // The welcome leads into the short course, so it makes way for a search or another lecture.
@@ -45,22 +44,19 @@ export function Gallery(): ReactElement {
         <UpdateOffer />
         <section className={welcomes ? 'hero' : 'hero compact'}>
           <div className={welcomes ? 'hero-words' : 'aside'}>
-            <h1>Many machines, one image.</h1>
+            <h1>Many machines, one computer.</h1>
             <p>
-              Interactive lessons on distributed operating systems: RPC, multicast, transactions,
-              replication and more. Step through a protocol, then drop a message, crash a server or
-              partition the network.
+              Interactive lessons on distributed operating systems. Step through a protocol, then
+              drop a message, crash a server or partition the network.
             </p>
-            {welcomes ? <Continue /> : null}
-            {welcomes ? <NewScenarioButton /> : null}
-            {welcomes ? <OwnScenarios /> : null}
+            {welcomes ? <StartButtons /> : null}
           </div>
           {welcomes ? <Lead /> : null}
-          {welcomes ? <CourseOutline /> : null}
+          {welcomes ? <LectureList /> : null}
           <Filters />
         </section>
-        {tasks === 'challenges' && !searching ? <OwnChallenges /> : null}
-        {searching ? <Results query={query} keeps={keeps} tasks={tasks} /> : shelves}
+        {listsTasks && !searching ? <OwnChallenges /> : null}
+        {searching ? <Results query={query} keeps={keeps} listsTasks={listsTasks} /> : shelves}
       </main>
       <footer className="wrap gallery-footer">
         <SiteLinks />
@@ -80,20 +76,10 @@ export function Gallery(): ReactElement {
 
 function AllLessons(): ReactElement {
   const filter = useFilter()
-  const { keeps, tasks } = filter
+  const { keeps, listsTasks } = filter
   return (
     <>
-      {/* A filter's results follow its button at once, or a phone would show no change. */}
-      {filter === ALL && (
-        <nav className="lecture-row" aria-label="All lectures">
-          {lectures.map(({ id, title }, i) => (
-            <LectureLink key={id} id={id}>
-              {i + 1}. {title}
-            </LectureLink>
-          ))}
-        </nav>
-      )}
-      {tasks && <Tasks entries={cardsOf(lectures.flatMap(lessonsOf))} only={tasks} />}
+      {listsTasks && <Tasks entries={cardsOf(lectures.flatMap(lessonsOf))} />}
       {lectures.map((lecture, i) => (
         <Shelf
           key={lecture.id}

@@ -45,12 +45,12 @@ export function LectureLink({
 
 export function Lecture({ path }: { readonly path: Path }): ReactElement {
   const store = useAppStore()
-  const { keeps, tasks } = useFilter()
+  const { keeps, listsTasks } = useFilter()
   const inClass = cardsOf(path.inClass).filter(keeps)
   const afterClass = cardsOf(path.afterClass).filter(keeps)
   const lessons = [...inClass, ...afterClass]
   const [first] = lessons
-  // The short course is read alone, and its outline above has the button that starts it.
+  // The short course is read alone, and the button that starts it stands above.
   const isCourse = path === shortCourse
   return (
     <>
@@ -66,14 +66,14 @@ export function Lecture({ path }: { readonly path: Path }): ReactElement {
           Show all lessons
         </Button>
       </div>
-      {tasks && <Tasks entries={lessons} only={tasks} />}
+      {listsTasks && <Tasks entries={lessons} />}
       <Shelf
         title={isCourse ? 'Lessons' : 'In class'}
         about={isCourse ? 'The minutes are for presenting a lesson in class.' : duration(inClass)}
         entries={inClass}
       />
       <Shelf title="After class" about={duration(afterClass)} entries={afterClass} />
-      {!tasks && <Tasks entries={lessons} only={undefined} />}
+      {!listsTasks && <Tasks entries={lessons} />}
       <Shelf
         title="Related"
         about="In other lectures"

@@ -18,7 +18,7 @@ test('a lecture runs from its first lesson through those for after class, and en
   expect(nextLesson('file-server-cache')).toBeNull()
 })
 
-test('the short course leads from the Start here card through twelve lessons of the library, and ends', () => {
+test('the short course leads from the gallery’s first card through twelve lessons of the library, and ends', () => {
   selectPath('short-course')
   const visited = [LEAD.lesson]
   for (let i = 0; i < 12; i++) visited.push(nextLesson(visited[i])?.id)

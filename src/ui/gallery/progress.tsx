@@ -1,14 +1,11 @@
-/** The student's progress in the gallery: the way back to the last step, and the marks on the cards. */
+/** The student's progress in the gallery: the marks on the cards, and the button that clears them. */
 import { type ReactElement, useLayoutEffect } from 'react'
 import { create } from 'zustand'
 import type { GalleryEntry } from '../../registry/catalogue.ts'
 import { Button } from '../controls/button.tsx'
-import { cardsOf } from '../loading/library.ts'
 import { useAppStore } from '../store/context.ts'
 import { linkToStep } from '../store/links/plain-links.ts'
 import { type LessonProgress, readProgress, writeProgress } from '../store/progress.ts'
-import { CourseLink } from './course-link.tsx'
-import { isOfCourse, placeToContinue } from './course-places.ts'
 
 export const useProgress = create<{ readonly all: readonly LessonProgress[] }>(() => ({ all: [] }))
 
@@ -28,28 +25,8 @@ export function useStoredProgress(): void {
   }, [])
 }
 
-/** Leads on in the course, or to the unfinished lesson outside it, whichever was read last. */
-function ContinueLink({ all }: { readonly all: readonly LessonProgress[] }): ReactElement | null {
-  const last = all.find((each) => each.step || isOfCourse(each))
-  if (last && isOfCourse(last)) {
-    const { lesson, link } = placeToContinue(all)
-    return (
-      <CourseLink className="btn solid" to={link}>
-        {lesson ? `Continue: ${lesson.title}` : 'Review the course'}
-      </CourseLink>
-    )
-  }
-  const [entry] = cardsOf(last ? [last.lesson] : [])
-  return entry && last?.step ? (
-    <a className="btn solid" href={linkToStep(entry, last.step)}>
-      Continue: {entry.title}
-    </a>
-  ) : null
-}
-
-export function Continue(): ReactElement | null {
+export function ClearProgress(): ReactElement {
   const store = useAppStore()
-  const all = useProgress((state) => state.all).filter(({ lesson }) => cardsOf([lesson])[0])
   const clear = (): void => {
     const before = readProgress()
     const undo = (): void => {
@@ -60,13 +37,7 @@ export function Continue(): ReactElement | null {
     const action = { label: 'Undo', run: undo }
     store.getState().notify({ sentence: 'Your progress has been cleared.', action })
   }
-  if (all.length === 0) return null
-  return (
-    <div className="continue">
-      <ContinueLink all={all} />
-      <Button onClick={clear}>Clear your progress</Button>
-    </div>
-  )
+  return <Button onClick={clear}>Clear your progress</Button>
 }
 
 /** A lesson that is begun leads back to its step. The card itself still opens the first step. */

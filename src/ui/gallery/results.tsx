@@ -14,7 +14,7 @@ import { hasTasks, type TaskKind, Tasks } from './tasks.tsx'
 interface Props {
   readonly query: string
   readonly keeps: (entry: GalleryEntry) => boolean
-  readonly tasks: TaskKind | undefined
+  readonly listsTasks: boolean
 }
 
 const TASK = /\b(challenge|exercise|practi[cs]e)s?\b(?![- ]response)/i
@@ -33,11 +33,11 @@ export async function loadResults(): Promise<ComponentType<Props>> {
     const ids = cardsOf(found.ids).flatMap((entry) => (hasTasks(entry, kind) ? entry.id : []))
     return ids.length > 0 ? { ...found, ids, kind } : { ...found, approximate: true }
   }
-  return function Results({ query, keeps, tasks }: Props): ReactElement {
+  return function Results({ query, keeps, listsTasks }: Props): ReactElement {
     const found = find(query)
     const entries = cardsOf(found.ids).filter(keeps)
     const studies = caseStudiesFor(query)
-    const only = tasks ?? found.kind
+    const hasTasksFirst = listsTasks || found.kind !== undefined
     // Enter may have been pressed before the index had loaded.
     const opensFirst = useGallery((state) => state.opensFirst)
     useEffect(() => {
@@ -61,7 +61,7 @@ export async function loadResults(): Promise<ComponentType<Props>> {
           </section>
         ) : null}
         <CaseStudies studies={studies} />
-        {only && <Tasks entries={entries} only={only} />}
+        {hasTasksFirst && <Tasks entries={entries} only={found.kind} />}
         <Shelf
           title={found.approximate ? 'Closest lessons' : 'Lessons'}
           about="Best match first"
@@ -71,7 +71,7 @@ export async function loadResults(): Promise<ComponentType<Props>> {
             return quote && <Quote id={id} {...quote} />
           }}
         />
-        {!only && <Tasks entries={entries} only={undefined} />}
+        {!hasTasksFirst && <Tasks entries={entries} />}
       </>
     )
   }

@@ -25,12 +25,12 @@ export function SearchBox({
   }, [])
   return (
     <label className="find">
-      <span className="aside">Find a scenario or a term</span>
+      <span className="aside">Search the lessons</span>
       <input
         ref={input}
         type="search"
         maxLength={200}
-        placeholder="Find a scenario or a term"
+        placeholder="Search the lessons"
         value={query}
         onKeyDown={({ key, nativeEvent }) =>
           key === 'Enter' && !nativeEvent.isComposing && onEnter()

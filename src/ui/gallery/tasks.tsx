@@ -3,7 +3,8 @@ import type { ReactElement } from 'react'
 import type { GalleryEntry } from '../../registry/catalogue.ts'
 import { linkTo, linkToPractice } from '../store/links/plain-links.ts'
 
-export type TaskKind = 'practice' | 'challenges' | 'exercises'
+export const TASK_KINDS = ['practice', 'challenges', 'exercises'] as const
+export type TaskKind = (typeof TASK_KINDS)[number]
 
 export const hasTasks = (entry: GalleryEntry, kind: TaskKind): boolean =>
   kind === 'practice' ? entry.hasPractice : (entry[kind]?.length ?? 0) > 0
@@ -13,7 +14,7 @@ export function Tasks({
   only,
 }: {
   readonly entries: readonly GalleryEntry[]
-  readonly only: TaskKind | undefined
+  readonly only?: TaskKind | undefined
 }): ReactElement {
   const shows = (kind: TaskKind): boolean => only === undefined || only === kind
   const rounds = entries

@@ -15,6 +15,6 @@ export interface Film {
   readonly frames: readonly (readonly FilmPanel[])[]
 }
 
-/** The id of the film on the Start here card, and the lesson whose last picture it plays. */
+/** The id of the film on the gallery's first card, and the lesson whose last picture it plays. */
 export const LEAD = { film: 'start-here', lesson: 'whole-system' }
 export const FRAME_MS = 100

@@ -1,17 +1,20 @@
 /** The short course's lessons by name, and the button that starts or continues it. */
 import type { ReactElement } from 'react'
 import { SHORT_COURSE } from '../../registry/lectures.ts'
+import { CourseLink } from '../gallery/course-link.tsx'
+import {
+  courseLessons,
+  isOfCourse,
+  linkToOpening,
+  placeToContinue,
+} from '../gallery/course-places.ts'
+import { useProgress } from '../gallery/progress.tsx'
 import { COURSE_END, courseLink } from '../store/links/plain-links.ts'
 import { HAS_TEXT_PAGES } from '../text-page/text-link.tsx'
-import { CourseLink } from './course-link.tsx'
-import { courseLessons, isOfCourse, linkToOpening, placeToContinue } from './course-places.ts'
-import { useProgress } from './progress.tsx'
 
-/** Unless `isMain`, a student's way back to the last lesson stands above it, and comes first. */
-export function CourseOutline({ isMain = false }: { readonly isMain?: boolean }): ReactElement {
+export function CourseOutline(): ReactElement {
   const all = useProgress((state) => state.all)
   const next = placeToContinue(all)
-  const look = isMain || all.length === 0 ? 'btn solid' : 'btn line'
   return (
     <section className="course">
       <header>
@@ -32,7 +35,7 @@ export function CourseOutline({ isMain = false }: { readonly isMain?: boolean })
       </ol>
       <footer>
         {next.lesson ? (
-          <CourseLink className={look} to={next.link}>
+          <CourseLink className="btn solid" to={next.link}>
             {all.some(isOfCourse) ? 'Continue' : 'Start'} the course
           </CourseLink>
         ) : null}
