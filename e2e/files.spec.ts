@@ -19,7 +19,7 @@ test('a whole disk is a map: arrows walk its blocks, and each has a name', async
   const { page } = app
   await app.open('s=1p.half-done-work@1~filesOnDisk=5000!t=40000000000.x70w1e')
   await app.settled()
-  await app.more('Results and state')
+  await app.more('Results and events')
   const map = page.getByRole('slider', { name: 'Blocks of the disk of F' })
   await map.focus()
   await expect(map).toHaveAttribute('aria-valuemax', '10001')

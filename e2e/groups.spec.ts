@@ -10,7 +10,7 @@ test('two groups are marked on their members, and told apart by number and name'
   await app.open()
   await app.file('e2e/fixtures/group.scenario.json')
   await page.keyboard.press('End')
-  await app.more('Results and state')
+  await app.more('Results and events')
   const groups = app.picture.getByRole('button', { name: /^Group / })
   await expect(groups).toHaveCount(2)
   await expect(groups.nth(0)).toHaveAccessibleName(/^Group ① fs: F1/)
@@ -28,7 +28,7 @@ test('any figure of the run can be shown, and its cells select their events', as
   page,
 }) => {
   await app.openLink(linkToPage('two-phase-commit', 'instant'))
-  await app.more('Results and state')
+  await app.more('Results and events')
   await page.getByRole('combobox', { name: 'Figure' }).selectOption('Disk logs')
   const cell = page.getByRole('button', { name: /^P1 #1.*T1 prepared/ })
   await cell.click()

@@ -34,7 +34,7 @@ async function openPlotted(
   const buffer = Buffer.from(JSON.stringify({ ...document, sweeps: [sweep] }))
   await app.open()
   await app.file({ name: 'own.json', mimeType: 'application/json', buffer })
-  await app.more('Results and state')
+  await app.more('Results and events')
 }
 /** So many runs that nobody waits for all of them. */
 const LONG_SWEEP =
@@ -145,7 +145,8 @@ test('a lesson leads to the parameter sweep, whose fields write its link, and th
 }) => {
   await app.openLesson('lost-reply')
   await app.tab('Timeline')
-  await app.more('Parameter sweep')
+  await page.getByRole('button', { name: 'Parameters', exact: true }).click()
+  await page.getByRole('button', { name: 'Parameter sweep' }).click()
   const scenario = page.getByRole('combobox', { name: 'Lesson' })
   await expect(scenario).toHaveValue('lost-reply')
   await scenario.selectOption('message-exchange')
@@ -240,7 +241,8 @@ test('a plot can be cancelled, keeps its results, and Esc leaves it', async ({ a
   await expect(plotted(page)).toHaveCount(0)
   await expect(askForPlot(page)).toBeFocused()
   // The lab knows the library alone.
-  await page.getByRole('button', { name: /^More/ }).first().click()
-  await expect(page.getByRole('button', { name: 'List of events' })).toBeVisible()
+  await page.getByRole('button', { name: /^Back to/ }).click()
+  await page.getByRole('button', { name: 'Parameters', exact: true }).click()
+  await expect(page.locator('.parameter').first()).toBeVisible()
   await expect(page.getByRole('button', { name: 'Parameter sweep' })).toHaveCount(0)
 })

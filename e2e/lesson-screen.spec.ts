@@ -150,7 +150,7 @@ test('a thing to try is reachable when presenting, and its run can be compared a
   await things.getByRole('button', { name: lesson.suggestions[0].label }).click()
   await expect(app.story).toContainText('Your experiment')
   await app.press('p', 'End')
-  await app.story.getByRole('button', { name: 'Show both' }).click()
+  await app.story.getByRole('button', { name: 'Compare', exact: true }).click()
   await expect(app.story.getByRole('columnheader', { name: 'Run 2' })).toBeVisible()
   expect(await app.findings()).toEqual([])
   await app.story.getByRole('button', { name: 'Undo' }).click()
@@ -179,7 +179,7 @@ test('an old link with parameters can be compared, and a remote dismisses its no
 }) => {
   await app.openLink('s=1p.ordered-multicast@1~ordering=off!t=101649986.kych1b')
   await page.getByRole('button', { name: 'Parameters', exact: true }).click()
-  await expect(page.getByRole('button', { name: 'Show both' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Compare', exact: true })).toBeVisible()
   await expect(page.locator('.notice')).toContainText('has been corrected since the link was made')
   await app.press('PageDown')
   await expect(page.locator('.notice')).toBeHidden()

@@ -34,7 +34,7 @@ test('hidden state opens from the keyboard, and a machine in it can be selected'
   // This is too small for the state of twenty machines.
   await page.setViewportSize({ width: 1024, height: 500 })
   await app.openLesson('processor-pool')
-  await app.more('Results and state')
+  await app.more('Results and events')
   const marker = app.picture.getByRole('button', { name: /^Show more about/ }).first()
   await marker.press('Enter')
   const list = page.getByRole('dialog', { name: /^more about/ })

@@ -25,7 +25,7 @@ test('hidden state, sharing and presenting work without popovers, full screen an
   await page.setViewportSize({ width: 1024, height: 500 })
   await app.openLesson('processor-pool')
   await expect(page.getByText('This browser is too old')).toHaveCount(0)
-  await app.more('Results and state')
+  await app.more('Results and events')
   await app.picture
     .getByRole('button', { name: /^Show more about/ })
     .first()

@@ -193,7 +193,7 @@ export class AppPage {
 
   /** The checksum of the run, once that has finished. */
   async fingerprint(): Promise<string> {
-    await this.more('Results and state')
+    await this.more('Results and events')
     await this.whole()
     const text = await this.page.getByLabel('Run checksum').innerText()
     await this.page

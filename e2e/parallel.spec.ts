@@ -27,7 +27,7 @@ test('a makefile that is dropped on the gallery is made; one that cannot be made
   await dialog.getByRole('button', { name: 'Make it' }).click()
   await app.settled()
   await page.keyboard.press('End')
-  await app.more('Results and state')
+  await app.more('Results and events')
   await page.getByRole('combobox', { name: 'Figure' }).selectOption('Job states')
   await expect(app.picture).toContainText('main.o')
   await app.open()

@@ -26,7 +26,15 @@ test('the header has few controls, and the rest is under More', async ({ app, pa
   ])
   await button(page, 'More').press('Enter')
   const entries = page.getByRole('group', { name: 'More' }).getByRole('button')
-  await expect(entries).toContainText(['Parameter sweep', 'Wire'])
+  await expect(entries).toHaveText([
+    'Results and events',
+    'Wire',
+    'The picture in words',
+    'Make a challenge',
+    'Add to your lecture',
+    'Open in the editor',
+    'Keys and help',
+  ])
   await page.keyboard.press('ArrowUp')
   await expect(entries.last()).toBeFocused()
   expect(await app.findings()).toEqual([])
@@ -44,7 +52,7 @@ test('the results have every invariant, and the checksum of the headless run', a
   const inputs = { ...defaultInputs(document), parameters: overrides }
   const { fingerprint } = runScenario(document, inputs, { level: 'nothing' })
   expect(await app.fingerprint()).toBe(fingerprint)
-  await app.more('Results and state')
+  await app.more('Results and events')
   expect(await app.story.locator('[data-state]').count()).toBeGreaterThan(document.checks.length)
   expect(await app.findings()).toEqual([])
 })
@@ -142,10 +150,11 @@ test('on a phone the tabs, the inspector and More fit', async ({ app, page }) =>
   expect(await app.tooWide()).toBe(0)
   expect(await app.findings()).toEqual([])
   await button(page, 'Close the inspector').click()
-  await app.more('List of events')
+  await app.more('Results and events')
+  await button(app.story, 'Events').click()
   await expect(page.getByRole('listbox', { name: 'Events' })).toBeInViewport()
   await expect(page.getByRole('listbox').getByRole('option', { selected: true })).toBeInViewport()
-  await app.more('Results and state')
+  await button(app.story, 'Results').click()
   await page.getByRole('combobox', { name: 'Figure' }).selectOption('Machines in detail')
   await button(page, 'Go to the figure').click()
   await expect(card(app, /^Coordinator C/)).toBeInViewport()

@@ -97,7 +97,7 @@ async function play(browser, url, { id, revision, title }, json) {
   await page.keyboard.press('s')
   const shared = await page.getByLabel('The link', { exact: true }).inputValue()
   await page.keyboard.press('Escape')
-  for (const name of ['More', 'Results and state'])
+  for (const name of ['More', 'Results and events'])
     await page.getByRole('button', { name, exact: true }).click()
   const replayed = json('run', '--link', shared).fingerprint
   await expect(page.getByLabel('Run checksum'), shared).toContainText(replayed)

@@ -82,7 +82,7 @@ const FLOW = {
     assert.notEqual(inputs.interventions.length, 0)
     await visit(browser, link)
     await click(browser, 'button', 'More')
-    await click(browser, 'button', 'Results and state')
+    await click(browser, 'button', 'Results and events')
     await find(browser, '[aria-label="Run checksum"]', inNode(lesson, inputs))
     await browser.press('v')
     for (const tab of ['Wire', 'Timeline']) {

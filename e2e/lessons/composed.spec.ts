@@ -53,7 +53,7 @@ test('an answer waits for the picture', async ({ app, page }) => {
 
 test('the notes have the sources and the code', async ({ app }) => {
   await app.openLesson(lesson.id)
-  await app.more('Notes')
+  await app.story.getByRole('button', { name: 'Notes' }).click()
   await expect(app.story).toContainText('Not modelled.')
   await app.story
     .getByText(/^Source code/)

@@ -90,7 +90,7 @@ export function partForStudents(
   const { annotation: steps, step } = link
   if (!steps || steps.challenge) return { part: withLink(link) }
   if (isOwnPageLink(link)) {
-    // Its link holds the whole lesson in which it was made. Only Show both has the words of its step.
+    // Its link holds the whole lesson in which it was made. Only Compare has the words of its step.
     const shown = step && link.view.compare && link.experiment === undefined ? [step] : []
     const { annotation, pages } = stepsForStudents(steps, shown, edition, step)
     return { part: withLink(atRenamedStep({ ...link, annotation }, pages)), pages }

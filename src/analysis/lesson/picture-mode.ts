@@ -21,7 +21,7 @@ export interface History {
   readonly end: number
   /** Whether the user can go on beyond `end`. The answer to “Why?” stops at its event. */
   readonly goesOn?: boolean
-  /** In Show both, the time at which the two histories begin, because their runs part after it. */
+  /** In Compare, the time at which the two histories begin, because their runs part after it. */
   readonly sharedNs?: number | undefined
   /** A slide cannot scroll, so it has no buttons, and shows the part with either the first entry or the result. */
   readonly still?: 'entry' | 'result'

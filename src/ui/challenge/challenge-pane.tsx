@@ -19,11 +19,10 @@ import { MenuButton } from '../act/menu-button.tsx'
 import { OperationBar } from '../act/operations.tsx'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
-import { NumberField } from '../controls/fields.tsx'
 import { bringIntoView } from '../controls/keep-in-view.ts'
+import { CompareButton } from '../experiment/compare-button.tsx'
 import { ExperimentPager } from '../experiment/experiment-pane.tsx'
 import { ExperimentText } from '../experiment/experiment-text.tsx'
-import { ShowBoth } from '../experiment/show-both.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { awaitsExplanation, explanationHere, isAtResult } from '../store/changes/experiment.ts'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -35,6 +34,7 @@ import { Done } from '../story/done.tsx'
 import { InvariantList } from '../story/invariant-list.tsx'
 import { Prose } from '../story/prose.tsx'
 import { Results } from '../story/results.tsx'
+import { SeedField } from './seed-field.tsx'
 import { ShowMe } from './show-me.tsx'
 import './challenge.css'
 
@@ -75,7 +75,6 @@ export function ChallengePane(): ReactElement | null {
 
 function OpenChallenge({ document, challenge }: ChallengeProps): ReactElement {
   const { getState } = useAppStore()
-  const seed = useApp((s) => s.inputs?.seed ?? 1)
   const hasNext = useApp((s) => Boolean(s.nextCoursePage ?? partBeside(s, 1)))
   const nextLabel = useApp(successorLabel)
   const isExplained = useApp((s) => explanationHere(s) !== null)
@@ -114,7 +113,7 @@ function OpenChallenge({ document, challenge }: ChallengeProps): ReactElement {
           <p className="step-count">What happens in your run</p>
           <ExperimentPager />
           <ExperimentText hasTable={false} />
-          <ShowBoth />
+          <CompareButton />
         </div>
       ) : null}
       {challenge.hint ? (
@@ -129,9 +128,8 @@ function OpenChallenge({ document, challenge }: ChallengeProps): ReactElement {
       {isWithheld ? null : <InvariantList failedOnly={false} />}
       {isWithheld ? null : <Results />}
       <div className="form-row">
-        {seed === challenge.seed ? null : (
-          <NumberField label="Seed" value={seed} onChange={(value) => change({ seed: value })} />
-        )}
+        {/* Without faults, the task is to find a seed. */}
+        {challenge.budget.faults === 0 ? <SeedField /> : null}
         {document.story.length > 0 ? (
           <Button look="line" onClick={leave}>
             Back to the lesson

@@ -22,9 +22,9 @@ import { PlayButton } from '../story/play-button.tsx'
 import { LecturePlace } from '../story/progress.tsx'
 import { Results } from '../story/results.tsx'
 import { useReadOn } from '../story/use-read-on.ts'
+import { CompareButton } from './compare-button.tsx'
 import { ExperimentText, experimentProgress } from './experiment-text.tsx'
 import { KeptValues } from './kept-values.tsx'
-import { ShowBoth } from './show-both.tsx'
 
 /** The values that the experiment tries, unless they stay through the steps already. */
 function triedValues(state: AppState): string {
@@ -210,7 +210,7 @@ export function NextMoves(): ReactElement {
             keepTriedValues(store),
           )
         : null}
-      {isDecided ? <ShowBoth look="quiet" /> : null}
+      {isDecided ? <CompareButton look="quiet" /> : null}
     </div>
   )
 }

@@ -204,7 +204,7 @@ export const KEYS: readonly Key[] = [
   {
     keys: ['c'],
     shown: ['C'],
-    does: 'Show both runs, with and without your change.',
+    does: 'Compare the runs with and without your change.',
     act: (s) => (s.comparison ? s.compare(null) : s.compare()),
   },
   {

@@ -6,7 +6,6 @@ import { challengeForStudents } from '../../share/students-challenge.ts'
 import { newChallenge } from '../annotate/new-challenge.ts'
 import { Button } from '../controls/button.tsx'
 import { isNarrowWindow } from '../controls/use-narrow.ts'
-import { offersSweep, sweepQuery } from '../lab/sweep-entry.ts'
 import { addsAllPages, addToCurrentLecture } from '../lecture/adding.ts'
 import { editingLabel, editLecture } from '../lecture/editing.ts'
 import { hasRoomForOutline, offersOutline } from '../lecture/outline-form.ts'
@@ -18,12 +17,13 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { onlyTab } from '../store/inside/level-here.ts'
 import { loadedCarrier } from '../store/links/carrier.ts'
 import { linkOf, linkStateOf } from '../store/links/link.ts'
+import { placeOf } from '../store/modes/mode.ts'
 import { useWordsOpen } from '../store/pictures/words-open.ts'
 import { hasWire, hasWireTab } from '../store/runs/on-screen.ts'
 import { whenReady } from '../store/runs/when-ready.ts'
 import { draftOf, isAssessed, isAuthorsChallenge, isRound, showsCode } from '../store/scenario.ts'
 import { draftChallenge, finishDraft } from '../store/story/annotating.ts'
-import { hasUnseenSuggestions } from '../story/suggestions.tsx'
+import { hasSuggestionsButton, hasUnseenSuggestions } from '../story/suggestions.tsx'
 
 /** False if it does not apply. */
 type Item = readonly [label: string, act: () => unknown] | false
@@ -49,19 +49,25 @@ function headerItems({ getState, setState }: StoreApi<Store>): Item[] {
 
 function runItems(state: Store): Item[] {
   const { presenting } = state
-  // On a phone these lie out of sight, below the story's buttons.
+  // On a phone the column's last buttons lie out of sight, below the story's.
   const isNarrow = isNarrowWindow()
+  const showsLessonButtons =
+    !isNarrow &&
+    placeOf(state) === 'lesson' &&
+    (presenting || (state.pane === 'story' && !showsCode(state)))
   const showsTabs = state.mode.kind !== 'map' && !onlyTab(state)
   return [
-    hasUnseenSuggestions(state) && ['Things to try', () => state.listSuggestions(true)],
+    hasUnseenSuggestions(state) &&
+      !(showsLessonButtons && hasSuggestionsButton(state)) && [
+        'Things to try',
+        () => state.listSuggestions(true),
+      ],
     (isNarrow || presenting) && ['Parameters', () => state.setPane('parameters')],
-    offersSweep(state) && ['Parameter sweep', () => state.openLab(sweepQuery(state))],
-    ['Results and state', () => state.setPane('run')],
+    // The results are those of the whole run, so opening them would leave a level of Look inside.
+    ['Results and events', () => state.setPane(state.inside ? 'events' : 'run')],
     showsTabs && hasWire(state) && !hasWireTab(state) && ['Wire', () => state.setTab('wire')],
-    ['List of events', () => state.setPane('events')],
     state.mode.kind !== 'map' && ['The picture in words', () => useWordsOpen.setState(true, true)],
-    ['Why this event?', () => state.setPane('why')],
-    !presenting && ['Notes', () => state.setPane('about')],
+    !presenting && !showsLessonButtons && ['Notes', () => state.setPane('about')],
   ]
 }
 

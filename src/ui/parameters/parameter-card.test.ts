@@ -230,7 +230,7 @@ test('only a curve that turns twice may be chance', async () => {
 })
 
 test.each([300, 500])(
-  'Show both has the same frames in both runs at a delay of %d ms',
+  'Compare has the same frames in both runs at a delay of %d ms',
   async (ms) => {
     const user = await userOf('late-is-lost', { page: { step: 'ask-reliable' } })
     await user.act((s) => s.reveal())

@@ -8,7 +8,7 @@ import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
-import { ShowBoth } from '../experiment/show-both.tsx'
+import { CompareButton } from '../experiment/compare-button.tsx'
 import { canSweep, sweepQuery } from '../lab/sweep-entry.ts'
 import type { AppState } from '../store/app-state.ts'
 import { isAmongOtherUsers } from '../store/changes/other-users.ts'
@@ -178,7 +178,7 @@ export function CardContent({ curve, rival, onSimulateRest }: ContentProps): Rea
         </p>
       ) : null}
       <div className="card-buttons">
-        <ShowBoth parameter={parameter.key} />
+        <CompareButton parameter={parameter.key} />
         {canExplain ? (
           <Button look="line" onClick={movingFocus(() => explainValue(store, parameter.key))}>
             Explain

@@ -1,8 +1,11 @@
 import { type ReactElement, useRef } from 'react'
+import { SeedField } from '../challenge/seed-field.tsx'
+import { Button } from '../controls/button.tsx'
 import { ExperimentText } from '../experiment/experiment-text.tsx'
+import { offersSweep, sweepQuery } from '../lab/sweep-entry.ts'
 import { YourOperations } from '../sandbox/your-operations.tsx'
 import { isByHandHere } from '../store/changes/by-hand.ts'
-import { useApp } from '../store/context.ts'
+import { useApp, useAppStore } from '../store/context.ts'
 import { ParameterValues } from './parameters.tsx'
 import { useSteadyLine } from './use-steady-line.ts'
 
@@ -14,7 +17,20 @@ export function ParametersPane(): ReactElement {
   return (
     <div className="parameters" ref={pane}>
       <ParameterValues />
+      <div className="form-row">
+        <SeedField />
+        <SweepButton />
+      </div>
       {isSandbox ? <YourOperations /> : byHand ? <ExperimentText /> : null}
     </div>
   )
+}
+
+function SweepButton(): ReactElement | null {
+  const { getState } = useAppStore()
+  return useApp(offersSweep) ? (
+    <Button look="line" onClick={() => getState().openLab(sweepQuery(getState()))}>
+      Parameter sweep
+    </Button>
+  ) : null
 }

@@ -53,8 +53,8 @@ function keepSteady(pane: HTMLElement): () => void {
   }
   const touch = ({ target, type }: Event): void => {
     const line = (target as Element).closest('.parameter')
-    // Show both scrolls a phone to the picture, which must then stay in view.
-    place = line && !(target as Element).closest('.show-both') ? placeOf(line) : null
+    // Compare scrolls a phone to the picture, which must then stay in view.
+    place = line && !(target as Element).closest('.compare-button') ? placeOf(line) : null
     isPressed ||= type === 'pointerdown' && line !== null
     // A pane that became shorter would pull its end down to the edge.
     pane.style.minHeight = line ? `${pane.offsetHeight}px` : ''

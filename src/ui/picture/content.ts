@@ -56,7 +56,7 @@ export interface Content extends Shown, Pick<PictureRun, 'chart'> {
   /** The end of the step, and what tells its figures from others there. */
   readonly end: Moment
   readonly key: unknown
-  /** The other run of Show both. If either needs cards, both have them, or their styles would look like a difference. */
+  /** The other run of Compare. If either needs cards, both have them, or their styles would look like a difference. */
   readonly twin?: Content | undefined
 }
 

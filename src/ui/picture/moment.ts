@@ -119,7 +119,7 @@ export interface Moment {
   readonly duration?: number | undefined
   /** The run that this one is compared with. */
   readonly peer?: Moment | undefined
-  /** In Show both, the items by which the other history scrolls back before this one follows, so that their common past lines up. */
+  /** In Compare, the items by which the other history scrolls back before this one follows, so that their common past lines up. */
   readonly behind?: number
   /** How many items come before those of `model`, if that is one page of a session. */
   readonly earlier?: number

@@ -62,7 +62,7 @@ function fitsStacked(content: Content, width: number, height: number): boolean {
   )
 }
 
-/** Each run of Show both stops at its own event. One that stops sooner must not seem to lack what comes later in both. */
+/** Each run of Compare stops at its own event. One that stops sooner must not seem to lack what comes later in both. */
 export const titleUpTo = (
   title: string | undefined,
   end: number,

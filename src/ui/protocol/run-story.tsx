@@ -13,9 +13,9 @@ import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { ProtocolError } from '../../trace/setup.ts'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
+import { CompareButton } from '../experiment/compare-button.tsx'
 import { ExperimentPager } from '../experiment/experiment-pane.tsx'
 import { ExperimentText } from '../experiment/experiment-text.tsx'
-import { ShowBoth } from '../experiment/show-both.tsx'
 import type { RunView, Store } from '../store/app-state.ts'
 import { explanationHere, isAtResult } from '../store/changes/experiment.ts'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -131,7 +131,7 @@ export function RunStory({ run, found, goTo }: Props & Pick<CodeHandle, 'goTo'>)
       <div className="run-notes">
         <Done isFolded />
         <Console run={run} />
-        <ShowBoth look="quiet" />
+        <CompareButton look="quiet" />
         <ValuesInForce run={run} />
         {record !== NONE && faults === 0 && run.given === 0 ? (
           <p className="check-note">It happens without any fault.</p>

@@ -11,7 +11,7 @@ import { formatIntervention, type Intervention, isTyped } from '../../trace/run-
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
-import { ShowBoth } from '../experiment/show-both.tsx'
+import { CompareButton } from '../experiment/compare-button.tsx'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState } from '../store/app-state.ts'
 import { presentOf } from '../store/changes/by-hand.ts'
@@ -136,7 +136,7 @@ export function YourOperations(): ReactElement | null {
         showsAll={showsAll}
         onToggle={() => setShowsAll(!showsAll)}
       >
-        {isBesideCard ? null : <ShowBoth look="quiet" />}
+        {isBesideCard ? null : <CompareButton look="quiet" />}
       </ListHeader>
       {showsAll || rows.length > 0 ? (
         <table aria-label="Your operations">

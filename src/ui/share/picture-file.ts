@@ -19,7 +19,7 @@ function mapOf(state: AppState): Element {
   return copyOfScreen(KIND_QUESTIONS[state.whatIf.kind], key)
 }
 
-/** A phone draws one run of Show both at a time, and names it only on the pressed button. */
+/** A phone draws one run of Compare at a time, and names it only on the pressed button. */
 const shownRunTitle = (): string | undefined =>
   document.querySelector('.run-switch [aria-pressed="true"]')?.textContent
 

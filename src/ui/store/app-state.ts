@@ -188,7 +188,7 @@ export interface AppState {
   readonly whyAnswer: Explanation | null | undefined
   /** The second run, while it is being simulated. */
   readonly pendingOther: RunInputs | null
-  /** What Show both compares. `other` follows it. */
+  /** What Compare compares. `other` follows it. */
   readonly comparison: Comparison | null
   /** Incremented as the trace grows, so that views redraw. */
   readonly traceVersion: number

@@ -5,9 +5,8 @@ import { useKeptFocus } from '../controls/focus.ts'
 import { useIsNarrow } from '../controls/use-narrow.ts'
 import { isInCourse, nextLesson, placeInPath } from '../gallery/path.ts'
 import { Inspector } from '../inspector/lazy.ts'
-import { part } from '../loading/part.tsx'
 import { useAwaitsPopups } from '../loading/popups.ts'
-import type { Pane, Store } from '../store/app-state.ts'
+import type { Store } from '../store/app-state.ts'
 import { isExplaining } from '../store/changes/experiment.ts'
 import { isMapping } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -20,6 +19,7 @@ import { isRound } from '../store/scenario.ts'
 import { awaitsOtherRun, runToPrepare } from '../store/story/step-runs.ts'
 import { currentStep, hasBegun } from '../store/story/steps.ts'
 import { CurrentSentence } from './current-sentence.tsx'
+import { OtherPane } from './other-pane.tsx'
 import { OwnPageButtons } from './own-page-buttons.tsx'
 import { usePageScrolling } from './page-scrolling.ts'
 import { PaneButtons } from './pane-buttons.tsx'
@@ -29,31 +29,6 @@ import { ReadingTime } from './reading-time.tsx'
 import { progressLabel } from './step.tsx'
 import { SuggestionList } from './suggestions.tsx'
 import { useFittedText } from './use-fitted-text.ts'
-
-const PANES = {
-  parameters: {
-    title: 'Parameters',
-    Content: part(() =>
-      import('../parameters/parameters-pane.tsx').then((module) => module.ParametersPane),
-    ),
-  },
-  why: {
-    title: 'Why this event?',
-    Content: part(() => import('./why-pane.tsx').then((module) => module.WhyPane)),
-  },
-  about: {
-    title: 'Notes',
-    Content: part(() => import('./notes-pane.tsx').then((module) => module.NotesPane)),
-  },
-  run: {
-    title: 'Results and state',
-    Content: part(() => import('../inspector/run-pane.tsx').then((module) => module.RunPane)),
-  },
-  events: {
-    title: 'Events',
-    Content: part(() => import('../inspector/event-list.tsx').then((module) => module.EventList)),
-  },
-}
 
 /** A page that scrolls has room for any text. */
 const FULL_SIZE = [1]
@@ -136,15 +111,4 @@ function useSuccessor(): void {
       nextCoursePage: readsAlone && isInCourse(document.id) ? (next ?? COURSE_END) : null,
     })
   }, [document, authored, inOwnLecture, isPresented, store])
-}
-
-export function OtherPane({ pane }: { readonly pane: Exclude<Pane, 'story'> }): ReactElement {
-  const { title, Content } = PANES[pane]
-  return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls
-    <div className="pane-content" tabIndex={0}>
-      <h2>{title}</h2>
-      <Content />
-    </div>
-  )
 }

@@ -93,10 +93,13 @@ export const hasUnseenSuggestions = (state: AppState): boolean =>
   hasMore(state) ||
   ((!!experimentHere(state) || showsCode(state)) && allSuggestions(state).length > 0)
 
+export const hasSuggestionsButton = (state: AppState): boolean =>
+  state.listsSuggestions || (hasStory(state) && hasMore(state))
+
 export function SuggestionsButton({ look }: { readonly look?: 'line' }): ReactElement | null {
   const listSuggestions = useApp((s) => s.listSuggestions)
   const isOpen = useApp((s) => s.listsSuggestions)
-  return useApp((s) => isOpen || (hasStory(s) && hasMore(s))) ? (
+  return useApp(hasSuggestionsButton) ? (
     <Button look={look ?? 'quiet'} aria-expanded={isOpen} onClick={() => listSuggestions(!isOpen)}>
       Things to try
     </Button>

@@ -15,7 +15,7 @@ export const withAuthorsRows = (
     : runs
 
 /**
- * Whether Show both is about a parameter whose first effect is on a time, such as the length of a forced write. After a crash,
+ * Whether Compare is about a parameter whose first effect is on a time, such as the length of a forced write. After a crash,
  * order is the subject. A link with any other second run does not say what it compares, and keeps true proportions.
  */
 function comparesTime({ comparison, document }: AppState): boolean {

@@ -137,7 +137,7 @@ test('the write before a round has its bar, and so has one that fills a wait', a
   expect(barsOf(panel, 'P2').filter((label) => label.startsWith('disk write'))).toHaveLength(2)
 })
 
-test('Show both calls a dropped message as its arrow does', async () => {
+test('Compare calls a dropped message as its arrow does', async () => {
   const { revision } = libraryDocument('half-done-work')
   const { follow, state } = pageUser({ plays: false })
   await follow(

@@ -1,4 +1,4 @@
-/** A phone has room for one of the runs of Show both, and switches between them. */
+/** A phone has room for one of the runs of Compare, and switches between them. */
 import { type ReactElement, useState } from 'react'
 import { Button } from '../controls/button.tsx'
 import { isWindow, useIsNarrow } from '../controls/use-narrow.ts'

@@ -40,7 +40,7 @@ async function* lessonLinks(): AsyncGenerator<NamedLink> {
     )
     yield* eachRange(page, `a crash in ${id}`)
     await page.act(({ compare }) => compare())
-    yield* eachRange(page, `Show both for a crash in ${id}`)
+    yield* eachRange(page, `Compare for a crash in ${id}`)
   }
   const page = testPage()
   await page.open(libraryDocument('two-phase-commit'), { entersSandbox: true })

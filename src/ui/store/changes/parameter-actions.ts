@@ -103,7 +103,7 @@ function keptAfter(state: AppState, values: Values): Pick<AppState, 'changes' | 
   return isKept && Object.keys(added).length > 0 ? withKept({ ...state, ...rest }, added) : rest
 }
 
-/** Show both stays open, and turns to the parameter that is being set. */
+/** Compare stays open, and turns to the parameter that is being set. */
 function comparisonAfter({ comparison }: AppState, values: Values): AppState['comparison'] {
   if (!comparison || comparison.kind === 'faults') return comparison
   const [key, ...others] = Object.keys(values)

@@ -1,4 +1,4 @@
-/** How far Show both draws its second run. It keeps pace with the first, and rests at its own event when the first does. */
+/** How far Compare draws its second run. It keeps pace with the first, and rests at its own event when the first does. */
 
 import { compareCursors } from '../../../analysis/cursors.ts'
 import { rangeStart, stepCursors } from '../../../analysis/story/story-steps.ts'

@@ -1,4 +1,4 @@
-/** Show both: keeps the run from before a change beside the one on screen. */
+/** Compare: keeps the run from before a change beside the one on screen. */
 
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'

@@ -5,7 +5,7 @@ export const challenges: Challenge[] = [
   {
     id: 'collide-again',
     goal: 'Make the stations collide a second time.',
-    hint: 'They collide again if both choose the same backoff. Choose a station’s backoff yourself, or try other seeds.',
+    hint: 'They collide again if both choose the same backoff. Choose a station’s backoff yourself, or try other seeds under Parameters.',
     budget: { faults: 2, actions: ['pin'] },
     metWhen: [{ ...metricIs('attemptsMax', '>=', 3), says: 'A station needs a third attempt.' }],
     explanation:

@@ -1,4 +1,4 @@
-// Show both draws two runs so that they can be compared.
+// Compare draws two runs so that they can be compared.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { signLink } from '../../../share/signed.ts'

@@ -18,7 +18,7 @@ import '../../ui/store/links/own-document.ts'
 const LAPTOP = { width: 1006, height: 640 }
 const FAULTS_OF_A_KIND = sweepSize({ tiers: 2, full: 10 })
 
-/** Opens Show both for a fault. `at` moves the cursor, and reads both diagrams. */
+/** Opens Compare for a fault. `at` moves the cursor, and reads both diagrams. */
 async function showBoth(document, fault) {
   const { store, state, open, act } = testPage(undefined, { plays: false })
   await open(document, { authored: true })

@@ -17,7 +17,7 @@ interface Props {
 const isComparing = ({ comparison }: AppState, key: string | undefined): boolean =>
   key ? comparison?.kind === 'value' && comparison.key === key : comparison !== null
 
-export function ShowBoth({ parameter: key, look = 'line' }: Props): ReactElement | null {
+export function CompareButton({ parameter: key, look = 'line' }: Props): ReactElement | null {
   const compare = useApp((s) => s.compare)
   const isShown = useApp((s) => isComparing(s, key))
   const hasChange = useApp((s) => Boolean(key ? canCompareValue(s, key) : comparisonsHere(s)[0]))
@@ -27,8 +27,8 @@ export function ShowBoth({ parameter: key, look = 'line' }: Props): ReactElement
     if (isNarrowWindow()) scrollToPicture(currentTarget)
   }
   return (
-    <Button look={look} className="show-both" onClick={isShown ? () => compare(null) : show}>
-      {isShown ? 'Show one' : 'Show both'}
+    <Button look={look} className="compare-button" onClick={isShown ? () => compare(null) : show}>
+      {isShown ? 'Stop comparing' : 'Compare'}
     </Button>
   )
 }

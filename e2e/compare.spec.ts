@@ -1,4 +1,4 @@
-// Show both on a phone, and in a Sandbox.
+// Compare on a phone, and in a Sandbox.
 
 import { PHONE } from './lessons/phone.ts'
 import { expect, test } from './page.ts'
@@ -12,7 +12,7 @@ test('a phone switches between the two runs, each at its own end', async ({ app,
   await page.setViewportSize(PHONE)
   await page.getByRole('slider', { name: /^Processors/ }).fill('8')
   await expect(app.picture).toContainText('built in 26.2 s')
-  await page.getByRole('button', { name: 'Show both' }).click()
+  await page.getByRole('button', { name: 'Compare', exact: true }).click()
   const before = page.getByRole('button', { name: 'Run 2: Processors: 4 (before)' })
   await expect(before).toBeInViewport({ ratio: 1 })
   await before.click()
@@ -27,11 +27,11 @@ test('a Sandbox shows the same operations without the faults', async ({ app, pag
     .getByRole('button', { name: /Show an answer/ })
     .first()
     .click()
-  await page.getByRole('button', { name: 'Show both' }).click()
+  await page.getByRole('button', { name: 'Compare', exact: true }).click()
   await expect(app.picture).toContainText(
     /Run 1: F crashes.*Run 2: Without the faults? and restart/,
   )
   expect(await app.findings()).toEqual([])
-  await page.getByRole('button', { name: 'Show one' }).click()
+  await app.story.getByRole('button', { name: 'Stop comparing' }).click()
   await expect(app.picture).not.toContainText('Run 2')
 })
