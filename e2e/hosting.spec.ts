@@ -134,6 +134,14 @@ test('the manual opens from the gallery, and its links resolve', async ({ page }
   await expect(manual.getByRole('img')).toHaveCount(README_PICTURES)
   await manual.locator('a[href="docs/hosting.html"]').first().click()
   await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Hosting')
+  const pages = manual.getByRole('navigation', { name: 'Pages of the manual' })
+  await expect(pages.locator('[aria-current]')).toHaveText('Hosting')
+  // The theme that is chosen in the gallery holds in the manual too.
+  await page.keyboard.press('t')
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
+  await pages.getByRole('link', { name: 'For students' }).click()
+  await expect(manual.getByRole('heading', { level: 1 })).toHaveText('For students')
+  await expect(manual.locator('html')).toHaveCSS('color-scheme', 'dark')
 })
 
 test('the gallery’s version and the manual lead to the changelog', async ({ page }) => {

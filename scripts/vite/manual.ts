@@ -3,18 +3,12 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { Marked } from 'marked'
 import type { Plugin } from 'vite'
-import { iconTag } from './previews.ts'
+import { framed, pageOf } from './manual-frame.ts'
 
 /** The docs' links to scenarios name the development server. */
 const LOCAL_PAGE = 'http://localhost:5173/'
 /** The file that the guide to protocols asks its reader to save. */
 const EXAMPLE = 'src/testing/fixtures/paxos.py'
-const STYLE = `:root { color-scheme: light dark }
-body { max-width: 52rem; margin: 2rem auto; padding: 0 1rem; font: 1rem/1.55 system-ui, sans-serif; overflow-wrap: break-word }
-img { max-width: 100% }
-pre { padding: .75rem; background: #8882; white-space: pre-wrap }
-table { display: block; overflow-x: auto; border-collapse: collapse }
-th, td { padding: .3rem .6rem; border: 1px solid #8886; text-align: left; vertical-align: top }`
 
 /** A renamed system's pages are also published under its former name, so that released addresses keep working. */
 const FORMER_NAMES = {
@@ -53,8 +47,6 @@ const SPLIT: Readonly<Record<string, string>> = {
 const anchorsOf = (html: string): string[] =>
   [...html.matchAll(/<h\d id="([\w-]+)"/g)].map(([, id]) => `#${id}`)
 
-const pageOf = (file: string): string => `manual/${file.replace(/\.md$/, '.html')}`
-
 function render(file: string, files: readonly string[]): string {
   const root = '../'.repeat(file.split('/').length)
   // Null for a file that is not published, such as source code.
@@ -86,11 +78,9 @@ function render(file: string, files: readonly string[]): string {
   const forward = other
     ? `<script>if (${JSON.stringify(anchorsOf(render(other, files)))}.includes(location.hash)) location.replace('${root}${pageOf(other)}' + location.hash)</script>`
     : ''
-  return `<!doctype html><html lang="en"><meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">${iconTag(root)}
-<title>${/^# (.*)/m.exec(text)?.[1] ?? file}</title><style>${STYLE}</style>${forward}
-<nav><a href="${root}">All lessons</a> · <a href="${root}${pageOf('README.md')}">Manual</a></nav>
-<main>${marked.parse(text)}</main></html>`
+  const title = /^# (.*)/m.exec(text)?.[1] ?? file
+  const content = marked.parse(text, { async: false })
+  return framed({ file, root, title, head: forward, content }, files)
 }
 
 /** The script keeps an anchor that the new page still has; the refresh serves hosts that forbid inline scripts. */
