@@ -19,7 +19,7 @@ import { type Intervention, isFromTerminal, isOpeningLine } from '../../../trace
 import { Button } from '../../../ui/controls/button.tsx'
 import { movingFocus } from '../../../ui/controls/focus.ts'
 import { bringIntoView } from '../../../ui/controls/keep-in-view.ts'
-import { ShowBoth } from '../../../ui/experiment/show-both.tsx'
+import { CompareButton } from '../../../ui/experiment/compare-button.tsx'
 import { lessonModelOf } from '../../../ui/picture/load-model.ts'
 import { runHere } from '../../../ui/sandbox/press-rows.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
@@ -186,7 +186,7 @@ export function ActionList(): ReactElement {
     <section className="action-list">
       <header>
         <h2>Your actions</h2>
-        <ShowBoth look="quiet" />
+        <CompareButton look="quiet" />
         <button type="button" ref={button} onClick={() => showText(!isText)}>
           {isText ? 'Show the list' : 'Edit as text'}
         </button>
