@@ -1,6 +1,8 @@
 /** The limits on the size of a document and of its numbers. */
 export const LIMITS = {
   switches: 24,
+  /** Enough for the names of all machines of the whole system. */
+  valueCharacters: 1300,
   effects: 64,
   titleCharacters: 80,
   protocolCharacters: 100_000,

@@ -1,4 +1,5 @@
 /** Resolves parameter values, and the bindings, terms and conditions that depend only on them. */
+
 import type { NumberRule } from '../base/typed-number.ts'
 import type { ParameterValue } from '../trace/run-inputs.ts'
 import type {
@@ -10,6 +11,7 @@ import type {
   ScenarioDocument,
   Term,
 } from './document.ts'
+import { acceptNames } from './names.ts'
 import { either, quoteValue, Refusal } from './refusal.ts'
 
 export type Values = Readonly<Record<string, ParameterValue>>
@@ -18,10 +20,15 @@ export type Values = Readonly<Record<string, ParameterValue>>
 export function valuesOf(document: ScenarioDocument, changed: Values, place = ''): Values {
   const values: Record<string, ParameterValue> = {}
   for (const each of document.switches) values[each.key] = each.default
+  const { names } = { ...document, ...changed }
+  // Without names it is left out, so that such a run keeps its fingerprint.
+  if (names && document.names !== undefined) values.names = acceptNames(document, names, place)
   for (const key of Object.keys(changed)) {
+    if (key === 'names' && document.names !== undefined) continue
     const found = document.switches.find((each) => each.key === key)
     if (!found) {
       const keys = document.switches.map((each) => each.key)
+      if (document.names !== undefined) keys.push('names')
       const there =
         keys.length > 0 ? `it has ${either(keys).replace(/ or /, ' and ')}` : 'it has none'
       throw new Refusal(place, `this scenario has no parameter ${quoteValue(key)}; ${there}`)
@@ -93,6 +100,8 @@ export function changedParameters(document: ScenarioDocument, values: Values): V
   for (const { key, default: usual } of document.switches)
     if (Object.hasOwn(values, key) && values[key] !== usual)
       changed[key] = values[key] as ParameterValue
+  if (values.names !== undefined && document.names !== undefined && values.names !== document.names)
+    changed.names = values.names
   return changed
 }
 
@@ -106,7 +115,11 @@ export function withDefaults(
   const switches = document.switches.map(
     (each) => ({ ...each, default: values[each.key] }) as Parameter,
   )
-  return { ...document, switches }
+  return {
+    ...document,
+    switches,
+    ...(document.names !== undefined && { names: String(values.names ?? '') }),
+  }
 }
 
 export function parameterOf(document: ScenarioDocument, key: string, place: string): Parameter {

@@ -25,6 +25,7 @@ import type { TraceWriter } from '../trace/writer.ts'
 import { contentHash } from './content-hash.ts'
 import { EntityTable } from './entity-table.ts'
 import { Fingerprint } from './fingerprint.ts'
+import { type HostSymbols, NO_SYMBOLS } from './host-symbols.ts'
 
 /** Kinds and fields are small integers, so their properties are looked up in tables on the hot path. */
 const FIELDS = 256
@@ -59,6 +60,8 @@ export class Emissions {
   /** ns */
   now = 0
   cause: RecordIndex = NONE
+  /** Set before the machines are built, if the user has named any. */
+  hosts: HostSymbols = NO_SYMBOLS
   readonly entities: EntityTable
   readonly fingerprint = new Fingerprint()
   readonly level: RecordingLevel
@@ -107,7 +110,8 @@ export class Emissions {
   }
 
   /** Interns a string. Ids are the same at every recording level, so folds can compare stages by number. */
-  string(value: string): number {
+  string(text: string): number {
+    const value = this.hosts.spell(text)
     if (this.writer) return this.writer.string(value)
     let id = this.strings.get(value)
     if (id === undefined) {

@@ -2,12 +2,14 @@
  * The discrete-event engine: a clock in integer nanoseconds, a totally ordered event queue, and interventions that wait
  * outside the queue. It knows nothing about operating systems. Records are written in emissions.ts.
  */
+
 import { EndReason } from '../trace/kinds.ts'
 import { NONE, type RecordingLevel } from '../trace/record.ts'
 import type { TraceWriter } from '../trace/writer.ts'
 import { AssertionFailure, BudgetExceeded } from './assert.ts'
 import { Emissions } from './emissions.ts'
 import { EventQueue } from './event-queue.ts'
+import { NO_SYMBOLS } from './host-symbols.ts'
 import { RandomStream } from './random.ts'
 
 export type Handler<T> = (argument: T) => void
@@ -82,7 +84,10 @@ export class Simulation extends Emissions {
   random(name: string): RandomStream {
     let stream = this.streams.get(name)
     if (!stream) {
-      stream = new RandomStream(this.seed, name)
+      stream = new RandomStream(
+        this.seed,
+        this.hosts === NO_SYMBOLS ? name : this.hosts.streamName(name),
+      )
       this.streams.set(name, stream)
     }
     return stream

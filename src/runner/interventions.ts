@@ -14,6 +14,7 @@ import { actsOn } from '../trace/actions.ts'
 import { downSentence, isCall, parseCall, type RefusedCall } from '../trace/calls.ts'
 import { EntityType } from '../trace/entities.ts'
 import { Action, DestroyReason, Kind } from '../trace/kinds.ts'
+import { renameInLine } from '../trace/machine-names.ts'
 import { MAIN_NETWORK } from '../trace/networks.ts'
 import { typingRefusal } from '../trace/other-users.ts'
 import type { EntityId, RecordIndex } from '../trace/record.ts'
@@ -114,8 +115,9 @@ export class Interventions {
       throw new BadInput(`A run has at most ${TYPED_LINES_MAX} typed lines.`)
     if (time > TYPING_TIME_MAX)
       throw new BadInput('Lines must be typed within the first 24 simulated hours.')
+    const line = renameInLine(text, this.sim.hosts.symbolOf)
     return () => {
-      if (kernel.on) typeLine(kernel, { command: ++this.linesTyped, text })
+      if (kernel.on) typeLine(kernel, { command: ++this.linesTyped, text: line })
       else this.missing.add(index)
     }
   }

@@ -7,9 +7,11 @@ import type { BoundScenario } from '../document/binding/bound.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { scriptDisplay } from '../document/script/script-shapes.ts'
 import { BadInput } from '../engine/assert.ts'
+import { HostSymbols } from '../engine/host-symbols.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import { scriptMetric } from '../metrics/script-metric.ts'
 import type { Checker, Metric } from '../trace/fold.ts'
+import { namesIn } from '../trace/machine-names.ts'
 import type { EntityId } from '../trace/record.ts'
 import { buildMachines, type Machines, powerOf } from './build-machines.ts'
 import { checkEntities } from './folding.ts'
@@ -33,6 +35,8 @@ export function machineSystem(
   const checkers = checkersOf(registry, bound)
   const entities = checkEntities(sim, run, checkers)
   sim.fingerprintFromHere()
+  const names = namesIn(bound.parameters)
+  if (names.size > 0) sim.hosts = new HostSymbols(names)
   const room = buildMachines(sim, run, bound, registry)
   const checks = checkers.map(({ id, label, says, kind = 'safety' }) => ({ id, label, says, kind }))
   const offers = offersIn(room)

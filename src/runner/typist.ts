@@ -61,6 +61,8 @@ class Typist {
   private readonly kernel: Kernel
   private readonly sim: Simulation
   private readonly users: OtherUsers
+  /** For the names and contents of files, which a rename leaves alone. */
+  private readonly standardName: string
   private readonly home: string
   /** Two streams, so that a user does the same tasks in the same order, whatever extra prompts a fault brings. */
   private readonly pauses: RandomStream
@@ -75,7 +77,8 @@ class Typist {
     this.kernel = kernel
     this.sim = kernel.sim
     this.users = users
-    this.home = homeOf(kernel.name)
+    this.standardName = this.sim.hosts.standardNameOf(kernel.name)
+    this.home = homeOf(this.standardName)
     this.pauses = this.sim.random(`${kernel.name}.user.pauses`)
     this.tasks = this.sim.random(`${kernel.name}.user.tasks`)
     this.nextCommand = FIRST_SIMULATED_COMMAND + users.hosts.indexOf(kernel.name)
@@ -103,7 +106,7 @@ class Typist {
     })
     return this.oneOf(task?.lines ?? [])
       .replace('FILE', this.oneOf(SOURCE_FILES))
-      .replace('MARK', `${this.kernel.name}-${++this.tasksDrawn}`)
+      .replace('MARK', `${this.standardName}-${++this.tasksDrawn}`)
   }
 
   private oneOf(words: readonly string[]): string {

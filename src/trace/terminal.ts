@@ -11,6 +11,10 @@ export const CLEAR_SCREEN = '\f'
 export const LINE_LENGTH_MAX = 200
 export const TYPED_LINES_MAX = 500
 
+/** A comment, an operator or a word of a line. */
+export const SHELL_TOKEN =
+  /#.*|&>>?|\d*[<>]+[&|]?|&&|\|[|&]?|;+|[&@]|(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^ \t|&;<>"'\\])+|[^ \t]/gsu
+
 export const runsShell = ({ programs = {} }: RunSetup): boolean =>
   Object.values(programs).some(({ program }) => program === SHELL_PROGRAM)
 /** One day, ns. */

@@ -1,4 +1,5 @@
 /** Binds a document to its parameter values, giving the plain data from which a run is built. */
+
 import { isByHand } from '../../trace/calls.ts'
 import type { Bound, ScenarioDocument, Term } from '../document.ts'
 import { LIMITS } from '../limits.ts'
@@ -16,6 +17,7 @@ import { orRefused, Refusal, type Refused } from '../refusal.ts'
 import { withScriptBuffers } from '../script/script-buffers.ts'
 import { bindObserved, constantsOf } from './bind-expressions.ts'
 import { bindHosts, bindProcesses, decideOptions, toNanos } from './bind-machines.ts'
+import { withNames } from './bind-names.ts'
 import type { BoundScenario } from './bound.ts'
 import { placedFaults } from './placed-faults.ts'
 import { bindNetworks } from './topology.ts'
@@ -31,7 +33,7 @@ export function bindDocument(
   return orRefused(() => {
     const values = valuesOf(document, { ...parameters, ...overrides })
     checkConstraints(document, values)
-    return { ok: true, bound: bindValues(document, values) }
+    return { ok: true, bound: withNames(bindValues(document, values)) }
   })
 }
 

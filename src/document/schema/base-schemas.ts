@@ -192,7 +192,7 @@ export const parameterValue: Schema<ParameterValue> = variant(
       refused(() => 'must be a number, true, false, or text in quotes'),
     ],
   ],
-  text(200, 0),
+  text(LIMITS.valueCharacters, 0),
 )
 
 /** A constant, or the value of a parameter, optionally mapped. */

@@ -266,6 +266,10 @@ export const documentSchema = objectOf({
     'The checks that the lesson is about. A composed step lists one only if it fails there, or if the step names it.',
   ),
   suggestions: optional(list(suggestion, 12), 'The changes that “Things to try” offers.'),
+  names: optional(
+    text(LIMITS.valueCharacters, 0),
+    'The default of the parameter `names`, such as `W1:alice,F1:north`, for machines that run the shell. Without this field, they cannot be renamed.',
+  ),
   sessionParameters: optional(
     table(parameterKey, parameterValue),
     'The parameters of scenes, and of a typed session that begins while no command runs.',

@@ -1,9 +1,11 @@
 /** Checks that a document has the machine, process or network that a fault names. */
+
 import { actsOn } from '../../trace/actions.ts'
 import { type Intervention, machinesIn } from '../../trace/run-inputs.ts'
 import { isNetworkName } from '../binding/topology.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { machinesOf } from '../machines.ts'
+import { standardIdentity } from '../names.ts'
 import { quoteValue } from '../refusal.ts'
 import { identityProblem } from './identities.ts'
 
@@ -17,8 +19,9 @@ function cableProblem(document: ScenarioDocument, target: string): string | null
 /** Null if the target exists. */
 export function targetProblem(
   document: ScenarioDocument,
-  { action, target }: Pick<Intervention, 'action' | 'target'>,
+  { action, target: given }: Pick<Intervention, 'action' | 'target'>,
 ): string | null {
+  const target = standardIdentity(document, given)
   if (actsOn(action, 'network')) return cableProblem(document, target)
   const isHost = machinesOf(document.hosts)
   const at = target.lastIndexOf('@')

@@ -2,6 +2,7 @@
 
 import { nearest } from '../../base/nearest.ts'
 import type { ScenarioDocument } from '../document.ts'
+import { standardIdentity } from '../names.ts'
 import { outcomes } from '../parameters.ts'
 import { either, quoteValue } from '../refusal.ts'
 
@@ -25,7 +26,8 @@ interface Named {
 }
 
 /** Why no entity can have this name, as the end of a sentence; null if one can. `*` matches any characters. */
-export function identityProblem(document: ScenarioDocument, identity: string): string | null {
+export function identityProblem(document: ScenarioDocument, given: string): string | null {
+  const identity = standardIdentity(document, given)
   const [sure = ''] = identity.split('*')
   const [head = ''] = sure.split('/')
   const [machine = '', process] = head.split('.').map((name) => name.replace(/#\d*$/, ''))

@@ -1,5 +1,6 @@
 /** A host's keyboard: lines typed by the user wait here until a process reads them. */
 
+import { withStandardNames } from '../../engine/host-symbols.ts'
 import { type Outcome, SystemCall } from '../../engine/program.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'
@@ -30,7 +31,8 @@ export function readKeyboard(kernel: Kernel, process: Process): Outcome {
 
 export function typeLine(kernel: Kernel, line: TypedLine): void {
   const { sim } = kernel
-  for (let i = 0; i < line.text.length; i++) sim.fingerprint.mix(line.text.charCodeAt(i))
+  const text = withStandardNames(line.text)
+  for (let i = 0; i < text.length; i++) sim.fingerprint.mix(text.charCodeAt(i))
   sim.emit(Kind.lineTyped, kernel.host, line.command, sim.string(line.text))
   const state = kernel.volatile(keyboard)
   const { reader } = state

@@ -1,6 +1,7 @@
 /** System calls with which a program says why it acts. They take no time, write no record and change no run. */
 
 import { joinWithAnd } from '../../base/words.ts'
+import { withStandardNames } from '../../engine/host-symbols.ts'
 import { type Outcome, SystemCall } from '../../engine/program.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { DestroyReason } from '../../trace/kinds.ts'
@@ -79,7 +80,7 @@ export class IfLostCall extends SystemCall<
 export const IfLost = (loss: IfLostCall['args']['loss']): IfLostCall => new IfLostCall({ loss })
 
 function state(
-  { sim: { work, entities }, observer, host }: Kernel,
+  { sim: { work, entities, hosts }, observer, host }: Kernel,
   process: Process,
   at: RecordIndex,
   [act, reason, rule]: Words,
@@ -93,9 +94,11 @@ function state(
   const nameOf = (entity: EntityId | undefined): string =>
     hostOf(entity) === NONE ? 'another machine' : entities.nameOf(hostOf(entity))
   const named = (text: string): string =>
-    text.replace(MACHINES, (_, pids: string) => {
+    hosts.spell(text).replace(MACHINES, (_, pids: string) => {
       const names = new Set(pids.split(',').map((pid) => nameOf(observer.get(Number(pid) as Pid))))
-      return joinWithAnd([...names].sort((a, b) => a.length - b.length || (a < b ? -1 : 1)))
+      const standard = [...names].map(hosts.standardNameOf)
+      standard.sort((a, b) => a.length - b.length || (a < b ? -1 : 1))
+      return hosts.spell(joinWithAnd(standard.map(hosts.symbolOf)))
     })
   work.decisions.push({
     at,
@@ -103,7 +106,7 @@ function state(
     process: process.entity,
     act: named(act),
     reason: named(typeof reason === 'string' ? reason : reason()),
-    rule: rule ?? act.replace(MACHINES, '').replace(/\d+/g, ''),
+    rule: withStandardNames(rule ?? act.replace(MACHINES, '').replace(/\d+/g, '')),
     restsOn: grounds.filter((each): each is Ground => each !== undefined && each < at),
     ...(waitsFor && { waitsFor: waitsFor.map((pid) => hostOf(observer.get(pid))) }),
     ...(isRefusal && { isRefusal }),

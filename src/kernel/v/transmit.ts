@@ -89,7 +89,10 @@ function handOver({ kernel, out, bytes }: { kernel: Kernel; out: Outgoing; bytes
     exchange: out.exchange,
   }
   const encoded = sim.keepsBytes
-    ? sim.bytes(formatOf(packet), encodeFrame(packet, to, nic.address, bytes, network.preset))
+    ? sim.bytes(
+        formatOf(packet),
+        encodeFrame(spelledPacket(kernel, packet), to, nic.address, bytes, network.preset),
+      )
     : 0
   if (staysHere(kernel, out)) {
     kernel.entries.loopedBack(kernel, loopFrame(entity, nic.address, packet, bytes))
@@ -135,11 +138,22 @@ function formatOf({ message, carried, part }: Packet): number {
   return carried ? Format.move : Format.control
 }
 
+/** For the recorded bytes. A message has a fixed size, so its text can hold a machine's name in full. */
+function spelled({ sim }: Kernel, message: Message): Message {
+  const text = sim.hosts.spell(message.text)
+  return text === message.text ? message : { ...message, text }
+}
+
+function spelledPacket(kernel: Kernel, packet: Packet): Packet {
+  const message = packet.message && spelled(kernel, packet.message)
+  return message === packet.message ? packet : { ...packet, message }
+}
+
 const scratch = new Uint8Array(MESSAGE_BYTES)
 
 /** Stores a message's 32 bytes in the trace and returns their index. */
 export function messageBytes(kernel: Kernel, message: Message): number {
   if (!kernel.sim.keepsBytes) return 0
-  encodeMessage(message, scratch, 0)
+  encodeMessage(spelled(kernel, message), scratch, 0)
   return kernel.sim.bytes(message.grant ? Format.bareGranting : Format.bareMessage, scratch)
 }

@@ -55,6 +55,14 @@ const SHARED_SERVER = {
 export const hostsOf = ({ setup }: Lesson, role: string): string[] =>
   setup.hosts.filter((host) => host.role === role).map(({ name }) => name)
 
+/** The servers that exist for this program. */
+export const hostsRunning = (lesson: Lesson, program: string): string[] =>
+  hostsOf(lesson, 'server').filter((host) =>
+    Object.entries(lesson.setup.programs ?? {}).some(
+      ([identity, its]) => its.program === program && identity.startsWith(`${host}.`),
+    ),
+  )
+
 /** Undefined unless the system is two Ethernets, of which the second has only the gateway and file servers. */
 export function secondSiteOf(lesson: Lesson): StagePlan['secondSite'] {
   const { networks = [] } = lesson.setup
@@ -81,8 +89,6 @@ function firstSite(
   tier: number,
 ): MachineSet[] {
   const pool = hostsOf(lesson, 'pool')
-  const named = (pattern: RegExp): string[] =>
-    lesson.setup.hosts.map(({ name }) => name).filter((name) => pattern.test(name))
   const screens = onBothSides(hostsOf(lesson, 'workstation')).map((set) => ({
     ...SCREEN,
     ...set,
@@ -99,7 +105,7 @@ function firstSite(
     },
     ...screens.slice(1),
     {
-      names: named(/^RS$/),
+      names: hostsRunning(lesson, 'run-server'),
       shape: 'processor',
       label: 'Run server',
       tier,
@@ -118,7 +124,7 @@ function firstSite(
       tier: 1,
     },
     {
-      names: named(/^L/),
+      names: hostsRunning(lesson, 'device-server'),
       shape: 'printer',
       label: 'Printer',
       tier,

@@ -1,5 +1,6 @@
 /** Conversions between text, bytes and the ASCII that messages and log records carry. */
 
+import { bytesToMarks, markToByte } from '../../../kernel/api.ts'
 import { byteString, bytesOf } from '../../files/model/byte-string.ts'
 
 export function toUtf8(text: string): Uint8Array {
@@ -19,14 +20,14 @@ export function fromUtf8(bytes: Uint8Array): string {
 export function marshal(value: unknown): string {
   return JSON.stringify(value).replace(
     /[^ -~]/g,
-    (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
+    (unit) => markToByte(unit) ?? `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
   )
 }
 
 /** Null if the text is incomplete. */
 export function unmarshal<T>(text: string): T | null {
   try {
-    return JSON.parse(text)
+    return JSON.parse(bytesToMarks(text))
   } catch {
     return null
   }

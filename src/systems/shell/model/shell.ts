@@ -19,7 +19,6 @@ import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
 import { FAULT, INTERRUPTED } from '../records.ts'
 import { BUILTINS } from './builtins.ts'
 import { COMMANDS } from './commands/index.ts'
-import { marshal } from './encoding.ts'
 import { exitStatusOf } from './faults.ts'
 import { failTransaction } from './files/transaction-server.ts'
 import { elapsedSince, jobProcesses, jobText, waiterProcess } from './jobs/job.ts'
@@ -178,7 +177,7 @@ export class Shell {
       throw new CommandError(`at most ${BACKGROUND_JOBS_MAX} background jobs`)
     const number = Math.max(0, ...jobs.keys()) + 1
     this.lastJobMs = Math.max(this.lastJobMs + 1, Math.floor((yield* GetTime()) / NS_PER_MS))
-    const own: Session = { ...JSON.parse(marshal(session)), program: String(this.lastJobMs) }
+    const own: Session = { ...JSON.parse(JSON.stringify(session)), program: String(this.lastJobMs) }
     const leader = yield* MakeEnvironment(jobProcesses(parsed, own, number))
     if (leader === NO_PROCESS) throw new CommandError('cannot start: too many processes')
     const job = {

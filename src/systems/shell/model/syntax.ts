@@ -1,4 +1,5 @@
 /** The shell's grammar: a subset of bash's. Whatever else bash would interpret is refused, so that it is never misread. */
+import { SHELL_TOKEN } from '../../../trace/terminal.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import { escapeGlob, hasWildcard } from './commands/patterns.ts'
 
@@ -56,8 +57,6 @@ interface Values {
 
 export const JOBS_PER_LINE_MAX = 32
 const STAGES_MAX = 8
-const TOKEN =
-  /#.*|&>>?|\d*[<>]+[&|]?|&&|\|[|&]?|;+|[&@]|(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^ \t|&;<>"'\\])+|[^ \t]/gsu
 const PIECE = /"((?:\\.|[^"\\])*)"|'([^']*)'|\\(.)|([^"'\\]+)/gsu
 const SEPARATOR = /^(?:[|;]|&(?!>))/
 const OPERATOR = /^(?:[|&;@]|\d*[<>])/
@@ -156,7 +155,7 @@ export function outputFiles(command: SimpleCommand): Map<string, boolean> {
 }
 
 export function parseLine(line: string, values: Values): ParsedJob[] {
-  const tokens = (line.match(TOKEN) ?? []).filter((token) => !token.startsWith('#'))
+  const tokens = (line.match(SHELL_TOKEN) ?? []).filter((token) => !token.startsWith('#'))
   if (tokens.includes('|&')) throw unsupportedSyntax('|&', 'use 2>&1 |')
   const accept = (token: string): boolean => tokens[0] === token && tokens.shift() !== undefined
   const jobs: ParsedJob[] = []

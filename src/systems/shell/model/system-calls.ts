@@ -36,15 +36,30 @@ export function StoreText(start: number, text: string): SystemCall<void> {
   })
 }
 
+/** For a renamed machine, this is its symbol (see host-symbols.ts). */
 export function HostName(): SystemCall<string> {
-  return new LocalCall({ run: (kernel) => kernel.name })
+  return new LocalCall({ run: ({ sim, name }) => sim.hosts.symbolOf(name) })
 }
 
-/** Looks a name up in the site's host table, whatever its case. */
+/** What `HostName` returns on the machine that a user's word names. */
+export function HostNamed(word: string): SystemCall<string> {
+  return new LocalCall({ run: ({ sim }) => sim.hosts.symbolOf(word) })
+}
+
+/** The text with machines' names in place of their symbols, for a file or a pipe. */
+export function Spell(text: string): SystemCall<string> {
+  return new LocalCall({ run: ({ sim }) => sim.hosts.spell(text) })
+}
+
+/** Looks a name up in the site's host table, whatever its case. The entry has the name that `HostName` returns there. */
 export function SiteHost(name: string): SystemCall<KernelConfig['hosts'][number] | undefined> {
   return new LocalCall({
-    run: ({ config }) =>
-      config.hosts.find((host) => host.name.toUpperCase() === name.toUpperCase()),
+    run: ({ config, sim }) => {
+      const { symbolOf } = sim.hosts
+      const wanted = symbolOf(name).toUpperCase()
+      const found = config.hosts.find((host) => symbolOf(host.name).toUpperCase() === wanted)
+      return found && { ...found, name: symbolOf(found.name) }
+    },
   })
 }
 

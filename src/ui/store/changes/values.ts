@@ -17,7 +17,8 @@ export const parameterIn = (
   { parameters }: Pick<RunInputs, 'parameters'>,
   key: string,
 ): ParameterValue | undefined =>
-  parameters[key] ?? document.switches.find((each) => each.key === key)?.default
+  parameters[key] ??
+  (key === 'names' ? document.names : document.switches.find((each) => each.key === key)?.default)
 
 export const withValues = (inputs: RunInputs, values: Values): RunInputs => ({
   ...inputs,
@@ -37,9 +38,11 @@ export function differingValues(
   other: RunInputs,
 ): Values {
   return Object.fromEntries(
-    document.switches.flatMap(({ key, default: usual }) => {
-      const value = inputs.parameters[key] ?? usual
-      return value === parameterIn(document, other, key) ? [] : [[key, value]]
+    [...document.switches.map(({ key }) => key), 'names'].flatMap((key) => {
+      const value = parameterIn(document, inputs, key)
+      return value === undefined || value === parameterIn(document, other, key)
+        ? []
+        : [[key, value]]
     }),
   )
 }

@@ -30,6 +30,7 @@ import {
   STDOUT,
   unsupportedSyntax,
 } from '../syntax.ts'
+import { Spell } from '../system-calls.ts'
 import { expandArguments, resolve } from './names.ts'
 
 /** The exit status; none means success, unless the command reported an error. */
@@ -223,7 +224,7 @@ export class Io {
         const keeps = append || purpose === 'create'
         if (purpose === 'check' || (keeps && !text && (yield* files.stat(path))))
           yield* files.open(path, 'update')
-        else yield* writeWhole(files, path, toUtf8(text), keeps)
+        else yield* writeWhole(files, path, toUtf8(yield* Spell(text)), keeps)
       }
     } catch (error) {
       throw this.redirectionError(error)
@@ -236,7 +237,7 @@ export class Io {
     for (const stream of [STDERR, STDOUT]) {
       const text = this.pending.get(stream) ?? ''
       if (stream === STDOUT && pipeOut)
-        return isLast ? yield* writePipe(this.rpc, pipeOut, text) : undefined
+        return isLast ? yield* writePipe(this.rpc, pipeOut, yield* Spell(text)) : undefined
       this.pending.delete(stream)
       const isShown =
         parent && text

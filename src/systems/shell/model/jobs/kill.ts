@@ -1,7 +1,7 @@
 /** Destroys jobs and programs, and finds out which hosts did not answer. */
 
 import type { Pid, Step } from '../../../../kernel/api.ts'
-import { Because, DestroyAll, message, Send } from '../../../../kernel/api.ts'
+import { Because, DestroyAll, message, Send, withStandardNames } from '../../../../kernel/api.ts'
 import { Rule } from '../../records.ts'
 import { fence } from '../files/fences.ts'
 import { Request } from '../protocol.ts'
@@ -47,7 +47,7 @@ export function* killPrograms(rpc: Rpc, managers: Pid, job: Pid): Step<string[]>
   const silent: string[] = []
   for (const { from } of replies.filter((reply) => reply.message.value > 0))
     silent.push(...(yield* killAt(rpc, yield* placementsAt(rpc, from, job), job, asked)))
-  return silent.sort()
+  return silent.sort((a, b) => (withStandardNames(a) < withStandardNames(b) ? -1 : 1))
 }
 
 /** The kernels destroy the members; the managers then reclaim them, and any that the first multicast missed. */

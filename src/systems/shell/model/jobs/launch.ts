@@ -18,7 +18,7 @@ import { Request } from '../protocol.ts'
 import type { CallResult, Rpc } from '../rpc.ts'
 import { childSession, type Session } from '../session.ts'
 import { Refusal, type SimpleCommand } from '../syntax.ts'
-import { SiteHost } from '../system-calls.ts'
+import { HostNamed, SiteHost } from '../system-calls.ts'
 
 export interface Task extends SimpleCommand {
   readonly session: Session
@@ -75,7 +75,8 @@ export function* reportLoad(runServer: Pid, manager: Pid, load: number): Step {
 }
 
 /** By multicast: the named host answers, or for `*` the least loaded pool processor answers first. */
-export function* findManager(session: Session, host: string): Step<Pid> {
+export function* findManager(session: Session, word: string): Step<Pid> {
+  const host = yield* HostNamed(word)
   const { from, message: reply } = yield* Send(
     session.managers,
     message(Request.whoIsWilling, 0, host),

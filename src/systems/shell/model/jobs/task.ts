@@ -6,7 +6,6 @@ import { FileError } from '../../../files/model/file-client.ts'
 import { COMMANDS } from '../commands/index.ts'
 import { type Ending, Io } from '../commands/io.ts'
 import { makeWorkers } from '../commands/make.ts'
-import { marshal } from '../encoding.ts'
 import { exitStatusOf } from '../faults.ts'
 import { atomically } from '../files/file-system.ts'
 import { Request } from '../protocol.ts'
@@ -72,7 +71,7 @@ function* main(self: Pid, task: Task, dirtyKBps: number): Program {
 export function taskProcesses(task: Task, dirtyKBps: number): GuestProcess[] {
   const [name = '', ...args] = task.words
   // Migration replays a program from its start, so each start needs an unchanged copy.
-  const image = marshal(task)
+  const image = JSON.stringify(task)
   const first = guestProcess(COMMANDS.has(name) ? name : 'program', (self) =>
     main(self, JSON.parse(image), dirtyKBps),
   )

@@ -38,6 +38,7 @@ export const wholeSystem = scenarioDocument({
   asks: 'Can fifteen machines behave like one, even when some of them crash?',
   from: 'The typical system of the survey: workstations, file servers and a processor pool on one Ethernet.',
   switches: parameters,
+  names: '',
   effects,
   network: { preset: 'eth10', metres: 500, lossPercent: parameter('lossPercent') },
   networks: [
