@@ -34,14 +34,16 @@ export interface ShellJob {
   readonly line: string
   /** A simulated user has typed it. */
   readonly isSimulated: boolean
-  /** The topics of the commands that start it or migrate one of its programs. */
-  readonly topics: readonly string[]
 }
 
 export interface ProcessGroup extends Pick<DeclaredBar, 'shortNames' | 'isAmongOthers'> {
   /** By default `group`. */
   readonly tone?: Tone
   readonly job?: ShellJob
+  /** A shell's user has named it, with the command `group`. */
+  readonly isNamed?: boolean
+  /** The topics of the commands that start or address it, or migrate one of its programs. */
+  readonly topics?: readonly string[]
   /** Stored steps may have this in place of its name, in any label. */
   readonly formerName?: string
   readonly name: string
@@ -111,6 +113,9 @@ export const jobsAt = ({ processGroups }: LessonModel, prefix: number): ProcessG
   jobSpans(processGroups)
     .overlapping(prefix, prefix, NONE)
     .map(({ group }) => group)
+
+export const namedGroupsIn = ({ processGroups }: LessonModel): ProcessGroup[] =>
+  processGroups.filter(({ isNamed }) => isNamed)
 
 /** Whether a machine has dropped out of an outline. One that is still starting up has not. */
 export function hasLeftOutline(

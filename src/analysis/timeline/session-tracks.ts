@@ -6,6 +6,7 @@ import type { RunSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { LessonModel, LessonNode } from '../lesson/model.ts'
 import { hasAllUsers } from '../lesson/owners.ts'
+import { namedGroupsIn, type ProcessGroup } from '../lesson/process-groups.ts'
 import { commandTrack } from './command-tracks.ts'
 import { groupTracks } from './group-tracks.ts'
 import { laneTracks } from './lane-tracks.ts'
@@ -32,14 +33,21 @@ export function kindOf({ setup }: LessonModel, { host }: LessonNode): MachineKin
   return role === 'workstation' || role === 'pool' ? role : 'other'
 }
 
-/** The chart of a command has only some of the jobs. */
-export const jobTrack = cached((model: LessonModel): Track => {
+/** The chart of a command has only some of the groups. */
+function tracksOf(model: LessonModel, groups: readonly ProcessGroup[]): Track[] {
   const starts = new Set(model.unfolded.all.filter(({ node }) => isTrack(node)).map(({ at }) => at))
-  const processGroups = model.processGroups.filter(({ members: [first] }) =>
-    starts.has(first?.at ?? NONE),
-  )
-  return groupTracks({ ...model, processGroups, since: 0 })[0] ?? trackOf('Group', [], ownLook)
+  const processGroups = groups.filter(({ members }) => members.some(({ at }) => starts.has(at)))
+  return groupTracks({ ...model, processGroups, since: 0 })
+}
+
+export const jobTrack = cached((model: LessonModel): Track => {
+  const jobs = model.processGroups.filter(({ isNamed }) => !isNamed)
+  return tracksOf(model, jobs)[0] ?? trackOf('Group', [], ownLook)
 })
+
+export const namedGroupTracks = cached((model: LessonModel): Track[] =>
+  tracksOf(model, namedGroupsIn(model)),
+)
 
 /** A machine's bars without statuses such as “idle”. A program in the pool is filled, as its processor is on the stage. */
 export function programTrack(model: LessonModel, node: LessonNode): Track {

@@ -31,7 +31,7 @@ export function processName(trace: Trace, entity: EntityId): string {
 
 /** A group created by a program is named by its number, which avoids “the group group10202”. */
 export function groupName(trace: Trace, group: EntityId): string {
-  return trace.localName(group).replace(/^group(?=\d)/, '')
+  return trace.localName(group).replace(/^group(-|(?=\d))/, '')
 }
 
 /** The 3 of `Send 3`. The exchange's packets have the same number. */

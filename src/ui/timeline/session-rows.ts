@@ -9,6 +9,7 @@ import {
   jobTrack,
   kindOf,
   type MachineKind,
+  namedGroupTracks,
   programTrack,
 } from '../../analysis/timeline/session-tracks.ts'
 import { spansIn, type TimeRange, type Track, trackOf } from '../../analysis/timeline/track.ts'
@@ -137,6 +138,16 @@ function jobRow(view: View): Planned {
   return trackRow(view, 'Group', track, levels > 1 ? [needed, Math.max(needed, JOBS[1])] : JOBS)
 }
 
+/** The row of the jobs stays away from a session that has only named groups. */
+function groupRows(view: View): Planned[] {
+  const named = namedGroupTracks(view.whole).map((track) => {
+    const { levels } = stackOf({ ...view, range: commandRange(view) }, track)
+    return trackRow(view, track.name, track, [Math.max(1, levels) * (LEVEL + 1), JOBS[1]])
+  })
+  const hasJobs = named.length === 0 || jobTrack(view.whole).spans.all.length > 0
+  return hasJobs ? [...named, jobRow(view)] : named
+}
+
 function transactionRow(view: View): Planned {
   const { whole, range } = view
   const { transactions } = runTracks(whole)
@@ -217,7 +228,7 @@ function plan(view: View, heights: HeightsByKind, sharing: readonly MachineKind[
       ? sharedRow(view, kind, members, shared)
       : members.map((node) => ownRow(view, heights, node, members.length))
   })
-  return [jobRow(view), ...machines, transactionRow(view), ...networkRows(view)]
+  return [...groupRows(view), ...machines, transactionRow(view), ...networkRows(view)]
 }
 
 const total = (rows: readonly Planned[], which: 0 | 1): number =>

@@ -4,8 +4,10 @@ import type { EntityId, LessonRecord, LessonRun, Trace } from '../../../analysis
 import { cached, countWhile, hostName, pushTo, recordsOf } from '../../../analysis/api.ts'
 import { FAULT, FILE_BYTES_MAX, INTERRUPTED, Rule } from '../records.ts'
 import { machines, ofFault } from './fault-captions.ts'
+import { groupCallSentence, groupResultSentence } from './group-words.ts'
 import { jobOfProcess, jobsOfCommand, runsFrom } from './jobs.ts'
 import { ofThaw, quotedProgram } from './migration-captions.ts'
+import { groupCallsOf, groupCallsOfCommand } from './named-groups.ts'
 import { isOwnRecord } from './own-records.ts'
 import { poolUseSentence } from './pool-use.ts'
 import { ofTransaction } from './transaction-captions.ts'
@@ -51,6 +53,7 @@ const KINDS = [
   'guestFrozen',
   'guestThawed',
   'printBegun',
+  'groupAddressed',
   'crash',
   'reboot',
   'replicaCaughtUp',
@@ -208,7 +211,10 @@ function ofTask(
 const killsJob = (trace: Trace, command: number): boolean =>
   lineOf(trace, command).startsWith('kill %') && indexOf(trace).kills.has(command)
 
-function ofEnd(run: LessonRun, { host, status, command }: Captioned<'commandEnded'>): string {
+function ofEnd(
+  run: LessonRun,
+  { host, status, command, index }: Captioned<'commandEnded'>,
+): string {
   const { trace } = run
   const line = `“${shortLabel(lineOf(trace, command))}”`
   if (status === INTERRUPTED) return `${line} has been stopped on ${host}.`
@@ -218,6 +224,8 @@ function ofEnd(run: LessonRun, { host, status, command }: Captioned<'commandEnde
     const limit = isTooLarge ? ` A file holds at most ${FILE_BYTES_MAX / 1024} KB.` : ''
     return `${line} has failed on ${host}${error ? `: ${error}` : ''}.${limit}`
   }
+  const call = groupCallsOfCommand(trace, command).at(-1)
+  if (call?.ended && call.ended.index < index) return groupResultSentence(trace, call)
   if (killsJob(trace, command))
     return `${host} has killed the job with one multicast to its process group.`
   return /&”$/.test(line)
@@ -266,6 +274,10 @@ function sentenceOf(run: LessonRun, record: Captioned, prefix: number): string |
       return `${host} freezes ${quotedProgram(trace, record.entity)} to copy the rest of its state.`
     case 'guestThawed':
       return ofThaw(trace, record)
+    case 'groupAddressed': {
+      const call = groupCallsOf(trace).find(({ begun }) => begun.index === record.index)
+      return call ? groupCallSentence(trace, call) : null
+    }
     case 'printBegun':
       return `${host} prints the file ${baseName(record.file)}.`
     case 'replicaCaughtUp':
@@ -284,6 +296,7 @@ function isCurrent(trace: Trace, record: Captioned, prefix: number, now: number)
     case 'quorumReadBegun':
       return lasts(trace, record, prefix, 'quorumReadEnded', 'taskEnded', 'commandEnded')
     case 'taskBegun':
+    case 'groupAddressed':
     case 'guestThawed':
       return lasts(trace, record, prefix, 'taskEnded', 'guestFrozen')
     case 'migrationBegun':
@@ -319,6 +332,7 @@ function remainsTrue(trace: Trace, record: Captioned, prefix: number): boolean {
   switch (record.type) {
     case 'quorumReadBegun':
     case 'taskBegun':
+    case 'groupAddressed':
     case 'voted':
     case 'changeProposed':
     case 'migrationBegun':

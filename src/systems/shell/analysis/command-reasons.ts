@@ -6,6 +6,7 @@ import {
   unnoticedWrites,
 } from '../../transactions/analysis/unnoticed-writes.ts'
 import type { Activity } from './activity.ts'
+import { namedGroupsOf } from './named-groups.ts'
 import { hostsOf, secondSiteOf } from './stage-plan.ts'
 import { type Transaction, transactionsOf } from './transactions.ts'
 import { isBuild, listOrCount, quotedLine } from './work.ts'
@@ -103,6 +104,16 @@ export function describeReasons(
     const open = transactionsOf(lesson.trace).find(
       ({ isExplicit, to }) => isExplicit && to === index,
     )
+    const groups = namedGroupsOf(lesson.trace)
+      .filter(({ members }) => members.some(({ end }) => end === index))
+      .map(({ name }) => name)
+    if (groups.length > 0)
+      work.because(
+        index,
+        host,
+        `drops out of ${listOrCount(groups, 'groups')}`,
+        'a member is a process, which a restart does not bring back',
+      )
     if (open)
       work.because(
         index,
@@ -124,7 +135,7 @@ export function describeReasons(
         'loses only its table of loads',
         'the run server keeps no other state',
       )
-    else if (lesson.setup.hosts.some((each) => each.entity === entity && each.role === 'pool'))
+    else if (groups.length === 0 && hostsOf(lesson, 'pool').includes(host))
       work.because(index, host, 'loses no work', 'it is running no program at that moment')
   }
 }

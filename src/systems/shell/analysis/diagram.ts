@@ -8,6 +8,8 @@ import { type Activity, activityFigure } from './activity.ts'
 import { describeReasons } from './command-reasons.ts'
 import { commandTable } from './command-table.ts'
 import { describeCommandWork } from './command-work.ts'
+import { describeNamedGroups } from './group-picture.ts'
+import { describeGroupWork } from './group-words.ts'
 import { describeHints, showsHints } from './hints.ts'
 import { describeLevels } from './inside/levels.ts'
 import { describeJobs } from './job-bars.ts'
@@ -332,6 +334,7 @@ export function* describeLesson(lesson: Lesson): Generator<void, void> {
   describeServers(lesson)
   describeHints(lesson)
   describeJobs(lesson)
+  describeNamedGroups(lesson)
   describeTracks(lesson)
   yield
   const talking = describeOwners(lesson)
@@ -359,6 +362,7 @@ export function* describeLesson(lesson: Lesson): Generator<void, void> {
   lesson.work((work) => {
     describeReasons(lesson, work, programs)
     describeCommandWork(lesson, work)
+    describeGroupWork(lesson, work)
   })
   const activity = activityFigure(lesson, programs, servers, written)
   lesson.figure('replicas', replicas)

@@ -95,7 +95,8 @@ export function describeJobs(lesson: Lesson): void {
       members: stays,
       aliases: (at, end) => formerLabels(lesson, name, stays, at, end),
       formerName: `job ${mark} ${quoted(lineOf(lesson.trace, command))}`,
-      job: { owner, number, line, isSimulated: isSimulatedCommand(command), topics },
+      job: { owner, number, line, isSimulated: isSimulatedCommand(command) },
+      topics,
     })
     const stages = stagesOf(job, name).map((stage): Stage => ({ ...stage, tone }))
     lesson.span(from, to, laneFor(from, to), name, { stages, tone, durable: true })

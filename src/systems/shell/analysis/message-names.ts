@@ -3,6 +3,7 @@
 import type { LessonRun, MessageStyle, Packet } from '../../../analysis/api.ts'
 import { hostName, NONE, recordsOf } from '../../../analysis/api.ts'
 import { stagedBy } from './deletions.ts'
+import { groupCallsOf } from './named-groups.ts'
 
 /** By request code: the request's name, and its reply's. */
 const NAMES: Readonly<Record<number, readonly [string, string?]>> = {
@@ -29,11 +30,15 @@ const NAMES: Readonly<Record<number, readonly [string, string?]>> = {
   1025: ['STATE?'],
   1030: ['FIND', 'HERE'],
   1031: ['PRINT', 'DONE'],
-  1032: ['SEND', 'REPLY'],
-  1033: ['MEMBERS?', 'HERE'],
   1034: ['JOIN', 'OK'],
   1035: ['LEAVE', 'OK'],
 }
+const GROUP_MULTICASTS: Readonly<Record<string, string>> = {
+  send: 'SEND',
+  members: 'MEMBERS?',
+  kill: 'KILL',
+}
+const WHO_RUNS = 65
 const STAGE_CHANGE = 1013
 const FAILED = 309
 const MORE_SPACE = 1000
@@ -94,12 +99,23 @@ export function messageNamer(
       .map(({ exchange, sent }) => [exchange, sent]),
   )
   const migrated = migratedDataNamer(run)
+  const multicasts = new Map(
+    groupCallsOf(trace).map(({ multicast, begun }) => [multicast, GROUP_MULTICASTS[begun.action]]),
+  )
   return (packet) => {
     const { type, exchange, text } = packet
     if (type === 'DESTROY') return 'KILL'
     const request = requests.get(exchange) ?? 0
+    const multicast = multicasts.get(exchange)
+    // Before a JOIN or a LEAVE, the search for the host's manager matters only if it fails.
+    const isSearch = request === WHO_RUNS && packet.program === 'sh-group'
+    if (isSearch && answered.has(exchange)) return null
     const change = changes.get(exchange)
-    const names = change ? ([change.verb, 'OK'] as const) : NAMES[request]
+    const names = multicast
+      ? ([multicast, 'REPLY'] as const)
+      : change
+        ? ([change.verb, 'OK'] as const)
+        : NAMES[request]
     if (!names || packet.entity === exchange || trace.localName(packet.entity).includes('-via-'))
       return null
     if (type === 'DATA') return request === 253 ? migrated(packet) : null
@@ -119,6 +135,7 @@ export function messageNamer(
         packet.arrivals.every(({ lost }) => !lost))
     )
       return null
+    if (multicast) return `${multicast} ${text}`.trim()
     if (/^[\d ]*$/.test(text)) return names[0]
     return `${names[0]} ${text}${change?.others ? ` and ${change.others} more` : ''}`
   }

@@ -1,6 +1,8 @@
 /** Where the machines of the whole system stand, however many they are. */
 import type { Lesson, StagePlan } from '../../../analysis/api.ts'
+import { memberThings, TEXT_IN_BRIEF } from './group-picture.ts'
 import { namesOwners } from './jobs.ts'
+import { namedGroupsOf } from './named-groups.ts'
 
 type MachineSet = StagePlan['machines'][number]
 
@@ -13,6 +15,9 @@ const WIDEST_CROWD = 400
 const COMFORTABLE_WIDTH = 900
 /** The same for a phone. */
 const NARROW_WIDTH = 660
+
+/** A machine that shows a group's name needs this width. */
+const MEMBER_WIDTH = 82
 
 const SCREEN = {
   shape: 'workstation',
@@ -136,6 +141,15 @@ function firstSite(
   ]
 }
 
+/** Machines that ever have a member of a named group draw it too. In a crowd, the last text takes the owner's line. */
+function withMembers(lesson: Lesson, set: MachineSet): MachineSet {
+  const things = memberThings(lesson, set.names)
+  if (things.length === 0) return set
+  if (set.crowd) return { ...set, namedBy: TEXT_IN_BRIEF }
+  const width = Math.max(set.width ?? 0, MEMBER_WIDTH)
+  return { ...set, width, inside: [...(set.inside ?? []), ...things] }
+}
+
 /** The width of the machines on the fuller side of the cable. */
 function widthOf(sets: readonly MachineSet[]): number {
   const rowWidth = (row: number): number =>
@@ -187,16 +201,20 @@ export function planOf(lesson: Lesson): StagePlan | undefined {
   const choices = crowds.flatMap((isCrowd) =>
     [1, 0].map((tier) => firstSite(lesson, remote, isCrowd, tier)),
   )
-  const machines = fitting(choices, beyond, COMFORTABLE_WIDTH)
+  const machines = fitting(
+    choices.map((sets) => sets.map((set) => withMembers(lesson, set))),
+    beyond,
+    COMFORTABLE_WIDTH,
+  )
   const narrow = fitting(
-    choices.map((sets) => sets.map(narrowed)),
+    choices.map((sets) => sets.map((set) => withMembers(lesson, narrowed(set)))),
     beyond.map(narrowed),
     NARROW_WIDTH,
   )
   return {
     layout: 'cable',
     share: 0.575,
-    groups: ['job *'],
+    groups: ['job *', ...namedGroupsOf(lesson.trace).map(({ name }) => name)],
     machines,
     ...(widthOf(machines) > NARROW_WIDTH && { narrow }),
     ...(secondSite && { secondSite }),

@@ -5,6 +5,7 @@ import { commandName } from '../../../analysis/wording/command-name.ts'
 import { isSimulatedCommand } from '../../../trace/other-users.ts'
 import { INTERRUPTED } from '../records.ts'
 import { jobsOfCommand, toneOfWork } from './jobs.ts'
+import { answersOf, groupCallsOfCommand } from './named-groups.ts'
 import { hostsOf } from './stage-plan.ts'
 import { CRASHED, ON_STAGE, SCREEN_CHARACTERS, shortened } from './stage-rows.ts'
 import { endNoticeOf, lineOf, outputOf } from './work.ts'
@@ -92,7 +93,11 @@ export function describeScreens(lesson: Lesson): void {
       const result = resultOf(lesson, record, starts.get(host) ?? 0)
       show(index, host, 'Output', result, record.status === 0 ? 'plain' : 'loss')
     } else {
-      const last = lastOutput(lesson, record)
+      const { begun, ended } = groupCallsOfCommand(lesson.trace, record.command).at(-1) ?? {}
+      const last =
+        begun && ended && ended.index < index
+          ? answersOf(begun, ended.answers)
+          : lastOutput(lesson, record)
       if (last) show(index, host, 'Output', last)
     }
   }

@@ -20,17 +20,18 @@ export const truncateLabel = (text: string): string =>
     ? `${text.slice(0, LABEL_CHARACTERS).replace(/ \S*$/, '')} …`
     : text
 
-/** Gives each bar the first lane of a track that is free. */
+/** Gives each bar the first lane of a track that is free. Tracks of one name differ in `lanes`. */
 export function trackOf(
   lesson: Lesson,
   name: string,
   order: number,
+  lanes = name,
 ): (from: RecordIndex, to: RecordIndex) => string {
   const ends: RecordIndex[] = []
   return (from, to) => {
     const free = ends.findIndex((end) => end <= from)
     const row = free < 0 ? ends.length : free
-    const id = `${name} ${row + 1}`
+    const id = `${lanes} ${row + 1}`
     if (free < 0) lesson.node(id, { name, card: false, track: true, order: order + row / 100 })
     ends[row] = to
     return id

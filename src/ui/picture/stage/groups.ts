@@ -7,6 +7,7 @@ import {
   hasLeftOutline,
   jobsAt,
   membersAt,
+  namedGroupsIn,
   type ProcessGroup,
 } from '../../../analysis/lesson/process-groups.ts'
 import { latest, pushTo } from '../../../analysis/lesson/sorted.ts'
@@ -57,7 +58,7 @@ function membersByGroup({ model, prefix }: Moment): Map<string, LessonNode[]> {
 }
 
 /**
- * Several outlines would cross, so one job has it: the one that is selected or open, or else the user's newest. A step
+ * Several outlines would cross, so one job or named group has it: the one that is selected or open, or else the user's newest. A step
  * may highlight several.
  */
 function outlinedJobs(moment: Moment, running: readonly ProcessGroup[]): ProcessGroup[] {
@@ -66,7 +67,7 @@ function outlinedJobs(moment: Moment, running: readonly ProcessGroup[]): Process
   if (highlighted.length > 0) return highlighted
   const isSelected = ({ name, members }: ProcessGroup): boolean =>
     name === selectedBar?.name && membersAt(members, selectedBar.at).length > 0
-  const isOpen = ({ job }: ProcessGroup): boolean => !!job?.topics.includes(show.topic ?? '')
+  const isOpen = ({ topics }: ProcessGroup): boolean => !!topics?.includes(show.topic ?? '')
   const chosen =
     running.find(isSelected) ??
     running.findLast(isOpen) ??
@@ -74,7 +75,7 @@ function outlinedJobs(moment: Moment, running: readonly ProcessGroup[]): Process
   return chosen ? [chosen] : []
 }
 
-interface Candidate extends Pick<ProcessGroup, 'name' | 'formerName' | 'tone'> {
+interface Candidate extends Pick<ProcessGroup, 'name' | 'shortNames' | 'formerName' | 'tone'> {
   readonly nodes: readonly LessonNode[]
 }
 
@@ -83,7 +84,11 @@ function candidatesOf(moment: Moment): Candidate[] {
   const whole = moment.model.whole ?? moment.model
   const hostsOf = ({ members }: ProcessGroup): string[] =>
     membersAt(members, moment.prefix - 1).map(({ host }) => host)
-  const running = jobsAt(whole, moment.prefix).filter((job) => hostsOf(job).length > 0)
+  const since = ({ members }: ProcessGroup): number =>
+    membersAt(members, moment.prefix - 1)[0]?.at ?? 0
+  const running = [...jobsAt(whole, moment.prefix), ...namedGroupsIn(whole)]
+    .filter((group) => hostsOf(group).length > 0)
+    .sort((a, b) => since(a) - since(b))
   const others = [...membersByGroup(moment)]
     .filter(([name]) => !running.some((job) => job.name === name))
     .map(([name, nodes]) => ({ name, nodes }))
@@ -183,7 +188,7 @@ function drawName(
 export function drawGroups(sketch: Sketch, moment: Moment, layout: StageLayout): void {
   const matchers = (layout.plan.groups ?? []).map(identityMatcher)
   const groups = candidatesOf(moment).flatMap(
-    ({ name, formerName = name, tone = 'group', nodes }) => {
+    ({ name, shortNames = [], formerName = name, tone = 'group', nodes }) => {
       const all = [...layout.machines.values()].filter(({ node }) => nodes.includes(node))
       const members = all.filter(
         ({ node }) => !hasLeftOutline(moment.model, name, node, moment.prefix),
@@ -191,7 +196,7 @@ export function drawGroups(sketch: Sketch, moment: Moment, layout: StageLayout):
       const hasHeading = layout.plan.machines.some(({ label }) => label === name)
       const matches = hasHeading ? [] : moment.highlights.of(name)
       if (members.length > 0 && matchers.some((isNamed) => isNamed(name) || isNamed(formerName)))
-        return { name, tone, members, matches, outlines: outlinesOf(layout, members) }
+        return { name, shortNames, tone, members, matches, outlines: outlinesOf(layout, members) }
       // A group that has neither an outline nor a heading can still be highlighted.
       for (const part of matches.length > 0 ? clusters(layout, members[0] ? members : all) : [])
         sketch.highlight(around(part), matches, CORNER)
@@ -212,12 +217,16 @@ export function drawGroups(sketch: Sketch, moment: Moment, layout: StageLayout):
     for (const box of matches.length > 0 ? [...outlines.map((each) => each.box), ...inCrowds] : [])
       sketch.highlights.push({ matches, box })
   }
-  for (const { name, members, outlines, tone } of groups) {
+  for (const { name, shortNames, members, outlines, tone } of groups) {
+    const isJoined = moment.model.processGroups.length > 0
     let isNamed = false
     for (const outline of outlines)
       if (!isNamed || textWidth(name, TYPE) <= outline.band.width)
-        isNamed =
-          drawName(sketch, outline, name, tone, moment.model.processGroups.length > 0) || isNamed
+        isNamed = drawName(sketch, outline, name, tone, isJoined) || isNamed
+    // Around a single machine, the headings beside it may leave room only for “job 1”.
+    const [widest] = outlines
+    for (const short of shortNames)
+      if (widest && !isNamed) isNamed = drawName(sketch, widest, short, tone, false)
     sketch.say(`${name}: ${members.map(({ node }) => node.name).join(', ')}`)
   }
 }

@@ -10,7 +10,9 @@ import { Intervals } from '../../../../analysis/lesson/sorted.ts'
 import { SILENCE_NS } from '../../../../analysis/sandbox/labelled-rounds.ts'
 import { commandPaceOf, lastEventNs } from '../../../../analysis/sandbox/session-pace.ts'
 import { INTERRUPTED } from '../../records.ts'
+import { groupCallSentence, groupResultSentence } from '../group-words.ts'
 import { membersOf } from '../jobs.ts'
+import { groupCallsOfCommand } from '../named-groups.ts'
 import { truncateLabel } from '../tracks.ts'
 import {
   attemptNameAt,
@@ -91,8 +93,14 @@ function clausesOf({ trace }: LessonModel, begun: Command, extent: Extent): Clau
       const subject = change ? `${name}, which is to ${change},` : name
       return { at: each.to, host: '', say: () => `${subject} ${verb}.` }
     })
+  const ofGroups = groupCallsOfCommand(trace, command).flatMap((call): Clause[] => [
+    { at: call.begun.index, host: '', say: () => groupCallSentence(trace, call) },
+    ...(call.ended
+      ? [{ at: call.ended.index, host: '', say: () => groupResultSentence(trace, call) }]
+      : []),
+  ])
   const say = (who: string): string => `The shell on ${who} runs “${line}”.`
-  return [{ at: begun.index, host: begun.host, say }, ...ofPrograms, ...ofTransactions]
+  return [{ at: begun.index, host: begun.host, say }, ...ofPrograms, ...ofTransactions, ...ofGroups]
 }
 
 /** The requests that the session leaves out, such as that to create a process, and the data of large messages. */

@@ -26,7 +26,7 @@ type Action = (typeof GROUP_ACTIONS)[number]
 
 /** What a message of 32 bytes has room for. */
 const TEXT_CHARACTERS_MAX = 24
-const STOPPED_WAITING = `Stopped waiting after ${PATIENCE_NS / NS_PER_MS} ms of silence, because nobody holds the list of members.`
+const STOPPED_WAITING = 'Stopped waiting: nobody holds a member list.'
 
 const usage = (form: string): Refusal => new Refusal(`usage: group ${form}`)
 
@@ -103,7 +103,7 @@ function* requireAnswers(name: string, answers: number): Step {
   yield* Emit('groupAnswered', { answers })
   if (answers > 0) return
   yield* Because('gives up', `no member of ${name} answers`, `${FAILS}no reply`)
-  throw new CommandError(`${name}: no reply; the group is empty, or no member can be reached`)
+  throw new CommandError(`${name}: no reply; it has no members, or the messages were lost`)
 }
 
 function* stopWaiting(name: string): Step {
@@ -151,7 +151,7 @@ function* kill(io: Io, [name, extra]: readonly string[]): Step {
   const killed = replies.reduce((sum, reply) => sum + reply.message.value, 0)
   yield* requireAnswers(name, killed)
   yield* stopWaiting(name)
-  io.print(`Killed ${count(killed, 'member')} of ${name}, by the replies that arrived`)
+  io.print(`Killed at least ${count(killed, 'member')} of ${name}`)
 }
 
 const ACTIONS: Readonly<Record<Action, (io: Io, args: readonly string[]) => Ending>> = {

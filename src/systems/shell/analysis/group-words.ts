@@ -1,0 +1,120 @@
+/** What a command `group` does, in captions, reasons and results. Unlike its sender, these know whom a multicast has missed. */
+
+import type { Lesson, RecordIndex, Trace, WorkDraft } from '../../../analysis/api.ts'
+import { hostName, NONE, recordsOf } from '../../../analysis/api.ts'
+import { groupName } from '../../../analysis/wording/names.ts'
+import { Kind } from '../../../trace/kinds.ts'
+import type { Operation } from '../../../trace/work.ts'
+import { machines } from './fault-captions.ts'
+import { answersOf, type GroupCall, groupCallsOf, groupCallsOfCommand } from './named-groups.ts'
+
+/** The multicast as an object of a sentence. */
+function whatIsSent(trace: Trace, { begun }: GroupCall): string {
+  if (begun.action !== 'send') return begun.action === 'kill' ? 'KILL' : 'the question'
+  const started = recordsOf(trace, ['taskBegun']).find(({ entity }) => entity === begun.entity)
+  return `“${started?.line.replace(/^group send (-a )?\S+ /, '') ?? ''}”`
+}
+
+const withVerb = (hosts: readonly string[], one: string, several: string): string =>
+  `${machines(hosts)} ${hosts.length > 1 ? several : one}`
+
+/** While the call lasts. */
+export function groupCallSentence(trace: Trace, call: GroupCall): string {
+  const { host, action, group } = call.begun
+  if (action === 'join') return `${host} has a member of ${group} started on each host in turn.`
+  if (action === 'leave') return `${host} has the member of ${group} ended on each host in turn.`
+  return action === 'members'
+    ? `${host} asks the group ${group} who its members are, with one multicast.`
+    : `${host} sends ${whatIsSent(trace, call)} to the group ${group}, with one multicast.`
+}
+
+/** Once it has ended. */
+export function groupResultSentence(trace: Trace, call: GroupCall): string {
+  const { begun, ended, missed, receipts } = call
+  const { host, action, group, index } = begun
+  if (action === 'join' || action === 'leave') {
+    const changed = recordsOf(trace, [action === 'join' ? 'joined' : 'left'], index, ended?.index)
+      .filter(({ entity }) => groupName(trace, entity) === group)
+      .map(({ member }) => hostName(trace, member))
+    const verb = action === 'join' ? 'joined' : 'left'
+    return `${changed.length > 0 ? withVerb(changed, 'has', 'have') : 'No host has'} ${verb} the group ${group}.`
+  }
+  const what = whatIsSent(trace, call)
+  const reached = [...receipts.keys()]
+    .filter((each) => !missed.includes(each))
+    .sort((a, b) => trace.find(a) - trace.find(b))
+  const answers = ended?.answers ?? 0
+  return [
+    reached.length > 0
+      ? `${withVerb(reached, 'has', 'have')} received ${what}`
+      : `No member of ${group} has received ${what}`,
+    reached.length > 0 && missed.length > 0
+      ? `, but ${withVerb(missed, 'has', 'have')} missed it`
+      : '',
+    `. ${host} has taken ${answers === 0 ? 'no reply' : answers === 1 ? 'one reply' : `${answers} replies`}.`,
+  ].join('')
+}
+
+/** Adds to a line's fate what its commands `group` have learned, and whom they have missed. */
+function withGroupResult(trace: Trace, fate: Operation): Operation {
+  const calls = groupCallsOfCommand(trace, trace.field(fate.start, 'commandBegun', 'command'))
+  const last = calls.at(-1)
+  if (!last?.ended || fate.state === 'waiting') return fate
+  const answers = answersOf(last.begun, last.ended.answers)
+  if (fate.state !== 'done') return answers === 'no reply' ? { ...fate, words: answers } : fate
+  const partial = calls.find(({ missed }) => missed.length > 0)
+  const restsOn = [...(fate.restsOn ?? []), (partial ?? last).ended?.index ?? NONE]
+  if (!partial)
+    return {
+      ...fate,
+      result: answers,
+      words: answers,
+      sentence: `${fate.sentence}, with ${answers}`,
+      restsOn,
+    }
+  const harm = `${machines(partial.missed)} missed it`
+  return {
+    ...fate,
+    result: `${answers}; ${harm}`,
+    words: answers,
+    sentence: `${withVerb(partial.missed, 'misses', 'miss')} ${whatIsSent(trace, partial)}, although the command succeeds`,
+    isWrong: true,
+    harm,
+    restsOn,
+  }
+}
+
+/** The records at which a call's multicast, or a reply to it, fails to arrive. */
+function lossesOf(
+  { trace, packets }: Lesson,
+  { multicast }: GroupCall,
+  host: string,
+): RecordIndex[] {
+  return packets
+    .filter(({ exchange }) => exchange === multicast)
+    .flatMap(({ arrivals }) => arrivals)
+    .flatMap(({ to, at, lost }) => (lost && hostName(trace, to) === host ? at : []))
+}
+
+export function describeGroupWork(lesson: Lesson, work: WorkDraft): void {
+  const { trace } = lesson
+  work.rewordOperations((each) =>
+    trace.kind(each.start) === Kind.commandBegun ? withGroupResult(trace, each) : each,
+  )
+  for (const call of groupCallsOf(trace)) {
+    const { begun, ended, missed } = call
+    if (!ended) continue
+    const repetition =
+      ended.answers > 0
+        ? 'repeats a multicast only until its first reply'
+        : 'has given up repeating it'
+    for (const host of missed)
+      work.because(
+        ended,
+        host,
+        `misses ${whatIsSent(trace, call)}`,
+        `the multicast to ${begun.group} has not reached it, and ${begun.host} ${repetition}`,
+        { rule: 'misses a multicast', restsOn: lossesOf(lesson, call, host), isConclusion: true },
+      )
+  }
+}

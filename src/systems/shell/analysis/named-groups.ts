@@ -1,0 +1,99 @@
+/** The groups that users have named, and what became of each command `group`. */
+
+import type { EntityId, LessonRecord, RecordIndex, Trace } from '../../../analysis/api.ts'
+import { cached, groupBy, hostName, NONE, recordsOf } from '../../../analysis/api.ts'
+import {
+  type KernelMember,
+  kernelMembers,
+  membersAt,
+} from '../../../analysis/lesson/process-groups.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
+import { GROUP_ENTITY_PREFIX } from '../records.ts'
+import { commandOf } from './work.ts'
+
+export interface NamedGroup {
+  readonly name: string
+  readonly entity: EntityId
+  readonly members: readonly KernelMember[]
+}
+
+/** Those that have had a member, in the order of their first. */
+export const namedGroupsOf = cached((trace: Trace): NamedGroup[] => {
+  if (recordsOf(trace, ['groupAddressed']).length === 0) return []
+  return [...groupBy(kernelMembers(trace), ({ group }) => group)].flatMap(([entity, members]) => {
+    const [, name] = trace.localName(entity).split(GROUP_ENTITY_PREFIX)
+    return name ? { name, entity, members } : []
+  })
+})
+
+export interface GroupCall {
+  readonly begun: LessonRecord<'groupAddressed'>
+  /** Undefined if its program is killed or crashes first. */
+  readonly ended: LessonRecord<'groupAnswered'> | undefined
+  readonly command: number
+  /** The exchange of its multicast. NONE for a join or a departure, which goes to each host's manager. */
+  readonly multicast: EntityId
+  /** When it arrives at each host's member, which may be after the command's end. */
+  readonly receipts: ReadonlyMap<string, RecordIndex>
+  /** The hosts that have a member throughout the call, which has not got the multicast by the call's end. */
+  readonly missed: readonly string[]
+}
+
+function receiptsOf(trace: Trace, multicast: EntityId): Map<string, RecordIndex> {
+  const receipts = new Map<string, RecordIndex>()
+  for (const index of multicast === NONE ? [] : trace.recordsOf(multicast).toReversed()) {
+    const record = trace.read(index)
+    if (record.type === 'received') receipts.set(hostName(trace, record.receiver), index)
+    if (record.type === 'controlled') receipts.set(hostName(trace, record.target), index)
+  }
+  return receipts
+}
+
+export const groupCallsOf = cached((trace: Trace): GroupCall[] => {
+  const all = recordsOf(trace, ['groupAddressed'])
+  if (all.length === 0) return []
+  const ends = recordsOf(trace, ['groupAnswered'])
+  return all.map((begun) => {
+    const { entity, index, action, group } = begun
+    const command = commandOf(trace, entity, index)
+    // A program that migrates goes on as another entity.
+    const ended =
+      ends.find((each) => each.entity === entity) ??
+      ends.find(
+        (each) =>
+          commandOf(trace, each.entity, each.index) === command &&
+          all.every((other) => other.entity !== each.entity),
+      )
+    const isMulticast = action !== 'join' && action !== 'leave'
+    const opened = recordsOf(trace, ['sendOpen'], index, ended?.index).find(
+      (each) => trace.parentOf(each.entity) === entity,
+    )
+    const multicast = (isMulticast ? opened?.entity : undefined) ?? NONE
+    const receipts = receiptsOf(trace, multicast)
+    const { members = [] } = namedGroupsOf(trace).find(({ name }) => name === group) ?? {}
+    const missed = (isMulticast && ended ? membersAt(members, index) : [])
+      .filter(({ end }) => end > (ended?.index ?? NONE))
+      .map(({ host }) => host)
+      .filter((host) => !receipts.has(host) || isLate(trace, receipts.get(host), ended))
+      .sort((a, b) => trace.find(a) - trace.find(b))
+    return { begun, ended, command, multicast, receipts, missed }
+  })
+})
+
+/** A Send returns with its first reply, which may be a moment before the same frame is taken by another member. */
+const SAME_FRAME_NS = 5e7
+
+const isLate = (trace: Trace, receipt = NONE, ended: GroupCall['ended']): boolean =>
+  trace.time(receipt) - (ended?.time ?? 0) > SAME_FRAME_NS
+
+export const groupCallsOfCommand = (trace: Trace, command: number): GroupCall[] =>
+  groupCallsOf(trace).filter((each) => each.command === command)
+
+/** What its sender has learned, in a word or two. */
+export function answersOf({ action }: GroupCall['begun'], answers: number): string {
+  if (action === 'leave') return `${answers || 'none'} left`
+  if (action === 'join') return answers > 0 ? count(answers, 'member') : 'none joined'
+  if (answers === 0) return 'no reply'
+  if (action === 'send') return answers === 1 ? '1 reply' : `${answers} replies`
+  return action === 'kill' ? `${answers} killed` : count(answers, 'member')
+}
