@@ -127,6 +127,7 @@ function viewToRaw(view: LinkView): Raw {
     fit: timeRange?.fitsRun && 'run',
     magnify: timeRange?.magnification?.toString(),
     axis: view.timelineAxis,
+    machines: view.hidesMachines && 'hidden',
     rows: unfolded?.join(),
   })
 }
@@ -151,6 +152,7 @@ function viewFromRaw(raw: v.InferOutput<typeof rawSchema>): Partial<LinkView> {
     diagramZoom: raw.zoom && { zoom, pan },
     timeRange: raw.range && { from, to, ...withoutAbsent({ fitsRun: !!raw.fit, magnification }) },
     timelineAxis: raw.axis,
+    hidesMachines: !!raw.machines,
     unfolded: raw.rows?.split(','),
     whatIf: raw.whatif && { kind: raw.whatif, window: raw.window ?? null },
   })
@@ -216,6 +218,7 @@ const rawSchema = objectOf({
   fit: v.exactOptional(oneOf(['run'] as const)),
   magnify: v.exactOptional(matching(/^\d{1,16}(\.\d{1,12})?(e-\d\d?)?$/, 'a factor')),
   axis: v.exactOptional(oneOf(['events', 'time'] as const)),
+  machines: v.exactOptional(oneOf(['hidden'] as const)),
   rows: v.exactOptional(text(4000)),
   view: v.exactOptional(oneOf(['code'] as const)),
   vs: v.exactOptional(

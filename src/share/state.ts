@@ -125,6 +125,8 @@ export interface LinkView {
   readonly timeRange?: ChosenRange
   /** The timeline's axis, unless it is the step's. */
   readonly timelineAxis?: 'events' | 'time'
+  /** The chart has the whole picture. */
+  readonly hidesMachines?: true
   /** The timeline's unfolded rows. */
   readonly unfolded?: readonly string[]
   /** Shows a protocol's code in place of its story. */

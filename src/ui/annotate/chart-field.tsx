@@ -24,7 +24,7 @@ interface Props {
 /** The rules have their own tab, and only stored steps show the shell's activity. */
 const UNLISTED = [RULES_FIGURE, 'activity']
 /** The shell has tabs for these figures. */
-const SHELL_NAMES: Readonly<Record<string, string>> = { sequence: 'Messages', replicas: 'Files' }
+const SHELL_NAMES: Readonly<Record<string, string>> = { sequence: 'Diagram', replicas: 'Files' }
 const TAB = 'tab:'
 
 export function ChartField({ step, figures, usual, onChange }: Props): ReactElement {

@@ -84,7 +84,7 @@ export function Lesson(): ReactElement {
   const [hasControls, setHasControls] = useState(false)
   const phonePart = usePhonePart(hasControls || wantsTerminals)
   const phoneSizes = {
-    '--stage-share': useApp(declaredShare) ?? 0,
+    '--stage-share': useApp((s) => (s.hidesMachines ? 0 : declaredShare(s))) ?? 0,
     '--session-growth': SESSION_GROWTH,
     '--picture-growth': useApp(phoneGrowth),
   }

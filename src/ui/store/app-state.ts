@@ -245,6 +245,8 @@ export interface AppState {
   readonly timeRange: ChosenRange | null
   /** The Timeline's axis that the user has chosen with To scale; null for the step's own. */
   readonly timelineAxis: 'events' | 'time' | null
+  /** The user has given the chart the whole picture. */
+  readonly hidesMachines: boolean
   /** The axis that the Timeline has drawn; null where it has only one. */
   readonly drawnAxis: 'events' | 'time' | null
   /** The bar of the Timeline that the selection stands for. */

@@ -106,6 +106,7 @@ const FIELDS = {
   rulePart: { initial: null, resets: ['opening', 'place'], ...KEPT_VIEW },
   timeRange: { initial: null, resets: ['opening', 'sandbox'], ...KEPT_VIEW },
   timelineAxis: { initial: null, ...OF_SCENARIO, link: 'view' },
+  hidesMachines: { initial: false, ...OF_SCENARIO, link: 'view' },
   drawnAxis: { initial: null },
   unfolded: { initial: [], resets: ['opening', 'sandbox'], ...KEPT_VIEW },
   layer: { initial: 'message', ...OF_SCENARIO, link: 'view' },

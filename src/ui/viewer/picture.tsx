@@ -35,6 +35,7 @@ import type { Picked } from '../picture/targets.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { awaitsExplanation } from '../store/changes/experiment.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { hidesMachinesAbove } from '../store/pictures/chart.ts'
 import { viewDiagram } from '../store/pictures/diagram-view.ts'
 import { withCauses } from '../store/pictures/experiment-focus.ts'
 import { prepareNextPages } from '../store/pictures/next-picture.ts'
@@ -114,7 +115,8 @@ interface PictureProps {
 export function Picture({ phonePart }: PictureProps): ReactElement {
   const live = useApp((s) => s)
   // The held picture follows the tabs, because a long run may take a while.
-  const state = { ...shownState(live), tab: live.tab, presenting: live.presenting }
+  const { tab, presenting, hidesMachines } = live
+  const state = { ...shownState(live), tab, presenting, hidesMachines }
   const { selection } = state
   const model = lessonModelOf(state.run)
   usePlots()
@@ -239,7 +241,7 @@ function MachinesAbove(props: MachinesProps): ReactElement {
       data-staged={stage !== undefined}
       data-history={timed.length === 1 && stage?.history}
     >
-      {replacesCards(state) || omitted > 0 ? null : (
+      {replacesCards(state) || hidesMachinesAbove(state) || omitted > 0 ? null : (
         <div
           className="machines-place"
           data-figure={figure}

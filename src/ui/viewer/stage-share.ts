@@ -43,7 +43,7 @@ export function useStageShare(): StageShare | undefined {
   const declared = useApp(declaredShare)
   const isPhone = useTerminalTab()
   const growth = useApp(phoneGrowth)
-  const isDivided = useApp((s) => isBeside && hasOneChart(shownState(s)))
+  const isDivided = useApp((s) => isBeside && !s.hidesMachines && hasOneChart(shownState(s)))
   const { enlarging, pageZoom } = useMagnifying()
   if (isPhone && declared && growth > 1)
     return { stageShare: declared / growth, hasTabsBelow: false }

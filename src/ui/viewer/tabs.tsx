@@ -4,12 +4,14 @@ import type { MouseEvent, ReactElement } from 'react'
 import { hasTransaction } from '../../analysis/timeline/has-transaction.ts'
 import { capital } from '../../analysis/wording/names.ts'
 import { Button } from '../controls/button.tsx'
+import { useIsNarrow } from '../controls/use-narrow.ts'
 import { LevelPath } from '../inside/level-path.tsx'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState } from '../store/app-state.ts'
 import { isAmongOtherUsers } from '../store/changes/other-users.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { onlyTab } from '../store/inside/level-here.ts'
+import { opensOnTimeline } from '../store/modes/shell.ts'
 import { isProtocolTab, type ProtocolTab } from '../store/pictures/protocol-tabs.ts'
 import { stepFocus } from '../store/pictures/step-focus.ts'
 import { coversProtocol, hasTab, tabHere, withholdsProtocol } from '../store/pictures/tab.ts'
@@ -39,16 +41,36 @@ interface Props {
 
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
   Diagram: 'The Diagram shows what happens, and in which order.',
-  Messages: 'This chart shows who sends what, and in which order.',
   Timeline: 'The Timeline shows when everything happens, and how long it takes.',
   Wire: 'The Wire shows where each signal is on the cable.',
   Files: 'This table shows each server’s copies of the files.',
 }
 
-/** A finger cannot call up a tab's tooltip. */
-export function TabDescription(): ReactElement | null {
+/** With `isShort`, it is only a triangle, which points to where the chart's upper edge will move. */
+function MachinesButton({ isShort = false }: { readonly isShort?: boolean }): ReactElement {
+  const { setState } = useAppStore()
+  const isHidden = useApp((s) => s.hidesMachines)
+  const label = isHidden ? 'Show the machines' : 'Hide the machines'
+  return (
+    <Button
+      className="machines-button"
+      aria-label={label}
+      onClick={() => setState({ hidesMachines: !isHidden })}
+    >
+      {isShort ? (isHidden ? '▾' : '▴') : label}
+    </Button>
+  )
+}
+
+/** A finger cannot call up a tab's tooltip. This row also has the button for which a phone's tabs leave no room. */
+export function TabDescription(): ReactElement {
   const name = useApp((s) => (hasShell(s) && tabHere(s) === 'diagram' ? '' : capital(tabHere(s))))
-  return name in DESCRIPTIONS ? <p className="tab-description">{DESCRIPTIONS[name]}</p> : null
+  return (
+    <p className="tab-description">
+      {DESCRIPTIONS[name]}
+      <MachinesButton />
+    </p>
+  )
 }
 
 function showsTransaction(state: AppState): boolean {
@@ -128,6 +150,17 @@ export function Tabs({ terminal, users, hidesChart }: Props): ReactElement {
   const opensAtActivity = useApp(
     (s) => isShell && s.challenge !== null && s.document?.view?.figure === 'activity',
   )
+  // Where a session opens on the Timeline, that has all its messages.
+  const hasOnlyTimeline = useApp(
+    (s) =>
+      isRealTime ||
+      (isShell &&
+        hasClock(s) &&
+        s.inside === null &&
+        !!s.run?.setup.hosts.some(({ role }) => role === 'pool') &&
+        opensOnTimeline(s)),
+  )
+  const isNarrow = useIsNarrow()
   const isWholeSession = useApp((s) => s.mode.kind === 'shell' && s.inside === null)
   const isCovered = terminal?.isShown || users?.isShown || hidesChart
   const isInvited = useApp((s) => s.mode.kind === 'story' && !!stepHere(s)?.try)
@@ -161,6 +194,9 @@ export function Tabs({ terminal, users, hidesChart }: Props): ReactElement {
       {hasOneChart ? null : (
         <>
           {isShell ? null : button('Diagram', tab === 'diagram', { tab: 'diagram', figure: null })}
+          {isShell && (!hasOnlyTimeline || figure === 'sequence')
+            ? figureButton('Diagram', 'sequence')
+            : null}
           <ProtocolButton tab="rules" label="Rules" />
           <ProtocolButton tab="states" label="States" />
           <UsersButton terminal={terminal} users={users} />
@@ -176,9 +212,6 @@ export function Tabs({ terminal, users, hidesChart }: Props): ReactElement {
               Terminal
             </Button>
           ) : null}
-          {isShell && (!isRealTime || figure === 'sequence')
-            ? figureButton('Messages', 'sequence')
-            : null}
           {isWired ? button('Wire', tab === 'wire', { tab: 'wire' }) : null}
           {isShell ? figureButton('Files', 'replicas') : null}
           {/* A stored step or link may still show this figure. */}
@@ -186,6 +219,7 @@ export function Tabs({ terminal, users, hidesChart }: Props): ReactElement {
         </>
       )}
       {hasTabsBelow && isWholeSession && tab === 'timeline' ? <TimelineHint /> : null}
+      {isNarrow && !terminal ? null : <MachinesButton isShort={isNarrow} />}
       {tab === 'diagram' || isProtocolTab(tab) || isCovered ? null : <TimelineButtons />}
     </div>
   )

@@ -31,6 +31,7 @@ export function linkedViewpoint(state: AppState): Omit<LinkView, 'compare'> {
       ? diagramZoom && { diagramZoom }
       : { tab, ...(!isProtocolTab(tab) && timeRange && { timeRange }) }),
     ...(tab === 'timeline' && state.timelineAxis && { timelineAxis: state.timelineAxis }),
+    ...(state.hidesMachines && { hidesMachines: true }),
     ...(unfolded.length > 0 && (tab !== 'diagram' || experimentHere(state)) && { unfolded }),
   }
 }

@@ -64,11 +64,11 @@ export const hasTerminalTab = (state: AppState): boolean =>
   hasOwnLayout(state) && !state.presenting && isWindow(PHONE_WINDOW)
 
 /** A new session opens on the Timeline, if that has room below the machines. */
+export const opensOnTimeline = (state: AppState): boolean =>
+  hasOwnLayout(state) && [LARGE_WINDOW, PHONE_WINDOW].some(isWindow)
+
 export const sessionTab = (state: AppState): AppState['tab'] =>
-  placeOf(state) === 'lesson' &&
-  state.tab === 'diagram' &&
-  hasOwnLayout(state) &&
-  [LARGE_WINDOW, PHONE_WINDOW].some(isWindow)
+  placeOf(state) === 'lesson' && state.tab === 'diagram' && opensOnTimeline(state)
     ? 'timeline'
     : state.tab
 

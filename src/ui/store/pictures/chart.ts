@@ -7,6 +7,7 @@ import { drawsRules } from '../../picture/draws-rules.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { AppState } from '../app-state.ts'
 import { shownLevel } from '../inside/level-here.ts'
+import { pictureHere } from '../story/steps.ts'
 import { pictureRuns, stepFocus } from './step-focus.ts'
 import { tabHere } from './tab.ts'
 
@@ -33,9 +34,16 @@ export function chartHere(state: AppState): Chart {
   }
 }
 
+/** A step that was composed on the Timeline or the Wire may hide the machines there too. */
+export function hidesMachinesAbove(state: AppState): boolean {
+  const { tab, show } = pictureHere(state) ?? {}
+  return state.hidesMachines || (isTimed(tab) && show?.cards === false)
+}
+
 /** The picture of a step that is added now. `drawn` is the range of the Timeline or the Wire, if one is on screen. */
 export function pictureOfNewStep(state: AppState, drawn?: TimeRange): Partial<AnnotatedStep> {
-  const [chart, level] = [chartHere(state), shownLevel(state)]
+  const chart = { ...chartHere(state), ...(state.hidesMachines && { hidesCards: true }) }
+  const level = shownLevel(state)
   if (!level)
     return drawn && drawn.from < state.cursor.time
       ? { ...chart, from: Math.max(0, Math.floor(drawn.from)) }

@@ -16,7 +16,7 @@ const showsOwnPage = (state: AppState): boolean =>
   // A picture is exported from the screen.
   state.dialog !== 'share' &&
   tabHere(state) === (onlyTab(state) ?? 'diagram') &&
-  !(state.figure || state.inside || state.other || showsCode(state))
+  !(state.figure || state.inside || state.other || state.hidesMachines || showsCode(state))
 
 export function phonePartHere(state: AppState): PicturePart | undefined {
   if (!showsOwnPage(state)) return undefined

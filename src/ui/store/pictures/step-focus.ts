@@ -18,6 +18,7 @@ import type { Cursor } from '../../../trace/cursor.ts'
 import { stepOfPicture, withSecondRun } from '../../picture/composition.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { PictureRun, PictureStep, Playback } from '../../picture/moment.ts'
+import { isHistoryFolded } from '../../picture/stage/seating.ts'
 import type { AppState, RunView } from '../app-state.ts'
 import { beforeValue, startingValue } from '../changes/before.ts'
 import { experimentStep, isAtResult } from '../changes/experiment.ts'
@@ -174,6 +175,14 @@ export async function loadPlotsHere(state: AppState): Promise<void> {
 const alone = (run: PictureRun): PictureRun =>
   run.title ? { ...run, title: `Only one of two runs · ${run.title}` } : run
 
+/** A picture that has no chart keeps its machines. */
+function withoutMachines(run: PictureRun): PictureRun {
+  const { step } = run
+  return !step || step.figures?.join() === 'topology' || isHistoryFolded(step.show)
+    ? run
+    : { ...run, step: { ...step, show: { ...step.show, cards: false } } }
+}
+
 /** The models must have been loaded; a second run is left out until its model is. */
 export function pictureRuns(state: AppState, model = lessonModelOf(state.run)): PictureRun[] {
   const { document } = state
@@ -186,6 +195,7 @@ export function pictureRuns(state: AppState, model = lessonModelOf(state.run)): 
   const isQuestionOpen = runModeOf(state).kind === 'story' && questionHere(state) !== null
   const runs = ofTab
     .map((run) => withRulePart(state, run))
+    .map((run) => (state.hidesMachines ? withoutMachines(run) : run))
     .map((run) =>
       isQuestionOpen && run.step ? { ...run, step: { ...run.step, isQuestionOpen } } : run,
     )
