@@ -37,7 +37,7 @@ test('a build plays as packets, a group and votes, and survives a typed crash', 
     }
     watch()
   })
-  await page.getByRole('button', { name: 'Messages' }).click()
+  await page.getByRole('button', { name: 'Diagram' }).click()
   await type(app, 'make')
   await page.waitForFunction(() => window.seen.hasVotes)
   expect(await page.evaluate(() => window.seen.places.size)).toBeGreaterThan(3)

@@ -1,5 +1,6 @@
 /** Leaves out of a session what is too short to read at the Timeline's scale. */
 
+import { cached } from '../../base/cached.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
 import { Kind } from '../../trace/kinds.ts'
@@ -12,11 +13,26 @@ import { isTrack } from './run-tracks.ts'
 import { kindOf } from './session-tracks.ts'
 import { spansIn, type TimeRange } from './track.ts'
 
-/** In pixels: the room that the rounds of a commit need, and that one message needs. */
-const COMMIT_WIDTH = 170
+/** In pixels: the room that a message should have, and the least in which the messages of a round still share a label. */
 const MESSAGE_WIDTH = 36
-/** A commit that takes this part of the range is its subject, and keeps its rounds even on a phone. */
-const COMMIT_SHARE = 0.2
+export const LEAST_MESSAGE_WIDTH = 18
+
+const firstAttemptsOf = cached(
+  ({ all }: Intervals<Item>) =>
+    new Intervals(all.filter(({ type, dashed }) => type === 'message' && !dashed)),
+)
+
+/** Whether each message of a range gets `each` px of `width`. A retransmission shares the label of its first attempt, and needs none. */
+export const haveRoom = (
+  { trace }: LessonModel,
+  items: Intervals<Item>,
+  range: TimeRange,
+  width: number,
+  each = MESSAGE_WIDTH,
+): boolean => spansIn(trace, firstAttemptsOf(items), range, width / each + 1).length <= width / each
+
+export const isInBuild = ({ sections }: LessonModel, { at }: Item): boolean =>
+  latest(sections, at + 1)?.figure === 'activity'
 
 /** In a longer range, the reads and writes of a build's programs would form knots. */
 const BUILD_DETAIL_NS = 300 * NS_PER_MS
@@ -126,7 +142,23 @@ function itemsFor(model: LessonModel, source: Intervals<Item>, range: TimeRange)
   )
 }
 
-/** The run in as much detail as the scale `x` leaves legible. A short commit becomes a mark on each server that votes for it. */
+/** The summaries have only a request's first attempt, and the one that gets through. */
+function lostResendsOf(model: LessonModel): Item[] {
+  if (hasAllUsers(model)) return []
+  const summarised = new Set(model.overview?.all.map(({ at }) => at))
+  return model.unfolded.all.filter(
+    (item) =>
+      item.dashed &&
+      item.arrivals.some(({ lost }) => lost) &&
+      !summarised.has(item.at) &&
+      !isInBuild(model, item),
+  )
+}
+
+/**
+ * The run in as much detail as the width of `x` has room for. In 900 px, up to 25 messages are all drawn. If they are more,
+ * each round is one fan without its acknowledgements. If even those are over 50, a commit is only a mark on each server that votes for it.
+ */
 export function atScale(
   model: LessonModel,
   range: TimeRange,
@@ -135,26 +167,29 @@ export function atScale(
   const { trace, topics } = model
   if (!model.overview) return model
   const width = x(range.to) - x(range.from)
-  const most = width / MESSAGE_WIDTH
-  const commitWidth = Math.min(COMMIT_WIDTH, COMMIT_SHARE * width)
-  const isCrowded = spansIn(trace, model.unfolded, range, most + 1).length > most
-  const items = itemsFor(model, isCrowded ? model.overview : model.unfolded, range)
+  const source = haveRoom(model, model.unfolded, range, width) ? model.unfolded : model.overview
+  const haveRoundsRoom = haveRoom(model, source, range, width, LEAST_MESSAGE_WIDTH)
+  const resends = haveRoundsRoom && source === model.overview ? lostResendsOf(model) : []
+  const items = [...itemsFor(model, source, range), ...resends]
+  const isThinnedOut = (bar: Item): boolean =>
+    isInBuild(model, bar)
+      ? range.to - range.from > BUILD_DETAIL_NS
+      : hasAllUsers(model) && range.to - range.from > USERS_DETAIL_NS
   const byTransaction = groupBy(items, ({ at }) =>
     topics.get(at)?.find((topic) => topic.startsWith('transaction ')),
   )
-  const isInBuild = ({ at }: Item): boolean => latest(model.sections, at + 1)?.figure === 'activity'
   const summarised = (own: Item[]): Item[] => {
     const bar = own.find(({ node }) => isTrack(node))
     const first = bar?.stages?.find(({ at }) => trace.kind(at) === Kind.changeProposed)?.at
     const outcome = bar?.stages?.at(-1)
     if (!bar || !outcome?.phase || first === undefined || bar.end === NONE) return own
-    if (x(trace.time(bar.end)) - x(trace.time(first)) > commitWidth) return own
+    if (haveRoundsRoom && !isThinnedOut(bar)) return own
     const label = outcome.phase.transaction
     const phase = { transaction: label, subject: label, word: 'prepared' }
     return own.flatMap((item): Item[] => {
       const fails = item.tone === 'loss' || item.arrivals.some(({ lost }) => lost)
       if (item.at < first || item === bar || fails) return [item]
-      if (item.type !== 'span') return isInBuild(item) && isCommitRound(item) ? [item] : []
+      if (item.type !== 'span') return isInBuild(model, item) && isCommitRound(item) ? [item] : []
       if (!isBriefDoubt(model, item, x)) return [item]
       const stages = [
         { at: item.at, text: `${label} · prepared`, phase, tone: 'timer' as const },

@@ -10,6 +10,7 @@ import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { recordsOf } from '../lesson/records.ts'
 import { latest } from '../lesson/sorted.ts'
 import { endNsOf, LAST_REPLIES_NS, typedCommandsOf } from '../sandbox/typed-commands.ts'
+import { haveRoom, LEAST_MESSAGE_WIDTH } from './detail.ts'
 import { messagesOf } from './lane-tracks.ts'
 import { isTrack } from './run-tracks.ts'
 import { spansIn, type TimeRange } from './track.ts'
@@ -95,6 +96,36 @@ export function frameAt(model: LessonModel, time: number): TimeRange {
   const frame = frames[Math.max(0, countWhile(frames, ({ since }) => since <= time) - 1)]
   return { from: frame?.from ?? 0, to: frame?.to ?? 0 }
 }
+
+/**
+ * The frame at `time`, and as many earlier ones as have room for their messages in `width` px. A small scenario is then seen whole.
+ * It is undefined for a build, among other users, and if the messages are none or too many to label.
+ */
+export function framesWithRoom(
+  model: LessonModel,
+  time: number,
+  width: number,
+): TimeRange | undefined {
+  const { overview, trace } = model
+  if (!overview || model.setup.otherUsers) return undefined
+  const { from: start, to } = frameAt(model, time)
+  const fits = (from: number, each?: number): boolean =>
+    !hasBuild(model, { from, to }) && haveRoom(model, overview, { from, to }, width, each)
+  if (!fits(start, LEAST_MESSAGE_WIDTH)) return undefined
+  let from = start
+  for (const frame of framesOf(model).toReversed()) {
+    if (frame.from >= from) continue
+    if (!fits(frame.from)) break
+    from = frame.from
+  }
+  return spansIn(trace, messagesOf(model), { from, to }, 1).length > 0 ? { from, to } : undefined
+}
+
+export const hasBuild = ({ sections, trace }: LessonModel, { from, to }: TimeRange): boolean =>
+  sections.some(({ at, figure }, i) => {
+    const next = sections[i + 1]
+    return figure === 'activity' && trace.time(at) <= to && (!next || trace.time(next.at) > from)
+  })
 
 /** The axis of a running command has these lengths in turn, and then doubles whenever it is full. The first holds a saved file. */
 const GROWING_NS = [150, 500, 2000].map((ms) => ms * NS_PER_MS)

@@ -6,8 +6,13 @@ import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
 import { isStep } from '../../analysis/lesson/picture-mode.ts'
 import { withSubject } from '../../analysis/lesson/subject.ts'
 import { type Axis, LINEAR, scaleOf } from '../../analysis/timeline/axis.ts'
-import { atScale, withoutMargin } from '../../analysis/timeline/detail.ts'
-import { roundsOf } from '../../analysis/timeline/frames.ts'
+import {
+  atScale,
+  haveRoom,
+  LEAST_MESSAGE_WIDTH,
+  withoutMargin,
+} from '../../analysis/timeline/detail.ts'
+import { framesWithRoom, hasBuild, roundsOf } from '../../analysis/timeline/frames.ts'
 import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
 import { spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
 import { cached } from '../../base/cached.ts'
@@ -17,7 +22,7 @@ import { forLayout, momentOf, type PictureRun } from '../picture/moment.ts'
 import type { Size } from '../picture/scene.ts'
 import { SHORTEST } from '../store/pictures/timeline-zoom.ts'
 import { elasticAxes } from './elastic.ts'
-import type { FramedRun, Framing } from './framing.ts'
+import { type FramedRun, type Framing, framed } from './framing.ts'
 import { chartOfLevel, commandRows, joinedWaits, levelOf, levelRows } from './level-view.ts'
 import { AXIS_HEIGHT } from './plot.ts'
 import { rangeOfStep, withWholeRounds } from './range.ts'
@@ -52,7 +57,25 @@ export const isSession = ([run, other]: readonly PictureRun[]): boolean =>
   run.model.sections.length > 0 &&
   withSubject(run.model, run.step?.show) === run.model
 
-/** Whether the user can choose between the two axes. The whole system's commands and the levels are always to scale. */
+/** Whether a session's messages are few enough for an elastic axis to give each its room. */
+export function isSmallSession(
+  runs: readonly PictureRun[],
+  { tab, timeRange }: Framing,
+  width: number,
+): boolean {
+  const [run] = runs
+  if (!run || tab !== 'timeline' || !isSession(runs) || levelOf(run)) return false
+  const { model, cursor } = run
+  const range = framesWithRoom(model, cursor.time, width)
+  if (!range || !model.overview || !framed(run, { tab, timeRange }).frame) return false
+  const all = { from: 0, to: range.to }
+  return (
+    !timeRange?.fitsRun ||
+    (!hasBuild(model, all) && haveRoom(model, model.overview, all, width, LEAST_MESSAGE_WIDTH))
+  )
+}
+
+/** Whether a lesson lets the user choose between the two axes. The whole system's steps and the levels are always to scale. */
 export const mayBeElastic = (runs: readonly PictureRun[], { tab, isLive }: Framing): boolean =>
   tab === 'timeline' && !isLive && !runs.some((run) => levelOf(run) || run.model.overview)
 
@@ -177,7 +200,7 @@ function arrange(
     Math.max(0, ...views.map(({ own }) => own.to - own.from)) || 1e6,
   )
   const placed = views.map(
-    ({ model: whole, title, own, isWire, moment, isReadOnly, isPaged }, i) => {
+    ({ model: whole, title, own, isWire, moment: full, isReadOnly, isPaged }, i) => {
       // A run with an instant of its own is aligned at the start of its step.
       const offset = !covering && (isReadOnly || isPaged) ? own.from - start : 0
       const work = { from: start + offset, to: start + offset + duration }
@@ -187,7 +210,12 @@ function arrange(
           ? rangeBetween(axis, first.place(timeRange.from), first.place(timeRange.to))
           : timeRange && shifted(timeRange, offset)
       // What follows the step gets no rows.
-      const known = { from: (chosen ?? work).from, to: Math.min((chosen ?? work).to, moment.time) }
+      const known = { from: (chosen ?? work).from, to: Math.min((chosen ?? work).to, full.time) }
+      // An elastic axis is made from the messages, so they are chosen first.
+      const moment =
+        isElastic && whole.overview
+          ? { ...full, model: atScale(whole, known, scaleOf(LINEAR, known, 0, width)) }
+          : full
       const outer = { from: Math.min(known.from, own.from), to: Math.max(known.to, own.to) }
       const top = (title ? TITLE : 0) + AXIS_HEIGHT
       const view = {

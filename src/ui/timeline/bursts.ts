@@ -1,10 +1,11 @@
 /** Groups the arrows that share a label, and words that label. */
 import type { Item } from '../../analysis/lesson/model.ts'
-import type { Axis } from '../../analysis/timeline/axis.ts'
+import { isInBuild } from '../../analysis/timeline/detail.ts'
+import { groupBy } from '../../base/group-by.ts'
 import type { Moment } from '../picture/moment.ts'
 import type { Arrow } from './arrows.ts'
 import { isLost, sendersOf } from './lost-labels.ts'
-import { formsOf, type Label } from './plot.ts'
+import { formsOf, type Label, type Plot } from './plot.ts'
 
 /** With more, arrows are thin and few of them have labels. */
 export const FEW_ARROWS = 40
@@ -21,7 +22,19 @@ export interface TiedArrow extends Arrow {
 }
 
 /** `READ main.c` is a `READ`. */
-const kindName = ({ train, label }: Item): string => train ?? label.replace(/ [^A-Z].*/, '')
+export const kindName = ({ train, label }: Item): string => train ?? label.replace(/ [^A-Z].*/, '')
+
+/** Whether a message belongs to a typed command, and not to the many programs of a build. */
+export const isUsersOwn = ({ model }: Moment, { item }: Arrow): boolean =>
+  !!model.overview && !isInBuild(model, item)
+
+/** The most messages that have the same receivers: a PREPARE for each of three servers is one attempt. */
+const attemptsIn = (burst: readonly TiedArrow[]): number =>
+  Math.max(
+    ...[...groupBy(burst, ({ item }) => item.arrivals.map(({ to }) => to.id).join()).values()].map(
+      ({ length }) => length,
+    ),
+  )
 
 const shareAnEnd = ({ item: a }: TiedArrow, { item: b }: TiedArrow): boolean =>
   a.node === b.node || a.arrivals.some(({ to }) => b.arrivals.some((each) => each.to === to))
@@ -64,7 +77,7 @@ function withRepeats(item: Item, repeats: readonly Item[]): string[] {
 
 /** It counts the messages that are sent before `prefix`. */
 export function labelOf(
-  axis: Axis,
+  { axis, moment }: Plot,
   all: readonly TiedArrow[],
   namesSenders: boolean,
   prefix: number,
@@ -80,13 +93,20 @@ export function labelOf(
   // Above six attempts to reach P2, a “COMMIT × 2” that goes to P1 and P3 would seem to be two attempts to reach P1.
   const isAmbiguous =
     !!axis.repeats?.size && burst.some((each) => each.item.arrivals[0]?.to !== item.arrivals[0]?.to)
-  const label = isCounted && !isAmbiguous ? `${name} × ${burst.length}` : name
+  const isOwn = isUsersOwn(moment, burst[0] as TiedArrow)
+  const count = isOwn ? attemptsIn(burst) : burst.length
+  const times = isCounted && !isAmbiguous && count > 1 ? ` × ${count}` : ''
+  const label = name + times
   // Beside the sign that stops several senders, there may be no room for their names.
   const bare = namesSenders && burst.length > 1 && !isCounted && burst.every(isLost) ? [label] : []
   const forms = repeats.length > 0 ? withRepeats(item, repeats) : formsOf({ label })
   return {
     label: sender + label,
-    forms: [...forms.map((form) => sender + form), ...bare],
+    forms: [
+      ...forms.map((form) => sender + form),
+      ...bare,
+      ...(isOwn ? [kindName(item) + times] : []),
+    ],
     tone: item.tone,
     matches: [...new Set(burst.flatMap(({ matches }) => matches))],
   }

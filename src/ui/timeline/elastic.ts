@@ -12,6 +12,7 @@ import { NS_PER_MS } from '../../base/time-units.ts'
 import type { Moment } from '../picture/moment.ts'
 import { LONG } from '../picture/sequence/timing.ts'
 import { textWidth } from '../picture/text.ts'
+import { kindName } from './bursts.ts'
 import { formsOf, type Label } from './plot.ts'
 import { LIKENESSES, repeatsAmong } from './repeats.ts'
 import { MOST_MESSAGES, type Row } from './rows.ts'
@@ -59,7 +60,7 @@ const timeOf = ({ moment, range }: ElasticRun, record: number): number =>
  * A mark asks for half of its label’s width, up to the next mark of its lane.
  */
 function demandsOfEvents(run: ElasticRun, items: readonly Item[]): Demand[] {
-  return items.map((item, i) => {
+  return items.flatMap((item, i): Demand | Demand[] => {
     const from = timeOf(run, item.at)
     if (item.type === 'mark') {
       const next = items
@@ -69,8 +70,28 @@ function demandsOfEvents(run: ElasticRun, items: readonly Item[]): Demand[] {
     }
     const isNamed = items.slice(Math.max(0, i - ROUND), i).some(({ label }) => label === item.label)
     const to = timeOf(run, Math.max(item.at, ...item.arrivals.map(({ at }) => at)))
-    return { from, to, width: Math.max(WIDTHS.arrow, isNamed ? 0 : roomFor(item)), isBusy: true }
+    const flight = { from, to, width: WIDTHS.arrow, isBusy: true }
+    if (isNamed) return flight
+    if (!run.moment.model.overview)
+      return { ...flight, width: Math.max(flight.width, roomFor(item)) }
+    const width = roomFor({ label: kindName(item), tone: item.tone })
+    return [flight, { from: clearSince(run, item, items), to: from, width }]
   })
+}
+
+/**
+ * A session's rows are close, so a label would hide its arrow, and has its room before the arrow instead. That room begins after the
+ * sender's last message, or the last one that it has received.
+ */
+function clearSince(run: ElasticRun, { at, node }: Item, items: readonly Item[]): number {
+  const records = items
+    .filter((each) => each.node === node || each.arrivals.some(({ to }) => to === node))
+    .flatMap((each) => [each, ...each.arrivals])
+    .filter((each) => timeOf(run, each.at) < timeOf(run, at))
+  return Math.max(
+    Math.min(run.range.from, timeOf(run, at)),
+    ...records.map((each) => timeOf(run, each.at)),
+  )
 }
 
 /**
@@ -213,7 +234,8 @@ function spread(run: ElasticRun, chartWidth: number): Axis | undefined {
   const gaps = events.slice(1).map((to, i) => ({ from: events[i] as number, to }))
   const isLong = (gap: TimeRange): boolean =>
     gap.from >= range.from && lengthOf(gap) > LONG.transits * transit
-  const folds = waitsAmong(gaps.filter(isLong), demands, chartWidth)
+  // A session waits for a disk or a user between any two rounds, and naming those waits would take a third of the width.
+  const folds = moment.model.overview ? [] : waitsAmong(gaps.filter(isLong), demands, chartWidth)
   const all = [
     ...demands,
     ...gaps.map((gap) => ({ ...gap, width: WIDTHS.gap * Math.min(1, lengthOf(gap) / transit) })),

@@ -4,6 +4,7 @@ import { withSubject } from '../../analysis/lesson/subject.ts'
 import {
   buildFrame,
   frameAt,
+  framesWithRoom,
   growingFrame,
   isBuildAt,
   rangeOfTopic,
@@ -25,6 +26,8 @@ export interface Framing {
   readonly timeRange: ChosenRange | null
   /** The user is typing commands, so the axis must not come from the future. */
   readonly isLive?: boolean
+  /** A session's commands are shown together in this width, on an elastic axis. Absent if the axis is to scale. */
+  readonly sharedWidth?: number | undefined
 }
 
 /** A run at the end of its step or command. It is the same wherever the cursor is within that. */
@@ -39,7 +42,7 @@ export interface FramedRun extends PictureRun {
   readonly waits?: readonly TimeRange[]
 }
 
-export function framed(run: PictureRun, { timeRange, isLive }: Framing): FramedRun {
+export function framed(run: PictureRun, { timeRange, isLive, sharedWidth }: Framing): FramedRun {
   const { model, step, title, cursor, isReadOnly = false } = run
   const level = levelOf(run)
   if (level) {
@@ -60,9 +63,10 @@ export function framed(run: PictureRun, { timeRange, isLive }: Framing): FramedR
     return { model, title, isReadOnly, cursor: to, step: { ...step, to } }
   }
   const topic = step?.show?.topic
-  const whole = topic ? rangeOfTopic(model, topic) : frameAt(model, cursor.time)
+  const together = sharedWidth ? framesWithRoom(model, cursor.time, sharedWidth) : undefined
+  const whole = topic ? rangeOfTopic(model, topic) : (together ?? frameAt(model, cursor.time))
   const liveFrame = isBuildAt(model, cursor.time) ? buildFrame : growingFrame
-  const ofSession = isLive && !topic ? liveFrame(whole, cursor.time) : undefined
+  const ofSession = isLive && !topic && !together ? liveFrame(whole, cursor.time) : undefined
   // With other users, no frame depends on when a command ends.
   const growing = model.setup.otherUsers && !topic ? whole : ofSession
   const frame = growing ?? whole

@@ -22,10 +22,19 @@ import {
 } from '../picture/sketch.ts'
 import { TONES } from '../picture/tones.ts'
 import { addTarget, areTight, arrowsOf, drawArrows, drawLines } from './arrows.ts'
-import { BURST_GAP, burstsOf, FEW_ARROWS, labelOf, type TiedArrow } from './bursts.ts'
+import { BURST_GAP, burstsOf, FEW_ARROWS, isUsersOwn, labelOf, type TiedArrow } from './bursts.ts'
 import { hasBegun, type Now } from './layers.ts'
 import { isLost, placesAtFailure, withDistinctSigns } from './lost-labels.ts'
-import { costOf, findPlace, HEAD_COST, LABEL_HEIGHT, type Plot, writeLabel } from './plot.ts'
+import {
+  costOf,
+  findPlace,
+  formsOf,
+  HEAD_COST,
+  LABEL_HEIGHT,
+  type Label,
+  type Plot,
+  writeLabel,
+} from './plot.ts'
 import { raysOf } from './rays.ts'
 import { repeatsOfEach } from './repeats.ts'
 import type { Row } from './rows.ts'
@@ -39,6 +48,8 @@ const MOST_FAILURES = 8
 const CROWDED_LABELS = 8
 /** A label within this distance of an arrow is seen to belong to it, as YES does beside the only vote. */
 const NEAR = 16
+/** With less width for each, a session's labels leave out their arguments, so that the first ones do not crowd out the rest. */
+const LONG_LABEL = 70
 /** Magnified this many times, the retransmissions of a wait are far enough apart to be drawn in full. */
 const CLOSE_UP = 3
 
@@ -185,6 +196,44 @@ function isOnAnotherArrow(
   )
 }
 
+/**
+ * A typed command's label stands just before its first arrow, where the axis has left room. It would rather be short than
+ * hide an arrow: among close arrows, “READ savings: absent” becomes “READ”.
+ */
+function placeOfTyped(
+  plot: Plot,
+  look: Label,
+  burst: readonly TiedArrow[],
+  anchors: readonly Point[],
+  others: (width: number) => Point[],
+  isOwn: (box: Box) => boolean,
+  isBrief: boolean,
+): Box | undefined {
+  const rays = burst.flatMap((arrow) => arrow.rays)
+  const startAt = (y: number): number =>
+    Math.min(
+      ...rays
+        .filter(({ line }) => crosses(line, y))
+        .map(({ line: [from, to] }) => along(from, to, (y - from[1]) / (to[1] - from[1]))[0]),
+    )
+  const sender = rays[0]?.line[0][1] ?? 0
+  const before = [...new Set(anchors.map(([, y]) => y))]
+    .filter((y) => startAt(y) < Infinity)
+    .sort((a, b) => Math.abs(a - sender) - Math.abs(b - sender))
+  const places = (width: number): Point[] => [
+    ...(burst.some(isLost) ? others(width) : []),
+    ...before.map((y): Point => [startAt(y) - width / 2 - 6, y]),
+    ...others(width),
+  ]
+  const isClear = (box: Box): boolean => isOwn(box) && costOf(plot, box, []) === 0
+  const shortest = { ...look, forms: formsOf(look).toSorted((a, b) => a.length - b.length) }
+  const tips = rays.map(({ tip }) => tip)
+  return (
+    findPlace(plot, isBrief ? shortest : look, places, tips, isClear) ??
+    findPlace(plot, shortest, places, tips, isOwn)
+  )
+}
+
 /** Places a label on its arrow, or beside the bundle that the arrow is in, with a leader line to it. */
 function labelBurst(
   plot: Plot,
@@ -194,38 +243,41 @@ function labelBurst(
   leaders: Box[],
   isInOrder: (box: Box) => boolean,
   arrows: readonly TiedArrow[],
+  isBrief: boolean,
 ): Box | undefined {
   if (burst[0]?.item.isUnlabelled) return undefined
   const isTightSession = !!plot.moment.model.overview && areTight(rows)
   const areLost = isTightSession && burst.every(isLost)
-  const look = labelOf(plot.axis, burst, areLost, plot.moment.prefix)
+  const look = labelOf(plot, burst, areLost, plot.moment.prefix)
   const isStopped = areLost && burst.some(({ rays }) => rays.every(({ lost }) => lost))
   const anchors = isStopped ? [] : anchorsOf(burst, rows)
   const places = placesFor(plot, burst, anchors, leaders)
   const tips = burst.flatMap(({ rays }) => rays.map(({ tip }) => tip))
   const isSubject = burst.some((arrow) => arrow.isSubject)
-  // Out of order, DECISION? could be taken for the name of the answer. Only a level's messages need a name even so.
-  const needsName = !!plot.moment.show.inside
+  // Out of order, DECISION? could be taken for the name of the answer. Only the messages of a level or a session need a name even so.
+  const isTyped = burst.some((each) => isUsersOwn(plot.moment, each))
+  const needsName = !!plot.moment.show.inside || isTyped
   const isOwn = (box: Box): boolean => !isOnAnotherArrow(box, burst, arrows)
   const isBest = (box: Box): boolean => isInOrder(box) && isOwn(box)
   const first =
+    (isTyped ? placeOfTyped(plot, look, burst, anchors, places, isOwn, isBrief) : undefined) ??
     findPlace(plot, look, places, tips, isBest) ??
     (needsName ? findPlace(plot, look, places, tips, isOwn) : undefined)
   const misleads = isTightSession && !!first && isOnOtherWorkstation(plot, first, burst, rows)
   const box = misleads
-    ? findPlace(plot, labelOf(plot.axis, burst, true, plot.moment.prefix), places, tips, isBest)
+    ? findPlace(plot, labelOf(plot, burst, true, plot.moment.prefix), places, tips, isBest)
     : first
   // Among tight rows, a label would hide the whole of a short arrow, such as the QUERY from A to M1.
   const hidesArrows =
     box && burst.length === 1 && areTight(rows) && costOf(plot, box, tips) >= HEAD_COST
-  if (!box || (hidesArrows && !isSubject)) return undefined
+  if (!box || (hidesArrows && !isSubject && !isTyped)) return undefined
   const flight = { at: burst[0]?.at ?? 0, end: Math.max(...burst.map(({ end }) => end)) }
   const placeAt = labelPlace(plot, burst, box, [...placed])
   placed.push(placeAt)
   const end = Math.max(flight.end, burst[0]?.repeats.at(-1)?.at ?? 0)
   plot.layers.during({ ...flight, end }, (sketch, now) => {
     const place = placeAt(now)
-    if (place) writeLabel(sketch, place, labelOf(plot.axis, burst, areLost || misleads, now.prefix))
+    if (place) writeLabel(sketch, place, labelOf(plot, burst, areLost || misleads, now.prefix))
   })
   const [middle, level] = centreOf(box)
   const [[x, y] = [middle, level]] = anchors
@@ -233,7 +285,8 @@ function labelBurst(
     .sort((a, b) => Math.abs(a[0] - middle) - Math.abs(b[0] - middle))
   const edge = clamp(x, box.x, box.x + box.width)
   const isBeside =
-    Math.abs(edge - x) < NEAR / 2 && bundleAt(plot, [middle, y], box.width / 2 + NEAR).length < 2
+    Math.abs(edge - x) < NEAR / 2 &&
+    (isTyped || bundleAt(plot, [middle, y], box.width / 2 + NEAR).length < 2)
   if (edge === x || isBeside) return box
   // Two leader lines that pass each other make their labels, such as COMMIT and ACK, look swapped.
   leaders.push(leaderBox([x, y], edge))
@@ -312,8 +365,9 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
   const isTight = areTight(rows)
   // A level is about its messages, and has the room to name them.
   const areMany = arrows.length > FEW_ARROWS && !moment.show.inside
-  const most =
-    isCrowded || (isTight && !plot.axis.isElastic) || areMany ? CROWDED_LABELS : MOST_LABELS
+  // An elastic axis makes room for its messages, and a session has only those that have room.
+  const haveRoom = !isTight || axis.isElastic || !!moment.model.overview
+  const most = isCrowded || !haveRoom || areMany ? CROWDED_LABELS : MOST_LABELS
   if (!isCrowded) plot.arrows.push(...rays.map(({ line, tip }) => [line[0], tip] as const))
   else
     for (const [tone, alike] of groupBy(arrows, ({ item }) => item.tone))
@@ -342,6 +396,7 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
     const written: [sent: number, Box][] = []
     const placed: LabelPlace[] = []
     const leaders: Box[] = []
+    const isBrief = bursts.length * LONG_LABEL > plot.right - plot.left
     // A message that the step names or the user has struck, such as a dropped SET, is labelled first.
     const rank = (burst: readonly TiedArrow[]): number =>
       burst.some(({ isSubject, at }) => isSubject || moment.show.history?.entries.includes(at))
@@ -355,7 +410,16 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
       const box =
         burst.some(({ isSubject }) => isSubject && i < MOST_LABELS) ||
         (i < most && (!isCrowded || burst.length > 1))
-          ? labelBurst(plot, burst, rows, placed, leaders, keepsOrder(sent, written), arrows)
+          ? labelBurst(
+              plot,
+              burst,
+              rows,
+              placed,
+              leaders,
+              keepsOrder(sent, written),
+              arrows,
+              isBrief,
+            )
           : undefined
       if (box) written.push([sent, box])
       for (const [n, arrow] of burst.entries())

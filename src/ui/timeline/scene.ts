@@ -15,6 +15,7 @@ import {
   arrangeAll,
   isAboutDuration,
   isSession,
+  isSmallSession,
   type LaidOut,
   type Layout,
   mayBeElastic,
@@ -197,10 +198,18 @@ function layouts(): (
       runs.map((run) =>
         (layout.fitsRun ? fitted : paged)(framed(run, layout), layout, run.cursor.time),
       )
+    const framing = { ...settings, timeRange: chosen }
+    const isTogether = !settings.isToScale && isSmallSession(runs, framing, size.width)
     const isElastic =
-      mayBeElastic(runs, { ...settings, timeRange: chosen }) &&
-      !(settings.isToScale ?? runs.some(isAboutDuration))
-    const own: Layout = { ...settings, timeRange: null, fitsRun: !!chosen?.fitsRun, isElastic }
+      isTogether ||
+      (mayBeElastic(runs, framing) && !(settings.isToScale ?? runs.some(isAboutDuration)))
+    const own: Layout = {
+      ...settings,
+      timeRange: null,
+      fitsRun: !!chosen?.fitsRun,
+      isElastic,
+      sharedWidth: isTogether ? size.width : undefined,
+    }
     const next = chosen?.magnification ? unzoomed(frame(own), size, own) : NO_AXES
     changes += Number(next !== axes)
     axes = next

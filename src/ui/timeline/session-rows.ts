@@ -1,9 +1,9 @@
-/** The rows of a shell session. They depend on the machines, the height and whether the command uses the pool, so none moves during a command. */
+/** The rows of a shell session. They depend on the height and on the machines that take part, so none moves during a command. */
 
 import type { LessonNode } from '../../analysis/lesson/model.ts'
-import { hasAllUsers, hasOwners, isOwnerTone } from '../../analysis/lesson/owners.ts'
+import { hasAllUsers, hasOwners } from '../../analysis/lesson/owners.ts'
 import { USERS_DETAIL_NS } from '../../analysis/timeline/detail.ts'
-import { frameAt } from '../../analysis/timeline/frames.ts'
+import { frameAt, hasBuild } from '../../analysis/timeline/frames.ts'
 import { runTracks } from '../../analysis/timeline/run-tracks.ts'
 import {
   jobTrack,
@@ -61,11 +61,15 @@ const HEIGHTS: HeightsByKind = {
   remote: { own: THIN, shared: THIN },
   other: { own: THIN, shared: THIN },
 }
-/** An idle pool has one thin row, and leaves its room to the file servers. */
-const WITH_IDLE_POOL: HeightsByKind = {
-  ...HEIGHTS,
-  pool: { own: THIN, shared: THIN },
-  'file-server': { ...HEIGHTS['file-server'], own: [THIN[0], 30] },
+/** Outside a build, messages are the subject, so each machine that takes part leaves room for their labels. */
+const SPEAKER: Heights = [LEVEL + 1, 48]
+const SPEAKERS_BAR = 18
+const WITH_SPEAKERS: HeightsByKind = {
+  workstation: { ...HEIGHTS.workstation, own: SPEAKER },
+  pool: { own: SPEAKER, shared: [2 * LEVEL, 4 * LEVEL] },
+  'file-server': { ...HEIGHTS['file-server'], own: SPEAKER },
+  remote: { own: SPEAKER, shared: THIN },
+  other: { own: SPEAKER, shared: THIN },
 }
 /** A processor that several workstations share needs only one level. */
 const WITH_OWNERS: HeightsByKind = {
@@ -98,20 +102,30 @@ const commandRange = ({ whole, outer }: View): TimeRange => ({
   to: Math.max(outer.to, frameAt(whole, outer.from).to),
 })
 
-/** A crash is no work. */
 function heightsIn(view: View): HeightsByKind {
   const { whole } = view
   if (hasAllUsers(whole)) return WITH_OTHER_USERS
-  const range = commandRange(view)
-  const pool = nodesOfModel(whole).filter((node) => kindOf(whole, node) === 'pool')
-  const hasProgram = pool.some((node) => {
-    const { spans, lookOf } = programTrack(whole, node)
-    return spansIn(whole.trace, spans, range, NONE).some((span) =>
-      isOwnerTone(lookOf(span, 0).tone),
-    )
-  })
-  if (!hasProgram && pool.length > 0) return WITH_IDLE_POOL
+  if (!hasBuild(whole, commandRange(view))) return WITH_SPEAKERS
   return hasOwners(whole) ? WITH_OWNERS : HEIGHTS
+}
+
+/** The machines that have no arrow, bar or mark during the command. Before the first command, all wait for their part. */
+function idleIn(view: View): Set<LessonNode> {
+  const { whole, moment } = view
+  const items = [whole.overview ?? whole.unfolded, moment.model.unfolded].flatMap((each) =>
+    spansIn(whole.trace, each, commandRange(view), NONE),
+  )
+  const active = new Set(
+    items.flatMap(({ node, via = [], arrivals }) => [
+      node,
+      ...via,
+      ...arrivals.map(({ to }) => to),
+    ]),
+  )
+  const nodes = nodesOfModel(whole)
+  return new Set(
+    nodes.some((node) => active.has(node)) ? nodes.filter((node) => !active.has(node)) : [],
+  )
 }
 
 function trackRow(
@@ -218,17 +232,61 @@ function sharedRow(
   return { heights, fill }
 }
 
-function plan(view: View, heights: HeightsByKind, sharing: readonly MachineKind[]): Planned[] {
+function rowsOfKinds(
+  view: View,
+  heights: HeightsByKind,
+  sharing: readonly MachineKind[],
+  nodes: readonly LessonNode[],
+): Planned[] {
   const { whole, unfolded } = view
-  const nodes = inAuthorsOrder(view, nodesOfModel(whole))
-  const machines = [...groupBy(nodes, (node) => kindOf(whole, node))].flatMap(([kind, members]) => {
+  return [...groupBy(nodes, (node) => kindOf(whole, node))].flatMap(([kind, members]) => {
     const { own, shared } = heights[kind]
     const isOpen = unfolded.some((id) => id === EVERYTHING || members.some((it) => it.name === id))
     return sharing.includes(kind) && !isOpen && shared[0] <= (members.length - 1) * own[0]
       ? sharedRow(view, kind, members, shared)
       : members.map((node) => ownRow(view, heights, node, members.length))
   })
-  return [...groupRows(view), ...machines, transactionRow(view), ...networkRows(view)]
+}
+
+/**
+ * As on the stage, the pool follows the first workstation and the file servers the others, so two conversations do not cross.
+ * Idle machines share a thin row. Only a workstation keeps its own, because the user acts there.
+ */
+function rowsOfSpeakers(
+  view: View,
+  sharing: readonly MachineKind[],
+  nodes: readonly LessonNode[],
+): Planned[] {
+  const idle = idleIn(view)
+  const isOf = (kind: MachineKind) => (node: LessonNode) => kindOf(view.whole, node) === kind
+  const isOpen = ({ name }: LessonNode): boolean =>
+    view.unfolded.some((id) => id === EVERYTHING || id === name)
+  const workstations = nodes.filter(isOf('workstation'))
+  const rest = nodes.filter((node) => !workstations.includes(node))
+  const others = rest.filter((node) => idle.has(node) && !isOpen(node))
+  const shown = rest.filter((node) => !others.includes(node))
+  const rowsFor = (some: readonly LessonNode[]): Planned[] =>
+    rowsOfKinds(view, WITH_SPEAKERS, sharing, some)
+  const [first, ...later] = workstations.map((node) => ({
+    ...ownRow(view, WITH_SPEAKERS, node, 1),
+    ...(idle.has(node) && { heights: THIN }),
+  }))
+  return [
+    ...(first ? [first] : []),
+    ...rowsFor(shown.filter(isOf('pool'))),
+    ...later,
+    ...rowsFor(shown.filter((node) => !isOf('pool')(node))),
+    ...(others.length > 0 ? [sharedRow(view, 'other', others, THIN)] : []),
+  ]
+}
+
+function plan(view: View, heights: HeightsByKind, sharing: readonly MachineKind[]): Planned[] {
+  const nodes = inAuthorsOrder(view, nodesOfModel(view.whole))
+  const machines =
+    heights === WITH_SPEAKERS
+      ? rowsOfSpeakers(view, sharing, nodes)
+      : rowsOfKinds(view, heights, sharing, nodes)
+  return [jobRow(view), ...machines, transactionRow(view), ...networkRows(view)]
 }
 
 const total = (rows: readonly Planned[], which: 0 | 1): number =>
@@ -250,15 +308,13 @@ export function sessionRows(view: View, top: number, height: number): Row[] {
   const heights = heightsIn(view)
   const choices = SHARING.map((_, i) => SHARING.slice(0, i + 1))
   const sharing =
-    choices
-      .filter((kinds) => heights !== WITH_IDLE_POOL || kinds.includes('pool'))
-      .find(
-        // Idle processors must not take the second level of the tracks.
-        (kinds) =>
-          total(plan(folded, heights, kinds), 0) +
-            (kinds.includes('pool') || heights !== HEIGHTS ? 0 : 2 * LEVEL) <=
-          height,
-      ) ?? SHARING
+    choices.find(
+      // Idle processors must not take the second level of the tracks.
+      (kinds) =>
+        total(plan(folded, heights, kinds), 0) +
+          (kinds.includes('pool') || heights !== HEIGHTS ? 0 : 2 * LEVEL) <=
+        height,
+    ) ?? SHARING
   const usual = plan(folded, heights, sharing)
   const [least, good] = [total(usual, 0), total(usual, 1)]
   const share = clamp((height - least) / (good - least), 0, 1)
@@ -266,7 +322,8 @@ export function sessionRows(view: View, top: number, height: number): Row[] {
   let y = top
   const place = (row: Unplaced, own = fixedHeight(row)): Row => {
     const levels = row.stack?.levels ?? 0
-    const bar = clamp(own / Math.max(1, levels) - 2, 1, THICKEST_BAR)
+    const isSpeaker = heights === WITH_SPEAKERS && row.type === 'lane'
+    const bar = clamp(own / Math.max(1, levels) - 2, 1, isSpeaker ? SPEAKERS_BAR : THICKEST_BAR)
     y += own
     return { ...row, bar, y: y - own / 2, height: own, edge: (levels * (bar + 2)) / 2 }
   }

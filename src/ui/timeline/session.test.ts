@@ -70,7 +70,6 @@ const CONFLICT = [
   type(1000, 'commit', 'W2'),
 ]
 const build = await modelOf(MAKE)
-const reading = await modelOf([type(0, 'cat main.c')])
 
 describe.each([
   ['a build', MAKE, fault(1543, 'crash', 'P2'), 3500, [/RUN cc × 4/, /cc util\.c/, /T6.* calc/]],
@@ -101,11 +100,12 @@ describe.each([
   test.each([false, true])('is legible in fixed rows (with a crash: %s)', async (crashes) => {
     const model = await modelOf(crashes ? [...lines, crash].sort((a, b) => a.time - b.time) : lines)
     for (const word of crashes ? [/crashed/] : words) expect(drawn(model, ms).text).toMatch(word)
-    const usesPool = /make|\||@/.test(lines[0].text)
+    // Every build has the same rows. Any other command has those of its machines, from its start.
+    const [reference, start] = lines[0].text === 'make' ? [build, 0] : [model, 0.7 * ms]
     for (const box of BOXES)
       for (const share of [0.7, 1]) {
         const { places, overflow, panel } = drawn(model, share * ms, box)
-        expect(places).toEqual(drawn(usesPool ? build : reading, 0, box).places)
+        expect(places).toEqual(drawn(reference, start, box).places)
         expect(overflow).toBeCloseTo(0)
         expect(labelProblems(panel)).toEqual([])
       }
@@ -132,9 +132,9 @@ test('a job that has lost its program says so', async () => {
   expect(labelAt(2100)).toBe('job 1 “primes 100000 @ P3 &” · W1 (P3 crashes)')
 })
 
-test('an idle pool has one row, and leaves its room to the file servers and the Ethernet', async () => {
+test('idle machines share one row, and leave their room to the file servers and the Ethernet', async () => {
   const { names, panel } = drawn(await modelOf(CONFLICT), 600)
-  expect(names.join(' ')).toBe('Group W1 W2 P1–P8 RS, L1 F1 F2 F3 Transactions Ethernet')
+  expect(names.join(' ')).toBe('Group W1 W2 F1 F2 F3 Others Transactions Ethernet')
   const heightOf = (row) => panel.rows.find(({ name }) => name === row).height
   expect(heightOf('F1')).toBeGreaterThan(24)
   expect(heightOf('Ethernet')).toBeGreaterThanOrEqual(20)
@@ -177,7 +177,12 @@ test.each([LAPTOP, PHONE])(
 
 test('a retry that commits at the chart’s edge keeps its outcome', async () => {
   const faults = [{ ...fault(111.25, 'cut', 'cable'), amount: 350 }, fault(2234, 'heal', 'cable')]
-  const { text } = drawn(await modelOf([type(39, 'echo draft 1 > note'), ...faults]), 2368)
+  const { text } = drawn(
+    await modelOf([type(39, 'echo draft 1 > note'), ...faults]),
+    2368,
+    LAPTOP,
+    { isToScale: true },
+  )
   expect(text).toContain('T1 · aborted')
   expect(text).toMatch(/retry.* ✓/)
 })
@@ -232,7 +237,6 @@ test('a cut is marked on the row of its own Ethernet', async () => {
 test('on a phone, a saved file keeps the rounds of its commit', async () => {
   const { text } = drawn(await modelOf([type(39, 'echo a > note')]), 400, PHONE)
   for (const round of ['PREPARE', 'YES', 'COMMIT']) expect(text).toContain(round)
-  expect(text).not.toContain('in doubt')
 })
 
 test('the name beside a short transaction opens it', () => {

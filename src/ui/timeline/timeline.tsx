@@ -16,7 +16,7 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { isClocked } from '../store/modes/mode.ts'
 import { drawnTimeline, followCursor, moveTimeline } from '../store/pictures/timeline-zoom.ts'
 import { lastTime } from '../store/runs/on-screen.ts'
-import { isSession, mayBeElastic, type Settings } from './arrange.ts'
+import { isSession, isSmallSession, mayBeElastic, type Settings } from './arrange.ts'
 import { pageSettings, withAuthorsRows } from './authored-runs.ts'
 import { levelOf } from './level-view.ts'
 import { Overview } from './overview.tsx'
@@ -90,7 +90,8 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
     if (scene) drawnTimeline.set(store, { ...scene, cursor: time, end, isOver })
     return () => void drawnTimeline.delete(store)
   })
-  const canSwitch = isSandbox || mayBeElastic(runs, settings)
+  const canSwitch =
+    isSandbox || mayBeElastic(runs, settings) || isSmallSession(runs, settings, size.width)
   const drawnAxis = canSwitch && scene ? (scene.axis.isElastic ? 'events' : 'time') : null
   useLayoutEffect(() => store.setState({ drawnAxis }), [store, drawnAxis])
   useFollowing(time, isSandbox, levelOf(runs[0])?.name ?? (hidesFuture ? 'sandbox' : 'steps'))

@@ -134,7 +134,7 @@ test('the row of a job names its members, and has no sign to be looked up', () =
   expect(texts.join()).not.toContain('①')
 })
 
-test('a build opens on Activity, and other commands on Messages', () => {
+test('a build opens on Activity, and other commands on the Diagram', () => {
   expect([build, conflict].map(({ sections }) => sections[0].figure)).toEqual([
     'activity',
     'sequence',
