@@ -281,12 +281,19 @@ function rowsOfSpeakers(
 }
 
 function plan(view: View, heights: HeightsByKind, sharing: readonly MachineKind[]): Planned[] {
-  const nodes = inAuthorsOrder(view, nodesOfModel(view.whole))
-  const machines =
-    heights === WITH_SPEAKERS
-      ? rowsOfSpeakers(view, sharing, nodes)
-      : rowsOfKinds(view, heights, sharing, nodes)
-  return [jobRow(view), ...machines, transactionRow(view), ...networkRows(view)]
+  const { whole } = view
+  const nodes = inAuthorsOrder(view, nodesOfModel(whole))
+  const [jobs, transactions] = [jobRow(view), transactionRow(view)]
+  if (heights !== WITH_SPEAKERS)
+    return [jobs, ...rowsOfKinds(view, heights, sharing, nodes), transactions, ...networkRows(view)]
+  const ifUsed = (row: Planned, { spans }: Track): Planned[] =>
+    spansIn(whole.trace, spans, commandRange(view), 1).length > 0 ? [row] : []
+  return [
+    ...ifUsed(jobs, jobTrack(whole)),
+    ...rowsOfSpeakers(view, sharing, nodes),
+    ...ifUsed(transactions, runTracks(whole).transactions),
+    ...networkRows(view),
+  ]
 }
 
 const total = (rows: readonly Planned[], which: 0 | 1): number =>

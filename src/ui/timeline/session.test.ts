@@ -134,7 +134,7 @@ test('a job that has lost its program says so', async () => {
 
 test('idle machines share one row, and leave their room to the file servers and the Ethernet', async () => {
   const { names, panel } = drawn(await modelOf(CONFLICT), 600)
-  expect(names.join(' ')).toBe('Group W1 W2 F1 F2 F3 Others Transactions Ethernet')
+  expect(names.join(' ')).toBe('W1 W2 F1 F2 F3 Others Transactions Ethernet')
   const heightOf = (row) => panel.rows.find(({ name }) => name === row).height
   expect(heightOf('F1')).toBeGreaterThan(24)
   expect(heightOf('Ethernet')).toBeGreaterThanOrEqual(20)
