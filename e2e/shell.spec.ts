@@ -1,3 +1,4 @@
+import { signLink } from '../src/share/signed.ts'
 import { choose } from './menu.ts'
 import { expect, test } from './page.ts'
 import { openSandbox } from './pointing.ts'
@@ -19,7 +20,10 @@ test('a build plays as packets, a group and votes, and survives a typed crash', 
   app,
   page,
 }) => {
-  await openSandbox(app, 'whole-system')
+  // The Sandbox offers the Diagram only if a link opens it.
+  await app.openLink(
+    signLink('p.whole-system@2~fanOut=parallel!do=0ns:type:W1:!t=39000000').slice(1),
+  )
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   // Pauses on the frame that shows the votes, however slow this computer is.
   await page.evaluate(() => {
@@ -37,7 +41,10 @@ test('a build plays as packets, a group and votes, and survives a typed crash', 
     }
     watch()
   })
-  await page.getByRole('button', { name: 'Diagram' }).click()
+  await expect(page.getByRole('button', { name: 'Diagram' })).toHaveAttribute(
+    'aria-pressed',
+    'true',
+  )
   await type(app, 'make')
   await page.waitForFunction(() => window.seen.hasVotes)
   expect(await page.evaluate(() => window.seen.places.size)).toBeGreaterThan(3)

@@ -152,15 +152,16 @@ function jobRow(view: View): Planned {
   return trackRow(view, 'Group', track, levels > 1 ? [needed, Math.max(needed, JOBS[1])] : JOBS)
 }
 
-/** The row of the jobs stays away from a session that has only named groups. */
-function groupRows(view: View): Planned[] {
-  const named = namedGroupTracks(view.whole).map((track) => {
-    const { levels } = stackOf({ ...view, range: commandRange(view) }, track)
-    return trackRow(view, track.name, track, [Math.max(1, levels) * (LEVEL + 1), JOBS[1]])
-  })
-  const hasJobs = named.length === 0 || jobTrack(view.whole).spans.all.length > 0
-  return hasJobs ? [...named, jobRow(view)] : named
-}
+const isUsed = (view: View, { spans }: Track): boolean =>
+  spansIn(view.whole.trace, spans, commandRange(view), 1).length > 0
+
+const namedGroupRows = (view: View): Planned[] =>
+  namedGroupTracks(view.whole)
+    .filter((track) => isUsed(view, track))
+    .map((track) => {
+      const { levels } = stackOf({ ...view, range: commandRange(view) }, track)
+      return trackRow(view, track.name, track, [Math.max(1, levels) * (LEVEL + 1), JOBS[1]])
+    })
 
 function transactionRow(view: View): Planned {
   const { whole, range } = view
@@ -280,18 +281,18 @@ function rowsOfSpeakers(
   ]
 }
 
+/** A build keeps its tracks while they are empty, because they soon fill. */
 function plan(view: View, heights: HeightsByKind, sharing: readonly MachineKind[]): Planned[] {
   const { whole } = view
   const nodes = inAuthorsOrder(view, nodesOfModel(whole))
-  const [jobs, transactions] = [jobRow(view), transactionRow(view)]
-  if (heights !== WITH_SPEAKERS)
-    return [jobs, ...rowsOfKinds(view, heights, sharing, nodes), transactions, ...networkRows(view)]
-  const ifUsed = (row: Planned, { spans }: Track): Planned[] =>
-    spansIn(whole.trace, spans, commandRange(view), 1).length > 0 ? [row] : []
+  const isFixed = heights !== WITH_SPEAKERS
   return [
-    ...ifUsed(jobs, jobTrack(whole)),
-    ...rowsOfSpeakers(view, sharing, nodes),
-    ...ifUsed(transactions, runTracks(whole).transactions),
+    ...namedGroupRows(view),
+    ...(isFixed || isUsed(view, jobTrack(whole)) ? [jobRow(view)] : []),
+    ...(isFixed
+      ? rowsOfKinds(view, heights, sharing, nodes)
+      : rowsOfSpeakers(view, sharing, nodes)),
+    ...(isFixed || isUsed(view, runTracks(whole).transactions) ? [transactionRow(view)] : []),
     ...networkRows(view),
   ]
 }
