@@ -43,7 +43,7 @@ export function nameProblem(
 ): string | null {
   const lower = name.toLowerCase()
   const is = (word: string): boolean => word.toLowerCase() === lower
-  const quoted = quoteValue(name)
+  const quoted = `“${name.slice(0, 40)}”`
   if (!/^[a-z\d]+$/i.test(name))
     return `a name has only the letters A to Z and digits, unlike ${quoted}`
   if (name.length > NAME_LENGTH_MAX)
@@ -61,7 +61,7 @@ export function nameProblem(
   if (document.networks?.some((each) => is(each.name))) return `${quoted} is a network’s name`
   if (KEYWORDS.includes(lower)) return `${quoted} could be mistaken for a word of a command`
   const [owner] = [...others].find(([, taken]) => is(taken)) ?? []
-  return owner ? `${owner} is already called ${quoteValue(others.get(owner))}` : null
+  return owner ? `${owner} is already called “${others.get(owner)}”` : null
 }
 
 /** Validates the value, and puts it in the machines' order, so that one set of names is one value. */

@@ -34,6 +34,10 @@ export const NO_NAMES: Names = new Map()
 export const renameInIdentity = (identity: string, rename: Renaming): string =>
   identity.replace(/(?<=^|[,@])\w+(?=$|[.,@/#])/g, rename)
 
+/** For the name of a level, such as `message:W1.shell/send3`. */
+export const renameInLevel = (level: string, rename: Renaming): string =>
+  level.replace(/(?<=^(?:message|frame):).*/, (entity) => renameInIdentity(entity, rename))
+
 /** Whether a command's next word is a machine. */
 function expectsMachine([command, verb, group]: readonly string[]): boolean {
   if (command === 'group') return (verb === 'join' || verb === 'leave') && group !== undefined

@@ -32,6 +32,7 @@ import { FoldedInLesson, hasManyFields, Operations, RingTimer, Timers } from './
 import { showDetails } from './pick.ts'
 import { entityOf } from './pointing.ts'
 import { OwnOperations } from './process-operations.tsx'
+import { RenameAct } from './rename-act.tsx'
 import { RuleMenu } from './rule-menu.tsx'
 import { CommandForm, SessionActs } from './session-acts.tsx'
 import { machineOf, titleOf } from './subject.ts'
@@ -214,6 +215,7 @@ function Links({ menu, place, setExpanded }: LinksProps): ReactElement {
           {subject ? 'More faults…' : 'Network faults…'}
         </button>
       ) : null}
+      {subject ? <RenameAct key={subject.entity} entity={subject.entity} /> : null}
       {subject ? <LookInsideAct subject={subject} /> : null}
       {details ? (
         <button type="button" className="act" onClick={() => showDetails(store, details)}>
