@@ -10,7 +10,7 @@ import {
 } from 'react'
 import type { StoreApi } from 'zustand'
 import { isTyped } from '../../../trace/run-inputs.ts'
-import { INTERRUPT, lineProblem, TYPED_LINES_MAX } from '../../../trace/terminal.ts'
+import { INTERRUPT, lineProblem, TYPED_LINES_MAX, trimmedLine } from '../../../trace/terminal.ts'
 import { type TypedFault, typedFault } from '../../../trace/typed-faults.ts'
 import { characterOf } from '../../../ui/keyboard/key-character.ts'
 import type { AppState, RunView, Store } from '../../../ui/store/app-state.ts'
@@ -19,7 +19,7 @@ import { hasTyped } from '../../../ui/store/changes/faults.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { leaveTo } from '../../../ui/store/inside/entering.ts'
 import { experimentHere } from '../../../ui/store/modes/mode.ts'
-import { resumeSession } from '../../../ui/store/modes/shell.ts'
+import { resumeSession, shellHosts } from '../../../ui/store/modes/shell.ts'
 import {
   hasBackgroundJob,
   hasClock,
@@ -28,6 +28,7 @@ import {
 } from '../../../ui/store/playback/sandbox-clock.ts'
 import { openingCommand } from '../../../ui/store/story/opening-command.ts'
 import { complete, type TerminalState, terminalRecords } from '../analysis/screen.ts'
+import { useDrafts } from './drafts.ts'
 
 interface PromptProps {
   readonly run: RunView
@@ -51,6 +52,10 @@ const PAUSED = 'The clock is paused. Press Play.'
 
 const isInterrupt = (event: KeyboardEvent): boolean =>
   event.ctrlKey && !event.altKey && !event.shiftKey && characterOf(event) === 'c'
+
+/** With Shift or Command, these keys select text or move the caret. */
+const isRecall = ({ key, shiftKey, metaKey }: KeyboardEvent): boolean =>
+  (key === 'ArrowUp' || key === 'ArrowDown') && !shiftKey && !metaKey
 
 const hostNames = ({ setup }: RunView): string[] => setup.hosts.map(({ name }) => name)
 
@@ -88,10 +93,16 @@ function send(
 
 function useLineEditor({ run, host, state }: PromptProps): LineEditor {
   const store = useAppStore()
-  const [{ line, note }, show] = useState({ line: '', note: '' })
+  const draftKey = `${useApp((s) => s.document?.id)} ${shellHosts(run).indexOf(host)}`
+  const line = useDrafts((s) => s.lines[draftKey] ?? '')
+  const [note, setNote] = useState('')
   const recalled = useRef({ back: 0, draft: '' })
-  const edit = (text: string, remark = ''): void => show({ line: text, note: remark })
-  const submit = (lines: readonly string[], rest = ''): void => {
+  const edit = (text: string, remark = ''): void => {
+    useDrafts.setState(({ lines }) => ({ lines: { ...lines, [draftKey]: text } }))
+    setNote(remark)
+  }
+  const submit = (written: readonly string[], rest = ''): void => {
+    const lines = written.map(trimmedLine)
     const typed = store.getState().inputs?.interventions.filter(isTyped).length ?? 0
     const isFull = typed + lines.length > TYPED_LINES_MAX
     const faults = lines.map((text) => typedFault(text, host, hostNames(run)))
@@ -135,7 +146,7 @@ function useLineEditor({ run, host, state }: PromptProps): LineEditor {
       if (event.nativeEvent.isComposing || event.keyCode === INPUT_METHOD_KEY) return
       if (key === 'Enter' && line === '' && isSkippable(store.getState(), state)) skip(store, host)
       else if (key === 'Enter') submit([line])
-      else if (key === 'ArrowUp' || key === 'ArrowDown') recall(key === 'ArrowUp' ? 1 : -1)
+      else if (isRecall(event)) recall(key === 'ArrowUp' ? 1 : -1)
       else if (isInterrupt(event) && input.selectionStart === input.selectionEnd)
         submit([INTERRUPT])
       else if (key !== 'Tab' || event.shiftKey || line === '' || !completeWord()) return
@@ -143,7 +154,9 @@ function useLineEditor({ run, host, state }: PromptProps): LineEditor {
       event.stopPropagation()
     },
     onPaste(event) {
-      const lines = (line + event.clipboardData.getData('text')).split(/\r?\n/)
+      const { selectionStart, selectionEnd } = event.currentTarget
+      const [before, after] = [line.slice(0, selectionStart ?? 0), line.slice(selectionEnd ?? 0)]
+      const lines = (before + event.clipboardData.getData('text') + after).split(/\r?\n/)
       if (lines.length === 1) return
       event.preventDefault()
       submit(lines.slice(0, -1), lines.at(-1))

@@ -3,6 +3,7 @@
 import {
   type KeyboardEvent,
   type ReactElement,
+  type RefObject,
   useEffect,
   useLayoutEffect,
   useMemo,
@@ -19,7 +20,7 @@ import { levelHere } from '../../../ui/store/inside/level-here.ts'
 import { isOnPage } from '../../../ui/store/modes/mode.ts'
 import { shellHosts } from '../../../ui/store/modes/shell.ts'
 import { Announce, useOldLines } from '../../../ui/story/announce.tsx'
-import { type ScreenLine, terminalRecords, terminalState } from '../analysis/screen.ts'
+import { type ScreenLine, type TerminalState, terminalRecords, terminalState } from '../analysis/screen.ts'
 import { commandTopic } from '../analysis/work.ts'
 import { CaptionBar } from './caption-bar.tsx'
 import { Prompt } from './prompt.tsx'
@@ -150,6 +151,39 @@ interface ScreenProps {
   readonly readOnly: boolean
 }
 
+/** Scrolling by fractions of a pixel may stop just short of the end. */
+const END_MARGIN_PX = 4
+
+/** Follows the output and the window's size, unless the user has scrolled back to read. A line of their own brings the end back. */
+function useLastLinesInView({ history }: TerminalState): RefObject<HTMLDivElement | null> {
+  const screen = useRef<HTMLDivElement>(null)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each typed line ends the reading
+  useLayoutEffect(() => {
+    const element = screen.current
+    if (!element) return undefined
+    let [isReading, top] = [false, 0]
+    const follow = (): void => {
+      if (!isReading) element.scrollTop = element.scrollHeight
+      top = element.scrollTop
+    }
+    const onScroll = (): void => {
+      const { scrollTop, scrollHeight, clientHeight } = element
+      const isAtEnd = scrollHeight - scrollTop - clientHeight <= END_MARGIN_PX
+      isReading = !isAtEnd && (isReading || scrollTop < top)
+    }
+    const [size, content] = [new ResizeObserver(follow), new MutationObserver(follow)]
+    size.observe(element)
+    content.observe(element, { childList: true, subtree: true })
+    element.addEventListener('scroll', onScroll, { passive: true })
+    return () => {
+      size.disconnect()
+      content.disconnect()
+      element.removeEventListener('scroll', onScroll)
+    }
+  }, [history.length])
+  return screen
+}
+
 function Screen({ run, host, records, isCurrent, isSilent, readOnly }: ScreenProps): ReactElement {
   const store = useAppStore()
   const state = useMemo(() => terminalState(records, host), [records, host])
@@ -157,15 +191,7 @@ function Screen({ run, host, records, isCurrent, isSilent, readOnly }: ScreenPro
   const isOccupied = run.setup.otherUsers?.hosts.includes(host)
   const old = useOldLines(length, length, isSilent || isOccupied)
   const news = state.lines.slice(old).slice(-LINES_READ)
-  const screen = useRef<HTMLDivElement>(null)
-  useLayoutEffect(() => {
-    const element = screen.current
-    if (!element || state.lines.length === 0) return undefined
-    // The last lines stay in view when the window changes, too.
-    const observer = new ResizeObserver(() => element.scrollTo({ top: element.scrollHeight }))
-    observer.observe(element)
-    return () => observer.disconnect()
-  }, [state])
+  const screen = useLastLinesInView(state)
   const select = (command: number): void => {
     // A drag that has selected text also ends with a click.
     if (getSelection()?.type === 'Range') return
