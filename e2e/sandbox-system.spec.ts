@@ -185,3 +185,42 @@ test('Present keeps the machines’ size, and a phone has a whole Timeline or a 
   await expect(timeline).toBeHidden()
   expect(await app.findings()).toEqual([])
 })
+
+test('a pasted text becomes a list that the keyboard edits, and no other view loses what is typed', async ({
+  app,
+  page,
+}) => {
+  await openSandbox(app, 'whole-system')
+  await button(page, 'Edit as text').click()
+  const [text, prompt] = [page.getByLabel('Your actions as text'), page.getByLabel('Command on W1')]
+  const lines = '100 ms W1 seq 40\n400 ms W2 begin\n500 ms W2 abort\n'
+  await text.fill(`${lines}1 s W9 ls`)
+  await prompt.fill('cat no')
+  await app.place('Lesson').click()
+  await app.place('Sandbox').click()
+  await expect(prompt).toHaveValue('cat no')
+  await button(page, 'Apply').click()
+  await expect(app.story.getByRole('alert')).toContainText('Line 4: There is no terminal')
+  await page.keyboard.press('Delete')
+  await expect(text).toHaveValue(lines)
+  await page.keyboard.press('Control+Enter')
+
+  const rows = page.getByRole('table', { name: 'Your actions' }).getByRole('row')
+  await expect(rows).toContainText(['done', 'T1', 'aborted'])
+  for (const key of ['Tab', 'ArrowUp', 'Enter']) await page.keyboard.press(key)
+  await expect(rows.last()).toContainText('to come')
+  expect(await app.findings()).toEqual([])
+  await button(page, 'With the one above').press('Enter')
+  await expect(rows.nth(1)).toHaveText(/^100 ms.*begin.*T1$/)
+  await expect(button(page, 'With the one above')).toBeFocused()
+
+  // Output on W2 leaves W1 where its reader has scrolled.
+  const screen = terminal(page).locator('.terminal-screen')
+  await screen.hover()
+  await page.mouse.wheel(0, -5000)
+  await expect(screen).toHaveJSProperty('scrollTop', 0)
+  await page.getByLabel('Command on W2').fill('pwd')
+  await page.keyboard.press('Enter')
+  await expect(rows.last()).toContainText(/pwd.*done/)
+  await expect(screen).toHaveJSProperty('scrollTop', 0)
+})

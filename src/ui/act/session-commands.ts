@@ -34,6 +34,20 @@ export function withNewNumber({ inputs }: AppState, text: string): string {
   }
 }
 
+function notifyWhileRunning(store: StoreApi<Store>, host: string, line: string): void {
+  const notice = {
+    sentence: `${host} is still running “${line}”. Wait for it, or press Skip ahead or Stop.`,
+  }
+  store.getState().notify(notice)
+  const stop = store.subscribe((state) => {
+    const model = lessonModelOf(state.run)
+    const isRunning = model && occupyingLine(model, host, model.trace.prefix(state.cursor)) === line
+    if (state.notice === notice && isRunning) return
+    stop()
+    if (state.notice === notice) state.notify(null)
+  })
+}
+
 const programOf = (line = ''): string | undefined => line.split(' ')[0]
 
 /** Types on the first workstation that is free. A double click does not start the same work twice. */
@@ -56,10 +70,7 @@ export function runCommand(store: StoreApi<Store>, { text }: SessionCommand): vo
           ? 'Your workstation is down. Select it to restart it.'
           : 'Every workstation is down. Select one to restart it.',
       })
-    if (shell.line)
-      return state.notify({
-        sentence: `${shell.host} is still running “${shell.line}”. Wait for it, or press Skip ahead or Stop.`,
-      })
+    if (shell.line) return notifyWhileRunning(store, shell.host, shell.line)
     // The result must be in view, but the questions under Things to try stay.
     state.listSuggestions(state.listsSuggestions && state.mode.kind === 'shell')
     state.typeLine(shell.host, withNewNumber(state, text))

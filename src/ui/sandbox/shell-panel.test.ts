@@ -139,3 +139,24 @@ test('inside another user’s command, the terminal is that user’s', async () 
   await act(() => lookInside(store, levels.ofTopic(`command ${command}`)))
   expect(chosen()).toBe('W3')
 })
+
+test('inside a failed build, the column names the cause and not only make’s status', async () => {
+  const { store, state, act, column } = await session(
+    {},
+    typed(1, 'make'),
+    at(1.6, 'isolate', 'F2,F3'),
+  )
+  await act(() => lookInside(store, lessonModelOf(state().run).levels.ofTopic('command 2')))
+  await act((s) => s.toEnd())
+  expect(column()).toMatch(/The command fails: .*Error 75 \(no quorum\)\./)
+})
+
+test('the notice that a workstation is busy ends with its command', async () => {
+  const { store, state, act, columnAt } = await session({}, typed(1, 'sleep 2'))
+  columnAt(1.5)
+  await act(() => runCommand(store, { label: 'Sleep', text: 'sleep 2' }))
+  columnAt(2.5)
+  expect(state().notice.sentence).toMatch('W1 is still running “sleep 2”')
+  columnAt(3.5)
+  expect(state().notice).toBeNull()
+})

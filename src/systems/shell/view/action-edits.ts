@@ -76,7 +76,8 @@ export function editAction(
   const index = inputs?.interventions.indexOf(action) ?? -1
   if (!inputs || index < 0) return
   // Choosing the action has gone back to its instant, where nothing shows of what the edit changes.
-  if (cursor.time === action.time) goOnFrom(store, reachedNs(state))
+  if (cursor.time === action.time)
+    goOnFrom(store, Math.max(reachedNs(state), replacement?.time ?? 0))
   const others = inputs.interventions.toSpliced(index, 1)
   const place = replacement?.time === action.time ? index : others.length
   const actions = replacement ? others.toSpliced(place, 0, replacement) : others

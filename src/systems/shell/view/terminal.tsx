@@ -20,7 +20,12 @@ import { levelHere } from '../../../ui/store/inside/level-here.ts'
 import { isOnPage } from '../../../ui/store/modes/mode.ts'
 import { shellHosts } from '../../../ui/store/modes/shell.ts'
 import { Announce, useOldLines } from '../../../ui/story/announce.tsx'
-import { type ScreenLine, type TerminalState, terminalRecords, terminalState } from '../analysis/screen.ts'
+import {
+  type ScreenLine,
+  type TerminalState,
+  terminalRecords,
+  terminalState,
+} from '../analysis/screen.ts'
 import { commandTopic } from '../analysis/work.ts'
 import { CaptionBar } from './caption-bar.tsx'
 import { Prompt } from './prompt.tsx'

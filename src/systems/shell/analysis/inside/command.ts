@@ -9,7 +9,7 @@ import type { Item } from '../../../../analysis/lesson/model.ts'
 import { Intervals } from '../../../../analysis/lesson/sorted.ts'
 import { SILENCE_NS } from '../../../../analysis/sandbox/labelled-rounds.ts'
 import { commandPaceOf, lastEventNs } from '../../../../analysis/sandbox/session-pace.ts'
-import { INTERRUPTED } from '../../records.ts'
+import { FAILS, INTERRUPTED } from '../../records.ts'
 import { groupCallSentence, groupResultSentence } from '../group-words.ts'
 import { membersOf } from '../jobs.ts'
 import { groupCallsOfCommand } from '../named-groups.ts'
@@ -66,11 +66,22 @@ function endOf({ trace, outages }: LessonModel, { entity, index }: Command): num
   return ended ?? outages.find((each) => each.host === host && each.at > index)?.at ?? NONE
 }
 
-function clausesOf({ trace }: LessonModel, begun: Command, extent: Extent): Clause[] {
+/** A command's last error may only pass on a status, as in make's “Error 75”, and then needs the cause that its programs have stated. */
+function failureOf({ trace, work }: LessonModel, { command, index }: Command): string {
+  const error = errorOf(trace, command) ?? ''
+  const { operations, decisions } = work()
+  const result = operations.find(({ start }) => start === index)?.result
+  const cause = decisions.find(({ rule }) => rule === result)?.rule.slice(FAILS.length) ?? ''
+  if (error.toLowerCase().includes(cause.toLowerCase())) return error
+  return error ? `${error} (${cause})` : cause
+}
+
+function clausesOf(model: LessonModel, begun: Command, extent: Extent): Clause[] {
+  const { trace } = model
   const { command, line } = begun
   const ofEnd = (status: number, time: number): string => {
     if (status === INTERRUPTED) return 'The command is stopped.'
-    const error = status !== 0 && errorOf(trace, command)
+    const error = status !== 0 && failureOf(model, begun)
     if (status !== 0) return `The command fails${error ? `: ${error}` : ''}.`
     return `The prompt returns after ${roughLength(time - begun.time)}.`
   }

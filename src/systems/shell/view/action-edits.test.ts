@@ -1,0 +1,140 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import fc from 'fast-check'
+import { expect, onTestFinished, test } from 'vitest'
+import { run } from '../../../cli/run.ts'
+import { formatIntervention } from '../../../share/interventions.ts'
+import { pageUser, userOf } from '../../../testing/page/page-user.ts'
+import { isOpeningLine } from '../../../trace/run-inputs.ts'
+import { FILES } from '../../../ui/share/files.ts'
+import { linkOf } from '../../../ui/store/links/link.ts'
+import { applyText, editAction } from './action-edits.ts'
+import { resultsHere } from './action-results.ts'
+import { sessionText } from './action-text.ts'
+
+const SCENARIO = `set pool=4 fileServers=2 names=W1:alice,W2:bob,F1:north,F2:south fanOut=parallel dirtyKBps=80
+40 ms alice group join workers P1 P2 P3
+160 ms bob begin
+205 ms bob echo 90 > savings
+233 ms alice group send -a workers hello
+233 ms bob commit
+`
+const LINES = ['ls', 'cat savings', 'abort', 'sleep 1 &', '^C', 'group members workers']
+
+async function sandbox(text: string) {
+  const user = await userOf('whole-system')
+  const { act, store, state } = user
+  await act((s) => s.visit('sandbox'))
+  async function paste(pasted: string) {
+    const outcome = { problem: undefined, isDone: false }
+    await act(() => {
+      outcome.problem = applyText(store, pasted, () => Object.assign(outcome, { isDone: true }))
+    })
+    return outcome
+  }
+  expect(await paste(text)).toEqual({ problem: undefined, isDone: true })
+  const actions = () => state().inputs.interventions.filter((each) => !isOpeningLine(each))
+  return {
+    ...user,
+    paste,
+    actions,
+    written: () => sessionText(state().document, state().inputs),
+    results: () => actions().map((each) => resultsHere(state()).get(each).words),
+    edit: (action, change?) =>
+      act(() => editAction(store, action, change && { ...action, ...change })),
+  }
+}
+
+test('one paste makes a scenario and shows its results, and one Undo takes it back', async () => {
+  const { results, written, act, actions, state } = await sandbox(SCENARIO)
+  expect(results()).toEqual([
+    '3 members',
+    'T1',
+    expect.stringMatching(/^done/),
+    '3 replies',
+    'committed',
+  ])
+  expect(written().split('\n').slice(1)).toEqual(SCENARIO.split('\n').slice(1))
+  await act((s) => s.undo())
+  expect([actions(), state().inputs.parameters.pool]).toEqual([[], undefined])
+})
+
+test('an edit keeps the view and the instant, and forgets the selection', async () => {
+  const { act, store, state, edit, actions, results } = await sandbox(SCENARIO)
+  const view = { tab: 'wire', timeRange: { from: 2e8, to: 3e8 } }
+  await act((s) => s.seek({ time: 220e6, ordinal: -1 }))
+  store.setState({ ...view, selection: { entity: 'bob', record: 0 } })
+  await edit(actions()[4], { text: 'abort' })
+  expect(state()).toMatchObject({ ...view, selection: null, cursor: { time: 220e6 } })
+  expect(results()[4]).toBe('to come')
+  await act((s) => s.toEnd())
+  // This is where choosing the row leads, and the edit leads back to the end.
+  await act((s) => s.seek({ time: 233e6, ordinal: -1 }))
+  await edit(actions()[4], { time: 400e6 })
+  expect(results()[4]).toBe('aborted')
+})
+
+test('a text that the simulator refuses changes nothing, and is not put away', async () => {
+  const { paste, written, state } = await sandbox('1 s W1 ls')
+  const before = written()
+  expect((await paste('1 s cut cable=9000')).isDone).toBe(false)
+  expect([written(), state().notice.sentence]).toEqual([
+    before,
+    'A cut must be on the cable, from 0 to 500 m. Nothing was changed.',
+  ])
+})
+
+test('after any edits and Undo, the list, its text, the link and the saved file give the same run', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'actions-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  // The first half of a fingerprint stands for the inputs, which a file holds in another form.
+  const eventsOf = ({ fingerprint }) => fingerprint.slice(-fingerprint.length / 2)
+  const step = fc.record({
+    kind: fc.constantFrom('reword', 'retime', 'join', 'remove', 'fault', 'type', 'seed', 'undo'),
+    place: fc.nat(20),
+    time: fc.integer({ min: 0, max: 900e6 }),
+    text: fc.constantFrom(...LINES),
+  })
+  const property = fc.asyncProperty(
+    fc.array(step, { minLength: 8, maxLength: 10 }),
+    async (steps) => {
+      const user = await sandbox(SCENARIO)
+      const { act, state, actions, edit, paste, written } = user
+      const earlier: string[] = []
+      for (const { kind, place, time, text } of steps) {
+        const [before, inputs] = [written(), state().inputs.interventions]
+        const [above, action] = [-1, 0].map((by) => actions()[(place % actions().length) + by])
+        if (kind === 'undo' && earlier.length > 0) {
+          await act((s) => s.undo())
+          expect(written()).toBe(earlier.pop())
+          continue
+        }
+        if (kind === 'reword' && action?.text) await edit(action, { text })
+        if (kind === 'retime' && action) await edit(action, { time })
+        if (kind === 'join' && above) await edit(action, { time: above.time })
+        if (kind === 'remove' && action) await edit(action)
+        if (kind === 'type') await act((s) => s.typeLine('bob', text))
+        if (kind === 'seed') await paste(before.replace(/( seed=\d+)?\n/, ` seed=${time}\n`))
+        if (kind === 'fault')
+          await paste(`${before}${time} ns ${['alice crash P2', 'isolate south'][place % 2]}`)
+        if (state().inputs.interventions !== inputs) earlier.push(before)
+      }
+      const { summary, inputs } = state().run
+      const [link, path] = [linkOf(state()), join(folder, 'scenario.json')]
+      writeFileSync(path, await (await FILES.json(state())).text())
+      const pasted = (await sandbox(written())).state().run
+      const student = pageUser()
+      await student.follow(link)
+      const printed = [await run(['--file', path, '--json']), await run(['--link', link, '--json'])]
+      const others = [pasted.summary, student.state().run.summary]
+      expect(pasted.inputs.interventions.map(formatIntervention)).toEqual(
+        inputs.interventions.map(formatIntervention),
+      )
+      expect([...others, ...printed.map(({ text }) => JSON.parse(text))].map(eventsOf)).toEqual(
+        Array(4).fill(eventsOf(summary)),
+      )
+    },
+  )
+  await fc.assert(property, { numRuns: 3, endOnFailure: true })
+}, 120_000)
