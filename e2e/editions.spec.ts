@@ -1,7 +1,7 @@
 // A marked word stands in every private field of a lecture, and none of the real outputs may hold one.
 import { readFileSync } from 'node:fs'
 import { linkOf } from './address.ts'
-import { exportDeck, partsOf } from './decks/powerpoint.ts'
+import { exportDeck, partsOf, tick } from './decks/powerpoint.ts'
 import { expect, test } from './page.ts'
 import { decodeLink, encodeLink, marksIn, NOTES, PRIVATE_LECTURE } from './product.ts'
 
@@ -19,7 +19,8 @@ test('on a borrowed computer, every way out gives the students’ edition, and a
     return readFileSync(await (await download).path(), 'utf8')
   }
   async function handout(): Promise<string> {
-    await button('Print with answers').click()
+    await tick(page, { lecture: true, answers: true, notes: true })
+    await button('Print a handout').click()
     await expect(page.getByText('The handout is ready')).toBeVisible()
     return page.locator('.handout').innerHTML()
   }

@@ -58,7 +58,8 @@ test('a lecturer edits a library lesson by keyboard, finds it again, and hands i
   await app.exports()
   const order = [titles[0], titles[3], titles[2], titles[4]]
   await page.evaluate('window.print = () => {}')
-  await button(page, 'Print with answers').click()
+  await page.getByLabel('Answers', { exact: true }).check()
+  await button(page, 'Print a handout').click()
   await expect(page.locator('.handout h1').first()).toHaveText('Week <7>')
   await expect(page.locator('.handout > section h2')).toContainText(
     order.map((title, i) => `${i + 1}. ${title}`),
@@ -182,8 +183,7 @@ test('a lecturer is told what is unfinished or left out, and the class is not', 
   await expect(share).toContainText(new RegExp(`unfinished: page \\d \\(“${titles[1]}”`))
   const link = await page.getByLabel('The link', { exact: true }).inputValue()
   await app.exports()
-  await page.getByLabel('Answers').uncheck()
-  await exportDeck(page, 'the whole lecture')
+  await exportDeck(page, 'the whole lecture', false)
   await expect(share).toContainText(`“${titles.at(-1)}”, the takeaway of “Two-phase commit”.`)
   await share.getByRole('button', { name: 'Close' }).click()
   await button(page, 'Present').click()

@@ -123,7 +123,7 @@ test('a teacher’s lecture is exported with its cases, after a cancelled attemp
   await app.settled()
   await page.keyboard.press('s')
   await app.exports()
-  const button = page.getByRole('button', { name: 'Slides of the whole lecture' })
+  const button = page.getByRole('button', { name: 'Save PowerPoint slides' })
   await button.press('Enter')
   await expect(page.getByRole('progressbar', { name: 'Slides made' })).toBeVisible()
   const saving = page.waitForEvent('download')
@@ -139,7 +139,7 @@ test('a teacher’s lecture is exported with its cases, after a cancelled attemp
   await expect(page.getByText('The export was cancelled.')).toBeVisible()
   await expect(button).toBeFocused()
 
-  await page.getByRole('group', { name: 'PowerPoint' }).getByLabel('“What if?” cases').check()
+  await page.getByLabel('“What if?” cases').check()
   const [contents, experiment, challenge, next, ...later] = slidesOf(
     await exportDeck(page, 'the whole lecture'),
   )

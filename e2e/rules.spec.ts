@@ -110,7 +110,7 @@ test('an embedded demonstration has its struck words, and so have its saved pict
   await expect(page.getByLabel('Your lecture')).toBeVisible()
   await button(page, 'Share').click()
   await app.exports()
-  const deck = unzipSync(await saved('Slides of the whole lecture'))
+  const deck = unzipSync(await saved('Save PowerPoint slides'))
   expect(strFromU8(deck['ppt/slides/slide2.xml'])).toMatch(
     /descr="[^"]*Rule 2: If all vote YES, log COMMIT only after[^"]*lacks “force COMMIT/,
   )

@@ -118,7 +118,7 @@ for (const [id, names] of Object.entries(LESSONS))
       expect(svg).toContain('data-stage=')
       for (const name of names) expect(svg).toContain(`data-machine="${name}"`)
       expect(svg).not.toMatch(/var\(|(fill|stroke)=""/)
-      await button(page, 'Print without answers').click()
+      await button(page, 'Print a handout').click()
       const pictures = page.locator('.handout section > svg')
       await expect(pictures.first()).toBeAttached()
       for (const picture of await pictures.all()) {

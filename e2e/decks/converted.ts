@@ -94,7 +94,7 @@ async function exportLecture(browser: Browser, site: string, id: string): Promis
   await page.waitForSelector('[data-settled="true"]')
   await page.keyboard.press('s')
   await page.getByText('Export or embed').click()
-  await page.getByRole('group', { name: 'PowerPoint' }).getByLabel('“What if?” cases').check()
+  await page.getByLabel('“What if?” cases').check()
   const deck = await exportDeck(page, 'the whole lecture')
   await page.close()
   return deck

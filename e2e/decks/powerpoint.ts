@@ -12,14 +12,30 @@ export interface ReadSlide {
 }
 
 /** Presses a button of Share, which must be open, and returns the file. It fails with the page's message if there is none. */
+const TICKS = { lecture: 'The whole lecture', answers: 'Answers', notes: 'Notes' }
+
+/** Sets the ticks that slides and handouts share. One that Share does not offer is passed over. */
+export async function tick(
+  page: Page,
+  wanted: Partial<Record<keyof typeof TICKS, boolean>>,
+): Promise<void> {
+  const row = page.getByRole('group', { name: 'Slides and handout' })
+  await row.waitFor()
+  for (const [name, isOn] of Object.entries(wanted))
+    for (const box of await row.getByLabel(TICKS[name], { exact: true }).all())
+      await box.setChecked(isOn)
+}
+
 export async function exportDeck(
   page: Page,
   of: 'this lesson' | 'the whole lecture',
+  answers = true,
 ): Promise<Buffer> {
   const download = page.waitForEvent('download', { timeout: 0 })
   // Closing the page after a failure ends this wait too.
   download.catch(() => undefined)
-  await page.getByRole('button', { name: `Slides of ${of}` }).click()
+  await tick(page, { lecture: of === 'the whole lecture', answers, notes: true })
+  await page.getByRole('button', { name: 'Save PowerPoint slides' }).click()
   const result = page.getByText(/\.pptx, with|^Not exported/)
   await result.waitFor({ timeout: 0 })
   const message = await result.innerText()

@@ -65,7 +65,8 @@ const FLOW = {
         () => 2 * document.querySelector('.lesson-drawing svg').getBoundingClientRect().width,
       ),
     )
-    await click(browser, 'button', 'Print with answers')
+    await click(browser, '.export-ticks label', 'Answers')
+    await click(browser, 'button', 'Print a handout')
     await find(browser, '.handout h2', 'Answer to step')
   },
   async 'fault-and-link'(browser) {
@@ -137,7 +138,7 @@ const FLOW = {
     })
     await browser.press('s')
     await click(browser, '.projected-code button', 'Address and exports')
-    await click(browser, 'button', 'Slides of this lesson')
+    await click(browser, 'button', 'Save PowerPoint slides')
     assert.match(await until('the deck', () => browser.evaluate(() => window.saved)), /\.pptx$/)
   },
   async syllabus(browser, url) {

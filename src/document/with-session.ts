@@ -20,6 +20,12 @@ const RUN_WORDS = {
 
 export const isSavedSession = ({ story }: ScenarioDocument): boolean => story[0]?.id === SAVED_STEP
 
+/** The heading of the only step in the file of a user's own scenario. */
+export const SAVED_SCENARIO = 'A saved scenario'
+
+export const isSavedScenario = (document: ScenarioDocument): boolean =>
+  isSavedSession(document) && document.story[0]?.title === SAVED_SCENARIO
+
 /**
  * Whether the page made this scenario from another, as a saved session or a teacher's lesson or challenge. Such a copy has the
  * original's rules, but not the runs in which they are followed. Saved files have no other mark than these ids.

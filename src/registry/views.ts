@@ -9,3 +9,7 @@ export const loadActionList = (): Promise<typeof import('../systems/shell/view/a
 export const loadMakefile = (): Promise<
   typeof import('../systems/make/view/makefile-dialog.tsx')
 > => import('../systems/make/view/makefile-dialog.tsx')
+
+export const loadActionResults = (): Promise<
+  typeof import('../systems/shell/view/action-results.ts')
+> => import('../systems/shell/view/action-results.ts')

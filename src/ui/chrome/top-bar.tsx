@@ -7,6 +7,7 @@ import { useIsNarrow } from '../controls/use-narrow.ts'
 import { offersOutline, useOutlineForm, useRoomForOutline } from '../lecture/outline-form.ts'
 import { part } from '../loading/part.tsx'
 import { More } from '../more/more.tsx'
+import { Instructions } from '../own-scenario/replay-parts.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { linkOf } from '../store/links/link.ts'
@@ -56,6 +57,7 @@ export function TopBar({ children }: PropsWithChildren): ReactElement {
       <StopComparing />
       <CodeSwitch />
       {document ? <Actions /> : null}
+      {isNarrow ? <Instructions /> : null}
     </header>
   )
 }

@@ -6,6 +6,7 @@ import { type LectureContents, lecturePart, PARTS_MAX } from '../../share/lectur
 import { atFirstPart, isOwnPageLink } from '../../share/lecture-pages.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
 import type { LinkState } from '../../share/state.ts'
+import { withoutScenarioId } from '../../share/students-edition.ts'
 import { isByHand } from '../../trace/calls.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
 import { findScenario } from '../loading/library.ts'
@@ -16,11 +17,14 @@ import { isSameRun } from '../store/changes/values.ts'
 import { linkOf, readLink } from '../store/links/link.ts'
 import { demonstrationHere, isOnPage } from '../store/modes/mode.ts'
 import { newId } from '../store/new-id.ts'
+import { shownTitle } from '../store/own-scenario.ts'
 import { drawnTimeline } from '../store/pictures/timeline-zoom.ts'
+import { stepsOfActions } from './action-steps.ts'
 import { recordEdit } from './edit-history.ts'
 import { editLecture, openOwnLecture, receiveLecture, TOO_MANY_PARTS, tryEdit } from './editing.ts'
 import { readLecture } from './lecture-file.ts'
 import {
+  canAddAllPages,
   canCopyExplanation,
   isOwnStepHere,
   rowsOfSteps,
@@ -38,6 +42,7 @@ function titleOf(link: LinkState, { document, challenge }: Opening): string {
   const goal = document.challenges?.find(({ id }) => id === challenge)?.goal
   if (goal !== undefined) return challengeTitle(goal)
   if (practice || !isOwnPageLink(link)) return document.title
+  if (link.ownScenario) return shownTitle(link.ownScenario)
   if (view.whatIf || link.watch) return `What if? ${document.title}`
   if (view.compare) return `Two runs: ${document.title}`
   const isSandbox =
@@ -55,7 +60,7 @@ async function partsOfLink(text: string): Promise<LectureContents | string> {
     return 'This link is a draft. Open it, and copy the link from Share.'
   const read = await readLink(encodeLink(decoded.state), findScenario)
   if (!read.ok) return read.sentence
-  const link = forLecture(decoded.state, read.opening)
+  const link = forLecture(withoutScenarioId(decoded.state), read.opening)
   const title = shortened(titleOf(link, read.opening))
   return { title: '', lessons: [lecturePart(title, encodeLink(link))] }
 }
@@ -108,11 +113,16 @@ export async function addLinks(
 
 /** As a link, an explanation would count as one page, take a press for each of its own, and miss every correction. */
 export const addsAllPages = (state: Store): boolean =>
-  canCopyExplanation(state) && !demonstrationHere(state) && state.mode.kind !== 'watch'
+  (canCopyExplanation(state) || (state.ownScenario !== null && canAddAllPages(state))) &&
+  !demonstrationHere(state) &&
+  state.mode.kind !== 'watch'
+
+const allSteps = async (state: Store): Promise<AnnotatedStep[]> =>
+  canCopyExplanation(state) ? stepsOfExplanation(state) : stepsOfActions(state)
 
 async function partsOnScreen(state: Store): Promise<LectureContents | string> {
   if (!addsAllPages(state)) return lectureOfLinks([linkOf({ ...state, lecture: null })])
-  const rows = await rowsOfSteps(state, stepsOfExplanation(state))
+  const rows = await rowsOfSteps(state, await allSteps(state))
   if (!rows[0]?.step) return `Nothing was added. ${rows[0]?.problem}`
   return { title: '', lessons: runsOfRows(rows).map(partOfRun) }
 }
@@ -160,10 +170,10 @@ function isLinkToRun({ document, inputs }: Store, { page, opening, part }: Row):
   return !opening.compare && !opening.isMap && isSameRun(document, opening.inputs, inputs)
 }
 
-/** Copies the pages of the explanation on screen, in place of a link to its run. Outside a lecture they become a new one, without the lesson. */
+/** Adds the pages of the explanation or the actions on screen, in place of a link to its run. Outside a lecture they become a new one, without the lesson. */
 export async function addAllPages(store: StoreApi<Store>): Promise<void> {
   const state = store.getState()
-  const steps = stepsOfExplanation(state)
+  const steps = await allSteps(state)
   const rows = await (state.lecture ? readRows(state.lecture) : rowsOfSteps(state, steps))
   const here = rowHere(state, rows)
   if (state.lecture || !rows[0]?.step)

@@ -18,6 +18,8 @@ import type { AppState } from '../store/app-state.ts'
 import { experimentIndex, explanationHere } from '../store/changes/experiment.ts'
 import { hasTyped } from '../store/changes/faults.ts'
 import { demonstrationHere, isOnPage, placeOf } from '../store/modes/mode.ts'
+import { isEmptySandbox } from '../store/modes/operations.ts'
+import { shownTitle } from '../store/own-scenario.ts'
 import { chartHere, pictureOfNewStep } from '../store/pictures/chart.ts'
 import { listHere } from '../store/pictures/experiment-focus.ts'
 import { hasStory, isOnlyCode, isRound } from '../store/scenario.ts'
@@ -46,8 +48,13 @@ export function isOwnStepHere(state: AppState): boolean {
 export const canCopyExplanation = (state: AppState): boolean =>
   canBeStep(state) && state.mode.kind !== 'map' && explanationHere(state) !== null
 
+/** A typed session has a page for each action, unless its explanation is open. */
+export const canAddAllPages = (state: AppState): boolean =>
+  canCopyExplanation(state) ||
+  (canBeStep(state) && state.mode.kind === 'shell' && !isEmptySandbox(state))
+
 /** As many of the paragraphs as a caption holds. */
-function captionOf(paragraphs: readonly string[]): string {
+export function captionOf(paragraphs: readonly string[]): string {
   const text = paragraphs.filter(Boolean).join('\n')
   if (text.length <= TEXT_LIMITS.prose) return text
   return paragraphs.length > 1
@@ -132,8 +139,9 @@ export async function rowsOfSteps(
   const { document, authored } = state.base ?? state
   const model = lessonModelOf(state.run)
   if (!document || !state.inputs || !model) return []
+  const title = state.ownScenario ? shownTitle(state.ownScenario) : ''
   const annotation = {
-    title: '',
+    title,
     takeaway: '',
     steps: steps.map((step) => withEvents({ ...step, run: 0 }, model)),
     run: usualRun(document),
@@ -143,7 +151,7 @@ export async function rowsOfSteps(
   const inputs = defaultInputs(document)
   const link = encodeLink({ inputs, annotation, ...(authored && { document }), ...place })
   const rows = await readRows({
-    lessons: [lecturePart(shortened(`${document.title}: your run`), link)],
+    lessons: [lecturePart(title || shortened(`${document.title}: your run`), link)],
   })
   return rows.filter(({ step, opening }) => step || !opening)
 }

@@ -17,7 +17,7 @@ import {
   undoOrRedo,
 } from './editing.ts'
 import { saveLecture } from './lecture-file.ts'
-import { canCopyExplanation } from './new-steps.ts'
+import { canAddAllPages } from './new-steps.ts'
 import { minutesOf, type Row, shownRows } from './outline.ts'
 import { type OutlineForm, useShowsFields } from './outline-form.ts'
 import { outlineHere } from './outline-here.ts'
@@ -116,7 +116,7 @@ function Outline({
 
 function AddAllPages(): ReactElement | null {
   const store = useAppStore()
-  return useApp(canCopyExplanation) ? (
+  return useApp(canAddAllPages) ? (
     <Button look="line" onClick={() => addAllPages(store)}>
       Add all pages
     </Button>

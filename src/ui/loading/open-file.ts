@@ -11,7 +11,7 @@ import {
   protocolFile,
 } from '../../document/loading/input-file.ts'
 import { NEWER_VERSION } from '../../document/refusal.ts'
-import { isSavedSession } from '../../document/with-session.ts'
+import { isSavedScenario, isSavedSession } from '../../document/with-session.ts'
 import type { FindScenario, Store } from '../store/app-state.ts'
 import { loadFailure, notLoaded } from '../store/load-failure.ts'
 import { ownOpening } from '../store/own-opening.ts'
@@ -63,6 +63,10 @@ async function openScenario(store: StoreApi<Store>, name: string, text: string):
       action: { label: 'Open in the editor', run: () => editText(store.getState(), name, text) },
     })
   const { document, ignored } = load
+  if (isSavedScenario(document)) {
+    const scenarios = await import('../own-scenario/opening.ts').catch(() => null)
+    if (await scenarios?.openScenarioFile(store, document)) return
+  }
   openRun(ownOpening(document))
   const warnings = new Set(ignored?.map(({ says }) => says))
   if (ignored) notify({ sentence: [`${name} is open.`, ...warnings].join(' ') })

@@ -1,6 +1,8 @@
 /** Begins a scenario, and opens or deletes one that this browser keeps. */
 import type { StoreApi } from 'zustand/vanilla'
 import { defaultInputs } from '../../document/default-inputs.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
+import { titleAmong } from '../lecture/browser-store.ts'
 import { findScenario } from '../loading/library.ts'
 import type { Opening, Store } from '../store/app-state.ts'
 import { readLink } from '../store/links/link.ts'
@@ -8,14 +10,15 @@ import { notLoaded } from '../store/load-failure.ts'
 import { newScenario, shownTitle } from '../store/own-scenario.ts'
 import { endOf } from '../store/playback/lesson-playback.ts'
 import { afterRun } from '../store/runs/when-ready.ts'
-import { SCENARIOS, storedLink } from './stored-scenarios.ts'
+import { scenarioOfFile } from './scenario-file.ts'
+import { linkToStore, SCENARIOS, storedLink } from './stored-scenarios.ts'
 import { versions } from './versions.ts'
 
 const SYSTEM = 'whole-system'
 const MACHINES = { workstations: 2, pool: 4, fileServers: 3, printers: 0 }
 
 /** The next action follows the last one. */
-export function openAtEnd(store: StoreApi<Store>, opening: Opening): void {
+function openAtEnd(store: StoreApi<Store>, opening: Opening): void {
   store.getState().openRun({ ...opening, tab: 'timeline' })
   afterRun(store, () => store.setState((state) => ({ cursor: endOf(state) })))
 }
@@ -42,6 +45,31 @@ export async function openStored(store: StoreApi<Store>, id: string): Promise<vo
   openAtEnd(store, { ...read.opening, ownScenario })
   const sentence = `${read.note ?? ''} ${read.ignored}`.trim()
   if (sentence) notify({ sentence })
+}
+
+/** Keeps a file's scenario beside any other version. Returns false if the file can only be opened as a saved session. */
+export async function openScenarioFile(
+  store: StoreApi<Store>,
+  file: ScenarioDocument,
+): Promise<boolean> {
+  const document = await Promise.resolve(findScenario(file.id)).catch(() => undefined)
+  const saved = document && scenarioOfFile(file, document)
+  if (!saved) return false
+  const opening = { document, authored: false, inputs: saved.inputs }
+  const { lectures: all } = SCENARIOS.latest()
+  const link = linkToStore({ ...opening, ownScenario: saved.ownScenario })
+  const known = all.find((each) => storedLink(each) === link)
+  if (known?.id) return openStored(store, known.id).then(() => true)
+  const { title } = saved.ownScenario
+  const isTaken = title !== '' && all.some((each) => each.title === title)
+  const ownScenario = {
+    ...newScenario(),
+    ...saved.ownScenario,
+    ...(isTaken && { title: titleAmong(title, 'from the file', all) }),
+  }
+  versions.set(ownScenario, { shown: '' })
+  openAtEnd(store, { ...opening, ownScenario })
+  return true
 }
 
 export function deleteStored(store: StoreApi<Store>, id: string): void {

@@ -22,6 +22,7 @@ import {
   type Place,
   placeOf,
 } from '../store/modes/mode.ts'
+import { isReplayed } from '../store/modes/replay.ts'
 import { isLastPageOfPart } from '../store/modes/story.ts'
 import { shownLines } from '../store/pictures/experiment-focus.ts'
 import { decodedPart, isOnOwnPage, partBeside, partHere } from '../store/story/lecture-part.ts'
@@ -182,7 +183,13 @@ const SANDBOX_CUES: Partial<Cues> = {
   caption: 'To leave it with the remote, press Next until it offers to return to the lesson.',
 }
 
+const REPLAY_CUES: Partial<Cues> = {
+  caption: 'Next and Back go through the actions of your scenario.',
+  returnTitle: '',
+}
+
 function detourCues(state: OpenLesson): Partial<Cues> {
+  if (state.ownScenario && isReplayed(state)) return REPLAY_CUES
   if (placeOf(state) === 'sandbox' && state.mode.kind !== 'account') return SANDBOX_CUES
   if (state.mode.kind === 'map') return mapCues(state)
   const cues = experimentCues(state)

@@ -6,9 +6,16 @@ import { loadActionList, loadTerminal } from '../../registry/views.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
 import { jobToStop, runCommand, stopJob } from '../act/session-commands.ts'
 import { Button } from '../controls/button.tsx'
+import { useIsNarrow } from '../controls/use-narrow.ts'
 import { ExperimentAccount, NextMoves, PageButtons } from '../experiment/experiment-pane.tsx'
 import { LookInsideButton } from '../inside/look-inside-button.tsx'
 import { part } from '../loading/part.tsx'
+import {
+  hasReplayButtons,
+  Instructions,
+  ReplayButton,
+  ReplayButtons,
+} from '../own-scenario/replay-parts.tsx'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
@@ -44,26 +51,30 @@ function SessionButtons({ children }: PropsWithChildren): ReactElement {
   // The other commands are in the workstations' menus.
   const command = useApp((s) => commandsHere(s)[0])
   const isExplained = useApp((s) => experimentHere(s) !== null)
+  const isReplay = useApp(hasReplayButtons)
   const running = useApp((s) => jobToStop(s)?.line)
   return (
     <div
       className={isExplained ? 'session-buttons' : 'foot session-buttons'}
       data-unused={useApp(isUnused)}
     >
-      {command ? (
+      {isReplay ? <ReplayButtons /> : null}
+      {command && !isReplay ? (
         <Button look="solid" onClick={() => runCommand(store, command)}>
           {command.label}
         </Button>
       ) : null}
-      <Button
-        look="line"
-        className="needs-work"
-        title={running ? `Stop “${running}”` : 'No job is running.'}
-        aria-disabled={!running}
-        onClick={() => stopJob(store)}
-      >
-        Stop
-      </Button>
+      {isReplay ? null : (
+        <Button
+          look="line"
+          className="needs-work"
+          title={running ? `Stop “${running}”` : 'No job is running.'}
+          aria-disabled={!running}
+          onClick={() => stopJob(store)}
+        >
+          Stop
+        </Button>
+      )}
       {children}
       <SuggestionsButton look="line" />
     </div>
@@ -83,10 +94,12 @@ function Session(): ReactElement {
   const hasOthers = useApp((s) => isAmongOtherUsers(s) || isAmongOtherUsers(shownState(s)))
   // Things to try has all the questions. Several are worked through, and so stay in view while it is closed.
   const hasOneQuestion = useApp((s) => columnQuestions(s).length === 1)
+  const isNarrow = useIsNarrow()
   const isBrief = isPhone || isPresented
   return (
     <>
       <Answer />
+      {isNarrow ? null : <Instructions />}
       <ActionList />
       <FoldingColumn className="session-text">
         <CommandCaption />
@@ -149,6 +162,7 @@ export function ShellPanel(): ReactElement {
     <>
       {isExplained ? <ExplainedSession /> : <Session />}
       <SandboxButtons last={isFull && !isExplained ? <LookInsideButton isShort /> : null}>
+        <ReplayButton />
         <ExplainButton />
       </SandboxButtons>
     </>

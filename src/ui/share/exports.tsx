@@ -1,20 +1,19 @@
 /** The export buttons of Share, in a fold below the link. */
 
-import { type ReactElement, useState } from 'react'
+import type { ReactElement } from 'react'
 import type { Edition } from '../../share/students-steps.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
 import { download } from '../controls/download.ts'
 import { IS_FULL_SITE, useOffline } from '../loading/offline.ts'
-import { canMap, showsMap } from '../store/changes/what-if.ts'
 import { useAppStore } from '../store/context.ts'
+import { titleHere } from '../store/own-scenario.ts'
 import { isAssessed } from '../store/scenario.ts'
 import { iframeCode } from './addresses.ts'
 import { CopyField } from './copy-field.tsx'
-import { lectureHere } from './deck/deck-contents.ts'
-import { DeckRow } from './deck/deck-row.tsx'
 import { FILES, failedToLoad, fileStem } from './files.ts'
 import { omittedFromFile, omittedFromPages } from './omitted-work.ts'
+import { PagesRow } from './pages-row.tsx'
 import { studentsScenario } from './students-work.ts'
 import { type Task, useTask } from './use-task.ts'
 
@@ -41,21 +40,6 @@ export function Exports({ page, url, edition, isOpen }: Props): ReactElement {
   const tasks = useTask()
   const { status, start } = tasks
   const isStored = useOffline((state) => state.status === 'stored')
-  const [parts, setParts] = useState(() => ({
-    notes: true,
-    map: showsMap(getState()),
-    lecture: getState().lecture !== null,
-  }))
-  const tickbox = (label: string, part: keyof typeof parts): ReactElement => (
-    <label className="tickbox">
-      <input
-        type="checkbox"
-        checked={parts[part]}
-        onChange={({ target }) => setParts({ ...parts, [part]: target.checked })}
-      />
-      {label}
-    </label>
-  )
   const button = (label: string, task: Task): ReactElement => (
     <Button look="line" onClick={() => start(task)}>
       {label}
@@ -69,23 +53,10 @@ export function Exports({ page, url, edition, isOpen }: Props): ReactElement {
       download(name, await FILES[extension](state))
       return `${name} was sent to your downloads.`
     }
-  const print =
-    (answers: boolean): Task =>
-    async (signal) => {
-      const { printHandout } = await import('./print-handout.tsx').catch(failedToLoad)
-      const whole = parts.lecture ? lectureHere(getState()) : null
-      const hasNotes = edition.hasNotes && parts.notes
-      await printHandout(
-        whole ?? getState(),
-        { page, answers, edition: { hasNotes }, ...parts },
-        signal,
-      )
-      const lacksMap = parts.map && !answers && getState().document?.story.some(({ ask }) => ask)
-      const reason = lacksMap ? ' It has no cases, because they would answer its questions.' : ''
-      const gaps = answers ? '' : ' It marks any step that it leaves out to protect an answer.'
-      return `The handout is ready.${gaps}${reason} The print dialog can also save it as a PDF.`
-    }
-  const subject = getState().inputs?.interventions.some(isTyped) ? 'session' : 'scenario'
+  const subject =
+    !getState().ownScenario && getState().inputs?.interventions.some(isTyped)
+      ? 'session'
+      : 'scenario'
   return (
     <details className="drawer share-exports" open={isOpen}>
       <summary>Export or embed</summary>
@@ -95,15 +66,7 @@ export function Exports({ page, url, edition, isOpen }: Props): ReactElement {
         {button('Save as PNG', save('png'))}
       </div>
       <p className="share-warning">{omittedFromPages(getState())}</p>
-      <DeckRow page={page} edition={edition} tasks={tasks} />
-      <div className="row" role="group" aria-label="Handout">
-        <h3>Handout</h3>
-        {button('Print without answers', print(false))}
-        {button('Print with answers', print(true))}
-        {lectureHere(getState()) ? tickbox('The whole lecture', 'lecture') : null}
-        {tickbox('Notes', 'notes')}
-        {canMap(getState()) ? tickbox('“What if?” cases', 'map') : null}
-      </div>
+      <PagesRow page={page} edition={edition} tasks={tasks} />
       <p className="share-warning">{omittedFromFile(getState())}</p>
       {isAssessed(getState()) ? null : (
         <div className="row">
@@ -129,7 +92,7 @@ export function Exports({ page, url, edition, isOpen }: Props): ReactElement {
       <CopyField
         label="The embed code"
         action="Copy embed code"
-        text={iframeCode(url, getState().lecture?.title || (getState().document?.title ?? ''))}
+        text={iframeCode(url, getState().lecture?.title || (titleHere(getState()) ?? ''))}
       />
       {IS_FULL_SITE ? (
         <p>

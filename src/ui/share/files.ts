@@ -1,9 +1,10 @@
 /** The files that Share saves. Each exporter loads when it is first used. */
 
-import { fileStemOf } from '../../document/file-names.ts'
+import { fileStemOf, slugOf } from '../../document/file-names.ts'
 import { DOCUMENT_BYTES_MAX } from '../../document/loading/load.ts'
 import { withSession } from '../../document/with-session.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
+import { scenarioFile } from '../own-scenario/scenario-file.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 import { loadFailure } from '../store/load-failure.ts'
 import { placeOfValues, workOnScreen } from './omitted-work.ts'
@@ -34,6 +35,7 @@ async function collect(parts: Iterable<BlobPart>, type: string): Promise<Blob> {
 function savedScenario(state: AppState): AppState['document'] {
   const { document, inputs } = state
   if (!document || !inputs) return document
+  if (state.ownScenario) return scenarioFile(document, inputs, state.ownScenario)
   const hasWork =
     placeOfValues(state) === 'on screen' ||
     workOnScreen(state) !== null ||
@@ -72,5 +74,5 @@ export const FILES = {
   },
 } satisfies Record<string, (state: AppState) => Promise<Blob>>
 
-export const fileStem = ({ document }: AppState): string =>
-  document ? fileStemOf(document) : 'untitled'
+export const fileStem = ({ document, ownScenario }: AppState): string =>
+  ownScenario || !document ? slugOf(ownScenario?.title ?? '') : fileStemOf(document)

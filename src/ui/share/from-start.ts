@@ -23,7 +23,7 @@ export function fromStart(
   document: ScenarioDocument,
   main: LinkState['main'],
 ): LinkState {
-  const { page, isExact, step, answer, fingerprint, ...ofRun } = link
+  const { page, isExact, step, answer, fingerprint, ownScenario, ...ofRun } = link
   const { main: _, selectedIn, record, experiment, demonstration, why, ...kept } = ofRun
   const start = {
     ...kept,

@@ -46,6 +46,7 @@ export function omittedFromPages(state: AppState): string {
   if (isAuthorsChallenge(state)) return userFaults(state).length > 0 ? OWN_SOLUTION : ''
   if (isOnOwnPage(state))
     return lessonWithOwnPages(state) ? OWN_PAGE : `${OWN_PAGE} The lesson’s do not have it.`
+  if (state.ownScenario && !state.lecture) return ''
   const work = workOnScreen(state)
   const hasOtherValues = partHere(state) !== undefined && !hasValuesOfPart(state)
   if (!work && !hasOtherValues) return ''

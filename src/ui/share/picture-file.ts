@@ -24,7 +24,9 @@ const shownRunTitle = (): string | undefined =>
   document.querySelector('.run-switch [aria-pressed="true"]')?.textContent
 
 export function pictureSvg(state: AppState): Blob {
-  const picture = showsMap(state) ? mapOf(state) : copyOfScreen(shownRunTitle())
+  const picture = showsMap(state)
+    ? mapOf(state)
+    : copyOfScreen(shownRunTitle() ?? (state.ownScenario?.title.trim() || undefined))
   return svgFile(picture, document.documentElement)
 }
 

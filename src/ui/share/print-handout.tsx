@@ -113,7 +113,7 @@ async function lessonSections(
   request: Request,
   signal: AbortSignal,
 ): Promise<ReactElement[]> {
-  const source = studentsLesson(state, request.edition)
+  const source = await studentsLesson(state, request.edition)
   if ('lessons' in source) return sectionsOf(source, request, signal)
   const lesson = await walkLesson(source, request.answers, signal)
   return [await lessonSection(lesson, request, signal, state.whatIf)]

@@ -3,6 +3,7 @@
 import { type ReactElement, useId, useMemo, useState } from 'react'
 import { fitsLink, tooManyFaults } from '../../share/interventions.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
+import { withoutScenarioId } from '../../share/students-edition.ts'
 import type { Edition } from '../../share/students-steps.ts'
 import { Dialog } from '../dialogs/dialog.tsx'
 import { saveStudentsLecture } from '../lecture/lecture-file.ts'
@@ -10,9 +11,10 @@ import { ShareNote } from '../protocol/share-note.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { forHandingIn, linkOf } from '../store/links/link.ts'
+import { forHandingIn } from '../store/links/link.ts'
 import { readPreference, writePreference } from '../store/memory.ts'
 import { isAtTakeaway } from '../store/modes/mode.ts'
+import { offersTitle } from '../store/own-scenario.ts'
 import { isAuthorsChallenge } from '../store/scenario.ts'
 import { mainInputs } from '../store/story/step-runs.ts'
 import { pageAddress, parseBase, type Reach, reachOf } from './addresses.ts'
@@ -25,6 +27,8 @@ import { addressOfPage } from './page-link.ts'
 import { ProjectedCode } from './projected-code.tsx'
 import { LARGE_QR_MAX_LENGTH, ShareCode } from './qr-code.tsx'
 import { SaveButton } from './save-button.tsx'
+import { emptySessionLink, isSession, replayLink } from './session-link.ts'
+import { type LinkStart, StartChoice } from './start-choice.tsx'
 import { forStudents, isPrivatePage, linkOnScreen, studentsLecture } from './students-work.ts'
 import { UnreadyPages } from './unready-pages.tsx'
 import '../controls/fields.css'
@@ -57,15 +61,23 @@ export const sharedState = (state: AppState): AppState =>
 export function sharedLink(state: AppState, isFromStart: boolean, edition: Edition): string {
   const [{ document, lecture }, here] = [state, linkOnScreen(state)]
   if (!document || !here) return ''
+  if (isFromStart && isSession(state))
+    return encodeLink(forStudents(emptySessionLink(state, here), edition))
   const ofLecture = isFromStart && lecture && linkToStart(studentsLecture(lecture, edition))
   const link = isFromStart ? fromStart(here, document, mainInputs(state, document)) : here
   return ofLecture || encodeLink(forStudents(link, edition))
+}
+
+export function linkToReplay(state: AppState): string {
+  const here = linkOnScreen(state)
+  return here ? encodeLink(forStudents(replayLink(state, here), { hasNotes: false })) : ''
 }
 
 const LATER_EDITS = 'A later edit needs a new link.'
 const ONLY_THIS_PAGE =
   'The lecture is too long for a QR code, so this one opens the page on screen, and not the whole lecture.'
 const PRIVATE_PAGE = 'Students do not get the page on screen.'
+const REPLAY = `Students begin before your first action, go through the actions with Next, and can then act themselves. ${LATER_EDITS}`
 const OWN_LESSON = 'your lesson, with its steps, parameters and faults'
 
 const isOwnLesson = ({ annotation, challenge }: AppState): boolean =>
@@ -73,6 +85,7 @@ const isOwnLesson = ({ annotation, challenge }: AppState): boolean =>
 
 /** A teacher's lesson or a saved session has faults of its own, which the link keeps. */
 function startContents(state: AppState): string {
+  if (isSession(state)) return 'The link opens your machines and parameters in an empty Sandbox.'
   const held = isOwnLesson(state) ? OWN_LESSON : 'the scenario, with its parameters'
   const omitted =
     userFaults(state).length > 0
@@ -108,23 +121,35 @@ export function linkContents(state: AppState, isFromStart: boolean, isPage: bool
 
 /** `ownLink` is the teacher's edition, or null if students get the same. */
 function privatePartsOf(state: AppState): { ownLink: string | null; hasNotes: boolean } {
-  const own = linkOf(state)
+  // A scenario's id is of no use in another browser.
+  const here = linkOnScreen(state)
+  const own = here && encodeLink(withoutScenarioId(here))
   const [plain, noted] = [false, true].map((hasNotes) => sharedLink(state, false, { hasNotes }))
   return { ownLink: own === plain ? null : own, hasNotes: noted !== plain }
+}
+
+/** A teacher who has made a scenario, previewed a lesson to its end, or edited a lecture, wants students to begin it. */
+function usualStart(state: AppState): LinkStart {
+  if (offersTitle(state) && state.ownScenario?.id) return 'replay'
+  const hasPreviewed = isAtTakeaway(state) && state.base !== null
+  return hasPreviewed || (state.lecture?.id !== undefined && !state.presenting)
+    ? 'start'
+    : 'instant'
 }
 
 export function ShareDialog(): ReactElement {
   const { getState } = useAppStore()
   const document = useApp((s) => s.document)
+  const ownScenario = useApp((s) => s.ownScenario)
   // biome-ignore lint/correctness/useExhaustiveDependencies: an edit may load after the dialog has opened
-  const state = useMemo(() => sharedState(getState()), [getState, document])
-  // A teacher who has previewed a lesson to its end, or edited a lecture, wants students to begin it.
-  const [isFromStart, setFromStart] = useState(
-    (isAtTakeaway(state) && state.base !== null) ||
-      (state.lecture !== null && getState().lecture?.id !== undefined && !state.presenting),
-  )
+  const state = useMemo(() => sharedState(getState()), [getState, document, ownScenario])
+  const [start, setStart] = useState(() => usualStart(state))
   const [edition, setEdition] = useState<Edition>({ hasNotes: false })
-  const link = useMemo(() => sharedLink(state, isFromStart, edition), [state, isFromStart, edition])
+  const link = useMemo(
+    () =>
+      start === 'replay' ? linkToReplay(state) : sharedLink(state, start === 'start', edition),
+    [state, start, edition],
+  )
   const { ownLink, hasNotes } = useMemo(() => privatePartsOf(state), [state])
   const decoded = useMemo(() => decodeLink(link), [link])
   const isPage = decoded.ok && decoded.state.page !== undefined
@@ -146,22 +171,22 @@ export function ShareDialog(): ReactElement {
       />
     )
   return (
-    <Dialog title={state.lecture ? 'Share this lecture' : 'Share this instant'} wide>
+    <Dialog
+      title={
+        state.lecture ? 'Share this lecture' : `Share this ${ownScenario ? 'scenario' : 'instant'}`
+      }
+      wide
+    >
       {/* In Present the class sees this dialog, and the presenter's outline has the marks. */}
       {lecture?.id !== undefined && !state.presenting ? <UnreadyPages /> : null}
       <div className="share-link">
         <div>
-          <p>{linkContents(state, isFromStart, isPage)}</p>
+          <p>
+            {start === 'replay' && fits ? REPLAY : linkContents(state, start === 'start', isPage)}
+          </p>
           {document?.protocol === undefined ? null : <ShareNote document={document} />}
           <CopyField label="The link" action="Copy link" text={url} primary />
-          <label className="tick">
-            <input
-              type="checkbox"
-              checked={isFromStart}
-              onChange={({ target }) => setFromStart(target.checked)}
-            />
-            Open from the start
-          </label>
+          <StartChoice state={state} start={start} onChange={setStart} />
           {hasNotes ? (
             <label className="tick">
               <input
@@ -169,7 +194,7 @@ export function ShareDialog(): ReactElement {
                 checked={edition.hasNotes}
                 onChange={({ target }) => setEdition({ hasNotes: target.checked })}
               />
-              Give students your notes, in the link and the exports
+              Give students your notes
             </label>
           ) : null}
           <BaseField value={base} onChange={setBase} />

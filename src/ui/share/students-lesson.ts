@@ -1,6 +1,9 @@
 import { type LectureContents, lecturePart } from '../../share/lecture.ts'
 import { encodeLink } from '../../share/link.ts'
 import type { Edition } from '../../share/students-steps.ts'
+import { stepsOfActions } from '../lecture/action-steps.ts'
+import { rowsOfSteps } from '../lecture/new-steps.ts'
+import { partOfRun, runsOfRows } from '../lecture/outline.ts'
 import type { AppState, Opening } from '../store/app-state.ts'
 import { lessonWithOwnPages } from './deck/deck-contents.ts'
 import { fromStart } from './from-start.ts'
@@ -14,7 +17,15 @@ import {
 import { openingOnScreen } from './walk-lesson.ts'
 
 /** The lesson on screen as students get it: its parts if a lecture has changed it, or else its start. A teacher's challenge is one part. */
-export function studentsLesson(own: AppState, edition: Edition): LectureContents | Opening {
+export async function studentsLesson(
+  own: AppState,
+  edition: Edition,
+): Promise<LectureContents | Opening> {
+  if (own.ownScenario && !own.lecture) {
+    const rows = await rowsOfSteps(own, await stepsOfActions(own))
+    if (!rows[0]?.step) throw new Error(rows[0]?.problem)
+    return { title: rows[0].part.title, lessons: runsOfRows(rows).map(partOfRun) }
+  }
   const edited = lessonWithOwnPages(own)
   if (edited) return studentsLecture(edited, edition)
   const state = studentsScenario(own, edition)

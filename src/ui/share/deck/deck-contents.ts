@@ -14,10 +14,15 @@ export interface DeckLecture extends LectureContents {
 }
 
 /** The teacher's own lecture, or else the selected one, or else the library's lecture that has this lesson. */
-export function lectureHere({ lecture, document, authored }: AppState): DeckLecture | null {
+export function lectureHere({
+  lecture,
+  document,
+  authored,
+  ownScenario,
+}: AppState): DeckLecture | null {
   if (lecture)
     return { title: lecture.title || 'Untitled lecture', lessons: lecture.lessons, path: null }
-  if (!document || authored) return null
+  if (!document || authored || ownScenario) return null
   const found = [usePath.getState(), ...lectures].find(
     (path) => path && lessonsOf(path).includes(document.id),
   )

@@ -9,6 +9,7 @@ import { linkOfPart } from '../../../share/lecture-pages.ts'
 import type { Edition } from '../../../share/students-steps.ts'
 import { download } from '../../controls/download.ts'
 import type { AppState } from '../../store/app-state.ts'
+import { titleHere } from '../../store/own-scenario.ts'
 import { lessonStarts } from '../../store/story/lecture-part.ts'
 import { reachOf } from '../addresses.ts'
 import { fileStem } from '../files.ts'
@@ -32,6 +33,8 @@ export interface DeckRequest {
   /** Whether the written cases of each lesson's “What if?” map follow its takeaway. */
   readonly hasCases: boolean
   readonly hasAnswers: boolean
+  /** Whether the slides have speaker's notes. */
+  readonly hasNotes: boolean
   readonly edition: Edition
   readonly signal: AbortSignal
   /** `share` is the part of the work that is done, from 0 to 1. */
@@ -48,12 +51,12 @@ async function slidesOfLesson(lesson: WalkedLesson, request: DeckRequest): Promi
 async function addSlides(
   deck: Deck,
   slides: readonly Slide[],
-  signal: AbortSignal,
+  { signal, hasNotes }: DeckRequest,
   report: (share: number) => void,
 ): Promise<void> {
   for (const [i, slide] of slides.entries()) {
     signal.throwIfAborted()
-    deck.add(slide, (await slide.draw?.()) ?? null)
+    deck.add(hasNotes ? slide : { ...slide, notes: [] }, (await slide.draw?.()) ?? null)
     report((i + 1) / slides.length)
   }
 }
@@ -116,7 +119,7 @@ async function addParts(
           ),
         ]
     if (!lesson?.continues) deck.beginSection(part.title)
-    await addSlides(deck, slides, signal, (share) => report(part, share))
+    await addSlides(deck, slides, request, (share) => report(part, share))
     if (lesson) omitted.push(...omittedPages(lesson, request.hasAnswers))
     done++
   }
@@ -126,15 +129,15 @@ async function addParts(
 export async function exportLesson(state: AppState, request: DeckRequest): Promise<string> {
   const { document } = state
   if (!document) throw new Error('No lesson is open.')
-  const deck = new Deck(document.title, colourOf)
-  const source = studentsLesson(state, request.edition)
+  const deck = new Deck(titleHere(state) ?? document.title, colourOf)
+  const source = await studentsLesson(state, request.edition)
   if ('lessons' in source)
     return save(deck, fileStem(state), await addParts(deck, source, request), request)
   const report = (share: number): void => request.report('Making the slides…', share)
   report(0)
   const lesson = await walkLesson(source, request.hasAnswers, request.signal)
   deck.beginSection(document.title)
-  await addSlides(deck, await slidesOfLesson(lesson, request), request.signal, report)
+  await addSlides(deck, await slidesOfLesson(lesson, request), request, report)
   return save(deck, fileStem(state), omittedPages(lesson, request.hasAnswers), request)
 }
 

@@ -8,6 +8,7 @@ import { explanationHere } from '../../store/changes/experiment.ts'
 import { isChangedHere } from '../../store/changes/faults.ts'
 import { openedRun } from '../../store/links/opening.ts'
 import { demonstrationHere } from '../../store/modes/mode.ts'
+import { titleHere } from '../../store/own-scenario.ts'
 import { ALL_EVENTS } from '../../store/pictures/experiment-focus.ts'
 import { challengeHere } from '../../store/scenario.ts'
 import { visitRun } from '../walk-lesson.ts'
@@ -18,7 +19,7 @@ import { drawDiagram } from './slide-picture.tsx'
 function experimentSlide(state: AppState, url: string): Slide {
   const explanation = explanationHere(state)
   const result = explanation?.steps.at(-1)
-  const title = result?.title ?? state.document?.title ?? ''
+  const title = result?.title ?? titleHere(state) ?? ''
   const harms = (explanation?.harms ?? []).map((harm) => harmSentence(harm, title))
   const events = (result?.causes ?? []).map(({ number, sentence }) => ({
     ...markedParagraph(sentence),

@@ -21,6 +21,7 @@ import { isByHand } from '../../../trace/calls.ts'
 import type { AppState, Opening, Store } from '../app-state.ts'
 import { comparisonWith } from '../changes/before.ts'
 import { demonstrate } from '../changes/demonstration.ts'
+import { isAmongOtherUsers } from '../changes/other-users.ts'
 import { valuesBeforeSlider } from '../changes/passing-values.ts'
 import { isSameRun } from '../changes/values.ts'
 import { NEW_SCENARIO } from '../initial-state.ts'
@@ -28,10 +29,11 @@ import { showAnswer } from '../modes/answer.ts'
 import { go } from '../modes/go.ts'
 import { mapThisRun } from '../modes/map.ts'
 import { experimentHere, isOnPage } from '../modes/mode.ts'
+import { isEmptySandbox } from '../modes/operations.ts'
 import { visit } from '../modes/places.ts'
 import { linkedMode, modeWith } from '../modes/recognise.ts'
 import { resumeSession } from '../modes/shell.ts'
-import { jump } from '../playback/lesson-playback.ts'
+import { endOf, jump } from '../playback/lesson-playback.ts'
 import { withOtherUsersHorizon } from '../runs/other-users-horizon.ts'
 import { afterRun, isReady, whenReady } from '../runs/when-ready.ts'
 import { hasStory } from '../scenario.ts'
@@ -152,6 +154,11 @@ function showView(store: StoreApi<Store>, opening: Opening, along: Partial<AppSt
 
 function openInstant(store: StoreApi<Store>, opening: Opening): void {
   const { document, step, cursor } = opening
+  // A scenario without actions begins once every machine is up.
+  if (opening.ownScenario && isEmptySandbox(store.getState()) && !cursor?.time)
+    afterRun(store, () =>
+      store.setState((state) => ({ cursor: isAmongOtherUsers(state) ? BEGIN : endOf(state) })),
+    )
   if (step !== TAKEAWAY || experimentHere(store.getState())) return showView(store, opening)
   afterRun(store, () => {
     showTakeaway(store)

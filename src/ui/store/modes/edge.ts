@@ -39,7 +39,8 @@ function offer(store: StoreApi<Store>, direction: 1 | -1): void {
 export function reachEdge(store: StoreApi<Store>, { direction, isConfirmed }: Turn): void {
   const state = store.getState()
   if (leaveOwnPage(store, direction)) return
-  if (!state.presenting || state.embed)
+  // The library's lesson is no part of a user's own scenario.
+  if (!state.presenting || state.embed || state.ownScenario)
     store.setState({
       announcement: direction > 0 ? 'The end of your experiment.' : 'There is no earlier step.',
     })

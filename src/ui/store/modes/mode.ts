@@ -46,6 +46,8 @@ export interface ClockState {
   readonly isPaused: boolean
   /** The user has pressed Pause. In a shell, the pause that a link or the slider causes ends at the last prompt. */
   readonly staysPaused?: boolean
+  /** Next has started the clock, which pauses again at this instant. */
+  readonly pausesAtNs?: number | undefined
   /** The furthest instant from which the user has gone back. */
   readonly seenNs: number
   /** The session is the author's answer to a question, until the user changes it. It comes to rest at `endNs`. */
@@ -62,6 +64,8 @@ export interface OperationsMode extends ClockState {
 export interface ShellMode extends ClockState {
   readonly kind: 'shell'
   readonly experiment: Experiment | null
+  /** The user is going through its actions with Next and Back. */
+  readonly isReplayed?: boolean
 }
 
 /** The modes that show a run at a cursor. */

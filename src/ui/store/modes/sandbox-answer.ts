@@ -66,7 +66,13 @@ export function showAnswer(store: StoreApi<Store>, question: AnsweredQuestion): 
   if (!document || !isClocked(before.mode)) return
   // One Undo takes back several answers in a row.
   const back = (before.mode.answer && before.back) || undoBookmark(before)
-  const mode = { ...before.mode, isPaused: false, seenNs: 0, answer: { question, endNs: 0 } }
+  const mode = {
+    ...before.mode,
+    isPaused: false,
+    pausesAtNs: undefined,
+    seenNs: 0,
+    answer: { question, endNs: 0 },
+  }
   const along = {
     ...resetFor('place'),
     ...resetFor('sandbox'),

@@ -38,6 +38,7 @@ import { go, returnTo } from './go.ts'
 import { placeOf, sandboxAnswerHere, shellMode, withPauseOf } from './mode.ts'
 import { isEmptySandbox, leavesEmptySandbox, removeLastEntry } from './operations.ts'
 import { modeWith, sessionExperiment } from './recognise.ts'
+import { isReplayed, replayTargetNs, stepReplay } from './replay.ts'
 import { showText } from './story.ts'
 
 const CLEARED = resetFor('scene')
@@ -216,14 +217,17 @@ export const SHELL: Behaviour = {
     const state = store.getState()
     showText(store)
     if (leavesEmptySandbox(store, turn) || pageExperiment(store, direction)) return
+    if (isReplayed(state)) return stepReplay(store, turn) ? undefined : reachEdge(store, turn)
     if (direction < 0) return isDirect ? state.undo() : reachEdge(store, turn)
     if (state.approach) finishApproach(store)
     else if (hasClock(state) && canAdvance(state)) skipToResult(store)
     else reachEdge(store, turn)
   },
   isAtEdge: (state, { direction, isDirect }) =>
-    !canPageExperiment(state, direction) &&
-    (direction > 0 ? !hasClock(state) || !canAdvance(state) : !isDirect),
+    isReplayed(state)
+      ? replayTargetNs(state, direction) === undefined
+      : !canPageExperiment(state, direction) &&
+        (direction > 0 ? !hasClock(state) || !canAdvance(state) : !isDirect),
   play: (store) => (hasClock(store.getState()) ? setPaused(store, false) : EXPERIMENT.play(store)),
   showAction: (store) => showConsequences(store),
   undo: undoInSession,

@@ -89,11 +89,14 @@ const passedNs = ({ mode, cursor }: AppState): number =>
 const idleWaitAfter = (clock: Clock | null, ns: number): IdleWait | undefined =>
   clock?.idleWaits.find(({ expiresNs }) => ns < expiresNs && expiresNs <= clock.stopNs)
 
+const pausesAtNs = ({ mode }: AppState): number =>
+  (isClocked(mode) ? mode.pausesAtNs : undefined) ?? Infinity
+
 /** How far the clock goes by itself. Only the user takes it past a timer that measures their idleness. */
 function runsToNs(state: AppState): number {
   const [clock, passed] = [clockOf(state), passedNs(state)]
   const wait = idleWaitAfter(clock, passed)
-  return wait ? Math.max(wait.fromNs, passed) : (clock?.stopNs ?? 0)
+  return Math.min(pausesAtNs(state), wait ? Math.max(wait.fromNs, passed) : (clock?.stopNs ?? 0))
 }
 
 const canRun = (state: AppState): boolean => state.cursor.time < runsToNs(state)
@@ -116,7 +119,9 @@ export function hasBackgroundJob(state: AppState): boolean {
 }
 
 export function setPaused(store: StoreApi<Store>, isPaused: boolean, staysPaused = false): void {
-  updateMode(store, (mode) => (isClocked(mode) ? { ...mode, isPaused, staysPaused } : mode))
+  updateMode(store, (mode) =>
+    isClocked(mode) ? { ...mode, isPaused, staysPaused, pausesAtNs: undefined } : mode,
+  )
   store.setState((state) => ({ playing: !isPaused && !state.held && canRun(state) }))
 }
 
@@ -172,6 +177,7 @@ export function keepClockRunning(store: StoreApi<Store>): void {
     const isCovered = state.pane === 'why' || state.dialog !== null || state.blank
     if (isChanging || isCovered || state.refused !== null) return
     if (isPauseOver(state)) setPaused(store, false)
+    else if (state.cursor.time >= pausesAtNs(state)) setPaused(store, true)
     else if (!isPaused(state) && !prefersNoAnimation() && canRun(state))
       store.setState({ playing: true })
   })

@@ -1,0 +1,63 @@
+// A lecturer makes a scenario and returns to it, and a student replays it.
+import { expect, test } from './page.ts'
+
+const TITLE = 'Savings <b>& a crash'
+const INSTRUCTIONS = 'Press Next, and count the <i>votes.'
+
+test('a scenario is made, kept, shared, replayed and projected', async ({ app, page, browser }) => {
+  const button = (name: string, on = page) => on.getByRole('button', { name, exact: true })
+  await page.goto('./')
+  await button('New scenario').click()
+  await page.getByLabel('The scenario’s title').fill(TITLE)
+  const prompt = page.getByRole('region', { name: 'Terminal on W1' }).getByRole('textbox')
+  for (const line of ['echo 90 > savings', 'cat savings']) {
+    await prompt.fill(line)
+    await prompt.press('Enter')
+    await app.settled()
+  }
+  await expect(page).toHaveTitle(`${TITLE} · One Machine`)
+
+  // A reload must still edit the stored scenario, although the address is the students'.
+  await page.reload()
+  await app.settled()
+  await button('Share').click()
+  await page.getByLabel(/^Instructions \(/).fill(INSTRUCTIONS)
+  await page.goto('about:blank')
+  await page.goto('./')
+  await expect(
+    page.getByRole('region', { name: 'Your scenarios' }).getByRole('listitem'),
+  ).toHaveCount(1)
+  await button(TITLE).click()
+  await app.settled()
+  await button('Share').click()
+  await expect(page.getByLabel('Replay from the start')).toBeChecked()
+  const link = await page.getByLabel('The link', { exact: true }).inputValue()
+
+  const context = await browser.newContext({
+    viewport: { width: 390, height: 664 },
+    reducedMotion: 'no-preference',
+  })
+  const student = await context.newPage()
+  await student.goto(link)
+  await expect(student.getByLabel('The scenario’s title')).toHaveValue(TITLE)
+  await expect(student.getByText(INSTRUCTIONS)).toBeInViewport({ ratio: 0.99 })
+  const progress = student.getByRole('group', { name: 'Replay' })
+  await expect(progress).toContainText('0 of 2')
+  await expect(button('Next', student)).toBeInViewport({ ratio: 0.99 })
+  await button('Next', student).click()
+  await expect(progress).toContainText('1 of 2')
+  await context.close()
+
+  await page.keyboard.press('Escape')
+  await button('Replay').click()
+  await button('Present').click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(TITLE)
+  for (const [key, action] of [
+    ['PageDown', 1],
+    ['PageDown', 2],
+    ['PageUp', 1],
+  ] as const) {
+    await page.keyboard.press(key)
+    await expect(page.getByRole('group', { name: 'Replay' })).toContainText(`${action} of 2`)
+  }
+})

@@ -1,0 +1,51 @@
+/** What the Sandbox of a typed session has for a replay. Only a scenario or a replay loads its controls. */
+import type { ReactElement } from 'react'
+import { Button } from '../controls/button.tsx'
+import { part } from '../loading/part.tsx'
+import type { AppState } from '../store/app-state.ts'
+import { useApp, useAppStore } from '../store/context.ts'
+import { experimentHere } from '../store/modes/mode.ts'
+import { isEmptySandbox } from '../store/modes/operations.ts'
+import { actionsOf, isReplayed, replay, startOfReplay } from '../store/modes/replay.ts'
+import { whenReady } from '../store/runs/when-ready.ts'
+
+const InstructionText = part(() => import('./replay-controls.tsx').then((its) => its.Instructions))
+
+export const ReplayButtons = part(() =>
+  import('./replay-controls.tsx').then((its) => its.ReplayButtons),
+)
+
+/** An author who is still adding actions has other buttons in their place. */
+export const hasReplayButtons = (state: AppState): boolean =>
+  isReplayed(state) &&
+  !isEmptySandbox(state) &&
+  (!state.ownScenario?.id ||
+    state.presenting ||
+    (state.mode.kind === 'shell' && state.mode.isReplayed === true))
+
+/** A projected column has room for them only before the first action. */
+const showsInstructions = (state: AppState): boolean =>
+  Boolean(state.ownScenario?.instructions.trim()) &&
+  isReplayed(state) &&
+  (!state.presenting ||
+    actionsOf(state).length === 0 ||
+    state.cursor.time <= startOfReplay(state).time)
+
+export const Instructions = (): ReactElement | null =>
+  useApp(showsInstructions) ? <InstructionText /> : null
+
+export function ReplayButton(): ReactElement | null {
+  const store = useAppStore()
+  const isEmpty = useApp(isEmptySandbox)
+  if (useApp((s) => experimentHere(s) !== null)) return null
+  return (
+    <Button
+      look="line"
+      className="needs-work"
+      aria-disabled={isEmpty}
+      onClick={() => isEmpty || whenReady(store, () => replay(store))}
+    >
+      Replay
+    </Button>
+  )
+}
