@@ -71,7 +71,7 @@ test('in Present, a result shows its first cause, and Escape ends a comparison f
   expect((await page.getByRole('slider').boundingBox()).width).toBeGreaterThan(300)
   await expect(button(page, 'Next')).toBeDisabled()
   await page.keyboard.press('c')
-  await expect(button(page.getByRole('banner'), 'Stop comparing')).toBeAttached()
+  await expect(button(page.locator('header.top'), 'Stop comparing')).toBeAttached()
   await page.keyboard.press('Escape')
   await expect(button(page, 'Stop comparing')).toHaveCount(0)
   await expect(button(page, 'Exit')).toBeAttached()
