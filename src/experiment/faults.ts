@@ -252,7 +252,7 @@ function inGeneral(
   const said = lane ? words.replace(targetName(trace, what), lane.name) : words
   const item = unfolded.all.find(({ at }) => at > record && trace.cause(at) === record)
   const at = item?.at ?? record
-  return { at, label: `${capital(said).replaceAll('**', '')}.`, drawn: [at], node, item }
+  return { at, label: `${capital(said, trace).replaceAll('**', '')}.`, drawn: [at], node, item }
 }
 
 const countOf = (faults: readonly Intervention[], fault: Intervention): number =>

@@ -57,11 +57,14 @@ export function missingWork({
   if (alike.some(({ after }) => after && after.startNs >= changeNs)) {
     const [now, usual] = [alike.filter(({ after }) => after), alike.filter(({ before }) => before)]
     const others = rest.filter((each) => operationName(each) !== operationName(first))
-    const fewer = `${capital(operationName(first))} takes place ${timesOf(now)} instead of ${timesOf(usual)}`
+    const fewer = `${capital(operationName(first), run.model.trace)} takes place ${timesOf(now)} instead of ${timesOf(usual)}`
     if (others.length === 0) return `${fewer}.`
     return `${fewer}, and ${othersOf(others)} ${others.length === 1 ? 'is' : 'are'} missing.`
   }
-  const name = capital(operationName(first, isRepeated(pairs, first) ? 'next' : ''))
+  const name = capital(
+    operationName(first, isRepeated(pairs, first) ? 'next' : ''),
+    run.model.trace,
+  )
   return rest.length === 0
     ? `${name} does not take place.`
     : `${name} and ${othersOf(rest)} do not take place.`

@@ -12,7 +12,10 @@ import type { FaultChoice, FaultMenu, Place } from './fault-menu.ts'
 export function diskMenu(place: Place, entity: EntityId): FaultMenu {
   const { trace, prefix } = place
   if (trace.typeOf(entity) === EntityType.disk)
-    return { title: capital(entityTitle(trace, entity)), choices: diskChoices(place, entity) }
+    return {
+      title: capital(entityTitle(trace, entity), trace),
+      choices: diskChoices(place, entity),
+    }
   const title = blockLabel(trace, entity, prefix) ?? entityTitle(trace, entity)
   const disk = trace.parentOf(entity)
   return {

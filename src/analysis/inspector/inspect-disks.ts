@@ -29,7 +29,7 @@ export const lookDisk: Look = (at, entity) => {
       : null
   return {
     ...nothing,
-    title: capital(entityTitle(trace, entity)),
+    title: capital(entityTitle(trace, entity), trace),
     badge,
     facts: [
       { term: 'state', value: state, ...sinceLastChange(at, entity, Field.diskState) },
@@ -73,7 +73,7 @@ export const lookBlock: Look = (at, entity) => {
   }
   return {
     ...nothing,
-    title: capital(blockLabel(trace, entity, prefix) ?? entityTitle(trace, entity)),
+    title: capital(blockLabel(trace, entity, prefix) ?? entityTitle(trace, entity), trace),
     badge: state === 'good' ? null : { word: state, tone: 'loss' },
     facts,
   }

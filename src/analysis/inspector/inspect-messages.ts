@@ -40,7 +40,7 @@ export const lookFrame: Look = (at, frame) => {
     })
   return {
     ...nothing,
-    title: capital(frameName(trace, frame)),
+    title: capital(frameName(trace, frame), trace),
     badge: frameBadge(at, records),
     facts,
     strip: stripOf(at, frame),
@@ -142,7 +142,7 @@ export const lookExchange: Look = (at, exchange) => {
     facts.push({ term: 'frames', value: out.map((id) => frameShort(trace, id)).join('; ') })
   return {
     ...nothing,
-    title: capital(exchangeName(trace, exchange)),
+    title: capital(exchangeName(trace, exchange), trace),
     badge: exchangeBadge(at, close),
     facts,
   }

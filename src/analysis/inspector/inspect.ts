@@ -122,7 +122,7 @@ const lookProcess: Look = (at, process) => {
     : null
   return {
     ...nothing,
-    title: capital(processName(trace, process)),
+    title: capital(processName(trace, process), trace),
     badge: processBadge(at, process, state),
     facts,
     note,
@@ -253,12 +253,12 @@ const lookTimer: Look = (at, timer) => {
         tone: 'plain',
       }
   }
-  return { ...nothing, title: capital(entityTitle(trace, timer)), badge, facts }
+  return { ...nothing, title: capital(entityTitle(trace, timer), trace), badge, facts }
 }
 
 const lookVariable: Look = (at, variable) => ({
   ...nothing,
-  title: capital(entityTitle(at.trace, variable)),
+  title: capital(entityTitle(at.trace, variable), at.trace),
   facts: variableFacts(at, variable),
 })
 
@@ -266,7 +266,7 @@ const lookAlien: Look = (at, alien) => {
   const stands = at.trace.value(alien, Field.alienFor, at.prefix)
   return {
     ...nothing,
-    title: capital(entityTitle(at.trace, alien)),
+    title: capital(entityTitle(at.trace, alien), at.trace),
     facts: [
       {
         term: 'state',
@@ -303,7 +303,7 @@ const lookCable: Look = ({ trace, setup, prefix, time }, cable) => {
 
 const lookAnything: Look = ({ trace }, entity) => ({
   ...nothing,
-  title: capital(entityTitle(trace, entity)),
+  title: capital(entityTitle(trace, entity), trace),
   facts: [],
 })
 

@@ -67,7 +67,7 @@ function faultSentences(model: LessonModel, { all, given, missed }: Actions): [n
     const { record, index, intervention: action } = injected
     if (index < given || isCall(action) || isTyped(action)) return []
     const effect = missed.includes(formatIntervention(action)) ? ', which has no effect' : ''
-    return [[record, `${capital(actionWords(model, action))}${effect}.`]]
+    return [[record, `${capital(actionWords(model, action), model.trace)}${effect}.`]]
   })
 }
 

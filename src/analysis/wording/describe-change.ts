@@ -149,5 +149,8 @@ export function changeWords(trace: Trace, index: RecordIndex): string {
   // A negative number means "none", except in a variable.
   const to = typeof after === 'number' && after < 0 && info?.name !== 'value' ? '' : String(after)
   const describe = WORDS[info?.name ?? '']
-  return capital(describe ? describe(trace, index, to) : `${whose(trace, index)} changes to ${to}.`)
+  return capital(
+    describe ? describe(trace, index, to) : `${whose(trace, index)} changes to ${to}.`,
+    trace,
+  )
 }

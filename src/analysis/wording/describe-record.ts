@@ -75,8 +75,8 @@ function sentenceWithIds(run: DescribedRun, index: RecordIndex): string {
       type !== 'enum' || words.some((word) => word !== '' && word === Reflect.get(record, name)),
   )
   return describe && isDeclared
-    ? capital(describe(record))
-    : `${capital(entityTitle(trace, record.entity))}: something happened.`
+    ? capital(describe(record), trace)
+    : `${capital(entityTitle(trace, record.entity), trace)}: something happened.`
 }
 
 export function recordText(run: DescribedRun, index: RecordIndex): string {

@@ -263,9 +263,11 @@ export function timerName(trace: Trace, entity: EntityId): string {
   return `the ${kind}timer of ${whose}`
 }
 
-/** Capitalizes the first letter, skipping a leading bold marker. */
-export function capital(text: string): string {
+/** Capitalizes the first letter, skipping a leading bold marker. A machine of `trace`, such as `alice`, keeps its spelling. */
+export function capital(text: string, trace?: Trace): string {
   const at = text.startsWith('**') ? 2 : 0
+  const first = trace?.find(/^[a-z]\w*/.exec(text.slice(at))?.[0] ?? '') ?? NONE
+  if (first !== NONE && trace?.typeOf(first) === EntityType.host) return text
   return text.slice(0, at) + text.charAt(at).toUpperCase() + text.slice(at + 1)
 }
 

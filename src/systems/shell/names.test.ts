@@ -18,7 +18,8 @@ const NAMES =
   'W1:zelda,W2:bo,W3:q,P1:wwwwwwww,P2:Mars,P3:ann7,RS:boss,F1:yukon,F2:xi,F3:Amazon,L1:inky,G:door,R1:faraway'
 const rename = renaming(NO_NAMES, parseNames(NAMES))
 const standardOf = new Map([...parseNames(NAMES)].map(([standard, name]) => [name, standard]))
-const withoutNames = (text) => text.replace(/[a-z\d]+/gi, (word) => standardOf.get(word) ?? word)
+const withoutNames = (text) =>
+  text.replace(/[a-z\d]+/gi, (word) => standardOf.get(word) ?? word).replace(/ +/g, ' ')
 const named = (actions) => actions.map((each) => renameInAction(each, rename))
 
 /** A run's records and reasons as text. It leaves out the checksums of bytes, which may hold a machine's symbol. */
@@ -82,6 +83,7 @@ test('programs print, filter and store the names', () => {
     'hostname @ MARS',
     'hostname @ P2 > f; wc -c < f',
     'top | grep -c Mars',
+    'top | head -2',
     'where main.c',
     'ls @ venus',
   ]
@@ -93,6 +95,7 @@ test('programs print, filter and store the names', () => {
     'Mars',
     '5',
     '1',
+    'zelda    up 00:00:00, load 0\nbo       up 00:00:00, load 0',
     '/src/main.c: yukon v1, xi v1, Amazon v1',
     'ls: venus: unknown host; @ names a host unless it is quoted',
   ])

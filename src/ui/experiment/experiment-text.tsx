@@ -46,7 +46,7 @@ export function experimentProgress(state: AppState): string {
 function pendingAction({ held, inputs }: AppState): string {
   const known = held?.inputs?.interventions
   const added = known && inputs?.interventions.find((each) => !known.includes(each))
-  return added && held.run ? `${capital(actWords(held.run.trace, added))}.` : ''
+  return added && held.run ? `${capital(actWords(held.run.trace, added), held.run.trace)}.` : ''
 }
 
 /** Keeps each time on one line with its unit. */

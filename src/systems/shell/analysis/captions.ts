@@ -22,7 +22,7 @@ import {
 import {
   atSiteOf,
   baseName,
-  byNumber,
+  byMachine,
   commandOf,
   endNoticeOf,
   errorOf,
@@ -189,7 +189,7 @@ function ofTask(
     job?.members.filter((each) => runsFrom(trace, each) < prefix && prefix <= each.to) ?? []
   const hosts = [...new Set(present.map((each) => each.host))]
     .filter((each) => each !== home)
-    .sort(byNumber)
+    .sort(byMachine(trace))
   if (hosts.length > 0 && hasCrashed(trace, home, job?.members[0]?.from ?? prefix, prefix))
     return hosts.length > 1
       ? `The programs on ${machines(hosts)} have lost their parent on ${home}, but still run.`

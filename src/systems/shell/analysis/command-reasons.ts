@@ -9,7 +9,7 @@ import type { Activity } from './activity.ts'
 import { namedGroupsOf } from './named-groups.ts'
 import { hostsOf, secondSiteOf } from './stage-plan.ts'
 import { type Transaction, transactionsOf } from './transactions.ts'
-import { isBuild, listOrCount, quotedLine } from './work.ts'
+import { byMachine, isBuild, listOrCount, quotedLine } from './work.ts'
 
 export const commitPointOf = ({ decisions }: Transaction): RecordIndex | undefined =>
   decisions.find(({ source, decision }) => source === 'votes' && decision === 'commit')?.index
@@ -53,7 +53,7 @@ function describeCommits(lesson: Lesson, work: WorkDraft): void {
     if (at === undefined) continue
 
     const votes = transaction.votes.filter((vote) => vote.name === ids.at(-1) && vote.index < at)
-    const voters = [...new Set(votes.map(({ host }) => host))].sort()
+    const voters = [...new Set(votes.map(({ host }) => host))].sort(byMachine(lesson.trace))
     const reason = commitReason(lesson, voters)
     commits.set(at, { act: commitAct(lesson.trace, transaction), reason })
   }

@@ -18,7 +18,7 @@ import { inDoubt, type Transaction, transactionsOf } from './transactions.ts'
 import {
   atSiteOf,
   baseName,
-  byNumber,
+  byMachine,
   commandOf,
   errorOf,
   isReplicated,
@@ -99,8 +99,14 @@ function successOf({ decisions, transactions, reads }: Command): (RecordIndex | 
 }
 
 /** A crash of its workstation ends a command, but not a commit that has begun. */
-function interrupted(label: string, { transactions }: Command): Omit<Fate, 'restsOn'> {
-  const doubting = [...new Set(transactions.flatMap((each) => inDoubt(each, NONE)))].sort()
+function interrupted(
+  trace: Trace,
+  label: string,
+  { transactions }: Command,
+): Omit<Fate, 'restsOn'> {
+  const doubting = [...new Set(transactions.flatMap((each) => inDoubt(each, NONE)))].sort(
+    byMachine(trace),
+  )
   const commits = transactions.some(({ outcome }) => outcome === 'committed')
   const effect =
     doubting.length > 0
@@ -155,7 +161,7 @@ function placesOf(trace: Trace, { command, host, index }: Command['begun']): Wai
       const running = present.filter((each) => runsFrom(trace, each) <= at)
       const hosts = [...new Set(running.map((each) => each.host))]
         .filter((name) => name !== host)
-        .sort(byNumber)
+        .sort(byMachine(trace))
       const isAtHome = at === index || (present.length > 0 && at < leaves)
       const place = listOrCount(hosts, 'machines') || (isAtHome && host)
       return { at, words: place ? `runs on ${place}` : 'in progress' }
@@ -193,7 +199,7 @@ function describeCommand(
       (each) => each.at > index && lesson.trace.nameOf(each.host) === host,
     )
     const fate = crash
-      ? interrupted(label, command)
+      ? interrupted(trace, label, command)
       : waiting('its programs', `${label} is still running`)
     const ids = command.transactions.flatMap((each) => each.ids)
     const inquiry = lesson.records('inquired').find(({ name }) => ids.includes(name))

@@ -144,6 +144,8 @@ export function complete(
     names = setup.hosts
       .filter(({ processes }) => processes.includes('manager') || processes.includes('host'))
       .map(({ name }) => name)
+  if (/^\s*(?:(?:crash|reboot)\s+|partition\s.*)$/.test(before))
+    names = setup.hosts.map(({ name }) => name)
   const candidates = names.filter((name) => name.startsWith(word)).sort()
   let common = candidates[0] ?? word
   while (candidates.some((name) => !name.startsWith(common)))

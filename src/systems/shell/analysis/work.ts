@@ -148,6 +148,8 @@ export function atSiteOf(setup: LessonRun['setup'], path: string): string {
   return isRemote(setup, path) ? ' at the second site' : ' at the first site'
 }
 
-/** Orders machines so that P9 comes before P10. */
-export const byNumber = (a: string, b: string): number =>
-  a.length - b.length || Number(a > b) - Number(a < b)
+/** Orders machines as the system does, whatever they are called. */
+export const byMachine =
+  (trace: Trace) =>
+  (a: string, b: string): number =>
+    trace.find(a) - trace.find(b)

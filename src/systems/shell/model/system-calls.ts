@@ -46,6 +46,16 @@ export function HostNamed(word: string): SystemCall<string> {
   return new LocalCall({ run: ({ sim }) => sim.hosts.symbolOf(word) })
 }
 
+/** Returns a function that pads a machine's name for a table. */
+export function HostColumn(): SystemCall<(host: string) => string> {
+  return new LocalCall({
+    run:
+      ({ sim }) =>
+      (host: string) =>
+        sim.hosts.cell(host),
+  })
+}
+
 /** The text with machines' names in place of their symbols, for a file or a pipe. */
 export function Spell(text: string): SystemCall<string> {
   return new LocalCall({ run: ({ sim }) => sim.hosts.spell(text) })

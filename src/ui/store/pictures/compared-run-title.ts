@@ -93,7 +93,7 @@ function nameOf(run: RunView, fault: Intervention): string {
   const entity = targetEntity(trace, fault)
   const name = targetName(trace, fault, machineNamer(model))
   const isHost = entity !== NONE && trace.typeOf(entity) === EntityType.host
-  return isHost ? name : capital(withDiagramNames(model, entity, name))
+  return isHost ? name : capital(withDiagramNames(model, entity, name), model?.trace)
 }
 
 /** It only stops the lesson's script, and is no action of the user's. */

@@ -7,7 +7,7 @@ import { kindOf } from '../../../../analysis/timeline/session-tracks.ts'
 import { distinctAscending } from '../../../../base/arithmetic.ts'
 import { attemptName, type Transaction } from '../transactions.ts'
 import { voteReceivedAt } from '../votes.ts'
-import { byNumber, listOrCount } from '../work.ts'
+import { byMachine, listOrCount } from '../work.ts'
 import { locksAt, locksOf, lockWords } from './rivals.ts'
 import type { Extent } from './shared.ts'
 
@@ -70,7 +70,7 @@ export function stateTables(
     const id = attempts.findLast(({ at }) => at < prefix)?.id
     const received = votes.filter(({ name, at }) => name === id && since < at && at < prefix)
     const parts = [...groupBy(received, ({ vote }) => vote)].map(([vote, own]) => {
-      const voters = listOrCount(own.map(({ host }) => host).sort(byNumber), 'servers')
+      const voters = listOrCount(own.map(({ host }) => host).sort(byMachine(trace)), 'servers')
       return `${vote === 'readOnly' ? 'READ-ONLY' : vote.toUpperCase()} from ${voters}`
     })
     return parts.join('; ') || muted('no votes')

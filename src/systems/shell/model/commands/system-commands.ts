@@ -27,7 +27,7 @@ import { Request } from '../protocol.ts'
 import { gather, type Rpc } from '../rpc.ts'
 import type { Session } from '../session.ts'
 import { CommandError, parseOptions, Refusal, unsupportedSyntax } from '../syntax.ts'
-import { HostName } from '../system-calls.ts'
+import { HostColumn, HostName, HostNamed } from '../system-calls.ts'
 import { type Command, type Io, requireOperands } from './io.ts'
 
 const SLEEP_SECONDS_MAX = 600
@@ -73,12 +73,12 @@ export function* findTasks(
 function* migrate(io: Io, [what, destination = '*']: readonly string[]): Step {
   const { rpc, session } = io
   if (!what) throw new CommandError('usage: migrate %JOB|PID|HOST [HOST]')
+  const wanted = (yield* HostNamed(what)).toUpperCase()
   const named = yield* findTasks(
     rpc,
     session,
     ({ pid, job, host }) =>
-      pid !== io.self &&
-      (job === io.task.namedJob || [processNumber(pid), host].includes(what.toUpperCase())),
+      pid !== io.self && (job === io.task.namedJob || [processNumber(pid), host].includes(wanted)),
   )
   const task = named.find(({ text, group }) => !group && !/^(make|migrate)\b/.test(text))
   if (!task)
@@ -201,9 +201,9 @@ const clock = (seconds: number): string =>
     .map((part) => String(Math.floor(part)).padStart(2, '0'))
     .join(':')
 
-function loadText({ value, text }: Message): string {
+function loadText({ value, text }: Message, cell: (host: string) => string): string {
   const [host = '', seconds] = text.split(' ')
-  return `${host.padEnd(4)} up ${clock(Number(seconds))}, load ${value}`
+  return `${cell(host)}up ${clock(Number(seconds))}, load ${value}`
 }
 
 export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
@@ -255,8 +255,9 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
         throw unsupportedSyntax('selecting processes')
       const { tasks } = yield* listTasks(io.rpc, io.session)
       const width = Math.max(6, ...tasks.map(({ group = '' }) => group.length))
+      const cell = yield* HostColumn()
       const row = (pid: string, group: string, host: string, text: string): void =>
-        io.print(`${pid.padEnd(6)} ${group.padEnd(width)} ${host.padEnd(4)} ${text}`)
+        io.print(`${pid.padEnd(6)} ${group.padEnd(width)} ${cell(host)}${text}`)
       row('PID', 'GROUP', 'HOST', 'COMMAND')
       for (const { pid, job, group, host, text } of tasks)
         row(processNumber(pid), group ?? processNumber(job), host, text)
@@ -264,7 +265,8 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
   },
   top: withoutArguments(function* ({ session }) {
     const replies = yield* gather(session.managers, message(Request.uptime))
-    return replies.map((reply) => loadText(reply.message)).join('\n')
+    const cell = yield* HostColumn()
+    return replies.map((reply) => loadText(reply.message, cell)).join('\n')
   }),
   uptime: withoutArguments(function* () {
     const { message: reply } = yield* Send(
@@ -272,7 +274,7 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
       message(Request.uptime),
     )
     if (!reply) throw new CommandError('the program manager does not respond')
-    return loadText(reply)
+    return loadText(reply, yield* HostColumn())
   }),
   whoami: withoutArguments(function* () {
     return 'user'
