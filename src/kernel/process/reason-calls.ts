@@ -106,7 +106,7 @@ function state(
     process: process.entity,
     act: named(act),
     reason: named(typeof reason === 'string' ? reason : reason()),
-    rule: withStandardNames(rule ?? act.replace(MACHINES, '').replace(/\d+/g, '')),
+    rule: hosts.spell(rule ?? withStandardNames(act).replace(MACHINES, '').replace(/\d+/g, '')),
     restsOn: grounds.filter((each): each is Ground => each !== undefined && each < at),
     ...(waitsFor && { waitsFor: waitsFor.map((pid) => hostOf(observer.get(pid))) }),
     ...(isRefusal && { isRefusal }),

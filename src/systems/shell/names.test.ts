@@ -44,6 +44,7 @@ function expectSameRun(interventions, values, seed = 1, horizonNs = undefined) {
     (each, i) => each !== expected[i] && withoutNames(each) !== withoutNames(expected[i] ?? ''),
   )
   expect(actual[differs]).toBe(expected[differs])
+  expect(JSON.stringify(renamed.trace.notes).match(/\b(P1|P2|F1)\b.{0,30}/g)).toBeNull()
   expect(actual.length).toBe(expected.length)
   expect(renamed.summary.fingerprint.slice(4)).toBe(standard.summary.fingerprint.slice(4))
   expect(renamed.summary.metrics).toEqual(standard.summary.metrics)

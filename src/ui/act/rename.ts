@@ -21,9 +21,11 @@ import type { AppState, Store } from '../store/app-state.ts'
 import { withoutKeys } from '../store/changes/values.ts'
 import { changeRun } from '../store/modes/change-run.ts'
 
-/** The Lesson keeps its own names, and so does a challenge. */
-export const offersRename = ({ document, mode, challenge }: AppState): boolean =>
-  document?.names !== undefined && mode.kind === 'shell' && challenge === null
+/** In the Sandbox, and while the run of own pages is corrected. The Lesson keeps its own names, and so does a challenge. */
+export const offersRename = ({ document, mode, challenge, annotation }: AppState): boolean =>
+  document?.names !== undefined &&
+  challenge === null &&
+  (mode.kind === 'shell' || (mode.kind === 'draft' && annotation?.runs !== undefined))
 
 const namesHere = ({ document, inputs }: AppState): Names =>
   document && inputs ? namesIn(valuesOf(document, inputs.parameters)) : NO_NAMES

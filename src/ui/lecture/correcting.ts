@@ -1,6 +1,7 @@
 /** Lets the lecturer change the faults and values of their own steps' run. Meanwhile those steps are a draft. */
 
 import type { StoreApi } from 'zustand/vanilla'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { annotatedRun } from '../../document/annotation/annotated-runs.ts'
 import type { AnnotatedStep } from '../../document/schema/annotation-schema.ts'
 import { type OwnStep, ownStepsOf } from '../../share/annotated-steps.ts'
@@ -12,6 +13,7 @@ import { tryEdit } from './editing.ts'
 import { type Row, readRows } from './outline.ts'
 import { showRow } from './outline-here.ts'
 import { replaceRun } from './own-steps.ts'
+import { renamedSteps } from './renamed-steps.ts'
 import { followEvents, withEvents } from './step-events.ts'
 
 const UNCHECKED_WORDS =
@@ -25,23 +27,41 @@ export function startCorrection(store: StoreApi<Store>, step: OwnStep): void {
   if (!base || !annotation || !inputs || !model) return
   const others = ownStepsOf(annotation).filter(({ id, run }) => id !== step.id && run === step.run)
   const steps = [step, ...others].map((each) => withEvents(each, model))
-  const draft = { title: '', takeaway: '', steps }
+  const own = inputsOfBase(state, inputs)
+  // The run that the steps describe, for the names that they use.
+  const runs = [{ title: '', ...annotatedRun(base.document, own) }]
+  const draft = {
+    title: '',
+    takeaway: '',
+    steps,
+    ...(base.document.names !== undefined && { runs }),
+  }
   state.openRun({
     ...base,
     lecture,
     cursor,
     tab,
     annotation: draft,
-    inputs: inputsOfBase(state, inputs),
+    inputs: own,
   })
 }
 
+type Corrected = Pick<AppState, 'annotation' | 'document' | 'run' | 'inputs'>
+
+function followed<Step extends AnnotatedStep>(
+  steps: readonly Step[],
+  { annotation, document, inputs }: Corrected,
+  model: LessonModel,
+): Step[] {
+  const [before] = annotation?.runs ?? []
+  const after = document && inputs && annotatedRun(document, inputs)
+  return followEvents(before && after ? renamedSteps(steps, before, after, model) : steps, model)
+}
+
 /** The draft's steps as the run on screen would leave them. Null while that is simulated. */
-export function correctedSteps(
-  state: Pick<AppState, 'annotation' | 'run' | 'inputs'>,
-): AnnotatedStep[] | null {
+export function correctedSteps(state: Corrected): AnnotatedStep[] | null {
   const model = state.run?.inputs === state.inputs ? lessonModelOf(state.run) : null
-  return model && followEvents(draftOf(state)?.steps ?? [], model)
+  return model && followed(draftOf(state)?.steps ?? [], state, model)
 }
 
 async function correctedRow({ lecture, annotation }: AppState): Promise<Row | undefined> {
@@ -67,7 +87,7 @@ export async function keepCorrection(store: StoreApi<Store>): Promise<void> {
     events: annotation?.steps.find(({ id }) => id === step.id)?.events ?? step.events ?? [],
   })
   const rows = replaceRun(row.key, annotatedRun(document, inputs), (steps) =>
-    followEvents(steps.map(withDraftEvents), model),
+    followed(steps.map(withDraftEvents), state, model),
   )
   const sentence = await tryEdit(store, { rows, shows: row.key, says: 'The run is corrected.' })
   if (sentence !== null) return state.notify({ sentence })

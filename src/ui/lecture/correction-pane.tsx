@@ -20,7 +20,8 @@ export function CorrectionPane(): ReactElement {
   const store = useAppStore()
   const [run, inputs] = [useApp((s) => s.run), useApp((s) => s.inputs)]
   const annotation = useApp((s) => s.annotation)
-  const steps = useLessonModel(run) && correctedSteps({ annotation, run, inputs })
+  const document = useApp((s) => s.document)
+  const steps = useLessonModel(run) && correctedSteps({ annotation, document, run, inputs })
   const pane = useRef<HTMLDivElement>(null)
   const keep = (): void => {
     const field = unmovedField(pane.current)

@@ -199,7 +199,7 @@ function describeCommand(
       (each) => each.at > index && lesson.trace.nameOf(each.host) === host,
     )
     const fate = crash
-      ? interrupted(trace, label, command)
+      ? interrupted(lesson.trace, label, command)
       : waiting('its programs', `${label} is still running`)
     const ids = command.transactions.flatMap((each) => each.ids)
     const inquiry = lesson.records('inquired').find(({ name }) => ids.includes(name))

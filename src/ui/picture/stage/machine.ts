@@ -114,12 +114,14 @@ function drawShape(
   const [x, y] = centreOf(box)
   const newName = namedBy && stateOf(moment, view, namedBy)?.values.at(-1)?.text
   const name = newName && !crowd ? `${newName} (${node.name})` : nameOf(slot.set, node)
+  // The highest number decides for the whole crowd. A user's longer name shrinks to fit.
+  const highest = slot.nodes.findLast((each) => /\d$/.test(each.name)) ?? slot.nodes.at(-1)
   if (!crowd)
     sketch.text(slot.name, name, {
       ...style,
       size: shape === 'node' ? LARGE_TYPE : TYPE + 3,
     })
-  else if (textWidth(slot.nodes.at(-1)?.name ?? '', TYPE) <= style.room) {
+  else if (textWidth(highest?.name ?? '', TYPE) <= style.room) {
     // In a crowd, the second name has a line of its own.
     const size = newName ? SHARED_TYPE : TYPE
     sketch.text([x, y - (newName ? 7 : 3)], node.name, { ...style, size })

@@ -9,6 +9,7 @@ import { changedParameters } from '../../../document/parameters.ts'
 import type { AnnotatedChallenge, Annotation } from '../../../document/schema/annotation-schema.ts'
 import { budgetProblems, judge } from '../../../search/results/challenge.ts'
 import { isGiven, withPurpose } from '../../../share/students-challenge.ts'
+import { namesIn, renameInAction, renaming } from '../../../trace/machine-names.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { withAnnotation } from '../links/link.ts'
@@ -21,11 +22,16 @@ export const newChallengeId = (): string => Math.random().toString(36).slice(2, 
 export function inputsOfBase(state: AppState, inputs: RunInputs): RunInputs {
   const given = state.base && state.annotation?.run
   if (!given || !state.document) return inputs
+  const parameters = { ...given.switches, ...changedParameters(state.document, inputs.parameters) }
+  const rename = renaming(namesIn(given.switches), namesIn(parameters))
   return {
     ...horizonOf(given),
     ...inputs,
-    parameters: { ...given.switches, ...changedParameters(state.document, inputs.parameters) },
-    interventions: [...given.interventions, ...inputs.interventions],
+    parameters,
+    interventions: [
+      ...given.interventions.map((each) => renameInAction(each, rename)),
+      ...inputs.interventions,
+    ],
   }
 }
 
