@@ -3,6 +3,7 @@ import { commandsEnd, noAddressInProgram, printedOnce } from './commands.ts'
 import { commitsAreSerial, readsSeeCommits } from './files.ts'
 import { inputOutlivesReader, linesAreRead, oneReader } from './input.ts'
 import { killedJobsEnd } from './killed-jobs.ts'
+import { membersAnswer, textsTakenOnce } from './members.ts'
 import { serversAgree, votersAreCurrent } from './recovery.ts'
 
 export const checkers: readonly Checker[] = [
@@ -12,6 +13,8 @@ export const checkers: readonly Checker[] = [
   votersAreCurrent,
   commandsEnd,
   killedJobsEnd,
+  textsTakenOnce,
+  membersAnswer,
   noAddressInProgram,
   printedOnce,
   oneReader,

@@ -22,7 +22,14 @@ import { Request } from '../protocol.ts'
 import { type Incoming, Rpc, replyError, replyOk } from '../rpc.ts'
 import { HostName, RunsHere } from '../system-calls.ts'
 import { KILLED, LOCAL_MANAGER, type Placement, reportLoad, type Task } from './launch.ts'
-import { MEMBER, MEMBERS_PER_HOST_MAX, Membership, memberProcess } from './member.ts'
+import {
+  DUPLICATES,
+  type Duplicates,
+  MEMBER,
+  MEMBERS_PER_HOST_MAX,
+  Membership,
+  memberProcess,
+} from './member.ts'
 import { type MoveRequest, receiverProcesses, senderProcesses } from './migration.ts'
 import { taskProcesses } from './task.ts'
 
@@ -51,6 +58,7 @@ interface ManagerOptions {
   readonly startNs: number
   /** Mutant: without this it resumes a program that was killed on its way here. */
   readonly refusesKilled: boolean
+  readonly duplicates: Duplicates
 }
 
 const LOAD_MAX = 12
@@ -135,7 +143,7 @@ class Manager {
     }
     if (members.length === MEMBERS_PER_HOST_MAX) return yield* replyOk(request, Membership.full)
     yield* Compute(CREATE_NS)
-    const pid = yield* MakeEnvironment([memberProcess(job)])
+    const pid = yield* MakeEnvironment([memberProcess(job, this.options.duplicates)])
     if (pid === NO_PROCESS) return yield* replyOk(request, Membership.full)
     yield* this.set({ pid, job, text: MEMBER, group }, 'member')
     yield* Forward(request.message, request.from, pid)
@@ -263,6 +271,11 @@ export const managerProgram = defineProgram({
     pool: arg.flag('whether it takes programs started with @ *', 'yes'),
     dirtyKBps: arg.number('how fast a program that computes changes its memory, KB/s', 0),
     killCheck: arg.flag('whether it refuses a program that was killed during its migration', 'on'),
+    duplicates: arg.oneOf(
+      DUPLICATES,
+      'what a group’s member does with a late duplicate',
+      'answered',
+    ),
   },
   *create(args, self) {
     yield* taskManager({
@@ -273,6 +286,7 @@ export const managerProgram = defineProgram({
       dirtyKBps: args.dirtyKBps,
       startNs: yield* GetTime(),
       refusesKilled: args.killCheck,
+      duplicates: args.duplicates,
     })
   },
 })

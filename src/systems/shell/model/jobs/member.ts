@@ -14,7 +14,11 @@ export const MEMBERS_PER_HOST_MAX = 4
 /** The value of a manager's reply to a request to join or to leave. */
 export const Membership = { changed: 0, unchanged: 1, full: 2 } as const
 
-function* member(group: Pid): Program {
+/** What a member does with a late duplicate. All but the first are mutants. */
+export const DUPLICATES = ['answered', 'taken', 'dropped'] as const
+export type Duplicates = (typeof DUPLICATES)[number]
+
+function* member(group: Pid, duplicates: Duplicates): Program {
   // As a guest it would wait for a busy program's turn to end, and its reply would come too late.
   yield* SetPriority(0)
   const host = yield* HostName()
@@ -28,7 +32,9 @@ function* member(group: Pid): Program {
     const request = yield* Receive()
     const { code, value: sentMs, text } = request.message
     const identity = `${request.from} ${sentMs}`
-    if (code === Request.groupText && !seen.has(identity)) {
+    const isDuplicate = seen.has(identity) && duplicates !== 'taken'
+    if (isDuplicate && duplicates === 'dropped') continue
+    if (code === Request.groupText && !isDuplicate) {
       seen.add(identity)
       yield* Emit('textReceived', { sender: request.from, text })
     }
@@ -36,4 +42,5 @@ function* member(group: Pid): Program {
   }
 }
 
-export const memberProcess = (group: Pid): GuestProcess => guestProcess(MEMBER, () => member(group))
+export const memberProcess = (group: Pid, duplicates: Duplicates): GuestProcess =>
+  guestProcess(MEMBER, () => member(group, duplicates))

@@ -151,6 +151,8 @@ export const wholeSystem = scenarioDocument({
     'servers-agree',
     'voters-are-current',
     'killed-jobs-end',
+    'texts-taken-once',
+    'members-answer',
   ],
   tolerates: SHELL_TOLERATES,
   phases: [

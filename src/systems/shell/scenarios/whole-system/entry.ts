@@ -1,5 +1,15 @@
 import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
 import { wholeSystem } from './document.ts'
+
+/** A retransmission arrives after P1's kernel has forgotten the request. */
+const LATE_DUPLICATE = [
+  '1s:type:W1:group join a P1',
+  '2s:lose:W1.group*/*/REPLY.1',
+  '2s:delay:W1.group*/*/SEND.2:3000000',
+  '2s:type:W1:group send a old',
+  '4s:type:W1:group send a new',
+]
+
 export const entry: LibraryEntry = {
   position: 0,
   lecture: { id: 'introduction', position: 1 },
@@ -65,6 +75,16 @@ export const entry: LibraryEntry = {
       parameters: { tour: 'off' },
       args: { 'task-manager': { killCheck: 'off' } },
       faults: ['1s:type:W1:sleep 9 @ P2 &', '2s:type:W2:migrate P2 P3', '2450ms:type:W1:kill %1'],
+    }),
+    mutant('recognising a late duplicate', 'texts-taken-once', {
+      parameters: { tour: 'off' },
+      args: { 'task-manager': { duplicates: 'taken' } },
+      faults: LATE_DUPLICATE,
+    }),
+    mutant('answering a late duplicate', 'members-answer', {
+      parameters: { tour: 'off' },
+      args: { 'task-manager': { duplicates: 'dropped' } },
+      faults: LATE_DUPLICATE,
     }),
     mutant('reporting errors', 'commands-end', {
       parameters: { tour: 'off' },

@@ -28,6 +28,7 @@ const SHOWS = {
   'Killed job': [/Killed/, /one multicast to its process group/, 'KILL'],
   Migration: [/moved from P1 to P3/, /continues on P3/, 'MOVE primes'],
   'Stale replica': [/cat note\nnew/, /newest version of note that it was sent, v2/, 'INSTALL note'],
+  'Missed multicast': [/committed/, /but P3 has missed it/, 'SEND hello'],
 }
 
 const CAUSES = {
@@ -39,6 +40,7 @@ const CAUSES = {
   Migration: /P1 freezes.*P3 resumes/,
   Conflict: /W1 changed note after the transaction had read it/,
   'Stale replica': /F1 had missed v2 of note/,
+  'Missed multicast': /P3 misses “hello”, because the multicast to workers has not reached it/,
 }
 
 test.each(SCENES)('$label shows what it promises, and ends on why', async (scene) => {

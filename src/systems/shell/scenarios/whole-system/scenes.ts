@@ -124,4 +124,22 @@ export const SCENES: readonly Scene[] = [
       text: 'F1 does not know that it has missed the write, and answers with v1. Any **majority** includes a server with v2, so W2 takes that version and installs it on F1.',
     },
   },
+  {
+    label: 'Missed multicast',
+    scene: [
+      type(100, 'W1', 'group join workers P1 P2 P3'),
+      type(250, 'W2', 'begin; echo 90 > savings'),
+      fault(400, 'isolate', 'P3'),
+      type(420, 'W1', 'group send -a workers hello'),
+      type(450, 'W2', 'commit'),
+      fault(600, 'heal', 'cable'),
+    ],
+    watch: 'P3 is cut off while W1 multicasts and W2 commits. Watch who learns that it is missing.',
+    outcome: {
+      title: 'P3 misses the text, and nobody notices',
+      when: [{ occurs: { kind: 'isolated' } }],
+      witness: shown('*Stopped waiting*'),
+      text: 'W1 holds no list of the **process group**, so it cannot tell that a reply is missing, and P3 never gets “hello”. W2 knows its participants, and commits only when each has voted.',
+    },
+  },
 ]
