@@ -40,7 +40,7 @@ export const USAGE_BY_PURPOSE: Readonly<Record<string, Readonly<Record<string, s
     cc: '[-c] [-o OUT] FILE...: stand-in compiler that writes a checksum',
   },
   Processes: {
-    ps: ': list the programs on all hosts, with their process groups',
+    ps: ': list the programs on the hosts that answer, with their process groups',
     top: ': print the uptime and load of the hosts whose replies arrive, once',
     jobs: ': list background jobs',
     fg: '[%JOB]: bring a job to the foreground, where Ctrl-C kills it',

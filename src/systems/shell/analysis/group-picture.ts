@@ -106,7 +106,8 @@ export function describeNamedGroups(lesson: Lesson): void {
     for (const { stages, end } of barsOf(group)) {
       const from = stages[0]?.at ?? end
       lesson.span(from, end, laneFor(from, end), name, { stages, tone: 'group', durable: true })
-      lesson.topic(from, ...topics)
+      // A click opens a bar's last topic. This one has no level, so the click selects the group.
+      lesson.topic(from, ...topics, `group ${name}`)
     }
   }
   for (const seat of seatsOf(trace)) describeMember(lesson, seat)

@@ -5,7 +5,7 @@ import { wholeSystem } from './document.ts'
 const LATE_DUPLICATE = [
   '1s:type:W1:group join a P1',
   '2s:lose:W1.group*/*/REPLY.1',
-  '2s:delay:W1.group*/*/SEND.2:3000000',
+  '2s:delay:W1.group*/*/SEND.2=3000000',
   '2s:type:W1:group send a old',
   '4s:type:W1:group send a new',
 ]
