@@ -71,7 +71,7 @@ function describeMember(lesson: Lesson, { at, end, host, process, name, place }:
     const text = receipts.findLast(({ index }) => index <= from)?.text
     const tone = misses.some(({ index }) => index === from) ? 'loss' : 'plain'
     show(from, textRow, { text: text ? brief(text, 8) : 'no text', tone })
-    show(from, TEXT_IN_BRIEF, ...(text ? [{ text: brief(text, 5), tone } as const] : []))
+    show(from, TEXT_IN_BRIEF, { text: text ? brief(text, 5) : 'none', tone })
     const label = text ? `${name} “${text}”` : name
     lesson.chip(from, changes[i + 1] ?? end, process, label, { tone: 'group' })
   }
