@@ -8,8 +8,8 @@ import { ParametersPane } from '../parameters/parameters-pane.tsx'
 import { PaneButtons } from '../story/pane-buttons.tsx'
 import { Items } from './items.tsx'
 
-const setNarrow = (matches) => vi.stubGlobal('matchMedia', () => ({ matches }))
-beforeEach(() => setNarrow(false))
+const narrowWindow = { matches: false }
+beforeEach(() => vi.stubGlobal('matchMedia', () => narrowWindow))
 afterEach(() => vi.unstubAllGlobals())
 
 test('Notes and Things to try are in More only while the column does not show them', async () => {
@@ -17,9 +17,9 @@ test('Notes and Things to try are in More only while the column does not show th
   const entries = /Things to try.*Notes/s
   expect(user.text(PaneButtons)).toMatch(/Notes.*Things to try/s)
   expect(user.text(Items)).not.toMatch(/Notes|Things to try/)
-  setNarrow(true)
+  narrowWindow.matches = true
   expect(user.text(Items)).toMatch(entries)
-  setNarrow(false)
+  narrowWindow.matches = false
   await user.act((s) => s.setPane('events'))
   expect(user.text(Items)).toMatch(entries)
 })
