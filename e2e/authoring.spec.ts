@@ -127,17 +127,18 @@ test('links make a lecture that a remote leads through', async ({ app, page }) =
   await button(page, 'Add the links').click()
   await expect(page.getByRole('dialog')).toBeHidden()
   await page.getByLabel('Your lecture').fill('Week 3')
-  await expect(app.story).toContainText('Lesson 1 of 2 in Week 3')
+  await expect(page.locator('.lecture-place')).toContainText('Lesson 1 of 2 in Week 3')
   expect(await app.findings()).toEqual([])
   await button(page, 'Share').click()
   const link = await page.getByLabel('The link', { exact: true }).inputValue()
 
   await app.receive(link)
   await app.press('PageDown')
-  await expect(app.story).toContainText(/Lesson 1 of 2 in Week 3.*Only this/)
+  await expect(app.story).toContainText('Only this')
+  await expect(page.locator('.lecture-place')).toContainText('Lesson 1 of 2 in Week 3')
   await app.press('PageDown')
   await app.press('PageDown')
-  await expect(app.story).toContainText('Lesson 2 of 2 in Week 3')
+  await expect(page.locator('.lecture-place')).toContainText('Lesson 2 of 2 in Week 3')
 })
 
 test('a student solves a lecture’s challenge, and the lecture gets it without the solution', async ({

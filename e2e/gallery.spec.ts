@@ -39,7 +39,7 @@ test('the short course keeps its order in a shared link, continues after the las
 }) => {
   await app.open()
   await page.getByRole('link', { name: 'Start the course' }).click()
-  await expect(app.story).toContainText('Lesson 1 of 12')
+  await expect(page.locator('.lecture-place')).toContainText('Lesson 1 of the course')
   await expect(page).toHaveURL(/\?path=short-course#.*whole-system/)
 
   await app.receive(`./?path=short-course${linkToPage('whole-system')}`)
@@ -52,7 +52,7 @@ test('the short course keeps its order in a shared link, continues after the las
   await page.reload()
   await expect(page.getByRole('heading', { name: /^CSMA/ })).toBeFocused()
   await page.keyboard.press('PageDown')
-  await app.story.getByRole('link', { name: 'Lesson 2 of 12' }).click()
+  await page.getByRole('link', { name: 'Lesson 2 of the course' }).click()
   await expect(page.getByRole('heading', { name: 'All twelve lessons' })).toBeVisible()
 
   await app.open()
@@ -91,7 +91,7 @@ test('Present, a teacher’s lecture and an embed do not meet the course’s ope
   const lecture = linkToLecture('Week 1', ['lost-reply', 'paxos'])
   await app.receive(`./?path=short-course${lecture}`)
   await app.story.getByRole('button', { name: 'Next lesson' }).click()
-  await expect(app.story).toContainText('Lesson 2 of 2 in Week 1')
+  await expect(page.locator('.lecture-place')).toContainText('Lesson 2 of 2 in Week 1')
 
   await page.goto(`./?embed=1&path=short-course${ending}`)
   await expect(app.story).toHaveAttribute('data-last', 'true')

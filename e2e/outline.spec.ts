@@ -35,9 +35,9 @@ test('a lecturer edits a library lesson by keyboard, finds it again, and hands i
   await button(page, 'Add a lesson').press('Enter')
   await page.getByLabel('A lesson of the library').selectOption('lost-reply')
   await button(page, 'Add the lesson').press('Enter')
-  await expect(app.story).toContainText('Lesson 1 of 2 in Week <7>')
+  await expect(page.locator('.lecture-place')).toContainText('Lesson 1 of 2 in Week <7>')
   await button(page, 'Undo the last edit').press('Enter')
-  await expect(app.story).toContainText('Lesson 1 of 1 in Week <7>')
+  await expect(page.locator('.lecture-place')).toContainText('Lesson 1 of 1 in Week <7>')
   expect(await app.findings()).toEqual([])
 
   await app.open()

@@ -115,7 +115,7 @@ test('the ending’s result can be read to its end, and its Sandbox says when it
 test('the terminal leaves a step’s commands in view', async ({ app, page }) => {
   await app.openLink(linkToPage('whole-system', 'caught-up'))
   await button(page, 'Terminal').click()
-  await expectAboveFoot(page, app.story.locator('.step-text .told', { hasText: 'Your turn' }))
+  await expectAboveFoot(page, app.story.locator('.step-text .told', { hasText: 'make -B' }))
   await expectAboveFoot(page, page.getByRole('textbox', { name: /^Command on/ }))
 })
 

@@ -4,12 +4,15 @@
  */
 
 import * as v from 'valibot'
+import { FORMAT } from '../document/format.ts'
 import { LIMITS } from '../document/limits.ts'
 import { TEXT_MAX } from '../document/loading/plain.ts'
 import { CHOICES_MAX, TEXT_LIMITS } from '../document/schema/annotation-schema.ts'
 import { kebab, list, objectOf, text, wholeNumber } from '../document/schema/base-schemas.ts'
 
 export const PARTS_MAX = 60
+/** An upgrade may divide a lecture that was full already, which must still open. */
+export const STORED_PARTS_MAX = 2 * PARTS_MAX
 
 const PIECES_MAX = 8
 export const PART_LINK_MAX = PIECES_MAX * TEXT_MAX
@@ -53,6 +56,8 @@ export const partFields = {
   /** All its pages are skipped, so Next passes it without loading its lesson. */
   isSkipped: v.exactOptional(v.literal(true, 'must be true')),
   words: v.exactOptional(list(pageWords, 2 * LIMITS.storySteps)),
+  /** The `FORMAT` in whose order the part names its pages, if the library has reordered its lesson. See upgrade/former-order.ts. */
+  format: v.exactOptional(wholeNumber(2, FORMAT)),
   /** The note of a part that is one page, such as a Sandbox. */
   note: v.exactOptional(text(TEXT_LIMITS.note)),
 }
@@ -65,7 +70,7 @@ export const lectureContents = {
   id: v.exactOptional(kebab),
   title: text(80, 0),
   /** The parts. */
-  lessons: list(part, PARTS_MAX),
+  lessons: list(part, STORED_PARTS_MAX),
 }
 
 export const fileFields = {
@@ -74,7 +79,7 @@ export const fileFields = {
 }
 
 /** `index` is the part on screen, from 0. */
-export const lecture = objectOf({ ...lectureContents, index: wholeNumber(0, PARTS_MAX - 1) })
+export const lecture = objectOf({ ...lectureContents, index: wholeNumber(0, STORED_PARTS_MAX - 1) })
 
 export type OwnLecture = v.InferOutput<typeof lecture>
 export type LectureContents = Omit<OwnLecture, 'index'>

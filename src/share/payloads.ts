@@ -15,11 +15,12 @@ import type { RunInputs } from '../trace/run-inputs.ts'
 import { upgradeAnnotation } from '../upgrade/annotation.ts'
 import { withFinishedDraft } from '../upgrade/draft-steps.ts'
 import { withFormerRun } from '../upgrade/former-opening.ts'
+import { atPageInCurrentOrder } from '../upgrade/former-order.ts'
 import type { UpgradedScenario } from '../upgrade/scenario.ts'
 import { documentForLink, editsCurrent, withLesson } from './edited-lesson.ts'
 import { lecture, type OwnLecture } from './lecture.ts'
 import { formatPacked, INFLATED_MAX, OWN_INFLATED_MAX, parsePacked } from './packed.ts'
-import type { PackedRaw, Raw, Unpacked } from './raw.ts'
+import type { NamedStep, PackedRaw, Raw, Unpacked } from './raw.ts'
 import type { LessonEdit } from './state.ts'
 import { studentsEdition } from './students-edition.ts'
 
@@ -27,7 +28,7 @@ export interface Carrier {
   format(raw: Raw): string
   /** `isOwn` means that this page wrote the link, which may then be as large as a file. */
   parse(text: string, isOwn: boolean): unknown
-  load(raw: PackedRaw, inputs: RunInputs, isOwn: boolean): Unpacked
+  load(raw: PackedRaw & NamedStep, inputs: RunInputs, isOwn: boolean): Unpacked
   readonly annotated: typeof applyFinishedParts
   readonly withFinishedDraft: typeof withFinishedDraft
   readonly carried: typeof documentForLink
@@ -60,13 +61,13 @@ const ownScenario = objectOf({
   instructions: text(TEXT_LIMITS.prose, 0),
 })
 
-function lectureOf(raw: object): OwnLecture {
+function lectureOf(raw: object, page: string | undefined): OwnLecture {
   const parsed = parseWithSchema(lecture, raw as Plain)
   if (parsed.index >= parsed.lessons.length) throw new Refusal('its lecture', 'has no such lesson')
-  return parsed
+  return atPageInCurrentOrder(parsed, page)
 }
 
-function load(raw: PackedRaw, inputs: RunInputs, isOwn: boolean): Unpacked {
+function load(raw: PackedRaw & NamedStep, inputs: RunInputs, isOwn: boolean): Unpacked {
   const { document, ignored = [] } = raw.document ? documentOf(raw.document, isOwn) : {}
   // Only the fields of a step ever changed what the reader of a link saw.
   const ofSteps = ignored.filter(({ place }) => place.startsWith('story'))
@@ -75,7 +76,7 @@ function load(raw: PackedRaw, inputs: RunInputs, isOwn: boolean): Unpacked {
     ...(document && { document }),
     ...(raw.edit ? { edit: parseWithSchema(edit, raw.edit as Plain) as LessonEdit } : {}),
     ...(raw.annotation ? { annotation: upgradeAnnotation(raw.annotation, inputs, document) } : {}),
-    ...(raw.lecture ? { lecture: lectureOf(raw.lecture) } : {}),
+    ...(raw.lecture ? { lecture: lectureOf(raw.lecture, raw.page ?? raw.step) } : {}),
     ...(raw.own ? { ownScenario: parseWithSchema(ownScenario, raw.own as Plain) } : {}),
   }
 }

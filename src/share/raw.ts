@@ -238,13 +238,15 @@ const rawSchema = objectOf({
 type Packed = Pick<LinkState, 'document' | 'edit' | 'annotation' | 'lecture'>
 export type Unpacked = Packed & Pick<LinkState, 'ownScenario' | 'ignored'>
 export type PackedRaw = Partial<Readonly<Record<keyof Packed | 'own', object>>>
+/** The step that a link names, as its page or beside its instant. */
+export type NamedStep = Partial<Readonly<Record<'page' | 'step', string>>>
 
 export const isPacked = ({ document, edit, annotation, lecture, own }: PackedRaw): boolean =>
   Boolean(document ?? edit ?? annotation ?? lecture ?? own)
 
 export function fromRaw(
   input: unknown,
-  load: (raw: PackedRaw, inputs: LinkState['inputs']) => Unpacked,
+  load: (raw: PackedRaw & NamedStep, inputs: LinkState['inputs']) => Unpacked,
 ): LinkState {
   const raw = parseWithSchema(rawSchema, toPlain(input) as Plain)
   const at = raw.scenario.indexOf('@')

@@ -43,7 +43,7 @@ export const REWORDINGS: readonly Rewording[] = [
     format: 2,
     program: 'command-shell',
     lessons: ['whole-system', 'one-machine-image'],
-    labels: { 'INQUIRE…': 'DECISION?…' },
+    labels: { 'INQUIRE…': 'DECISION?…', 'finds hosts': 'ready' },
   },
   {
     format: 2,

@@ -16,6 +16,7 @@ import { offersTitle, titleHere } from '../store/own-scenario.ts'
 import { isOnlyCode, showsCode } from '../store/scenario.ts'
 import { lessonPlace } from '../store/story/lecture-part.ts'
 import { PlaceMenu, PlaceSwitch } from '../story/place-switch.tsx'
+import { LecturePlace } from '../story/progress.tsx'
 import { SuggestionsButton } from '../story/suggestions.tsx'
 import { useSideTerminals } from '../story/system-panels.tsx'
 import { Glyph } from '../theme/glyphs.tsx'
@@ -40,6 +41,7 @@ export function TopBar({ children }: PropsWithChildren): ReactElement {
   const isMap = useApp((s) => s.mode.kind === 'map')
   const isTitleTyped = useApp(offersTitle) && !bare
   const isNarrow = useIsNarrow()
+  const subtitle = useApp(subtitleHere)
   const isInside = useApp((s) => s.inside !== null)
   const hasTabsInPicture = useSideTerminals() || isNarrow || isInside
   const heading = useHeadingFocus(
@@ -51,7 +53,7 @@ export function TopBar({ children }: PropsWithChildren): ReactElement {
       <h1 ref={heading} tabIndex={-1}>
         {isTitleTyped ? <TitleField /> : <Title />}
       </h1>
-      <span className="subtitle">{useApp(subtitleHere)}</span>
+      <span className="subtitle">{isNarrow ? null : <LecturePlace>{subtitle}</LecturePlace>}</span>
       {bare && !isMap && !hasTabsInPicture ? <Tabs /> : null}
       {children}
       <StopComparing />

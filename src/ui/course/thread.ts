@@ -13,11 +13,11 @@ export interface LessonOpening {
 export const OPENINGS: Readonly<Record<string, LessonOpening>> = {
   'ethernet-collision': {
     soFar:
-      'Fifteen machines acted as one computer, even when one of them crashed. The rest of the course asks what makes that hard, one problem at a time. We begin where the tour ended, on the cable.',
+      'Fifteen machines acted as one computer, even when one of them crashed. The rest of the course asks what makes that hard, one problem at a time. We begin with the cable that joins them.',
     problem:
       'Only one machine can use the cable at a time. How can they take turns when nobody is in charge?',
     background:
-      'A **station** is a machine on the cable. A microsecond (µs) is a millionth of a second, in which a signal travels a little over 200 metres.',
+      'A **station** is a machine on the cable, and a **frame** is one packet of data that it sends. A microsecond (µs) is a millionth of a second, in which a signal travels a little over 200 metres.',
   },
   'lost-reply': {
     soFar:
@@ -33,7 +33,7 @@ export const OPENINGS: Readonly<Record<string, LessonOpening>> = {
     problem:
       'Now every update is meant for a whole group of servers. When is such a call finished, and what does its success tell the client?',
     background:
-      '**Send** is the operation that sends a request and waits for a reply. The client’s kernel carries it out. A **partition** is a break in the network that cuts some machines off from the others.',
+      '**Send** is the operation that sends a request and waits for a reply. The client’s **kernel**, the core of its operating system, carries it out. A **partition** is a break in the network that cuts some machines off from the others.',
   },
   'ordered-multicast': {
     soFar:

@@ -19,7 +19,7 @@ import { pageExperiment } from '../store/playback/experiment-playback.ts'
 import { Done } from '../story/done.tsx'
 import { InvariantList } from '../story/invariant-list.tsx'
 import { PlayButton } from '../story/play-button.tsx'
-import { LecturePlace } from '../story/progress.tsx'
+import { PlaceOnPhone } from '../story/progress.tsx'
 import { Results } from '../story/results.tsx'
 import { useReadOn } from '../story/use-read-on.ts'
 import { CompareButton } from './compare-button.tsx'
@@ -93,7 +93,7 @@ export function ExperimentAccount(): ReactElement {
     >
       <p className={scene ? 'step-count scene-name' : 'step-count'}>
         {progress}
-        {scene ? null : <LecturePlace />}
+        {scene ? null : <PlaceOnPhone />}
       </p>
       {scene?.watch && !isDecided ? <p className="told scene-watch">{scene.watch}</p> : null}
       {compared ? <p className="step-count">In the run “{compared}”</p> : null}

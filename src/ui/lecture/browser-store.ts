@@ -7,6 +7,7 @@ import { objectOf } from '../../document/schema/base-schemas.ts'
 import { parseWithSchema } from '../../document/schema/parse-with-schema.ts'
 import { checksum } from '../../share/encoding.ts'
 import { type LectureContents as Contents, lectureContents } from '../../share/lecture.ts'
+import { withCurrentOrder } from '../../upgrade/former-order.ts'
 import { SINGLE_KEY, singleLecture } from '../../upgrade/single-lecture.ts'
 import {
   readPreference,
@@ -66,7 +67,7 @@ function stored(key: string, takesSingle: boolean): Stored {
   const { lectures: listed = [], current, versions, migrated } = parsed(readPreference(key))
   const single = takesSingle ? singleLecture(readPreference, migrated) : { texts: [], migrated: '' }
   const all = [listed, single.texts.map(parsed)].flat()
-  const lectures = all.filter(isLecture)
+  const lectures = all.filter(isLecture).map(withCurrentOrder)
   const unread = all.filter((entry) => !isLecture(entry))
   const lists = Object.entries(versions ?? {}).filter(([, list]) => typeof list === 'string')
   const known = { lectures, versions: Object.fromEntries(lists), unread }

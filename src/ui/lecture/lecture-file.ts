@@ -11,9 +11,10 @@ import {
   lectureContents,
   lecturePart,
   PART_LINK_MAX,
-  PARTS_MAX,
   partFields,
+  STORED_PARTS_MAX,
 } from '../../share/lecture.ts'
+import { withCurrentOrder } from '../../upgrade/former-order.ts'
 import { download } from '../controls/download.ts'
 
 const FORMAT = 'one-machine-lecture-1'
@@ -21,7 +22,7 @@ const schema = objectOf({
   format: oneOf([FORMAT]),
   ...fileFields,
   ...lectureContents,
-  lessons: list(objectOf({ ...partFields, link: text(PART_LINK_MAX) }), PARTS_MAX),
+  lessons: list(objectOf({ ...partFields, link: text(PART_LINK_MAX) }), STORED_PARTS_MAX),
 })
 
 export function lectureText({ id, title, lessons }: LectureContents, isForStudents?: true): string {
@@ -67,7 +68,9 @@ export function readLecture(
     return {
       ok: true,
       isForStudents,
-      lecture: parseWithSchema(objectOf(lectureContents), { ...named, lessons: pieces }),
+      lecture: withCurrentOrder(
+        parseWithSchema(objectOf(lectureContents), { ...named, lessons: pieces }),
+      ),
     } as const
   })
 }

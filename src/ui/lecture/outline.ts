@@ -14,6 +14,7 @@ import {
   pagesOfPart,
 } from '../../share/lecture-pages.ts'
 import { lackOf, needsCheck, pageOfWords, wordsOf } from '../../share/lecture-words.ts'
+import { inCurrentOrder } from '../../upgrade/former-order.ts'
 import { findScenario } from '../loading/library.ts'
 import type { Opening } from '../store/app-state.ts'
 import { lessonPages } from '../store/links/lecture.ts'
@@ -170,14 +171,14 @@ export function partOfRun(run: readonly Row[]): LecturePart {
   if (first.page === null) return { ...part, ...skipping }
   const before = pageAfter(last)
   const words = run.flatMap((row) => row.words)
-  return {
+  return inCurrentOrder({
     title: part.title,
     link: part.link,
     ...(first.page !== first.lesson[0] && { from: first.page }),
     ...(before && { before }),
     ...skipping,
     ...(words.length > 0 && { words }),
-  }
+  })
 }
 
 /** The rows under each heading of the outline. Single pages that stand within a lesson stay under its heading. */

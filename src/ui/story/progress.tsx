@@ -1,8 +1,9 @@
 /** The place in the lesson, as a dot for each step, and the lesson's place in its lecture. */
 
-import type { ReactElement } from 'react'
+import type { PropsWithChildren, ReactElement, ReactNode } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
-import { placeInPath } from '../gallery/path.ts'
+import { useIsNarrow } from '../controls/use-narrow.ts'
+import { isInCourse, placeInPath } from '../gallery/path.ts'
 import type { AppState, Store } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { turnToPage } from '../store/links/lecture.ts'
@@ -34,6 +35,9 @@ export function Progress(): ReactElement {
   const label = useApp(progressLabel)
   const length = useApp((s) => (label ? lessonSteps(inStory(s)).length : 0))
   const reached = useApp(stepsReached)
+  const isPresented = useApp((s) => s.presenting)
+  // On a phone and in Present, the number would take a line from the caption.
+  const hasRoom = !useIsNarrow() && !isPresented
   const steps = Array.from({ length }, (_, i) => i + 1)
   return (
     <p className="step-count step-progress">
@@ -47,23 +51,28 @@ export function Progress(): ReactElement {
           />
         ))}
       </span>
-      <span className="aside">{label}</span> <LecturePlace />
+      <span className={hasRoom ? undefined : 'aside'}>{label}</span> <PlaceOnPhone />
     </p>
   )
 }
 
-export function LecturePlace(): ReactElement | null {
+/** A phone has no room for the place beside the title. */
+export const PlaceOnPhone = (): ReactNode => (useIsNarrow() ? <LecturePlace /> : null)
+
+/** `children` stand in for it if the lesson is in no lecture. */
+export function LecturePlace({ children }: PropsWithChildren): ReactNode {
   const lecture = useApp((s) => s.lecture)
-  const listed = placeInPath(
-    useApp((s) => (s.authored && !isRound(s) ? '' : (s.document?.id ?? ''))),
-  )
+  const id = useApp((s) => (s.authored && !isRound(s) ? '' : (s.document?.id ?? '')))
+  const listed = placeInPath(id)
   const path = lecture ? lessonPlace({ lecture }) : listed
   const href = useApp((s) => (s.nextCoursePage === null ? undefined : courseLink()))
   const Place = href ? 'a' : 'span'
   return path ? (
     <Place className="lecture-place" href={href}>
-      Lesson {path.index + 1} of {path.length}
+      Lesson {path.index + 1} of {!lecture && isInCourse(id) ? 'the course' : path.length}
       {lecture?.title ? ` in ${lecture.title}` : ''}
     </Place>
-  ) : null
+  ) : (
+    children
+  )
 }

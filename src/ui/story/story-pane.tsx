@@ -11,7 +11,7 @@ import { inStory } from '../store/modes/bookmark.ts'
 import { hasSuccessor, successorLabel } from '../store/modes/left-pages.ts'
 import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
 import { leavesPart } from '../store/modes/story.ts'
-import { lessonSteps } from '../store/story/lesson-steps.ts'
+import { lessonSteps, stepNumber } from '../store/story/lesson-steps.ts'
 import { isAnswerShown, questionHere } from '../store/story/questions.ts'
 import { hasBegun, sideOfStep } from '../store/story/steps.ts'
 import { Done } from './done.tsx'
@@ -83,7 +83,7 @@ export function StoryPane(): ReactElement {
   const comparing = useApp((s) => s.other !== null)
   const isOnWay = useApp(awaitsLaterPage)
   const opening = useOpening()
-  const hasTour = useApp((s) => lessonSteps(inStory(s)).length > 1)
+  const hasTour = useApp((s) => lessonSteps(inStory(s)).length > 1 && stepNumber(inStory(s)) <= 1)
   const asking = next === 'Reveal'
   const isNarrow = useIsNarrow()
   const isAboveRules = useApp(introducesRules) && isNarrow

@@ -33,7 +33,7 @@ export function describeRunServer(lesson: Lesson): void {
   const restarts = lesson.records('reboot').filter(({ host }) => host === server)
   const starts = [0, ...restarts.map(({ index }) => index)].map((at) => ({
     at,
-    text: 'finds hosts',
+    text: 'ready',
   }))
   for (const { at, text } of [...starts, ...answers].sort((a, b) => a.at - b.at)) show(at, text)
 }

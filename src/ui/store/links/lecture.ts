@@ -105,9 +105,14 @@ export async function openLecture(
   if (!part) return
   keepWork(store)
   if (returnToWork(store, lecture)) return
+  const index = adjacentPart(lecture, entry === 'last' ? -1 : 1)
+  const passOver = (): Promise<void> =>
+    openLecture(store, find, { ...lecture, index }, entry === 'last' ? entry : 'first')
   if (before.document && isAtHand(before, part)) {
     const pages = [...storyOf(before).map(({ id }) => id), TAKEAWAY]
     const page = entryPage({ document: before.document }, part, pages, entry)
+    // The lesson's parameters may leave out every step of a part.
+    if (page === undefined && index >= 0) return passOver()
     store.setState({ lecture })
     return turnToPage(store, page ?? TAKEAWAY, entry === 'first')
   }
@@ -119,17 +124,15 @@ export async function openLecture(
   const isOvertaken = request !== requests.get(store)
   if (isOvertaken || screen !== before.screen || document !== before.document) return
   if (!read.ok) {
-    const index = adjacentPart(lecture, entry === 'last' ? -1 : 1)
-    const run = (): Promise<void> =>
-      openLecture(store, find, { ...lecture, index }, entry === 'last' ? entry : 'first')
     return notify({
       sentence: `“${part.title}” in this lecture: ${read.sentence}`,
-      ...(index >= 0 && { action: { label: 'Skip it', run } }),
+      ...(index >= 0 && { action: { label: 'Skip it', run: passOver } }),
     })
   }
   const { opening, note } = read
   const pages = lessonPages(part, opening)
   const page = pages.length > 0 ? entryPage(opening, part, pages, entry) : undefined
+  if (pages.length > 0 && page === undefined && index >= 0) return passOver()
   // A lesson that begins at its beginning opens as its link says, which may be on a page before its first step.
   const isAsLinked = page === undefined || (entry === 'first' && page === pages[0])
   openRun({ ...(isAsLinked ? opening : openingAtPage(opening, page)), lecture })

@@ -86,7 +86,7 @@ test('typed faults answer and are explained, and the session then goes on', asyn
   await type('reboot P1')
   await type('crash F1', 'W2')
   await type('crash F2', 'W2')
-  expect(output('W2')).toBe('$ cat note hello $ crash F1 [F1 crashed] $ crash F2 [F2 crashed]')
+  expect(output('W2')).toBe('$ crash F1 [F1 crashed] $ crash F2 [F2 crashed]')
   await type('echo hi > a')
   expect(output()).toContain('No quorum')
   await act(() => explainFaults(store))
@@ -133,7 +133,7 @@ test('the end of a prepared session offers something to look inside', async () =
 
 test('a session that begins in the tour commits in parallel, and Undo returns to the step', async () => {
   const { state, act, column, output, type } = await session({})
-  for (const title of ['Every write', 'A read']) {
+  for (const title of ['A read']) {
     await act((s) => s.storyStep(1))
     expect(column()).toContain(title)
   }

@@ -10,6 +10,7 @@ import { NotesPane } from '../../story/notes-pane.tsx'
 import { PaneButtons } from '../../story/pane-buttons.tsx'
 import { Progress } from '../../story/progress.tsx'
 import { isAtTakeaway } from '../modes/mode.ts'
+import { lessonPlace } from './lecture-part.ts'
 
 test('a question hides its note, and feedback is not projected', async () => {
   const lesson = libraryDocument('two-phase-commit')
@@ -73,5 +74,6 @@ test('a lecture that was shared on a released page opens it, and goes on to its 
   await act((s) => s.storyStep(1))
   await expect.poll(() => state().document.id, { timeout: 60_000 }).toBe('pipeline')
   await act(() => undefined)
-  expect(column()).toMatch(/Lesson 2 of 2 in Week 3.*Predict/s)
+  expect(lessonPlace(state())).toEqual({ index: 1, length: 2 })
+  expect(column()).toMatch(/Step 6 of 7.*Predict/s)
 })

@@ -12,30 +12,42 @@ import { terminalRecords, terminalState } from '../../analysis/screen.ts'
 import { wholeSystem } from './document.ts'
 
 test.for([
-  [{ tour: 'off' }, 'lesson-takeaway'],
-  [{ pool: 1 }, 'write'],
-  [{ otherUsers: 'brief' }, 'write'],
-])('with %j, the lesson has its first page, and Next leaves it', async ([parameters, next]) => {
+  [{ tour: 'off' }, 'start', 'lesson-takeaway'],
+  [{ pool: 1 }, 'save', 'read'],
+  [{ otherUsers: 'brief' }, 'start', 'make'],
+])('with %j, the lesson begins at %s, and Next leaves it', async ([parameters, first, next]) => {
   const { store, state, act, open } = testPage(libraryDocument, { plays: false })
   const inputs = { ...defaultInputs(wholeSystem), parameters }
   await open(wholeSystem, { inputs })
-  expect(pageHere(state())).toBe('start')
+  expect(pageHere(state())).toBe(first)
   // Such a link opens at 0 ms, from where Next plays the first step, if that has anything to play.
   if (sideOfStep(state()) === 'before') await act((s) => s.storyStep(1))
   await act(() => finishApproach(store))
-  expect(pageHere(state())).toBe('start')
+  expect(pageHere(state())).toBe(first)
   await act((s) => s.storyStep(1))
   expect(pageHere(state())).toBe(next)
 })
 
-test('the first page shows four compilers at work, and Next goes back to the first write', async () => {
-  const { state, act, open, words } = pageUser({ plays: false })
+test('the first page shows one write on three servers, and nothing of two-phase commit', async () => {
+  const { open, words, column } = pageUser({ plays: false })
+  await open(wholeSystem, { page: { step: 'save' } })
+  for (const shown of ['WRITE note', 'note v1']) expect(words()).toContain(shown)
+  expect(words()).not.toMatch(/PREPARE|COMMIT|in doubt/)
+  expect(column()).toContain('we omit the messages that make the write final')
+})
+
+test('nothing before the deeper steps needs PREPARE', () => {
+  const { story, predictions } = wholeSystem
+  const tour = story.slice(0, story.findIndex(({ id }) => id === 'caught-up') + 1)
+  expect(tour).toHaveLength(7)
+  expect(JSON.stringify([tour, predictions])).not.toMatch(/PREPARE|two-phase|in doubt/i)
+})
+
+test('the page “start” shows four compilers at work', async () => {
+  const { state, open, words } = pageUser({ plays: false })
   await open(wholeSystem, { page: { step: 'start' } })
   expect(state().inputs).toEqual(defaultInputs(wholeSystem))
   for (const file of ['main.c', 'parse.c', 'scan.c', 'eval.c']) expect(words()).toContain(file)
-  const { time } = state().cursor
-  await act((s) => s.storyStep(1))
-  expect([pageHere(state()), state().cursor.time < time]).toEqual(['write', true])
 })
 
 test.for([
@@ -49,7 +61,7 @@ test.for([
   expect(column().includes('A short tour follows')).toBe(follows)
 })
 
-test('the command line finds the first step in a short session', async () => {
+test('the command line finds the step “start” in a short session', async () => {
   const { out } = await command('run', 'whole-system', '--at', '0ns:type:W1:ls', '--json')
   const { metrics, missingBeats } = JSON.parse(out)
   expect(metrics.simulatedMs).toBeLessThan(1000)
@@ -59,26 +71,30 @@ test('the command line finds the first step in a short session', async () => {
 
 test('a line on the first page finds the note that the picture shows', async () => {
   const { state, act, open } = testPage(libraryDocument, { plays: false })
-  await open(wholeSystem, { page: { step: 'start' } })
+  await open(wholeSystem, { page: { step: 'save' } })
+  const { time } = state().cursor
   await act((s) => s.typeLine('W2', 'cat note'))
-  expect(state().inputs.interventions).toEqual([typed(2.4, 'cat note', 'W2')])
+  expect(state().inputs.interventions).toMatchObject([{ time, text: 'cat note' }])
   const { lines } = terminalState(terminalRecords(state().run.trace), 'W2')
-  expect(lines.filter(({ text }) => text === 'hello')).toHaveLength(2)
+  expect(lines.filter(({ text }) => text === 'hello')).toHaveLength(1)
 })
 
-test('the first page’s button builds from the start, and Undo returns to the page', async () => {
-  const { state, act, open } = testPage(libraryDocument, { plays: false })
-  await open(wholeSystem, { page: { step: 'start' } })
-  const { cursor } = state()
-  await act((s) => s.applySuggestion(openingCommand(s)))
-  expect(state().inputs.interventions).toEqual([typed(0, 'make')])
-  expect(state().inputs.parameters).toEqual(wholeSystem.sessionParameters)
-  await act((s) => s.undo())
-  expect([pageHere(state()), state().cursor]).toEqual(['start', cursor])
-})
+test.for(['save', 'start'])(
+  'the button on “%s” builds from the start, and Undo returns to the page',
+  async (step) => {
+    const { state, act, open } = testPage(libraryDocument, { plays: false })
+    await open(wholeSystem, { page: { step } })
+    const { cursor } = state()
+    await act((s) => s.applySuggestion(openingCommand(s)))
+    expect(state().inputs.interventions).toEqual([typed(0, 'make')])
+    expect(state().inputs.parameters).toEqual(wholeSystem.sessionParameters)
+    await act((s) => s.undo())
+    expect([pageHere(state()), state().cursor]).toEqual([step, cursor])
+  },
+)
 
 test.for([['crash P1', { action: 'crash', target: 'P1' }], ['^C']])(
-  'on the first page, “%s” strikes the build on screen',
+  'on the page “start”, “%s” strikes the build on screen',
   async ([text, fault]) => {
     const { state, act, open } = testPage(libraryDocument, { plays: false })
     await open(wholeSystem, { page: { step: 'start' } })

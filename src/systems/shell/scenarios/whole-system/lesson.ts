@@ -10,6 +10,8 @@ import { KILLED_JOB, SCENES, STALE_REPLICA } from './scenes.ts'
 import { PLAIN_BUILD, STEPS_INSIDE } from './steps-inside.ts'
 
 const REPLICATED: readonly Condition[] = [ON_TOUR, atLeast('fileServers', 3)]
+const ALONE = is('otherUsers', 'off')
+const NOTE_SAVED = { kind: 'forgotten' }
 const BUILT = { kind: 'forgotten', nth: -1 }
 const CRASH = { kind: 'crash', entity: 'F1' }
 const REBOOT = { kind: 'reboot', entity: 'F1' }
@@ -18,7 +20,8 @@ const VOTED = { kind: 'voted' }
 const DECIDED = { kind: 'decided', entity: 'W1*' }
 const READING = { kind: 'quorumReadBegun', entity: 'W2.*' }
 const COMPILING = { kind: 'taskBegun', entity: 'P*' }
-const ALL_COMPILING = { ms: 2480 }
+const FOUR_COMPILING = { ms: 2400 }
+const MID_BUILD = { ms: 2480 }
 const COMPILED = { kind: 'taskEnded', entity: 'P*' }
 /** A step that rests on such an instant shows the frame on its way. */
 const frame = (nth: number, after: { readonly kind: string }) => ({
@@ -37,8 +40,24 @@ const FIRST_RESULT_SAVED = { kind: 'forgotten', after: CRASH }
 /** The commands would take at least this long if the build waited for F1’s reboot. */
 const WAITING_MS = 6500
 
+const BUILD_FROM_START = {
+  label: 'Build from the start',
+  action: 'type',
+  target: 'W1',
+  text: 'make',
+  at: { ms: 0 },
+} as const
+
+/** The stage dims the machines that a step does not list. */
+const BUILDERS = ['W1', 'P*', 'RS', 'F*']
+const PLACED = {
+  machines: BUILDERS,
+  lanes: ['W1', 'P1', 'P2', 'P4', 'P6'],
+  messages: ['make -j4', 'cc *', 'RUN*'],
+}
 const COMPILERS = {
-  lanes: ['Group', 'W1', 'P1', 'P2', 'P4', 'P6'],
+  machines: ['Group', ...BUILDERS],
+  lanes: ['Group', 'W1', 'P1', 'P2'],
   messages: ['job *', 'make -j4', 'cc *', 'RUN*'],
 }
 const SAVING = {
@@ -46,8 +65,9 @@ const SAVING = {
   messages: ['job *', 'make -j4', 'PREPARE', 'in doubt', 'commit T2', 'COMMIT'],
 }
 const FIRST_RESULT = {
+  machines: BUILDERS,
   lanes: ['W1', 'P1', 'F*'],
-  messages: ['WRITE main.o', 'PREPARE', 'in doubt', 'commit T2', 'COMMIT'],
+  messages: ['WRITE main.o', 'COMMIT'],
 }
 
 export const lesson: Lesson = {
@@ -59,48 +79,21 @@ export const lesson: Lesson = {
     SHARED_SYSTEM,
   ],
   story: [
-    step('start', 'Many machines, one system', {
-      from: PLACING,
-      at: { ms: 2400 },
-      // A short session, or a run without the tour, has ended by then.
-      orAtStart: true,
-      text: 'Users type at the workstations. When a user builds a program, the work spreads over a **processor pool**, and the file servers keep copies of the files.\n\nThe machines share only a network, yet they act as one computer.',
-      note: 'Why a pool, and not a faster computer on each desk? A user needs little processor time while typing, and a great deal during a build. Private processors would mostly stand idle, whereas a pool lends many to whoever needs them now. The workstation keeps the interactive work, which must respond at once.',
-      suggestions: [
-        {
-          label: 'Build from the start',
-          action: 'type',
-          target: 'W1',
-          text: 'make',
-          at: { ms: 0 },
-        },
-      ],
+    step('save', 'One command, three disks', {
+      from: { kind: 'commandBegun' },
+      at: NOTE_SAVED,
+      when: [ON_TOUR, ALONE],
+      assumes: [is('fileServers', 3)],
+      text: 'You save a note on the workstation W1, and name no other machine. Yet three file servers each get a copy.\n\nIn the diagram, lines are machines and arrows are messages. Time runs to the right. For now, we omit the messages that make the write final.',
+      note: 'A **distributed operating system** makes many machines look like one computer. They share no memory, so everything that they do together takes messages on the network. The copies keep the note available when a server crashes.',
+      suggestions: [BUILD_FROM_START],
       figures: ['sequence'],
-      show: { lanes: ['W1', 'P1', 'P2', 'P4', 'P6'], messages: ['make -j4', 'cc *', 'RUN*'] },
-      onPhone: 'machines',
-    }),
-    step('write', 'Every write is a transaction', {
-      from: { kind: 'packetOut', entity: 'W1.coordinator/*' },
-      at: { kind: 'forgotten' },
-      when: [ON_TOUR],
-      onPhone: 'figures',
-      text: 'In the chart, lines are machines, arrows are messages, and time runs to the right.\n\nBefore the build, W1 asks the file servers to PREPARE to save a note. Each says YES, and is in doubt until it hears the decision. COMMIT tells them to save it, and each confirms with ACK. This is **two-phase commit**, and the all-or-nothing change is the **transaction** T1.',
-      note: 'If W1 simply sent the note to each server, a crash halfway could leave a change that some readers see and others do not. So the servers first put the change on their disks without showing it. Their YES is a promise to keep it if W1 says so. Only when all who take part have promised may W1 decide to commit. A server is **in doubt** between its promise and the decision, and keeps the file locked.',
-      ties: [
-        { sentence: 'Each says', at: frame(1, VOTED), highlight: ['in doubt'] },
-        { sentence: 'COMMIT tells', at: frame(1, DECIDED) },
-      ],
-      keywords: { PREPARE: 'PREPARE', YES: 'YES', 'in doubt': 'in doubt', COMMIT: 'COMMIT' },
-      figures: ['sequence'],
-      show: {
-        lanes: ['W1', 'F*'],
-        messages: ['PREPARE', 'in doubt', 'commit T1', 'COMMIT'],
-      },
+      show: { machines: ['W1', 'F*'], messages: ['WRITE note'] },
     }),
     step('read', 'A read asks a majority', {
       from: READING,
       at: { kind: 'commandEnded', where: { command: 2 } },
-      when: [ON_TOUR, atLeast('workstations', 2)],
+      when: [ON_TOUR, ALONE, atLeast('workstations', 2)],
       text: 'A user on W2 reads the note, and names no server. The READ goes to a **majority** of the note’s servers, which means more than half. Each of these returns version 1 (v1). Every write needs a majority too. Two majorities share a server, so a read cannot miss the newest version.',
       note: 'Naming a file without its machine is called **location transparency**. It lets the system use whichever servers answer.\n\nEach committed write gives the file a higher version number, and the reader takes the highest that it hears of. Here a write reaches at least two of the three servers, so it misses at most one, and a read asks two. Asking only one server would be cheaper, but that one might have missed a write.',
       ties: [
@@ -117,43 +110,42 @@ export const lesson: Lesson = {
       ],
       keywords: { READ: 'READ note', v1: 'v1' },
       figures: ['sequence'],
-      show: { lanes: ['W2', 'F*'], messages: ['READ note*', 'cat note'] },
+      show: { machines: ['W2', 'F*'], messages: ['READ note*', 'cat note'] },
     }),
-    step('group', 'A job is a process group', {
+    step('start', 'Many machines, one build', {
       from: PLACING,
-      at: SECOND_COMPILER,
-      when: [ON_TOUR],
-      assumes: [is('runServers', 1), atLeast('pool', 4), atLeast('printers', 1)],
-      text: 'W1 has printed the note with lpr. Now make builds a program, and runs the compiler, cc, once for each source file. RUN starts each compiler as a member of make’s **process group**. One message to the group could stop the whole job.',
-      note: 'On one computer, the kernel has a table of all processes, so it can easily stop a job. Here the job’s processes are spread over several kernels, and come and go as the build proceeds. A group gives them one name. To stop the job, W1 multicasts to that name, and each kernel acts on the members that it has. W1 need not know where they are.',
-      ties: [{ sentence: 'RUN starts', at: COMPILING }],
-      keywords: { RUN: 'RUN*', 'process group': 'job *' },
+      at: FOUR_COMPILING,
+      // A short session, or a run without the tour, has ended by then.
+      orAtStart: true,
+      text: 'The command make builds a program. It runs the compiler, cc, once for each source file.\n\nThe user names no machine, yet the compilers run side by side in the **processor pool**. The machines share only a network, but they act as one computer.',
+      note: 'Why a pool, and not a faster computer on each desk? A user needs little processor time while typing, and a great deal during a build. Private processors would mostly stand idle, whereas a pool lends many to whoever needs them now. The workstation keeps the interactive work, which must respond at once.',
+      suggestions: [BUILD_FROM_START],
       figures: ['sequence'],
-      show: COMPILERS,
+      show: PLACED,
+      onPhone: 'machines',
     }),
-    step('make', 'make spreads over the pool', {
+    step('make', 'Any processor will do', {
       historyFrom: PLACING,
-      from: SECOND_COMPILER,
-      at: ALL_COMPILING,
+      from: FOUR_COMPILING,
+      at: MID_BUILD,
       when: [ON_TOUR],
       assumes: [is('runServers', 1), atLeast('pool', 4)],
       onPhone: 'machines',
-      text: 'The run server picks an idle processor for each compiler. Any will do, because all see the same files. Now four files compile at once, and the group spans five machines. The option -j4 allows no more, so a larger pool would be no faster.',
-      try: '\n\nTo crash a machine yourself, select it in the picture.',
-      ties: [{ sentence: 'Now four', at: { ...COMPILING, nth: 4 } }],
-      keywords: { 'the group': 'job *' },
+      text: 'The **run server** RS has picked an idle processor for each of the four compilers. Any will do, because all see the same files.',
+      highlight: ['RS'],
+      note: 'The option -j4 lets make run four compilers at once, so a larger pool would be no faster.',
       figures: ['sequence'],
-      show: COMPILERS,
+      show: PLACED,
     }),
     step('crash', 'A file server crashes', {
       when: REPLICATED,
-      from: ALL_COMPILING,
+      from: MID_BUILD,
       at: CRASH,
       figures: ['sequence'],
       show: { ...FIRST_RESULT, messages: ['make -j4', 'cc *'] },
       onPhone: 'machines',
-      text: 'The last write reached every copy of the note. Now F1 crashes, before any compiler has saved its result.',
-      note: 'Two-phase commit needs a YES from every participant, but not every server has to be a participant. A compiler that gets no answer from F1 goes on with the servers that do answer, provided that they are a majority. It need not know whether F1 has crashed or is merely cut off, because only one side of a partition can have a majority. The crash does cost time, since silence is noticed only by a timeout.',
+      text: 'The file servers also keep the results of the build. Now F1 crashes, before any compiler has saved its result.',
+      note: 'A compiler that gets no answer from F1 goes on with the servers that do answer, provided that they are a majority. It need not know whether F1 has crashed or is merely cut off, because only one side of a partition can have a majority. The crash does cost time, since silence is noticed only by a timeout.',
       keywords: { 'F1 crashes': 'crashed' },
       ask: 'build',
     }),
@@ -162,22 +154,52 @@ export const lesson: Lesson = {
       at: { ms: 8900 },
       when: REPLICATED,
       assumes: [atLeast('diskKB', 16)],
-      text: 'The other results are committed in the same way. The last is the finished program, calc. The results are absent from F1, but any majority includes a server that has them.',
+      text: 'The other results are saved in the same way. The last is the finished program, calc. The results are absent from F1, but any majority includes a server that has them.',
       ties: [{ sentence: 'The last is', at: BUILT, highlight: ['calc'] }],
       keywords: { absent: 'absent', calc: 'calc' },
       figures: ['disks'],
-      show: { lanes: ['W1', 'F*'], messages: ['COMMIT'] },
+      show: { machines: BUILDERS, lanes: ['W1', 'F*'], messages: ['COMMIT'] },
     }),
     step('caught-up', 'F1 reboots and catches up', {
       from: REBOOT,
       at: CAUGHT_UP,
       when: REPLICATED,
       text: 'F1 reboots, and copies the files that it lacks from the other servers. Now all the copies agree again.',
-      try: '\n\nYour turn: type **make -B** in W1’s terminal to build everything again, and crash a machine while that runs.',
+      try: '\n\nType **make -B** in W1’s terminal to build again, and select a machine to crash it. Or read on: the remaining steps go deeper.',
       note: 'Reads would be correct even if F1 stayed behind, because every majority includes F2 or F3. But the new files would have only two copies, so the loss of one more disk would leave just one. Catching up restores the third copy.',
       ties: [{ sentence: 'Now all', at: CAUGHT_UP, highlight: ['F1'] }],
-      show: { lanes: ['F*'], messages: ['FETCH*'] },
+      show: { machines: ['W1', 'F*'], lanes: ['F*'], messages: ['FETCH*'] },
       figures: ['disks'],
+    }),
+    step('group', 'Going deeper: process groups', {
+      from: PLACING,
+      at: SECOND_COMPILER,
+      when: [ON_TOUR],
+      assumes: [is('runServers', 1), atLeast('pool', 4), atLeast('printers', 1)],
+      text: 'Here is the start of the build again. RUN starts each compiler as a member of make’s **process group**. One message to the group could stop the whole job.',
+      note: 'On one computer, the kernel has a table of all processes, so it can easily stop a job. Here the job’s processes are spread over several kernels, and come and go as the build proceeds. A group gives them one name. To stop the job, W1 multicasts to that name, and each kernel acts on the members that it has. W1 need not know where they are.',
+      ties: [{ sentence: 'RUN starts', at: COMPILING }],
+      keywords: { RUN: 'RUN*', 'process group': 'job *' },
+      figures: ['sequence'],
+      show: COMPILERS,
+    }),
+    step('write', 'Every write is a transaction', {
+      from: { kind: 'packetOut', entity: 'W1.coordinator/*' },
+      at: NOTE_SAVED,
+      when: [ON_TOUR],
+      onPhone: 'figures',
+      text: 'We go back to the note, before the build. After its WRITEs, W1 asks the file servers to PREPARE to save it. Each says YES, and is in doubt until it hears the decision. COMMIT tells them to save it, and each confirms with ACK. This is **two-phase commit**, and the all-or-nothing change is the **transaction** T1.',
+      note: 'If W1 simply sent the note to each server, a crash halfway could leave a change that some readers see and others do not. So the servers first put the change on their disks without showing it. Their YES is a promise to keep it if W1 says so. Only when all who take part have promised may W1 decide to commit. A server is **in doubt** between its promise and the decision, and keeps the file locked.',
+      ties: [
+        { sentence: 'Each says', at: frame(1, VOTED), highlight: ['in doubt'] },
+        { sentence: 'COMMIT tells', at: frame(1, DECIDED) },
+      ],
+      keywords: { PREPARE: 'PREPARE', YES: 'YES', 'in doubt': 'in doubt', COMMIT: 'COMMIT' },
+      figures: ['sequence'],
+      show: {
+        machines: ['W1', 'F*'],
+        messages: ['PREPARE', 'in doubt', 'commit T1', 'COMMIT'],
+      },
     }),
     ...STEPS_INSIDE,
     SHARED_STEP,
@@ -194,7 +216,7 @@ export const lesson: Lesson = {
           'It waits until F1 is back',
           '>=',
           WAITING_MS,
-          'Two-phase commit needs a YES only from the servers that take part, and a write can leave F1 out.',
+          'A write needs only a majority of the servers, so it can leave F1 out.',
         ),
         answer('It goes on without F1', '<', WAITING_MS),
         answer(
@@ -205,21 +227,14 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'P1 has timed out on F1, so it writes main.o to F2 and F3, a **majority**. W1 coordinates the transaction, and asks these two to PREPARE. Both say YES, and F1 is not needed. So W1 sends COMMIT.',
+        'P1 gets no answer from F1, so it writes its result, main.o, to F2 and F3. Two of three are a **majority**, and F1 is not needed. W1 then makes the write final with COMMIT. The diagram omits the other messages.',
       reveal: {
         from: PROPOSED,
         to: FIRST_RESULT_SAVED,
         onPhone: 'figures',
         show: FIRST_RESULT,
-        ties: [
-          {
-            sentence: 'Both say',
-            at: { ...frame(2, CRASH), entity: 'W1.coordinator/*/REPLY*' },
-            highlight: ['in doubt'],
-          },
-          { sentence: 'So W1', at: BUILD_COMMIT },
-        ],
-        keywords: { PREPARE: 'PREPARE', YES: 'YES', COMMIT: 'COMMIT' },
+        ties: [{ sentence: 'W1 then', at: BUILD_COMMIT }],
+        keywords: { COMMIT: 'COMMIT' },
       },
     },
   ],

@@ -21,7 +21,7 @@ export const SHARED_STEP: StoryStep = step('other-users', 'Many users share the 
   from: { ms: 8000 },
   at: { ms: 12_500 },
   onPhone: 'machines',
-  text: 'In this run, simulated users work at W2, W3 and W4. Their workload is invented. All three are now building, and their compilers share a pool of four. Each processor says for whom it works.',
+  text: 'In this run, simulated users work at W2, W3 and W4. Their workload is invented. All three are now building, and their compilers share a pool of four. Each processor shows whose job it runs.',
   try: '\n\nJoin them on W1. **Things to try** then has three questions.',
   suggestions: [{ label: 'Build beside them', action: 'type', target: 'W1', text: 'make' }],
   figures: ['activity'],

@@ -1,4 +1,4 @@
-/** The tour's last steps, which go down from a build to one frame. */
+/** Three steps that go down from a build to one frame. */
 
 import { run, step } from '../../../../document/authoring/lesson-parts.ts'
 import type { Lesson } from '../../../../document/document.ts'
@@ -23,7 +23,7 @@ export const STEPS_INSIDE: Lesson['story'] = [
     inside: 'transaction:P1.cc',
     from: { kind: 'changeProposed' },
     at: { kind: 'packetIn', entity: 'W1.coordinator-call6/send1/REPLY.1' },
-    text: 'A new run, without a crash, counts from T1 again. P1 sends main.o to the file servers. This time W1 sends PREPARE to all three at once, which is faster than asking them in turn. Each logs the change, which means that it adds a record to a **log** on its disk, and votes YES. W1 logs its decision, and then tells them.',
+    text: 'Here is the build without the crash. P1 sends main.o to the file servers. This time W1 sends PREPARE to all three at once, which is faster than asking them in turn. Each logs the change, which means that it adds a record to a **log** on its disk, and votes YES. W1 logs its decision, and then tells them.',
     note: 'The solid bars are writes to a disk, and they take more than half of the time. A server must log the change before it votes, so that it can keep its promise after a crash. W1 must log the decision before it tells anyone, so that it gives the same answer after a crash.',
     ties: [
       { sentence: 'This time', at: SENT },
