@@ -142,6 +142,12 @@ test('a run that is wrong without a fault says so, and none of its restarts is g
   page,
 }) => {
   await openMap(app, 'lost-reply')
+  // A later step asks about this run.
+  await expect(page.locator('.map-warning')).toBeHidden()
+  await app.place('Lesson').click()
+  await app.playTo('The client times out and retransmits')
+  await app.story.getByRole('button', { name: 'Reveal' }).click()
+  await button(page, 'What if?').click()
   await button(page, 'it restarts').click()
   await complete(page)
   await expect(page.locator('.map-warning')).toContainText('wrong even without an added fault')

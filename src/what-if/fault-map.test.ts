@@ -320,3 +320,15 @@ test.each([
 ])('in %s, a harmless crash is not credited with the result', async (id, time, target, words) => {
   expect(sentenceOf(await outcomeAt(await mapWith(id, {}), time, target))).toMatch(words)
 })
+
+test.each(['crash', 'reboot', 'isolate', 'lose'])(
+  'a case whose windows differ in their results has a heading for each line: %s',
+  async (kind) => {
+    const map = await mapAt('lost-reply', 'executed', kind)
+    const headings = linesOf(map.document.whatIf.cases, await progressOf(map)).map(
+      ({ heading }) => heading,
+    )
+    expect(headings.length).toBeGreaterThan(1)
+    expect(headings).toEqual([...new Set(headings)])
+  },
+)

@@ -12,7 +12,13 @@ import { useSize } from '../controls/use-size.ts'
 import type { Moment } from '../picture/moment.ts'
 import { useLessonModel } from '../picture/use-lesson-model.ts'
 import type { AppState } from '../store/app-state.ts'
-import { isOwnBaseline, mapChoice, mapJobOf, mapLines } from '../store/changes/what-if.ts'
+import {
+  isAskedLater,
+  isOwnBaseline,
+  mapChoice,
+  mapJobOf,
+  mapLines,
+} from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { chooseKind, chooseWindow } from '../store/modes/map.ts'
 import { stepFocus } from '../store/pictures/step-focus.ts'
@@ -47,6 +53,7 @@ export function MapPicture(): ReactElement {
   const model = useLessonModel(useApp((s) => (s.run?.inputs === s.inputs ? s.run : null)))
   const summary = useApp((s) => s.run?.summary)
   const wrong = useMemo(() => model && summary && wrongIn({ model, summary }), [model, summary])
+  const isWithheld = useApp(isAskedLater)
   const runs = useApp((s) => {
     const job = mapJobOf(s)
     return job && mapRunsOf(job)
@@ -68,7 +75,7 @@ export function MapPicture(): ReactElement {
         {/* In Present the plain arrows belong to the slide remote. */}
         {isPresented ? <span className="map-keys">Shift ← →</span> : null}
       </div>
-      {wrong ? (
+      {wrong && !isWithheld ? (
         <p className="map-warning">
           <b>This run is wrong even without an added fault.</b> {wrong}.
         </p>

@@ -1,5 +1,6 @@
 /** The numbered list beside a “What if?” map: a line for each case, and then one for each other kind of fate. */
 
+import { shortTime } from '../../analysis/wording/numbers.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { WrittenCase } from '../../document/schema/case-schema.ts'
 import type { EndResult } from '../../experiment/ending.ts'
@@ -77,6 +78,18 @@ function headingOf(windows: readonly MapWindow[]): string {
   return others.every((each) => each === first) ? first : `${first}, or similar`
 }
 
+/** One case has several lines if its windows differ in their results. Each then says where it begins, as in “A, after its request, from 102 ms”. */
+function withOwnHeading(line: MapLine, _index: number, all: readonly MapLine[]): MapLine {
+  const firstOf = ({ windows }: MapLine): MapWindow => windows[0] as MapWindow
+  const machineOf = ({ point }: MapWindow): string => point.message?.receiver ?? point.machine
+  const [first, alike] = [firstOf(line), all.filter(({ heading }) => heading === line.heading)]
+  if (first.outcome.case === null || alike.length === 1) return line
+  const isOneMachine = alike.every((each) => machineOf(firstOf(each)) === machineOf(first))
+  const machine = isOneMachine ? '' : ` for ${machineOf(first)}`
+  const time = `${first.point.message ? 'at' : 'from'} ${shortTime(first.fromNs)}`
+  return { ...line, heading: `${line.heading},${machine} ${time}` }
+}
+
 export function linesOf(cases: readonly WrittenCase[], progress: MapProgress): MapLine[] {
   const windows = windowsOf(progress.points ?? [], progress.outcomes)
   const groups = [...groupBy(windows, lineKey)].map(([key, members]) => {
@@ -98,4 +111,5 @@ export function linesOf(cases: readonly WrittenCase[], progress: MapProgress): M
       const heading = written?.situation ?? headingOf(members)
       return { number: i + 1, isProvisional, key, heading, label, result, word, windows: members }
     })
+    .map(withOwnHeading)
 }

@@ -18,7 +18,15 @@ import { questionHere } from '../story/questions.ts'
 import { pageHere } from '../story/steps.ts'
 import { explanationHere } from './experiment.ts'
 import { isSameRun } from './values.ts'
-import { isOwnBaseline, mapChoice, mapJobOf, mapLines, otherRunNote, showsMap } from './what-if.ts'
+import {
+  isAskedLater,
+  isOwnBaseline,
+  mapChoice,
+  mapJobOf,
+  mapLines,
+  otherRunNote,
+  showsMap,
+} from './what-if.ts'
 
 async function fill(page) {
   const job = mapJobOf(page.state())
@@ -252,4 +260,16 @@ test('no case shows a number while the map fills in, because it may still change
   for (const text of finished) expect(text).toMatch(/^\d+\. /)
   store.setState({ faultMap: { ...state().faultMap, expected: 300 } })
   expect(texts()).toEqual(finished.map((text) => text.replace(/^\d+\. /, '')))
+})
+
+test('the verdict on a run waits until the question about that run has been answered', async () => {
+  const { state, act, open, finish } = testPage()
+  await open(libraryDocument('lost-reply'), { page: { step: 'executed' } })
+  await act((s) => s.visit('map'))
+  expect(isAskedLater(state())).toBe(true)
+  await open(libraryDocument('lost-reply'), { page: { step: 'again' } })
+  await finish(act((s) => s.reveal()))
+  await act((s) => s.visit('map'))
+  expect([showsMap(state()), state().inputs.parameters.duplicateTable]).toEqual([true, 'off'])
+  expect(isAskedLater(state())).toBe(false)
 })

@@ -2,6 +2,8 @@
 
 import type { CaseRound } from '../../../document/schema/case-schema.ts'
 import { roundOf, roundsInOrder } from '../../../document/story/case-rounds.ts'
+import { lessonInputs, questionInputs } from '../../../document/story/pages.ts'
+import { runOfStep } from '../../../document/story/pictures.ts'
 import type { FaultPoint } from '../../../experiment/fault-points.ts'
 import { formatIntervention, parseIntervention } from '../../../share/interventions.ts'
 import { linesOf, type MapLine, type MapProgress } from '../../../what-if/results/window-list.ts'
@@ -12,6 +14,7 @@ import { modeAfter } from '../modes/recognise.ts'
 import { hasStory, showsCode } from '../scenario.ts'
 import { isLessonRun } from '../story/pages.ts'
 import { hasOpenQuestion } from '../story/questions.ts'
+import { currentStep, predictionOf, storyOf } from '../story/steps.ts'
 import { hasTyped } from './faults.ts'
 import { isAmongOtherUsers } from './other-users.ts'
 import { isSameRun } from './values.ts'
@@ -64,6 +67,19 @@ export function otherRunNote({ document, inputs, back: opener }: AppState): stri
   const title = document.runs?.find(({ id }) => id === round.run)?.title
   const name = title ? `the run “${title}”` : 'the lesson’s default run'
   return `The map shows ${name}, not the run of your step.`
+}
+
+/** Whether a question that the user has yet to reach is about the mapped run. A verdict on that run would give its answer away. */
+export function isAskedLater(state: AppState): boolean {
+  const { document, inputs, answers } = state
+  if (!document || !inputs) return false
+  const ahead = storyOf(state).slice(Math.max(0, currentStep(state)))
+  return ahead.some((step) => {
+    const question = predictionOf(state, step.ask)
+    if (!question || answers[question.id]?.revealed) return false
+    const asked = questionInputs(lessonInputs(document, runOfStep(document, step)), question)
+    return isSameRun(document, inputs, asked)
+  })
 }
 
 const NO_LINES: readonly MapLine[] = []
