@@ -5,6 +5,7 @@ import { clamp } from '../../base/arithmetic.ts'
 import { instantsOnLane } from './figures/event-instants.ts'
 import type { CauseMark, PictureRun } from './moment.ts'
 import type { Panel } from './scene.ts'
+import { FOOTER } from './sequence/layout.ts'
 import {
   type Box,
   boxAround,
@@ -332,6 +333,8 @@ export function placeCauses(
     const onRow = isSession ? undefined : candidatesOnRow(sketch, cause, box, radius)
     const free = (onRow ?? candidatesAt(sketch, box, radius))
       .filter((point) => point[0] <= sketch.playhead && !isOnOtherLane(sketch, box, point, radius))
+      // A history's footer holds its buttons and the note on the scale.
+      .filter(([, y]) => !sketch.isHistory || y <= sketch.height - FOOTER)
       .filter((point) => !isSession || isTrueOf(sketch, cause, box, point))
       .map(([x, y]) =>
         boxAt([clamp(x, radius, sketch.width - radius), clamp(y, radius, sketch.height - radius)]),

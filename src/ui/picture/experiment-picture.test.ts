@@ -14,6 +14,7 @@ import { stepOfPicture } from './composition.ts'
 import { lanesOfDiagram } from './lanes.ts'
 import { sceneOf } from './scene.ts'
 import { splitInTwoLines } from './sequence/grid.ts'
+import { FOOTER } from './sequence/layout.ts'
 import { boxAround, overlap } from './sketch.ts'
 
 /** The picture of the result of a fault, or of new values, at a step. With `line`, the picture after choosing the line with those words. */
@@ -343,4 +344,14 @@ test('a fault from before a chart’s range is numbered on the stage', async () 
   const fault = { number: 1, at: 0, records: [0], machine: 'S1', isFault: true }
   expect(panels[1].sketch.pointAt('S1', 0, 0)).toBeUndefined()
   expect(placeCauses(panels, [fault], model)[0].at[1]).toBeLessThan(panels[1].y)
+})
+
+test.each([340, 360, 380, 400])('at 390×%i, no number stands in the footer', async (height) => {
+  const { model, result, causes } = await resultOf('two-phase-commit', 'yes', '78.5ms:crash:C')
+  const runs = [{ model, cursor: result.picture.to, step: result.picture }]
+  const panels = sceneOf(runs, undefined, { width: 390, height })
+  const { y, sketch, scale } = panels.find((each) => each.sketch.isHistory)
+  const levels = placeCauses(panels, causes, model).map(({ at }) => at[1])
+  expect(levels.length).toBeGreaterThan(1)
+  expect(Math.max(...levels)).toBeLessThanOrEqual(y + (sketch.height - FOOTER) * scale)
 })
