@@ -33,6 +33,9 @@ export interface Drawing {
   readonly alignedLabels: readonly string[]
 }
 
+/** The space above and below a row of cells. */
+export const CELL_INSET = 2
+
 const cellHeight = (large = false): number => (large ? LARGE_CELL : CELL)
 
 export function thingHeight({ as = 'value', room = 1, large, label }: Thing): number {
@@ -129,9 +132,9 @@ function drawCells(drawing: Drawing): void {
   const pitch = (width + GAP) / room
   const boxAt = (i: number, count = 1): Box => ({
     x: x + i * pitch,
-    y: y + 2,
+    y: y + CELL_INSET,
     width: count * pitch - GAP,
-    height: height - 4,
+    height: height - 2 * CELL_INSET,
   })
   for (const [i, value] of cells.entries()) drawCell(drawing, boxAt(i), value)
   if (!hasMore) return

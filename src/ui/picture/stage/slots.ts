@@ -5,7 +5,7 @@ import type { MachineSet, Side, StagePlan, Thing } from '../../../trace/stage-pl
 import { type Box, boxAround, centreOf, growBox, type Point } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { BODIES, TIMER_RING } from './bodies.ts'
-import { LARGE_TYPE, TYPE, thingHeight } from './kit.ts'
+import { CELL_INSET, LARGE_TYPE, TYPE, thingHeight } from './kit.ts'
 
 export const NAME_LINE = 25
 export const HEADING = 24
@@ -129,11 +129,34 @@ function stack(
   })
 }
 
+/** Equal rows of cells without labels describe the same entries, as the terms and the commands of a log do. */
+const isOneTable = (upper: Thing | undefined, lower: Thing | undefined): boolean =>
+  [upper, lower].every((row) => row?.as === 'cells' && !row.label && (row.room ?? 1) > 1) &&
+  upper?.room === lower?.room &&
+  upper?.width === lower?.width
+
+/** Above a machine the things run upwards, but the rows of a table keep their order. */
+function upwards(things: readonly Thing[]): Thing[] {
+  const blocks: Thing[][] = []
+  for (const [i, thing] of things.entries())
+    if (isOneTable(things[i - 1], thing)) blocks[0]?.push(thing)
+    else blocks.unshift([thing])
+  return blocks.flat()
+}
+
+/** The rows of a table touch, so that each entry is one box. */
+const joined = (placed: Slot['things']): Slot['things'] =>
+  placed.map((each, i) =>
+    isOneTable(placed[i - 1]?.thing, each.thing)
+      ? { ...each, box: { ...each.box, y: each.box.y - 2 * CELL_INSET } }
+      : each,
+  )
+
 function outsideOf(things: readonly Thing[], body: Box, side: Side): Slot['things'] {
   const [x, y] = centreOf(body)
   const height = heightOf(things)
   if (side === 'above')
-    return stack(things.toReversed(), [x, body.y - height - PADDING], body.width, false)
+    return stack(upwards(things), [x, body.y - height - PADDING], body.width, false)
   if (side === 'below') return stack(things, [x, body.y + body.height + PADDING], body.width, false)
   const width = Math.max(...things.map((thing) => thing.width ?? body.width))
   const offset = (body.width + width) / 2 + 2 * PADDING
@@ -170,7 +193,7 @@ export function slotAt(plan: StagePlan, actor: Actor, centre: Point, usualSide: 
   const y = centre[1] + (top - bottom - contents) / 2
   const things = [
     ...(crowd ? [] : stack(inside, [centre[0], y + NAME_LINE], width - 2 * PADDING, true)),
-    ...outsideOf(outside, body, side),
+    ...joined(outsideOf(outside, body, side)),
   ]
   const box = union([body, ...things.map((each) => each.box)])
   const lines = Number(set.label !== undefined) + Number(plan.groups !== undefined)

@@ -359,3 +359,17 @@ on_stage(Peer, size=lambda p: f"size {len(p.log)}")`
   const sizes = (ms) => textsOf(at(ms)).filter((text) => text.startsWith('size'))
   expect([sizes(5), sizes(30)]).toEqual([[], ['size 4']])
 })
+
+test('each entry of a Raft log is one box, with the term above the command at every server', async () => {
+  const { shapes } = (await stageOf(libraryDocument('raft-log')))(65).sketch
+  const cellOf = ({ at: [x, y] }) =>
+    shapes.findLast(({ type, box }) => type === 'rect' && overlap(box, boxAround([x, y], 1, 1))).box
+  const [terms, commands] = ['term 1', '1: x=1'].map((label) =>
+    shapes.filter(({ text }) => text === label).map(cellOf),
+  )
+  expect(commands.length).toBeGreaterThanOrEqual(3)
+  for (const { x, y } of commands)
+    expect(terms.some((term) => term.x === x && Math.abs(term.y + term.height - y) < 0.01)).toBe(
+      true,
+    )
+})
