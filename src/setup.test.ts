@@ -97,6 +97,11 @@ test('npm start refuses another Node before it installs', () => {
   expect(stderr).not.toContain('npm ci')
 })
 
+test('npm start lets npm report each package while it installs', () => {
+  const report = `if (process.argv.includes('--loglevel=http')) console.log('fetched vite')`
+  expect(start(engines.node, report).stderr).toContain('fetched vite')
+})
+
 test('npm start installs again if a native package is missing, and says if that did not help', () => {
   const copy = `require('fs').cpSync('node_modules/gnu', 'node_modules/native', { recursive: true })`
   expect(start(engines.node, copy)).toMatchObject({ status: 0, stdout: 'serving\n' })

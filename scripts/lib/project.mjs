@@ -72,11 +72,11 @@ export function ensureInstalled() {
 
 /** @returns {string | null} what went wrong */
 function install() {
-  console.error('Installing dependencies (npm ci) …')
+  console.error('Installing dependencies (npm ci), which can take a few minutes …')
   const everything = ['--include=dev', '--include=optional', '--global=false', '--dry-run=false']
-  if (
-    run(...npmCommand('ci', '--no-audit', '--no-fund', ...everything), { stdio: [0, 2, 2] }) !== 0
-  )
+  // At this level npm prints a line for each package, so a slow install does not seem stuck.
+  const output = ['--no-audit', '--no-fund', '--loglevel=http']
+  if (run(...npmCommand('ci', ...output, ...everything), { stdio: [0, 2, 2] }) !== 0)
     return 'The install failed. Run the command again to retry it.'
   const missing = missingInstall(root)
   return (
