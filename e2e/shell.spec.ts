@@ -1,4 +1,5 @@
 import { signLink } from '../src/share/signed.ts'
+import { linkToPage } from './lesson-links.ts'
 import { choose } from './menu.ts'
 import { expect, test } from './page.ts'
 import { openSandbox } from './pointing.ts'
@@ -65,8 +66,7 @@ test('a line that is typed during the lesson’s build runs at once, and the tou
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' })
-  await app.open()
-  await page.locator('#scn-whole-system').click()
+  await app.openLink(linkToPage('whole-system', 'start'))
   await expect(output(page)).toContainText('$ make -j4')
   await type(app, 'cat note')
   await expect(output(page)).toContainText("'calc' done")

@@ -164,7 +164,7 @@ test('each label in the steps of the tour can be read', async () => {
     await page.act((s) => s.storyStep(1))
     texts.push(...watch(page).texts)
   }
-  expect(texts.join()).toMatch(/PREPARE.*READ note.*RUN cc.*WRITE main.o.*FETCH calc/)
+  expect(texts.join()).toMatch(/READ note.*RUN cc.*WRITE main.o.*FETCH calc.*PREPARE/)
 })
 
 test('an experiment on the tour labels its messages too', async () => {

@@ -243,5 +243,5 @@ test('a teacher’s lists, powers, repeated paragraphs and placeholders reach ev
 
 test('every output says when a value leaves steps out', async () => {
   const [first] = await pagesOf(libraryDocument('whole-system'), { fileServers: 2 })
-  for (const output of outputsOf(first)) expect(output).toContain('has 9 steps instead of 12')
+  for (const output of outputsOf(first)) expect(output).toContain('has 10 steps instead of 13')
 })
