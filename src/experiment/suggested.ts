@@ -14,7 +14,7 @@ function isTried(
 ): boolean {
   if ('scene' in suggestion) return false
   const added = addedTo(baseline, run)
-  const set = 'set' in suggestion ? suggestion.set : {}
+  const set = 'set' in suggestion ? suggestion.set : suggestion.needs
   const [wanted, given] = [{ ...baseline.inputs.parameters, ...set }, run.inputs.parameters].map(
     (each) => valuesOf(document, each),
   )

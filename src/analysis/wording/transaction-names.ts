@@ -4,6 +4,7 @@
  */
 
 import { cached } from '../../base/cached.ts'
+import { isWholeTransaction } from '../../systems/transactions/records.ts'
 import type { EntityId } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { indexesOf, recordsOf } from '../lesson/records.ts'
@@ -20,11 +21,20 @@ function freeNumbers(count: number, isTaken: (name: string) => boolean): string[
   return names
 }
 
-/** By the process that runs it. A whole transaction is numbered when the user asks for it, and so before it has an id. */
+/**
+ * By the process that runs it. A whole transaction is numbered when the user asks for it, and so before it has an id.
+ * The lesson's transactions that began before the user's first request keep the first numbers.
+ */
 export const wholeTransactionNames = cached((trace: Trace): ReadonlyMap<EntityId, string> => {
-  const asked = recordsOf(trace, ['userAsked']).filter(({ request }) => /^run\b/.test(request))
-  const names = freeNumbers(asked.length, (name) => idsOf(trace).has(name))
-  return new Map(asked.map(({ entity }, i) => [entity, names[i] as string]))
+  const requests = recordsOf(trace, ['userAsked'])
+  const asked = requests.filter(({ request }) => isWholeTransaction(request))
+  const earlier = new Set(
+    recordsOf(trace, ['change:branchState'])
+      .filter(({ index }) => index < (requests[0]?.index ?? 0))
+      .map(({ name }) => name),
+  ).size
+  const names = freeNumbers(earlier + asked.length, (name) => idsOf(trace).has(name))
+  return new Map(asked.map(({ entity }, i) => [entity, names[earlier + i] as string]))
 })
 
 /** By id. A name that is used again becomes `T#2`. */

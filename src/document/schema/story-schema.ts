@@ -285,6 +285,10 @@ export const suggestion = variant(
       ...actionFields,
       at: optional(instant, 'When the fault is injected; by default at the instant on screen.'),
       restartMs: optional(milliseconds, 'The target reboots this much later.'),
+      needs: optional(
+        table(parameterKey, parameterValue),
+        'Parameters that change along with it, such as one that adds its machine.',
+      ),
     }),
   ),
 )

@@ -77,6 +77,7 @@ export function checkSuggestion(document: ScenarioDocument, suggestion: Suggesti
     valuesOf(document, suggestion.set, place)
     return
   }
+  valuesOf(document, suggestion.needs ?? {}, place)
   checkInstant(document, suggestion.at, place)
   const problem = identityProblem(document, suggestion.target.replace(/@.*/, ''))
   if (problem !== null && suggestion.target !== 'cable') throw new Refusal(place, problem)

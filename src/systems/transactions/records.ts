@@ -70,6 +70,9 @@ export const itemsAmong = (participants: number): string[] =>
 export const participantOfItem = (item: string, participants: number): number =>
   ITEMS.indexOf(item) % participants
 
+/** Whether a user's request begins and ends a transaction of its own. */
+export const isWholeTransaction = (request: string): boolean => /^(run|update)\b/.test(request)
+
 /** Commit protocol messages that get no reply. */
 export const datagrams = { GLOBAL_COMMIT: 115, GLOBAL_ABORT: 116, DECISION_ACK: 117 } as const
 

@@ -62,15 +62,18 @@ function suggested({ baseline, picture }: Place, suggestion: Suggestion): RunInp
   const { inputs, model } = baseline
   if ('set' in suggestion)
     return { ...inputs, parameters: { ...inputs.parameters, ...suggestion.set } }
-  if ('scene' in suggestion || suggestion.text !== undefined) return null
-  const { label: _label, when: _when, at, restartMs, ...fault } = suggestion
+  if ('scene' in suggestion || suggestion.action === 'type') return null
+  const { label: _label, when: _when, at, restartMs, needs, ...fault } = suggestion
   const time = Math.round(((at && stepCursors(model.trace, [{ at }])[0]) || picture.to).time)
   const restart = {
     time: time + (restartMs ?? 0) * NS_PER_MS,
     action: 'reboot',
     target: fault.target,
   }
-  return withFaults(baseline, [{ time, ...fault }, ...(restartMs === undefined ? [] : [restart])])
+  return {
+    ...withFaults(baseline, [{ time, ...fault }, ...(restartMs === undefined ? [] : [restart])]),
+    parameters: { ...inputs.parameters, ...needs },
+  }
 }
 
 /** Each suggestion at each step that offers it. The document's own are tried at its middle step. */

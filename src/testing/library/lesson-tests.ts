@@ -163,7 +163,7 @@ export function testLesson(document) {
         run: runOfStep(document, step),
       })),
     )
-    for (const { label, when = [], set, scene, at, restartMs, run: named, ...fault } of offered) {
+    for (const { label, when = [], set, scene, needs, at, restartMs, run: named, ...fault } of offered) {
       const inputs = inputsOf(document, named)
       const usual = finishedRun(document, inputs)
       if (!when.every((condition) => isTrue(condition, usual))) continue
@@ -181,6 +181,7 @@ export function testLesson(document) {
         faults.push({ time: cursor.time + restartMs * 1e6, action: 'reboot', target: fault.target })
       const run = finishedRun(document, {
         ...inputs,
+        parameters: { ...inputs.parameters, ...needs },
         interventions: [...(inputs.interventions ?? []), ...faults].sort((a, b) => a.time - b.time),
       })
       expect(run.didNotApply, label).toEqual([])

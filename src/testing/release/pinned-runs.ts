@@ -31,7 +31,7 @@ function* suggestedRuns(document: ScenarioDocument): Generator<[string, Partial<
   const middle = { ...story[story.length >> 1], suggestions: document.suggestions }
   for (const step of [middle, ...story])
     for (const suggestion of step.suggestions ?? []) {
-      const { label, when = [], set, scene, at = step.at, restartMs, ...fault } = suggestion
+      const { label, when = [], set, scene, needs, at = step.at, restartMs, ...fault } = suggestion
       const inputs = inputsOf(document, runOfStep(document, step))
       const { trace, summary } = cachedTrial(document, inputs)
       const usual = { trace, ...summary, parameters: valuesOf(document, inputs.parameters ?? {}) }
@@ -43,7 +43,8 @@ function* suggestedRuns(document: ScenarioDocument): Generator<[string, Partial<
       const faults = [...(inputs.interventions ?? []), { ...fault, time: cursor.time }]
       if (restartMs !== undefined)
         faults.push({ time: cursor.time + restartMs * 1e6, action: 'reboot', target: fault.target })
-      yield [label, { ...inputs, interventions: faults.sort((a, b) => a.time - b.time) }]
+      const parameters = { ...inputs.parameters, ...needs }
+      yield [label, { ...inputs, parameters, interventions: faults.sort((a, b) => a.time - b.time) }]
     }
 }
 

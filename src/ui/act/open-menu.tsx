@@ -29,6 +29,7 @@ import { LookInsideAct } from './look-inside-act.tsx'
 import { MenuList } from './menu-list.tsx'
 import { CableCut, Heal, NetworkFaults } from './network-faults.tsx'
 import { FoldedInLesson, hasManyFields, Operations, RingTimer, Timers } from './operations.tsx'
+import { OthersOperations } from './others-operations.tsx'
 import { showDetails } from './pick.ts'
 import { entityOf } from './pointing.ts'
 import { OwnOperations } from './process-operations.tsx'
@@ -197,6 +198,7 @@ export function Choices({ menu, run, place, machine, isMore }: ChoicesProps): Re
         </button>
       ))}
       {areLast ? <FoldedInLesson>{operations}</FoldedInLesson> : null}
+      {machine ? <OthersOperations {...{ machine, time }} /> : null}
     </>
   )
 }

@@ -1,6 +1,7 @@
 /** Finds the calls of a user's transactions in the records. */
 
 import type { Lesson, LessonRecord } from '../../../analysis/api.ts'
+import { isWholeTransaction } from '../records.ts'
 
 const KINDS = ['userAsked', 'userBegan', 'clientRead', 'clientWrote', 'clientEnded'] as const
 export type ClientEvent = LessonRecord<(typeof KINDS)[number]>
@@ -36,4 +37,4 @@ export function userCallsOf(lesson: Lesson): UserCall[] {
 
 /** Whether a call has the outcome of its whole transaction. */
 export const endsTransaction = ({ verb }: UserCall): boolean =>
-  verb === 'commit' || verb === 'abort' || verb === 'run'
+  verb === 'commit' || verb === 'abort' || isWholeTransaction(verb)

@@ -11,6 +11,7 @@ import {
   wholeTransactionNames,
 } from '../../../analysis/api.ts'
 import { BRANCH_STATES, Field } from '../../../trace/fields.ts'
+import { isWholeTransaction } from '../records.ts'
 import { type Deadlock, deadlocksOf } from './deadlocks.ts'
 import { endsTransaction, type UserCall, userCallsOf } from './user-calls.ts'
 import { userWaitsOf } from './user-waits.ts'
@@ -50,7 +51,7 @@ function accessFate(lesson: Lesson, call: UserCall, deadlocks: readonly Deadlock
 }
 
 function describeSuccess(work: WorkDraft, { start, end, verb }: UserCall, name: string): void {
-  if (verb === 'run') return
+  if (isWholeTransaction(verb)) return
   const item = start.request.split(' ')[2]
   const state = (act: string, reason: string): void =>
     end && work.because(end, end.host, act, reason)

@@ -17,7 +17,7 @@ import { Request } from './protocol.ts'
 type ClientOptions = Arguments<typeof CLIENT_ARGS>
 
 export function* application(options: ClientOptions): Program {
-  if (options.byHand) return
+  if (options.byHand || options.idle) return
   const { coordinator, participants, readOnly, item, value } = options
   const begun = yield* Send(coordinator, message(Request.begin))
   if (!begun.message) return yield* Show('outcome', 'unknown')
@@ -61,6 +61,7 @@ const CLIENT_ARGS = {
   ),
   item,
   value: arg.number('the item’s new value', 7),
+  idle: arg.flag('whether it runs only the transactions that the user asks for', 'off'),
   byHand: arg.BY_HAND,
 }
 
@@ -71,7 +72,8 @@ export const applicationProgram = defineProgram({
   operations: (args, self) => {
     // A run has one T and one U, so only its first client offers them.
     const isFirst = args.running('transaction-client')[0] === self
-    return userTransactions(args.coordinator, args.participants, isFirst)
+    const lessonItem = args.byHand ? undefined : args.item
+    return userTransactions(args.coordinator, args.participants, isFirst, lessonItem)
   },
 })
 

@@ -2,6 +2,9 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import type { Suggestion } from '../../../document/document.ts'
+import type { Values } from '../../../document/parameters.ts'
+import { isCall } from '../../../trace/calls.ts'
+import { withValues } from './values.ts'
 import { budgetProblems, permits } from '../../../search/results/challenge.ts'
 import type { Intervention } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
@@ -26,11 +29,13 @@ export function injectFault(
   later: readonly Intervention[] = [],
   replaced?: Intervention,
   first?: Intervention,
+  needs?: Values,
 ): void {
   finishEntry(store)
   const state = store.getState()
-  const inputs = withAdded(store, [...(first ? [first] : []), fault, ...later], replaced)
-  if (!inputs) return
+  const extended = withAdded(store, [...(first ? [first] : []), fault, ...later], replaced)
+  if (!extended) return
+  const inputs = needs ? withValues(extended, needs) : extended
   const byHand = isByHandHere(state)
   const shownNs = state.cursor.time
   const at = { time: byHand ? Math.max(shownNs, fault.time) : fault.time, ordinal: -1 }
@@ -88,9 +93,9 @@ export function applySuggestion(store: StoreApi<Store>, suggestion: Suggestion):
   const state = store.getState()
   if ('set' in suggestion) return tryParameters(store, suggestion.set)
   if ('scene' in suggestion) return playScene(store, suggestion)
-  const { label: _label, when: _when, at, restartMs, ...fault } = suggestion
+  const { label: _label, when: _when, at, restartMs, needs, ...fault } = suggestion
   const cursor = cursorOf(state, at) ?? state.cursor
-  if (fault.text !== undefined)
+  if (fault.text !== undefined && !isCall(fault))
     return typeAtCursor(store, fault.target, fault.text, undefined, cursor)
   const time = Math.round(cursor.time)
   const restart = {
@@ -98,5 +103,6 @@ export function applySuggestion(store: StoreApi<Store>, suggestion: Suggestion):
     action: 'reboot' as const,
     target: fault.target,
   }
-  injectFault(store, { time, ...fault }, restartMs === undefined ? [] : [restart])
+  const later = restartMs === undefined ? [] : [restart]
+  injectFault(store, { time, ...fault }, later, undefined, undefined, needs)
 }

@@ -1,11 +1,11 @@
 /**
- * A user's transactions: T and U go step by step, and `run` is a whole one. Each has a process of its own, so that one goes
+ * A user's transactions: T and U go step by step, and `run` and `update` are whole ones. Each has a process of its own, so that one goes
  * on while another waits.
  */
 
 import type { Call, Fate, Offer, Operations, Pid, Step } from '../../../../kernel/api.ts'
 import { Because, Emit, machineOf, message, Refuse, Result, Send } from '../../../../kernel/api.ts'
-import { itemsAmong, participantOfItem } from '../../records.ts'
+import { isWholeTransaction, itemsAmong, participantOfItem } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import { beginAt, endAt, itemKey } from './client-calls.ts'
 import { NO_SITES, type Tid, withSite } from './transaction.ts'
@@ -40,18 +40,20 @@ class UserTransaction {
     const tid = this.tid ?? (yield* this.begin(label))
     if (tid === null) return undefined
     if (isEnd) yield* this.end(tid, name === 'commit')
-    else if (item) yield* this.access(tid, item, value)
+    else if (item) yield* this.access(tid, this.placeOf(item), item, value)
     return undefined
   }
 
-  /** Writes one value to every item, and commits. It has no label, so the page numbers it. */
-  *run({ args: [value, order], text }: Call): Step<undefined> {
+  /** Writes one value to every item, or to each participant's `sharedItem`, and commits. It has no label, so the page numbers it. */
+  *run({ args: [value, order], text }: Call, sharedItem?: string): Step<undefined> {
     yield* Emit('userAsked', { transaction: 0, request: text })
     const tid = yield* this.begin('')
     if (tid === null) return
-    const items = itemsAmong(this.participants.length)
-    for (const item of order === 'backwards' ? items.toReversed() : items) {
-      yield* this.access(tid, item, value)
+    const writes = sharedItem
+      ? this.participants.map((_, place) => ({ item: sharedItem, place }))
+      : itemsAmong(this.participants.length).map((item) => ({ item, place: this.placeOf(item) }))
+    for (const { item, place } of order === 'backwards' ? writes.toReversed() : writes) {
+      yield* this.access(tid, place, item, value)
       if (this.hasFailed) return
     }
     yield* this.end(tid, true)
@@ -72,8 +74,11 @@ class UserTransaction {
     return this.tid
   }
 
-  private *access(tid: Tid, item: string, value: string | undefined): Step {
-    const place = participantOfItem(item, this.participants.length)
+  private placeOf(item: string): number {
+    return participantOfItem(item, this.participants.length)
+  }
+
+  private *access(tid: Tid, place: number, item: string, value: string | undefined): Step {
     const site = this.participants[place] as Pid
     const nth = (this.sent.get(place) ?? 0) + 1
     this.sent.set(place, nth)
@@ -125,24 +130,27 @@ function stepOffers(participants: number): Offer[] {
   ]
 }
 
+/** `lessonItem` is what the lesson's own transaction updates at every participant, if it runs. */
 export function userTransactions(
   coordinator: Pid,
   participants: readonly Pid[],
   offersSteps: boolean,
+  lessonItem: string | undefined,
 ): Operations {
   return {
     offers: [
+      ...(lessonItem ? [{ name: 'update', label: `Update ${lessonItem}`, args: [VALUE] }] : []),
       ...(offersSteps ? stepOffers(participants.length) : []),
       { name: 'run', label: 'Run a whole transaction', args: [VALUE, ORDER] },
     ],
-    processOf: ({ name, args }) => `user-${name === 'run' ? name : args[0]}`,
+    processOf: ({ name, args }) => `user-${isWholeTransaction(name) ? 'run' : args[0]}`,
     isDescribed: true,
     start() {
       const own = new UserTransaction(coordinator, participants)
       return (call, turn) => {
-        if (call.name !== 'run') return own.perform(call)
+        if (!isWholeTransaction(call.name)) return own.perform(call)
         turn.stepAside()
-        return own.run(call)
+        return own.run(call, call.name === 'update' ? lessonItem : undefined)
       }
     },
   }

@@ -147,7 +147,8 @@ export const twoPhaseCommit = scenarioDocument({
       args: {
         coordinator: { process: 'coordinator' },
         participants: { processes: 'participant' },
-        byHand: 'on',
+        idle: 'on',
+        byHand: parameter('byHand'),
       },
     }),
     process('P.participant', 'commit-participant', {

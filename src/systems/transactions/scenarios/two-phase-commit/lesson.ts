@@ -25,6 +25,13 @@ const VOTED_MS = 78.5
 const FIRST_VOTE = { kind: 'voted' }
 const CRASH_C = { label: 'Crash the coordinator now', action: 'crash', target: 'C' } as const
 const VOTE_NO = { label: 'Make P1 vote NO', set: { noVotes: 1, readOnly: 0 } }
+const SECOND_UPDATE = {
+  label: 'Update x on a second coordinator',
+  action: 'call',
+  target: 'D',
+  text: 'update 8',
+  needs: { coordinators: 2 },
+} as const
 const OTHER_RUNS = [
   { label: 'Let P3 only read', set: { readOnly: 1, noVotes: 0 } },
   { label: 'Add a conflicting transaction', set: { happens: 'deadlock' } },
@@ -177,7 +184,7 @@ export const lesson: Lesson = {
       text: 'Again all vote YES. C crashes before it sends a decision, and stays down.',
       note: 'Two runs look the same to a participant. In one, C logged COMMIT and crashed. In the other, C crashed a moment earlier, and will answer “aborted” after its restart. Neither a timeout nor a peer that is also in doubt can tell them apart. So the participant must wait, and so must every transaction that needs its locks.\n\nThis is why some systems replicate the coordinator with a consensus protocol.',
       keywords: { YES: 'YES', crashes: 'crashed' },
-      suggestions: [{ label: 'Reboot the coordinator', action: 'reboot', target: 'C' }],
+      suggestions: [{ label: 'Reboot the coordinator', action: 'reboot', target: 'C' }, SECOND_UPDATE],
       ask: 'blocking',
     }),
     step.withoutButtons('rules', 'The rules of the normal case', {
@@ -264,7 +271,7 @@ export const lesson: Lesson = {
     },
   ],
   invariants: ['one-decision', 'commit-after-prepared'],
-  suggestions: [{ ...CRASH_C, at: { ms: VOTED_MS } }, VOTE_NO],
+  suggestions: [{ ...CRASH_C, at: { ms: VOTED_MS } }, VOTE_NO, SECOND_UPDATE],
   outcomes: [
     outcome('Two-phase commit blocks', {
       when: [metricIs('participantState', '=', 'in-doubt'), { occurs: C_CRASHES }],
