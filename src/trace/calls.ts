@@ -27,7 +27,18 @@ export interface Offer {
   /** For the menu, such as `Send a message`. */
   readonly label: string
   readonly args: readonly OfferedArgument[]
+  /** Replaces the label in a machine's menu, and names arguments in braces, such as `Read {item}`. */
+  readonly entry?: string
+  /** How the list of the user's operations tells a call, such as `{transaction} reads {item}`. By default it is the entry. */
+  readonly summary?: string
 }
+
+/** An offer's `entry` or `summary` with a call's words. Those that the call leaves out have their usual values. */
+export const withArguments = (text: string, { args }: Offer, words: readonly string[]): string =>
+  text.replace(/\{(.+?)\}/g, (braced, name) => {
+    const place = args.findIndex((each) => each.name === name)
+    return words[place] ?? args[place]?.usual ?? braced
+  })
 
 export const offer = (name: string, label: string, ...args: OfferedArgument[]): Offer => ({
   name,

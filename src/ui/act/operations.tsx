@@ -4,11 +4,10 @@ import { type ReactElement, type ReactNode, useState } from 'react'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { rowOf } from '../../analysis/lesson/row-of.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
-import { machineName } from '../../analysis/lesson/work.ts'
 import { identityMatcher } from '../../analysis/matching.ts'
 import { shortTime } from '../../analysis/wording/numbers.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { isByHand, type Offer, type OfferedArgument, offersOf } from '../../trace/calls.ts'
+import { isByHand, type Offer, offersOf } from '../../trace/calls.ts'
 import { pendingTimers } from '../../trace/timers.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { ringTimerOf } from '../picture/stage/slots.ts'
@@ -17,8 +16,9 @@ import { isByHandHere, presentOf } from '../store/changes/by-hand.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { shownState } from '../store/runs/held.ts'
 import { mayUse } from '../store/scenario.ts'
-import { ask, isDown, isOffered, keepArgument, keyOf, offersNaming } from './asking.ts'
+import { ask, isDown, isOffered, keyOf, offersNaming } from './asking.ts'
 import { Acts } from './faults.tsx'
+import { type MachineOffer, Operation, SharedFields, sharedArguments } from './operation-form.tsx'
 import './act.css'
 
 interface PlaceProps {
@@ -35,13 +35,15 @@ export function Operations({ machine, time, other }: PlaceProps): ReactElement |
     other ? offersNaming(state, machine, other) : offersOf(state.run?.setup.offers, machine)
   ).filter((offer) => isOffered(model, machine, offer, time))
   if (!mayUse(state, 'call') || (!other && isDown(state, machine, time))) return null
+  const shared = other ? [] : sharedArguments(offers)
   return (
     <div className="acts operations">
+      <SharedFields shared={shared} />
       {offers.map((offer) =>
         !other && hasFewReceivers(offer) ? (
           <ItemPerReceiver key={offer.name} {...{ machine, offer, time }} />
         ) : (
-          <Operation key={offer.name} offers={[[machine, offer]]} {...{ model, time, other }} />
+          <Operation key={offer.name} offers={[[machine, offer]]} {...{ model, time, other, shared }} />
         ),
       )}
     </div>
@@ -155,109 +157,5 @@ export function OperationBar(): ReactElement | null {
         return offered[0] ? <Operation key={key} offers={offered} model={model} /> : null
       })}
     </div>
-  )
-}
-
-type MachineOffer = readonly [machine: string, offer: Offer]
-
-/** A menu in the picture passes the point that was clicked. The toolbar passes none, so its calls start at the cursor. */
-interface OperationProps extends Partial<PlaceProps> {
-  /** The same operation on one or more machines. */
-  readonly offers: readonly MachineOffer[]
-  readonly model: LessonModel | null
-}
-
-/** The last arguments, as far as they can still be chosen. Of two machines, each can name only the other, so that is fixed. */
-function argumentsOf(
-  offers: readonly MachineOffer[],
-  kept: readonly (string | undefined)[],
-  other = '',
-): Argument[] {
-  return (offers[0]?.[1].args ?? []).map(({ name, usual, choices: own }, i) => {
-    const all = offers.map(([, { args }]) => args[i]?.choices ?? [])
-    const choices = own && (own.includes(other) ? [other] : [...new Set(all.flat())])
-    const word = [kept[i], usual, ...(choices ?? [])].find(
-      (each) => each !== undefined && (!choices || choices.includes(each)),
-    )
-    const isFixed = all.length > 1 && all.every((each) => each.length === 1)
-    return { name, choices, word: word ?? usual, isFixed }
-  })
-}
-
-interface Argument extends Pick<OfferedArgument, 'name' | 'choices'> {
-  readonly word: string
-  readonly isFixed: boolean
-}
-
-/** The width does not depend on what is typed, so that the buttons beside the field stay in place. */
-const fieldSize = (argument?: OfferedArgument): number =>
-  Math.min(12, Math.max(3, argument?.usual.length ?? 0))
-
-function Operation({ offers, model, time, other }: OperationProps): ReactElement {
-  const store = useAppStore()
-  const [, offer] = offers[0] as MachineOffer
-  const [last, setup] = [useApp((s) => s.lastArguments), useApp((s) => s.run?.setup)]
-  // A choice that is no machine, such as a transaction, carries over to the other operations.
-  const keys = offer.args.map(({ name, choices, usual }) =>
-    choices && !setup?.hosts.some((host) => host.name === usual)
-      ? name
-      : `${keyOf(setup?.offers, offer)} ${name}`,
-  )
-  const kept = keys.map((key) => last[key])
-  const args = argumentsOf(offers, kept, other)
-  const [problem, setProblem] = useState<string | null>(null)
-  const [isSingle, isInBar] = [offers.length === 1, time === undefined]
-  const buttons = offers.map(([machine, own]) => {
-    const words = args.map(({ isFixed, word }, i) => (isFixed && own.args[i]?.usual) || word)
-    const name = (model && machineName(model, model.trace.find(machine))) ?? machine
-    const label = isInBar ? `${name}: ${offer.label}` : offer.label
-    return (
-      <button
-        key={machine}
-        type={isSingle ? 'submit' : 'button'}
-        className="act"
-        aria-label={label}
-        disabled={own.args.some(({ choices }, i) => choices?.includes(words[i] ?? '') === false)}
-        onClick={() => ask(store, machine, own, words, time, isInBar ? undefined : setProblem)}
-      >
-        {isSingle ? label : name}
-      </button>
-    )
-  })
-  const field = ({ name, choices, word }: Argument, i: number): ReactElement => {
-    const onChange = ({ target }: { target: { value: string } }): void =>
-      keepArgument(store, keys[i] ?? name, target.value)
-    const props = { className: 'link-text', 'aria-label': name, title: name, value: word, onChange }
-    // A choice shows what it is, and the bar must leave the picture its height.
-    const isEvident = (choices && name.length > 4) || (i === 0 && offer.label.endsWith(` ${name}`))
-    return (
-      <span key={name} className="field-line">
-        {isEvident ? null : name}
-        {choices ? (
-          <select {...props}>
-            {choices.map((each) => (
-              <option key={each}>{each}</option>
-            ))}
-          </select>
-        ) : (
-          <input {...props} autoComplete="off" size={fieldSize(offer.args[i])} />
-        )}
-      </span>
-    )
-  }
-  return (
-    <form
-      className="operation"
-      aria-label={offer.label}
-      onSubmit={(event) => event.preventDefault()}
-      onChange={() => setProblem(null)}
-      noValidate
-    >
-      {isSingle ? buttons : <b>{offer.label}</b>}
-      {args.map((argument, i) => (argument.isFixed ? null : field(argument, i)))}
-      {isSingle ? null : <span>by</span>}
-      {isSingle ? null : buttons}
-      {problem ? <p role="alert">{problem}</p> : null}
-    </form>
   )
 }

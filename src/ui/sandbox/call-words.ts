@@ -1,5 +1,5 @@
 /** Names a call in the words of the button or the menu item that asks for it. */
-import { type Offers, offersOf } from '../../trace/calls.ts'
+import { type Offers, offersOf, withArguments } from '../../trace/calls.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
 import { labelFor, type SandboxButton } from './presses.ts'
 
@@ -21,6 +21,8 @@ export function callWords(
   const withUnits = args.map((word, i) =>
     offer?.args[i]?.name.endsWith(' ms') ? `${word} ms` : word,
   )
+  const summary = offer?.summary ?? offer?.entry
+  if (!label && offer && summary) return `${machine}: ${withArguments(summary, offer, args)}`
   if (!label) return `${machine}: ${item} (${withUnits.join(', ')})`
   return label.startsWith(`${machine} `) || label.startsWith(`${machine}:`)
     ? label

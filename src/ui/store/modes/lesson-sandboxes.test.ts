@@ -66,10 +66,10 @@ test('a read waits for a lock, and the commit lets it through', async () => {
     await ask('C', label, { transaction, item: 'c' })
     await skip()
   }
-  expect(rows().at(-1)).toMatch(/Read an item \(U, c\): waits/)
+  expect(rows().at(-1)).toMatch(/U reads c: waits/)
   await ask('C', 'Commit', { transaction: 'T' })
   await act((s) => s.toEnd())
-  expect(rows().slice(-2)).toEqual(like(/Read an item \(U, c\): 1$/, /Commit.*committed/))
+  expect(rows().slice(-2)).toEqual(like(/U reads c: 1$/, /Commit.*committed/))
 })
 
 test('a read stays after its write when a parameter makes the write slower', async () => {

@@ -51,6 +51,6 @@ test.each([
 test('a grandchild is undone with its parent, although the top level commits', async () => {
   const steps = ['W:write T11 A', 'W:commit T11', 'W:abort T1', 'W:commit T']
   expect(await columnAfter(nestedTransactions, steps)).toContain(
-    'W: Commit (T11): T11 undone with T1',
+    'W: Commit T11: T11 undone with T1',
   )
 })
