@@ -110,7 +110,7 @@ test('in Present, the column follows its newest event, also after a rewind', asy
   await press(app, 'Read x')
   // Folding makes this session fit, so the questions are made taller than the column.
   await page.locator('.sandbox-questions').evaluate((each: HTMLElement) => {
-    each.append(' A long question.'.repeat(60))
+    each.append(' A long question.'.repeat(90))
   })
   await expect(page.locator('.sandbox-operations').getByRole('row').last()).toBeInViewport({
     ratio: 0.95,
@@ -118,7 +118,7 @@ test('in Present, the column follows its newest event, also after a rewind', asy
   const newest = page.locator('.sandbox-events li').last()
   await expect(newest).toBeInViewport({ ratio: 0.95 })
   await page.locator('.sandbox-text').hover({ position: { x: 2, y: 2 } })
-  await page.mouse.wheel(0, -2000)
+  await page.mouse.wheel(0, 2000)
   await expect(newest).not.toBeInViewport({ ratio: 0.95 })
   await page.keyboard.press('PageUp')
   await expect(newest).toBeInViewport({ ratio: 0.95 })

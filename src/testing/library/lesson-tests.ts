@@ -163,7 +163,17 @@ export function testLesson(document) {
         run: runOfStep(document, step),
       })),
     )
-    for (const { label, when = [], set, scene, needs, at, restartMs, run: named, ...fault } of offered) {
+    for (const {
+      label,
+      when = [],
+      set,
+      scene,
+      needs,
+      at,
+      restartMs,
+      run: named,
+      ...fault
+    } of offered) {
       const inputs = inputsOf(document, named)
       const usual = finishedRun(document, inputs)
       if (!when.every((condition) => isTrue(condition, usual))) continue

@@ -44,7 +44,10 @@ function* suggestedRuns(document: ScenarioDocument): Generator<[string, Partial<
       if (restartMs !== undefined)
         faults.push({ time: cursor.time + restartMs * 1e6, action: 'reboot', target: fault.target })
       const parameters = { ...inputs.parameters, ...needs }
-      yield [label, { ...inputs, parameters, interventions: faults.sort((a, b) => a.time - b.time) }]
+      yield [
+        label,
+        { ...inputs, parameters, interventions: faults.sort((a, b) => a.time - b.time) },
+      ]
     }
 }
 

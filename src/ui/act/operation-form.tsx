@@ -76,7 +76,11 @@ export function sharedArguments(offers: readonly Offer[]): OfferedArgument[] {
   })
 }
 
-export function SharedFields({ shared }: { readonly shared: readonly OfferedArgument[] }): ReactElement | null {
+export function SharedFields({
+  shared,
+}: {
+  readonly shared: readonly OfferedArgument[]
+}): ReactElement | null {
   const last = useApp((s) => s.lastArguments)
   if (shared.length === 0) return null
   return (
@@ -96,7 +100,13 @@ export function SharedFields({ shared }: { readonly shared: readonly OfferedArgu
   )
 }
 
-export function Operation({ offers, model, time, other, shared = [] }: OperationProps): ReactElement {
+export function Operation({
+  offers,
+  model,
+  time,
+  other,
+  shared = [],
+}: OperationProps): ReactElement {
   const store = useAppStore()
   const [, offer] = offers[0] as MachineOffer
   const [last, setup] = [useApp((s) => s.lastArguments), useApp((s) => s.run?.setup)]
@@ -115,7 +125,11 @@ export function Operation({ offers, model, time, other, shared = [] }: Operation
   const buttons = offers.map(([machine, own]) => {
     const words = args.map(({ isFixed, word }, i) => (isFixed && own.args[i]?.usual) || word)
     const name = (model && machineName(model, model.trace.find(machine))) ?? machine
-    const label = isInBar ? `${name}: ${offer.label}` : entry ? withArguments(entry, own, words) : offer.label
+    const label = isInBar
+      ? `${name}: ${offer.label}`
+      : entry
+        ? withArguments(entry, own, words)
+        : offer.label
     return (
       <button
         key={machine}
@@ -132,7 +146,10 @@ export function Operation({ offers, model, time, other, shared = [] }: Operation
   const field = (argument: Argument, i: number): ReactElement => {
     const { name, choices } = argument
     // A choice shows what it is, and the bar must leave the picture its height.
-    const isEvident = (choices && name.length > 4) || (i === 0 && offer.label.endsWith(` ${name}`)) || entry?.endsWith('=')
+    const isEvident =
+      (choices && name.length > 4) ||
+      (i === 0 && offer.label.endsWith(` ${name}`)) ||
+      entry?.endsWith('=')
     return (
       <span key={name} className="field-line">
         {isEvident ? null : name}

@@ -43,7 +43,11 @@ export function Operations({ machine, time, other }: PlaceProps): ReactElement |
         !other && hasFewReceivers(offer) ? (
           <ItemPerReceiver key={offer.name} {...{ machine, offer, time }} />
         ) : (
-          <Operation key={offer.name} offers={[[machine, offer]]} {...{ model, time, other, shared }} />
+          <Operation
+            key={offer.name}
+            offers={[[machine, offer]]}
+            {...{ model, time, other, shared }}
+          />
         ),
       )}
     </div>

@@ -2,15 +2,19 @@
 
 import type { ReactElement } from 'react'
 import { idleSentence } from '../../analysis/sandbox/idle-waits.ts'
+import { count } from '../../analysis/wording/numbers.ts'
 import { LIMITS } from '../../document/limits.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
 import { sandboxAnswerHere } from '../store/modes/mode.ts'
+import { isEmptySandbox } from '../store/modes/operations.ts'
 import { clockOf, idleWaitHere, isPaused } from '../store/playback/sandbox-clock.ts'
+import { allSuggestions } from '../story/suggestions.tsx'
 import { ExplainButton } from './account-panel.tsx'
-import { FoldingColumn } from './folding-column.tsx'
+import { FoldingColumn, ListHeader } from './folding-column.tsx'
 import { LatestEvents } from './latest-events.tsx'
 import { PressButtons } from './press-buttons.tsx'
+import { pressesHere } from './pressing.ts'
 import { Answer, Questions } from './questions.tsx'
 import { SandboxButtons } from './sandbox-buttons.tsx'
 import { DeadEndAdvice, Overload, Violations } from './warnings.tsx'
@@ -38,6 +42,44 @@ export function clockNote(state: AppState): string {
   return isPaused(state) ? 'The clock is paused.' : 'Waiting for you.'
 }
 
+/** Nothing has been asked for, and nothing happens by itself, as heartbeats would. */
+function isUnused(state: AppState): boolean {
+  const clock = clockOf(state)
+  return isEmptySandbox(state) && clock !== null && clock.stopNs <= clock.readyNs
+}
+
+function Prompt(): ReactElement | null {
+  const first = useApp((s) => pressesHere(s)[0]?.label)
+  const hasNothingToShow = useApp(isUnused)
+  if (!useApp(isEmptySandbox)) return null
+  return (
+    <p data-unused={hasNothingToShow}>
+      To begin, {first ? `press “${first}”, or ` : ''}click a machine.
+    </p>
+  )
+}
+
+/** The questions stay in view, because students work from them. The lesson's suggestions open on request. */
+function ThingsToTry(): ReactElement | null {
+  const listSuggestions = useApp((s) => s.listSuggestions)
+  const isListed = useApp((s) => s.listsSuggestions)
+  const suggestions = useApp((s) => allSuggestions(s).length)
+  if (useApp(sandboxAnswerHere)) return null
+  return (
+    <section className="things-to-try">
+      <ListHeader
+        title="Things to try"
+        all={suggestions > 0 ? count(suggestions, 'suggestion') : undefined}
+        showsAll={isListed}
+        onToggle={() => listSuggestions(!isListed)}
+      />
+      <Questions>
+        <p data-fold="hint">Click a machine to crash it, or a message to drop it.</p>
+      </Questions>
+    </section>
+  )
+}
+
 export function OperationsPanel(): ReactElement {
   const note = useApp(clockNote)
   return (
@@ -45,15 +87,14 @@ export function OperationsPanel(): ReactElement {
       <PressButtons />
       <Answer />
       <FoldingColumn>
-        <Questions>
-          <p data-fold="hint">Click a machine to crash it, or a message to drop it.</p>
-        </Questions>
+        <Prompt />
         <YourOperations />
         <DeadEndAdvice />
         <HeldMessages />
         <Violations />
         <LaterActions />
         <LatestEvents />
+        <ThingsToTry />
       </FoldingColumn>
       <Overload />
       {note ? <p className="clock-note">{note}</p> : null}

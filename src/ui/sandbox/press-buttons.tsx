@@ -20,7 +20,7 @@ export function PressButtons(): ReactElement {
     >
       {(labels ? labels.split('\n') : []).map((label, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a button keeps the focus when its label changes
-        <Button key={i} look="line" onClick={() => press(store, i)}>
+        <Button key={i} look={i === 0 ? 'solid' : 'line'} onClick={() => press(store, i)}>
           {label}
         </Button>
       ))}

@@ -27,7 +27,9 @@ export const hasShell = (state: AppState): boolean => state.run !== null && offe
 export function useNeedsTerminals(): boolean {
   const isInUse = useApp((s) => s.mode.kind === 'shell')
   const suggestsCommand = useApp(
-    (s) => !isAtTakeaway(s) && !!stepHere(s)?.suggestions?.some((each) => 'text' in each && each.action === 'type'),
+    (s) =>
+      !isAtTakeaway(s) &&
+      !!stepHere(s)?.suggestions?.some((each) => 'text' in each && each.action === 'type'),
   )
   const opening = useOpening()
   return isInUse || (suggestsCommand && !opening)

@@ -51,7 +51,14 @@ function* access(
 }
 
 export const pageOperations = (server: Pid, pageBytes: number): Operations => ({
-  offers: [{ ...offer('read', 'Read a page', PAGE), entry: 'Read page {page}' }, { ...offer('write', 'Write a page', PAGE, VALUE), entry: 'Write page {page} =', summary: 'Write page {page} = {value}' }],
+  offers: [
+    { ...offer('read', 'Read a page', PAGE), entry: 'Read page {page}' },
+    {
+      ...offer('write', 'Write a page', PAGE, VALUE),
+      entry: 'Write page {page} =',
+      summary: 'Write page {page} = {value}',
+    },
+  ],
   start() {
     let segment: Segment | undefined
     return function* (call) {

@@ -105,10 +105,21 @@ export function clerkOperations(server: Pid, pages: number): Operations {
     offers: [
       { name: 'begin', label: 'Begin a transaction', args: [] },
       { name: 'read', label: 'Read a page', entry: 'Read page {page}', args: [page] },
-      { name: 'write', label: 'Write a page', entry: 'Write page {page} =', summary: 'Write page {page} = {value}', args: [page, value] },
+      {
+        name: 'write',
+        label: 'Write a page',
+        entry: 'Write page {page} =',
+        summary: 'Write page {page} = {value}',
+        args: [page, value],
+      },
       { name: 'commit', label: 'Commit', args: [] },
       { name: 'abort', label: 'Abort', args: [] },
-      { name: 'increment', label: 'Add 1 to a page, and commit', entry: 'Add 1 to page {page}, and commit', args: [page] },
+      {
+        name: 'increment',
+        label: 'Add 1 to a page, and commit',
+        entry: 'Add 1 to page {page}, and commit',
+        args: [page],
+      },
     ],
     start() {
       const transaction = new Transaction(server)

@@ -3,9 +3,8 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Suggestion } from '../../../document/document.ts'
 import type { Values } from '../../../document/parameters.ts'
-import { isCall } from '../../../trace/calls.ts'
-import { withValues } from './values.ts'
 import { budgetProblems, permits } from '../../../search/results/challenge.ts'
+import { isCall } from '../../../trace/calls.ts'
 import type { Intervention } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { goOnInside, stayingInside } from '../inside/entering.ts'
@@ -22,6 +21,7 @@ import { finishEntry, isByHandHere, watchTargets } from './by-hand.ts'
 import { hasTyped, userFaults } from './faults.ts'
 import { tryParameters } from './parameter-actions.ts'
 import { typeAtCursor } from './typing.ts'
+import { withValues } from './values.ts'
 
 export function injectFault(
   store: StoreApi<Store>,

@@ -98,7 +98,10 @@ function give(recipients: ReadonlyMap<string, Pid>): Action {
   const to = optional('to', choices[0] ?? '', { choices })
   const rights = optional('rights', 'read-only', { choices: Object.keys(MASKS) })
   return withCapability(
-    { ...offer('give', 'Restrict and give', to, rights), summary: 'Give {to} a {rights} capability' },
+    {
+      ...offer('give', 'Restrict and give', to, rights),
+      summary: 'Give {to} a {rights} capability',
+    },
     function* ({ call, user, name }, held) {
       const [recipient = '', mask = ''] = call.args
       const outcome = yield* user.use(held, Code.restrictCapability, MASKS[mask])

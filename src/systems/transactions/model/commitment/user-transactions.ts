@@ -122,9 +122,26 @@ function stepOffers(participants: number): Offer[] {
   const transaction = { name: 'transaction', usual: 'T', choices: ['T', 'U'] }
   const item = { name: 'item', usual: 'a', choices: itemsAmong(participants) }
   return [
-    { name: 'begin', label: 'Begin a transaction', entry: 'Begin {transaction}', args: [transaction] },
-    { name: 'read', label: 'Read an item', entry: 'Read {item}', summary: '{transaction} reads {item}', args: [transaction, item] },
-    { name: 'write', label: 'Write an item', entry: 'Write {item} =', summary: '{transaction} writes {item} = {value}', args: [transaction, item, VALUE] },
+    {
+      name: 'begin',
+      label: 'Begin a transaction',
+      entry: 'Begin {transaction}',
+      args: [transaction],
+    },
+    {
+      name: 'read',
+      label: 'Read an item',
+      entry: 'Read {item}',
+      summary: '{transaction} reads {item}',
+      args: [transaction, item],
+    },
+    {
+      name: 'write',
+      label: 'Write an item',
+      entry: 'Write {item} =',
+      summary: '{transaction} writes {item} = {value}',
+      args: [transaction, item, VALUE],
+    },
     { name: 'commit', label: 'Commit', entry: 'Commit {transaction}', args: [transaction] },
     { name: 'abort', label: 'Abort', entry: 'Abort {transaction}', args: [transaction] },
   ]

@@ -83,15 +83,21 @@ class Writer {
 
 export const userWrites = (server: Pid, choices: readonly string[]): Operations => ({
   offers: [
-    { ...offer('write', 'Write a new balance', optional('account', 'A', { choices }), BALANCE), summary: 'Write {account} = {balance}' },
+    {
+      ...offer('write', 'Write a new balance', optional('account', 'A', { choices }), BALANCE),
+      summary: 'Write {account} = {balance}',
+    },
     offer('commit', 'Commit'),
-    { ...offer(
-      'transfer',
-      'Transfer, and commit',
-      optional('from', 'A', { choices }),
-      optional('to', choices[1] ?? 'A', { choices }),
-      AMOUNT,
-    ), summary: 'Transfer {amount} from {from} to {to}, and commit' },
+    {
+      ...offer(
+        'transfer',
+        'Transfer, and commit',
+        optional('from', 'A', { choices }),
+        optional('to', choices[1] ?? 'A', { choices }),
+        AMOUNT,
+      ),
+      summary: 'Transfer {amount} from {from} to {to}, and commit',
+    },
   ],
   start() {
     const writer = new Writer(server)

@@ -236,10 +236,21 @@ export function userTrees(options: TripOptions): Operations {
   return {
     offers: [
       { name: 'begin', label: 'Begin', entry: 'Begin {transaction}', args: [transaction] },
-      { name: 'write', label: 'Write a booking', entry: 'Write a booking at {server}', summary: '{transaction} writes a booking at {server}', args: [transaction, server] },
+      {
+        name: 'write',
+        label: 'Write a booking',
+        entry: 'Write a booking at {server}',
+        summary: '{transaction} writes a booking at {server}',
+        args: [transaction, server],
+      },
       { name: 'commit', label: 'Commit', entry: 'Commit {transaction}', args: [transaction] },
       { name: 'abort', label: 'Abort', entry: 'Abort {transaction}', args: [transaction] },
-      { name: 'book', label: 'Book in a subtransaction', entry: 'Book at {server} in a subtransaction', args: [server] },
+      {
+        name: 'book',
+        label: 'Book in a subtransaction',
+        entry: 'Book at {server} in a subtransaction',
+        args: [server],
+      },
     ],
     start: (self) =>
       function* (call, turn) {

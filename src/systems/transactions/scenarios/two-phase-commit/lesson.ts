@@ -5,7 +5,9 @@ import {
   is,
   type Lesson,
   metricIs,
+  NOT_BY_HAND,
 } from '../../../../document/authoring/shorthand.ts'
+import type { Suggestion } from '../../../../document/document.ts'
 import { recoveryOutcomes } from '../shared.ts'
 import { whatIf } from './cases.ts'
 import { challenges } from './challenges.ts'
@@ -25,13 +27,14 @@ const VOTED_MS = 78.5
 const FIRST_VOTE = { kind: 'voted' }
 const CRASH_C = { label: 'Crash the coordinator now', action: 'crash', target: 'C' } as const
 const VOTE_NO = { label: 'Make P1 vote NO', set: { noVotes: 1, readOnly: 0 } }
-const SECOND_UPDATE = {
+const SECOND_UPDATE: Suggestion = {
   label: 'Update x on a second coordinator',
   action: 'call',
   target: 'D',
   text: 'update 8',
   needs: { coordinators: 2 },
-} as const
+  when: [NOT_BY_HAND],
+}
 const OTHER_RUNS = [
   { label: 'Let P3 only read', set: { readOnly: 1, noVotes: 0 } },
   { label: 'Add a conflicting transaction', set: { happens: 'deadlock' } },
@@ -184,7 +187,10 @@ export const lesson: Lesson = {
       text: 'Again all vote YES. C crashes before it sends a decision, and stays down.',
       note: 'Two runs look the same to a participant. In one, C logged COMMIT and crashed. In the other, C crashed a moment earlier, and will answer “aborted” after its restart. Neither a timeout nor a peer that is also in doubt can tell them apart. So the participant must wait, and so must every transaction that needs its locks.\n\nThis is why some systems replicate the coordinator with a consensus protocol.',
       keywords: { YES: 'YES', crashes: 'crashed' },
-      suggestions: [{ label: 'Reboot the coordinator', action: 'reboot', target: 'C' }, SECOND_UPDATE],
+      suggestions: [
+        { label: 'Reboot the coordinator', action: 'reboot', target: 'C' },
+        SECOND_UPDATE,
+      ],
       ask: 'blocking',
     }),
     step.withoutButtons('rules', 'The rules of the normal case', {
