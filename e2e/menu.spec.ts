@@ -25,7 +25,7 @@ test('a machine has the same menu in a lesson, by hand and from the list', async
   app,
   page,
 }) => {
-  const usual = ['Crash it', 'Isolate P2', 'More faults…', 'Details']
+  const usual = ['Crash it', 'Isolate P2', 'Operations…', 'More faults…', 'Details']
   await app.openLesson('two-phase-commit')
   await machine(page, 'P2').click()
   await expect(menuIn(page)).toHaveAccessibleName('Participant P2')
@@ -47,7 +47,8 @@ test('a machine has the same menu in a lesson, by hand and from the list', async
   await expect(bar(app)).toBeVisible()
   await app.settled()
   await machine(page, 'P2').click()
-  await expect(items(page)).toHaveText(usual)
+  // The Sandbox has buttons for the other machines' operations.
+  await expect(items(page)).toHaveText(usual.filter((item) => item !== 'Operations…'))
 })
 
 test('playback holds while a menu is open, and goes on afterwards', async ({ app, page }) => {
@@ -75,7 +76,7 @@ test('a second click in the same place opens the menu again, which offers the re
   await choose(page, 'Crash it')
   await expect(button(app.picture, /^Participant P2.*crashed/)).toBeVisible()
   await page.mouse.click(x, y)
-  await expect(items(page)).toHaveText(['Restart it', 'More faults…', 'Details'])
+  await expect(items(page)).toHaveText(['Restart it', 'Operations…', 'More faults…', 'Details'])
   await choose(page, 'Restart it')
   await expectEntries(app, 'crash:P2', 'reboot:P2')
 })

@@ -15,25 +15,22 @@ test('a second coordinator waits for the lock on x until the first restarts, and
   await act((s) => s.intervene({ time: 78.5e6, action: 'crash', target: 'C' }))
   expect(menu('P1')).toContain('Operations…')
   await suggest('Update x on a second coordinator')
-  const log = [
-    JSON.stringify(state().inputs),
-    operations(),
-    JSON.stringify(
-      state().mode.experiment.explanation.steps.map(({ title, text }) => [title, text]),
-      null,
-      1,
-    ),
-    column(),
-  ]
+  expect(operations()).toEqual(['transaction: waiting', 'T2 (value 8): waiting'])
+  expect(column()).toContain('D’s T2 (value 8) waits for the lock on x')
+  expect(column()).toContain('T1 blocks')
   await fault('reboot', 'C')
-  log.push(
-    JSON.stringify(state().inputs),
-    operations(),
-    JSON.stringify(
-      state().mode.experiment.explanation.steps.map(({ title, text }) => [title, text]),
-      null,
-      1,
-    ),
-  )
-  ;(await import('node:fs')).writeFileSync('/tmp/menus/log.txt', log.join('\n'))
+  expect(operations()).toEqual(['transaction: failed', 'T2 (value 8): done'])
 })
+
+test.each(['lost-reply', 'paxos', 'raft-election'])(
+  'in %s, the machines without operations offer the others’, but only in the lesson',
+  async (id) => {
+    const { state, act, menu } = await userOf(id)
+    const { hosts, offers } = state().run.setup
+    const names = hosts.map(({ name }) => name)
+    const offering = () => names.filter((name) => menu(name).includes('Operations…'))
+    expect(offering()).toEqual(names.filter((name) => !offers[name]))
+    await act((s) => s.visit('sandbox'))
+    expect(offering()).toEqual([])
+  },
+)

@@ -13,6 +13,7 @@ import {
 import { BRANCH_STATES, Field } from '../../../trace/fields.ts'
 import { isWholeTransaction } from '../records.ts'
 import { type Deadlock, deadlocksOf } from './deadlocks.ts'
+import { lockWaitsAt } from './lock-waits.ts'
 import { endsTransaction, type UserCall, userCallsOf } from './user-calls.ts'
 import { userWaitsOf } from './user-waits.ts'
 
@@ -130,11 +131,14 @@ function endingFate(
   name: string,
   unfinished: ReadonlySet<string>,
   endingOf: Ending,
+  lastLocks: ReturnType<typeof lockWaitsAt>,
 ): ReturnType<Ending> {
   if (tid === 0 && end) return { fate: failed('aborted', `${name} cannot begin`), end }
   const ending = endingOf(`T${tid}`)
   const isUnderWay = tid === 0 || (unfinished.has(`T${tid}`) && ending.fate.state !== 'waiting')
-  return isUnderWay ? { fate: waiting('a reply'), end: undefined } : ending
+  if (!isUnderWay) return ending
+  const lock = lastLocks.find(({ waiters }) => waiters.includes(`T${tid}`))
+  return { fate: waiting(lock ? `the lock on ${lock.item}` : 'a reply'), end: undefined }
 }
 
 export function describeUserWork(lesson: Lesson, work: WorkDraft, endingOf: Ending): void {
@@ -145,13 +149,14 @@ export function describeUserWork(lesson: Lesson, work: WorkDraft, endingOf: Endi
   const named = userNames(lesson)
   const waitsOf = userWaitsOf(lesson, deadlocks)
   const unfinished = unfinishedOf(lesson)
+  const lastLocks = lockWaitsAt(lesson.trace, lesson.setup, lesson.trace.length)
   for (const call of calls) {
     const { start, verb, tid } = call
     const whole = wholeTransactionNames(lesson.trace).get(start.entity)
     const name = whole ?? named(`T${tid}`)
     const isEnd = endsTransaction(call)
     const { fate, end } = isEnd
-      ? endingFate(call, name, unfinished, endingOf)
+      ? endingFate(call, name, unfinished, endingOf, lastLocks)
       : { fate: accessFate(lesson, call, deadlocks), end: call.end }
     const timeout = fate.state === 'failed' ? timeouts.get(`T${tid}`) : undefined
     const isVictim = isEnd && timeout && deadlocks.some(({ cycle }) => cycle.includes(`T${tid}`))

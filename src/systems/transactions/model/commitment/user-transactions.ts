@@ -156,9 +156,9 @@ export function userTransactions(
 ): Operations {
   return {
     offers: [
-      ...(lessonItem ? [{ name: 'update', label: `Update ${lessonItem}`, args: [VALUE] }] : []),
       ...(offersSteps ? stepOffers(participants.length) : []),
       { name: 'run', label: 'Run a whole transaction', args: [VALUE, ORDER] },
+      ...(lessonItem ? [{ name: 'update', label: `Update ${lessonItem}`, args: [VALUE] }] : []),
     ],
     processOf: ({ name, args }) => `user-${isWholeTransaction(name) ? 'run' : args[0]}`,
     isDescribed: true,

@@ -34,7 +34,7 @@ test('the column calls a second transaction what the picture calls it', async ()
   const column = (await columnAfter(nestedTransactions, steps)).join('\n')
   expect(column).toContain('(A): T1 committed with T')
   expect(column).toContain('(B): T1#2 undone with T#2\n↳ W passes T1#2’s locks to T#2')
-  expect(column).toContain('Abort (T#2): aborted\n↳ W aborts T1#2 too, because T#2 aborts')
+  expect(column).toContain('Abort T#2: aborted\n↳ W aborts T1#2 too, because T#2 aborts')
 })
 
 test.each([
