@@ -33,6 +33,17 @@ test('a “set” line is complete, and without one the system stays as it is', 
   expect(read('set seed=7')).toMatchObject({ seed: 7, actions: [] })
 })
 
+test('a machine with a name is also known by its standard one', () => {
+  const { actions } = read(
+    'set names=W1:alice, F1:north\n1 s W1 crash F1\n2 s slow F1=10\n3 s ALICE ls',
+  )
+  expect(actions.map(formatIntervention)).toEqual([
+    '1s:crash:north:alice',
+    '2s:slow:north=10',
+    '3s:type:alice:ls',
+  ])
+})
+
 test.each([
   ['ls', 'Write a time, a workstation and a command, such as “200 ms W1 ls”.'],
   ['1 s P1 ls', 'type on W1 or W2'],

@@ -7,6 +7,14 @@ import { either, quoteValue } from '../../../document/refusal.ts'
 import { readAssignment, spelledAs } from '../../../share/assignments.ts'
 import { formatIntervention, formatTime, parseIntervention } from '../../../share/interventions.ts'
 import { ACTION_TABLE, actsOn } from '../../../trace/actions.ts'
+import {
+  NO_NAMES,
+  namesIn,
+  type Renaming,
+  renameInAction,
+  renameInLine,
+  renaming,
+} from '../../../trace/machine-names.ts'
 import { hasOtherUsers, typingRefusal } from '../../../trace/other-users.ts'
 import {
   type Intervention,
@@ -30,6 +38,8 @@ export interface System {
   readonly terminals: readonly string[]
   /** Those at which simulated users sit. */
   readonly occupied: readonly string[]
+  /** A machine that has been given a name is also known by its standard one. */
+  readonly givenName: Renaming
 }
 
 export interface Session extends Values {
@@ -59,6 +69,7 @@ export function systemOf(
     hosts: hosts.map(({ name }) => name),
     terminals: shells.slice(0, own),
     occupied: shells.slice(own),
+    givenName: renaming(NO_NAMES, namesIn({ names: document.names ?? '', ...values })),
   }
 }
 
@@ -88,7 +99,7 @@ function machinesNeededBy({ action, target }: Intervention): string[] {
 function readExactly(text: string, system: System): Intervention | string {
   const parsed = parseIntervention(text)
   if (!parsed.ok) return parsed.sentence
-  const { intervention } = parsed
+  const intervention = renameInAction(parsed.intervention, system.givenName)
   const { action } = intervention
   if (action === 'call' || ACTION_TABLE[action].needsProtocol)
     return `this system does not have the action “${action}”`
@@ -112,7 +123,7 @@ export function readLine(
   system: System,
 ): Intervention | string {
   const text = trimmedLine(withPlainSpaces(written))
-  const fault = typedFault(text, terminal ?? '', system.hosts)
+  const fault = typedFault(renameInLine(text, system.givenName), terminal ?? '', system.hosts)
   if (terminal === undefined) {
     if (fault && typeof fault !== 'string')
       return { time, action: fault.action, target: fault.target }
@@ -135,7 +146,7 @@ function readAction(line: string, system: System): Intervention | string {
     return `write a time, a workstation and a command, such as “200 ms ${system.terminals[0]} ls”`
   const time = readTime(when, 'The time')
   if (typeof time === 'string') return time
-  const host = spelledAs(word, system.hosts)
+  const host = spelledAs(system.givenName(word), system.hosts)
   const isFault =
     !system.hosts.includes(host) &&
     (spelledAs(word, Object.keys(ACTION_TABLE)) in ACTION_TABLE ||
