@@ -13,7 +13,7 @@ import { sortedByTime } from '../../../ui/store/changes/added.ts'
 import { watchTargets } from '../../../ui/store/changes/by-hand.ts'
 import { isAmongOtherUsers } from '../../../ui/store/changes/other-users.ts'
 import { differingValues } from '../../../ui/store/changes/values.ts'
-import { changeRun } from '../../../ui/store/modes/change-run.ts'
+import { changeRun, undoBookmark } from '../../../ui/store/modes/change-run.ts'
 import { clockOf, goOnFrom, reachedNs } from '../../../ui/store/playback/sandbox-clock.ts'
 import { shownState } from '../../../ui/store/runs/held.ts'
 import { readSession, type TextProblem } from './action-text.ts'
@@ -28,24 +28,25 @@ function showsEnd(state: AppState): boolean {
 }
 
 /**
- * Runs the session with other inputs. The picture stays at its instant, or at the end if it was there. `then` is not
+ * Runs the session with other inputs. The picture stays at `cursor`, or at the end if that is where it was. `then` is not
  * called if the simulator refuses the run.
  */
 function replaceSession(
   store: StoreApi<Store>,
   inputs: RunInputs,
-  announcement: string,
+  { announcement, cursor }: Pick<AppState, 'announcement' | 'cursor'>,
   then?: () => void,
 ): void {
-  const before = store.getState()
+  const before = { ...store.getState(), cursor }
   const isAtEnd = showsEnd(before) && !isAmongOtherUsers(before)
   const reportTargets = watchTargets(store)
-  changeRun(store, inputs, { ...FORGOTTEN, named: null, announcement }, () => {
+  const along = { ...FORGOTTEN, named: null, announcement, cursor, back: undoBookmark(before) }
+  changeRun(store, inputs, along, () => {
     const state = store.getState()
     if (state.refused !== null) return
     const stopNs = clockOf(state)?.stopNs ?? 0
     const keepsInstant = !isAtEnd || isAmongOtherUsers(state)
-    goOnFrom(store, keepsInstant ? Math.min(before.cursor.time, stopNs) : stopNs)
+    goOnFrom(store, keepsInstant ? Math.min(cursor.time, stopNs) : stopNs)
     reportTargets()
     then?.()
   })
@@ -72,18 +73,18 @@ export function editAction(
   replacement?: Intervention,
 ): void {
   const state = store.getState()
-  const { inputs, cursor } = state
+  const { inputs } = state
   const index = inputs?.interventions.indexOf(action) ?? -1
   if (!inputs || index < 0) return
   // Choosing the action has gone back to its instant, where nothing shows of what the edit changes.
-  if (cursor.time === action.time)
-    goOnFrom(store, Math.max(reachedNs(state), replacement?.time ?? 0))
+  const reached = { time: Math.max(reachedNs(state), replacement?.time ?? 0), ordinal: -1 }
+  const cursor = state.cursor.time === action.time ? reached : state.cursor
   const others = inputs.interventions.toSpliced(index, 1)
   const place = replacement?.time === action.time ? index : others.length
   const actions = replacement ? others.toSpliced(place, 0, replacement) : others
   const interventions = withOpening(actions, action.typedOn ?? action.target, false)
   const announcement = replacement ? 'The action is changed.' : 'The action is removed.'
-  replaceSession(store, { ...inputs, interventions }, announcement)
+  replaceSession(store, { ...inputs, interventions }, { announcement, cursor })
 }
 
 /** Makes the session that the text describes, and calls `done` once that has run. */
@@ -92,7 +93,7 @@ export function applyText(
   text: string,
   done: () => void,
 ): TextProblem | undefined {
-  const { document, inputs } = store.getState()
+  const { document, inputs, cursor } = store.getState()
   if (!document || !inputs) return undefined
   const session = readSession(document, inputs, text)
   if ('line' in session) return session
@@ -104,6 +105,6 @@ export function applyText(
   const hasSameValues =
     seed === inputs.seed && Object.keys(differingValues(document, next, inputs)).length === 0
   if (hasSameValues && isSame(interventions, inputs.interventions)) done()
-  else replaceSession(store, next, 'The text is applied.', done)
+  else replaceSession(store, next, { announcement: 'The text is applied.', cursor }, done)
   return undefined
 }

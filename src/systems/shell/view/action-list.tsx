@@ -183,8 +183,8 @@ export function ActionList(): ReactElement {
     showText(false)
   }
   return (
-    <section className="action-list">
-      <header>
+    <>
+      <header className="action-header">
         <h2>Your actions</h2>
         <CompareButton look="quiet" />
         <button type="button" ref={button} onClick={() => showText(!isText)}>
@@ -193,6 +193,6 @@ export function ActionList(): ReactElement {
       </header>
       {isText ? <TextForm takesFocus={wasAsked} onClose={closeText} /> : null}
       {isText || actions.length === 0 ? null : <Rows actions={actions} />}
-    </section>
+    </>
   )
 }
