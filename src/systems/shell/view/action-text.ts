@@ -11,8 +11,7 @@ import {
   NO_NAMES,
   namesIn,
   type Renaming,
-  renameInAction,
-  renameInLine,
+  renameInIdentity,
   renaming,
 } from '../../../trace/machine-names.ts'
 import { hasOtherUsers, typingRefusal } from '../../../trace/other-users.ts'
@@ -99,7 +98,8 @@ function machinesNeededBy({ action, target }: Intervention): string[] {
 function readExactly(text: string, system: System): Intervention | string {
   const parsed = parseIntervention(text)
   if (!parsed.ok) return parsed.sentence
-  const intervention = renameInAction(parsed.intervention, system.givenName)
+  const target = renameInIdentity(parsed.intervention.target, system.givenName)
+  const intervention = { ...parsed.intervention, target }
   const { action } = intervention
   if (action === 'call' || ACTION_TABLE[action].needsProtocol)
     return `this system does not have the action “${action}”`
@@ -123,7 +123,7 @@ export function readLine(
   system: System,
 ): Intervention | string {
   const text = trimmedLine(withPlainSpaces(written))
-  const fault = typedFault(renameInLine(text, system.givenName), terminal ?? '', system.hosts)
+  const fault = typedFault(text.replace(/\w+/g, system.givenName), terminal ?? '', system.hosts)
   if (terminal === undefined) {
     if (fault && typeof fault !== 'string')
       return { time, action: fault.action, target: fault.target }

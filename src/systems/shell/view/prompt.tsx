@@ -39,7 +39,7 @@ interface PromptProps {
 interface LineEditor {
   readonly line: string
   readonly note: string
-  edit(line: string): void
+  edit(line: string, note?: string): void
   onKeyDown(event: KeyboardEvent<HTMLInputElement>): void
   onPaste(event: ClipboardEvent<HTMLInputElement>): void
 }
@@ -91,16 +91,22 @@ function send(
   if (waits && !isSession) skipToResult(store, host)
 }
 
-function useLineEditor({ run, host, state }: PromptProps): LineEditor {
-  const store = useAppStore()
-  const draftKey = `${useApp((s) => s.document?.id)} ${shellHosts(run).indexOf(host)}`
-  const line = useDrafts((s) => s.lines[draftKey] ?? '')
+/** The line at the prompt of the terminal in this place, and the note above it. */
+function useDraftLine(place: number): Pick<LineEditor, 'line' | 'note' | 'edit'> {
+  const key = `${useApp((s) => s.document?.id)} ${place}`
+  const line = useDrafts((s) => s.lines[key] ?? '')
   const [note, setNote] = useState('')
-  const recalled = useRef({ back: 0, draft: '' })
   const edit = (text: string, remark = ''): void => {
-    useDrafts.setState(({ lines }) => ({ lines: { ...lines, [draftKey]: text } }))
+    useDrafts.setState(({ lines }) => ({ lines: { ...lines, [key]: text } }))
     setNote(remark)
   }
+  return { line, note, edit }
+}
+
+function useLineEditor({ run, host, state }: PromptProps): LineEditor {
+  const store = useAppStore()
+  const { line, note, edit } = useDraftLine(shellHosts(run).indexOf(host))
+  const recalled = useRef({ back: 0, draft: '' })
   const submit = (written: readonly string[], rest = ''): void => {
     const lines = written.map(trimmedLine)
     const typed = store.getState().inputs?.interventions.filter(isTyped).length ?? 0
