@@ -4,6 +4,8 @@ import { expect, test } from './page.ts'
 const TITLE = 'Savings <b>& a crash'
 const INSTRUCTIONS = 'Press Next, and count the <i>votes.'
 
+test.use({ reducedMotion: 'reduce' })
+
 test('a scenario is made, kept, shared, replayed and projected', async ({ app, page, browser }) => {
   const button = (name: string, on = page) => on.getByRole('button', { name, exact: true })
   await page.goto('./')
@@ -13,6 +15,7 @@ test('a scenario is made, kept, shared, replayed and projected', async ({ app, p
   for (const line of ['echo 90 > savings', 'cat savings']) {
     await prompt.fill(line)
     await prompt.press('Enter')
+    await expect(page.getByRole('table', { name: 'Your actions' })).toContainText(line)
     await app.settled()
   }
   await expect(page).toHaveTitle(`${TITLE} · One Machine`)
@@ -22,6 +25,7 @@ test('a scenario is made, kept, shared, replayed and projected', async ({ app, p
   await app.settled()
   await button('Share').click()
   await page.getByLabel(/^Instructions \(/).fill(INSTRUCTIONS)
+  await expect(page.locator('.scenario-instructions')).toHaveText(INSTRUCTIONS)
   await page.goto('about:blank')
   await page.goto('./')
   await expect(

@@ -4,7 +4,7 @@ import { BEGIN } from '../../analysis/cursors.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { decisionsBehind } from '../../analysis/lesson/slice.ts'
 import type { TimeRange } from '../../analysis/timeline/track.ts'
-import { withoutMarks } from '../../analysis/wording/marks.ts'
+import { literal, withoutMarks } from '../../analysis/wording/marks.ts'
 import { annotatedRun, usualRun } from '../../document/annotation/annotated-runs.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { type AnnotatedStep, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
@@ -79,6 +79,14 @@ function toldMessages(model: LessonModel, lines: readonly Cause[], time: number)
   return [...new Set(labels)].slice(-MOST_TOLD_MESSAGES)
 }
 
+/** Under the heading “C aborts”, the paragraph “C aborts, because P2 is silent.” keeps only its reason. */
+function withoutHeading(paragraph: string, heading: string): string {
+  const [plain, start] = [withoutMarks(paragraph), `${heading}, because `]
+  return plain.startsWith(start)
+    ? `This is because ${literal(plain.slice(start.length))}`
+    : paragraph
+}
+
 /** The list's lines up to the page before are left out, since that page has told them. */
 function copyOf(state: AppState, steps: readonly ExplanationStep[], index: number): AnnotatedStep {
   const { title, text, picture } = steps[index] as ExplanationStep
@@ -89,6 +97,7 @@ function copyOf(state: AppState, steps: readonly ExplanationStep[], index: numbe
   const heading = withoutMarks(title)
   const sentences = lines.map(({ sentence }) => sentence)
   const news = sentences.filter((each) => ![heading, `${heading}.`].includes(withoutMarks(each)))
+  const paragraphs = [text, ...news.filter((each) => !text.includes(each))]
   const isCut = heading.length > TEXT_LIMITS.title
   const [figure, beside] = (hasTyped(state) ? [] : (picture.figures ?? [])).filter(
     (name) => name === 'sequence' || model.figures.has(name),
@@ -104,7 +113,10 @@ function copyOf(state: AppState, steps: readonly ExplanationStep[], index: numbe
   return {
     time: Math.round(picture.to.time),
     title: shortened(heading),
-    text: captionOf([isCut ? title : '', text, ...news.filter((each) => !text.includes(each))]),
+    text: captionOf([
+      isCut ? title : '',
+      ...paragraphs.map((each) => withoutHeading(each, heading)),
+    ]),
     ...chart,
     // A step quotes no rules above its picture, so the list shows the struck words.
     ...(demonstrationHere(state) && chart.tab === 'diagram' && { tab: 'rules' }),

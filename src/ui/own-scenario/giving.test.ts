@@ -138,9 +138,15 @@ test.each([
 })
 
 test('the pages of a fault’s explanation do not repeat their headings', async () => {
-  const { store, act, finish } = await author()
+  const { store, act, finish } = await author([
+    ...ACTIONS.slice(0, 2),
+    line(700, 'W2', 'cat savings'),
+  ])
   await act(() => explainFaults(store))
   await finish(addAllPages(store))
+  expect(stepsOf(storedLectures()[0]).map(({ text }) => text)).toContainEqual(
+    expect.stringMatching(/^This is because they are a majority/),
+  )
   for (const { title, text } of stepsOf(storedLectures()[0]))
     expect(withoutMarks(text)).not.toContain(title.replace(/[.…]$/, ''))
 })

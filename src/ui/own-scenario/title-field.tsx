@@ -11,9 +11,9 @@ export function TitleField(): ReactElement {
   const title = useApp((s) => s.ownScenario?.title ?? '')
   const placeholder = useApp((s) => (s.ownScenario ? UNTITLED : s.document?.title))
   return (
-    // The text gives the field its size, and the heading its words.
+    // The text gives the field its size, and the heading its words while the field is empty.
     <span className="title-field">
-      <span>{title || placeholder}</span>
+      <span aria-hidden={title !== ''}>{title || placeholder}</span>
       <textarea
         aria-label="The scenario’s title"
         title={`Type a title of up to ${LIMITS.titleCharacters} characters.`}
