@@ -1,5 +1,5 @@
 /**
- * The Timeline's rows of transactions and groups in a Sandbox, and its retries in an experiment, against the last release.
+ * The Timeline's rows of transactions and groups in a Sandbox, a user's own scenario, and its retries in an experiment, against the last release.
  * It takes the processor time of a moving frame, and that of the page and its workers for the last action that a Sandbox allows.
  * Needs dist/.
  */
@@ -18,6 +18,7 @@ const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
 const FRAME_LIMIT = 0.9
 const ACTION_LIMIT = 1.05
 const RETRIES_LIMIT = 0.5
+const OWN_LIMIT = 1
 const EARLIER_ACTIONS = 3
 
 interface Sandbox {
@@ -80,11 +81,31 @@ const RETRIES = signLink(
   'p.two-phase-commit@3~fanOut=parallel!do=93.919108ms:crash:C!do=8s:reboot:C!t=6500000000!tab=timeline',
 )
 
-async function retriesFrameMs(browser: Browser, site: string): Promise<number> {
-  const page = await pageForFrames(browser, site + RETRIES)
+async function playedFrameMs(browser: Browser, address: string): Promise<number> {
+  const page = await pageForFrames(browser, address)
   await untilIdle(page)
   return movingFrameMs(page, pressPlay)
 }
+
+/** A multicast beside a commit, just before both are typed. The last release has no groups, and plays its build instead. */
+const OWN_SCENARIO = signLink(
+  `p.${formatPreset({
+    scenario: 'whole-system@2',
+    switches: { fanOut: 'parallel', pool: 4 },
+    do: [
+      '40ms:type:W1:group join workers P1 P2 P3',
+      '260ms:type:W2:begin',
+      '305ms:type:W2:echo 90 > savings',
+      '433ms:type:W1:group send -a workers hello',
+      '433ms:type:W2:commit',
+    ],
+    t: 433e6,
+    tab: 'timeline',
+  })}`,
+)
+const BUILD = signLink(
+  'p.whole-system@2~fanOut=parallel!do=40ms:type:W1:make!t=40000000!tab=timeline',
+)
 
 export default async function bench(): Promise<void> {
   const other = baseSite()
@@ -101,6 +122,11 @@ export default async function bench(): Promise<void> {
       detail(label, `${now.toFixed(1)} ms (${other.name}: ${before.toFixed(1)} ms)`)
       limitedRatio(`${label}, against ${other.name}`, now / before, limit)
     }
+    await compare(
+      'A moving frame of a multicast beside a commit, or of the build',
+      OWN_LIMIT,
+      (site) => playedFrameMs(browser, site + (site === sites[0] ? OWN_SCENARIO : BUILD)),
+    )
     for (const sandbox of SANDBOXES) {
       const [id] = sandbox.scenario.split('@')
       await compare(`A moving frame of ${id}`, FRAME_LIMIT, (site) =>
@@ -111,7 +137,7 @@ export default async function bench(): Promise<void> {
       )
     }
     await compare('A frame with a hundred retries', RETRIES_LIMIT, (site) =>
-      retriesFrameMs(browser, site),
+      playedFrameMs(browser, site + RETRIES),
     )
   })
 }

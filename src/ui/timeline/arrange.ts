@@ -22,7 +22,7 @@ import { forLayout, momentOf, type PictureRun } from '../picture/moment.ts'
 import type { Size } from '../picture/scene.ts'
 import { SHORTEST } from '../store/pictures/timeline-zoom.ts'
 import { elasticAxes } from './elastic.ts'
-import { type FramedRun, type Framing, framed } from './framing.ts'
+import { type FramedRun, type Framing, framed, withoutAddedMarks } from './framing.ts'
 import { chartOfLevel, commandRows, joinedWaits, levelOf, levelRows } from './level-view.ts'
 import { AXIS_HEIGHT } from './plot.ts'
 import { rangeOfStep, withWholeRounds } from './range.ts'
@@ -55,7 +55,7 @@ export const isSession = ([run, other]: readonly PictureRun[]): boolean =>
   !!run &&
   !other &&
   run.model.sections.length > 0 &&
-  withSubject(run.model, run.step?.show) === run.model
+  withSubject(run.model, withoutAddedMarks(run).step?.show) === run.model
 
 /** Whether a session's messages are few enough for an elastic axis to give each its room. */
 export function isSmallSession(

@@ -28,13 +28,12 @@ export const kindName = ({ train, label }: Item): string => train ?? label.repla
 export const isUsersOwn = ({ model }: Moment, { item }: Arrow): boolean =>
   !!model.overview && !isInBuild(model, item)
 
-/** The most messages that have the same receivers: a PREPARE for each of three servers is one attempt. */
-const attemptsIn = (burst: readonly TiedArrow[]): number =>
-  Math.max(
-    ...[...groupBy(burst, ({ item }) => item.arrivals.map(({ to }) => to.id).join()).values()].map(
-      ({ length }) => length,
-    ),
-  )
+const routeOf = ({ node, arrivals }: Item): string =>
+  [node, ...arrivals.map(({ to }) => to)].map(({ id }) => id).join()
+
+/** The most messages that take the same way: a PREPARE for each of three servers is one attempt. */
+const attemptsIn = (items: readonly Item[]): number =>
+  Math.max(...[...groupBy(items, routeOf).values()].map(({ length }) => length))
 
 const shareAnEnd = ({ item: a }: TiedArrow, { item: b }: TiedArrow): boolean =>
   a.node === b.node || a.arrivals.some(({ to }) => b.arrivals.some((each) => each.to === to))
@@ -88,26 +87,26 @@ export function labelOf(
   const { item } = burst[0] as TiedArrow
   const isUniform = burst.every((each) => each.item.label === item.label)
   const name = isUniform ? item.label : kindName(item)
+  const matches = [...new Set(burst.flatMap((arrow) => arrow.matches))]
+  if (isUsersOwn(moment, burst[0] as TiedArrow)) {
+    const attempts = attemptsIn([...burst.map((each) => each.item), ...repeats])
+    const times = attempts > 1 ? ` × ${attempts}` : ''
+    const forms = [...formsOf({ label: name }), kindName(item)].map((form) => sender + form + times)
+    return { label: sender + name + times, forms, tone: item.tone, matches }
+  }
   // Beside one participant's arrow, “YES × 3” would seem to be three votes of its own.
   const isCounted = burst.length > 1 && burst.every((each) => each.item.node === item.node)
   // Above six attempts to reach P2, a “COMMIT × 2” that goes to P1 and P3 would seem to be two attempts to reach P1.
   const isAmbiguous =
     !!axis.repeats?.size && burst.some((each) => each.item.arrivals[0]?.to !== item.arrivals[0]?.to)
-  const isOwn = isUsersOwn(moment, burst[0] as TiedArrow)
-  const count = isOwn ? attemptsIn(burst) : burst.length
-  const times = isCounted && !isAmbiguous && count > 1 ? ` × ${count}` : ''
-  const label = name + times
+  const label = isCounted && !isAmbiguous ? `${name} × ${burst.length}` : name
   // Beside the sign that stops several senders, there may be no room for their names.
   const bare = namesSenders && burst.length > 1 && !isCounted && burst.every(isLost) ? [label] : []
   const forms = repeats.length > 0 ? withRepeats(item, repeats) : formsOf({ label })
   return {
     label: sender + label,
-    forms: [
-      ...forms.map((form) => sender + form),
-      ...bare,
-      ...(isOwn ? [kindName(item) + times] : []),
-    ],
+    forms: [...forms.map((form) => sender + form), ...bare],
     tone: item.tone,
-    matches: [...new Set(burst.flatMap(({ matches }) => matches))],
+    matches,
   }
 }

@@ -18,8 +18,8 @@ import { LIKENESSES, repeatsAmong } from './repeats.ts'
 import { MOST_MESSAGES, type Row } from './rows.ts'
 import { lengthOf, ROOM_PER_FOLD } from './scale.ts'
 
-/** In px, before the axis is fitted to the chart: a slanting arrow, the time between two events, and a named wait. */
-const WIDTHS = { arrow: 34, gap: 12, wait: 66 }
+/** In px, before the axis is fitted to the chart: a slanting arrow, one whose label stands before it, the time between two events, and a named wait. */
+const WIDTHS = { arrow: 34, steep: 18, gap: 12, wait: 66 }
 /** A long label, such as “timeout: suspects R4”, must not take the room of several messages. */
 const WIDEST_LABEL = 110
 /** The margins. A step often ends just as a transaction's state begins, whose words, such as “aborted”, then stand after it. */
@@ -60,6 +60,7 @@ const timeOf = ({ moment, range }: ElasticRun, record: number): number =>
  * A mark asks for half of its label’s width, up to the next mark of its lane.
  */
 function demandsOfEvents(run: ElasticRun, items: readonly Item[]): Demand[] {
+  const isSession = !!run.moment.model.overview
   return items.flatMap((item, i): Demand | Demand[] => {
     const from = timeOf(run, item.at)
     if (item.type === 'mark') {
@@ -70,11 +71,10 @@ function demandsOfEvents(run: ElasticRun, items: readonly Item[]): Demand[] {
     }
     const isNamed = items.slice(Math.max(0, i - ROUND), i).some(({ label }) => label === item.label)
     const to = timeOf(run, Math.max(item.at, ...item.arrivals.map(({ at }) => at)))
-    const flight = { from, to, width: WIDTHS.arrow, isBusy: true }
+    const flight = { from, to, width: isSession ? WIDTHS.steep : WIDTHS.arrow, isBusy: true }
     if (isNamed) return flight
-    if (!run.moment.model.overview)
-      return { ...flight, width: Math.max(flight.width, roomFor(item)) }
-    const width = roomFor({ label: kindName(item), tone: item.tone })
+    if (!isSession) return { ...flight, width: Math.max(flight.width, roomFor(item)) }
+    const width = roomFor({ label: kindName(item), tone: item.tone }) + WIDTHS.gap
     return [flight, { from: clearSince(run, item, items), to: from, width }]
   })
 }
@@ -222,6 +222,10 @@ function spread(run: ElasticRun, chartWidth: number): Axis | undefined {
   const repeats = repeatsThatFit(run, items, earlier, chartWidth)
   const demands = [
     ...demandsOfEvents(run, earlier),
+    // A session's margin must not reach back into an earlier command, whose rounds it would cut.
+    ...(moment.model.overview
+      ? [{ from: range.from - NS_PER_MS, to: range.from, width: WIDEST_LABEL }]
+      : []),
     ...demandsOfEvents(
       run,
       items.filter(({ at }) => !repeats.has(at)),

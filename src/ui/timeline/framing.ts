@@ -42,7 +42,16 @@ export interface FramedRun extends PictureRun {
   readonly waits?: readonly TimeRange[]
 }
 
-export function framed(run: PictureRun, { timeRange, isLive, sharedWidth }: Framing): FramedRun {
+/** An explanation's numbers tell what its added marks would. Without those marks, a session keeps its own rows and summaries. */
+export function withoutAddedMarks(run: PictureRun): PictureRun {
+  const { model, step } = run
+  if (!model.overview || step?.show?.mode !== 'experiment' || !step.show.additions) return run
+  const { additions: _, ...show } = step.show
+  return { ...run, step: { ...step, show } }
+}
+
+export function framed(given: PictureRun, { timeRange, isLive, sharedWidth }: Framing): FramedRun {
+  const run = withoutAddedMarks(given)
   const { model, step, title, cursor, isReadOnly = false } = run
   const level = levelOf(run)
   if (level) {

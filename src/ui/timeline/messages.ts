@@ -25,19 +25,11 @@ import { addTarget, areTight, arrowsOf, drawArrows, drawLines } from './arrows.t
 import { BURST_GAP, burstsOf, FEW_ARROWS, isUsersOwn, labelOf, type TiedArrow } from './bursts.ts'
 import { hasBegun, type Now } from './layers.ts'
 import { isLost, placesAtFailure, withDistinctSigns } from './lost-labels.ts'
-import {
-  costOf,
-  findPlace,
-  formsOf,
-  HEAD_COST,
-  LABEL_HEIGHT,
-  type Label,
-  type Plot,
-  writeLabel,
-} from './plot.ts'
+import { costOf, findPlace, HEAD_COST, LABEL_HEIGHT, type Plot, writeLabel } from './plot.ts'
 import { raysOf } from './rays.ts'
 import { repeatsOfEach } from './repeats.ts'
 import type { Row } from './rows.ts'
+import { placeOfTyped } from './typed-labels.ts'
 
 /** With more arrows or labels, arrows are plain lines, and only the labelled ones can be selected. */
 const MOST_ARROWS = 90
@@ -196,44 +188,6 @@ function isOnAnotherArrow(
   )
 }
 
-/**
- * A typed command's label stands just before its first arrow, where the axis has left room. It would rather be short than
- * hide an arrow: among close arrows, “READ savings: absent” becomes “READ”.
- */
-function placeOfTyped(
-  plot: Plot,
-  look: Label,
-  burst: readonly TiedArrow[],
-  anchors: readonly Point[],
-  others: (width: number) => Point[],
-  isOwn: (box: Box) => boolean,
-  isBrief: boolean,
-): Box | undefined {
-  const rays = burst.flatMap((arrow) => arrow.rays)
-  const startAt = (y: number): number =>
-    Math.min(
-      ...rays
-        .filter(({ line }) => crosses(line, y))
-        .map(({ line: [from, to] }) => along(from, to, (y - from[1]) / (to[1] - from[1]))[0]),
-    )
-  const sender = rays[0]?.line[0][1] ?? 0
-  const before = [...new Set(anchors.map(([, y]) => y))]
-    .filter((y) => startAt(y) < Infinity)
-    .sort((a, b) => Math.abs(a - sender) - Math.abs(b - sender))
-  const places = (width: number): Point[] => [
-    ...(burst.some(isLost) ? others(width) : []),
-    ...before.map((y): Point => [startAt(y) - width / 2 - 6, y]),
-    ...others(width),
-  ]
-  const isClear = (box: Box): boolean => isOwn(box) && costOf(plot, box, []) === 0
-  const shortest = { ...look, forms: formsOf(look).toSorted((a, b) => a.length - b.length) }
-  const tips = rays.map(({ tip }) => tip)
-  return (
-    findPlace(plot, isBrief ? shortest : look, places, tips, isClear) ??
-    findPlace(plot, shortest, places, tips, isOwn)
-  )
-}
-
 /** Places a label on its arrow, or beside the bundle that the arrow is in, with a leader line to it. */
 function labelBurst(
   plot: Plot,
@@ -247,7 +201,8 @@ function labelBurst(
 ): Box | undefined {
   if (burst[0]?.item.isUnlabelled) return undefined
   const isTightSession = !!plot.moment.model.overview && areTight(rows)
-  const areLost = isTightSession && burst.every(isLost)
+  const isTyped = burst.some((each) => isUsersOwn(plot.moment, each))
+  const areLost = isTightSession && !isTyped && burst.every(isLost)
   const look = labelOf(plot, burst, areLost, plot.moment.prefix)
   const isStopped = areLost && burst.some(({ rays }) => rays.every(({ lost }) => lost))
   const anchors = isStopped ? [] : anchorsOf(burst, rows)
@@ -255,7 +210,6 @@ function labelBurst(
   const tips = burst.flatMap(({ rays }) => rays.map(({ tip }) => tip))
   const isSubject = burst.some((arrow) => arrow.isSubject)
   // Out of order, DECISION? could be taken for the name of the answer. Only the messages of a level or a session need a name even so.
-  const isTyped = burst.some((each) => isUsersOwn(plot.moment, each))
   const needsName = !!plot.moment.show.inside || isTyped
   const isOwn = (box: Box): boolean => !isOnAnotherArrow(box, burst, arrows)
   const isBest = (box: Box): boolean => isInOrder(box) && isOwn(box)
@@ -396,14 +350,16 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
     const written: [sent: number, Box][] = []
     const placed: LabelPlace[] = []
     const leaders: Box[] = []
-    const isBrief = bursts.length * LONG_LABEL > plot.right - plot.left
+    const isBrief = isTight && bursts.length * LONG_LABEL > plot.right - plot.left
+    // Each label of a session has its room before its arrow, which a later label must not take.
+    const areInTurn = !!moment.model.overview && axis.isElastic && most === MOST_LABELS
     // A message that the step names or the user has struck, such as a dropped SET, is labelled first.
     const rank = (burst: readonly TiedArrow[]): number =>
       burst.some(({ isSubject, at }) => isSubject || moment.show.history?.entries.includes(at))
         ? Number.MAX_SAFE_INTEGER
         : burst[0]?.item.tone === 'muted'
           ? -1
-          : Number(arrows.length > CROWDED_LABELS) *
+          : Number(arrows.length > CROWDED_LABELS && !areInTurn) *
             (burst.length + (burst[0]?.repeats.length ?? 0))
     for (const [i, burst] of bursts.sort((a, b) => rank(b) - rank(a)).entries()) {
       const sent = moment.model.trace.time(burst[0]?.at ?? 0)

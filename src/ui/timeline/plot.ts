@@ -25,6 +25,7 @@ export const AXIS_HEIGHT = 26
 export const LABEL_HEIGHT = 19
 const NOT_TO_SCALE = 'not to scale'
 const TICK_GAP = 70
+const LIST_WIDTH = 86
 /** A narrower fold has no room for its torn edges. */
 const LEAST_FOLD = 24
 
@@ -177,8 +178,10 @@ export function spacedOut<T extends Pick<Tick, 'time'>>(
   return kept
 }
 
-function ticksOfStep({ axis: { events = [] }, range, x }: Plot): Tick[] {
-  const inView = events.filter((time) => range.from <= time && time <= range.to)
+function ticksOfStep({ axis: { events = [] }, range, x, right, moment }: Plot): Tick[] {
+  // A session's rows are close, so their list covers the right corner.
+  const last = moment.model.overview ? x.invert(right - LIST_WIDTH) : range.to
+  const inView = events.filter((time) => range.from <= time && time <= last)
   return spacedOut(
     inView.map((time) => ({ time })),
     x,

@@ -7,7 +7,8 @@ import { type RefObject, useEffect, useEffectEvent } from 'react'
 function isGesture(event: MouseEvent | TouchEvent): boolean {
   if ('touches' in event) return event.touches.length > 1
   if (event.type === 'wheel') return event.ctrlKey || event.metaKey
-  if (event.button !== 0 || (event.target as Element).closest('button')) return false
+  if (event.button !== 0 || (event.target as Element).closest('button, .timeline-overview'))
+    return false
   // After a click the arrow keys must still step through the run.
   event.preventDefault()
   return true
@@ -20,17 +21,19 @@ export function useGestures(
 ): void {
   const onMove = useEffectEvent(move)
   useEffect(() => {
-    if (!ref.current) return undefined
-    const area = select(ref.current)
+    // The chart's parent also holds the strip of the whole run.
+    const parent = ref.current?.parentElement
+    if (!parent) return undefined
+    const area = select(parent)
     let last = zoomIdentity
-    const behaviour = zoom<HTMLDivElement, unknown>()
+    const behaviour = zoom<HTMLElement, unknown>()
       .filter(isGesture)
       // A touch screen may be connected after the page has loaded.
       .touchable(true)
       .clickDistance(4)
       // A notch of a mouse wheel is many times a step of a pinch on a touchpad.
       .wheelDelta(({ deltaY }: WheelEvent) => -Math.max(-40, Math.min(40, deltaY)) / 80)
-      .on('zoom', ({ transform }: D3ZoomEvent<HTMLDivElement, unknown>) => {
+      .on('zoom', ({ transform }: D3ZoomEvent<HTMLElement, unknown>) => {
         const factor = transform.k / last.k
         const shift = transform.x - last.x * factor
         last = transform

@@ -85,6 +85,9 @@ export function describeReasons(
 ): void {
   describeCommits(lesson, work)
   markRoutine(lesson, work)
+  for (const { index, host, vote } of transactionsOf(lesson.trace).flatMap(({ votes }) => votes))
+    if (vote === 'yes')
+      work.timing(index, host, 'waits in doubt', 'after voting YES it may not decide alone')
   // The picture numbers the transactions differently from the log.
   const writes = unnoticedWrites(lesson).map((each) => ({
     ...each,

@@ -1,0 +1,46 @@
+/** Places the labels of the messages that a user's commands send. */
+import { crosses } from '../picture/sequence/grid.ts'
+import { along, type Box, type Point } from '../picture/sketch.ts'
+import type { TiedArrow } from './bursts.ts'
+import { costOf, findPlace, formsOf, type Label, type Plot } from './plot.ts'
+
+/**
+ * A typed command's label stands just before its first arrow, where the axis has left room. It would rather be short than
+ * hide an arrow: among close arrows, “READ savings: absent” becomes “READ”.
+ */
+export function placeOfTyped(
+  plot: Plot,
+  look: Label,
+  burst: readonly TiedArrow[],
+  anchors: readonly Point[],
+  others: (width: number) => Point[],
+  isOwn: (box: Box) => boolean,
+  isBrief: boolean,
+): Box | undefined {
+  const rays = burst.flatMap((arrow) => arrow.rays)
+  const startAt = (y: number): number =>
+    Math.min(
+      ...rays
+        .filter(({ line }) => crosses(line, y))
+        .map(({ line: [from, to] }) => along(from, to, (y - from[1]) / (to[1] - from[1]))[0]),
+    )
+  const sender = rays[0]?.line[0][1] ?? 0
+  const before = [...new Set(anchors.map(([, y]) => y))]
+    .filter((y) => startAt(y) < Infinity)
+    .sort((a, b) => Math.abs(a - sender) - Math.abs(b - sender))
+  const reserved = (width: number): Point[] => before.map((y) => [startAt(y) - width / 2 - 6, y])
+  const places = (width: number): Point[] => [
+    ...reserved(width),
+    ...others(width),
+    ...before.map((y): Point => [startAt(y) - width / 2 + 6, y]),
+  ]
+  const isClear = (box: Box): boolean => isOwn(box) && costOf(plot, box, []) === 0
+  const shortest = { ...look, forms: formsOf(look).toSorted((a, b) => a.length - b.length) }
+  const tips = rays.map(({ tip }) => tip)
+  return (
+    findPlace(plot, isBrief ? shortest : look, reserved, tips, isClear) ??
+    findPlace(plot, shortest, places, tips, isClear) ??
+    findPlace(plot, shortest, places, tips, isOwn) ??
+    findPlace(plot, shortest, places, tips)
+  )
+}
