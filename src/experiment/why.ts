@@ -161,7 +161,7 @@ function pointsBehind(context: Context, scope: Scope): Point[] {
       ? [faultPoint(context, fault), ...firstLoss(context, stopped)]
       : []
   }
-  const verdicts = operation && since !== undefined ? verdictsAt(model, until) : []
+  const verdicts = since !== undefined ? verdictsAt(model, until) : []
   return [
     ...context.faults.filter(({ at }) => at <= until).flatMap(pointsOf),
     ...[...groupBy(latestFirst, byMachineAndRule).values()]
