@@ -104,7 +104,7 @@ function layOut(
       type === 'track' ? textWidth(name, 14) : INDENT + textWidth(name, 15),
     )
   const wanted = MARGIN + 12 + Math.max(INDENT, ...widths)
-  const left = clamp(wanted, Math.min(124, size.width * 0.2), Math.min(200, size.width * 0.27))
+  const left = clamp(wanted, Math.min(124, size.width * 0.2), Math.min(200, size.width * 0.29))
   return laidOut.map((run) => {
     // Signals change their shape as they spread, so the Wire keeps only its scale.
     const plot = run.isWire ? undefined : draw(run, size, left)
