@@ -103,7 +103,7 @@ export default defineConfig(({ mode }) => ({
   optimizeDeps: { entries: [], include: PAGE_PACKAGES, holdUntilCrawlEnd: false },
   ...(mode === 'test' && {
     test: unitTests({
-      plugins: [scenarioLibrary({ hasThumbnails: false, buildsPools: false }), editor],
+      plugins: [scenarioLibrary({ hasThumbnails: false, pools: 'simulated' }), editor],
       define,
     }),
   }),

@@ -25,10 +25,10 @@ const total = { passed: 0, failed: 0, failures: [], times: [] }
 const stages = {
   types: (tool, args) => tool('tsc', ['-b', ...args]),
   lint: (tool, args) => tool('biome', ['check', ...(isFastTier ? latelyChanged() : args)]),
-  // The fast tier needs only the page, which takes a third as long to build as the whole site.
+  // The fast tier needs only the page, and opens no round of practice.
   build: (tool, args) =>
     isFastTier
-      ? tool('vite', ['build', '--logLevel=warn'])
+      ? tool('vite', ['build', '--logLevel=warn'], { ONE_MACHINE_PRACTICE: 'off' })
       : tool('vite', ['build', '--logLevel=warn', '--mode', 'site', ...args]),
   async unit(tool, args) {
     rmSync(reports.unit, { force: true })

@@ -53,6 +53,17 @@ test('ONE_MACHINE_THUMBNAILS=off leaves out the thumbnails', async () => {
   expect((await library.films()).default).toEqual({})
 })
 
+test('ONE_MACHINE_PRACTICE=off leaves out the pools', async () => {
+  const pooled = async (setting) => {
+    process.env.ONE_MACHINE_PRACTICE = setting
+    return Object.keys((await (await serve()).ssrLoadModule('virtual:library')).pools)
+  }
+  const { ONE_MACHINE_PRACTICE = '' } = process.env
+  onTestFinished(() => void Object.assign(process.env, { ONE_MACHINE_PRACTICE }))
+  expect(await pooled('')).toContain('two-phase-commit')
+  expect(await pooled('off')).toEqual([])
+})
+
 test('the server reloads the library after a change of a protocol', async () => {
   const { environments, watcher } = await serve()
   await environments.client.transformRequest('virtual:library')

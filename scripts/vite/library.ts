@@ -17,17 +17,18 @@ const loaders = (kind: string, ids: readonly string[]): string =>
   `{ ${ids.map((id) => `'${id}': ${load(`${kind}/${id}`)}`).join()} }`
 const idsOf = (list: readonly { readonly id: string }[]): string[] => list.map(({ id }) => id)
 
-function indexOf(library: Library): string {
+function indexOf(library: Library, hasPools: boolean): string {
   const lectures = library.lectures.map((each) => ({
     ...each,
     related: relatedLessons(each.title, [...each.inClass, ...each.afterClass], library.searchable),
   }))
+  const practised = library.gallery.filter(({ hasPractice }) => hasPools && hasPractice)
   return `export const cards = ${JSON.stringify(library.gallery)}
 export const measured = ${JSON.stringify(library.measured)}
 export const documents = ${loaders('of', idsOf(library.documents))}
 export const lectures = ${JSON.stringify(lectures)}
 export const caseStudies = ${JSON.stringify(library.caseStudies)}
-export const pools = ${loaders('pool', idsOf(library.gallery.filter(({ hasPractice }) => hasPractice)))}
+export const pools = ${loaders('pool', idsOf(practised))}
 export const glossary = ${load('all/glossary')}
 export const films = ${load('all/films')}
 export const code = ${load('all/code')}
@@ -41,21 +42,26 @@ import { entries } from '${normalizePath(join(root, 'src/registry/catalogue.ts')
 const { document, practice } = entries.find((entry) => entry.document.id === '${id}')
 export default await poolOf(document, practice)`
 
+interface Options {
+  readonly hasThumbnails?: boolean
+  /** Building all pools of practice takes as long as the rest of the page. Few unit tests need one, so they simulate it on import. */
+  readonly pools?: 'built' | 'simulated' | 'none'
+}
+
 // Documents are data, so each is written into a module of its own and loaded when its scenario is
 // opened; the gallery's cards are computed from them here and not in the page.
 export function scenarioLibrary({
   hasThumbnails = drawsThumbnails(),
-  // Few unit tests need a pool, so the others should not wait for them all.
-  buildsPools = true,
-} = {}): Plugin & { readonly data: () => Promise<Library> } {
+  pools = process.env.ONE_MACHINE_PRACTICE === 'off' ? 'none' : 'built',
+}: Options = {}): Plugin & { readonly data: () => Promise<Library> } {
   const { data, hooks } = evaluateScript<Library>(
     'scripts/vite/print-library.ts',
     new RegExp(`^${LIBRARY}(/|$)`),
   )
-  const pools = new WeakMap<Library, Promise<Pools>>()
+  const builtPools = new WeakMap<Library, Promise<Pools>>()
   function poolsOf(library: Library): Promise<Pools> {
-    const its = pools.get(library) ?? evaluate<Pools>('scripts/vite/print-pools.ts')
-    pools.set(library, its)
+    const its = builtPools.get(library) ?? evaluate<Pools>('scripts/vite/print-pools.ts')
+    builtPools.set(library, its)
     return its
   }
   let films: Films | undefined
@@ -92,14 +98,14 @@ export function scenarioLibrary({
       if (!id.startsWith(`\0${LIBRARY}`)) return undefined
       const library = await data()
       const [kind, name] = id.slice(LIBRARY.length + 2).split('/')
-      if (kind === undefined || name === undefined) return indexOf(library)
+      if (kind === undefined || name === undefined) return indexOf(library, pools !== 'none')
       if (kind === 'film' || name === 'films') {
         const its = hasThumbnails ? filmsOf(library, this.environment.mode === 'dev') : undefined
         return kind === 'film'
           ? `export default JSON.parse(${JSON.stringify(JSON.stringify(await its?.get(name)))})`
           : `export default ${loaders('film', its?.ids ?? [])}`
       }
-      if (kind === 'pool' && !buildsPools) return simulatedPool(name)
+      if (kind === 'pool' && pools === 'simulated') return simulatedPool(name)
       if (kind === 'pool') return `export default ${JSON.stringify((await poolsOf(library))[name])}`
       if (kind === 'all' && name === 'code')
         return `export default ${loaders('code', idsOf(library.lessons.filter(({ code }) => code.length > 0)))}`
