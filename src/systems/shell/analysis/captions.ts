@@ -1,14 +1,21 @@
 /** One sentence on what the system is doing now, and on the faults that are in force. */
 
-import type { EntityId, LessonRecord, LessonRun, Trace } from '../../../analysis/api.ts'
-import { cached, countWhile, hostName, pushTo, recordsOf } from '../../../analysis/api.ts'
-import { FAULT, FILE_BYTES_MAX, INTERRUPTED, Rule } from '../records.ts'
+import type { LessonRun, Trace } from '../../../analysis/api.ts'
+import { countWhile, hostName, recordsOf } from '../../../analysis/api.ts'
+import { FAULT, FILE_BYTES_MAX, INTERRUPTED } from '../records.ts'
+import {
+  type Captioned,
+  downAt,
+  hasCrashed,
+  indexOf,
+  lasts,
+  ownRecordsOf,
+} from './captioned-records.ts'
 import { machines, ofFault } from './fault-captions.ts'
 import { groupCallSentence, groupResultSentence } from './group-words.ts'
 import { jobOfProcess, jobsOfCommand, runsFrom } from './jobs.ts'
 import { ofThaw, quotedProgram } from './migration-captions.ts'
 import { groupCallsOf, groupCallsOfCommand } from './named-groups.ts'
-import { isOwnRecord } from './own-records.ts'
 import { poolUseSentence } from './pool-use.ts'
 import { ofTransaction } from './transaction-captions.ts'
 import {
@@ -24,7 +31,6 @@ import {
   baseName,
   byMachine,
   commandOf,
-  endNoticeOf,
   errorOf,
   isBuild,
   isReplicated,
@@ -33,98 +39,9 @@ import {
   shortLabel,
 } from './work.ts'
 
-const KINDS = [
-  'commandBegun',
-  'commandEnded',
-  'taskBegun',
-  'taskEnded',
-  'textShown',
-  'processDestroyed',
-  'quorumReadBegun',
-  'quorumReadEnded',
-  'hintFailed',
-  'changeProposed',
-  'voted',
-  'decided',
-  'replicaStored',
-  'workspaceOpened',
-  'migrationBegun',
-  'migrationEnded',
-  'guestFrozen',
-  'guestThawed',
-  'printBegun',
-  'groupAddressed',
-  'crash',
-  'reboot',
-  'replicaCaughtUp',
-  'cableCut',
-  'cableHealed',
-  'isolated',
-  'isolationEnded',
-] as const
-type Captioned<K extends (typeof KINDS)[number] = (typeof KINDS)[number]> = LessonRecord<K>
-
 /** A sentence about an instant is out of date after this long, if something else is going on. */
 const NEWS_NS = 2.5e7
 const MOST_SEARCHED = 400
-
-const ownRecordsOf = cached((trace: Trace) =>
-  indexOf(trace).records.filter((each) => isOwnRecord(trace, each)),
-)
-
-const indexOf = cached((trace: Trace) => {
-  // An empty line, such as the one that opens a sandbox, is nothing to tell of.
-  const records = recordsOf(trace, KINDS).filter((each) =>
-    each.type === 'textShown'
-      ? endNoticeOf(each)
-      : !('command' in each) || lineOf(trace, each.command).trim() !== '',
-  )
-  const byEntity = new Map<EntityId, Captioned[]>()
-  for (const record of records) pushTo(byEntity, record.entity, record)
-  const only = <K extends Captioned['type']>(...types: K[]): Captioned<K>[] =>
-    records.filter(({ type }) => types.includes(type as K)) as Captioned<K>[]
-  return {
-    records,
-    byEntity,
-    // The commands that were running on a workstation when it multicast a KILL.
-    kills: new Set(
-      trace.notes?.work.decisions
-        .filter(({ rule }) => rule === Rule.kill)
-        .map(
-          ({ host, at }) =>
-            only('commandBegun').findLast(
-              (each) => each.host === trace.nameOf(host) && each.index <= at,
-            )?.command,
-        ),
-    ),
-    stored: only('replicaStored'),
-    power: only('crash', 'reboot'),
-    cuts: only('cableCut', 'cableHealed', 'isolated', 'isolationEnded'),
-  }
-})
-
-function downAt(trace: Trace, prefix: number): string[] {
-  const states = indexOf(trace).power.filter(({ index }) => index < prefix)
-  const last = new Map(states.map(({ host, type }) => [host, type]))
-  return [...last].filter(([, type]) => type === 'crash').map(([host]) => host)
-}
-
-const hasCrashed = (trace: Trace, machine: string, since: number, prefix: number): boolean =>
-  indexOf(trace).power.some(
-    ({ host, index }) => host === machine && since < index && index < prefix,
-  )
-
-/** Whether none of these has happened to the record's process since, and its machine has not crashed. */
-function lasts(trace: Trace, record: Captioned, prefix: number, ...ends: string[]): boolean {
-  const { byEntity } = indexOf(trace)
-  const isSince = ({ index }: Captioned): boolean => record.index < index && index < prefix
-  return (
-    !byEntity
-      .get(record.entity)
-      ?.some((each) => isSince(each) && [...ends, 'processDestroyed'].includes(each.type)) &&
-    !hasCrashed(trace, record.host, record.index, prefix)
-  )
-}
 
 function ofRead(
   { trace, setup }: LessonRun,
