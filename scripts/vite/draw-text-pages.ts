@@ -2,6 +2,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { simulatedPage } from '../../src/ui/text-page/simulated-page.tsx'
 import type { TextPageSource } from '../../src/ui/text-page/text-page.tsx'
+import tokens from '../../src/ui/theme/tokens.css?raw'
 
 export type TextPageReply = { readonly markup: string } | { readonly failure: string }
 
@@ -26,8 +27,15 @@ const forReaderView = (markup: string): string =>
     .replaceAll('<g aria-hidden="true"', '<g')
     .replace(/ width="[^"]*" height="[^"]*"(?= viewBox=)/g, '')
 
-const draw = async (source: TextPageSource): Promise<string> =>
-  forReaderView(compact(renderToStaticMarkup(await simulatedPage(source))))
+/** Without the style sheet, every shape of a picture would be black. Each token falls back to the light theme, which is the first. */
+function withFallbacks(markup: string): string {
+  const declared = [...tokens.matchAll(/(--[\w-]+):\s+([^;]+);/g)]
+  const values = new Map(declared.reverse().map(([, name, value]) => [name, value]))
+  return markup.replace(/="var\((--[\w-]+)\)"/g, (_, name) => `="var(${name},${values.get(name)})"`)
+}
+
+export const draw = async (source: TextPageSource): Promise<string> =>
+  withFallbacks(forReaderView(compact(renderToStaticMarkup(await simulatedPage(source)))))
 
 const send = (reply: TextPageReply): unknown => process.send?.(reply)
 

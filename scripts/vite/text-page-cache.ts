@@ -29,6 +29,12 @@ const withoutBrowser: Plugin = {
   load: { filter: { id: /unused$/ }, handler: () => 'module.exports = {}' },
 }
 
+export const bundledWithoutBrowser = (entry: string): Promise<string> =>
+  bundle(entry, ['src', 'scripts/vite'], [withoutBrowser], {
+    hasSourceMap: false,
+    sources: /\.(tsx?|json|py|css)$/,
+  })
+
 interface Job {
   readonly source: TextPageSource
   readonly file: string
@@ -65,12 +71,7 @@ export async function drawnLessons(
   sources: readonly TextPageSource[],
   folder = join(cache, 'text-pages'),
 ): Promise<string[]> {
-  const script = await bundle(
-    'scripts/vite/draw-text-pages.ts',
-    ['src', 'scripts/vite'],
-    [withoutBrowser],
-    { hasSourceMap: false, sources: /\.(tsx?|json|py)$/ },
-  )
+  const script = await bundledWithoutBrowser('scripts/vite/draw-text-pages.ts')
   const code = createHash('sha256')
     .update(readFileSync(script))
     .update(readFileSync('package-lock.json'))

@@ -21,13 +21,6 @@ const styleSheet = (): string =>
     '@media screen and (prefers-color-scheme: dark) {\n  :root',
   ) + readFileSync('src/ui/text-page/text-page.css', 'utf8')
 
-/** Without the style sheet, every shape of a picture would be black. Each token falls back to the light theme, which is the first. */
-function withFallbacks(markup: string): string {
-  const declared = [...readFileSync(TOKENS, 'utf8').matchAll(/(--[\w-]+):\s+([^;]+);/g)]
-  const values = new Map(declared.reverse().map(([, name, value]) => [name, value]))
-  return markup.replace(/="var\((--[\w-]+)\)"/g, (_, name) => `="var(${name},${values.get(name)})"`)
-}
-
 const framed = (root: string, preview: Preview, content: string): string =>
   withContentPolicy(`<!doctype html><html lang="en"><head><meta charset="utf-8">
 <!-- content policy -->
@@ -37,6 +30,13 @@ ${previewTags(preview)}
 ${iconTag(root)}<link rel="stylesheet" href="${root}${STYLE}"></head><body>
 <nav><a href="${root}">One Machine</a> <a href="${root}lessons/">All lessons as text</a> <a href="${root}${SOURCE_INDEX.path}">${SOURCE_INDEX.title}</a></nav>
 <main>${content}</main></body></html>`)
+
+export const framedLesson = ({ document }: TextPageSource, article: string): string =>
+  framed(
+    '../../',
+    { title: document.title, description: document.asks, path: `lessons/${document.id}/` },
+    article,
+  )
 
 function contents({ lectures, gallery }: Library): string {
   const title = 'All lessons as text'
@@ -62,7 +62,7 @@ function contents({ lectures, gallery }: Library): string {
   )
 }
 
-function sourcesOf({ documents, gallery, glossary, lectures }: Library): TextPageSource[] {
+export function sourcesOf({ documents, gallery, glossary, lectures }: Library): TextPageSource[] {
   const order = lectures.flatMap(({ inClass, afterClass }) => [...inClass, ...afterClass])
   return documents
     .filter(({ id }) => gallery.some((card) => card.id === id))
@@ -91,14 +91,8 @@ export async function textFiles(
     [`${SOURCE_INDEX.path}index.html`, framed('../../', SOURCE_INDEX, sourceIndex(library))],
     [STYLE, styleSheet()],
   ])
-  for (const [i, { document }] of sources.entries()) {
-    const preview = {
-      title: document.title,
-      description: document.asks,
-      path: `lessons/${document.id}/`,
-    }
-    files.set(fileOf(document.id), framed('../../', preview, withFallbacks(articles[i] as string)))
-  }
+  for (const [i, source] of sources.entries())
+    files.set(fileOf(source.document.id), framedLesson(source, articles[i] as string))
   const site = siteAddress()
   const paths = [
     '',
