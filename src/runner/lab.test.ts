@@ -8,6 +8,7 @@ import {
   isRecalled,
   provenanceLabel,
 } from '../analysis/wording/provenance.ts'
+import { groupBy } from '../base/group-by.ts'
 import { bindDocument } from '../document/binding/bind.ts'
 import { NETWORK_PRESETS } from '../hardware/ethernet/network-presets.ts'
 import { SUN_PRESETS } from '../kernel/costs/costs.ts'
@@ -149,20 +150,40 @@ function documented(row) {
   const missed = judgement?.inside === false ? ', **missed**' : ''
   return [
     row.figure,
-    row.source,
     `${`${band.map(figure).join(' to ')} ${unit}`.trim()} (${provenanceLabel(row.tag)})`,
     spread ? `${figure(brief(spread.mean))} ${unit}`.trim() : 'see the lab',
     hasTolerance(row) ? `${tolerance}${gated ? ', enforced' : ''}${missed}` : 'none stated',
   ].map(cell)
 }
 
+const workOf = (row: LabRow): string | undefined => /^([^:(]+? \d{4})[,:] /.exec(row.source)?.[1]
+
+/** `shared` is the beginning of every row's source, which the caption gives once. */
+function sourceTable(caption: string, rows: readonly LabRow[], shared: string): string {
+  const head = ['Figure', 'Reference', 'Simulated', 'Tolerance']
+  const rests = rows.map(({ source }) => source.slice(shared.length).replace(/^[,:] /, ''))
+  const hasSources = rests.some((rest) => rest !== '')
+  const cells = rows.map((row, i) => [...documented(row), ...(hasSources ? [cell(rests[i])] : [])])
+  return `${caption}\n\n${tableOf(hasSources ? [...head, 'Source'] : head, cells)}`
+}
+
+/** A work with many rows has a table of its own, so that no row repeats its citation. */
+function tablesByWork(rows: readonly LabRow[]): string {
+  const works = [...groupBy(rows, workOf)].filter(([work, its]) => work && its.length >= 4)
+  const others = rows.filter((row) => !works.some(([, its]) => its.includes(row)))
+  const tables = works.map(([work, its]) => {
+    const shared = its.every(({ source }) => source === its[0].source) ? its[0].source : work
+    return sourceTable(`From ${shared}:`, its, shared)
+  })
+  const caption = works.length > 0 ? 'From other sources:' : ''
+  return [...tables, sourceTable(caption, others, '').trimStart()].join('\n')
+}
+
 test('docs/figures.md is up to date (UPDATE_GOLDEN=1 rewrites it)', { timeout: 300_000 }, () => {
-  const head = ['Figure', 'Source', 'Reference', 'Simulated', 'Tolerance']
   const text = CATEGORY_IDS.map((id) => {
     const { title, about } = CATEGORIES[id]
     const rows = inCategory(id)
-    const body =
-      id === 'test' ? `The lab lists all ${rows.length}.\n` : tableOf(head, rows.map(documented))
+    const body = id === 'test' ? `The lab lists all ${rows.length}.\n` : tablesByWork(rows)
     return `\n## ${title}\n\n${about}\n\n${body}${id === 'prediction' ? misses() : ''}`
   }).join('')
   expect(updateGeneratedList('docs/figures.md', 'figures', `${text}\n`)).toBe(`${text}\n`)
