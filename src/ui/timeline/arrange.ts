@@ -178,6 +178,36 @@ const rangeBetween = ({ place }: Axis, from: number, to: number): TimeRange => (
   to: Math.round(place.invert(to)),
 })
 
+/** A run before its axis is known. */
+interface Unscaled extends Placed, Pick<LaidOut, 'title'> {
+  readonly view: View
+  readonly rows: readonly Row[]
+  /** The user's range. */
+  readonly chosen: TimeRange | null
+}
+
+/** Leaves out what has no room on the axis. The rows are made again if that changes them. */
+function onAxis(
+  { view, rows: detailed, work, chosen, title, isWire }: Unscaled,
+  axis: Axis,
+  width: number,
+  isFramed: boolean,
+  rowsIn: (view: View) => Row[],
+): LaidOut {
+  const { whole, moment } = view
+  const range = chosen ?? rangeBetween(axis, 0, 1)
+  const scaled =
+    moment.model === whole && !isWire
+      ? atScale(whole, range, scaleOf(axis, range, 0, width))
+      : moment.model
+  const isCommand = whole.levels && isFramed && !chosen && !isWire
+  const model = isCommand ? withoutMargin(scaled, { from: range.from, to: work.from }) : scaled
+  const shown = { ...view, moment: { ...moment, model } }
+  const rows = model === moment.model ? detailed : rowsIn(shown)
+  const messages = messagesIn({ ...shown, range }, chosen !== null)
+  return { ...shown, title, range, rows, axis, messages, isWire }
+}
+
 function arrange(
   runs: readonly FramedRun[],
   { width, height }: Size,
@@ -234,21 +264,9 @@ function arrange(
     },
   )
   const drawn = timeRange ? axes : axesOf(placed, width, layout, runs[0]?.isGrowing)
-  return placed.map(({ view, rows: detailed, work, chosen, title, isWire, top }, i) => {
-    const { whole, moment } = view
-    const axis = drawn[i] ?? LINEAR
-    const range = chosen ?? rangeBetween(axis, 0, 1)
-    const scaled =
-      moment.model === whole && !isWire
-        ? atScale(whole, range, scaleOf(axis, range, 0, width))
-        : moment.model
-    const isCommand = whole.levels && runs[0]?.frame && !chosen && !isWire
-    const model = isCommand ? withoutMargin(scaled, { from: range.from, to: work.from }) : scaled
-    const shown = { ...view, moment: { ...moment, model } }
-    const rows = model === moment.model ? detailed : rowsIn(shown, top)
-    const messages = messagesIn({ ...shown, range }, chosen !== null)
-    return { ...shown, title, range, rows, axis, messages, isWire }
-  })
+  return placed.map((run, i) =>
+    onAxis(run, drawn[i] ?? LINEAR, width, !!runs[0]?.frame, (view) => rowsIn(view, run.top)),
+  )
 }
 
 function arrangeLevel(

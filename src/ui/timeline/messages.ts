@@ -1,35 +1,20 @@
-/** Chooses how a lesson's, a session's or a level's messages are drawn, and places their labels. */
+/** Chooses how a lesson's, a session's or a level's messages are drawn, and which of them have labels. */
 
 import type { Item } from '../../analysis/lesson/model.ts'
-import { kindOf } from '../../analysis/timeline/session-tracks.ts'
-import { clamp } from '../../base/arithmetic.ts'
-import { cached } from '../../base/cached.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { drawFailure } from '../picture/failures.ts'
 import { forLayout, type Moment } from '../picture/moment.ts'
 import { drawFailures, type Ray } from '../picture/sequence/arrows.ts'
-import { crosses } from '../picture/sequence/grid.ts'
-import { touches } from '../picture/sequence/labels.ts'
-import { hasPassed, placeOnTheWay, placesAtTip } from '../picture/sequence/moving-label.ts'
-import {
-  along,
-  type Box,
-  boxAround,
-  centreOf,
-  growBox,
-  overlap,
-  type Point,
-} from '../picture/sketch.ts'
+import { boxAround } from '../picture/sketch.ts'
 import { TONES } from '../picture/tones.ts'
 import { addTarget, areTight, arrowsOf, drawArrows, drawLines } from './arrows.ts'
-import { BURST_GAP, burstsOf, FEW_ARROWS, isUsersOwn, labelOf, type TiedArrow } from './bursts.ts'
-import { hasBegun, type Now } from './layers.ts'
-import { isLost, placesAtFailure, withDistinctSigns } from './lost-labels.ts'
-import { costOf, findPlace, HEAD_COST, LABEL_HEIGHT, type Plot, writeLabel } from './plot.ts'
+import { burstsOf, FEW_ARROWS, type TiedArrow } from './bursts.ts'
+import { withDistinctSigns } from './lost-labels.ts'
+import { type Labelling, labelBurst } from './message-labels.ts'
+import { LABEL_HEIGHT, type Plot } from './plot.ts'
 import { raysOf } from './rays.ts'
 import { repeatsOfEach } from './repeats.ts'
 import type { Row } from './rows.ts'
-import { placeOfTyped } from './typed-labels.ts'
 
 /** With more arrows or labels, arrows are plain lines, and only the labelled ones can be selected. */
 const MOST_ARROWS = 90
@@ -38,221 +23,10 @@ const MOST_LABELS = 28
 const MOST_FAILURES = 8
 /** In a crowd, only the largest bursts have labels: “GET TASK × 35”, but not the one ALIVE? among them. */
 const CROWDED_LABELS = 8
-/** A label within this distance of an arrow is seen to belong to it, as YES does beside the only vote. */
-const NEAR = 16
 /** With less width for each, a session's labels leave out their arguments, so that the first ones do not crowd out the rest. */
 const LONG_LABEL = 70
 /** Magnified this many times, the retransmissions of a wait are far enough apart to be drawn in full. */
 const CLOSE_UP = 3
-
-/**
- * The points on a burst’s arrows where a label would cover no row’s bars, the best first. An arrow that falls by 100 px
- * offers its middle and the points 21 px above and below that, and then the gaps beside the rows, from the sender
- * onwards.
- */
-function anchorsOf(burst: readonly TiedArrow[], rows: readonly Row[]): Point[] {
-  const rays = burst.flatMap((arrow) => arrow.rays)
-  const samples = [...new Set([rays[rays.length >> 1], rays[0], rays.at(-1)])] as Ray[]
-  const gaps = rows.flatMap(({ y, edge, node }, i) =>
-    (node ? [-1, 1] : []).map((side) => {
-      const away = Math.max(edge, 4) + LABEL_HEIGHT / 2 + 2
-      const next = rows[i + side]
-      // Between close rows, only the middle of the gap has room.
-      const middle = next ? (Math.abs(next.y - y) + edge - next.edge) / 2 : away
-      return y + side * Math.min(away, middle)
-    }),
-  )
-  // Tight rows have no gaps, so a label may lie on an empty one.
-  const used = areTight(rows) ? rows.filter(({ edge }) => edge > 0) : rows
-  const isClear = ([, at]: Point): boolean =>
-    !used.some(({ y, edge }) => Math.abs(y - at) < edge + LABEL_HEIGHT / 2)
-  return samples.flatMap(({ line: [from, to], tip }) => {
-    const middle = along(from, tip, 0.5)
-    const rise = Math.abs(tip[1] - from[1])
-    const roomy = [0, -1, 1, -2, 2]
-      .map((lines) => lines * (LABEL_HEIGHT + 2))
-      .filter((offset) => Math.abs(offset) < rise / 2 - LABEL_HEIGHT)
-      .map((offset) => along(from, tip, 0.5 + offset / rise))
-      .filter(isClear)
-    const onRay = [...gaps, ...rows.filter((row) => !used.includes(row)).map(({ y }) => y)]
-      .map((y) => (y - from[1]) / (to[1] - from[1]))
-      .filter((share) => share > 0 && share < 1)
-      .sort((a, b) => a - b)
-      .map((share) => along(from, to, share))
-      .filter(([x, y]) => x <= tip[0] + 2 && Math.abs(y - from[1]) <= rise + LABEL_HEIGHT)
-    return [...roomy, ...onRay.slice(0, 6), ...(onRay.length ? [] : [middle])]
-  })
-}
-
-/** Where the drawn arrows pass close to a point, at its height. */
-const bundleAt = ({ arrows }: Plot, [x, y]: Point, reach = BURST_GAP / 2): number[] =>
-  arrows
-    .filter(([from, tip]) => (y - from[1]) * (y - tip[1]) < 0)
-    .map(([from, tip]) => along(from, tip, (y - from[1]) / (tip[1] - from[1]))[0])
-    .filter((each) => Math.abs(each - x) < reach)
-
-/** Where a label stands at an instant, if it is shown. */
-type LabelPlace = (now: Now) => Box | undefined
-
-/**
- * A label slides along its arrow, behind the head, until it has reached `box`. Meanwhile it gives way to the `earlier`
- * labels.
- * So PREPARE can be read as soon as it leaves C, although its final place is half-way to P3.
- */
-function labelPlace(
-  plot: Plot,
-  burst: readonly TiedArrow[],
-  box: Box,
-  earlier: readonly LabelPlace[],
-): LabelPlace {
-  const [, level] = centreOf(box)
-  return cached((now: Now) => {
-    if (now.time >= plot.past.to || burst.every(({ end }) => end < now.prefix)) return box
-    const rays = burst.flatMap((arrow) => (hasBegun(arrow, now) ? arrow.raysAt(now) : []))
-    const isAtBox = ({ line }: Ray): boolean =>
-      crosses(line, level) && touches(growBox(box, NEAR), line)
-    const own = rays.find(isAtBox)
-    const taken = earlier.flatMap((placeAt) => placeAt(now) ?? [])
-    if (own && hasPassed(own, box)) return box
-    return [
-      ...(own ? [placeOnTheWay(own, box)] : []),
-      ...rays.flatMap((ray) => placesAtTip(ray, box)),
-    ].find(
-      (place) =>
-        place.x >= Math.min(plot.left, box.x) &&
-        place.x + place.width <= Math.max(plot.right, box.x + box.width) &&
-        !taken.some((other) => overlap(place, other)),
-    )
-  })
-}
-
-const leaderBox = ([x, y]: Point, to: number): Box =>
-  boxAround([(x + to) / 2, y], Math.abs(x - to), LABEL_HEIGHT)
-
-/** On the row of W2, the label of W1's READ would seem to be W2's own unless it names its sender. */
-const isOnOtherWorkstation = (
-  { moment }: Plot,
-  box: Box,
-  burst: readonly TiedArrow[],
-  rows: readonly Row[],
-): boolean =>
-  rows.some(
-    ({ node, y }) =>
-      node &&
-      box.y <= y &&
-      y <= box.y + box.height &&
-      kindOf(moment.model, node) === 'workstation' &&
-      !burst.some(({ item }) => item.node === node || item.arrivals.some(({ to }) => to === node)),
-  )
-
-/**
- * The centres that a label of some width may have: on its arrow, or 7 px beside the bundle that the arrow is in. If
- * arrows pass at 100, 110 and 120 px, a label of 60 px for the second may stand at 110, 157 or 63.
- * A leader line must not begin inside another label.
- */
-function placesFor(
-  plot: Plot,
-  burst: readonly TiedArrow[],
-  anchors: readonly Point[],
-  leaders: readonly Box[],
-): (width: number) => Point[] {
-  const freeAnchors = anchors.filter((anchor) => plot.sketch.firstFree([boxAround(anchor, 2, 2)]))
-  const onArrows = (width: number): Point[] =>
-    freeAnchors.flatMap(([x, y]): Point[] => {
-      const xs = bundleAt(plot, [x, y])
-      const away = width / 2 + 7
-      return [x, Math.max(x, ...xs) + away, Math.min(x, ...xs) - away]
-        .filter((each) => !leaders.some((other) => overlap(other, leaderBox([x, y], each))))
-        .map((each) => [each, y])
-    })
-  // Of three COMMITs that leave together, only the sign tells which one “COMMIT × 6” means.
-  const isRetried = burst.some(({ repeats }) => repeats.length > 0)
-  return (width: number): Point[] => {
-    const atSigns = placesAtFailure(plot.sketch, burst, width)
-    return isRetried ? [...atSigns, ...onArrows(width)] : [...onArrows(width), ...atSigns]
-  }
-}
-
-/** Whether a label would seem to name another arrow of its colour, as CREDIT would if it lay only on HISTORY. */
-function isOnAnotherArrow(
-  box: Box,
-  burst: readonly TiedArrow[],
-  all: readonly TiedArrow[],
-): boolean {
-  const { label, tone } = (burst[0] as TiedArrow).item
-  const isUnder = ({ rays }: TiedArrow): boolean =>
-    rays.some(({ line }) => crosses(line, centreOf(box)[1]) && touches(box, line))
-  return (
-    !burst.some(isUnder) &&
-    all.some((arrow) => arrow.item.tone === tone && arrow.item.label !== label && isUnder(arrow))
-  )
-}
-
-/** Places a label on its arrow, or beside the bundle that the arrow is in, with a leader line to it. */
-function labelBurst(
-  plot: Plot,
-  burst: readonly TiedArrow[],
-  rows: readonly Row[],
-  placed: LabelPlace[],
-  leaders: Box[],
-  isInOrder: (box: Box) => boolean,
-  arrows: readonly TiedArrow[],
-  isBrief: boolean,
-): Box | undefined {
-  if (burst[0]?.item.isUnlabelled) return undefined
-  const isTightSession = !!plot.moment.model.overview && areTight(rows)
-  const isTyped = burst.some((each) => isUsersOwn(plot.moment, each))
-  const areLost = isTightSession && !isTyped && burst.every(isLost)
-  const look = labelOf(plot, burst, areLost, plot.moment.prefix)
-  const isStopped = areLost && burst.some(({ rays }) => rays.every(({ lost }) => lost))
-  const anchors = isStopped ? [] : anchorsOf(burst, rows)
-  const places = placesFor(plot, burst, anchors, leaders)
-  const tips = burst.flatMap(({ rays }) => rays.map(({ tip }) => tip))
-  const isSubject = burst.some((arrow) => arrow.isSubject)
-  // Out of order, DECISION? could be taken for the name of the answer. Only the messages of a level or a session need a name even so.
-  const needsName = !!plot.moment.show.inside || isTyped
-  const isOwn = (box: Box): boolean => !isOnAnotherArrow(box, burst, arrows)
-  const isBest = (box: Box): boolean => isInOrder(box) && isOwn(box)
-  const first =
-    (isTyped ? placeOfTyped(plot, look, burst, anchors, places, isOwn, isBrief) : undefined) ??
-    findPlace(plot, look, places, tips, isBest) ??
-    (needsName ? findPlace(plot, look, places, tips, isOwn) : undefined)
-  const misleads = isTightSession && !!first && isOnOtherWorkstation(plot, first, burst, rows)
-  const box = misleads
-    ? findPlace(plot, labelOf(plot, burst, true, plot.moment.prefix), places, tips, isBest)
-    : first
-  // Among tight rows, a label would hide the whole of a short arrow, such as the QUERY from A to M1.
-  const hidesArrows =
-    box && burst.length === 1 && areTight(rows) && costOf(plot, box, tips) >= HEAD_COST
-  if (!box || (hidesArrows && !isSubject && !isTyped)) return undefined
-  const flight = { at: burst[0]?.at ?? 0, end: Math.max(...burst.map(({ end }) => end)) }
-  const placeAt = labelPlace(plot, burst, box, [...placed])
-  placed.push(placeAt)
-  const end = Math.max(flight.end, burst[0]?.repeats.at(-1)?.at ?? 0)
-  plot.layers.during({ ...flight, end }, (sketch, now) => {
-    const place = placeAt(now)
-    if (place) writeLabel(sketch, place, labelOf(plot, burst, areLost || misleads, now.prefix))
-  })
-  const [middle, level] = centreOf(box)
-  const [[x, y] = [middle, level]] = anchors
-    .filter((anchor) => Math.abs(anchor[1] - level) < 1)
-    .sort((a, b) => Math.abs(a[0] - middle) - Math.abs(b[0] - middle))
-  const edge = clamp(x, box.x, box.x + box.width)
-  const isBeside =
-    Math.abs(edge - x) < NEAR / 2 &&
-    (isTyped || bundleAt(plot, [middle, y], box.width / 2 + NEAR).length < 2)
-  if (edge === x || isBeside) return box
-  // Two leader lines that pass each other make their labels, such as COMMIT and ACK, look swapped.
-  leaders.push(leaderBox([x, y], edge))
-  plot.layers.during(flight, (sketch, { prefix, time }) => {
-    if (prefix <= flight.end && time < plot.past.to) return
-    const { stroke } = TONES[look.tone === 'muted' ? 'plain' : look.tone]
-    sketch.line([x, y], [edge, y], { stroke, weight: 1 })
-    // Among tight rows, a dot would say that the message reaches the nearest.
-    if (!areTight(rows)) sketch.rect(boxAround([x, y], 6, 6), { fill: stroke }, 3)
-  })
-  return box
-}
 
 function tiedArrowsOf(
   plot: Plot,
@@ -279,18 +53,6 @@ function tiedArrowsOf(
 /** The bar “crashed” says why a message is lost, and “host down” beside each sign would take the place of the message's name. */
 const isToldByBar = ({ model }: Moment, { lost }: Ray): boolean =>
   lost === 'host down' && model.items.all.some(({ power }) => power)
-
-/** Labels that begin at one place, as those beside a bundle do, have no order. */
-const isLeftOf = (a: Box, b: Box): boolean => a.x < b.x - NEAR && centreOf(a)[0] < centreOf(b)[0]
-
-/** Whether a label would keep the order of sending among those that are `written`: an answer must not stand left of DECISION?. */
-const keepsOrder =
-  (sent: number, written: readonly (readonly [sent: number, Box])[]) =>
-  (box: Box): boolean =>
-    !written.some(
-      ([other, place]) =>
-        (other < sent && isLeftOf(box, place)) || (sent < other && isLeftOf(place, box)),
-    )
 
 /** Repeats are faint lines without heads, signs or labels. They can still be selected. */
 function drawRepeats(plot: Plot, arrows: readonly TiedArrow[]): void {
@@ -347,10 +109,8 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
         if (failed.length <= MOST_FAILURES) drawFailures(sketch, moment, [ray, ...others], covered)
         else if (ray.fate) drawFailure(sketch, ray.tip, ray.fate)
       })
-    const written: [sent: number, Box][] = []
-    const placed: LabelPlace[] = []
-    const leaders: Box[] = []
     const isBrief = isTight && bursts.length * LONG_LABEL > plot.right - plot.left
+    const labelling: Labelling = { rows, arrows, isBrief, placed: [], leaders: [], written: [] }
     // Each label of a session has its room before its arrow, which a later label must not take.
     const areInTurn = !!moment.model.overview && axis.isElastic && most === MOST_LABELS
     // A message that the step names or the user has struck, such as a dropped SET, is labelled first.
@@ -362,22 +122,11 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
           : Number(arrows.length > CROWDED_LABELS && !areInTurn) *
             (burst.length + (burst[0]?.repeats.length ?? 0))
     for (const [i, burst] of bursts.sort((a, b) => rank(b) - rank(a)).entries()) {
-      const sent = moment.model.trace.time(burst[0]?.at ?? 0)
       const box =
         burst.some(({ isSubject }) => isSubject && i < MOST_LABELS) ||
         (i < most && (!isCrowded || burst.length > 1))
-          ? labelBurst(
-              plot,
-              burst,
-              rows,
-              placed,
-              leaders,
-              keepsOrder(sent, written),
-              arrows,
-              isBrief,
-            )
+          ? labelBurst(plot, burst, labelling)
           : undefined
-      if (box) written.push([sent, box])
       for (const [n, arrow] of burst.entries())
         if (!isCrowded || (box && n === 0)) addTarget(plot, arrow, n === 0 ? box : undefined)
     }

@@ -1,68 +1,20 @@
 import { describe, expect, test } from 'vitest'
-import { hasTransaction } from '../../analysis/timeline/has-transaction.ts'
-import { explain } from '../../experiment/explain.ts'
-import { sessionBaseline } from '../../experiment/session-baseline.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { signLink } from '../../share/signed.ts'
 import { labelProblems } from '../../testing/audit/labels.ts'
-import { explainedRun } from '../../testing/experiments/experiments.ts'
-import { testPage } from '../../testing/page/page.ts'
-import { trial } from '../../testing/runs/trial.ts'
-import { placeCauses } from '../picture/cause-places.ts'
+import {
+  BOXES,
+  drawn,
+  fault,
+  LAPTOP,
+  MAKE,
+  modelOf,
+  PHONE,
+  type,
+} from '../../testing/page/session-chart.ts'
 import { isOnLane } from '../picture/lanes.ts'
-import { loadLessonModel } from '../picture/load-model.ts'
 import { centreOf } from '../picture/sketch.ts'
 import { targetMeant } from '../picture/targets.tsx'
-import { readLink } from '../store/links/link.ts'
-import { explainFaults } from '../store/modes/shell.ts'
 import { lanesOfTimeline } from './lanes.ts'
-import { timelineScale, timelineScenes } from './scene.ts'
 
-const document = libraryDocument('whole-system')
-const type = (ms, text, target = 'W1') => ({ time: ms * 1e6, action: 'type', target, text })
-const fault = (ms, action, target) => ({ time: ms * 1e6, action, target })
-const modelOf = (interventions, parameters = {}) =>
-  loadLessonModel(
-    trial(document, {
-      parameters: { ...document.sessionParameters, ...parameters },
-      interventions,
-    }),
-  )
-
-const LAPTOP = { width: 950, height: 340 }
-const PHONE = { width: 390, height: 279 }
-/** The Timeline's box in px: on two laptops, on two projectors and on a phone. */
-const BOXES = [
-  LAPTOP,
-  { width: 864, height: 313 },
-  { width: 744, height: 363 },
-  { width: 1395, height: 486 },
-  PHONE,
-]
-
-function drawn(model, ms, box = LAPTOP, { causes, ...settings } = {}) {
-  const runs = [{ model, cursor: { time: ms * 1e6, ordinal: -1 }, causes }]
-  const scale = timelineScale(runs, box)
-  const scene = timelineScenes()(
-    runs,
-    { width: box.width / scale, height: box.height / scale },
-    { tab: 'timeline', timeRange: null, unfolded: [], isLive: true, ...settings },
-  )
-  const [panel] = scene.panels
-  const { shapes, targets } = panel.sketch
-  return {
-    ...scene,
-    panel,
-    overflow: scene.height * scale - box.height,
-    names: panel.rows.map(({ name }) => name),
-    places: panel.rows.map(({ name, y }) => [name, y]),
-    text: shapes.flatMap(({ text }) => text ?? []).join('\n'),
-    arrows: targets.filter(({ path }) => path),
-    barsOf: (owner) => targets.filter(({ bar }) => bar?.owner === owner),
-  }
-}
-
-const MAKE = [type(0, 'make')]
 const CONFLICT = [
   type(100, 'begin; echo one >> note'),
   type(400, 'begin; echo two >> note', 'W2'),
@@ -146,19 +98,6 @@ test.each(BOXES.slice(0, -1))(
     expect(drawn(build, 2240, box).text).toContain('W1: RUN cc × 4')
   },
 )
-
-test('Explain opens with its result', async () => {
-  const { store, state, act } = testPage(libraryDocument, { plays: false })
-  const link = signLink(
-    'p.whole-system@2!do=0ns:type:W1:make!do=1s:crash:P2!t=4000000000!exact=yes',
-  )
-  const { opening } = await readLink(link, libraryDocument)
-  await act((page) => page.openRun(opening))
-  await act(() => explainFaults(store))
-  const { step, explanation } = state().mode.experiment
-  expect(explanation.steps.length).toBeGreaterThan(1)
-  expect(step).toBe(explanation.steps.length - 1)
-})
 
 test.each([LAPTOP, PHONE])(
   'in $width px, an aborted attempt keeps its own outcome',
@@ -302,68 +241,11 @@ test('the standing groups of servers are not drawn among the jobs', async () => 
   expect(barsOf('Group').map(({ label }) => label)).toEqual(['job 1 “primes 100000 &” · W1'])
 })
 
-test('the numbers of an explanation are in order on each row', async () => {
-  const faults = [
-    fault(1543, 'crash', 'P2'),
-    fault(1543, 'crash', 'F1'),
-    fault(6157, 'reboot', 'F1'),
-  ]
-  const inputs = { parameters: document.sessionParameters, interventions: [...MAKE, ...faults] }
-  const run = await explainedRun(document, inputs)
-  const baseline = await explainedRun(document, sessionBaseline(run.inputs))
-  const { causes, picture } = explain({ document, run, baseline }).steps.at(-1)
-  const { panels } = drawn(run.model, picture.to.time / 1e6, LAPTOP, { causes, isLive: false })
-  const places = placeCauses(panels, causes, run.model)
-  for (const machine of ['W1', 'F1']) {
-    const xs = places.filter(({ cause }) => cause.machine === machine).map(({ at: [x] }) => x)
-    expect(xs.length).toBeGreaterThan(1)
-    expect(xs).toEqual(xs.toSorted((a, b) => a - b))
-  }
-})
-
-test('a blocked message is labelled where it stops, and not on an idle processor’s row', async () => {
-  const cut = { ...fault(262, 'cut', 'cable'), amount: 350 }
-  const model = await modelOf([type(39, 'make -B'), cut])
-  for (const size of BOXES) {
-    const { arrows, places, text } = drawn(model, 1950, size)
-    const rows = Object.fromEntries(places)
-    const labels = arrows.filter(({ label, box }) => /READ/.test(label) && box.width > box.height)
-    expect(text).toMatch(/^P1, P2, P4, P6: READ$/m)
-    for (const { box } of labels) {
-      expect(centreOf(box)[1]).toBeGreaterThan(rows.F1)
-      expect(centreOf(box)[1]).toBeLessThan(rows.F3)
-    }
-  }
-})
-
 test('with a second site, the Wire has the taps of the first, and says so', async () => {
   const { text } = drawn(await modelOf(MAKE, { remoteServers: 1 }), 300, LAPTOP, { tab: 'wire' })
   expect(text).toContain('Only the first Ethernet')
   expect(text).toContain('G · 490')
   expect(text).not.toContain('R1 ·')
-})
-
-const CUT = { ...fault(262, 'cut', 'cable'), amount: 350 }
-const blocked = await modelOf([type(39, 'make -B'), CUT, type(1953, 'make -B')])
-
-describe('two builds without a quorum', () => {
-  test.each([LAPTOP, PHONE])('in $width px, all compilers are blocked and fail', (box) => {
-    const { arrows, barsOf } = drawn(blocked, 1950, box)
-    expect(arrows.filter(({ label }) => /READ/.test(label))).toHaveLength(1 + 8)
-    for (const name of ['P1', 'P2', 'P4', 'P6']) expect(barsOf(name).at(-1).label).toBe('fails')
-  })
-
-  test('the second shows each search stopped once, and no marks of the first', () => {
-    const { arrows, barsOf } = drawn(blocked, 3000)
-    expect(arrows.map(({ label }) => label)).toEqual(['READ src', ...Array(4).fill('LOCATE')])
-    for (const { path } of arrows.slice(1)) expect(path.match(/M/g)).toHaveLength(2)
-    expect(barsOf('W1').map(({ label }) => label)).toEqual(['make -B', 'fails: no quorum'])
-  })
-
-  test('there is no transaction to click, as there is after a build’s first commit', () => {
-    const has = (run, ms) => hasTransaction(run, run.trace.firstAt(ms * 1e6))
-    expect([has(blocked, 1950), has(build, 500), has(build, 2000)]).toEqual([false, false, true])
-  })
 })
 
 test('on one processor, each RUN ends at the bar that it starts', async () => {
@@ -378,24 +260,4 @@ test('on one processor, each RUN ends at the bar that it starts', async () => {
     )
   })
   expect(bars).toEqual([0, 1, 2, 3, 4, 5])
-})
-
-test('a lost message’s label adjoins its sign or is left out', async () => {
-  const model = await modelOf([type(39, 'make -B'), fault(1592, 'crash', 'F1')])
-  const { arrows, x } = drawn(model, 2510, PHONE)
-  expect(arrows.some(({ label }) => /READ/.test(label))).toBe(true)
-  for (const { box } of arrows) expect(box.x).toBeLessThan(x(2510e6) + 12)
-})
-
-test('a count includes the first attempt', async () => {
-  const interventions = [
-    type(32, 'cat paper', 'W'),
-    fault(121, 'crash', 'F1'),
-    type(122, 'cat paper', 'W'),
-  ]
-  const run = trial(libraryDocument('one-machine-image'), {
-    parameters: { change: 'none' },
-    interventions,
-  })
-  expect(drawn(await loadLessonModel(run), 1400).text).toContain('READ paper × 6')
 })
