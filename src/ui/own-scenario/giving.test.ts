@@ -10,6 +10,7 @@ import { openFile } from '../loading/open-file.ts'
 import { FILES, fileStem } from '../share/files.ts'
 import { linkToReplay, sharedLink } from '../share/share-dialog.tsx'
 import { studentsLesson } from '../share/students-lesson.ts'
+import { comparisonsHere } from '../store/changes/before.ts'
 import { placeOf } from '../store/modes/mode.ts'
 import { actionsOf, progressWords } from '../store/modes/replay.ts'
 import { explainFaults } from '../store/modes/shell.ts'
@@ -149,4 +150,9 @@ test('the pages of a fault’s explanation do not repeat their headings', async 
   )
   for (const { title, text } of stepsOf(storedLectures()[0]))
     expect(withoutMarks(text)).not.toContain(title.replace(/[.…]$/, ''))
+})
+
+test('Compare offers a scenario without its faults, and never with the lesson’s machines', async () => {
+  expect(comparisonsHere((await author([])).state())).toEqual([])
+  expect(comparisonsHere((await author()).state())).toEqual([{ kind: 'faults' }])
 })

@@ -37,7 +37,7 @@ export function LessonBar(): ReactElement {
   // On a phone, Skip ahead takes the place of the buttons for single events.
   const stepClass = isSandbox ? 'wide-only' : ''
   return (
-    <section className="playback" aria-label="Transport">
+    <section className="playback" aria-label="Transport" data-running={playing}>
       <Button
         className={stepClass}
         aria-label={`Previous ${unit}`}

@@ -186,7 +186,7 @@ export function ActionList(): ReactElement {
     <>
       <header className="action-header">
         <h2>Your actions</h2>
-        <CompareButton look="quiet" />
+        {actions.length > 0 ? <CompareButton look="quiet" /> : null}
         <button type="button" ref={button} onClick={() => showText(!isText)}>
           {isText ? 'Show the list' : 'Edit as text'}
         </button>

@@ -85,6 +85,7 @@ export function Terminal(): ReactElement | null {
     if (typedOn && typedAt !== undefined) choose(typedOn)
   }, [typedOn, typedAt])
   const visited = useApp(userInside)
+  const isOwn = useApp((s) => s.ownScenario !== null)
   // A lesson's own output would be heard before the page's title.
   const isLesson = useApp(isOnPage)
   const isSilent = useIsRepeating(records) || isLesson
@@ -98,10 +99,10 @@ export function Terminal(): ReactElement | null {
   const hosts = shellHosts(run)
   const current = Math.max(0, hosts.indexOf(visited ?? chosen))
   // Two are shown at once; where there is room for only one, the style sheet hides the other.
-  // The rows of other users take the room of the second.
-  const others = run.setup.otherUsers?.hosts
+  // The rows of other users, or the actions of a user's own scenario, take the room of the second.
+  const showsOne = !!run.setup.otherUsers || (isOwn && hosts.length > 1)
   const shown = hosts.filter((_, i) =>
-    others ? i === current : i === 0 || i === Math.max(1, current),
+    showsOne ? i === current : i === 0 || i === Math.max(1, current),
   )
   return (
     <div className="terminals" data-large={isLarge}>
@@ -114,7 +115,7 @@ export function Terminal(): ReactElement | null {
           {isLarge ? 'Shrink' : 'Enlarge'}
         </Button>
       </CaptionBar>
-      <div className="terminal-tabs" data-needed={comparing || !!others || hosts.length > 2}>
+      <div className="terminal-tabs" data-needed={comparing || showsOne || hosts.length > 2}>
         {hosts.map((name, i) => (
           <button
             key={name}

@@ -84,12 +84,15 @@ export function comparedInputs(state: AppState, comparison = state.comparison): 
   return before && lacksMachine(state, before) ? null : (before ?? state.inputs)
 }
 
-/** One comparison for each of the user's changes: the faults, and then the values from the latest. An answer's run is the author's. */
+/**
+ * One comparison for each of the user's changes: the faults, and then the values from the latest. An answer's run is the
+ * author's, and the values of a user's own scenario are no changes to the lesson's.
+ */
 export function comparisonsHere(state: AppState): Comparison[] {
   if (answerHere(state) || isAmongOtherUsers(state)) return []
   const keys = Object.keys({ ...startingValues(state), ...state.inputs?.parameters }).reverse()
   const ofValues = keys
-    .filter((key) => canCompareValue(state, key))
+    .filter((key) => !state.ownScenario && canCompareValue(state, key))
     .map((key): Comparison => ({ kind: 'value', key }))
   return beforeFaults(state) ? [{ kind: 'faults' }, ...ofValues] : ofValues
 }
