@@ -15,6 +15,7 @@ import { manual } from './scripts/vite/manual.ts'
 import { offline } from './scripts/vite/offline.ts'
 import { offlinePage } from './scripts/vite/offline-page.ts'
 import { PAGE_PACKAGES } from './scripts/vite/packages.ts'
+import { previewPages } from './scripts/vite/preview-pages.ts'
 import { previews } from './scripts/vite/previews.ts'
 import { registry } from './scripts/vite/registry.ts'
 import { singleFile } from './scripts/vite/single-file.ts'
@@ -94,6 +95,7 @@ export default defineConfig(({ mode }) => ({
     mode === 'site' && drawsThumbnails() && builtTextPages(library.data),
     mode === 'site' && [
       singleFile(page([library, editor, workers])),
+      previewPages(library.data),
       manual(),
       offlinePage(library.data),
       offline(),

@@ -84,6 +84,11 @@ test.describe('with the service worker', () => {
     await page.goto(`${site.url}lessons/lost-reply/#history`)
     await page.getByRole('link', { name: 'Run this lesson' }).click()
     await expectRunFinished(page)
+    expect((await storedPaths(page)).filter((path) => /\.lesson\.|\/stills\//.test(path))).toEqual(
+      [],
+    )
+    await page.goto(`${site.url}lost-reply.lesson.html?path=rpc${LINK}`)
+    await expectRunFinished(page)
   })
 
   test('the site is stored only after the chosen lesson has opened', async ({ page, site }) => {

@@ -26,7 +26,9 @@ test('a released link opens its step, Next goes on, and the address names each p
   await page.goBack()
   await expect(heading(app)).toHaveText(steps[0].title)
   await page.keyboard.press('s')
-  await expect(page.getByRole('textbox', { name: 'The link' })).toHaveValue(page.url())
+  await expect(page.getByRole('textbox', { name: 'The link' })).toHaveValue(
+    page.url().replace('#', 'lost-reply.lesson.html#'),
+  )
   await expect(page.getByRole('dialog')).toContainText('The link opens this page of the lesson')
 })
 

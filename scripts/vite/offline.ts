@@ -1,5 +1,6 @@
 import type { Plugin } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
+import { previewFile } from '../../src/ui/loading/preview-address.ts'
 import { OFFLINE_PAGE } from './offline-page.ts'
 import { SINGLE_FILE } from './single-file.ts'
 
@@ -13,10 +14,26 @@ export function offline(): Plugin[] {
       mode: 'production',
       globPatterns: ['**/*.{html,js,css,json,png,svg,gif}'],
       // A host may answer 404.html itself with status 404, and one such answer would abandon the whole store.
-      globIgnores: [SINGLE_FILE, 'manual/**', 'lessons/**', 'preview.png', '404.html'],
+      globIgnores: [
+        SINGLE_FILE,
+        'manual/**',
+        'lessons/**',
+        'preview.png',
+        previewFile('*'),
+        '404.html',
+      ],
       // It would delete the store of every copy of the site in a folder below. An update removes its own old files without it.
       cleanupOutdatedCaches: false,
       runtimeCaching: [
+        {
+          // This runs in the service worker. Another copy of the site, in a folder below, has its own previews.
+          urlPattern: ({ url }) =>
+            url.pathname.endsWith('.lesson.html') &&
+            new URL('.', url).href === new URL('.', location.href).href,
+          // The lessons' copies of index.html are never stored, so the stored page answers for them all.
+          handler: 'CacheOnly',
+          options: { precacheFallback: { fallbackURL: 'index.html' } },
+        },
         {
           urlPattern: /\/manual\/|\/lessons\/([\w-]+\/)?(index\.html|style\.css)?([?#]|$)/,
           // These addresses stay the same in a new version, so a stored page is only the fallback.

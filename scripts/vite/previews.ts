@@ -54,7 +54,7 @@ ${paths.map((path) => `<url><loc>${escapeHtml(site + path)}</loc></url>`).join('
 </urlset>
 `
 
-const LIVE_PAGE: Preview = {
+export const LIVE_PAGE: Preview = {
   title: 'One Machine: interactive lessons on distributed systems',
   description:
     'Interactive lessons on distributed operating systems: RPC, multicast, transactions, replication and more.',

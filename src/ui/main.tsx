@@ -13,6 +13,7 @@ import { forgetFailedPreloads } from './loading/failed-preloads.ts'
 import { enableOfflineLater } from './loading/offline.ts'
 import { createPageStore, withRuntime } from './loading/page-store.ts'
 import { loadLab } from './loading/parts.ts'
+import { leavePreviewAddress } from './loading/preview-address.ts'
 import { listenToClassFiles } from './marking/drop.ts'
 import { labQueryIn, scenarioIn } from './store/links/plain-links.ts'
 import { loadFailure } from './store/load-failure.ts'
@@ -21,6 +22,7 @@ import { browserZoom, watchBrowserZoom } from './store/pictures/browser-zoom.ts'
 import { takeMarker } from './text-page/passage.ts'
 
 forgetFailedPreloads()
+leavePreviewAddress()
 takeMarker()
 const isLink = location.hash.length > 1
 const embed = new URLSearchParams(location.search).get('embed') === '1'

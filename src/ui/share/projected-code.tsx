@@ -3,7 +3,7 @@
 import type { ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
 import { Dialog } from '../dialogs/dialog.tsx'
-import { CopyField } from './copy-field.tsx'
+import { LinkField } from './link-field.tsx'
 import { QrCode } from './qr-code.tsx'
 
 interface Props {
@@ -21,7 +21,7 @@ export function ProjectedCode({ url, warning, onMore }: Props): ReactElement {
         <QrCode url={url} />
         <div>
           <p className="share-warning">{warning}</p>
-          <CopyField label="The link" action="Copy link" text={url} />
+          <LinkField url={url} />
           <Button look="line" onClick={onMore}>
             Address and exports…
           </Button>

@@ -18,10 +18,10 @@ import { offersTitle } from '../store/own-scenario.ts'
 import { isAuthorsChallenge } from '../store/scenario.ts'
 import { mainInputs } from '../store/story/step-runs.ts'
 import { pageAddress, parseBase, type Reach, reachOf } from './addresses.ts'
-import { CopyField } from './copy-field.tsx'
 import { Exports } from './exports.tsx'
 import { fromStart } from './from-start.ts'
 import { linkToStart } from './lecture-link.ts'
+import { LinkField } from './link-field.tsx'
 import { OwnEdition } from './own-edition.tsx'
 import { addressOfPage } from './page-link.ts'
 import { ProjectedCode } from './projected-code.tsx'
@@ -185,7 +185,7 @@ export function ShareDialog(): ReactElement {
             {start === 'replay' && fits ? REPLAY : linkContents(state, start === 'start', isPage)}
           </p>
           {document?.protocol === undefined ? null : <ShareNote document={document} />}
-          <CopyField label="The link" action="Copy link" text={url} primary />
+          <LinkField url={url} primary />
           <StartChoice state={state} start={start} onChange={setStart} />
           {hasNotes ? (
             <label className="tick">

@@ -1,0 +1,16 @@
+import type { ReactElement } from 'react'
+import { IS_FULL_SITE } from '../loading/offline.ts'
+import { withPreview } from '../loading/preview-address.ts'
+import { CopyField } from './copy-field.tsx'
+
+/** Only the link that is copied may be pasted into a chat. A QR code, an embed and an export keep the shorter address. */
+export function LinkField({
+  url,
+  primary = false,
+}: {
+  readonly url: string
+  readonly primary?: boolean
+}): ReactElement {
+  const text = IS_FULL_SITE ? withPreview(url, location.href) : url
+  return <CopyField label="The link" action="Copy link" text={text} primary={primary} />
+}
