@@ -157,6 +157,15 @@ for (const id of ['two-phase-commit', 'first-reply', 'lamport-clocks'])
     expect(own).toEqual(expected)
   })
 
+test('the maps’ files hold each chunk once', () => {
+  const files = new Set(Object.values(lessonFiles()).flatMap(({ map }) => map))
+  const chunks = [...files].flatMap((file) =>
+    readFileSync(`dist/assets/${file}`, 'utf8').match(/__chunks\['[^']+'\]=/g),
+  )
+  expect(chunks.length).toBeGreaterThan(files.size)
+  expect(chunks).toEqual([...new Set(chunks)])
+})
+
 test('every lesson’s own simulator gives the same run as the whole one', async ({ page }) => {
   test.slow()
   const listed = lessonFiles()

@@ -7,14 +7,38 @@ import { closure, definition, generateChunks, startCall } from './joined-chunks.
 
 const ENTRY = 'what-if'
 
+type Chunk = Parameters<typeof definition>[0]
+
 /**
- * Returns a function from a simulator's code to the texts that follow it. The map takes only `runScenario` from the
- * simulator's entry, so that a link loads nothing for it. `allCode` is that of all simulators.
+ * The texts of each list of chunks. Chunks that are in the same lists share a text, so that the site has each chunk once, and a
+ * map loads none that it does not need. The text with the entry starts the worker, and therefore comes last.
+ */
+function sharedTexts(lists: readonly (readonly Chunk[])[], entry: string): string[][] {
+  const groups = new Map<string, Chunk[]>()
+  for (const chunk of new Set(lists.flat())) {
+    const users = lists.map((list) => list.includes(chunk)).join()
+    groups.set(users, [...(groups.get(users) ?? []), chunk])
+  }
+  const starts = (group: Chunk[]): boolean => group.some(({ fileName }) => fileName === entry)
+  const texts = [...groups.values()]
+    .sort((one, other) => Number(starts(one)) - Number(starts(other)))
+    .map((group) => ({
+      group,
+      text: group.map(definition).join('') + (starts(group) ? startCall(entry) : ''),
+    }))
+  return lists.map((list) =>
+    texts.filter(({ group }) => group.some((each) => list.includes(each))).map(({ text }) => text),
+  )
+}
+
+/**
+ * Returns a function from the simulators' code to the texts that follow each. The map takes only `runScenario` from the
+ * simulator's entry, so that a link loads nothing for it. `allCode` is that of all systems.
  */
 export async function mapTexts(
   simulatorEntry: string,
   target: string | string[],
-): Promise<(code: string, allCode: string) => string[]> {
+): Promise<(codes: readonly string[], allCode: string) => string[][]> {
   const build = await rolldown({
     cwd: root,
     input: { [ENTRY]: 'src/worker/what-if.worker.ts' },
@@ -32,10 +56,8 @@ export async function mapTexts(
     ],
   })
   const chunks = await generateChunks(build, { groups: [{ name: 'map', tags: ['$initial'] }] })
-  const common = closure(chunks, [ENTRY])
-  const commonText = common.map(definition).join('')
   const triggers = descriptionTriggers()
-  return (code, allCode) => {
+  function chunksFor(code: string, allCode: string): Chunk[] {
     // A program cannot run in a simulator that lacks its name, unless that name is computed.
     const mayRun = (program: string): boolean =>
       code.includes(program) || !allCode.includes(program)
@@ -47,7 +69,11 @@ export async function mapTexts(
         moduleIds.some((id) => files.some((file) => normalizePath(id).endsWith(file))),
       )
       .map(({ fileName }) => fileName)
-    const own = closure(chunks, descriptions).filter((chunk) => !common.includes(chunk))
-    return [commonText, [...own.map(definition), startCall(ENTRY)].join('')]
+    return closure(chunks, [ENTRY, ...descriptions])
   }
+  return (codes, allCode) =>
+    sharedTexts(
+      codes.map((code) => chunksFor(code, allCode)),
+      ENTRY,
+    )
 }

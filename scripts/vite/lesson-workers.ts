@@ -66,7 +66,7 @@ async function lessonTexts(target: string | string[]): Promise<[string, LessonFi
     for (const list of LISTS)
       for (const system of systems?.[list] ?? [])
         entries[entryName(list, system)] = join('src/systems', system, FOLDERS[list], 'index.ts')
-  const [machines, protocols, mapFor] = await Promise.all([
+  const [machines, protocols, mapsFor] = await Promise.all([
     chunksOf(entries, [...LISTS.map(generated), 'protocol-run'], target, {
       groups: [{ name: 'shared', test: (id) => SHARED.test(normalizePath(id)) }],
     }),
@@ -92,10 +92,12 @@ async function lessonTexts(target: string | string[]): Promise<[string, LessonFi
     ].join('')
   }
   const allCode = [...machines, ...protocols].map(({ code }) => code).join('')
-  return lessons.map(([id, systems]) => {
-    const simulator = systems ? [kernel, ownText(systems)] : [python]
-    return [id, { simulator, map: mapFor(simulator.join(''), allCode) }]
-  })
+  const simulators = lessons.map(([, systems]) => (systems ? [kernel, ownText(systems)] : [python]))
+  const maps = mapsFor(
+    simulators.map((texts) => texts.join('')),
+    allCode,
+  )
+  return lessons.map(([id], i) => [id, { simulator: simulators[i] ?? [], map: maps[i] ?? [] }])
 }
 
 /** Lists each lesson's files in index.html, where src/worker/client-lesson.ts reads them. */
