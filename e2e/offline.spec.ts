@@ -13,6 +13,7 @@ import {
   redeploy,
   test,
 } from './hosted-site.ts'
+import { PHONE, TURNED_PHONE } from './lessons/phone.ts'
 import { library } from './product.ts'
 
 // The gallery's film would keep the processor busy.
@@ -147,6 +148,28 @@ test.describe('with the service worker', () => {
     expect(await registrations(page)).toBe(0)
     await storeButton(page).press('Enter')
     await expect(page.getByText('The site could not be stored.')).toBeFocused()
+  })
+
+  for (const viewport of [PHONE, TURNED_PHONE])
+    test.describe(`on a phone that is ${viewport.width} px wide`, () => {
+      test.use({ viewport, hasTouch: true, isMobile: true })
+
+      test('the gallery stores the site only on request', async ({ page, site }) => {
+        storeOnly(site.folder, [])
+        await page.clock.install()
+        await page.goto(site.url)
+        await storeButton(page).waitFor()
+        await page.clock.fastForward(60_000)
+        expect(await registrations(page)).toBe(0)
+        await storeButton(page).tap()
+        await stored(page)
+      })
+    })
+
+  test('a small window on a computer stores the site unasked', async ({ page, site }) => {
+    await page.setViewportSize(PHONE)
+    await page.goto(site.url)
+    await expect.poll(() => registrations(page)).toBe(1)
   })
 
   test('the site is stored although its host withholds 404.html', async ({ page, site }) => {

@@ -7,6 +7,8 @@ const NARROW_WINDOW =
 /** Such a window has the picture beside the text if it also matches this query. */
 const TURNED_WINDOW = '(min-width: 35em) and (orientation: landscape)'
 
+export const PHONE_WINDOW = '(max-width: 34.9375em), (max-height: 29.9375em)'
+
 /** Every frame asks several times, and a list keeps itself up to date. */
 const mediaLists = new Map<string, MediaQueryList | undefined>()
 

@@ -1,6 +1,7 @@
 /** Offline use through a service worker. A new version waits until the user accepts it or closes every tab. */
 import { create, type StoreApi } from 'zustand'
 import { SERVICE_WORKER_URL, trustedScriptUrl } from '../../worker/start.ts'
+import { isWindow, PHONE_WINDOW } from '../controls/use-narrow.ts'
 import type { Store } from '../store/app-state.ts'
 
 /** Only this build has the service worker, the manual and the single file beside it. */
@@ -109,9 +110,12 @@ function afterOpening(store: StoreApi<Store>, action: () => void): void {
 const savesData = (): boolean =>
   (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true
 
-/** Someone who only follows a link downloads only what it needs. */
+/** A small window on a computer is no phone. */
+const isPhone = (): boolean => isWindow(PHONE_WINDOW) && isWindow('(pointer: coarse)')
+
+/** Someone who only follows a link downloads only what it needs, and the phones of a class share one line. */
 const wantsStore = ({ screen, presenting }: Store): boolean =>
-  (screen === 'gallery' || presenting) && canStore() && !savesData()
+  (screen === 'gallery' || presenting) && canStore() && !savesData() && !isPhone()
 
 /** Looks for a stored site, and stores it once the user visits the gallery or presents. */
 export function enableOfflineLater(store: StoreApi<Store>): void {

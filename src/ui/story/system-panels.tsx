@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState, useSyncExternalStore } from 'react'
 import { loadTerminal } from '../../registry/views.ts'
-import { isWindow, watchWindow } from '../controls/use-narrow.ts'
+import { isWindow, PHONE_WINDOW, watchWindow } from '../controls/use-narrow.ts'
 import { part } from '../loading/part.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { isAmongOtherUsers } from '../store/changes/other-users.ts'
@@ -13,7 +13,6 @@ import {
   hasTerminalTab,
   LARGE_WINDOW,
   offersShell,
-  PHONE_WINDOW,
 } from '../store/modes/shell.ts'
 import { hasClock } from '../store/playback/sandbox-clock.ts'
 import { stepHere } from '../store/story/steps.ts'

@@ -8,7 +8,7 @@ import { type Scene, sceneInputs, sceneOfRun } from '../../../document/story/sce
 import type { Intervention } from '../../../trace/run-inputs.ts'
 import { isOpeningLine } from '../../../trace/run-inputs.ts'
 import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
-import { isWindow } from '../../controls/use-narrow.ts'
+import { isWindow, PHONE_WINDOW } from '../../controls/use-narrow.ts'
 import type { AppState, RunView, Store } from '../app-state.ts'
 import { explanationHere } from '../changes/experiment.ts'
 import { hasTyped } from '../changes/faults.ts'
@@ -48,7 +48,6 @@ export const offersShell = ({ document }: AppState): boolean =>
 
 /** The windows whose side column holds the terminals and a caption. */
 export const LARGE_WINDOW = '(min-width: 64em) and (min-height: 38.75em)'
-export const PHONE_WINDOW = '(max-width: 34.9375em), (max-height: 29.9375em)'
 
 /** An embed, a challenge and a teacher's form keep their terminals below the picture. */
 const hasOwnLayout = (state: AppState): boolean =>
