@@ -15,6 +15,7 @@ import { manual } from './scripts/vite/manual.ts'
 import { offline } from './scripts/vite/offline.ts'
 import { offlinePage } from './scripts/vite/offline-page.ts'
 import { PAGE_PACKAGES } from './scripts/vite/packages.ts'
+import { packedTextPages } from './scripts/vite/packed-text-pages.ts'
 import { previewPages } from './scripts/vite/preview-pages.ts'
 import { previews } from './scripts/vite/previews.ts'
 import { registry } from './scripts/vite/registry.ts'
@@ -78,6 +79,8 @@ function page(plugins: PluginOption[] = []): UserConfig {
 
 // `npm start` sets this. Without it, Vite serves each module, with source maps and hot replacement.
 const isBundled = process.env.ONE_MACHINE_BUNDLE === 'on'
+// scripts/prepare.mjs sets this.
+const isPackage = process.env.ONE_MACHINE_TEXT_PAGES === 'on-request'
 
 // `npm run build` uses the mode "site"; a plain `vite build` writes only the page.
 export default defineConfig(({ mode }) => ({
@@ -92,7 +95,8 @@ export default defineConfig(({ mode }) => ({
     contentPolicy,
     scriptsForPreloads,
     servedTextPages(library.data),
-    mode === 'site' && drawsThumbnails() && builtTextPages(library.data),
+    mode === 'site' && !isPackage && drawsThumbnails() && builtTextPages(library.data),
+    isPackage && packedTextPages(library.data),
     mode === 'site' && [
       singleFile(page([library, editor, workers])),
       previewPages(library.data),

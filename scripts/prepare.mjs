@@ -17,6 +17,7 @@ if (
 )
   process.exit(0)
 
+process.env.ONE_MACHINE_TEXT_PAGES = 'on-request'
 // Standard output stays free for `npm pack --json`.
 if (
   !ensureInstalled() ||

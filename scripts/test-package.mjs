@@ -1,5 +1,5 @@
 // npm run test:package [-- scenario …]: installs the package outside the checkout, from its tarball and from the last
-// commit, runs its commands, and plays the scenarios in the page that it serves.
+// commit, runs its commands, and plays and reads the scenarios in the site that it serves.
 import assert from 'node:assert/strict'
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -111,20 +111,31 @@ async function play(browser, url, { id, revision, title }, json) {
   await page.close()
 }
 
+/** The server draws a page of text only now, with the packages that were installed for it. */
+async function read(browser, url, { id, title }) {
+  const page = await browser.newPage()
+  await page.goto(`${url}lessons/${id}`, { timeout: 0 })
+  assert.equal(page.url(), `${url}lessons/${id}/`)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(title)
+  await expect(page.locator('figure svg:visible').first()).toBeVisible()
+  await page.close()
+}
+
 async function checkPage({ name, folder, bin, json }, browser, wanted) {
   const server = spawn(...bin('--port', '0'), { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] })
   try {
     const { value: line } = await createInterface(server.stdout)[Symbol.asyncIterator]().next()
     const [url, port] = /http:\/\/127\.0\.0\.1:(\d+)\//.exec(line)
     assert.equal((await fetch(`${url}..%2fpackage.json`)).status, 404)
-    const text = await fetch(`${url}lessons/paxos`)
-    assert.deepEqual([text.status, text.url], [200, `${url}lessons/paxos/`])
+    for (const path of ['lessons/', 'lessons/sources/', 'lessons/style.css'])
+      assert.equal((await fetch(url + path)).status, 200, path)
     assert.match(String(spawnSync(...bin('--port', port)).stderr), /is in use/)
     const scenarios = json('list').filter(({ id }) => wanted.length === 0 || wanted.includes(id))
     assert(scenarios.length >= Math.max(1, wanted.length), 'unknown scenario')
     for (const scenario of scenarios) {
       await play(browser, url, scenario, json)
-      console.log(`${name}: ${scenario.id} plays`)
+      await read(browser, url, scenario)
+      console.log(`${name}: ${scenario.id} plays, and has its page of text`)
     }
   } finally {
     server.kill()

@@ -1,13 +1,18 @@
-// How the build and the development server draw the pages of text. e2e/text-pages.spec.ts reads the built ones.
+// How the build, the development server and the package draw the pages of text. e2e/text-pages.spec.ts reads the built ones.
 // @isolated
-import { mkdtempSync, rmSync, statSync } from 'node:fs'
+import { once } from 'node:events'
+import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
+import { createServer as createHttpServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createServer } from 'vite'
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { cache } from '../scripts/lib/project.mjs'
+import { packTextPages } from '../scripts/vite/packed-text-pages.ts'
 import { previewTags, siteAddress } from '../scripts/vite/previews.ts'
 import { drawnLessons } from '../scripts/vite/text-page-cache.ts'
 import { servedTextPages, textFiles } from '../scripts/vite/text-pages.ts'
+import { withTextPages } from './cli/text-pages.ts'
 import {
   documents,
   gallery,
@@ -49,6 +54,20 @@ test('the development server draws a page when it is asked for', async () => {
   expect(await page.text()).toContain(`<h1>${libraryDocument('rpc-stubs').title}</h1>`)
   expect((await get('style.css')).headers.get('content-type')).toContain('text/css')
   expect((await get('nothing/')).status).toBe(404)
+}, 240_000)
+
+test('the package’s server draws the same page as the build', async () => {
+  // The script finds its packages from here, as it does in an installed package.
+  const folder = join(cache, `packed-text-pages-${process.pid}`)
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  await packTextPages(library, folder)
+  expect(readdirSync(folder)).toEqual(expect.arrayContaining(gallery.map(({ id }) => `${id}.json`)))
+  const server = createHttpServer(withTextPages(folder, (_, response) => response.end()))
+  onTestFinished(() => void server.close())
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const file = 'lessons/rpc-stubs/index.html'
+  const page = await (await fetch(`http://127.0.0.1:${server.address().port}/${file}`)).text()
+  expect(page).toBe((await textFiles(library, (each) => each === file)).get(file))
 }, 240_000)
 
 test('each chapter of the contents begins with two sentences', async () => {

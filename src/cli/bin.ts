@@ -30,7 +30,7 @@ async function command(argv: readonly string[]): Promise<number> {
   if (argv.includes('--explain')) await collectGarbageSooner()
   if (first !== 'serve' && !first.startsWith('-')) return main(argv, 'one-machine')
   const { serve } = await import('./serve.ts')
-  return serve(argv.slice(first === 'serve' ? 1 : 0), join(root, 'dist')).catch(reportError)
+  return serve(argv.slice(first === 'serve' ? 1 : 0), root).catch(reportError)
 }
 
 // A reader such as `head` may close the pipe early.

@@ -7,11 +7,13 @@ import { join } from 'node:path'
 import { BadInput } from '../engine/assert.ts'
 import { parseArguments } from './arguments.ts'
 import { siteFiles, withCompression } from './site-files.ts'
+import { withTextPages } from './text-pages.ts'
 import { SERVE_USAGE } from './usage.ts'
 
 const DEFAULT_PORT = 4173
 
-export async function serve(argv: readonly string[], site: string): Promise<number> {
+/** `root` is the package's folder. */
+export async function serve(argv: readonly string[], root: string): Promise<number> {
   const { values, positionals } = parseArguments(
     argv,
     { host: { type: 'string' }, port: { type: 'string' } },
@@ -21,9 +23,11 @@ export async function serve(argv: readonly string[], site: string): Promise<numb
   if (positionals.length > 0 || host.trim() === '') throw new BadInput(`Usage: ${SERVE_USAGE}`)
   if (!/^\d+$/.test(port) || Number(port) > 65_535)
     throw new BadInput(`--port takes a number from 0 to 65535, not “${port}”.`)
+  const site = join(root, 'dist')
   if (!existsSync(join(site, 'index.html')))
     throw new BadInput(`The built app is missing from ${site}. Install the package again.`)
-  const server = createServer(withCompression(siteFiles(site)))
+  const listener = withTextPages(join(root, 'dist-cli/text-pages'), siteFiles(site))
+  const server = createServer(withCompression(listener))
   await once(server.listen(Number(port), host), 'listening').catch(
     ({ code }: NodeJS.ErrnoException) => {
       throw new BadInput(

@@ -1,0 +1,14 @@
+/** Prints a page of text for the installed package's server. Its argument names a file that packed-text-pages.ts has written. */
+import { readFileSync } from 'node:fs'
+import type { TextPageSource } from '../../src/ui/text-page/text-page.tsx'
+import { draw } from './draw-text-pages.ts'
+
+export interface PackedPage {
+  readonly source: TextPageSource
+  /** The markup before and after the article. */
+  readonly frame: readonly string[]
+}
+
+const { source, frame }: PackedPage = JSON.parse(readFileSync(process.argv[2] as string, 'utf8'))
+// The store's timers would otherwise keep this process alive.
+process.stdout.write(frame.join(await draw(source)), () => process.exit())
