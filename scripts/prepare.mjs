@@ -21,7 +21,7 @@ process.env.ONE_MACHINE_TEXT_PAGES = 'on-request'
 // Standard output stays free for `npm pack --json`.
 if (
   !ensureInstalled() ||
-  runTool('vite', ['build', '--mode', 'site'], { stdio: ['ignore', 2, 2] }) !== 0
+  runTool('vite', ['build', '--mode', 'site', '--logLevel=warn'], { stdio: ['ignore', 2, 2] }) !== 0
 )
   process.exit(1)
 await buildCommand(join(root, 'dist-cli/one-machine.mjs'))
