@@ -65,3 +65,25 @@ test('a scenario is made, kept, shared, replayed and projected', async ({ app, p
     await expect(page.getByRole('group', { name: 'Replay' })).toContainText(`${action} of 2`)
   }
 })
+
+test('no dialog, place or tab loses a typed line or text', async ({ app, page }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  const [prompt, text] = [page.getByLabel('Command on W1'), page.getByLabel('Your actions as text')]
+  await page.goto('./')
+  await button('New scenario').click()
+  await prompt.fill('echo half')
+  await button('Edit as text').click()
+  await text.fill('1 s W2 ls')
+  await button('Share').click()
+  await expect(page.getByLabel('The link', { exact: true })).toBeVisible()
+  await page.keyboard.press('Escape')
+  await button('Parameters').click()
+  await expect(text).toBeHidden()
+  await page.keyboard.press('Escape')
+  for (const name of ['Lesson', 'Sandbox', 'Wire', 'W2', 'W1']) {
+    await button(name).click()
+    await app.settled()
+  }
+  await expect(prompt).toHaveValue('echo half')
+  await expect(text).toHaveValue('1 s W2 ls')
+})

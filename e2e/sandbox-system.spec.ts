@@ -106,6 +106,23 @@ test('the list of commands leaves the buttons whole, and one terminal leaves roo
   await expect(app.story.getByText('How does W find')).toBeInViewport({ ratio: 1 })
 })
 
+test('a terminal stays scrolled back while other users work', async ({ app, page }) => {
+  await openSandbox(app, 'whole-system')
+  await page.getByRole('switch', { name: 'Other users' }).click()
+  const rows = page.getByRole('list', { name: 'Other users' })
+  await expect(rows.getByRole('listitem')).toHaveCount(3)
+  await terminal(page).getByRole('textbox').fill('seq 40')
+  await page.keyboard.press('Enter')
+  const line = (text) => terminal(page).getByRole('log').getByText(text, { exact: true })
+  await expect(line('40')).toBeInViewport()
+  await terminal(page).hover()
+  await page.mouse.wheel(0, -2000)
+  await expect(line('$ seq 40')).toBeInViewport()
+  await button(page, 'Skip ahead').click()
+  await expect(rows).toContainText('done in')
+  await expect(line('$ seq 40')).toBeInViewport()
+})
+
 test('other users work from result to result, a crash counts them, and a reload and a phone keep their rows', async ({
   app,
   page,

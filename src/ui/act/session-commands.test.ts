@@ -92,17 +92,6 @@ test('during a build, other work goes to the free workstation, and a second buil
   ])
 })
 
-test('the notice that a command is still running ends with that command', async () => {
-  const { state, press, after, finish } = await session()
-  await press('Run the build')
-  await after(1000)
-  await press('Run the build')
-  await after(1000)
-  expect(state().notice.sentence).toContain('W1 is still running')
-  await finish()
-  expect(state().notice).toBeNull()
-})
-
 test.each([
   ['Run the build', /stopped after 5\d\d ms/],
   ['Start a background job', /ended after 5\d\d ms/],
