@@ -269,7 +269,7 @@ test('the slides and the handout of a challenge are made from the students’ li
   const teacher = await author()
   await teacher.finish()
   await teacher.act((s) => s.intervene(CRASH))
-  const { lessons } = studentsLesson(teacher.state(), { hasNotes: false })
+  const { lessons } = await studentsLesson(teacher.state(), { hasNotes: false })
   const link = lessons[0].link.join('')
   expect(contentsOf(link)).not.toMatch(SECRETS)
   expect((await reader(link)).text(ChallengePane)).toContain('Block them.')
