@@ -1,5 +1,5 @@
 import type { Checker, EntityId, FoldContext } from '../../../checks/api.ts'
-import { EntityType, Faults, stalls } from '../../../checks/api.ts'
+import { EntityType, Faults, programOf, stalls } from '../../../checks/api.ts'
 import { namesHeld } from './names-held.ts'
 
 /** Why a client's latest Send timed out on a running server, if that was through repeated loss or a timing fault. */
@@ -37,6 +37,20 @@ function falseTimeouts(
   }
 }
 
+/** The clients whose latest lookup the central name server has not answered. They could not have found any owner. */
+function withoutNameServer(context: FoldContext): ReadonlySet<EntityId> {
+  const unanswered = new Set<EntityId>()
+  context.on('nameSought', ({ entity, method }) => {
+    if (method !== 'hint' && programOf(context, entity)?.args.scheme === 'central')
+      unanswered.add(entity)
+    else unanswered.delete(entity)
+  })
+  context.on('sendClose', ({ entity, result }) => {
+    if (result === 'replied') unanswered.delete(context.parentOf(entity))
+  })
+  return unanswered
+}
+
 /** An open that fails tells the client nothing false, and so this is a goal and not a rule of safety. */
 export const foundWhileUp: Checker = {
   id: 'found-while-up',
@@ -47,6 +61,7 @@ export const foundWhileUp: Checker = {
     const held = namesHeld(context)
     const faults = new Faults(context)
     const whyTimedOut = falseTimeouts(context, faults)
+    const unanswered = withoutNameServer(context)
     const since = new Map<EntityId, number>()
     const lastAttempt = new Map<EntityId, number>()
     /** The server that has released each name, until another takes it. */
@@ -80,7 +95,7 @@ export const foundWhileUp: Checker = {
         if (faults.arePartitioned(entity, server, begun))
           known('partitioned', `a partition separated it from ${name}`)
         else if (why) known('retries-exhausted', `its last request timed out after ${why}`)
-        else if (from > (lastAttempt.get(entity) ?? begun))
+        else if (from > (lastAttempt.get(entity) ?? begun) && !unanswered.has(entity))
           known('owner-changed', `${name} acquired it only during the last attempt`)
         else verdict.broken(`${failed}, although ${name} was running and owned it.`, index)
       }

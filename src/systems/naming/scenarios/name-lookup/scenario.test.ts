@@ -105,3 +105,12 @@ test('a partition is a named limit', () => {
   expect(summary.violations).toEqual([])
   expect(summary.limits.map(({ limit }) => limit)).toContain('partitioned')
 })
+
+test('a move of the name does not excuse an open that failed for lack of the name server', () => {
+  const { summary } = run(
+    { dies: 'nobody', clients: 2, scheme: 'central' },
+    { interventions: [{ time: 106_336_000, action: 'crash', target: 'N' }] },
+  )
+  expect(summary.limits).toBeUndefined()
+  expect(summary.violations).toHaveLength(summary.metrics.opensFailed)
+})
