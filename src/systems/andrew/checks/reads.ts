@@ -11,6 +11,8 @@ interface Write {
   readonly begun: number
   /** Infinite while in progress, and after a failure. */
   ended: number
+  /** When the server, having stored it, first granted or broke each client's callback. Even a failed write then counts for that client. */
+  readonly announced: Map<EntityId, number>
 }
 
 function observeReads(
@@ -23,12 +25,29 @@ function observeReads(
   context.on('contentsWriting', ({ entity, digest, path, time }) =>
     history.set(path, [
       ...(history.get(path) ?? []),
-      { writer: entity, digest, begun: time, ended: Number.POSITIVE_INFINITY },
+      {
+        writer: entity,
+        digest,
+        begun: time,
+        ended: Number.POSITIVE_INFINITY,
+        announced: new Map(),
+      },
     ]),
   )
   context.on('contentsWritten', ({ digest, path, time }) => {
     const write = history.get(path)?.findLast((each) => each.digest === digest)
     if (write) write.ended = time
+  })
+  const stored = new Map<string, Write | undefined>()
+  context.on('vnodeStored', ({ digest, path }) =>
+    stored.set(
+      path,
+      history.get(path)?.findLast((each) => each.digest === digest),
+    ),
+  )
+  context.on(['callbackGranted', 'callbackBroken'], ({ client, path, time }) => {
+    const announced = stored.get(path)?.announced
+    announced?.set(client, announced.get(client) ?? time)
   })
   context.on('contentsRead', (read) =>
     judge(read, begun.get(read.entity) ?? 0, history.get(read.path) ?? []),
@@ -81,7 +100,11 @@ export const closeToOpen: Checker = {
       const source = writes.findLast((each) => each.digest === digest)
       if (!source) return
       verdict.exercised()
-      const newer = writes.find((write) => write.begun > source.ended && write.ended < begun)
+      const newer = writes.find(
+        (write) =>
+          write.begun > source.ended &&
+          Math.min(write.ended, write.announced.get(entity) ?? begun) < begun,
+      )
       if (!newer) return
       const args = context.setup.programs?.[serverOf(context, entity)]?.args
       const isUnexpired =

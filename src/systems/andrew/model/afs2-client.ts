@@ -158,7 +158,7 @@ export class Afs2Client implements DirectoryClient {
       : this.server.call(Request.makeDir, parent, name)
     const status = yield* attempt(this.withCallback(call))
     if (status instanceof FileError) {
-      // The update may have happened, and the server never breaks the writer's own callbacks.
+      // The update may have happened, and the server then does not break the callbacks that the writer held.
       this.callbacks.clear()
       throw status
     }

@@ -51,7 +51,7 @@ export class Callbacks {
   }
 
   /** An entry stays until its break is acknowledged, so that a concurrent store waits for it too. */
-  *breakOthers(writer: Pid, vnode: Vnode): Step {
+  *breakOthers(writer: Pid | null, vnode: Vnode): Step {
     const others = [...(this.byFile.get(vnode.fid)?.values() ?? [])].filter(
       ({ client, version }) => client !== writer && version < vnode.version,
     )

@@ -67,7 +67,7 @@ const server = defineProgram({
     speedup: arg.number('divides both times; at least 1', 1),
     fanOut: FAN_OUT,
     omit: arg.oneOf(
-      ['nothing', 'break', 'retry', 'store-reply', 'last-byte', 'transfer'],
+      ['nothing', 'break', 'retry', 'store-reply', 'late-break', 'last-byte', 'transfer'],
       'for mutation tests: a step to leave out',
       'nothing',
     ),

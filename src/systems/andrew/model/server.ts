@@ -36,7 +36,14 @@ export interface ServerOptions {
   readonly perClientNs: number
   /** Created if missing. Null is a directory. */
   readonly initial: readonly (readonly [path: string, bytes: Uint8Array | null])[]
-  readonly omit: 'retry' | 'nothing' | 'break' | 'store-reply' | 'last-byte' | 'transfer'
+  readonly omit:
+    | 'retry'
+    | 'nothing'
+    | 'break'
+    | 'store-reply'
+    | 'late-break'
+    | 'last-byte'
+    | 'transfer'
 }
 
 const BUFFER_BYTES = 32 * 1024
@@ -46,7 +53,7 @@ class Server {
   private readonly options: ServerOptions
   private readonly volume: Volume
   private readonly callbacks: Callbacks | null
-  private readonly lastCalls = new Map<Pid, number>()
+  private readonly lastCalls = new Map<Pid, { time: number; request: Message }>()
 
   constructor(options: ServerOptions, volume: Volume) {
     this.options = options
@@ -63,8 +70,8 @@ class Server {
     for (;;) {
       const { from, message: request } = yield* Receive()
       const now = yield* GetTime()
-      const active = [...this.lastCalls.set(from, now).values()].filter(
-        (time) => now - time < ACTIVE_NS,
+      const active = [...this.lastCalls.set(from, { time: now, request }).values()].filter(
+        ({ time }) => now - time < ACTIVE_NS,
       )
       yield* Compute(Math.round(callNs + perClientNs * active.length))
       const result = yield* attempt(this.handle(from, request, buffer))
@@ -109,7 +116,8 @@ class Server {
     return { ...vnode, size: bytes.length }
   }
 
-  private *store(from: Pid, { value, text }: Message, bytes: Uint8Array | null): Step<Vnode> {
+  private *store(from: Pid, request: Message, bytes: Uint8Array | null): Step<Vnode> {
+    const { value, text } = request
     const { volume, callbacks, options } = this
     const vnode = yield* volume.put(
       value,
@@ -117,11 +125,14 @@ class Server {
       bytes && options.omit === 'last-byte' ? bytes.subarray(0, -1) : bytes,
     )
     if (!callbacks) return vnode
-    yield* callbacks.grant(from, vnode)
+    // A writer that has called again has given up on this store, and may have fetched the old version.
+    const isAwaited = this.lastCalls.get(from)?.request === request || options.omit === 'late-break'
+    const writer = isAwaited ? from : null
+    if (isAwaited) yield* callbacks.grant(from, vnode)
     if (options.omit === 'break') return vnode
-    yield* callbacks.breakOthers(from, vnode)
+    yield* callbacks.breakOthers(writer, vnode)
     if (vnode.version === 1)
-      yield* callbacks.breakOthers(from, volume.get(value, splitPath(text)[0]))
+      yield* callbacks.breakOthers(writer, volume.get(value, splitPath(text)[0]))
     return vnode
   }
 }

@@ -131,7 +131,7 @@ export const machines: Pick<
 
 export const andrewOrNfs = scenarioDocument({
   id: 'andrew-or-nfs',
-  revision: 1,
+  revision: 2,
   title: 'AFS and NFS',
   subtitle: 'Hundreds of users',
   section: 'Structure',

@@ -1,5 +1,6 @@
 import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
 import { andrewOrNfs } from './document.ts'
+import { OVERTAKEN_STORE } from './overtaken-store.ts'
 
 const without = (omit: string): Pick<LibraryEntry['mutants'][number], 'args' | 'faults'> => ({
   args: { 'volume-server': { omit } },
@@ -37,6 +38,10 @@ export const entry: LibraryEntry = {
   ],
   mutants: [
     mutant('breaking callbacks', 'close-to-open', { ...without('break') }),
+    mutant('breaking the callback of a writer that has given up', 'close-to-open', {
+      ...without('late-break'),
+      ...OVERTAKEN_STORE,
+    }),
     mutant('callback expiry', 'close-to-open', {
       parameters: { callbackSeconds: 10 },
       args: { 'file-sharer': { callbackSeconds: 3600 } },

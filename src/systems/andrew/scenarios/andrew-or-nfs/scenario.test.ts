@@ -4,6 +4,7 @@ import { records, trial } from '../../../../testing/runs/trial.ts'
 import { trialDoubled } from '../../../../testing/runs/two-instances.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { andrewOrNfs } from './document.ts'
+import { OVERTAKEN_STORE } from './overtaken-store.ts'
 
 test('every design leaves the same files, also across a server reboot', () => {
   const tree = (design, interventions = []) => {
@@ -69,4 +70,11 @@ test('the benchmark has no time if a workstation fails to finish it', () => {
   })
   expect(summary.metrics.serverCalls).toBeGreaterThan(0)
   expect(summary.metrics.benchmarkSeconds).toBeNull()
+})
+
+test('a writer whose open overtakes its own failed store reads that store later', () => {
+  const { violations, limits, exercised } = runVariant('andrew-or-nfs', OVERTAKEN_STORE)
+  expect(violations).toEqual([])
+  expect(limits).toBeUndefined()
+  expect(exercised).toContain('close-to-open')
 })
