@@ -8,7 +8,7 @@ import { byHand } from './sandbox.ts'
 
 export const document = protocolDocument({
   id: 'paxos',
-  revision: 1,
+  revision: 2,
   byHand,
   title: 'Paxos',
   subtitle: 'Choosing one value with majorities',

@@ -92,6 +92,7 @@ class Proposer(Node):
                 self.because(f"adopts {named(self.value)}",
                              f"that is the value of the highest ballot reported ({highest})")
             elif not earlier and ADOPT != "always":
+                self.value = self.wanted
                 self.because(f"proposes {named(self.value)}",
                              "no promise reports an accepted value")
             else:

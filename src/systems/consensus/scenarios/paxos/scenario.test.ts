@@ -29,3 +29,20 @@ test('two chosen values violate agreement, even if no proposer learns the first'
   expect(metrics.values_chosen).toBe(2)
   expect(violations.map(({ check }) => check)).toEqual(['agreement'])
 })
+
+test('a proposer to which no value is reported proposes its own, and not one that it once adopted', () => {
+  const faults = [
+    '1ms:call:P1:propose X',
+    '5.3ms:isolate:P1,A2',
+    '8ms:crash:P1',
+    '9ms:heal:cable',
+    '10ms:call:P2:propose Y',
+    '13ms:crash:A2',
+    '14.3ms:isolate:P2',
+    '20ms:heal:cable',
+  ]
+  expect(metrics({ parameters: { byHand: 'on' }, faults })).toMatchObject({
+    values_chosen: 1,
+    last_proposed: 'Y',
+  })
+})
