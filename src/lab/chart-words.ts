@@ -96,16 +96,17 @@ export interface Shortfall {
   readonly runs: number
 }
 
-/** Why some runs of a point failed or gave no result. As on a parameter's card, a run is told by its first failure. */
+/** Why some runs of a point failed or gave no result. As on a parameter's card, a run is told by its first failure. A run can do both. */
 export function shortfallsOf({ results, values }: SweepPoint): Shortfall[] {
   const found = new Map<string, Shortfall>()
-  results.forEach(({ failures: [failure], checks }, i) => {
-    if (!failure && values[i] !== null) return
-    const [name, subject] = failure ? nameFailure(failure, checks) : ['Not measured']
+  const add = (sign: Sign | undefined, name: string, subject?: string): void => {
     const key = `${name} ${subject}`
     const runs = (found.get(key)?.runs ?? 0) + 1
-    found.set(key, { name, ...(subject && { subject }), sign: failure && signOf(failure), runs })
-  })
+    found.set(key, { name, ...(subject && { subject }), sign, runs })
+  }
+  for (const { failures, checks } of results)
+    if (failures[0]) add(signOf(failures[0]), ...nameFailure(failures[0], checks))
+  for (const value of values) if (value === null) add(undefined, 'Not measured')
   return [...found.values()]
 }
 

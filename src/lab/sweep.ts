@@ -233,3 +233,10 @@ export function detailsOf({ spread, results, values }: SweepPoint): PointDetails
     note: all > 1 ? counts.filter(Boolean).join(', ') : '',
   }
 }
+
+/** A point opens a run that bears its mark, or else one that is part of its mean. */
+export function linkedIndex({ results, values }: SweepPoint): number {
+  const signs = results.map(signOfRun)
+  const measured = values.findIndex((value) => value !== null)
+  return [signs.indexOf('✕'), signs.indexOf('!'), measured].find((index) => index >= 0) ?? 0
+}

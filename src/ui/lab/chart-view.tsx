@@ -7,7 +7,7 @@ import { type Chart, chartSeries, type Series } from '../../lab/chart.ts'
 import { chartCsv } from '../../lab/chart-csv.ts'
 import { captionOf } from '../../lab/chart-words.ts'
 import type { RunResults } from '../../lab/run-request.ts'
-import type { SweepPoint } from '../../lab/sweep.ts'
+import { linkedIndex } from '../../lab/sweep.ts'
 import { Button } from '../controls/button.tsx'
 import { download } from '../controls/download.ts'
 import { useWidth } from '../controls/use-width.ts'
@@ -23,13 +23,6 @@ import { downloadCsv } from './use-lab.ts'
 import './chart.css'
 
 const PLOT_HEIGHT = 340
-
-/** A point opens a run that is part of its mean, if it has one. */
-const linkedIndex = ({ values }: SweepPoint): number =>
-  Math.max(
-    0,
-    values.findIndex((value) => value !== null),
-  )
 
 interface PictureProps extends Linking {
   readonly chart: Chart

@@ -2,11 +2,11 @@ import Papa from 'papaparse'
 import { describe, expect, test } from 'vitest'
 import { type Chart, chartSeries } from '../../lab/chart.ts'
 import { chartCsv } from '../../lab/chart-csv.ts'
-import { captionOf } from '../../lab/chart-words.ts'
+import { captionOf, shortfallWords } from '../../lab/chart-words.ts'
 import { labCurves } from '../../lab/curves.ts'
 import { keyOf, type RunRequest } from '../../lab/run-request.ts'
-import type { RunResult } from '../../lab/run-result.ts'
-import { detailsOf, sweepRequests } from '../../lab/sweep.ts'
+import { type RunResult, signOfRun } from '../../lab/run-result.ts'
+import { detailsOf, linkedIndex, sweepRequests } from '../../lab/sweep.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { runRequests } from '../../runner/run-requests.ts'
 import { usersDocument } from '../../testing/users-work/users-work.ts'
@@ -65,6 +65,20 @@ describe('a load that nine seeds of ten never finish', () => {
       failures: 'Not measured in 9 of 10 runs',
     })
   })
+})
+
+test('a point that is marked as failed opens a failed run, and its words count every unmeasured run', () => {
+  const chart = chartAt(
+    'scenario=lost-reply&switch=lossPercent&values=30&metric=framesSent&seeds=8&firstSeed=2&set=retriesMax:2&set=duplicateTable:off',
+  )
+  const [point] = chartSeries(chart, runRequests(requestsOf(chart), libraryDocument))[0].points
+  expect(signOfRun(point.results[0])).not.toBe('✕')
+  expect(signOfRun(point.results[linkedIndex(point)])).toBe('✕')
+  const values = point.values.map((value, i) =>
+    signOfRun(point.results[i]) || i === 0 ? null : value,
+  )
+  const unmeasured = values.filter((value) => value === null).length
+  expect(shortfallWords({ ...point, values })).toContain(`Not measured in ${unmeasured} of 8 runs`)
 })
 
 test('a load that completes although an assumption failed is marked, and not called failed', () => {
