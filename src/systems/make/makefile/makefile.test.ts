@@ -171,6 +171,10 @@ describe('what is wrong is said in a sentence that names the line', () => {
     ['ifdef A\nx: y.c', 'Line 1 of the makefile: the “if” has no “endif”.'],
     [
       'x: y.c\n\tcc\nx: MS = soon',
+      'Line 3 of the makefile: MS is “soon”; it must be a number of milliseconds up to 10000000.',
+    ],
+    [
+      'MS = soon\nx: y.c\n\tcc',
       'Line 1 of the makefile: MS is “soon”; it must be a number of milliseconds up to 10000000.',
     ],
   ])('%j', (text, sentence) => expect(refusal(text)).toBe(sentence))

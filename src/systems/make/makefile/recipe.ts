@@ -1,6 +1,6 @@
 /** What a recipe would read and how long it would take, judged from its text. */
 import { wordsIn } from './functions.ts'
-import { MakefileError, NOWHERE, quoteName } from './makefile-error.ts'
+import { MakefileError, quoteName } from './makefile-error.ts'
 import type { Makefile } from './parse.ts'
 import type { Target } from './targets.ts'
 
@@ -22,7 +22,7 @@ export function readRecipe(
     return expander.expand(text, scope, place)
   })
   const inputs = recipe.flatMap((line) => line.split(/[;|&\n`()]/)).flatMap(inputsOf)
-  const place = target.place === NOWHERE ? (scope('MS')?.place ?? NOWHERE) : target.place
+  const place = scope('MS')?.place ?? target.place
   const text = expander.unknowns.requireKnown(expander.expand('$(MS)', scope, place)).trim()
   if (text === '') return { inputs, ms: null }
   const factors = /^\d{1,9}(?:\s*\*\s*\d{1,9})*$/.test(text) ? text.split('*').map(Number) : []
