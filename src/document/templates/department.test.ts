@@ -1,5 +1,5 @@
 // What the template, and the words about it, do under faults.
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { explain } from '../../experiment/explain.ts'
 import { parseFault } from '../../search/mutants.ts'
 import { documentFrom } from '../../testing/protocols/planted.ts'
@@ -49,6 +49,33 @@ test.each([
     expect(causes?.map(({ sentence }) => sentence).join()).toContain(words)
   },
 )
+
+describe('with a copy of the client that starts at the same time', () => {
+  const { processes, ...rest } = JSON.parse(department)
+  const copy = { ...processes[1], name: 'carol', host: 'W2' }
+  const shared = documentFrom(JSON.stringify({ ...rest, processes: [...processes, copy] }))
+  const recordsWith = (...faults: string[]) => {
+    const { trace } = trial(shared, { interventions: faults.map(parseFault) })
+    const all = Array.from({ length: trace.length }, (_, i) => trace.read(i))
+    return (name: string) =>
+      all.flatMap(({ entity, after }) =>
+        trace.localName(entity) === name && after !== undefined ? [after] : [],
+      )
+  }
+
+  test('the one whose BEGIN is refused asks again, and both commit', () => {
+    const valuesOf = recordsWith()
+    expect(valuesOf('t')).toContain('refused')
+    expect(valuesOf('outcome')).toEqual(['committed', 'committed'])
+    expect(valuesOf('balance')).toEqual([20, 25])
+  })
+
+  test('a client that never gets a transaction writes nothing', () => {
+    const valuesOf = recordsWith('110ms:crash:W1')
+    expect(valuesOf('t').at(-1)).toBe('refused')
+    expect([...valuesOf('newA'), ...valuesOf('newB')]).not.toContain('refused')
+  })
+})
 
 test('an invariant can name its clients, which on a repeated host would be lists', () => {
   const assertions = [{ id: 'done', eventually: 'alice.balance == 20 and bob.answer == 42' }]

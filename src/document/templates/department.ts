@@ -17,6 +17,13 @@ export const department = `{
       "args": { "accounts": 2, "openingA": 10, "openingB": 15 } },
     { "name": "alice", "host": "W1", "startMs": 100, "args": { "do": [
       { "begin": { "at": "bank", "as": "t" } },
+      { "repeat": { "times": 3, "do": [
+        { "when": "t == 'refused'", "do": [
+          { "sleep": { "ms": 100 } },
+          { "begin": { "at": "bank", "as": "t" } }
+        ] }
+      ] } },
+      { "when": "t == 'refused'", "do": [{ "exit": true }] },
       { "write": { "at": "bank", "transaction": { "variable": "t" }, "label": "A", "by": -5 },
         "as": "newA" },
       { "write": { "at": "bank", "transaction": { "variable": "t" }, "label": "B", "by": 5 },
