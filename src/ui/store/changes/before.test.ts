@@ -134,6 +134,16 @@ test('runs that part after the step offer that instant', async () => {
   expect(state.notice.sentence).toMatch(/same events until 720/)
 })
 
+test('a step whose figure is the same in both runs says so, and the next step is not said to be', async () => {
+  const { state } = await showingBoth('parallel-make', 'graph', 'processors', 1)
+  expect(state.notice).toMatchObject({
+    sentence: 'The two runs differ, but not in this step’s picture.',
+    action: { label: 'Next step' },
+  })
+  const next = await showingBoth('parallel-make', 'made', 'processors', 1)
+  expect(next.state.notice).toBeNull()
+})
+
 test('a step returns when the slider leaves the values that lack its events', async () => {
   const link = linkToStep(libraryDocument('lost-reply'), 'duplicate')
   const { state, act } = await pageAt(link, testPage())

@@ -2,6 +2,7 @@
 
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
+import { nowAt } from '../../../analysis/lesson/figure.ts'
 import { firstDifference } from '../../../analysis/timeline/first-difference.ts'
 import { moment } from '../../../analysis/wording/numbers.ts'
 import { partingOf } from '../../../experiment/parting.ts'
@@ -11,6 +12,7 @@ import { comparedInputs, comparisonsHere } from '../changes/before.ts'
 import { isAmongOtherUsers } from '../changes/other-users.ts'
 import { isSameRun } from '../changes/values.ts'
 import { cursorIn } from '../pictures/other-cursor.ts'
+import { pictureHere } from '../story/steps.ts'
 import { withoutComparison } from './on-screen.ts'
 
 export function compare(
@@ -33,14 +35,32 @@ export function differenceNs(run: RunView, other: RunView): number | undefined {
   return parting?.ns ?? firstDifference(run.trace, other.trace, run.summary !== null)?.time
 }
 
+/** Whether the step draws only figures that are the same in both runs, such as a makefile's graph. */
+function hasEqualFigures(state: Store, run: RunView, other: RunView): boolean {
+  const { figures = [], show } = pictureHere(state) ?? {}
+  const drawn = (view: RunView, name: string): unknown => {
+    const at = view === run ? state.cursor : cursorIn(state, view)
+    return lessonModelOf(view)?.figures.get(name)?.(nowAt(view.trace.prefix(at), at.time))
+  }
+  const isEqual = (name: string): boolean =>
+    drawn(run, name) !== undefined && dequal(drawn(run, name), drawn(other, name))
+  return show?.cards === false && figures.length > 0 && figures.every(isEqual)
+}
+
 /** Two equal pictures would suggest that the value changes nothing. */
 function offerDifference(state: Store, run: RunView, other: RunView): void {
   const ns = state.mode.kind === 'story' ? differenceNs(run, other) : undefined
-  if (ns === undefined || ns <= Math.max(state.cursor.time, cursorIn(state, other).time)) return
-  state.notify({
-    sentence: `The two runs have the same events until ${moment(ns)}.`,
-    action: { label: 'Go there', run: state.toDifference },
-  })
+  if (ns === undefined) return
+  if (ns > Math.max(state.cursor.time, cursorIn(state, other).time))
+    state.notify({
+      sentence: `The two runs have the same events until ${moment(ns)}.`,
+      action: { label: 'Go there', run: state.toDifference },
+    })
+  else if (hasEqualFigures(state, run, other))
+    state.notify({
+      sentence: 'The two runs differ, but not in this step’s picture.',
+      action: { label: 'Next step', run: () => state.storyStep(1) },
+    })
 }
 
 /** Looks at each pair once, whether a button, a slider or a link has brought it. */
