@@ -15,6 +15,12 @@ export const TYPED_LINES_MAX = 500
 export const SHELL_TOKEN =
   /#.*|&>>?|\d*[<>]+[&|]?|&&|\|[|&]?|;+|[&@]|(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^ \t|&;<>"'\\])+|[^ \t]/gsu
 
+export const JOBS_PER_LINE_MAX = 32
+
+/** The GROUP that `ps` prints for a job. `place` counts the commands before it in its line. */
+export const jobGroupNumber = (command: number, place: number): number =>
+  command * JOBS_PER_LINE_MAX + place
+
 export const runsShell = ({ programs = {} }: RunSetup): boolean =>
   Object.values(programs).some(({ program }) => program === SHELL_PROGRAM)
 /** One day, ns. */

@@ -40,6 +40,8 @@ export interface ProcessGroup extends Pick<DeclaredBar, 'shortNames' | 'isAmongO
   /** By default `group`. */
   readonly tone?: Tone
   readonly job?: ShellJob
+  /** The number by which its users address it. Its outline has it beside the name. */
+  readonly number?: number | undefined
   /** A shell's user has named it, with the command `group`. */
   readonly isNamed?: boolean
   /** The topics of the commands that start or address it, or migrate one of its programs. */

@@ -5,7 +5,15 @@ import { joinWithAnd, NONE } from '../../../analysis/api.ts'
 import { listOf } from '../../../analysis/wording/member-lists.ts'
 import { isSimulatedCommand } from '../../../trace/other-users.ts'
 import { migrationsIn } from './inside/migrations.ts'
-import { hasBar, type Job, jobsOf, jobsOfCommand, namesOwners, toneOfWork } from './jobs.ts'
+import {
+  groupNumberOf,
+  hasBar,
+  type Job,
+  jobsOf,
+  jobsOfCommand,
+  namesOwners,
+  toneOfWork,
+} from './jobs.ts'
 import { trackOf, truncateLabel } from './tracks.ts'
 import { commandTopic, lineOf, shortLabel } from './work.ts'
 
@@ -90,6 +98,7 @@ export function describeJobs(lesson: Lesson): void {
       name,
       tone,
       shortNames,
+      number: groupNumberOf(lesson.trace, job),
       isAmongOthers: overlaps || namesOwners(lesson),
       row: 'Group',
       members: stays,

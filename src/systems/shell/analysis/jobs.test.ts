@@ -233,3 +233,34 @@ test('a stored step finds a job by its former name', async () => {
   expect(outlines).toEqual(['W3’s job 1 “sleep 2 @ P2 &”: P2, W3'])
   expect(sketch.highlights.flatMap(({ matches }) => matches)).toContain(former)
 })
+
+test.each([
+  ['W1', 'sleep 20 &'],
+  ['W2', 'sleep 20 &'],
+  ['W2', 'cd /; sleep 20 &'],
+  ['W1', 'sleep 0; false && echo "a; b"; sleep 20 &'],
+  ['W1', 'sleep 20 @ P2 &'],
+])('on %s, the outline of “%s” has the GROUP that ps prints', async (host, line) => {
+  const model = await modelOf([typed(0.1, line, host), typed(1, 'ps', host)], {
+    workstations: 2,
+    printers: 0,
+  })
+  const output = recordsOf(model.trace, ['textShown']).map((each) => each.output)
+  const [, group] = /^\d+ +(\d+) +\w+ +sleep 20$/m.exec(output.join(''))
+  const { shapes } = stageAt(model, 2e9).sketch
+  expect(shapes.flatMap(({ text = '' }) => /group (\d+)/.exec(text)?.[1] ?? [])).toEqual([group])
+})
+
+test('an outline between two close headings has a short name, and its number in words', async () => {
+  const model = await modelOf([typed(0.1, 'sleep 20 &', 'W2')], { workstations: 2 })
+  const { sketch } = stageAt(model, 2e9)
+  expect(sketch.shapes.map(({ text }) => text)).toContain('job 1')
+  expect(sketch.drawn.map(({ text }) => text)).toContain(
+    'job 1 “sleep 20 &” is the process group 32',
+  )
+})
+
+test('a job has no group number if a skipped command could be taken for it', async () => {
+  const model = await modelOf([typed(0.1, 'false && sleep 1; sleep 20 &')])
+  expect(model.processGroups.map(({ number }) => number)).toEqual([undefined])
+})

@@ -10,6 +10,7 @@ import {
   recordsOf,
 } from '../../../analysis/api.ts'
 import { ownerTone } from '../../../analysis/lesson/owners.ts'
+import { jobGroupNumber, SHELL_TOKEN } from '../../../trace/terminal.ts'
 import { commandOf, endNoticeOf, lineOf, outputOf } from './work.ts'
 
 export interface Member {
@@ -149,6 +150,26 @@ export const jobsOfCommand = (trace: Trace, command: number): readonly Job[] =>
 
 export const jobOfProcess = (trace: Trace, process: EntityId): Job | undefined =>
   indexOf(trace).byProcess.get(process)
+
+/**
+ * The GROUP that `ps` prints. The trace does not say which commands of a line were skipped or built in, so a job is
+ * found by its program. It is undefined unless each mention of that program has started a job.
+ */
+export function groupNumberOf(trace: Trace, job: Job): number | undefined {
+  const typed = lineOf(trace, job.command).trim()
+  if (hasOneJob(typed)) return jobGroupNumber(job.command, 0)
+  const commands: string[][] = [[]]
+  for (const token of typed.match(SHELL_TOKEN) ?? [])
+    if (/^(?:;|&|&&|\|\|)$/.test(token)) commands.push([])
+    else commands.at(-1)?.push(token)
+  const [program = ''] = job.line.split(' ')
+  const places = commands.flatMap((words, i) => (words.includes(program) ? i : []))
+  const jobs = jobsOfCommand(trace, job.command).filter(({ line }) =>
+    line.split(' ').includes(program),
+  )
+  const place = places.length === jobs.length ? places[jobs.indexOf(job)] : undefined
+  return place === undefined ? undefined : jobGroupNumber(job.command, place)
+}
 
 /** The members of all the jobs that a line has started. */
 export const membersOf = (trace: Trace, command: number): Member[] =>

@@ -15,7 +15,7 @@ import {
   NS_PER_MS,
   Send,
 } from '../../../kernel/api.ts'
-import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
+import { jobGroupNumber, SHELL_PROGRAM } from '../../../trace/terminal.ts'
 import { FAULT, INTERRUPTED } from '../records.ts'
 import { BUILTINS } from './builtins.ts'
 import { COMMANDS } from './commands/index.ts'
@@ -32,7 +32,6 @@ import {
   errorText,
   isRedirected,
   isSkipped,
-  JOBS_PER_LINE_MAX,
   type ParsedJob,
   parseLine,
   type SimpleCommand,
@@ -116,7 +115,7 @@ export class Shell {
       // Parsed again, because the job before it has changed `$?`.
       const job = parse()[i] as ParsedJob
       if (status === INTERRUPTED || isSkipped(job, status)) continue
-      this.session.job = groupOf(this.session.command * JOBS_PER_LINE_MAX + i, JOB_GROUP)
+      this.session.job = groupOf(jobGroupNumber(this.session.command, i), JOB_GROUP)
       yield* this.forgetFinishedJobs()
       try {
         status = yield* this.runJob(job)

@@ -1,5 +1,5 @@
 /** The shell's grammar: a subset of bash's. Whatever else bash would interpret is refused, so that it is never misread. */
-import { SHELL_TOKEN } from '../../../trace/terminal.ts'
+import { JOBS_PER_LINE_MAX, SHELL_TOKEN } from '../../../trace/terminal.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import { escapeGlob, hasWildcard } from './commands/patterns.ts'
 
@@ -55,7 +55,6 @@ interface Values {
   readonly home?: string
 }
 
-export const JOBS_PER_LINE_MAX = 32
 const STAGES_MAX = 8
 const PIECE = /"((?:\\.|[^"\\])*)"|'([^']*)'|\\(.)|([^"'\\]+)/gsu
 const SEPARATOR = /^(?:[|;]|&(?!>))/

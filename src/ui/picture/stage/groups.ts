@@ -75,7 +75,8 @@ function outlinedJobs(moment: Moment, running: readonly ProcessGroup[]): Process
   return chosen ? [chosen] : []
 }
 
-interface Candidate extends Pick<ProcessGroup, 'name' | 'shortNames' | 'formerName' | 'tone'> {
+interface Candidate
+  extends Pick<ProcessGroup, 'name' | 'number' | 'shortNames' | 'formerName' | 'tone'> {
   readonly nodes: readonly LessonNode[]
 }
 
@@ -161,26 +162,39 @@ function outlinesOf(layout: StageLayout, members: readonly PlacedMachine[]): Out
   return outlines.sort((a, b) => b.band.width - a.band.width)
 }
 
-/** Returns false if other texts leave it no room. */
+/** From the longest to the shortest. A form that begins with “Process group” must fit into the band. */
+function namesOf(
+  { name, number, shortNames = [] }: Omit<Candidate, 'nodes'>,
+  { band }: Outline,
+  isJoined: boolean,
+): string[] {
+  const full = `Process group${number === undefined ? '' : ` ${number}`}: ${name}`
+  const fits = isJoined && textWidth(full, TYPE) + 8 <= band.width && !/group/i.test(name)
+  const names = [name, ...shortNames]
+  const group = `group ${number}`
+  const numbered = number === undefined ? [] : [...names.map((each) => `${each} · ${group}`), group]
+  return [...(fits ? [full] : []), ...numbered, ...names]
+}
+
+/** The name stands in the band, or beside it if a heading is there. Returns false if other texts leave it no room. */
 function drawName(
   sketch: Sketch,
   { band }: Outline,
-  group: string,
+  name: string,
   tone: Tone,
-  isJoined: boolean,
+  isBeside: boolean,
 ): boolean {
-  const full = isJoined ? `Process group: ${group}` : group
-  const name = textWidth(full, TYPE) + 8 <= band.width && !/group/i.test(group) ? full : group
   const width = textWidth(name, TYPE)
   const slack = Math.max(0, (band.width - width) / 2 - CORNER)
+  const aside = (band.width + width) / 2 + PADDING
   const [x, y] = centreOf(band)
   const place = sketch.firstFree(
-    [-slack, 0, slack].map((shift) =>
+    (isBeside ? [aside, -aside] : [-slack, 0, slack]).map((shift) =>
       boxAround([clamp(x + shift, width / 2 + 3, sketch.width - width / 2 - 3), y], width, TYPE),
     ),
   )
   if (!place) return false
-  if (width > band.width - 6) sketch.rect(growBox(place, 3), { fill: fillOf(tone) })
+  if (isBeside || width > band.width - 6) sketch.rect(growBox(place, 3), { fill: fillOf(tone) })
   sketch.text(centreOf(place), name, { size: TYPE, bold: true, anchor: 'middle', ink: inkOf(tone) })
   return true
 }
@@ -188,7 +202,7 @@ function drawName(
 export function drawGroups(sketch: Sketch, moment: Moment, layout: StageLayout): void {
   const matchers = (layout.plan.groups ?? []).map(identityMatcher)
   const groups = candidatesOf(moment).flatMap(
-    ({ name, shortNames = [], formerName = name, tone = 'group', nodes }) => {
+    ({ name, number, shortNames, formerName = name, tone = 'group', nodes }) => {
       const all = [...layout.machines.values()].filter(({ node }) => nodes.includes(node))
       const members = all.filter(
         ({ node }) => !hasLeftOutline(moment.model, name, node, moment.prefix),
@@ -196,7 +210,15 @@ export function drawGroups(sketch: Sketch, moment: Moment, layout: StageLayout):
       const hasHeading = layout.plan.machines.some(({ label }) => label === name)
       const matches = hasHeading ? [] : moment.highlights.of(name)
       if (members.length > 0 && matchers.some((isNamed) => isNamed(name) || isNamed(formerName)))
-        return { name, shortNames, tone, members, matches, outlines: outlinesOf(layout, members) }
+        return {
+          name,
+          number,
+          shortNames,
+          tone,
+          members,
+          matches,
+          outlines: outlinesOf(layout, members),
+        }
       // A group that has neither an outline nor a heading can still be highlighted.
       for (const part of matches.length > 0 ? clusters(layout, members[0] ? members : all) : [])
         sketch.highlight(around(part), matches, CORNER)
@@ -217,16 +239,23 @@ export function drawGroups(sketch: Sketch, moment: Moment, layout: StageLayout):
     for (const box of matches.length > 0 ? [...outlines.map((each) => each.box), ...inCrowds] : [])
       sketch.highlights.push({ matches, box })
   }
-  for (const { name, shortNames, members, outlines, tone } of groups) {
+  for (const group of groups) {
+    const { name, number, members, outlines, tone } = group
     const isJoined = moment.model.processGroups.length > 0
     let isNamed = false
-    for (const outline of outlines)
-      if (!isNamed || textWidth(name, TYPE) <= outline.band.width)
-        isNamed = drawName(sketch, outline, name, tone, isJoined) || isNamed
-    // Around a single machine, the headings beside it may leave room only for “job 1”.
-    const [widest] = outlines
-    for (const short of shortNames)
-      if (widest && !isNamed) isNamed = drawName(sketch, widest, short, tone, false)
+    for (const outline of outlines) {
+      const names = namesOf(group, outline, isJoined)
+      const draw = (text: string, isBeside: boolean): boolean =>
+        drawName(sketch, outline, text, tone, isBeside)
+      // A further outline repeats the name only if its band has room for it.
+      if (isNamed)
+        names.some(
+          (text) =>
+            text.includes(name) && textWidth(text, TYPE) <= outline.band.width && draw(text, false),
+        )
+      else isNamed = names.some((text) => draw(text, false) || draw(text, true))
+    }
+    if (number !== undefined) sketch.say(`${name} is the process group ${number}`)
     sketch.say(`${name}: ${members.map(({ node }) => node.name).join(', ')}`)
   }
 }
