@@ -80,6 +80,8 @@ export interface StagePlan {
   readonly machines: readonly MachineSet[]
   /** The same machines with less state, for a picture that is too narrow for legible type. */
   readonly narrow?: readonly MachineSet[]
+  /** Its machines stand close to the cable, and leave more height to the chart. Only a system's own plan has it. */
+  readonly isLow?: boolean
   readonly links?: readonly (readonly string[])[]
   readonly namesNetwork?: boolean
   /** On a phone, its machines stand on both sides of the cable. */

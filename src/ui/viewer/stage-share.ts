@@ -12,6 +12,8 @@ import { useSideTerminals, useTerminalTab } from '../story/system-panels.tsx'
 
 /** Beside the terminals the picture is high, and the stage leaves the Timeline room for a row for each machine. */
 const SHARE_BESIDE_TERMINALS = 0.44
+/** In this part, the machines of a low stage still have legible type on a laptop. */
+const LOW_SHARE = 0.38
 
 /** Whether every tab has one chart below the stage. A teacher's steps may each divide the picture in their own way. */
 function hasOneChart(state: AppState): boolean {
@@ -41,6 +43,7 @@ export const declaredShare = (state: AppState): number | undefined =>
 export function useStageShare(): StageShare | undefined {
   const isBeside = useSideTerminals()
   const declared = useApp(declaredShare)
+  const isLow = useApp((s) => lessonModelOf(shownState(s).run)?.stage?.isLow)
   const isPhone = useTerminalTab()
   const growth = useApp(phoneGrowth)
   const isDivided = useApp((s) => isBeside && !s.hidesMachines && hasOneChart(shownState(s)))
@@ -49,6 +52,6 @@ export function useStageShare(): StageShare | undefined {
     return { stageShare: declared / growth, hasTabsBelow: false }
   // A magnified picture would slide under the tabs.
   const hasTabsBelow = isDivided && !enlarging.enlargement && pageZoom === 1
-  const stageShare = Math.min(SHARE_BESIDE_TERMINALS, declared ?? 1)
+  const stageShare = Math.min(isLow ? LOW_SHARE : SHARE_BESIDE_TERMINALS, declared ?? 1)
   return isBeside ? { stageShare, hasTabsBelow } : undefined
 }

@@ -3,8 +3,9 @@
 import type { Chip, Lesson, RecordIndex, Stage, StagePlan } from '../../../analysis/api.ts'
 import { cached, groupBy, NONE } from '../../../analysis/api.ts'
 import { type KernelMember, membersAt } from '../../../analysis/lesson/process-groups.ts'
+import { jobsOf } from './jobs.ts'
 import { groupCallsOf, type NamedGroup, namedGroupsOf } from './named-groups.ts'
-import { ON_STAGE } from './stage-rows.ts'
+import { CRASHED, ON_STAGE } from './stage-rows.ts'
 import { trackOf } from './tracks.ts'
 import { commandTopic, listOrCount } from './work.ts'
 
@@ -49,6 +50,14 @@ export function memberThings({ trace }: Lesson, hosts: readonly string[]): Thing
       { state: text, width: 74 },
     ]
   })
+}
+
+/** The pool's processors if they hold members but never get a program, and so need no lines for one. Otherwise none. */
+export function poolOfMembers({ trace, setup }: Lesson): string[] {
+  const pool = setup.hosts.flatMap(({ role, name }) => (role === 'pool' ? name : []))
+  const isInPool = ({ host }: { readonly host: string }): boolean => pool.includes(host)
+  const hasPrograms = jobsOf(trace).some(({ members }) => members.some(isInPool))
+  return !hasPrograms && seatsOf(trace).some(isInPool) ? pool : []
 }
 
 /** Texts often differ only in their ends, so `message 12` becomes `mess…12`. */
@@ -111,4 +120,8 @@ export function describeNamedGroups(lesson: Lesson): void {
     }
   }
   for (const seat of seatsOf(trace)) describeMember(lesson, seat)
+  const [pool, [, textRow]] = [poolOfMembers(lesson), rowsAt(0)]
+  for (const { type, index, host } of lesson.records('crash', 'reboot'))
+    if (pool.includes(host))
+      lesson.row(index, host, textRow, type === 'crash' ? [CRASHED] : [], ON_STAGE)
 }

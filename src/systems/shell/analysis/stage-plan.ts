@@ -1,6 +1,6 @@
 /** Where the machines of the whole system stand, however many they are. */
 import type { Lesson, StagePlan } from '../../../analysis/api.ts'
-import { memberThings, TEXT_IN_BRIEF } from './group-picture.ts'
+import { memberThings, poolOfMembers, TEXT_IN_BRIEF } from './group-picture.ts'
 import { namesOwners } from './jobs.ts'
 import { namedGroupsOf } from './named-groups.ts'
 
@@ -15,6 +15,9 @@ const WIDEST_CROWD = 400
 const COMFORTABLE_WIDTH = 900
 /** The same for a phone. */
 const NARROW_WIDTH = 660
+
+/** With at most this many processors and lines in a machine, the stage is low. */
+const LOW = { processors: 4, lines: 2 }
 
 /** A machine that shows a group's name needs this width. */
 const MEMBER_WIDTH = 82
@@ -147,7 +150,8 @@ function withMembers(lesson: Lesson, set: MachineSet): MachineSet {
   if (things.length === 0) return set
   if (set.crowd) return { ...set, namedBy: TEXT_IN_BRIEF }
   const width = Math.max(set.width ?? 0, MEMBER_WIDTH)
-  return { ...set, width, inside: [...(set.inside ?? []), ...things] }
+  const own = poolOfMembers(lesson).includes(set.names[0] ?? '') ? [] : (set.inside ?? [])
+  return { ...set, width, inside: [...own, ...things] }
 }
 
 /** The width of the machines on the fuller side of the cable. */
@@ -211,11 +215,15 @@ export function planOf(lesson: Lesson): StagePlan | undefined {
     beyond.map(narrowed),
     NARROW_WIDTH,
   )
+  const isLow =
+    hostsOf(lesson, 'pool').length <= LOW.processors &&
+    machines.every(({ inside = [] }) => inside.length <= LOW.lines)
   return {
     layout: 'cable',
     share: 0.575,
     groups: ['job *', ...namedGroupsOf(lesson.trace).map(({ name }) => name)],
     machines,
+    ...(isLow && { isLow }),
     ...(widthOf(machines) > NARROW_WIDTH && { narrow }),
     ...(secondSite && { secondSite }),
   }

@@ -10,10 +10,13 @@ import { hostsOf } from './stage-plan.ts'
 import { CRASHED, ON_STAGE, SCREEN_CHARACTERS, shortened } from './stage-rows.ts'
 import { endNoticeOf, lineOf, outputOf } from './work.ts'
 
+const PROMPT = '$ _'
+
 type Ended = LessonRecord<'commandEnded'>
 
 /** A simulated user's command has the name of its bar. Only a name that was typed follows a prompt. */
 function linesOf({ command, line }: LessonRecord<'commandBegun'>): [string, string] {
+  if (!line.trim()) return [PROMPT, '']
   const name = commandName(line)
   if (isSimulatedCommand(command)) return [line.startsWith(name) ? `$ ${name}` : name, '']
   const text = `$ ${line} `
@@ -64,7 +67,7 @@ export function describeScreens(lesson: Lesson): void {
     show(at, host, 'Command', text, toneOfWork(lesson, host))
   const starts = new Map<string, number>()
   const busy = new Set<string>()
-  for (const host of workstations) showCommand(0, host, '$ _')
+  for (const host of workstations) showCommand(0, host, PROMPT)
   for (const record of lesson.records(
     'commandBegun',
     'commandEnded',
@@ -83,7 +86,7 @@ export function describeScreens(lesson: Lesson): void {
     if (type === 'crash') {
       lesson.row(index, host, 'Command', [CRASHED], ON_STAGE)
       show(index, host, 'Output', '')
-    } else if (type === 'reboot') showCommand(index, host, '$ _')
+    } else if (type === 'reboot') showCommand(index, host, PROMPT)
     else if (type === 'commandBegun') {
       const [first, second] = linesOf(record)
       showCommand(index, host, first)

@@ -16,6 +16,7 @@ import { momentOf } from '../../../ui/picture/moment.ts'
 import { sceneOf } from '../../../ui/picture/scene.ts'
 import { along, boxAround, overlap } from '../../../ui/picture/sketch.ts'
 import { routeToEnd, withPieces } from '../../../ui/picture/stage/cable-pieces.ts'
+import { LEGIBLE_SCALE } from '../../../ui/picture/stage/layout.ts'
 import { stageLayout } from '../../../ui/picture/stage/stage.ts'
 import { captionAt } from './captions.ts'
 import { terminalRecords, terminalState } from './screen.ts'
@@ -278,4 +279,26 @@ test('the stage and Files agree that a server is stale once it aborts an attempt
   expect(staleServers(model, aborted.index - 1)).toEqual([])
   expect(shownAt(length)).toEqual(['no note', 'stale'])
   expect(staleServers(model, length)).toEqual(['F3'])
+})
+
+test('an empty line leaves the prompt as it is', async () => {
+  const texts = textsAt(await modelOf({}, [typed(0, '')]), 1e9)
+  expect(texts.filter((text) => text.startsWith('$'))).toEqual(['$ _', '$ _'])
+})
+
+test('a small system has a low stage with legible type, on which a crash has its word', async () => {
+  const lines = [
+    typed(0.1, 'group join workers P1 P2'),
+    at(0.5, 'crash', 'P2'),
+    at(0.5, 'crash', 'P4'),
+  ]
+  const size = { width: 950, height: 254 }
+  const { before } = await stageAfter({ pool: 4 }, lines, size)
+  expect(before.plan.isLow).toBe(true)
+  expect(before.scale).toBeGreaterThanOrEqual(LEGIBLE_SCALE)
+  const texts = textsAt(await modelOf({ pool: 4 }, lines), 1e9, undefined, size)
+  expect(texts.filter((text) => text === 'crashed')).toHaveLength(2)
+  const withProgram = await modelOf({ pool: 4 }, [...lines, typed(1, 'sleep 1 @ P3')])
+  expect(withProgram.stage.isLow).toBeUndefined()
+  expect(textsAt(withProgram, 1.5e9)).toEqual(expect.arrayContaining(['sleep', 'workers']))
 })

@@ -53,6 +53,7 @@ const MARGIN = 12
 const GAP = 9
 /** From a machine to the middle of the cable. */
 const DROP = 34
+const LOW_DROP = 26
 const CABLE = 12
 const SITE_GAP = 44
 /** The least distance between two shapes over which a message can be seen to travel. */
@@ -118,12 +119,13 @@ function spread(slots: readonly Slot[], room: Box): { xs: number[]; fits: boolea
 
 /** The rows above and below a cable that lies at the height 0. */
 function rowsAlong(plan: StagePlan, actors: readonly Actor[], room: Box): Arrangement[] {
+  const drop = plan.isLow ? LOW_DROP : DROP
   return (['above', 'below'] as const).map((side, tier) => {
     const own = actors.filter((actor) => Math.min(1, tierOf(actor)) === tier)
     const measured = own.map((actor) => slotAt(plan, actor, ORIGIN, side))
     const { xs, fits } = spread(measured, room)
     const slots = measured.map((slot, i) => {
-      const y = side === 'above' ? -DROP - slot.box.y - slot.box.height : DROP - slot.box.y
+      const y = side === 'above' ? -drop - slot.box.y - slot.box.height : drop - slot.box.y
       return slotAt(plan, slot, [xs[i] ?? 0, y], side)
     })
     return { slots, fits }

@@ -135,8 +135,9 @@ function drawCable(sketch: Sketch, moment: Moment, layout: StageLayout, room: Bo
   const x = [bus.x, ...lower.map((tap) => tap + 8)].find((left) =>
     lower.every((tap) => tap < left || tap > left + width),
   )
+  const y = bus.y + bus.height + (layout.plan.isLow ? 9 : 15)
   if (!pieces && x !== undefined && x + width <= sketch.width)
-    sketch.text([x, bus.y + bus.height + 15], title, { size: TYPE, ink: 'ink-3' })
+    sketch.text([x, y], title, { size: TYPE, ink: 'ink-3' })
 }
 
 /** On a stage without a cable or links, this name is all that a step can highlight of the network. */
