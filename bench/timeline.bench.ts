@@ -87,19 +87,19 @@ async function playedFrameMs(browser: Browser, address: string): Promise<number>
   return movingFrameMs(page, pressPlay)
 }
 
-/** A multicast beside a commit, just before both are typed. The last release has no groups, and plays its build instead. */
+/** A multicast beside a commit, from its first line. The last release has no groups, and plays its build instead. */
 const OWN_SCENARIO = signLink(
   `p.${formatPreset({
     scenario: 'whole-system@2',
-    switches: { fanOut: 'parallel', pool: 4 },
+    switches: { fanOut: 'parallel', pool: 4, fileServers: 2, printers: 0 },
     do: [
       '40ms:type:W1:group join workers P1 P2 P3',
-      '260ms:type:W2:begin',
-      '305ms:type:W2:echo 90 > savings',
-      '433ms:type:W1:group send -a workers hello',
-      '433ms:type:W2:commit',
+      '160ms:type:W2:begin',
+      '205ms:type:W2:echo 90 > savings',
+      '233ms:type:W1:group send -a workers hello',
+      '233ms:type:W2:commit',
     ],
-    t: 433e6,
+    t: 40e6,
     tab: 'timeline',
   })}`,
 )
