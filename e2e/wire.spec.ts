@@ -65,6 +65,22 @@ test('by keyboard: zoom, pan, unfold a machine and select its disk access', asyn
   await expect.poll(async () => (await rangeOf(page))[0]).toBeGreaterThan(0)
 })
 
+test('over the strip of the whole run, a pinch zooms and a sideways swipe pans', async ({
+  app,
+  page,
+}) => {
+  await openToScale(app)
+  await button(page, 'Zoom in').click()
+  await page.getByRole('img', { name: /^In view/ }).hover()
+  const [from, to] = await rangeOf(page)
+  await page.mouse.wheel(-60, 0)
+  await expect.poll(async () => (await rangeOf(page))[0]).toBeLessThan(from)
+  await page.keyboard.down('Control')
+  await page.mouse.wheel(0, -40)
+  await page.keyboard.up('Control')
+  await expect.poll(() => durationOf(page)).toBeLessThan(0.8 * (to - from))
+})
+
 test('a drag pans, Ctrl with the wheel zooms, and only a click moves the cursor', async ({
   app,
   page,

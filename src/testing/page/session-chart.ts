@@ -1,13 +1,27 @@
 /** Runs a session of the whole system, and draws its Timeline as the page does. */
+import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
+import type { RunInputs } from '../../trace/run-inputs.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import { timelineScale, timelineScenes } from '../../ui/timeline/scene.ts'
 import { trial } from '../runs/trial.ts'
 
 export const document = libraryDocument('whole-system')
-export const type = (ms, text, target = 'W1') => ({ time: ms * 1e6, action: 'type', target, text })
-export const fault = (ms, action, target) => ({ time: ms * 1e6, action, target })
-export const modelOf = (interventions, parameters = {}) =>
+export const type = (ms: number, text: string, target = 'W1') => ({
+  time: ms * 1e6,
+  action: 'type',
+  target,
+  text,
+})
+export const fault = (ms: number, action: string, target: string) => ({
+  time: ms * 1e6,
+  action,
+  target,
+})
+export const modelOf = (
+  interventions: RunInputs['interventions'],
+  parameters = {},
+): Promise<LessonModel> =>
   loadLessonModel(
     trial(document, {
       parameters: { ...document.sessionParameters, ...parameters },
@@ -26,7 +40,7 @@ export const BOXES = [
   PHONE,
 ]
 
-export function drawn(model, ms, box = LAPTOP, { causes, ...settings } = {}) {
+export function drawn(model: LessonModel, ms: number, box = LAPTOP, { causes, ...settings } = {}) {
   const runs = [{ model, cursor: { time: ms * 1e6, ordinal: -1 }, causes }]
   const scale = timelineScale(runs, box)
   const scene = timelineScenes()(
@@ -44,7 +58,7 @@ export function drawn(model, ms, box = LAPTOP, { causes, ...settings } = {}) {
     places: panel.rows.map(({ name, y }) => [name, y]),
     text: shapes.flatMap(({ text }) => text ?? []).join('\n'),
     arrows: targets.filter(({ path }) => path),
-    barsOf: (owner) => targets.filter(({ bar }) => bar?.owner === owner),
+    barsOf: (owner: string) => targets.filter(({ bar }) => bar?.owner === owner),
   }
 }
 

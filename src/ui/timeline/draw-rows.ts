@@ -9,7 +9,6 @@ import { count } from '../../analysis/wording/numbers.ts'
 import { joinWithAnd } from '../../base/words.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { fits } from '../picture/text.ts'
-import { areTight } from './arrows.ts'
 import { inOrder, labelBeside, labelInside } from './bar-labels.ts'
 import { type Bar, drawHistogram, drawStack, stackOf } from './bars.ts'
 import { drawMessages } from './messages.ts'
@@ -105,8 +104,8 @@ function announces(mark: Bar, bar: Bar): boolean {
 /** The first “timeout” stands for its repeats, the partition's own bar says “cut off”, and a session's transaction says “committed”. */
 function isSaid({ axis, moment: { model } }: Plot, rows: readonly Row[], mark: Bar): boolean {
   const isCommit = mark.tone === 'strong' && model.trace.kind(mark.at) === Kind.decided
-  // Among close rows, its label would hide the heads of the votes.
-  if (isCommit && model.overview && axis.isElastic && areTight(rows)) return true
+  // Its label would hide the heads of the votes.
+  if (isCommit && model.overview && axis.isElastic) return true
   const partitions = rows.some(({ name }) => name === 'Partition') ? model.partitions : []
   return (
     !!axis.repeats?.has(mark.at) || partitions.some(({ at, end }) => [at, end].includes(mark.at))

@@ -1,10 +1,11 @@
 // The Timeline of a session in which faults stop messages, and of its explanation.
 import { describe, expect, test } from 'vitest'
-import { hasTransaction } from '../../analysis/timeline/has-transaction.ts'
+import { hasTransaction } from '../../analysis/timeline/hints.ts'
 import { explain } from '../../experiment/explain.ts'
 import { sessionBaseline } from '../../experiment/session-baseline.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { signLink } from '../../share/signed.ts'
+import { labelProblems } from '../../testing/audit/labels.ts'
 import { explainedRun } from '../../testing/experiments/experiments.ts'
 import { testPage } from '../../testing/page/page.ts'
 import {
@@ -24,6 +25,8 @@ import { loadLessonModel } from '../picture/load-model.ts'
 import { centreOf } from '../picture/sketch.ts'
 import { readLink } from '../store/links/link.ts'
 import { explainFaults } from '../store/modes/shell.ts'
+import { pictureRuns } from '../store/pictures/step-focus.ts'
+import { timelineScenes } from './scene.ts'
 
 const build = await modelOf(MAKE)
 
@@ -115,4 +118,17 @@ test('a count includes the first attempt', async () => {
     interventions,
   })
   expect(drawn(await loadLessonModel(run), 1400).text).toContain('READ paper × 6')
+})
+
+test('after a crash of W1 in the tour, the member that is left has a row, and resends are left out', async () => {
+  const { state, act } = testPage(libraryDocument, { plays: false })
+  const link = signLink('p.whole-system@2!do=4.08s:crash:W1!t=9390000000!tab=timeline')
+  const { opening } = await readLink(link, libraryDocument)
+  await act((page) => page.openRun(opening))
+  const settings = { tab: 'timeline', timeRange: null, unfolded: [] }
+  const [panel] = timelineScenes()(pictureRuns(state()), LAPTOP, settings).panels
+  expect(panel.rows.map(({ name }) => name)).toContain('P5')
+  const outputs = panel.sketch.targets.filter(({ path, label }) => path && label === 'OUTPUT')
+  expect(outputs).toHaveLength(3)
+  expect(labelProblems(panel)).toEqual([])
 })

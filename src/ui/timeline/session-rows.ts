@@ -47,6 +47,7 @@ const JOBS: Heights = [LEVEL + 1, 2 * LEVEL + 8]
 /** A shell has at most this many background jobs. */
 const MOST_NAMED_JOBS = 8
 const TRANSACTIONS: Heights = [2 * LEVEL + 1, 2 * LEVEL + 8]
+const ONE_TRANSACTION: Heights = [LEVEL + 4, TRANSACTIONS[1]]
 
 /** The label of a collision needs this much. */
 const NETWORK: Heights = [16, 20]
@@ -163,9 +164,11 @@ const namedGroupRows = (view: View): Planned[] =>
       return trackRow(view, track.name, track, [Math.max(1, levels) * (LEVEL + 1), JOBS[1]])
     })
 
-function transactionRow(view: View): Planned {
+function transactionRow(view: View, isFixed: boolean): Planned {
   const { whole, range } = view
   const { transactions } = runTracks(whole)
+  if (!isFixed && stackOf({ ...view, range: commandRange(view) }, transactions).levels < 2)
+    return trackRow(view, 'Transactions', transactions, ONE_TRANSACTION)
   if (!hasAllUsers(whole)) return trackRow(view, 'Transactions', transactions, TRANSACTIONS)
   const levels = range.to - range.from > USERS_DETAIL_NS ? 1 : Infinity
   return trackRow(view, 'Transactions', transactions, MARKS, levels)
@@ -292,7 +295,9 @@ function plan(view: View, heights: HeightsByKind, sharing: readonly MachineKind[
     ...(isFixed
       ? rowsOfKinds(view, heights, sharing, nodes)
       : rowsOfSpeakers(view, sharing, nodes)),
-    ...(isFixed || isUsed(view, runTracks(whole).transactions) ? [transactionRow(view)] : []),
+    ...(isFixed || isUsed(view, runTracks(whole).transactions)
+      ? [transactionRow(view, isFixed)]
+      : []),
     ...networkRows(view),
   ]
 }

@@ -1,6 +1,8 @@
 // Compares the Timeline of a small scenario with the messages of its run.
 import { describe, expect, test } from 'vitest'
+import { recordsOf } from '../../analysis/lesson/records.ts'
 import { subjectOf } from '../../analysis/lesson/why-subject.ts'
+import { hasCollision } from '../../analysis/timeline/hints.ts'
 import { explain } from '../../experiment/explain.ts'
 import { givesReason } from '../../experiment/explanation.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
@@ -27,10 +29,10 @@ const scenario = (pause = 0) => [
   `${433 + 3 * pause}ms:type:W2:commit`,
 ]
 
-const modelOf = (actions) =>
+const modelOf = (actions, parameters = {}) =>
   loadLessonModel(
     trial(document, {
-      parameters: { ...document.sessionParameters, pool: 4 },
+      parameters: { ...document.sessionParameters, pool: 4, ...parameters },
       interventions: actions
         .map((each) => parseIntervention(each).intervention)
         .sort((a, b) => a.time - b.time),
@@ -90,12 +92,14 @@ function expectEveryMessage(model, { range, panel, texts }) {
 
 const clean = await modelOf(scenario())
 const firstVote = clean.unfolded.all.find(({ label }) => label === 'YES')
+const multicast = clean.unfolded.all.find(({ label }) => label === 'SEND hello')
 
 describe.each([
   ['no fault', scenario()],
   ['long pauses', scenario(5000)],
   ['two crashes', [...scenario(), '440ms:crash:P2', '470ms:crash:F2']],
   ['a dropped vote', [...scenario(), `433ms:lose:${clean.trace.nameOf(firstVote.entity)}`]],
+  ['a dropped multicast', [...scenario(), `433ms:lose:${clean.trace.nameOf(multicast.entity)}@P3`]],
   ['a partition', [...scenario(), '432ms:isolate:P3']],
 ])('a multicast beside a commit, with %s', (_, actions) => {
   test('draws and labels every message in view, in any window', async () => {
@@ -112,6 +116,26 @@ describe.each([
       expect(chart.rows).toBe('workers W1 P1 P2 P3 W2 F1 F2 F3 Others Transactions Ethernet')
     }
   })
+})
+
+test('with two servers and lines that wait for their shell, every message has a label', async () => {
+  const times = [40, 160, 205, 233, 233]
+  const model = await modelOf(
+    scenario().map((action, i) =>
+      action.replace(/^\d+/, times[i]).replace('W1', 'alice').replace('W2', 'bob'),
+    ),
+    { fileServers: 2, printers: 0, names: 'W1:alice,W2:bob,F1:north,F2:south' },
+  )
+  for (const box of Object.values(BOXES)) expectEveryMessage(model, drawn(model, box))
+})
+
+test('the legend has a collision only after one has happened', () => {
+  const [{ index }] = recordsOf(clean.trace, ['collision']).filter(({ time }) => time > 433e6)
+  expect([0, index, index + 1].map((prefix) => hasCollision(clean, prefix))).toEqual([
+    false,
+    false,
+    true,
+  ])
 })
 
 test('a count means attempts, and not receivers', async () => {

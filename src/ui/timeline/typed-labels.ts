@@ -1,8 +1,18 @@
 /** Places the labels of the messages that a user's commands send. */
+import type { Ray } from '../picture/sequence/arrows.ts'
 import { crosses } from '../picture/sequence/grid.ts'
 import { along, type Box, type Point } from '../picture/sketch.ts'
 import type { TiedArrow } from './bursts.ts'
-import { costOf, findPlace, formsOf, type Label, type Plot } from './plot.ts'
+import { costOf, findPlace, formsOf, LABEL_HEIGHT, type Label, type Plot } from './plot.ts'
+
+/** Between close rows, the only room may be just above a burst's highest point, or below its lowest. */
+function placesAtEnds(rays: readonly Ray[], width: number): Point[] {
+  const ends = rays.flatMap(({ line, tip }) => [line[0], tip]).sort((a, b) => a[1] - b[1])
+  const away = LABEL_HEIGHT / 2 + 6
+  return [ends[0], ends.at(-1)].flatMap((end, i): Point[] =>
+    end ? [0, 1, -1].map((side) => [end[0] + (side * width) / 3, end[1] + (i ? away : -away)]) : [],
+  )
+}
 
 /**
  * A typed command's label stands just before its first arrow, where the axis has left room. It would rather be short than
@@ -33,6 +43,7 @@ export function placeOfTyped(
     ...reserved(width),
     ...others(width),
     ...before.map((y): Point => [startAt(y) - width / 2 + 6, y]),
+    ...placesAtEnds(rays, width),
   ]
   const isClear = (box: Box): boolean => isOwn(box) && costOf(plot, box, []) === 0
   const shortest = { ...look, forms: formsOf(look).toSorted((a, b) => a.length - b.length) }

@@ -1,7 +1,8 @@
 /** Chooses the picture: the diagram or the shell's figures, the rules, the states, the timeline, or the wire. */
 
 import type { MouseEvent, ReactElement } from 'react'
-import { hasTransaction } from '../../analysis/timeline/has-transaction.ts'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { hasCollision, hasTransaction } from '../../analysis/timeline/hints.ts'
 import { capital } from '../../analysis/wording/names.ts'
 import { Button } from '../controls/button.tsx'
 import { useIsNarrow } from '../controls/use-narrow.ts'
@@ -73,10 +74,10 @@ export function TabDescription(): ReactElement {
   )
 }
 
-function showsTransaction(state: AppState): boolean {
+function shows(state: AppState, has: (model: LessonModel, prefix: number) => boolean): boolean {
   const { run, cursor } = shownState(state)
   const model = lessonModelOf(run)
-  return !!model && hasTransaction(model, model.trace.prefix(cursor))
+  return !!model && has(model, model.trace.prefix(cursor))
 }
 
 /** While a question is open, a press still chooses the tab for the answer. */
@@ -126,13 +127,16 @@ function UsersButton({ terminal, users }: Props): ReactElement | null {
 }
 
 function TimelineHint(): ReactElement {
-  const offersTransaction = useApp(showsTransaction)
+  const offersTransaction = useApp((s) => shows(s, hasTransaction))
+  const needsLegend = useApp((s) => shows(s, hasCollision))
   return (
     <span className="timeline-hint">
       {offersTransaction ? <span>Select a transaction to look inside.</span> : null}
-      <span>
-        <b>▼</b> collision
-      </span>
+      {needsLegend ? (
+        <span>
+          <b>▼</b> collision
+        </span>
+      ) : null}
     </span>
   )
 }
@@ -219,8 +223,8 @@ export function Tabs({ terminal, users, hidesChart }: Props): ReactElement {
         </>
       )}
       {hasTabsBelow && isWholeSession && tab === 'timeline' ? <TimelineHint /> : null}
-      {isNarrow && !terminal ? null : <MachinesButton isShort={isNarrow} />}
       {tab === 'diagram' || isProtocolTab(tab) || isCovered ? null : <TimelineButtons />}
+      {isNarrow && !terminal ? null : <MachinesButton isShort={isNarrow} />}
     </div>
   )
 }
