@@ -60,6 +60,13 @@ test('one paste makes a scenario and shows its results, and one Undo takes it ba
   expect([actions(), state().inputs.parameters.pool]).toEqual([[], undefined])
 })
 
+test('the first paste shows its results, although the machines were still starting', async () => {
+  const { act, paste, results } = await sandbox('')
+  await act((s) => s.seek({ time: 0, ordinal: -1 }))
+  await paste(SCENARIO)
+  expect(results().at(-1)).toBe('committed')
+})
+
 test('an edit keeps the view and the instant, and forgets the selection', async () => {
   const { act, store, state, edit, actions, results } = await sandbox(SCENARIO)
   const view = { tab: 'wire', timeRange: { from: 2e8, to: 3e8 } }

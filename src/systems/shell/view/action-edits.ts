@@ -38,7 +38,9 @@ function replaceSession(
   then?: () => void,
 ): void {
   const before = { ...store.getState(), cursor }
-  const isAtEnd = showsEnd(before) && !isAmongOtherUsers(before)
+  // An empty session has no instant worth keeping, and its machines may still be starting.
+  const isEmpty = !!before.inputs?.interventions.every(isOpeningLine)
+  const isAtEnd = (isEmpty || showsEnd(before)) && !isAmongOtherUsers(before)
   const reportTargets = watchTargets(store)
   const along = { ...FORGOTTEN, named: null, announcement, cursor, back: undoBookmark(before) }
   changeRun(store, inputs, along, () => {
