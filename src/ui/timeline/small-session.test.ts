@@ -129,6 +129,11 @@ test('with two servers and lines that wait for their shell, every message has a 
   for (const box of Object.values(BOXES)) expectEveryMessage(model, drawn(model, box))
 })
 
+test('the bars of a join and of a send can be told apart', () => {
+  const { texts } = drawn(clean, BOXES.laptop)
+  expect(texts.filter((text) => text.startsWith('group'))).toEqual(['group join', 'group send'])
+})
+
 test('the legend has a collision only after one has happened', () => {
   const [{ index }] = recordsOf(clean.trace, ['collision']).filter(({ time }) => time > 433e6)
   expect([0, index, index + 1].map((prefix) => hasCollision(clean, prefix))).toEqual([
@@ -161,7 +166,7 @@ test('commits are summarised only where their messages are too many', async () =
   expect(votesIn({ timeRange: { from: 0, to: model.trace.simulatedNs, fitsRun: true } })).toBe(0)
 })
 
-test('the bar “in doubt” has a reason', async () => {
+test('Why? lists the verdicts behind the bar “in doubt”', async () => {
   const run = await explainedRun(document, {
     parameters: document.sessionParameters,
     interventions: [parseIntervention('40ms:type:W1:echo hi > note').intervention],

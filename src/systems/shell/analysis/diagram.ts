@@ -41,11 +41,13 @@ const CHANGED_FILES = 'Versions of changed files'
 /** With a processor pool there are too many messages to draw them all. A smaller system is about single messages. */
 const isLarge = ({ setup }: Lesson): boolean => setup.hosts.some(({ role }) => role === 'pool')
 
-/** Whole words only: a number or a name that is cut short would be wrong. */
+/** Whole words only: a number or a name that is cut short would be wrong. `group` says little without its verb. */
 const chipLabel = (label: string): string =>
-  [label.replace(' (retry)', ''), label.replace(/ .*/, '')].find(
-    ({ length }) => length <= CHIP_CHARACTERS,
-  ) ?? 'busy'
+  [
+    label.replace(' (retry)', ''),
+    label.replace(/^(group \w+).*/, '$1'),
+    label.replace(/ .*/, ''),
+  ].find(({ length }) => length <= CHIP_CHARACTERS) ?? 'busy'
 
 function describeMachines(lesson: Lesson): void {
   const withRole = (role: string, isThere = false): string[] =>
