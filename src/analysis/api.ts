@@ -66,7 +66,14 @@ export {
   kernelMembers,
   membersAt,
 } from './lesson/process-groups.ts'
-export { argumentsOf, indexesOf, isDeclared, programsOf, recordsOf } from './lesson/records.ts'
+export {
+  argumentsOf,
+  indexesBetween,
+  indexesOf,
+  isDeclared,
+  programsOf,
+  recordsOf,
+} from './lesson/records.ts'
 export { Schedule, withIdleTime } from './lesson/schedule.ts'
 export { lastBefore, pushTo, type Timed } from './lesson/sorted.ts'
 export {

@@ -28,10 +28,9 @@ export function identityMatcher(pattern: string): (name: string) => boolean {
 /** An incremental search, so that callers can limit the work done at a time. */
 export class RecordSearch {
   found: RecordIndex = NONE
-  private readonly trace: Trace
   private readonly matches: (index: RecordIndex) => boolean
-  /** The records of the entity if the predicate names it exactly, or null to search the whole trace. */
-  private readonly own: readonly RecordIndex[] | null
+  /** The records of the entity if the predicate names it exactly, or else those of its kind. */
+  private readonly candidates: readonly RecordIndex[]
   private readonly by: 1 | -1
   private at: number
   private left: number
@@ -43,18 +42,13 @@ export class RecordSearch {
     const { entity, nth = 1, after } = predicate
     const kind = kindNumber(predicate.kind)
     const id = entity === undefined || entity.includes('*') ? undefined : trace.find(entity)
-    this.trace = trace
     this.matches = recordMatcher(trace, predicate)
-    this.own =
-      kind === undefined || id === NONE ? [] : id === undefined ? null : trace.recordsOf(id)
+    if (kind === undefined || id === NONE) this.candidates = []
+    else this.candidates = id === undefined ? trace.recordsOfKind(kind) : trace.recordsOf(id)
     this.by = nth < 0 ? -1 : 1
     this.left = Math.abs(nth)
-    this.at = nth < 0 ? this.length - 1 : 0
+    this.at = nth < 0 ? this.candidates.length - 1 : 0
     this.earlier = after ? new RecordSearch(trace, after) : null
-  }
-
-  private get length(): number {
-    return this.own ? this.own.length : this.trace.length
   }
 
   /** Examines up to `records` records and returns whether the search must continue. */
@@ -66,8 +60,8 @@ export class RecordSearch {
     }
     if (this.behind === NONE) return false
     for (let i = 0; i < records; i++, this.at += this.by) {
-      if (this.at < 0 || this.at >= this.length) return false
-      const index = this.own ? (this.own[this.at] as RecordIndex) : this.at
+      const index = this.candidates[this.at]
+      if (index === undefined) return false
       if (index <= this.behind || !this.matches(index) || --this.left > 0) continue
       this.found = index
       return false

@@ -43,6 +43,11 @@ export class Growing {
     }
   }
 
+  /** Appends the first `count` numbers of another list. */
+  appendFrom(other: Growing, count: number): void {
+    for (let at = 0; at < count; at += PAGE) this.append(other.pageOf(at).subarray(0, count - at))
+  }
+
   /** As many as `length`, the new ones `value`. */
   extend(length: number, value: number): void {
     while (this.length < length) {

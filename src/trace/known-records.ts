@@ -53,6 +53,16 @@ export class KnownRecords {
     if (this.known.size > 0) this.list(first, count, kinds, about)
   }
 
+  /** Begins with what `earlier` knows of its first records and entities. */
+  beginWith(earlier: KnownRecords, records: number, entities: number): void {
+    this.before.appendFrom(earlier.before, records)
+    for (let entity = 0; entity < entities; entity++) {
+      let at = earlier.last.at(entity) as number
+      while (at !== NONE && at >= records) at = earlier.before.at(at) as number
+      this.last.push(at)
+    }
+  }
+
   private chain(first: RecordIndex, count: number, about: Uint32Array): void {
     for (let i = 0; i < count; i++) {
       const entity = about[i] as number

@@ -8,6 +8,7 @@ import type { Cursor } from './cursor.ts'
 import type { NamedField } from './declaration.ts'
 import type { EntityType } from './entities.ts'
 import { CHANGE } from './fields.ts'
+import { KindIndex } from './kind-index.ts'
 import { fieldNamed, kindInfo } from './kinds.ts'
 import { KnownRecords } from './known-records.ts'
 import { NamedEntities } from './named-entities.ts'
@@ -33,6 +34,8 @@ import {
 } from './record.ts'
 import { rowsWith } from './rows.ts'
 
+const isClose = (kind: number): boolean => kind < CHANGE && kindInfo(kind)?.role === 'close'
+
 export class Trace {
   length = 0
   /** Simulated so far, ns. A float from the start: code that took it for a small integer would have to be compiled anew. */
@@ -49,29 +52,48 @@ export class Trace {
   private readonly known = new KnownRecords((position) => this.kind(position))
   /** For each record that opens a span, its close: one column beside those of the chunks. */
   private readonly closes = new Growing()
+  private readonly kinds = new KindIndex()
+
+  /** A continued run begins with the chunks of its `past`. Those that `earlier` has too are not indexed again. */
+  constructor(past: readonly Chunk[] = [], earlier?: Trace) {
+    const shared = bisect(0, past.length, (i) => past[i]?.columns === earlier?.chunks[i])
+    for (const chunk of past.slice(0, shared)) this.keep(chunk)
+    if (earlier && shared > 0) this.copyIndex(earlier)
+    for (const chunk of past.slice(shared)) this.append(chunk)
+  }
 
   append(chunk: Chunk): void {
     const { first, count, columns } = chunk
-    this.entities.append(chunk.entities)
-    for (const value of chunk.strings.values) this.strings.push(value)
-    if (chunk.bytes.ends.length > 0) this.byteRows.push(chunk.bytes)
-    this.chunks.push(columns)
+    this.keep(chunk)
     this.known.append(first, count, this.entities.count, columns.kind, columns.entity)
     this.closes.extend(first + count, NONE)
     this.noteCloses(first, count, columns)
-    this.length += count
+  }
+
+  private keep(chunk: Chunk): void {
+    this.entities.append(chunk.entities)
+    for (const value of chunk.strings.values) this.strings.push(value)
+    if (chunk.bytes.ends.length > 0) this.byteRows.push(chunk.bytes)
+    this.chunks.push(chunk.columns)
+    this.length += chunk.count
     this.simulatedNs = Math.max(this.simulatedNs, chunk.simulatedNs)
     this.isWhole = chunk.last
     this.notes = chunk.notes ?? null
   }
 
+  /** The spans that `earlier` closes after the shared records are open again. */
+  private copyIndex(earlier: Trace): void {
+    this.known.beginWith(earlier.known, this.length, this.entities.count)
+    this.kinds.beginWith(earlier.kinds, this.chunks.length)
+    this.closes.appendFrom(earlier.closes, this.length)
+    for (let i = this.length; i < earlier.length; i++)
+      if (isClose(earlier.kind(i))) this.closes.set(earlier.span(i), NONE)
+  }
+
   /** A loop over a chunk has a function to itself: what stood round it would be compiled with it, again and again. */
   private noteCloses(first: RecordIndex, count: number, columns: Columns): void {
-    for (let i = 0; i < count; i++) {
-      const kind = columns.kind[i] as number
-      if (kind < CHANGE && kindInfo(kind)?.role === 'close')
-        this.closes.set(columns.span[i] as number, first + i)
-    }
+    for (let i = 0; i < count; i++)
+      if (isClose(columns.kind[i] as number)) this.closes.set(columns.span[i] as number, first + i)
   }
 
   // Columns -----------------------------------------------------------------------------------------
@@ -130,6 +152,11 @@ export class Trace {
     return fieldValue(field, this.a(index), this.b(index), this.decoding) as FieldsOf<K>[Name]
   }
 
+  /** The columns that hold a record. Runs with the same past share them, and so whatever is cached under them. */
+  chunkAt(index: RecordIndex): Columns {
+    return this.chunks[(index / CHUNK_RECORDS) | 0] as Columns
+  }
+
   // Places ------------------------------------------------------------------------------------------
   /** Position of the first record at or after `time`. */
   firstAt(time: number): RecordIndex {
@@ -165,6 +192,10 @@ export class Trace {
   /** All records about an entity, in order; with `from` and `to`, those positions only. */
   recordsOf(entity: EntityId, from = 0, to = this.length): readonly RecordIndex[] {
     return this.known.of(entity, from, to)
+  }
+  /** All records of a kind, in order. */
+  recordsOfKind(kind: number): readonly RecordIndex[] {
+    return this.kinds.recordsOf(kind, this.chunks)
   }
 
   // Tables ------------------------------------------------------------------------------------------

@@ -3,25 +3,14 @@
 import { cached } from '../../base/cached.ts'
 import { countBelow, countWhile } from '../../base/search.ts'
 import { kindNumber, type RecordName } from '../../trace/named-record.ts'
-import type { EntityId, RecordIndex } from '../../trace/record.ts'
+import type { Columns, EntityId, RecordIndex } from '../../trace/record.ts'
 import { type Intervention, interventionIndex } from '../../trace/run-inputs.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { hostName } from '../wording/names.ts'
 import type { LessonRecord, LessonRun } from './description.ts'
 
-const byKind = cached((trace: Trace) => {
-  const lists: RecordIndex[][] = []
-  for (let i = 0; i < trace.length; i++) {
-    const kind = trace.kind(i)
-    const list = lists[kind]
-    if (list) list.push(i)
-    else lists[kind] = [i]
-  }
-  return lists
-})
-
 export function indexesOf(trace: Trace, type: RecordName): readonly RecordIndex[] {
-  return byKind(trace)[kindNumber(type)] ?? []
+  return trace.recordsOfKind(kindNumber(type))
 }
 
 export interface Injected {
@@ -48,6 +37,34 @@ export function indexesSince(
   return all.slice(countWhile(all, (index) => index < since))
 }
 
+/** The positions of the records of these kinds, from `first` to `last`. */
+export function indexesBetween(
+  trace: Trace,
+  types: readonly RecordName[],
+  first: RecordIndex,
+  last: RecordIndex,
+): RecordIndex[] {
+  const lists = types.map((type) => {
+    const all = indexesOf(trace, type)
+    return all.slice(countBelow(all, first), countBelow(all, last + 1))
+  })
+  return ([] as RecordIndex[]).concat(...lists).sort((a, b) => a - b)
+}
+
+/** Descriptions read the same records again and again, and so does every run that shares their chunk. */
+const readIn = cached((_: Columns) => new Map<RecordIndex, LessonRecord>())
+
+function recordAt(trace: Trace, index: RecordIndex): LessonRecord {
+  const read = readIn(trace.chunkAt(index))
+  const known = read.get(index)
+  if (known) return known
+  const entity = trace.entity(index)
+  const located = { name: trace.localName(entity), host: hostName(trace, entity) }
+  const record = Object.assign(trace.read(index), located)
+  read.set(index, record)
+  return record
+}
+
 /** The records of these kinds, from `first` to `last`. */
 export function recordsOf<K extends RecordName>(
   trace: Trace,
@@ -55,16 +72,8 @@ export function recordsOf<K extends RecordName>(
   first = 0,
   last = trace.length,
 ): LessonRecord<K>[] {
-  const read = (index: RecordIndex): LessonRecord<K> => {
-    const entity = trace.entity(index)
-    const located = { name: trace.localName(entity), host: hostName(trace, entity) }
-    return Object.assign(trace.read(index), located) as unknown as LessonRecord<K>
-  }
-  const within = (all: readonly RecordIndex[]): RecordIndex[] =>
-    all.slice(countBelow(all, first), countBelow(all, last + 1))
-  return types
-    .flatMap((type) => within(indexesOf(trace, type)).map(read))
-    .sort((a, b) => a.index - b.index)
+  const indexes = indexesBetween(trace, types, first, last)
+  return indexes.map((index) => recordAt(trace, index)) as unknown as LessonRecord<K>[]
 }
 
 /** The program of each process. */
@@ -77,6 +86,8 @@ export const programsOf = cached(
       ]),
     ),
 )
+
+const startedIn = cached((trace: Trace) => new Set(programsOf(trace).values()))
 
 /** A description applies to a run that has any of these records or programs. */
 export interface Trigger {
@@ -94,12 +105,12 @@ export function isTriggered(
 ): boolean {
   if (unless && isTriggered(run, unless)) return false
   const { trace, setup } = run
-  const running = new Set(programsOf(trace).values())
-  if (evenUnstarted)
-    for (const { program } of Object.values(setup.programs ?? {})) running.add(program)
+  const declared = evenUnstarted ? Object.values(setup.programs ?? {}) : []
   return (
     records.some((type) => indexesOf(trace, type).length > 0) ||
-    programs.some((name) => running.has(name))
+    programs.some(
+      (name) => startedIn(trace).has(name) || declared.some(({ program }) => program === name),
+    )
   )
 }
 
