@@ -7,7 +7,7 @@ import { EntityType } from '../../trace/entities.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { Item, LessonNode, Outage } from './model.ts'
-import { recordsOf } from './records.ts'
+import { indexesOf, recordsOf } from './records.ts'
 import { byRecord, type Intervals, pushTo } from './sorted.ts'
 
 const exchangeOf = (trace: Trace, { entity }: Item): EntityId =>
@@ -50,14 +50,16 @@ function takeFinder(
   outages: readonly Outage[],
 ): (item: Item, arrival: Item['arrivals'][number]) => RecordIndex | undefined {
   const takesOf = groupBy(takes, ({ exchange }) => exchange)
-  const posted = new Set(recordsOf(trace, ['messagePosted']).map(({ entity }) => entity))
-  const queued = new Set(
-    recordsOf(trace, ['queued']).map(({ entity, time }) => `${entity} ${time}`),
-  )
+  const posted = new Set(indexesOf(trace, 'messagePosted').map((at) => trace.entity(at)))
+  const queued = indexesOf(trace, 'queued')
+  const isQueuedAt = (exchange: EntityId, ns: number): boolean => {
+    const from = countWhile(queued, (at) => trace.time(at) < ns)
+    const to = countWhile(queued, (at) => trace.time(at) <= ns, from)
+    return queued.slice(from, to).some((at) => trace.entity(at) === exchange)
+  }
   return (item, { to, at, delivered = at }) => {
     const exchange = exchangeOf(trace, item)
-    if (!posted.has(exchange) && !queued.has(`${exchange} ${trace.time(delivered)}`))
-      return undefined
+    if (!posted.has(exchange) && !isQueuedAt(exchange, trace.time(delivered))) return undefined
     const crash = outages.find((each) => each.host === to.host && each.at > at)?.at ?? NONE
     const take = takesOf
       .get(exchange)

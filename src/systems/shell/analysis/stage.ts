@@ -1,7 +1,15 @@
 /** The stage of the whole system: commands on the screens, programs in the pool, and files on the servers. */
 
 import type { Chip, EntityId, Lesson, RecordIndex, Tone, Trace } from '../../../analysis/api.ts'
-import { cached, groupBy, NONE, pushTo, recordsOf } from '../../../analysis/api.ts'
+import {
+  cached,
+  countWhile,
+  groupBy,
+  indexesBetween,
+  NONE,
+  pushTo,
+  recordsOf,
+} from '../../../analysis/api.ts'
 import type { Activity } from './activity.ts'
 import { jobOfProcess, jobsOf, namesOwners, runsFrom, toneOfWork } from './jobs.ts'
 import { ownerOf, programName } from './owned-programs.ts'
@@ -27,12 +35,14 @@ const firstStayOf = (stay: Activity): Activity =>
  */
 function workOf({ trace }: Lesson, stays: readonly Activity[]): [number, number] | undefined {
   const [from = 0, to = 0] = [stays[0]?.from, stays.at(-1)?.to]
-  const own = recordsOf(
+  const own = indexesBetween(
     trace,
     ['quorumReadBegun', 'quorumReadEnded', 'changeProposed', 'taskEnded'],
     from,
     to,
-  ).filter(({ entity, index }) => stays.some(({ process }) => process === entity) || index === to)
+  )
+    .filter((at) => stays.some(({ process }) => process === trace.entity(at)) || at === to)
+    .map((at) => trace.read(at))
   const last = own.findIndex(({ type }) => type === 'changeProposed' || type === 'taskEnded')
   return own
     .slice(0, last + 1)
@@ -179,13 +189,14 @@ const writtenPaths = cached((trace: Trace) => {
 /** A server shows the file that it has prepared, or else the one on its card. It may vote only because its site's files were read. */
 function describeServer(lesson: Lesson, name: string, states: readonly ReplicaState[]): void {
   const isAtSecondSite = secondSiteOf(lesson)?.machines.includes(name) ?? false
-  const doubts = preparedAt(lesson, name).map(({ name: id, index }) => {
+  const doubts = preparedAt(lesson, name).map(({ name: id, index }, order) => {
     const { decisions = [] } = transactionWithId(lesson.trace, id) ?? {}
     const writes = (writtenPaths(lesson.trace).get(id) ?? [])
       .filter((path) => isRemote(lesson.setup, path) === isAtSecondSite)
       .map((path) => directoryOf(lesson.setup, path) + shortened(baseName(path), SCREEN_CHARACTERS))
     const decided = decisions.find((each) => each.host === name && each.name === id)
     return {
+      order,
       from: index,
       heard: decided ? heardAt(lesson.trace, index, decided) : NONE,
       logging: decided?.decision === 'commit' ? 'committing' : 'aborting',
@@ -201,9 +212,13 @@ function describeServer(lesson: Lesson, name: string, states: readonly ReplicaSt
     ...health.map(({ index }) => index),
     ...doubts.flatMap(({ from, heard, to }) => [from, heard, to]),
   ]
+  const beginningAt = groupBy(doubts, ({ from }) => from)
+  let open: typeof doubts = []
   for (const at of inOrder(changes)) {
-    const doubt = doubts.findLast(({ from, to }) => from <= at && at < to)
-    const { text = '', isStale = false } = states.findLast((each) => each.at <= at) ?? {}
+    open = [...open, ...(beginningAt.get(at) ?? [])].filter(({ to }) => at < to)
+    const doubt = open.sort((a, b) => a.order - b.order).at(-1)
+    const state = states[countWhile(states, (each) => each.at <= at) - 1]
+    const { text = '', isStale = false } = state ?? {}
     const event = health.findLast(({ index }) => index <= at)?.type
     const conditions: [boolean, Chip][] = [
       [event === 'crash', CRASHED],
