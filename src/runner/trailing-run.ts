@@ -52,6 +52,10 @@ export class TrailingRun {
     this.running = begin(registry, document, empty, options, sink, inputs.interventions)
   }
 
+  get nowNs(): number {
+    return this.running.sim.now
+  }
+
   /** Whether the run with these inputs passes through the present state, no later than `untilNs`. */
   leadsTo(document: ScenarioDocument, inputs: RunInputs, untilNs = this.endOf(inputs)): boolean {
     const { placed, running } = this

@@ -1,9 +1,11 @@
 // A run with other users is continued in several ways. Each must give the page exactly the run from the start.
 import { beforeAll, expect, test, vi } from 'vitest'
+import { recordsOf } from '../analysis/lesson/records.ts'
 import { defaultInputs, runScenario } from '../runner/run.ts'
 import { TrailingRun } from '../runner/trailing-run.ts'
 import { wholeSystem as document } from '../systems/shell/scenarios/whole-system/document.ts'
 import { at, typed } from '../testing/shell/session.ts'
+import { Trace } from '../trace/trace.ts'
 import { SimulationClient } from './client.ts'
 
 const level = 'everything'
@@ -36,9 +38,9 @@ const inputsOf = (horizonSeconds, ...actions) => ({
 })
 
 function collector() {
-  const result = { setup: null, chunks: [] }
+  const result = { setup: null, chunks: [], past: [] }
   const sink = {
-    setup: (setup) => Object.assign(result, { setup }),
+    setup: (setup, past = []) => Object.assign(result, { setup, chunks: [...past], past }),
     chunk: (chunk) => void result.chunks.push(chunk),
   }
   return [result, sink]
@@ -52,6 +54,22 @@ const textOf = (result) =>
     return Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString('base64')
   })
 
+/** What the trace's indexes say about each record, entity and kind. */
+function answersOf(trace) {
+  const records = [...Array(trace.length).keys()]
+  const kinds = [...new Set(records.map((index) => trace.kind(index)))]
+  const entities = [...Array(trace.entityCount).keys()]
+  return JSON.stringify([
+    records.map((index) => trace.closeOf(index)),
+    entities.map((each) => [trace.nameOf(each), trace.childrenOf(each), trace.recordsOf(each)]),
+    kinds.map((kind) => trace.recordsOfKind(kind)),
+    recordsOf(trace, ['commandBegun', 'textShown', 'voted', 'crash', 'lost', 'processDestroyed']),
+  ])
+}
+
+/** The trace on screen, whose index the next one continues. */
+let shown = new Trace()
+
 /** Returns the first instant in the chunks that the worker had to send, in seconds. */
 async function expectSameAsReplay(inputs) {
   received = []
@@ -61,15 +79,26 @@ async function expectSameAsReplay(inputs) {
   )
   expect(summary).toEqual(runScenario(document, inputs, { level }, sink))
   expect(summary.violations).toEqual([])
-  expect(textOf(continued) === textOf(replayed)).toBe(true)
+  expect(
+    textOf([continued.setup, continued.chunks]) === textOf([replayed.setup, replayed.chunks]),
+  ).toBe(true)
+  const [trace, whole] = [new Trace(continued.past, shown), new Trace(replayed.chunks)]
+  for (const chunk of continued.chunks.slice(continued.past.length)) trace.append(chunk)
+  expect(answersOf(trace) === answersOf(whole)).toBe(true)
+  shown = trace
   const { chunk } = received.find(({ type }) => type === 'chunk')
   return { summary, sentFrom: chunk.columns.time[0] / SECOND }
 }
 
-async function trail(inputs, seconds) {
+async function trail(inputs, ...seconds) {
+  const instantsNs = seconds.map((each) => each * SECOND)
   const advance = vi.spyOn(TrailingRun.prototype, 'advance').mockClear()
-  self.onmessage({ data: { type: 'trail', document, inputs, untilNs: seconds * SECOND } })
-  await vi.waitFor(() => expect(advance).toHaveLastReturnedWith(false), { timeout: 20_000 })
+  self.onmessage({ data: { type: 'trail', document, inputs, instantsNs } })
+  const hasArrived = ({ value }) => value === false
+  await vi.waitFor(
+    () => expect(advance.mock.results.filter(hasArrived)).toHaveLength(seconds.length),
+    { timeout: 20_000 },
+  )
 }
 
 test('a longer horizon, a line and a fault each continue the run, and an earlier fault replays it', async () => {
@@ -90,6 +119,38 @@ test('a longer horizon, a line and a fault each continue the run, and an earlier
 
   await trail(inputsOf(6, line, crash), 4)
   expect((await expectSameAsReplay(inputsOf(4, at(3, 'crash', 'F1'), line))).sentFrom).toBe(0)
+})
+
+/** The instant from which the worker has continued a trailing run, in seconds. */
+async function continuedFrom(inputs) {
+  const { finish } = TrailingRun.prototype
+  let seconds = 0
+  const spy = vi.spyOn(TrailingRun.prototype, 'finish').mockImplementation(function (...args) {
+    seconds = this.nowNs / SECOND
+    return finish.apply(this, args)
+  })
+  await expectSameAsReplay(inputs)
+  spy.mockRestore()
+  return seconds
+}
+
+test('a line continues the near trailing run, and leaves the far one for the next line', async () => {
+  await expectSameAsReplay(inputsOf(5))
+  await trail(inputsOf(5), 2, 4)
+  const lines = [typed(4.2, 'make -B'), typed(4.5, 'ls')]
+  expect(await continuedFrom(inputsOf(5, lines[0]))).toBe(4)
+  expect(await continuedFrom(inputsOf(5, ...lines))).toBe(2)
+})
+
+test('a fault on a message that was sent before the near trailing run continues the far one', async () => {
+  await expectSameAsReplay(inputsOf(5))
+  await trail(inputsOf(5), 2, 4)
+  const sent = recordsOf(shown, ['packetOut']).findLast(({ time }) => time < 4 * SECOND)
+  const loss = { time: sent.time, action: 'lose', target: shown.nameOf(sent.entity) }
+  const lost = () => recordsOf(shown, ['lost']).map(({ entity }) => shown.nameOf(entity))
+  expect(lost()).not.toContain(loss.target)
+  expect(await continuedFrom(inputsOf(5, loss))).toBe(2)
+  expect(lost()).toContain(loss.target)
 })
 
 test('a trailing run is not used if the page has the chunks of another past', async () => {

@@ -22,7 +22,7 @@ class EarlyRun {
     this.job = job
     this.own = {
       isEarly: true,
-      setup: (setup) => this.report((listener) => listener.setup?.(setup)),
+      setup: (...args) => this.report((listener) => listener.setup?.(...args)),
       chunk: (chunk) => this.report((listener) => listener.chunk?.(chunk)),
       done: (summary) => {
         this.isDone = true

@@ -20,7 +20,8 @@ export interface RunJob {
 export interface RunListener {
   /** Nobody has requested the run yet, so any other may displace it. */
   isEarly?: boolean
-  setup?(setup: RunSetup): void
+  /** A continued run begins with the chunks of its `past`, which are not reported again. */
+  setup?(setup: RunSetup, past?: readonly Chunk[]): void
   /** The simulation pauses while several of the returned promises are pending. */
   chunk?(chunk: Chunk): Promise<void> | undefined
   done(summary: RunSummary): void
@@ -101,7 +102,7 @@ export class SimulationClient {
     return () => this.cancel(pending)
   }
 
-  /** Lets the worker simulate a run up to `untilNs` while it has nothing else to do. */
+  /** Lets the worker simulate a run up to each of some instants while it has nothing else to do. */
   trail(job: Omit<TrailRequest, 'type'>): void {
     if (!this.worker) return
     const isScheduled = this.unsentTrail !== null
@@ -208,7 +209,6 @@ export class SimulationClient {
     if (!this.current) this.startNext()
   }
 
-  /** A listener gets a continued run from its start, like any other. */
   private remember(pending: PendingRun, message: FromWorker, wanted: boolean): void {
     if (message.type === 'setup') Object.assign(pending, { setup: message.setup, chunks: [] })
     if (message.type === 'chunk' && !message.chunk.last) pending.chunks.push(message.chunk)
@@ -217,9 +217,7 @@ export class SimulationClient {
     const { setup } = this.resumable
     const chunks = this.resumable.chunks.slice(0, message.chunks)
     Object.assign(pending, { setup, chunks })
-    if (!wanted) return
-    pending.listener.setup?.(setup)
-    for (const chunk of chunks) void pending.listener.chunk?.(chunk)
+    if (wanted) pending.listener.setup?.(setup, [...chunks])
   }
 
   private replaceWorker(): void {

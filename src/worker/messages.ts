@@ -40,7 +40,8 @@ export interface TrailRequest {
   readonly type: 'trail'
   readonly inputs: RunInputs
   readonly document: ScenarioDocument
-  readonly untilNs: number
+  /** In ascending order. Each gets a simulation of its own, so a protocol, whose runs share an interpreter, can have only one. */
+  readonly instantsNs: readonly number[]
 }
 
 export type FromWorker =

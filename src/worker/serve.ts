@@ -78,22 +78,33 @@ const RECORDED = { eventsMax: RECORDED_EVENTS_MAX }
 let resting: { readonly runId: number; readonly inputs: RunInputs; resume: Resume | null } | null =
   null
 
-let trailing: TrailingRun | null = null
+let trailing: TrailingRun[] = []
 /** Any later request ends the work on this one. */
 let latest: RunMessage | TrailRequest | null = null
 
-async function trail({ registry }: Simulator, request: TrailRequest): Promise<void> {
-  const { document, inputs, untilNs } = request
-  if (latest !== request) return
-  if (!trailing?.leadsTo(document, inputs, untilNs))
-    trailing = new TrailingRun(registry, document, inputs, {
-      level: 'everything',
-      limits: RECORDED,
-    })
-  while (latest === request && trailing.advance(inputs, untilNs)) await yieldToMessages()
+/** Removes the trailing run that has come furthest among those that suit, and returns it. */
+function takeTrailing(suits: (run: TrailingRun) => boolean): TrailingRun | undefined {
+  const [taken] = trailing.filter(suits).sort((a, b) => b.nowNs - a.nowNs)
+  trailing = trailing.filter((run) => run !== taken)
+  return taken
 }
 
-/** Continues the resting run or the trailing one, if the request has the same past. */
+/** The earliest instant is served first, because its run suits every action. */
+async function trail({ registry }: Simulator, request: TrailRequest): Promise<void> {
+  const { document, inputs, instantsNs } = request
+  if (latest !== request) return
+  const runs = instantsNs.map(
+    (ns) =>
+      takeTrailing((run) => run.leadsTo(document, inputs, ns)) ??
+      new TrailingRun(registry, document, inputs, { level: 'everything', limits: RECORDED }),
+  )
+  trailing = runs
+  for (const [i, run] of runs.entries())
+    while (latest === request && run.advance(inputs, instantsNs[i] as number))
+      await yieldToMessages()
+}
+
+/** Continues the resting run or a trailing one, if the request has the same past. */
 function continued(request: RunMessage, sink: RunSink): Generator<void, RunSummary> | null {
   const { runId, document, inputs, level } = request
   const previous = resting?.runId === request.after ? resting : null
@@ -104,14 +115,13 @@ function continued(request: RunMessage, sink: RunSink): Generator<void, RunSumma
     post({ type: 'resumed', runId })
     return resumed
   }
-  // Any other run ends the trailing one, because the runs of a protocol share its interpreter.
-  const taken = trailing
-  trailing = null
-  if (level !== 'everything' || !taken?.leadsTo(document, inputs)) return null
-  if (taken.chunksDropped > 0) {
-    if (!previous || !taken.leadsTo(document, previous.inputs)) return null
-    post({ type: 'resumed', runId, chunks: taken.chunksDropped })
-  }
+  // Any other run ends the trailing ones, because the runs of a protocol share its interpreter.
+  trailing = trailing.filter((run) => level === 'everything' && run.leadsTo(document, inputs))
+  const taken = takeTrailing(
+    (run) => run.chunksDropped === 0 || (!!previous && run.leadsTo(document, previous.inputs)),
+  )
+  if (!taken) return null
+  if (taken.chunksDropped > 0) post({ type: 'resumed', runId, chunks: taken.chunksDropped })
   return taken.finish(inputs, sink)
 }
 
@@ -190,7 +200,7 @@ async function run({ registry, derivedMetrics }: Simulator, request: RunMessage)
 
 /** Nobody waits for a trailing run. The run that needs it meets the same error, and reports it. */
 function dropTrailing(): void {
-  trailing = null
+  trailing = []
 }
 
 export function serve(simulator: Simulator): void {

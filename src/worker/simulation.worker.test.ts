@@ -73,7 +73,7 @@ describe('a trailing run', () => {
     const summary = runScenario(document, changed, { level })
     const advance = vi.spyOn(TrailingRun.prototype, 'advance').mockClear()
     const finish = vi.spyOn(TrailingRun.prototype, 'finish').mockClear()
-    self.onmessage({ data: { type: 'trail', document, inputs, untilNs: 5e8 } })
+    self.onmessage({ data: { type: 'trail', document, inputs, instantsNs: [5e8] } })
     await vi.waitFor(() => expect(advance).toHaveLastReturnedWith(false))
     expect(said).toEqual([])
     self.onmessage({ data: { type: 'run', runId, document, inputs: changed, level } })

@@ -102,10 +102,11 @@ test('the worker trails the cursor by more than a message’s flight', async () 
   const trail = vi.spyOn(SimulationClient.prototype, 'trail')
   const { state, watch } = await sandbox('raft-election')
   await watch(10)
-  const { inputs, untilNs } = trail.mock.lastCall[0]
+  const { inputs, instantsNs } = trail.mock.lastCall[0]
   const { secondsAt } = clockOf(state())
   expect(inputs).toBe(state().inputs)
-  expect(secondsAt(state().cursor.time) - secondsAt(untilNs)).toBeCloseTo(3)
+  expect(instantsNs).toHaveLength(1)
+  expect(secondsAt(state().cursor.time) - secondsAt(instantsNs[0])).toBeCloseTo(3)
 })
 
 test('acting in the past keeps the later actions until they are removed', async () => {

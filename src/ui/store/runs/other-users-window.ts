@@ -1,14 +1,24 @@
-/** How much of a session with other users is simulated and analysed around the cursor, ns. */
+/** How much of a session with other users is simulated and analysed around the cursor. */
 
 import { NS_PER_SECOND } from '../../../base/time-units.ts'
 
 export const AHEAD_NS = {
-  /** The user waits for this much after an action, so it is short. It still holds a build, or a command's timeout. */
+  /** The user waits for this much after an action. It is played while the rest is simulated. */
+  atOnce: NS_PER_SECOND,
+  /** Holds the result of an action: a build, or a command's timeout. */
   afterAction: 10 * NS_PER_SECOND,
   /** Each longer run interrupts the animation while its model is built, so it adds more. */
   step: 20 * NS_PER_SECOND,
   /** Leaves the worker time to simulate a step before the cursor gets there. */
   margin: 3 * NS_PER_SECOND,
+}
+
+/** How far the worker's trailing runs stay behind the cursor, in seconds of watching. An action uses up the nearest that precedes it. */
+export const SECONDS_BEHIND = {
+  /** A fault on a message is dated when the message was sent, which is about a second before the click. */
+  far: 3,
+  /** Only among other users, whose seconds are costly. A line that it serves leaves the far run for the next line. */
+  near: 0.5,
 }
 
 /** How far back the model has messages. */

@@ -20,12 +20,13 @@ export function runViewOf(
   return { inputs, setup, trace, summary, interventions, given: own.length }
 }
 
-/** Collects a run that is shown only when it is complete. */
+/** Collects a run that is shown only when it is complete. It may have its past in common with `earlier`. */
 export function collect(
   inputs: RunInputs,
   document: ScenarioDocument,
   done: (run: RunView) => void,
   failed: (sentence: string) => void,
+  earlier?: Trace,
 ): RunListener {
   let setup: RunSetup | null = null
   let trace = new Trace()
@@ -40,10 +41,10 @@ export function collect(
     return false
   }
   return {
-    setup: (its) => {
+    setup: (its, past) => {
       setup = its
       waiting = []
-      trace = new Trace()
+      trace = new Trace(past, earlier)
     },
     chunk: (chunk) => {
       waiting.push(chunk)

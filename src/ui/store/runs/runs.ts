@@ -124,7 +124,11 @@ export class Runs {
     this.stopMain = this.early.run(
       { inputs, document, level: 'everything' },
       {
-        setup: (setup) => Object.assign(incoming, { setup, trace: new Trace(), chunks: 0 }),
+        setup: (setup, past = []) => {
+          const trace = new Trace(past, this.store.getState().run?.trace)
+          Object.assign(incoming, { setup, trace, chunks: past.length })
+          if (past.length > 0) show()
+        },
         chunk: (chunk) => {
           this.append(incoming, chunk, show)
           // The worker waits until the views have indexed the chunk.
@@ -325,18 +329,19 @@ export class Runs {
 
   /** Simulates a run of the scenario on screen without showing it. It displaces one that is being prepared. */
   simulateAhead(inputs: RunInputs, done: (run: RunView) => void): void {
-    const { document, notify } = this.store.getState()
+    const { document, notify, run } = this.store.getState()
     if (!document) return
     this.preparing = null
     const fail = (sentence: string): void => notify({ sentence: asSentence(sentence) })
-    this.main.run({ inputs, document, level: 'everything' }, collect(inputs, document, done, fail))
+    const listener = collect(inputs, document, done, fail, run?.trace)
+    this.main.run({ inputs, document, level: 'everything' }, listener)
   }
 
-  /** Lets the worker simulate the run on screen again, up to `untilNs`, so that the next action continues from there. */
-  trail(untilNs: number): void {
+  /** Lets the worker simulate the run on screen again, up to each instant, so that the next action continues from there. */
+  trail(instantsNs: readonly number[]): void {
     const { document, inputs, run } = this.store.getState()
     const canTrail = document?.protocol !== undefined || run?.setup.otherUsers !== undefined
-    if (document && inputs && canTrail) this.main.trail({ document, inputs, untilNs })
+    if (document && inputs && canTrail) this.main.trail({ document, inputs, instantsNs })
   }
 
   /** Simulates the run that a question is about, if it is not on screen. Only its results are kept. */

@@ -1,12 +1,10 @@
-/** Keeps a second simulation a little behind a sandbox's cursor, so that an action need not wait for the whole past. */
+/** Keeps further simulations a little behind a sandbox's cursor, so that an action need not wait for the whole past. */
 
 import type { StoreApi } from 'zustand/vanilla'
 import type { Store } from '../app-state.ts'
 import { clockOf, followsClock } from '../playback/sandbox-clock.ts'
+import { SECONDS_BEHIND } from './other-users-window.ts'
 import { isReady } from './when-ready.ts'
-
-/** A fault on a message is dated when the message was sent, which is about a second before the click. */
-const SECONDS_BEHIND = 3
 
 export function trailCursor(store: StoreApi<Store>): void {
   store.subscribe(() => {
@@ -16,7 +14,11 @@ export function trailCursor(store: StoreApi<Store>): void {
     const trails =
       (state.mode.kind === 'operations' || hasOtherUsers) && isReady(state) && !state.held
     const clock = trails ? clockOf(state) : null
-    const seconds = clock ? clock.secondsAt(state.cursor.time) - SECONDS_BEHIND : 0
-    if (clock && seconds > 0) state.runs.trail(Math.floor(clock.timeAt(seconds)))
+    if (!clock) return
+    const { far, near } = SECONDS_BEHIND
+    const instantsNs = (hasOtherUsers ? [far, near] : [far])
+      .map((behind) => clock.secondsAt(state.cursor.time) - behind)
+      .flatMap((seconds) => (seconds > 0 ? Math.floor(clock.timeAt(seconds)) : []))
+    if (instantsNs.length > 0) state.runs.trail(instantsNs)
   })
 }
