@@ -22,7 +22,8 @@ import { lastShownNs, levelHere } from '../inside/level-here.ts'
 import { skipLevel } from '../inside/level-playback.ts'
 import { updateMode } from '../modes/go.ts'
 import { experimentHere, isClocked } from '../modes/mode.ts'
-import { isReady, whenReady } from '../runs/when-ready.ts'
+import { awaitsResult } from '../runs/other-users-horizon.ts'
+import { isReady, whenReady, whenResultIsKnown } from '../runs/when-ready.ts'
 import { prefersNoAnimation } from './lesson-playback.ts'
 
 /** How much watching Skip ahead passes over where only repeats remain. */
@@ -249,6 +250,7 @@ export function skipToResult(store: StoreApi<Store>, host?: string): void {
   const state = store.getState()
   // The old run says nothing about what follows a pending action, and an open menu is about to act at the instant on screen.
   if (!isReady(state)) return whenReady(store, () => skipToResult(store, host))
+  if (awaitsResult(state)) return whenResultIsKnown(store, () => skipToResult(store, host))
   if (state.inside !== null) return skipLevel(store)
   const clock = clockOf(state)
   if (!clock || state.menu || !canAdvance(state)) return

@@ -10,7 +10,7 @@ import type { AppState, RunView, Store } from '../app-state.ts'
 import { clockOf, hasClock, isPaused } from '../playback/sandbox-clock.ts'
 import { eventScale } from './event-scale.ts'
 import { recentFrom } from './models.ts'
-import { longerRunWithOtherUsers } from './other-users-horizon.ts'
+import { canGrow, longerRunWithOtherUsers } from './other-users-horizon.ts'
 import { inSlices } from './slices.ts'
 import { isReady } from './when-ready.ts'
 
@@ -65,9 +65,7 @@ export function extendHorizon(store: StoreApi<Store>): void {
     const { inputs, runs } = state
     if (extending !== inputs || !hasClock(state)) extending = null
     if (!inputs || extending || !hasClock(state) || !isReady(state) || state.held) return
-    // A link's own second run would not grow with this one.
-    const canGrow = state.refused === null && state.comparison?.kind !== 'linked'
-    const longer = canGrow ? extended(state) : null
+    const longer = canGrow(state) ? extended(state) : null
     if (!longer) return
     extending = inputs
     runs.simulateAhead(longer, (run) => void show(inputs, run))

@@ -11,7 +11,9 @@ import { loadLessonModel } from '../../picture/load-model.ts'
 import { sceneOf } from '../../picture/scene.ts'
 import { timelineScenes } from '../../timeline/scene.ts'
 import { linkOf } from '../links/link.ts'
+import { showAnswer } from '../modes/sandbox-answer.ts'
 import { pictureRuns } from '../pictures/step-focus.ts'
+import { skipToResult } from '../playback/sandbox-clock.ts'
 import { recentFrom } from './models.ts'
 import { BEHIND_NS } from './other-users-window.ts'
 
@@ -51,6 +53,40 @@ test('a busy run is simulated a little ahead of the cursor, until its users are 
   expect(state().inputs.horizonNs).toBeUndefined()
 })
 
+test('an action shows its first second at once, and Skip ahead waits for its result', async () => {
+  const { act, store, state, secondsSimulated } = await busyPage()
+  const shown = new Set()
+  store.subscribe(({ run, held }) => {
+    if (!held && run.inputs.interventions.length > 1) shown.add(run.summary.simulatedNs / SECOND)
+  })
+  await act((s) => {
+    s.typeLine('W1', 'sleep 4')
+    skipToResult(store)
+  })
+  expect([[...shown], secondsSimulated()]).toEqual([[3, 12], 12])
+  expect(state().cursor.time / SECOND).toBeCloseTo(6.1, 0)
+})
+
+test('a fault is shown at once too, but removing it waits for the result', async () => {
+  const { act, store, state } = await busyPage()
+  const asked = []
+  store.subscribe(({ inputs }, before) => {
+    if (inputs.interventions !== before.inputs.interventions) asked.push(inputs.horizonNs / SECOND)
+  })
+  const { interventions } = state().inputs
+  await act((s) => s.intervene(at(2, 'crash', 'F1')))
+  await act((s) => s.change({ interventions }))
+  expect(asked).toEqual([3, 12])
+})
+
+test('an answer finds an event that comes several seconds after its previous step', async () => {
+  const { act, store, state } = await busyPage()
+  const steps = [{ afterMs: 14_000 }, { after: 'W2 commits its change to log', do: 'crash:W2' }]
+  const values = { otherUsers: 'on', workstations: 4 }
+  await act(() => showAnswer(store, { question: '', answer: '', steps, values }))
+  expect(state().inputs.interventions.at(-1).time).toBeGreaterThan(18 * SECOND)
+})
+
 test('a link gives the same instant in another tab, and the same run on the command line', async () => {
   const first = await busyPage()
   await first.act((s) => s.typeLine('W1', 'cat calc.h'))
@@ -79,11 +115,14 @@ test('the model of the last seconds draws and paces them as that of the whole ru
   const inputs = { ...defaultInputs(document), parameters, interventions, horizonNs: 20 * SECOND }
   const { open, state } = pageUser({ plays: false })
   await open(document, { inputs, cursor: cursorAt(1) })
-  const run = { ...state().run, ...trialOf(pageRecording(document, inputs, 'everything')) }
+  const [run, wholeRun] = [0, 1].map(() => ({
+    ...state().run,
+    ...trialOf(pageRecording(document, inputs, 'everything')),
+  }))
   const sinceAt = (seconds) => recentFrom({ ...state(), run, cursor: cursorAt(seconds) })
   const since = sinceAt(14)
   expect(since).toBe(run.trace.firstAt(14 * SECOND - BEHIND_NS.first))
-  const models = [await loadLessonModel({ ...run, since }), await loadLessonModel(state().run)]
+  const models = [await loadLessonModel({ ...run, since }), await loadLessonModel(wholeRun)]
   expect(models[0].traffic.all.length).toBeLessThan(0.7 * models[1].traffic.all.length)
   const size = { width: 950, height: 400 }
   const view = { tab: 'timeline', timeRange: null, unfolded: [], isLive: true }

@@ -6,6 +6,7 @@ import { awaitsExplanation } from '../changes/experiment.ts'
 import { questionHere } from '../story/questions.ts'
 import { mayRelease } from './held.ts'
 import { isRunComplete, scaleOf } from './on-screen.ts'
+import { awaitsResult } from './other-users-horizon.ts'
 
 /** A threshold must be found before the run at that threshold can be shown. */
 function isSearching(state: Store): boolean {
@@ -41,6 +42,19 @@ export function whenReady(store: StoreApi<Store>, move: () => void): void {
   store.setState(({ waiting }) => ({ waiting: [...waiting, move] }))
 }
 
+const movesToResult = new WeakSet<() => void>()
+
+/** `move` comes next, but only in the longer run that holds the result of the last action. */
+export function whenResultIsKnown(store: StoreApi<Store>, move: () => void): void {
+  movesToResult.add(move)
+  afterThisMove(store, move)
+}
+
+function isMoveDue(state: Store): boolean {
+  const [move] = state.waiting
+  return !!move && isReady(state) && !(movesToResult.has(move) && awaitsResult(state))
+}
+
 /** The held picture also stays while `awaitsSecondRun`, or one of two runs would fill it for a moment. */
 export function runWaitingMoves(
   store: StoreApi<Store>,
@@ -51,7 +65,7 @@ export function runWaitingMoves(
     if (running) return
     running = true
     try {
-      while (store.getState().waiting.length > 0 && isReady(store.getState())) {
+      while (isMoveDue(store.getState())) {
         const [move, ...waiting] = store.getState().waiting
         store.setState({ waiting })
         move?.()
