@@ -49,7 +49,10 @@ function decidingAmong<Each extends Part>(parts: readonly Each[], matters: Matte
   return parts.filter((part) => !hidden.includes(part))
 }
 
-/** Two parts are already a violating pair. If no single part matters, all of them are kept. */
+const sizeOf = (parts: readonly Part[]): number =>
+  parts.reduce((sum, part) => sum + ('history' in part ? part.indexes.size : 1), 0)
+
+/** Two nodes or entries are already a violating pair. If no single part matters, all of them are kept. */
 export function narrowParts(
   writes: readonly Written[],
   partOf: (write: Written) => Part,
@@ -59,7 +62,7 @@ export function narrowParts(
   const groups = groupBy(parts, (part) => ('history' in part ? part.history : part.id.kind))
   const kept = new Set(
     [...groups.values()].flatMap((group) => {
-      const deciding = group.length > 2 ? decidingAmong(group, matters) : group
+      const deciding = sizeOf(group) > 2 ? decidingAmong(group, matters) : group
       return deciding.length > 0 ? deciding : group
     }),
   )
