@@ -81,7 +81,7 @@ test('Paxos is broken, checked, stepped through and repaired, and its links open
   await expect(page.locator('.cm-condition').last()).toHaveText(/^\s*if /)
   // A slide remote steps through the faults, and does not undo them.
   await page.keyboard.press('PageUp')
-  await expect(panel(page)).toContainText(/Back(\d) of (?!\1)\d/)
+  await expect(panel(page)).toContainText(/Back(\d+) of (?!\1Next)\d/)
   await page.keyboard.press('PageDown')
   await expect(executedLines(page)).toHaveText(/^P\d runs on_accepted/)
   const last = await executedLines(page).textContent()
@@ -144,6 +144,35 @@ test('a counterexample marks its lines and values, and a variable leads to its p
   await expect(panel(page).getByRole('alert')).toContainText(/never reached: nine/i)
   await page.getByRole('button', { name: /Show an example: two/i }).click()
   await expect(total).toHaveAccessibleName(/is 2, and was 1/)
+})
+
+test('a long counterexample folds its earlier steps, which open by keyboard', async ({
+  app,
+  page,
+}) => {
+  await openFile(
+    app,
+    `class Clock(Node):
+    def start(self):
+        self.ticks = 0
+        self.set_timer("tick", 1)
+    def on_tick(self):
+        self.ticks += 1
+        self.set_timer("tick", 1)
+@always
+def early():
+    return states(Clock)[0].ticks < 30
+run_for(50)
+`,
+  )
+  await expect(steps(page)).toHaveCount(12)
+  const fold = page.getByRole('button', { name: '18 earlier steps' })
+  await fold.press('Enter')
+  await expect(fold).toHaveAttribute('aria-expanded', 'true')
+  await expect(steps(page)).toHaveCount(30)
+  await steps(page).nth(1).getByRole('button').press('Enter')
+  await expect(page.locator('.cause-marks text')).toHaveText(['1', '2'])
+  expect(await app.findings()).toEqual([])
 })
 
 test('a file with an error opens for correction, and an unfinished edit survives a reload', async ({

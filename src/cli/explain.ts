@@ -1,6 +1,7 @@
 /** The `explanation` that `sim run --explain` and `sim check` print. */
 
 import { literal, withoutMarks } from '../analysis/wording/marks.ts'
+import { count } from '../analysis/wording/numbers.ts'
 import { groupBy } from '../base/group-by.ts'
 import { NS_PER_MS } from '../base/time-units.ts'
 import type { ScenarioDocument } from '../document/document.ts'
@@ -32,6 +33,10 @@ interface PrintedStep {
   readonly reason?: string
   /** How often the machine applies this rule, if more than once. */
   readonly count?: number
+  /** A step's place in a counterexample. */
+  readonly number?: number
+  /** The earlier steps of a long counterexample, for which this one stands. */
+  readonly folded?: readonly PrintedStep[]
 }
 
 interface PrintedOperation extends Pick<TimedOperation, 'machine' | 'label' | 'state' | 'result'> {
@@ -50,19 +55,26 @@ const reasonOf = (cause: Cause | undefined): { reason?: string } =>
 
 /** A counterexample has a step for each cause, and its last handler may be the result. */
 function counterexampleSteps(steps: readonly ExplanationStep[]): PrintedStep[] {
-  return steps.map((step, i) => {
+  const all = steps.map((step, i): PrintedStep => {
     const cause = step.causes[i]
     const texts = [
       withoutMarks(cause?.sentence ?? ''),
       step.kind === 'result' ? printedResult(step) : '',
     ]
     return {
+      number: i + 1,
       kind: step.kind,
       atMs: step.picture.to.time / NS_PER_MS,
       text: texts.join(' ').trim(),
       ...reasonOf(cause),
     }
   })
+  const folded = all.filter((_, i) => steps[i]?.causes[i]?.isFolded)
+  const [first] = folded
+  if (!first) return all
+  const text = `“folded” has ${count(folded.length, 'earlier step')} of the chain.`
+  const fold: PrintedStep = { kind: first.kind, atMs: first.atMs, text, folded }
+  return all.flatMap((step) => (step === first ? fold : folded.includes(step) ? [] : step))
 }
 
 /** A new value, the list, and then the result. The lesson's own faults are printed as the context. */

@@ -7,7 +7,7 @@ import type { ScenarioDocument } from '../document/document.ts'
 import { BadInput } from '../engine/assert.ts'
 import { library, libraryDocument } from '../registry/catalogue.ts'
 import { MUTANTS, type Mutant, SEEDS_TO_CATCH } from '../registry/mutants.ts'
-import { seedsToCatch } from '../search/mutants.ts'
+import { catchMutant } from '../search/mutants.ts'
 import { BEFORE, DEFAULT_PHASES } from '../search/random/phases.ts'
 import {
   alignColumns,
@@ -62,7 +62,8 @@ function perform(task: Task): Done {
     return { report: searchTimed(documentOf(task.guided.scenario), task.guided) }
   if ('slice' in task) return { tally: sweepSeeds(documentOf(task.scenario), task.slice) }
   const mutant = MUTANTS[task.mutant] as Mutant
-  const seeds = seedsToCatch(documentOf(mutant.scenario), mutant, task.first, SEEDS_TO_CATCH)
+  const seeds =
+    catchMutant(documentOf(mutant.scenario), mutant, task.first, SEEDS_TO_CATCH)?.seeds ?? null
   return { mutant: task.mutant, seeds }
 }
 

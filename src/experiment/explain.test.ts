@@ -150,7 +150,7 @@ test('a lost record in Kafka is traced to the truncation', async () => {
       '210ms:reboot:B2',
     ],
   })
-  expect(causes).toContainEqual(expect.stringMatching(/B2 removes \(1, 9\) from its log/))
+  expect(causes).toContainEqual(expect.stringMatching(/B2 sets .* removes \(1, 9\) from its log/))
 })
 
 test('a periodic timer is not blamed on a loss', async () => {

@@ -46,6 +46,8 @@ export interface ExplanationPicture {
   readonly highlight?: readonly string[] | undefined
   /** The names of a protocol's variables that matter, the most telling first. */
   readonly variables?: readonly string[] | undefined
+  /** The causes that a counterexample's picture draws and numbers. A long one has several pictures. */
+  readonly causes?: readonly Cause[] | undefined
 }
 
 export interface StartingPicture extends ExplanationPicture {
@@ -114,6 +116,8 @@ export interface Cause {
   readonly isRedirected?: boolean | undefined
   /** A decision of the kernel or a transport, which is set in quieter type. */
   readonly isQuiet?: boolean | undefined
+  /** An earlier link of a long counterexample, which is listed only on request. */
+  readonly isFolded?: boolean | undefined
   /** The other decisions of the same machine under the same rule. */
   readonly repeats?: readonly Pick<Cause, 'at' | 'sentence'>[] | undefined
 }

@@ -41,7 +41,7 @@ export function goalLosses(context: Context): Copies[] | undefined {
   if (status?.kind !== 'liveness') return undefined
   if (context.run.model.setup.scripts) return lossesOfScript(context)
   const failure = failureFrom(context, status)
-  return failure?.stuck && stoppedMessages(context, failure, context.entries, new Map())
+  return failure?.stuck && stoppedMessages(context, failure, context.entries, [])
 }
 
 /**

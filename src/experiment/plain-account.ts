@@ -8,11 +8,10 @@ import { literal } from '../analysis/wording/marks.ts'
 import { distinctTimes } from '../analysis/wording/numbers.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Context } from './context.ts'
+import { chainOf, nearestLinks } from './counterexample/chain.ts'
 import { failureWords } from './counterexample/failure-words.ts'
 import { failureFrom, rootsOfFailure, writesBehindError } from './counterexample/roots.ts'
-import { sliceOf } from './counterexample/slice.ts'
 import { handlerStop } from './counterexample/stops.ts'
-import { quorumOf, suspectsOf } from './counterexample/suspects.ts'
 import { byMachineAndRule } from './decisions.ts'
 import { type Difference, differenceOf } from './difference.ts'
 import { type Trial, vacuousGoal } from './ending.ts'
@@ -36,9 +35,9 @@ import { metricChanges } from './table.ts'
 
 const MOST_EVENTS = 3
 
-/** The handlers that a counterexample would stop at. */
+/** The nearest handlers of the chain behind a record. */
 function handlersBehind(context: Context, record: RecordIndex): Point[] {
-  const { run, faults, subject } = context
+  const { run, subject } = context
   const status =
     subject === undefined
       ? newFailures(context)[0]
@@ -47,23 +46,9 @@ function handlersBehind(context: Context, record: RecordIndex): Point[] {
   const last = failure ? failure.last : handlerAt(run.model.trace, record)
   const isError = last && subject === undefined && isErrorFirst(context)
   const read = isError ? writesBehindError(context, last) : []
-  const roots = failure
-    ? rootsOfFailure(context, failure)
-    : new Map((last ? [last, ...last.writes, ...read] : []).map((each) => [each, 1]))
-  const limits = {
-    until: failure?.witness ?? record,
-    most: MOST_EVENTS,
-    last,
-    faults,
-    stuck: failure?.stuck,
-  }
-  return suspectsOf(context, sliceOf(run.model, roots), roots, limits).map((suspect) => {
-    const votes = suspect.handler === last && !failure ? quorumOf(context, last, [record]) : []
-    const others = votes.length > 0 ? votes : suspect.others
-    const { at, sentence, anchors, mark, machine, reason } = handlerStop(context, {
-      ...suspect,
-      others,
-    })
+  const roots = failure ? rootsOfFailure(context, failure) : last ? [last, ...read] : []
+  return nearestLinks(chainOf(run.model, roots), MOST_EVENTS).map((link) => {
+    const { at, sentence, anchors, mark, machine, reason } = handlerStop(context, link)
     return {
       ...{ at, end: at, title: asTitle(sentence), sentence, machine, reason, isFault: false },
       kind: 'decision',

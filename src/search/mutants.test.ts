@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { bindDocument } from '../document/binding/bind.ts'
 import { exchange } from '../testing/runs/trial.ts'
-import { applyMutation, seedsToCatch } from './mutants.ts'
+import { applyMutation, catchMutant } from './mutants.ts'
 
 const check = 'executed-at-most-once'
 const kernel = { duplicateTable: 'off' }
@@ -9,10 +9,10 @@ const mutant = { check, kernel, faults: ['0ns:lose:A.client/send1/REPLY.1'] }
 const document = exchange(1, { checks: [check] })
 
 test('a mutant is caught only if its override causes the violation', () => {
-  expect(seedsToCatch(document, mutant, 1, 1)).toBe(1)
-  expect(seedsToCatch(document, { ...mutant, faults: [] }, 1, 1)).toBeNull()
+  expect(catchMutant(document, mutant, 1, 1).seeds).toBe(1)
+  expect(catchMutant(document, { ...mutant, faults: [] }, 1, 1)).toBeNull()
   const alreadyFaulty = exchange(1, { checks: [check], options: kernel })
-  expect(seedsToCatch(alreadyFaulty, mutant, 1, 1)).toBeNull()
+  expect(catchMutant(alreadyFaulty, mutant, 1, 1)).toBeNull()
 })
 
 test('arguments are overridden by program or by process, and an unknown name is an error', () => {

@@ -31,20 +31,29 @@ export function applyMutation(
   }
 }
 
-/** How many seeds, from `first` on, it took to catch the mutant; null if `most` were not enough. */
-export function seedsToCatch(
+export interface Catch {
+  /** How many seeds it took. */
+  readonly seeds: number
+  /** The run that violates the mutant's check. */
+  readonly inputs: RunInputs
+}
+
+/** Tries the seeds from `first` on. Null if `most` were not enough. */
+export function catchMutant(
   document: ScenarioDocument,
   mutant: Mutation,
   first: number,
   most: number,
-): number | null {
+): Catch | null {
   const parameters = { ...fixesOn(document), ...mutant.parameters }
   if (document.protocol !== undefined && !mutant.faults) {
     const start = { ...defaultInputs(document), seed: mutant.seed ?? first, parameters }
     const check = new Check(document, start)
     const index = check.firstFailing(CHECK_RUNS)
     const found = index === null ? null : check.attempt(index, 0)
-    return found?.violation?.check === mutant.check ? found.run : null
+    return found?.violation?.check === mutant.check
+      ? { seeds: found.run, inputs: found.inputs }
+      : null
   }
   const violates = (inputs: RunInputs, options: Partial<RunOptions> = {}): boolean => {
     const until = mutant.untilMs === undefined ? {} : { untilNs: mutant.untilMs * 1e6 }
@@ -59,12 +68,13 @@ export function seedsToCatch(
   if (mutant.faults) {
     const base = defaultInputs(document)
     const interventions = mutant.faults.map(parseFault)
-    return catches({ ...base, seed: mutant.seed ?? base.seed, parameters, interventions })
-      ? 1
-      : null
+    const inputs = { ...base, seed: mutant.seed ?? base.seed, parameters, interventions }
+    return catches(inputs) ? { seeds: 1, inputs } : null
   }
-  for (let n = 1; n <= most; n++)
-    if (catches(swarmInputs(document, first + n - 1, parameters))) return n
+  for (let seeds = 1; seeds <= most; seeds++) {
+    const inputs = swarmInputs(document, first + seeds - 1, parameters)
+    if (catches(inputs)) return { seeds, inputs }
+  }
   return null
 }
 

@@ -81,7 +81,9 @@ test.each([
 })
 
 test('the verdict does not give the value of a literal', async () => {
-  expect(await told(SAGA, '0.5ms:crash:S')).toMatch(/ is false: its left side is 'release'\.$/)
+  expect(await told(SAGA, '0.5ms:crash:S')).toMatch(
+    / is false: its left side is 'release'\. O’s phase is 'release'\.$/,
+  )
 })
 
 test('a restart is told with its crash, even if the run would fail without it', async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { variableTables } from '../../analysis/protocol/variable-table.ts'
-import { explanationOf, runAndExplain, toPrintedExplanation } from '../../cli/explain.ts'
+import { explainRun, explanationOf, toPrintedExplanation } from '../../cli/explain.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { answerDocument } from '../../marking/exercise.ts'
 import { Check } from '../../search/check.ts'
@@ -11,21 +11,32 @@ import { exercise as commit } from '../../systems/transactions/scenarios/two-pha
 import { answers } from '../../testing/fixtures/answers/commit-recovery.ts'
 import { applyEdits } from '../../testing/fixtures/answers/edits.ts'
 import { memoize } from '../../testing/harness/memoize.ts'
-import { isFaultShown, knownBugs } from '../../testing/protocols/counterexamples.ts'
+import { problemsIn } from '../../testing/protocols/counterexample-problems.ts'
+import { isFaultShown, knownBugs, wholeStory } from '../../testing/protocols/counterexamples.ts'
 import { recordRun } from '../../what-if/recorded-run.ts'
 import { explain } from '../explain.ts'
 
 const LONG = { timeout: 600_000 }
 const bugs = knownBugs()
 const bug = (word) => bugs.find(({ name }) => name.endsWith(word))
-const story = memoize(async ({ document, inputs }) =>
-  (await explanationOf(document, inputs)).steps.map(({ text }) => text).join('\n'),
-)
+const explained = memoize(async ({ document, inputs }) => {
+  const run = await recordRun(document, inputs)
+  return { run, explanation: await explainRun(document, run) }
+})
+const story = async (each) => wholeStory(toPrintedExplanation((await explained(each)).explanation))
 
 test('the faulty handler is a step for 95 % of the known bugs', LONG, async () => {
   const missed = []
-  for (const each of bugs) if (!(await isFaultShown(each))) missed.push(each.name)
+  for (const each of bugs) {
+    const { run, explanation } = await explained(each)
+    if (!isFaultShown(each, run, explanation)) missed.push(each.name)
+  }
   expect(missed.length / bugs.length, missed.join()).toBeLessThanOrEqual(0.05)
+})
+
+test.each(bugs)('the counterexample of $name is complete', async (each) => {
+  const { run, explanation } = await explained(each)
+  expect(problemsIn(each.document, run, explanation)).toEqual([])
 })
 
 test.each([
@@ -36,34 +47,29 @@ test.each([
   ['commit-past-match', /sets its role to Role\.LEADER/],
   [
     'epoch-first',
-    /P1 sets its epoch to 7 \(line 67\)\.\nP1 crashes and restarts\. It loses its unsaved/,
+    /P1 sets its epoch to 7 and its unsaved .*\(lines 67 and 68\)\.\nP1 crashes and restarts\. It loses its unsaved/,
   ],
   ['keep-common', /set\.dots\['x'\] to \{\(R\d, 1\)\}/],
-  ['keep-common', /R3 adds \(R1, 1\) to its set\.dots\['x'\].*\("x" in r\.set\) is True/s],
+  [
+    'keep-common',
+    /R3 sets [^\n]*adds \(R1, 1\) to its set\.dots\['x'\].*\("x" in r\.set\) is True/s,
+  ],
   ['skip-empty-round', /R3 sets .*accepted to \(\(1, 1\), 'x'\)/],
-  ['leader-forgets', /S4 and S5\.\nThe partition heals.*cuts off S1\..*The partition heals/s],
+  ['leader-forgets', /S4 and S5\..*The partition heals.*cuts off S1\..*The partition heals/s],
   ['read-without-fence', /At the violation, .*writer\.confirmed is 2, and recoverer\.last is 1/],
 ])('%s tells %s', async (name, words) => {
   expect(await story(bug(name))).toMatch(words)
 })
 
-test.each([
-  ['keep-common', /gossip timer/g, 1],
-  ['read-unsynced', /line 53/g, 3],
-  ['commit-past-match', /removes .* from its todo/g, 0],
-])('%s spends few steps on %s', async (name, words, most) => {
-  expect([...(await story(bug(name))).matchAll(words)].length).toBeLessThanOrEqual(most)
-})
-
 test('a step has the conditions that led to it, and no others', async () => {
-  const { document, inputs } = bug('commit-past-match')
-  expect((await runAndExplain(document, inputs)).steps.at(-1).conditions).toEqual([85, 91, 101])
+  const { explanation } = await explained(bug('commit-past-match'))
+  expect(explanation.steps.at(-1).conditions).toEqual([85, 91, 101])
 })
 
 async function columns(name, ms) {
-  const { document, inputs } = bug(name)
-  const { variables: names, to } = (await runAndExplain(document, inputs)).steps.at(-1).picture
-  const { trace } = (await recordRun(document, inputs)).model
+  const { run, explanation } = await explained(bug(name))
+  const { variables: names, to } = explanation.steps.at(-1).picture
+  const { trace } = run.model
   const prefix = trace.prefix(ms ? { time: ms * 1e6, ordinal: -1 } : to)
   const { tables } = variableTables(trace, { prefix, names, room: 80 })
   return Object.fromEntries(tables.flatMap((each) => each.columns).map((each) => [each.name, each]))
@@ -125,12 +131,11 @@ test('a stuck call is followed to the result that the server lost', async () => 
   const code = rpc.protocol.replace(/class Server.*?(?=# Everything below)/s, server)
   const document = answerDocument(rpc, rpc.exercise, code)
   const interventions = ['60ms:isolate:S', '80ms:heal:cable', '80ms:reboot:S'].map(parseFault)
-  const told = await story({
-    document,
-    inputs: { ...defaultInputs(document), seed: 2, interventions },
-  })
+  const inputs = { ...defaultInputs(document), seed: 2, interventions }
+  const told = (await explanationOf(document, inputs)).steps.map(({ text }) => text).join('\n')
   expect(told).toMatch(/It loses its results.*from C1, S changes nothing.*of C1 never returns/s)
-  expect(told).not.toContain('C2')
+  // The other client matters only by a deposit that changes the balance.
+  expect(told.match(/^.*C2.*$/gm)).toEqual([expect.stringContaining('A sets its balance')])
 })
 
 test.each(Object.keys(answers.wrong).filter((name) => name.includes('is forgotten')))(

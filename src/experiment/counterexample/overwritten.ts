@@ -1,4 +1,4 @@
-/** Finds the writes that an assignment or a restart replaces. A slice misses them, because nothing reads them. */
+/** Finds the writes that an assignment or a restart replaces. A chain misses them, because nothing reads them. */
 import type { Write } from '../../analysis/protocol/dependencies.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { Fault } from '../faults.ts'

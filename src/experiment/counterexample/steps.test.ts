@@ -25,14 +25,15 @@ test('Kafka’s counterexample stops at the acknowledgement, the restart and the
     await told(kafka, faults, { seed: 1594, parameters: { truncate: 'high-watermark' } }),
   )
   const order = [
-    /B1 records .* in “acked”/,
+    /B1 sets .* records .* in “acked”/,
     /B2 crashes and restarts/,
-    /B2 removes \(1, 1\) from its log \(line 69\)/,
+    /B2 sets .* removes \(1, 1\) from its log \(lines 63, 64 and 69\)/,
   ]
   const places = order.map((pattern) => steps.findIndex((text) => pattern.test(text)))
   expect(places).not.toContain(-1)
   expect(places).toEqual(places.toSorted((a, b) => a - b))
-  expect(steps.length).toBeLessThanOrEqual(10)
+  // They are twelve handlers, four steps about the faults, and the line of the folded steps.
+  expect(steps.length).toBeLessThanOrEqual(17)
   expect(steps.at(-1)).toContain('log[offset:offset + 1] is [], and [entry] is [(1, 1)].')
 })
 
@@ -118,7 +119,7 @@ def nobody_wins():
     return not states(Leader)[0].won
 `)
   expect(steps.at(-1).text).toMatch(
-    /^On VOTE from V1, V2 and V3, L sets its won to True \(line 10\)\..* At the violation, “states\(Leader\)\[0\]\.won” is true\.$/,
+    /^On VOTE from V1, V2 and V3, L adds V3 to its votes and sets its won to True \(lines 8 and 10\)\..* At the violation, “states\(Leader\)\[0\]\.won” is true\.$/,
   )
   expect(texts(steps).join()).not.toContain('BEAT')
 })

@@ -1,22 +1,24 @@
 /** Explains a protocol's violation beside its code, as steps that stop at the handlers which caused it. */
 import type { InvariantStatus } from '../../analysis/invariants.ts'
-import { literal, withoutMarks } from '../../analysis/wording/marks.ts'
-import { capital } from '../../analysis/wording/names.ts'
+import { withoutMarks } from '../../analysis/wording/marks.ts'
+import { groupBy } from '../../base/group-by.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { Context } from '../context.ts'
-import type { Cause, Explanation, ExplanationStep } from '../explanation.ts'
+import type { Cause, Explanation, ExplanationPicture, ExplanationStep } from '../explanation.ts'
 import type { Fault } from '../faults.ts'
-import { bareResultOf, failureWords } from './failure-words.ts'
+import { chainOf, type Link } from './chain.ts'
+import { resultWords } from './failure-words.ts'
 import { subjectOf, variablesOf } from './picture.ts'
-import { failureFrom, rootsOfFailure } from './roots.ts'
-import { sliceOf } from './slice.ts'
+import { type Failure, failureFrom, rootsOfFailure } from './roots.ts'
 import { lossStops, stoppedMessages } from './stopped.ts'
-import { faultStops, handlerStop, type Stop } from './stops.ts'
-import { suspectsOf } from './suspects.ts'
+import { faultStops, handlerStop, restartLink, type Stop } from './stops.ts'
 
-const MOST_HANDLERS = 8
+/** A chain with more handlers is folded. */
+const LONGEST_UNFOLDED = 16
+/** A folded chain lists so many handlers at its end. A diagram of its earlier part draws as many at a time. */
+const HANDLERS_AT_A_TIME = 12
 
 /** Prefers a whole instant to a position within it, which a link holds less reliably. */
 function cursorAfter(trace: Trace, record: RecordIndex): Cursor {
@@ -36,6 +38,71 @@ const repeatsFault = ({ isFault, writes, drawn }: Stop, faults: readonly Stop[])
   drawn.length === 0 &&
   faults.some((fault) => writes.every((write) => fault.writes.includes(write)))
 
+interface Stops {
+  /** In the order of the run. */
+  readonly all: readonly Stop[]
+  /** The earlier handlers of a long chain. Faults and the messages that they stop are never folded. */
+  readonly folded: readonly Stop[]
+}
+
+/** A long chain lists its end and its roots. Of roots in which one node runs the same lines, it lists the first and the last. */
+function listedLinks(links: readonly Link[]): Set<Link | undefined> {
+  if (links.length <= LONGEST_UNFOLDED) return new Set(links)
+  const roots = links.filter(({ distance }) => distance === 0)
+  const alike = groupBy(roots, ({ handler }) => `${handler.node} ${handler.lines}`)
+  return new Set([
+    ...[...alike.values()].flatMap((each) => [each[0], each.at(-1)]),
+    ...links.slice(-HANDLERS_AT_A_TIME),
+  ])
+}
+
+function stopsOf(context: Context, failure: Failure, named: readonly Fault[]): Stops {
+  const { model } = context.run
+  const { witness, last } = failure
+  const chain = chainOf(model, rootsOfFailure(context, failure))
+  // A restart that is a link of the chain is told even if the run would fail without it.
+  const faults = context.faults.filter(
+    (fault) =>
+      (named.includes(fault) && fault.at <= witness) || restartLink(model.trace, fault, chain),
+  )
+  const restarts = faults.map((fault) => restartLink(model.trace, fault, chain))
+  const links = chain.filter((link) => link.handler === last || !restarts.includes(link))
+  const ofHandlers = links.map((link) => handlerStop(context, link))
+  const listed = listedLinks(links)
+  const ofLosses = stoppedMessages(context, failure, faults, chain).flatMap((losses) =>
+    lossStops(context, losses),
+  )
+  const ofFaults = faultStops(context, faults, chain, ofHandlers)
+  // A fault at a handler's last record follows that handler, unless the handler ends the story.
+  const place = last ? -1 : ofHandlers.length
+  return {
+    all: ofHandlers
+      .toSpliced(place, 0, ...ofFaults, ...ofLosses)
+      .sort((a, b) => a.at - b.at)
+      .filter((stop) => !repeatsFault(stop, ofFaults)),
+    folded: ofHandlers.filter((_, i) => !listed.has(links[i])),
+  }
+}
+
+type Picture = Omit<ExplanationPicture, 'to'> & { readonly until: Cursor }
+
+/** Draws some of the stops, up to the failure's witness. */
+function pictureOf(context: Context, failure: Failure, stops: readonly Stop[]): Picture {
+  const { trace } = context.run.model
+  const show = subjectOf(context, failure, stops)
+  const begin = Math.min(
+    failure.witness,
+    ...(show.rounds?.needed ?? []),
+    ...stops.map(({ at }) => at),
+  )
+  return {
+    first: trace.cursorAfter(begin - 1),
+    until: { time: trace.time(failure.witness), ordinal: -1 },
+    ...{ figures: ['sequence'], show, highlight: [] },
+    variables: variablesOf(context, failure, stops),
+  }
+}
+
 /** Returns undefined if the run has not noted what the invariant read. */
 export function explainCounterexample(
   given: Context,
@@ -49,58 +116,41 @@ export function explainCounterexample(
   const failure = failureFrom(context, status)
   if (!failure) return undefined
   const { trace } = context.run.model
-  const { witness, last, evidence, stuck } = failure
-  const roots = rootsOfFailure(context, failure)
-  const slice = sliceOf(context.run.model, roots)
-  const faults = named.filter(({ at }) => at <= witness)
-  const bounds = { until: witness, most: MOST_HANDLERS, last, faults, stuck }
-  const suspects = suspectsOf(context, slice, roots, bounds)
-  const ofHandlers = suspects.map((suspect) => handlerStop(context, suspect))
-  // A goal fails by what has not happened. Before a violation, lost messages get only the room that the handlers leave.
-  const room = last ? MOST_HANDLERS - suspects.length : undefined
-  const ofLosses = stoppedMessages(context, failure, faults, slice)
-    .flatMap((each) => lossStops(context, each))
-    .slice(0, room)
-  const ofFaults = faultStops(context, faults, slice, ofHandlers)
-  // A fault at a handler's last record follows that handler, unless the handler ends the story.
-  const place = last ? -1 : ofHandlers.length
-  const all = ofHandlers.toSpliced(place, 0, ...ofFaults, ...ofLosses).sort((a, b) => a.at - b.at)
-  const show = subjectOf(context, failure, slice, suspects, all)
-  const stops = all.filter((stop) => !repeatsFault(stop, ofFaults))
-  const begin = Math.min(
+  const { witness, last, evidence } = failure
+  const { all, folded } = stopsOf(context, failure, named)
+  const causes = all.map((stop, i) => ({ ...causeOf(stop, i), isFolded: folded.includes(stop) }))
+  const pictureUpTo = (end: RecordIndex, stops: readonly Stop[]): Picture => ({
+    ...pictureOf(context, { ...failure, witness: end }, stops),
+    causes: stops.map((stop) => causes[all.indexOf(stop)] as Cause),
+  })
+  const picture = pictureUpTo(
     witness,
-    ...(show.rounds?.needed ?? []),
-    ...suspects.map(({ handler }) => handler.at),
-    ...stops.map(({ at }) => at),
+    all.filter((stop) => !folded.includes(stop)),
   )
-  const until = { time: trace.time(witness), ordinal: -1 }
-  const end = last ? cursorAfter(trace, Math.max(witness, ...stops.map(({ at }) => at))) : until
-  const picture = {
-    ...{ first: trace.cursorAfter(begin - 1), until, figures: ['sequence'], show, highlight: [] },
-    variables: variablesOf(context, failure, suspects, stops),
+  const earlierPictures = new Map<Stop, Picture>()
+  for (let end = folded.length; end > 0; end -= HANDLERS_AT_A_TIME) {
+    const stops = folded.slice(Math.max(0, end - HANDLERS_AT_A_TIME), end)
+    const earlier = pictureUpTo((stops.at(-1) as Stop).at, stops)
+    for (const stop of stops) earlierPictures.set(stop, earlier)
   }
-  const causes = stops.map(causeOf)
-  const steps = stops.map(
-    ({ at, sentence, isFault, lines, conditions }, i): ExplanationStep => ({
+  const steps = all.map((stop, i): ExplanationStep => {
+    const { at, sentence, isFault, lines, conditions } = stop
+    return {
       kind: isFault ? (i === 0 ? 'change' : 'effect') : 'decision',
       ...{ title: withoutMarks(sentence).replace(/\.$/, ''), text: '', lines, conditions },
-      picture: { ...picture, to: cursorAfter(trace, at) },
+      picture: { ...(earlierPictures.get(stop) ?? picture), to: cursorAfter(trace, at) },
       causes: causes.slice(0, i + 1),
-    }),
-  )
-  const words = failureWords(context, status, last !== undefined)
-  const isPlain = bareResultOf(context, status) === 'False'
-  const when = last ? 'At the violation,' : 'At the end of the run,'
+    }
+  })
   const own = last && steps.pop()
+  const to = last ? cursorAfter(trace, Math.max(witness, all.at(-1)?.at ?? 0)) : picture.until
   const result: ExplanationStep = {
     kind: 'result',
-    title:
-      last && status.kind === 'liveness' ? `“${capital(status.label)}” is violated` : words.title,
-    text: isPlain && evidence.comparison ? `${when} ${literal(evidence.comparison)}.` : words.text,
+    ...resultWords(context, failure),
     lines: own?.lines ?? evidence.lines,
     conditions: own?.conditions,
     isAtEnd: !last,
-    picture: { ...picture, to: end },
+    picture: { ...picture, to },
     causes,
   }
   return { steps: [...steps, result], witness }

@@ -1,4 +1,4 @@
-/** Tells of the messages that a crash or a partition stops. Nothing reads a lost message, so no slice has one. */
+/** Tells of the messages that a crash or a partition stops. Nothing reads a lost message, so no chain has one. */
 import { sentMessage } from '../../analysis/protocol/code-trace.ts'
 import { type Handler, handlerAt } from '../../analysis/protocol/handlers.ts'
 import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
@@ -8,8 +8,8 @@ import type { Context } from '../context.ts'
 import type { PictureEvent } from '../events.ts'
 import type { Fault } from '../faults.ts'
 import { stoppedBy } from '../list.ts'
+import type { Link } from './chain.ts'
 import type { Failure } from './roots.ts'
-import type { Slice } from './slice.ts'
 import { lineWords, messageWords, type Stop } from './stops.ts'
 
 const MOST_STOPPED = 2
@@ -40,12 +40,11 @@ export function stoppedMessages(
   context: Context,
   { witness, stuck }: Failure,
   faults: readonly Fault[],
-  slice: Slice,
+  chain: readonly Link[],
 ): PictureEvent[][] {
   const { trace } = context.run.model
   const hasPart = (handler: Handler): boolean =>
-    stuck?.involves(handler) ??
-    [...handler.writes, ...handler.sends].some((each) => slice.has(each))
+    stuck?.involves(handler) ?? chain.some((link) => link.handler === handler)
   const sentAt = ({ item, at }: PictureEvent): RecordIndex => item?.at ?? at
   const losses = faults
     .flatMap((fault) => stoppedBy(context, fault))

@@ -22,9 +22,9 @@ import type { Trace } from '../../trace/trace.ts'
 import { withRoundedFloats } from '../../trace/value-text.ts'
 import type { Context } from '../context.ts'
 import type { Fault } from '../faults.ts'
+import type { Link } from './chain.ts'
+import { type Effect, isWrite, recordOf } from './effects.ts'
 import { lossesAt, overwrittenBy } from './overwritten.ts'
-import { type Effect, isWrite, recordOf, type Slice } from './slice.ts'
-import type { Suspect } from './suspects.ts'
 import { timersEndedBy, timersSetBy, timerWords } from './timers.ts'
 
 /** A stop is one step of a counterexample: a handler, a fault, or a message that a fault stops. */
@@ -48,7 +48,6 @@ export interface Stop {
   readonly mark?: Addition | undefined
 }
 
-const MOST_EFFECTS = 2
 const MOST_LOSSES = 4
 const FIELDS_MAX = 34
 
@@ -87,28 +86,21 @@ function effectWords(trace: Trace, effect: Effect, { sends }: Handler): string {
   return `sends ${messageWords(trace, frames)} to ${to}`
 }
 
-/** The effects that the sentence names: the most relevant ones, from different lines, in the order of the code. */
-function namedEffects(trace: Trace, { handler, effects, role }: Suspect): Effect[] {
-  const all = [
-    ...effects,
-    ...(effects.some(isWrite) ? [] : handler.writes),
-    ...(effects.length > 0 ? [] : handler.sends),
-    ...(role ? [role] : []),
-  ]
-  const keyOf = (effect: Effect): unknown =>
-    isWrite(effect) ? `${effect.variable} ${effect.verb}` : lineOf(trace, effect)
+/** The effects that the sentence names, in the order of the code. A loop's are named by the last of each kind. */
+function namedEffects(trace: Trace, { handler, effects }: Link): Effect[] {
+  const keyOf = (effect: Effect): string =>
+    `${lineOf(trace, effect)} ${isWrite(effect) ? effect.place + effect.verb : ''}`
   const order = handler.lines.split(',').map(Number)
-  return all
-    .filter((effect, i) => all.findIndex((each) => keyOf(each) === keyOf(effect)) === i)
-    .filter((effect, i) => i < MOST_EFFECTS || effect === role)
-    .sort((a, b) => order.indexOf(lineOf(trace, a)) - order.indexOf(lineOf(trace, b)))
+  return [...new Map(effects.map((effect) => [keyOf(effect), effect])).values()].sort(
+    (a, b) => order.indexOf(lineOf(trace, a)) - order.indexOf(lineOf(trace, b)),
+  )
 }
 
-function triggerWords(trace: Trace, { handler, others }: Suspect): string {
+function triggerWords(trace: Trace, { handler, votes }: Link): string {
   if (handler.name === 'start') return 'At its start'
   if (isCallHandler(handler.name)) return `Asked for ${literal(handler.name)}`
   if (handler.message === NONE) return `On its **${timerOf(handler)}** timer`
-  const frames = [...others, handler].map(({ message }) => message)
+  const frames = [...votes, handler].map(({ message }) => message)
   const senders = new Set(frames.map((frame) => trace.nameOf(trace.parentOf(frame))))
   return `On ${messageWords(trace, frames)} from ${joinWithAnd([...senders].sort())}`
 }
@@ -116,11 +108,11 @@ function triggerWords(trace: Trace, { handler, others }: Suspect): string {
 /** What a handler does, and in which lines. Its timers are named if it does nothing else, or if one leads to the failure. */
 function deedsOf(
   { run: { model, summary } }: Context,
-  { handler, timer }: Suspect,
+  { handler, timers: awaited }: Link,
   effects: readonly Effect[],
 ): { readonly deeds: string; readonly lines: number[] } {
   const { trace } = model
-  const timers = timer ? [timer] : effects.length > 0 ? [] : timersSetBy(trace, handler)
+  const timers = awaited.length + effects.length > 0 ? awaited : timersSetBy(trace, handler)
   const words = [
     ...effects.map((each) => effectWords(trace, each, handler)),
     ...timerWords('sets', timers),
@@ -143,22 +135,19 @@ function deedsOf(
   return { deeds, lines: [...new Set(lines)] }
 }
 
-export function handlerStop(context: Context, suspect: Suspect): Stop {
+export function handlerStop(context: Context, link: Link): Stop {
   const { model } = context.run
   const { trace } = model
-  const { handler, others } = suspect
-  const effects = namedEffects(trace, suspect)
-  const peers = others.filter(({ host }) => host !== handler.host).map(({ node }) => node)
+  const { handler, votes } = link
+  const effects = namedEffects(trace, link)
   const executed = handler.lines.split(',').map(Number)
-  const { deeds, lines } = deedsOf(context, suspect, effects)
-  const likewise =
-    peers.length > 0 ? ` So ${peers.length > 1 ? 'do' : 'does'} ${joinWithAnd(peers.sort())}.` : ''
-  const received = [...others, handler].flatMap(
+  const { deeds, lines } = deedsOf(context, link, effects)
+  const received = [...votes, handler].flatMap(
     ({ message }) => sentMessage(trace, message)?.record ?? [],
   )
   const sent = effects.filter((each) => !isWrite(each)).map(recordOf)
   const writes = effects.filter(isWrite)
-  const write = suspect.effects.find(isWrite) ?? writes[0]
+  const write = writes.at(-1)
   const label = write?.label ?? (handler.message === NONE ? (timerOf(handler) ?? handler.name) : '')
   // A timer's mark comes before what it sends, unless it would take the place of an operation's bar.
   const isEarly = handler.message === NONE && !handler.writes.some(({ verb }) => verb === 'records')
@@ -174,7 +163,7 @@ export function handlerStop(context: Context, suspect: Suspect): Stop {
     at: lastRecordOf(trace, handler),
     conditions: executed.filter((line) => tests.includes(line)),
     reason: decision?.reason,
-    sentence: `${triggerWords(trace, suspect)}, ${handler.node} ${deeds}${lineWords(lines)}.${likewise}${why}`,
+    sentence: `${triggerWords(trace, link)}, ${handler.node} ${deeds}${lineWords(lines)}.${why}`,
     machine: handler.node,
     isFault: false,
     lines,
@@ -185,17 +174,22 @@ export function handlerStop(context: Context, suspect: Suspect): Stop {
   }
 }
 
-/** The values that a restart loses, those in the slice first. The others may matter by what then never happens. */
-function lostIn(trace: Trace, fault: Fault, slice: Slice): Write[] {
-  const weightOf = (write: Write): number => slice.get(write)?.weight ?? 0
-  return lossesAt(trace, fault).sort((a, b) => weightOf(b) - weightOf(a))
+/** The values that a restart loses, those in the chain first. The others may matter by what then never happens. */
+function lostIn(
+  trace: Trace,
+  fault: Fault,
+  start: Link | undefined,
+): { named: Write[]; more: number } {
+  const all = lossesAt(trace, fault)
+  const read = all.filter((write) => start?.effects.includes(write))
+  const named = [...new Set([...read, ...all])].slice(0, Math.max(read.length, MOST_LOSSES))
+  return { named, more: all.length - named.length }
 }
 
-function lossWords([first, ...others]: readonly Write[]): string {
-  if (!first || others.length === 0) return first?.predicate ?? ''
-  const names = [first, ...others].map(({ variable }) => variable)
-  const more = names.length - MOST_LOSSES
-  return `loses its ${joinWithAnd(more > 0 ? [...names.slice(0, MOST_LOSSES), `${more} more`] : names)}`
+function lossWords(named: readonly Write[], more: number): string {
+  if (named.length === 1) return named[0]?.predicate ?? ''
+  const names = named.map(({ variable }) => variable)
+  return `loses its ${joinWithAnd(more > 0 ? [...names, `${more} more`] : names)}`
 }
 
 /** Variables that `init` does not assign have no write at a restart, but the crash has stated their loss. */
@@ -209,26 +203,23 @@ function statedLoss(model: LessonModel, { intervention, at }: Fault): string {
   return loss ? ` It ${loss.act}, because ${loss.reason}.` : ''
 }
 
-/** What a restarted node does at its start, if that is in the slice and has no stop of its own. */
-function startStop(
-  context: Context,
-  fault: Fault,
-  slice: Slice,
-  others: readonly Stop[],
-): Stop | undefined {
+/** The link of the handler with which a node restarts. */
+export function restartLink(trace: Trace, fault: Fault, chain: readonly Link[]): Link | undefined {
   if (fault.intervention.action !== 'reboot') return undefined
-  const { trace } = context.run.model
   const start = handlersOf(trace).find(({ at }) => at >= fault.at)
-  if (start?.name !== 'start' || start.host !== fault.node?.host) return undefined
-  if (others.some(({ at }) => at === lastRecordOf(trace, start))) return undefined
-  const writes = start.writes.filter((write) => write.verb !== 'loses' && slice.has(write))
-  const effects = [
-    ...start.sends.filter((each) => slice.has(each)).slice(0, 1),
-    ...writes.toReversed(),
-  ]
-  if (effects.length === 0) return undefined
-  const handler = { ...start, writes }
-  return handlerStop(context, { handler, effects, others: [], role: undefined, timer: undefined })
+  const isOwn = start?.name === 'start' && start.host === fault.node?.host
+  return isOwn ? chain.find(({ handler }) => handler === start) : undefined
+}
+
+/** What a restarted node does at its start, besides losing values, if that has no stop of its own. */
+function startStop(context: Context, link: Link, others: readonly Stop[]): Stop | undefined {
+  const { handler, timers } = link
+  if (others.some(({ at }) => at === lastRecordOf(context.run.model.trace, handler)))
+    return undefined
+  const effects = link.effects.filter((each) => !isWrite(each) || each.verb !== 'loses')
+  if (effects.length + timers.length === 0) return undefined
+  const writes = effects.filter(isWrite)
+  return handlerStop(context, { ...link, handler: { ...handler, writes }, effects })
 }
 
 /** A fault on a message is told after the whole handler that sends it. */
@@ -242,7 +233,7 @@ function toldAt(trace: Trace, { item, intervention, at }: Fault): RecordIndex {
 export function faultStops(
   context: Context,
   faults: readonly Fault[],
-  slice: Slice,
+  chain: readonly Link[],
   between: readonly Stop[],
 ): Stop[] {
   const { model } = context.run
@@ -257,12 +248,14 @@ export function faultStops(
     const equal = faults.filter((fault) => placeOf(fault) === place)
     const fault = equal.at(-1) as Fault
     const times = ['', '', ' twice'][equal.length] ?? ` ${equal.length} times`
-    const lost = lostIn(trace, fault, slice)
-    const writes = lost.slice(0, MOST_LOSSES)
+    const restart = restartLink(trace, fault, chain)
+    const { named: writes, more } = lostIn(trace, fault, restart)
     const lines = distinctAscending(writes.map(({ line }) => line))
     const start = writes[0] && handlerAt(trace, writes[0].record)
-    const loses = start ? ` It ${lossWords(lost)}${lineWords(lines)}.` : statedLoss(model, fault)
-    const then = startStop(context, fault, slice, between)
+    const loses = start
+      ? ` It ${lossWords(writes, more)}${lineWords(lines)}.`
+      : statedLoss(model, fault)
+    const then = restart && startStop(context, restart, between)
     const drawn = fault.item
       ? [fault.item.at]
       : fault.drawn.flatMap((each) => sentMessage(trace, trace.entity(each))?.record ?? each)

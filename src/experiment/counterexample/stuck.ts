@@ -1,11 +1,17 @@
-/** Finds the handlers that explain a goal which is not met. A missing event has no slice, so the work is followed forwards. */
+/** Finds the handlers that explain a goal which is not met. A missing event has no chain, so the work is followed forwards. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { type Handler, handlersOf, lastChange } from '../../analysis/protocol/handlers.ts'
-import { groupBy } from '../../base/group-by.ts'
+import {
+  type Handler,
+  handlerAt,
+  handlersOf,
+  lastChange,
+} from '../../analysis/protocol/handlers.ts'
 import type { Evidence } from '../../trace/dependencies.ts'
 import { NONE } from '../../trace/record.ts'
 import type { Context } from '../context.ts'
-import { type Effect, isWrite, pathOf, power, readsOf, unusualIn } from './slice.ts'
+import type { Root } from './chain.ts'
+import { type Effect, isWrite, readsOf } from './effects.ts'
+import { erasedBy } from './overwritten.ts'
 
 /** A waiting node is one whose variables the goal has read. */
 export interface Stuck {
@@ -13,14 +19,12 @@ export interface Stuck {
   readonly waiting: ReadonlySet<number>
   /** Whether a handler takes part in the stuck work, and not in operations that succeed. */
   readonly involves: (handler: Handler) => boolean
-  /** The handlers that received a message and did nothing. They are always shown. */
-  readonly ignoring: readonly Handler[]
-  /** The handlers at which the slice begins, with their weights. */
-  readonly roots: readonly (readonly [Handler, number])[]
+  readonly roots: readonly Root[]
 }
 
-const MOST_IGNORING = 2
-const WEIGHTS = { usual: 0.5, unusual: 0.85, waiting: 1.15, earlier: 0.98 }
+/** A handler's path: the lines that it executes, and the ways in which it changes its variables. */
+const pathOf = ({ lines, writes }: Handler): string =>
+  `${lines} ${[...new Set(writes.map(({ verb, variable }) => verb + variable))].join()}`
 
 /**
  * The handlers that the waiting nodes have run since the goal's variables last changed, those that receive their
@@ -67,37 +71,28 @@ export function stuckOf(context: Context, evidence: Evidence): Stuck {
   const work = stuckWork(model, evidence)
   const involves = (handler: Handler): boolean => work?.has(handler) ?? true
   const waiting = new Set(evidence.variables.map(({ host }) => host))
-  const isUnusual = unusualIn(context)
-  const mayBeUnusual = (handler: Handler): boolean => !context.baseline || isUnusual(handler)
+  const usual = new Set(context.baseline && handlersOf(context.baseline.model.trace).map(pathOf))
+  const isNew = (handler: Handler): boolean => !usual.has(pathOf(handler))
   const isIdle = ({ writes, sends }: Handler): boolean => writes.length + sends.length === 0
   const ignores = (handler: Handler): boolean => handler.message !== NONE && isIdle(handler)
   const concernsWaiting = ({ host, message }: Handler): boolean =>
     waiting.size === 0 || waiting.has(host) || waiting.has(model.trace.parentOf(message))
   const all = handlersOf(model.trace).filter(({ name }) => name !== 'start')
-  const latest = lastOfEachPath(all.filter(involves))
-  // A message may have been ignored before the goal's variables last changed.
-  const unusual = [
-    ...(work ? latest.filter(ignores) : []),
-    ...lastOfEachPath(all).filter((each) => ignores(each) && concernsWaiting(each)),
-  ].filter(mayBeUnusual)
-  const ranked = unusual.length > 0 || !work ? unusual : latest.filter(ignores).slice(0, 1)
-  const ignoring = [...groupBy(ranked, pathOf).values()]
-    .flatMap(([first]) => first ?? [])
-    .slice(0, MOST_IGNORING)
   // A timer that does nothing matters only where a waiting node gives up.
-  const weighted = latest
-    .filter(
-      (each) => ignores(each) || !isIdle(each) || (waiting.has(each.host) && mayBeUnusual(each)),
-    )
-    .map((handler, i) => {
-      const weight = isUnusual(handler) ? WEIGHTS.unusual : WEIGHTS.usual
-      const own = waiting.has(handler.host) ? WEIGHTS.waiting : 1
-      return [handler, weight * own * power(WEIGHTS.earlier, i)] as const
+  const attempts = lastOfEachPath(all.filter(involves)).filter(
+    (each) => ignores(each) || !isIdle(each) || (waiting.has(each.host) && isNew(each)),
+  )
+  // A message may have been ignored before the goal's variables last changed.
+  const ignoring = lastOfEachPath(all).filter(
+    (each) => ignores(each) && concernsWaiting(each) && isNew(each),
+  )
+  const undone = context.faults
+    .flatMap((fault) => erasedBy(model.trace, fault) ?? [])
+    .filter(({ record }) => {
+      const handler = handlerAt(model.trace, record)
+      return handler && handler.name !== 'start' && involves(handler)
     })
-  return {
-    waiting,
-    involves,
-    ignoring,
-    roots: [...ignoring.map((each) => [each, 1] as const), ...weighted],
-  }
+  // What an attempt writes besides its messages, such as a count of retries, matters only if something reads it.
+  const tried = attempts.flatMap((each): Root[] => (each.sends.length > 0 ? each.sends : [each]))
+  return { waiting, involves, roots: [...tried, ...ignoring, ...undone] }
 }

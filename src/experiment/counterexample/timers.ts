@@ -1,6 +1,8 @@
-/** What a handler does to its timers. A slice has only writes and messages, and so misses this. */
+/** What a handler does to its timers. */
 import { type Handler, timerOf } from '../../analysis/protocol/handlers.ts'
 import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
+import { cached } from '../../base/cached.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { pendingTimers, type TimerSpan } from '../../trace/timers.ts'
 import type { Trace } from '../../trace/trace.ts'
 
@@ -10,8 +12,12 @@ export const timerBehind = (trace: Trace, handler: Handler): TimerSpan | undefin
     ({ name }) => name === timerOf(handler),
   )
 
+const timersByStart = cached((trace: Trace) =>
+  groupBy(trace.notes?.timers ?? [], ({ from }) => from),
+)
+
 export const timersSetBy = (trace: Trace, { at }: Handler): TimerSpan[] =>
-  trace.notes?.timers?.filter(({ from }) => from === at) ?? []
+  timersByStart(trace).get(at) ?? []
 
 /** The timers that end in a handler, except the one that has set it off. */
 export function timersEndedBy(trace: Trace, handler: Handler): TimerSpan[] {

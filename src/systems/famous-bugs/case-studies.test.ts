@@ -5,6 +5,7 @@ import { namedInputs } from '../../document/story/pictures.ts'
 import { Check } from '../../search/check.ts'
 import { explainedRun } from '../../testing/experiments/experiments.ts'
 import { sweepSize } from '../../testing/harness/sweep-size.ts'
+import { wholeStory } from '../../testing/protocols/counterexamples.ts'
 import { testBaseline } from '../../testing/release/baseline-tests.ts'
 import { trial } from '../../testing/runs/trial.ts'
 import { caseStudies } from './case-studies/index.ts'
@@ -15,7 +16,7 @@ const EXPECTED = {
     violated: 'acknowledged_records_survive',
     told: [
       /B2 crashes and restarts/,
-      /B2 removes .* from its log/,
+      /B2 sets .* removes .* from its log/,
       /B2 leads without the acknowledged record/,
     ],
     mutant: ['self.last_epoch() in (0, of)', 'False', 'replicas_agree'],
@@ -25,7 +26,7 @@ const EXPECTED = {
     told: [
       /link between S1 and S2 fails/,
       /REQUEST_VOTE\(term=2\)/,
-      /S1 sets its role to 'follower' and its term to 2 /,
+      /S1 sets its role to 'follower', sets its term to 2 /,
       /leader is still changing/,
     ],
     mutant: [' and self.voted_for is None', '', 'election_safety'],
@@ -71,9 +72,9 @@ describe.each(caseStudies)('$id', (document) => {
   })
 
   test('the explanation leads from the fault to the violation', async () => {
-    const { steps } = await explanationOf(document, namedInputs(document, 'failure'))
+    const explanation = await explanationOf(document, namedInputs(document, 'failure'))
     const story = new RegExp(told.map(({ source }) => source).join('[^]*'))
-    expect(steps.map(({ text }) => text).join('\n')).toMatch(story)
+    expect(wholeStory(explanation)).toMatch(story)
   })
 
   test('the repair passes Check, and reaches its goal', () => {

@@ -4,9 +4,10 @@ import { SEEDS_TO_CATCH } from '../../registry/mutants.ts'
 import { defaultInputs } from '../../runner/run.ts'
 import { Check } from '../../search/check.ts'
 import { searchGuided } from '../../search/guided-search.ts'
-import { seedsToCatch } from '../../search/mutants.ts'
+import { catchMutant } from '../../search/mutants.ts'
 import { sweepSeeds } from '../../search/sweep-seeds.ts'
 import { sweepSize } from '../harness/sweep-size.ts'
+import { counterexampleProblems } from '../protocols/counterexample-problems.ts'
 import { cachedTrial } from './cached-runs.ts'
 
 /** Two batches, of which the second changes parameters. The first run of each has no faults. */
@@ -24,8 +25,11 @@ export function testVerification(document, { mutants }) {
   })
 
   for (const mutant of mutants)
-    test(`${mutant.check} catches the mutant without: ${mutant.fix}`, () => {
-      expect(seedsToCatch(document, mutant, 1, SEEDS_TO_CATCH)).not.toBeNull()
+    test(`${mutant.check} catches the mutant without: ${mutant.fix}`, async () => {
+      const caught = catchMutant(document, mutant, 1, SEEDS_TO_CATCH)
+      expect(caught).not.toBeNull()
+      if (document.protocol)
+        expect(await counterexampleProblems(document, caught.inputs)).toEqual([])
     })
 
   // A protocol promises its invariants only under the faults that it claims to tolerate.

@@ -1,14 +1,14 @@
 /** A counterexample of each planted or public bug, and whether its explanation stops at the faulty code. */
 import { readFileSync } from 'node:fs'
 import { currentHandler } from '../../analysis/protocol/code-trace.ts'
-import { explainRun } from '../../cli/explain.ts'
+import type { PrintedExplanation } from '../../cli/explain.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { namedInputs } from '../../document/story/pictures.ts'
+import type { ExplainedRun, Explanation } from '../../experiment/explanation.ts'
 import { parseFault } from '../../search/mutants.ts'
 import { caseStudies } from '../../systems/famous-bugs/case-studies/index.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
-import { recordRun } from '../../what-if/recorded-run.ts'
 import { documentFrom } from './planted.ts'
 
 export interface KnownBug {
@@ -50,10 +50,20 @@ export const knownBugs = (): KnownBug[] => [
   }),
 ]
 
+/** The printed steps in their order, with the folded ones. */
+export const wholeStory = ({ steps }: PrintedExplanation): string =>
+  steps
+    .flatMap((step) => step.folded ?? step)
+    .sort((a, b) => (a.number ?? 0) - (b.number ?? 0))
+    .map(({ text }) => text)
+    .join('\n')
+
 /** Whether a step's handler executes the faulty line, or a step tells of the variable's loss. */
-export async function isFaultShown({ document, inputs, faulty }: KnownBug): Promise<boolean> {
-  const run = await recordRun(document, inputs)
-  const steps = (await explainRun(document, run))?.steps ?? []
+export function isFaultShown(
+  { faulty }: KnownBug,
+  run: ExplainedRun,
+  { steps }: Explanation,
+): boolean {
   const { trace } = run.model
   return steps.some(({ causes, picture, isAtEnd }) => {
     const { sentence = '', isFault } = causes.at(-1) ?? {}

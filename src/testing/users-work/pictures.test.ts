@@ -13,6 +13,7 @@ import { endOf, jump } from '../../ui/store/playback/lesson-playback.ts'
 import { recordRun } from '../../what-if/recorded-run.ts'
 import { diagramsOf } from '../library/drawn-diagram.ts'
 import { testPage } from '../page/page.ts'
+import { problemsIn } from '../protocols/counterexample-problems.ts'
 import { documentFrom } from '../protocols/planted.ts'
 import { USERS_WORK, usersDocument } from './users-work.ts'
 import '../../ui/store/links/own-document.ts'
@@ -47,7 +48,9 @@ describe('a counterexample shows its cause', () => {
     expect(story).toMatch(
       /timeout timer, C sets its state to State.COMMITTED.*P\d sets its state to State.COMMITTED.*P3 sets its state to State.ABORTED/s,
     )
-    expect(story).toContain('P3 sets its state to State.READY and sets its timeout timer')
+    expect(story).toContain(
+      'P3 sets its state to State.READY, sends VOTE(yes=True) to C and sets its timeout timer',
+    )
     expect(labelsIn(diagram)).toEqual(
       expect.arrayContaining(['C: state = COMMITTED', 'C: DO_COMMIT', 'P3: state = ABORTED']),
     )
@@ -129,14 +132,17 @@ def empty():
     if (!/^[\d.]+$/.test(told)) expect(labelsIn(diagram)).toContain(`C: PUT ${drawn}`)
   })
 
-  test('in what Check finds, a handler that “changes nothing” has left no trace', async () => {
+  test('what Check finds is complete, and a handler that “changes nothing” has left no trace', async () => {
     let judged = 0
-    for (const name of ['chain.py', 'chain-first.py', 'chain-retry.py', 'three-phase-commit.py']) {
-      const document = usersDocument(name)
-      const { inputs } = new Check(document, defaultInputs(document)).result(200, 0).found
-      const run = await recordRun(document, inputs)
+    for (const { name, document } of USERS_WORK.filter((work) => work.document.protocol)) {
+      const { found } = new Check(document, defaultInputs(document)).result(200, 0)
+      if (!found) continue
+      const run = await recordRun(document, found.inputs)
       const { trace } = run.model
-      for (const { at, sentence } of (await explainRun(document, run)).steps.at(-1).causes) {
+      const explanation = await explainRun(document, run)
+      // Code that stops with an error gets a short account, and no counterexample.
+      if (!run.summary.error) expect(problemsIn(document, run, explanation), name).toEqual([])
+      for (const { at, sentence } of explanation.steps.at(-1).causes) {
         if (!sentence.startsWith('On ')) continue
         const { writes, sends, ...handler } = handlerAt(trace, at)
         const timers = trace.notes.timers.filter(({ from }) => from === handler.at)

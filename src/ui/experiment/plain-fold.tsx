@@ -12,7 +12,10 @@ import {
 } from '../store/pictures/experiment-focus.ts'
 import { Prose } from '../story/prose.tsx'
 
-function FoldButton({ name, children }: PropsWithChildren<{ readonly name: string }>): ReactNode {
+export function FoldButton({
+  name,
+  children,
+}: PropsWithChildren<{ readonly name: string }>): ReactNode {
   const store = useAppStore()
   const isOpen = useApp((s) => s.unfolded.includes(name))
   const toggle = (): void =>

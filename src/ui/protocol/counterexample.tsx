@@ -1,12 +1,14 @@
 /** A counterexample in words: why the invariant is false, and its causes, each of which leads to its step. */
 import { type ReactElement, useEffect, useRef } from 'react'
-import { brief } from '../../analysis/wording/numbers.ts'
+import { brief, count } from '../../analysis/wording/numbers.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
 import type { Explanation } from '../../experiment/explanation.ts'
 import { Bold } from '../controls/bold.tsx'
 import { ExperimentPager } from '../experiment/experiment-pane.tsx'
+import { FoldButton } from '../experiment/plain-fold.tsx'
 import { experimentIndex, isAtResult } from '../store/changes/experiment.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { ALL_EVENTS } from '../store/pictures/experiment-focus.ts'
 import { showExperimentStep } from '../store/playback/experiment-playback.ts'
 
 export function CounterexampleSteps({ steps }: Pick<Explanation, 'steps'>): ReactElement {
@@ -15,10 +17,16 @@ export function CounterexampleSteps({ steps }: Pick<Explanation, 'steps'>): Reac
   // While the run plays on to its result, or a class is to predict it, nothing is told before it happens.
   const isAhead = useApp((s) => (s.presenting || Boolean(s.approach?.next)) && !isAtResult(s))
   const { text = '', causes = [] } = steps.at(-1) ?? {}
+  const isOpen = useApp((s) => s.unfolded.includes(ALL_EVENTS))
+  const known = isAhead ? causes.slice(0, index + 1) : causes
+  const folded = known.filter(({ isFolded }) => isFolded)
+  const listed = known.filter(({ isFolded }, i) => !isFolded || isOpen || i === index)
   const list = useRef<HTMLOListElement>(null)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the list follows the current step, which it finds in the page
   useEffect(() => {
     const { current } = list
-    const item = (current?.children[index] ?? current?.lastElementChild) as HTMLElement | null
+    const item = (current?.querySelector('[aria-current]')?.parentElement ??
+      current?.lastElementChild) as HTMLElement | null
     if (!current || !item) return
     const least = item.offsetTop + item.offsetHeight - current.clientHeight
     current.scrollTop = Math.max(least, Math.min(current.scrollTop, item.offsetTop))
@@ -33,19 +41,22 @@ export function CounterexampleSteps({ steps }: Pick<Explanation, 'steps'>): Reac
           </p>
         )}
       </div>
+      {folded.length > 0 ? (
+        <FoldButton name={ALL_EVENTS}>{count(folded.length, 'earlier step')}</FoldButton>
+      ) : null}
       <ol className="causes" aria-label="Causes" ref={list}>
-        {(isAhead ? causes.slice(0, index + 1) : causes).map(({ number, sentence, isFault }, i) => (
-          <li key={number} data-fault={isFault}>
+        {listed.map(({ number, sentence, isFault }) => (
+          <li key={number} value={number} data-fault={isFault}>
             <button
               type="button"
-              aria-current={i === index ? 'step' : undefined}
-              onClick={() => showExperimentStep(store, i, 'jump')}
+              aria-current={number === index + 1 ? 'step' : undefined}
+              onClick={() => showExperimentStep(store, number - 1, 'jump')}
             >
               <i aria-hidden="true">{number}</i>
               <span>
                 <Bold text={sentence} />
               </span>
-              <small>{`${brief((steps[i]?.picture.to.time ?? 0) / NS_PER_MS)} ms`}</small>
+              <small>{`${brief((steps[number - 1]?.picture.to.time ?? 0) / NS_PER_MS)} ms`}</small>
             </button>
           </li>
         ))}

@@ -65,10 +65,12 @@ export const isListFolded = (state: AppState): boolean =>
 /** A selector must return the same list each time. */
 const foldedList = cached(withRetriesFolded)
 
-/** By hand no line is folded into another, because the user asks about each decision. */
+const isCounterexample = (state: AppState): boolean => !!explanationHere(state)?.steps[0]?.lines
+
+/** By hand no line is folded into another, because the user asks about each decision. A counterexample needs each of its links. */
 export function listHere(state: AppState): readonly Cause[] {
   const causes = explanationHere(state)?.steps.at(-1)?.causes ?? NO_CAUSES
-  if (isByHand(state.inputs?.parameters ?? {})) return causes
+  if (isByHand(state.inputs?.parameters ?? {}) || isCounterexample(state)) return causes
   return foldedList(causes)
 }
 
@@ -86,10 +88,11 @@ const LONGEST_UNFOLDED = 8
 export const countKnown = (state: AppState): number =>
   isRevealed(state) ? listHere(state).length : countHappened(state)
 
-/** Beneath a case the whole list is behind a button already, and a counterexample needs each of its handlers. */
+/** Beneath a case the whole list is behind a button already. A counterexample says itself what to fold. */
 export function isListLong(state: AppState): boolean {
-  const { plain, steps } = explanationHere(state) ?? {}
-  return countKnown(state) > LONGEST_UNFOLDED && !(plain && isRevealed(state)) && !steps?.[0]?.lines
+  if (isCounterexample(state)) return listHere(state).some(({ isFolded }) => isFolded)
+  const hasButton = explanationHere(state)?.plain && isRevealed(state)
+  return countKnown(state) > LONGEST_UNFOLDED && !hasButton
 }
 
 /** Whether a line tells what the user did. The baseline may have that too, as it has a session's earlier faults. */
@@ -112,6 +115,8 @@ export function shownLines(state: AppState): readonly Cause[] {
   if (!explanation || isListFolded(state)) return NO_CAUSES
   const known = listHere(state).slice(0, countKnown(state))
   if (!isListLong(state) || state.unfolded.includes(ALL_EVENTS)) return known
+  if (isCounterexample(state))
+    return known.filter((line) => !line.isFolded || line === lineAtCursor(state))
   const kept = [lineAtCursor(state), ...reasonsAmong(listHere(state), explanation)]
   return known.filter(
     (line) =>
@@ -139,8 +144,9 @@ export function withCauses(state: AppState, runs: readonly PictureRun[]): readon
   const [first, ...others] = runs
   if (!first || (state.inside && !why) || first.model.trace !== state.run?.trace) return runs
   if (!why) {
-    const causes = shownLines(state)
-      .slice(0, countShownSoFar(state))
+    const lines = experimentStep(state)?.picture.causes ?? shownLines(state)
+    const causes = lines
+      .slice(0, countHappened(state, lines))
       .map(({ repeats: _repeats, ...mark }) => mark)
     return causes.length === 0 ? runs : [{ ...first, causes }, ...others]
   }

@@ -34,6 +34,11 @@ export function showExperimentStep(store: StoreApi<Store>, index: number, motion
   const step = steps[index]
   if (!experiment || !step) return
   const playsOn = motion === 'play on' && index < steps.length - 1
+  // A counterexample may have hundreds of folded steps, so playback passes over them.
+  if (playsOn && step.causes[index]?.isFolded) {
+    const listed = steps.findIndex(({ causes }, i) => i > index && !causes[i]?.isFolded)
+    return showExperimentStep(store, listed, motion)
+  }
   if (playsOn && prefersNoAnimation()) return showExperimentStep(store, steps.length - 1, 'jump')
   const { to, first } = step.picture
   const from = first && compareCursors(cursor, first) < 0 ? first : cursor

@@ -1,0 +1,116 @@
+import { expect, test } from 'vitest'
+import { handlersOf } from '../../analysis/protocol/handlers.ts'
+import { explainRun, toPrintedExplanation } from '../../cli/explain.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
+import { exercises } from '../../registry/catalogue.ts'
+import { Check } from '../../search/check.ts'
+import doubleCount from '../../testing/fixtures/double-count.py?raw'
+import staleRelease from '../../testing/fixtures/stale-release.py?raw'
+import { problemsIn } from '../../testing/protocols/counterexample-problems.ts'
+import { documentFrom } from '../../testing/protocols/planted.ts'
+import { recordRun } from '../../what-if/recorded-run.ts'
+
+/** Explains the first failure that Check finds, and requires that its counterexample is complete. */
+async function explained(document) {
+  const { inputs } = new Check(document, defaultInputs(document)).result(200, 0).found
+  const run = await recordRun(document, inputs)
+  const explanation = await explainRun(document, run, true)
+  expect(problemsIn(document, run, explanation)).toEqual([])
+  const { steps } = toPrintedExplanation(explanation)
+  return { run, explanation, steps, story: steps.map(({ text }) => text).join('\n') }
+}
+
+test('the repeated release has its step between the two grants', async () => {
+  expect((await explained(documentFrom(staleRelease))).story).toMatch(
+    /On GIVE_BACK from (U\d), .*sets its borrower to U\d.*On GIVE_BACK from \1, L sets its borrower to None \(line 44\).*sets its borrower to U\d/s,
+  )
+})
+
+test('an answer that is counted twice has two steps', async () => {
+  const { story } = await explained(documentFrom(doubleCount))
+  expect(story.match(/(?<=sets its accepted to )\d/g)).toEqual(['1', '2', '3'])
+  expect(story).toMatch(/On ANSWER\(free=True\) from (G\d).*On ANSWER\(free=True\) from \1/s)
+})
+
+test('a call that is executed twice passes the server twice, and the other client has no step', async () => {
+  const { story } = await explained(exercises.find(({ id }) => id === 'repair-at-most-once'))
+  expect(story.match(/^On CALL.* S sends EXECUTE/gm)).toHaveLength(2)
+  expect(new Set(story.match(/\bC\d\b/g)).size).toBe(1)
+})
+
+const counting = (limit) => `
+class Sender(Node):
+    def start(self):
+        self.send(nodes(Counter), "add")
+    def on_added(self, sender):
+        self.send(sender, "add")
+class Counter(Node):
+    def init(self):
+        self.total = 0
+    def on_add(self, sender):
+        if self.total < ${limit}:
+            self.total += 1
+            self.send(sender, "added")
+class Bystander(Node):
+    def start(self):
+        self.set_timer("wake", 1)
+    def on_wake(self):
+        self.is_awake = True
+@always
+def small():
+    return states(Counter)[0].total < ${limit}
+run_for(200)
+`
+
+test('a long chain folds its earlier steps under one line, and each is drawn in its own picture', async () => {
+  const { steps, explanation } = await explained(documentFrom(counting(20)))
+  expect(steps).toHaveLength(13)
+  expect(steps[0].text).toBe('“folded” has 28 earlier steps of the chain.')
+  const all = steps.flatMap((step) => step.folded ?? step).map(({ text }) => text)
+  expect(all.join().match(/(?<=sets its total to )\d+/g)).toEqual(
+    Array.from({ length: 20 }, (_, i) => `${i + 1}`),
+  )
+  for (const [i, { picture, causes }] of explanation.steps.entries()) {
+    expect(picture.causes).toContain(causes[i])
+    expect(picture.causes.length).toBeLessThanOrEqual(12)
+  }
+  expect((await explained(documentFrom(counting(8)))).steps).toHaveLength(16)
+})
+
+test('the requirement rejects a missing link and a bystander', async () => {
+  const document = documentFrom(counting(3))
+  const { run, explanation } = await explained(document)
+  const changed = (change) => {
+    const causes = change(explanation.steps.at(-1).causes)
+    const steps = explanation.steps.map((step) => ({ ...step, causes }))
+    return problemsIn(document, run, { ...explanation, steps }).join()
+  }
+  const untold = (causes) => causes.with(3, { ...causes[3], sentence: '' })
+  expect(changed(untold)).toMatch(/^A condition depends on “C sets its total to 2.” in line 12/)
+  const { at } = handlersOf(run.model.trace).find(({ name }) => name === 'on_wake')
+  const idle = (causes) => causes.with(0, { at, sentence: 'On its wake timer, B wakes.' })
+  expect(changed(idle)).toContain('The violation does not depend on “On its wake timer')
+})
+
+test.each([
+  'all(w.result for w in states(Worker))',
+  'all([w.result is not None for w in states(Worker)])',
+  'len([w for w in states(Worker) if w.result]) == 3',
+])('the unmet goal “%s” names the node that has not finished', async (goal) => {
+  const { steps } = await explained(
+    documentFrom(`
+class Worker(Node):
+    count = 3
+    def start(self):
+        self.result = None
+        self.set_timer("work", 1)
+    def on_work(self):
+        if self.index != 2:
+            self.result = 7
+@eventually
+def finished():
+    return ${goal}
+`),
+  )
+  expect(steps.at(-1).text).toContain('W2’s result is None')
+})
