@@ -1,9 +1,9 @@
 import { expect, test } from './page.ts'
-import { code, expectSettled } from './protocol-page.ts'
+import { code, expectSettled, steps } from './protocol-page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } })
 
-test('locked code starts folded, and opens by keyboard and for a counterexample', async ({
+test('locked code starts folded, and opens by keyboard and for a step of a counterexample', async ({
   app,
   page,
 }) => {
@@ -12,8 +12,13 @@ test('locked code starts folded, and opens by keyboard and for a counterexample'
   const line = (text) => code(page).locator('.cm-line', { hasText: text })
   await expect(line('class Client')).toContainText('lines folded')
   await expect(line('class Server')).not.toContainText('folded')
-  // The starter fails in a handler of Account.
-  await expect(code(page).locator('.cm-named').first()).toBeInViewport()
+  // The starter fails in a handler of Account, but the editor opens at the student's own line.
+  const named = code(page).locator('.cm-named')
+  await expect(named).toHaveText(/"execute"/)
+  await expect(named).toBeInViewport()
+  await steps(page).filter({ hasText: 'A records' }).first().getByRole('button').click()
+  await expect(named).toHaveText(/record\("executed"/)
+  await expect(named).toBeInViewport()
   await expect(line('class Account')).not.toContainText('folded')
   expect(await app.findings()).toEqual([])
   await line('class Client').click({ position: { x: 2, y: 5 } })

@@ -20,16 +20,17 @@ import {
   sentMessage,
 } from '../../analysis/protocol/code-trace.ts'
 import { failureOf } from '../../analysis/protocol/failure.ts'
+import { lineWords } from '../../experiment/counterexample/stops.ts'
 import type { CodeProblem } from '../../share/own-copy.ts'
 import { NONE } from '../../trace/record.ts'
 import { mountCode } from '../editor/code-view.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
-import { experimentStep } from '../store/changes/experiment.ts'
+import { experimentStep, explanationHere } from '../store/changes/experiment.ts'
 import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
 import { runOf } from '../store/pictures/selected-run.ts'
 import { endOf } from '../store/playback/lesson-playback.ts'
 import { markLines } from './line-marks.ts'
-import { revealLines, withLockedFolded } from './locked-folds.ts'
+import { nearestEditableStep, revealLines, withLockedFolded } from './locked-folds.ts'
 import { pythonState } from './python-view.ts'
 import { editCode, useCode } from './session.ts'
 import { finishedRun } from './shown-run.ts'
@@ -52,12 +53,29 @@ function rangeOf(
   return { from: start, to: Math.max(start, Math.min(to, from + (endColumn ?? text.length))) }
 }
 
-function useExecuted(run: RunView | null): ExecutedLines | null {
+/** At an exercise's violation the editor goes to a line that the student may edit, and marks it too. */
+function withEditableLines(
+  executed: ExecutedLines,
+  editable: ReturnType<typeof nearestEditableStep>,
+): ExecutedLines {
+  if (!editable) return executed
+  const { number, lines } = editable
+  return {
+    ...executed,
+    lines: [...executed.lines, ...lines],
+    named: lines,
+    sentence: `${executed.sentence} That code is locked. The nearest step in your code is step ${number}${lineWords(lines)}.`,
+  }
+}
+
+function useExecuted(run: RunView | null, view: EditorView | null): ExecutedLines | null {
   const cursor = useSettledCursor()
   const selection = useApp((s) => s.selection)
   const selectedIn = useApp((s) => runOf(s, s.selection)?.trace)
   const prefix = run?.trace.prefix(cursor) ?? 0
   const step = useApp(experimentStep)
+  const steps = useApp((s) => explanationHere(s)?.steps)
+  const exercise = useApp((s) => s.document?.exercise)
   return useMemo(() => {
     if (!run) return null
     const message =
@@ -66,15 +84,23 @@ function useExecuted(run: RunView | null): ExecutedLines | null {
     const executed = executedAt(run.trace, prefix)
     const named = step && run.trace.prefix(step.picture.to) === prefix ? step.lines : undefined
     if (!named) return executed
-    if (step?.isAtEnd)
-      return { node: '', lines: named, sentence: 'The run has ended, and the invariant is false.' }
+    const editable =
+      view && exercise && steps && step?.kind === 'result'
+        ? nearestEditableStep(view.state, exercise, steps)
+        : undefined
+    if (step?.isAtEnd) {
+      const sentence = 'The run has ended, and the invariant is false.'
+      return withEditableLines({ node: '', lines: named, sentence }, editable)
+    }
     // A fault is no handler's doing, except that a restart runs `init`.
     if (named.length === 0 && currentHandler(run.trace, prefix)) return null
     const conditions = step?.conditions ?? []
     const tests =
       conditions.length > 0 ? ` Lines whose conditions led here: ${conditions.join(', ')}.` : ''
-    return executed && { ...executed, named, conditions, sentence: executed.sentence + tests }
-  }, [run, prefix, selection, selectedIn, step])
+    if (!executed) return null
+    const sentence = executed.sentence + tests
+    return withEditableLines({ ...executed, named, conditions, sentence }, editable)
+  }, [run, prefix, selection, selectedIn, step, steps, exercise, view])
 }
 
 /** The code stays put while the user types, and when a run that holds merely opens at its end. */
@@ -93,7 +119,7 @@ export function CodeEditor({ ref }: { readonly ref: Ref<CodeHandle> }): ReactEle
   const { text, opened, problem } = useCode()
   const run = useApp((s) => (s.document?.protocol === text ? finishedRun(s) : null))
   const playing = useApp((s) => s.playing)
-  const executed = useExecuted(run)
+  const executed = useExecuted(run, view)
   const check = useCheck()
   const isClean = check?.status === 'clean' && check.document.protocol === text
   const neverRun = isClean ? check.linesNeverRun : undefined

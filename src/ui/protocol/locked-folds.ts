@@ -10,6 +10,7 @@ import {
 import { type EditorState, StateEffect } from '@codemirror/state'
 import { type EditorView, keymap } from '@codemirror/view'
 import { count } from '../../analysis/wording/numbers.ts'
+import type { ExplanationStep } from '../../experiment/explanation.ts'
 import { lockedIn } from '../../protocol/locked-code.ts'
 import type { Locks } from '../../protocol/model.ts'
 import { PythonError } from '../../python/errors.ts'
@@ -62,16 +63,34 @@ function lockedBodies(
   })
 }
 
+/** A draft with a syntax error has none. */
+function lockedRanges(state: EditorState, exercise: Locks): { from: number; to: number }[] {
+  try {
+    return lockedBodies(state, exercise)
+  } catch (error) {
+    if (error instanceof PythonError) return []
+    throw error
+  }
+}
+
 export function withLockedFolded(state: EditorState, exercise?: Locks): EditorState {
   if (!exercise) return state
   const foldable = state.update({ effects: StateEffect.appendConfig.of(folding) }).state
-  try {
-    return foldable.update({
-      effects: lockedBodies(state, exercise).map((range) => foldEffect.of(range)),
-    }).state
-  } catch (error) {
-    // A draft with a syntax error is shown whole.
-    if (error instanceof PythonError) return foldable
-    throw error
-  }
+  const effects = lockedRanges(state, exercise).map((range) => foldEffect.of(range))
+  return foldable.update({ effects }).state
+}
+
+/** Where a counterexample ends in locked code: the nearest step before that with a line that the student may edit. */
+export function nearestEditableStep(
+  state: EditorState,
+  exercise: Locks,
+  steps: readonly ExplanationStep[],
+): { readonly number: number; readonly lines: readonly number[] } | undefined {
+  const { doc } = state
+  const locked = lockedRanges(state, exercise)
+  const isEditable = (line: number): boolean =>
+    !locked.some(({ from, to }) => doc.lineAt(from).number <= line && line <= doc.lineAt(to).number)
+  const index = steps.findLastIndex(({ lines }) => lines?.some(isEditable))
+  const lines = steps[index]?.lines?.filter(isEditable)
+  return lines && index < steps.length - 1 ? { number: index + 1, lines } : undefined
 }
