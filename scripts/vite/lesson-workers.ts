@@ -1,45 +1,55 @@
 /**
  * Builds a small simulator for each lesson, which its link loads in place of the whole one.
- * The page joins its files: those of the kernel and of the lesson's systems, or that of Python.
+ * The page joins its files: those of the kernel and of the lesson's programs, checks and metrics, or that of Python.
  */
-import { basename, join } from 'node:path'
-import { type OutputChunk, type OutputOptions, rolldown } from 'rolldown'
+import { basename, dirname, join, relative } from 'node:path'
+import { type OutputChunk, type RolldownBuild, type Plugin as RolldownPlugin, rolldown } from 'rolldown'
 import { normalizePath, type Plugin } from 'vite'
 import type { LessonFiles } from '../../src/worker/client-lesson.ts'
 import { root } from '../lib/project.mjs'
 import { evaluate } from './evaluated.ts'
 import { closure, definition, generateChunks, LOADER, startCall } from './joined-chunks.ts'
+import { entriesFor, LISTS, sourceFinder } from './lesson-items.ts'
 import { mapTexts } from './lesson-maps.ts'
 import type { LessonSystems, Systems } from './print-lesson-systems.ts'
 
 const ENTRY = 'lesson'
+const ENTRY_FILE = 'src/worker/lesson.worker.ts'
 const START = startCall(ENTRY)
-const FOLDERS = { programs: 'model', checkers: 'checks', metrics: 'metrics' }
-const LISTS = Object.keys(FOLDERS) as (keyof Systems)[]
 const generated = (list: string): string => `generated/${list}`
-const entryName = (list: keyof Systems, system: string): string => `${system}-${list}`
-
-/** The layers that every system builds on. They form one chunk, because many small ones would list each other's names. */
-const SHARED =
-  /\/src\/(base|trace|engine|document|hardware|kernel|checks|metrics)\/|\/generated\/extension\.ts$/
 
 /** Stands in for a list of src/registry/generated. */
-function listDefinition(list: string, entries: readonly (readonly [string, string])[]): string {
-  const rows = entries.map(([system, entry]) => `'${system}':require('${entry}').${list}`)
-  return definition({ fileName: list, code: `exports.${list}={${rows.join()}}` })
+const listDefinition = (list: string, items: readonly string[]): string =>
+  definition({ fileName: list, code: `exports.${list}={lesson:[${items.join()}]}` })
+
+/** Modules that a Python protocol needs only a part of, and the modules that have that part. */
+const FOR_PYTHON: Readonly<Record<string, string>> = {
+  'src/registry/simulation.ts': 'src/registry/protocol-simulation.ts',
+  'src/registry/generated/records.ts': 'src/registry/protocol-records.ts',
+}
+
+const pythonRegistry: RolldownPlugin = {
+  name: 'python-registry',
+  resolveId: {
+    filter: { id: /\/(simulation|records)\.ts$/ },
+    handler(id, importer = root) {
+      const file = FOR_PYTHON[normalizePath(relative(root, join(dirname(importer), id)))]
+      return file && join(root, file)
+    },
+  },
 }
 
 /** Bundles the worker and further entries. The modules in `leftOut` are imported by their bare names, and are empty unless defined. */
-async function chunksOf(
+function bundled(
   entries: Readonly<Record<string, string>>,
   leftOut: readonly string[],
   target: string | string[],
-  codeSplitting: OutputOptions['codeSplitting'] & {},
-): Promise<OutputChunk[]> {
+  plugins: readonly RolldownPlugin[] = [],
+): Promise<RolldownBuild> {
   const pattern = new RegExp(`^\\./(${leftOut.join('|')})\\.ts$`)
-  const build = await rolldown({
+  return rolldown({
     cwd: root,
-    input: { [ENTRY]: 'src/worker/lesson.worker.ts', ...entries },
+    input: { [ENTRY]: ENTRY_FILE, ...entries },
     platform: 'browser',
     preserveEntrySignatures: 'allow-extension',
     transform: { target },
@@ -51,9 +61,29 @@ async function chunksOf(
           handler: (id) => ({ id: basename(id, '.ts'), external: true }),
         },
       },
+      ...plugins,
     ],
   })
-  return generateChunks(build, codeSplitting)
+}
+
+/**
+ * These modules form one chunk with all that they import, because many small ones would list each other's names. The systems
+ * require that chunk, so it must hold nothing that imports their lists.
+ */
+const KERNEL =
+  /\/src\/(runner\/run-in-parts|checks\/common-checkers|registry\/(protocols|generated\/extension))\.ts$/
+
+async function machineChunks(
+  entries: Readonly<Record<string, string>>,
+  target: string | string[],
+): Promise<OutputChunk[]> {
+  const build = await bundled(entries, [...LISTS.map(generated), 'protocol-run'], target)
+  const isKernel = (id: string): boolean => KERNEL.test(normalizePath(id))
+  return generateChunks(build, { groups: [{ name: 'kernel', test: isKernel }] })
+}
+
+async function pythonChunks(target: string | string[]): Promise<OutputChunk[]> {
+  return generateChunks(await bundled({}, ['machine-run'], target, [pythonRegistry]), false)
 }
 
 /** The texts to join for each lesson. */
@@ -61,33 +91,26 @@ async function lessonTexts(target: string | string[]): Promise<[string, LessonFi
   const lessons = Object.entries(
     await evaluate<LessonSystems>('scripts/vite/print-lesson-systems.ts'),
   )
-  const entries: Record<string, string> = {}
-  for (const [, systems] of lessons)
-    for (const list of LISTS)
-      for (const system of systems?.[list] ?? [])
-        entries[entryName(list, system)] = join('src/systems', system, FOLDERS[list], 'index.ts')
+  const entries = entriesFor(lessons.flatMap(([, systems]) => systems ?? []))
   const [machines, protocols, mapsFor] = await Promise.all([
-    chunksOf(entries, [...LISTS.map(generated), 'protocol-run'], target, {
-      groups: [{ name: 'shared', test: (id) => SHARED.test(normalizePath(id)) }],
-    }),
-    chunksOf({}, [...LISTS.map(generated), generated('extension'), 'machine-run'], target, false),
+    machineChunks(entries, target),
+    pythonChunks(target),
     mapTexts(ENTRY, target),
   ])
-  const emptyLists = [...LISTS, 'extension'].map((list) => listDefinition(list, []))
-  const python = [LOADER, ...protocols.map(definition), ...emptyLists, START].join('')
+  const python = [LOADER, ...protocols.map(definition), START].join('')
   const common = closure(machines, [ENTRY])
   const kernel = [LOADER, ...common.map(definition)].join('')
+  const emptyLists = LISTS.map((list) => listDefinition(list, []))
+  const sourceOf = sourceFinder(entries, [...machines.map(definition), ...emptyLists])
   const ownText = (systems: Systems): string => {
-    const named = LISTS.map((list) =>
-      systems[list].map((each) => [each, entryName(list, each)] as const),
-    )
+    const sources = LISTS.map((list) => systems[list].map((item) => sourceOf(list, item)))
     const own = closure(
       machines,
-      named.flat().map(([, entry]) => entry),
+      sources.flat().map(({ entry }) => entry),
     )
     return [
       ...own.filter((chunk) => !common.includes(chunk)).map(definition),
-      ...LISTS.map((list, i) => listDefinition(list, named[i] ?? [])),
+      ...LISTS.map((list, i) => listDefinition(list, sources[i]?.map(({ code }) => code) ?? [])),
       START,
     ].join('')
   }

@@ -1,4 +1,4 @@
-/** Prints as JSON which systems' programs, checks and metrics each lesson uses. */
+/** Prints as JSON which of the systems' programs, checks and metrics each lesson uses. */
 import type { ScenarioDocument } from '../../src/document/document.ts'
 import { namesUsedBy } from '../../src/document/used-names.ts'
 import { entries } from '../../src/registry/catalogue.ts'
@@ -7,16 +7,23 @@ import { metrics } from '../../src/registry/generated/metrics.ts'
 import { programs } from '../../src/registry/generated/programs.ts'
 import type { Metric } from '../../src/trace/fold.ts'
 
-/** The systems of each generated list, in its order. */
-export type Systems = Readonly<Record<'programs' | 'checkers' | 'metrics', readonly string[]>>
+/** A program, a check or a metric, by its place in its system's list. */
+export interface Item {
+  readonly system: string
+  readonly index: number
+}
+/** The items of each generated list, in its order. */
+export type Systems = Readonly<Record<'programs' | 'checkers' | 'metrics', readonly Item[]>>
 /** By lesson. A Python protocol has null, because it uses no system. */
 export type LessonSystems = Readonly<Record<string, Systems | null>>
 
-function owners<Item>(
-  list: Readonly<Record<string, readonly Item[]>>,
-  isUsed: (item: Item) => boolean,
-): string[] {
-  return Object.entries(list).flatMap(([system, items]) => (items.some(isUsed) ? system : []))
+function itemsOf<Value>(
+  list: Readonly<Record<string, readonly Value[]>>,
+  isUsed: (value: Value) => boolean,
+): Item[] {
+  return Object.entries(list).flatMap(([system, values]) =>
+    values.flatMap((value, index) => (isUsed(value) ? { system, index } : [])),
+  )
 }
 
 function systemsOf(document: ScenarioDocument): Systems | null {
@@ -32,9 +39,9 @@ function systemsOf(document: ScenarioDocument): Systems | null {
     return applying.length > 0 ? applying : named.slice(0, 1)
   })
   return {
-    programs: owners<{ name: string }>(programs, ({ name }) => used.programs.includes(name)),
-    checkers: owners<{ id: string }>(checkers, ({ id }) => used.checks.includes(id)),
-    metrics: owners<Metric>(metrics, (metric) => usedMetrics.includes(metric)),
+    programs: itemsOf<{ name: string }>(programs, ({ name }) => used.programs.includes(name)),
+    checkers: itemsOf<{ id: string }>(checkers, ({ id }) => used.checks.includes(id)),
+    metrics: itemsOf<Metric>(metrics, (metric) => usedMetrics.includes(metric)),
   }
 }
 

@@ -11,16 +11,12 @@ import {
 } from '../trace/calls.ts'
 import { formatIntervention, type Intervention, type RunInputs } from '../trace/run-inputs.ts'
 import type { Cluster, Machine } from './cluster.ts'
-import { nanos } from './declarations.ts'
 import { runLengthNs } from './long-outage.ts'
-import { PROTOCOL_LIMITS, type Protocol, type Service } from './model.ts'
+import { LATEST_NS, type Protocol, type Service } from './model.ts'
 import { offeredBy } from './offers.ts'
 
 /** Calls may queue, so each is allowed this share of the declared length of a run. */
 const SHARE_PER_CALL = 0.1
-
-/** The latest time for a user's action. */
-export const LATEST_NS = nanos(PROTOCOL_LIMITS.runMs)
 
 /** Work has the declared length of a run to settle in, counted from the end of the user's last action. */
 function settledByNs({ runNs }: Protocol, all: readonly Intervention[]): number {

@@ -1,5 +1,6 @@
 /** What a loaded protocol file declares. It is the same for every run with the same parameters. */
 
+import { NS_PER_MS } from '../base/time-units.ts'
 import type { Interpreter } from '../python/interpreter.ts'
 import type { Module } from '../python/syntax.ts'
 import {
@@ -29,6 +30,9 @@ export const PROTOCOL_LIMITS = {
   bytes: 128_000_000,
   runMs: 3_600_000,
 } as const
+
+/** The latest time for a user's action. */
+export const LATEST_NS = PROTOCOL_LIMITS.runMs * NS_PER_MS
 
 /** A method under `@operation`. */
 export interface Service {

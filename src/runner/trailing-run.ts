@@ -6,7 +6,7 @@
 import { ownInterventions } from '../document/binding/placed-faults.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { cutOffNs, horizonProblem } from '../document/horizon.ts'
-import { LATEST_NS } from '../protocol/by-hand.ts'
+import { LATEST_NS } from '../protocol/model.ts'
 import { EndReason } from '../trace/kinds.ts'
 import type { Chunk } from '../trace/record.ts'
 import { type Intervention, type RunInputs, scriptEnd } from '../trace/run-inputs.ts'
