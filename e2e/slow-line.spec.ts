@@ -42,6 +42,24 @@ test('the first picture does not wait for the menu, which opens when it has arri
   await expect(page.locator('.action-menu')).toBeVisible()
 })
 
+test('a caption is drawn without the glossary, and does not move when its terms are marked', async ({
+  app,
+  page,
+}) => {
+  const release = await holdBack(page, /\/glossary-[\w-]{8}\.js$/)
+  await page.goto(`./${linkToLesson('two-phase-commit')}`, { waitUntil: 'commit' })
+  await app.whole()
+  const boxes = () =>
+    app.story
+      .locator('p')
+      .evaluateAll((all) => all.map(({ offsetTop, offsetHeight }) => [offsetTop, offsetHeight]))
+  const before = await boxes()
+  await expect(page.locator('.glossary-term')).toHaveCount(0)
+  release()
+  await expect(page.locator('.glossary-term').first()).toBeVisible()
+  expect(await boxes()).toEqual(before)
+})
+
 /** The names of the files that the page requests from now on. */
 function requestedFiles(page) {
   const names = []
@@ -77,7 +95,7 @@ test('a link requests its simulator, screen and description without waiting for 
   const release = await holdBack(page, /\/runtime-[\w-]{8}\.js$/)
   const requested = requestedFiles(page)
   await page.goto(`./${linkToLesson('two-phase-commit')}`, { waitUntil: 'commit' })
-  for (const start of ['two-phase-commit', 'simulator', 'scenario', 'glossary', 'diagram'])
+  for (const start of ['two-phase-commit', 'simulator', 'scenario', 'diagram'])
     await expect.poll(() => requested).toContainEqual(expect.stringMatching(`^${start}-`))
   release()
   await app.settled()

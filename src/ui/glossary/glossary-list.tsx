@@ -1,17 +1,18 @@
 /** The glossary as a list. */
-import { type ReactElement, useState } from 'react'
+import { type ReactElement, useEffect, useState } from 'react'
 import type { GlossaryEntry } from '../../document/library-entry.ts'
 import { LoadFailure } from '../loading/boundary.tsx'
 import { cardsOf } from '../loading/library.ts'
 import { useAppStore } from '../store/context.ts'
 import { linkTo } from '../store/links/plain-links.ts'
 import { normalize } from './find-terms.ts'
-import { useGlossary } from './use-glossary.ts'
+import { loadGlossary, useGlossary } from './use-glossary.ts'
 import './glossary.css'
 
 export function GlossaryList(): ReactElement {
   const glossary = useGlossary()
   const [filter, setFilter] = useState('')
+  useEffect(() => void loadGlossary(), [])
   if (glossary === 'failed') return <LoadFailure />
   if (glossary === 'loading') return <p>Loading…</p>
   const entries = glossary.filter(({ term, aliases = [] }) =>

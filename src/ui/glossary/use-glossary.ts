@@ -1,21 +1,14 @@
 import { glossary } from 'virtual:library'
-import { useEffect, useState } from 'react'
+import { create } from 'zustand'
 import type { GlossaryEntry } from '../../document/library-entry.ts'
 
 type Glossary = readonly GlossaryEntry[] | 'loading' | 'failed'
-let cached: Glossary = 'loading'
 
-/** The glossary, loaded on first use. */
-export function useGlossary(): Glossary {
-  const [state, setState] = useState(cached)
-  useEffect(() => {
-    glossary().then(
-      (module) => {
-        cached = module.default
-        setState(cached)
-      },
-      () => setState('failed'),
-    )
-  }, [])
-  return state
-}
+/** The glossary, once `loadGlossary` has been called. */
+export const useGlossary = create<Glossary>(() => 'loading')
+
+export const loadGlossary = (): Promise<void> =>
+  glossary().then(
+    (module) => useGlossary.setState(module.default, true),
+    () => useGlossary.setState('failed', true),
+  )

@@ -1,5 +1,4 @@
 /** Requests what a lesson's first page needs before anything asks for it, because each link of a chain costs a round trip. */
-import { glossary } from 'virtual:library'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { lessonsExpectedFor } from '../../registry/expected-lessons.ts'
 import { chooseLessonWorker } from '../../worker/client-lesson.ts'
@@ -22,7 +21,6 @@ export async function requestLesson(id: string, requestScreen: () => void): Prom
   if (chooseLessonWorker(id, lesson)) await preloadWorker('lesson')
   else void preloadWorker()
   requestScreen()
-  glossary().catch(ignore)
   const document = await lesson.catch(ignore)
   if (document) requestDescriptions(document)
 }

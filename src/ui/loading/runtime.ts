@@ -1,5 +1,6 @@
 /** Everything that acts on the store. The gallery appears without it, and `page-store.ts` loads it. */
 import type { StoreApi } from 'zustand/vanilla'
+import { loadGlossary } from '../glossary/use-glossary.ts'
 import { listenToKeys, press } from '../keyboard/keyboard.ts'
 import type { Store } from '../store/app-state.ts'
 import { Address } from '../store/links/address.ts'
@@ -33,7 +34,10 @@ function keepOwnScenarios(store: StoreApi<Store>): void {
 /** `pressed` holds the keys that were pressed while this module was loading. */
 export function start(store: StoreApi<Store>, pressed: readonly KeyboardEvent[]): void {
   const runs = new Runs(store)
-  if (store.getState().screen === 'gallery') runs.startWorker()
+  if (store.getState().screen === 'gallery') {
+    runs.startWorker()
+    void loadGlossary()
+  }
   addActions(store, findScenario, runs)
   startPlayback(store)
   recordProgress(store)
