@@ -6,6 +6,7 @@ import { groupBy } from '../../base/group-by.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { ExplainedRun, ExplanationStep } from '../../experiment/explanation.ts'
 import { placeCauses } from '../../ui/picture/cause-places.ts'
+import { loadGraphLayout } from '../../ui/picture/machines/graph-layout.ts'
 import { type Moment, momentOf, type PictureRun } from '../../ui/picture/moment.ts'
 import { type Panel, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
 import { withFixedRows } from '../../ui/picture/sequence/fixed-rows.ts'
@@ -17,6 +18,9 @@ import type { Diagram, Drawing } from '../audit/evidence.ts'
 import { pointsOf } from '../audit/labels.ts'
 import { cachedPlots } from '../library/cached-runs.ts'
 import { SLIDE_SIZES } from '../library/slides.ts'
+
+// The explainer's models do not come from `loadLessonModel`, which would load it.
+await loadGraphLayout()
 
 /** The picture's size in a window of 1366 × 768. */
 const [SIZE] = SLIDE_SIZES

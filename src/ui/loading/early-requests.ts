@@ -3,6 +3,7 @@ import type { ScenarioDocument } from '../../document/document.ts'
 import { lessonsExpectedFor } from '../../registry/expected-lessons.ts'
 import { chooseLessonWorker } from '../../worker/client-lesson.ts'
 import { preloadWorker } from '../../worker/start.ts'
+import { loadGraphLayout } from '../picture/machines/graph-layout.ts'
 import { findScenario } from './library.ts'
 
 /** A failure is reported by whatever needs the file. */
@@ -10,6 +11,7 @@ const ignore = (): undefined => undefined
 
 export function requestDescriptions(document: ScenarioDocument): void {
   for (const { load } of lessonsExpectedFor(document)) load().catch(ignore)
+  if (document.networks?.some(({ when }) => !when)) loadGraphLayout().catch(ignore)
 }
 
 /**

@@ -3,6 +3,7 @@ import type { LessonRun } from '../../analysis/lesson/description.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { atOnce, type Parts } from '../../base/parts.ts'
 import type { Trace } from '../../trace/trace.ts'
+import { loadGraphLayout } from './machines/graph-layout.ts'
 
 const models = new WeakMap<Trace, LessonModel>()
 
@@ -19,6 +20,7 @@ export async function loadLessonModel(
   const [{ buildInParts }, { lessonsFor }] = await Promise.all([
     import('../../analysis/lesson/build.ts'),
     import('../../registry/lessons.ts'),
+    run.setup.networks && loadGraphLayout(),
   ])
   const modules = await Promise.all(lessonsFor(run).map(({ load }) => load()))
   const known = lessonModelOf(run)

@@ -1,8 +1,8 @@
 /** Arranges machines and shared networks in columns, by their distance from the first machine. */
-import { Graph, layout } from '@dagrejs/dagre'
 import type { LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
 import { cached } from '../../../base/cached.ts'
 import { type NetworkSetup, networksOf } from '../../../trace/networks.ts'
+import { graphLayout } from './graph-layout.ts'
 
 /** A card, or the hub that stands for a bus or a ring. */
 export interface Vertex {
@@ -82,6 +82,7 @@ function assignColumns(vertices: readonly Vertex[]): void {
 
 /** Dagre minimises crossings, and uses no random numbers. */
 function assignRows({ vertices, connections }: TopologyGraph): void {
+  const { Graph, layout } = graphLayout()
   const graph = new Graph()
   graph.setGraph({ rankdir: 'LR', nodesep: 50, edgesep: 1 })
   const id = (vertex: Vertex): string => `v${vertices.indexOf(vertex)}`

@@ -4,6 +4,9 @@ import { buildLessonModel } from '../../../analysis/lesson/build.ts'
 import { exchange, trial } from '../../../testing/runs/trial.ts'
 import { sceneOf } from '../scene.ts'
 import { overlap } from '../sketch.ts'
+import { loadGraphLayout } from './graph-layout.ts'
+
+await loadGraphLayout()
 
 const hosts = ['A', 'G', 'S'].map((name, i) => ({ name, metre: 10 * i }))
 const document = (preset) => ({
