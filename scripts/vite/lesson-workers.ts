@@ -3,7 +3,12 @@
  * The page joins its files: those of the kernel and of the lesson's programs, checks and metrics, or that of Python.
  */
 import { basename, dirname, join, relative } from 'node:path'
-import { type OutputChunk, type RolldownBuild, type Plugin as RolldownPlugin, rolldown } from 'rolldown'
+import {
+  type OutputChunk,
+  type RolldownBuild,
+  type Plugin as RolldownPlugin,
+  rolldown,
+} from 'rolldown'
 import { normalizePath, type Plugin } from 'vite'
 import type { LessonFiles } from '../../src/worker/client-lesson.ts'
 import { root } from '../lib/project.mjs'

@@ -23,8 +23,8 @@ import { OpenFile, StorageAlert, saveFile, useFileShortcuts } from '../editor/dr
 import { useDrafts } from '../editor/drafts.ts'
 import { DraftsDialog } from '../editor/drafts-dialog.tsx'
 import { NewDialog } from '../editor/new-dialog.tsx'
+import { useIdleRequests } from '../loading/idle-requests.ts'
 import { IS_FULL_SITE } from '../loading/offline.ts'
-import { useAwaitsPopups } from '../loading/popups.ts'
 import { OperationsPanel } from '../sandbox/operations-panel.tsx'
 import { isExplaining } from '../store/changes/experiment.ts'
 import { isMapping } from '../store/changes/what-if.ts'
@@ -167,14 +167,14 @@ function Results({
   const found =
     check?.found?.inputs.interventions === run?.inputs.interventions ? check?.found : undefined
   const busy = isLoaded ? !isIdle : problem?.text !== text
-  const awaitsPopups = useAwaitsPopups(busy)
+  const awaitsIdleRequests = useIdleRequests(busy)
   return (
     <section
       className="story check-panel"
       aria-label="Check"
       tabIndex={-1}
       aria-busy={busy}
-      data-settled={!busy && !playing && !awaitsPopups && check?.status !== 'running'}
+      data-settled={!busy && !playing && !awaitsIdleRequests && check?.status !== 'running'}
     >
       <CheckBar
         check={check}

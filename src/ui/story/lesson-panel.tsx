@@ -5,7 +5,7 @@ import { useKeptFocus } from '../controls/focus.ts'
 import { useIsNarrow } from '../controls/use-narrow.ts'
 import { isInCourse, nextLesson, placeInPath } from '../gallery/path.ts'
 import { Inspector } from '../inspector/lazy.ts'
-import { useAwaitsPopups } from '../loading/popups.ts'
+import { useIdleRequests } from '../loading/idle-requests.ts'
 import type { Store } from '../store/app-state.ts'
 import { isExplaining } from '../store/changes/experiment.ts'
 import { isMapping } from '../store/changes/what-if.ts'
@@ -51,7 +51,7 @@ export function LessonPanel(): ReactElement {
   const hasPlots = usePlots()
   const busy = useApp(isBusy) || !hasPlots
   const isPrepared = useApp((s) => runToPrepare(s) === undefined)
-  const awaitsPopups = useAwaitsPopups(busy)
+  const awaitsIdleRequests = useIdleRequests(busy)
   const isPresented = useApp((s) => s.presenting)
   const awaitsSandbox = useApp((s) => s.awaitsSandbox)
   const playing = useApp((s) => s.playing)
@@ -75,7 +75,7 @@ export function LessonPanel(): ReactElement {
       aria-label="Side column"
       aria-busy={busy}
       data-lesson-step={index}
-      data-settled={!busy && !playing && isPrepared && !awaitsPopups}
+      data-settled={!busy && !playing && isPrepared && !awaitsIdleRequests}
       data-last={finished}
       data-inspecting={isInspecting}
     >
