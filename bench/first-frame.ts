@@ -55,7 +55,7 @@ export async function firstFrame(
 }
 
 /** Runs in the page. */
-async function clickAndWait(button: HTMLElement): Promise<number> {
+export async function clickAndWait(button: HTMLElement): Promise<number> {
   const crashes = (): number =>
     document.querySelector('svg[data-highlights]')?.textContent.match(/crashed/g)?.length ?? 0
   const before = crashes()

@@ -6,6 +6,7 @@
 import type { Browser } from '@playwright/test'
 import { linkToPractice } from '../src/ui/store/links/plain-links.ts'
 import { readyAt, withBrowser } from './browser.ts'
+import { CRASHED, firstCrashes } from './first-crash.ts'
 import { firstLoadBytes } from './first-load.ts'
 import { linksOf, PAGE, ROUNDS, SLOW_LINE } from './from-link.ts'
 import { baseSite } from './released-site.ts'
@@ -13,9 +14,10 @@ import { detail, limitedRatio, median, releaseRatio, row } from './statistics.ts
 
 const LESSONS = ['two-phase-commit', 'paxos', 'whole-system']
 const PRACTISED = { id: 'two-phase-commit', revision: 3 }
-/** A link should open no later than in the last release, with an allowance for noise and for new features. */
-const LIMIT = 1.05
-const BYTES_LIMIT = 1
+const CRASH_LIMIT = 1.1
+const SLOW_LIMIT = 0.85
+const FAST_LIMIT = 1
+const BYTES_LIMIT = 0.78
 /** The step “promise” of two-phase commit, by the run and the instant that it had in 1.0.0. */
 const OLD_LINK =
   '#s=1p.two-phase-commit@1!t=59421242.9!sel=P1.participant!pace=broken!print=ab1f.5bdb.mjn129'
@@ -39,14 +41,18 @@ export default async function bench(): Promise<void> {
       row(`${id} on the slow line`, written(now))
       detail(`${id} in ${base.name}`, written(before))
       releaseRatio(`${id}: bytes against ${base.name}`, now.bytes / before.bytes, BYTES_LIMIT)
-      releaseRatio(`${id}: time against ${base.name}`, now.ms / before.ms, LIMIT)
+      releaseRatio(`${id}: time against ${base.name}`, now.ms / before.ms, SLOW_LIMIT)
       const [fast, fastBefore] = await inTurn(browser, both, 'fast')
       releaseRatio(
         `${id}: time on a fast line against ${base.name}`,
         fast.ms / fastBefore.ms,
-        LIMIT,
+        FAST_LIMIT,
       )
     }
+    const crashed = await Promise.all(sites.map((site) => linksOf(browser, site, [CRASHED.lesson])))
+    const [crash, crashBefore] = await firstCrashes(browser, crashed.flat())
+    detail('The first crash', `${crash.toFixed(0)} ms (${base.name}: ${crashBefore.toFixed(0)} ms)`)
+    releaseRatio(`The first crash against ${base.name}`, crash / crashBefore, CRASH_LIMIT)
     const oldLinks = sites.map((site) => site + OLD_LINK)
     for (const line of ['slow', 'fast'] as const) {
       const [now, before] = await inTurn(browser, oldLinks, line)
