@@ -1,6 +1,6 @@
 // What a link shows and requests while its files are on their way.
 import { readdirSync, readFileSync } from 'node:fs'
-import { linkToDocument, linkToLesson } from './lesson-links.ts'
+import { linkToCalls, linkToDocument, linkToLesson } from './lesson-links.ts'
 import { expect, test } from './page.ts'
 import { defaultInputs, library, libraryDocument } from './product.ts'
 
@@ -40,6 +40,18 @@ test('the first picture does not wait for the menu, which opens when it has arri
   await page.keyboard.press('x')
   release()
   await expect(page.locator('.action-menu')).toBeVisible()
+})
+
+test('a Sandbox’s picture does not wait for its panel, which opens when it has arrived', async ({
+  app,
+  page,
+}) => {
+  const release = await holdBack(page, /\/action-panel-[\w-]{8}\.js$/)
+  await page.goto(`./${linkToCalls('two-phase-commit', [])}`, { waitUntil: 'commit' })
+  await expect(app.picture.locator('svg text').first()).toBeVisible()
+  await expect(app.story.locator('.sandbox-text')).toHaveCount(0)
+  release()
+  await expect(app.story.locator('.sandbox-text')).toBeVisible()
 })
 
 test('a caption is drawn without the glossary, and does not move when its terms are marked', async ({

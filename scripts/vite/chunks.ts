@@ -11,7 +11,7 @@ const LESSON_ENTRIES = [
 const POPUPS = ['/src/ui/act/open-menu.tsx', '/src/ui/glossary/definition.tsx']
 
 /**
- * One file each for the gallery, the runtime, the lesson screen, the explanations and the popups, with all that it imports. Automatic splitting
+ * One file each for the gallery, the runtime, the lesson screen, the explanations, the panels and the popups, with all that it imports. Automatic splitting
  * makes dozens of tiny files, and requests the last of them only when the run has finished.
  */
 export const codeSplitting: Rolldown.CodeSplittingOptions = {
@@ -24,6 +24,7 @@ export const codeSplitting: Rolldown.CodeSplittingOptions = {
       priority: 1,
     },
     { name: 'explaining', test: (id) => id.endsWith('/src/ui/store/explanations/explaining.ts') },
+    { name: 'action-panel', test: (id) => id.endsWith('/src/ui/story/action-panel.tsx') },
     { name: 'popups', test: (id) => POPUPS.some((entry) => id.endsWith(entry)) },
   ],
 }

@@ -7,7 +7,8 @@ import { ask } from '../../ui/act/asking.ts'
 import { menuPlaceOf } from '../../ui/act/faults.tsx'
 import { MenuList } from '../../ui/act/menu-list.tsx'
 import { Choices } from '../../ui/act/open-menu.tsx'
-import { machineOf } from '../../ui/act/subject.ts'
+import { machineOf } from '../../ui/act/picked-entity.ts'
+import { ActionPanel } from '../../ui/loading/idle-parts.ts'
 import { LessonSvg } from '../../ui/picture/lesson-svg.tsx'
 import { lessonModelOf } from '../../ui/picture/load-model.ts'
 import { sceneOf } from '../../ui/picture/scene.ts'
@@ -21,6 +22,8 @@ import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { skipToResult } from '../../ui/store/playback/sandbox-clock.ts'
 import { ModePanel } from '../../ui/story/panels.tsx'
 import { testPage } from './page.ts'
+
+await ActionPanel.ahead()
 
 const ENTITIES = { '&lt;': '<', '&gt;': '>', '&quot;': '"', '&#x27;': "'", '&amp;': '&' }
 const LAPTOP_PICTURE = { width: 950, height: 620 }

@@ -1,6 +1,6 @@
 /** The place of the one menu of a machine or a message. The store keeps an opened menu until its code has arrived. */
 import { type ReactElement, useRef } from 'react'
-import { OpenMenu } from '../loading/popups.ts'
+import { OpenMenu } from '../loading/idle-parts.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { useApp } from '../store/context.ts'
 // The menu's styles load with the screen's, which override some of them.

@@ -13,7 +13,7 @@ import type { Intervention } from '../../trace/run-inputs.ts'
 import type { PictureRun } from '../picture/moment.ts'
 import type { Panel } from '../picture/scene.ts'
 import type { Point } from '../picture/sketch.ts'
-import { sentAt } from './shown-messages.ts'
+import { sentAt } from './picked-entity.ts'
 
 const REACH = 14
 /** Beyond the last event, this distance doubles the time since the message was sent. */

@@ -18,7 +18,7 @@ import { tabHere } from '../store/pictures/tab.ts'
 import { hasClock } from '../store/playback/sandbox-clock.ts'
 import { challengeHere, mayUse } from '../store/scenario.ts'
 import { ActWithAmount } from './act-with-amount.tsx'
-import { sentAt } from './shown-messages.ts'
+import { sentAt } from './picked-entity.ts'
 
 const AT_ONE_RECEIVER = ['lose', 'delay', 'duplicate', 'hold']
 /** These strike a protocol's message wherever it is. */

@@ -14,8 +14,7 @@ import { isInSecondRunOfStep } from '../store/pictures/selected-run.ts'
 import { showEvent } from '../store/playback/experiment-playback.ts'
 import { hasStory, showsCode } from '../store/scenario.ts'
 import { isAsking } from '../store/story/questions.ts'
-import { sentAt } from './shown-messages.ts'
-import { machineOf } from './subject.ts'
+import { machineOf, sentAt } from './picked-entity.ts'
 
 function pan(store: StoreApi<Store>, distance: number): void {
   const zoom = store.getState().diagramZoom?.zoom ?? 1

@@ -5,7 +5,8 @@ import { namedInputs, runOfStep } from '../../document/story/pictures.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { explainedRun } from '../../testing/experiments/experiments.ts'
 import { stepOfPicture } from '../picture/composition.ts'
-import { sentAt, shownMessages } from './shown-messages.ts'
+import { sentAt } from './picked-entity.ts'
+import { shownMessages } from './shown-messages.ts'
 
 test.each(['rpc-stubs', 'snapshots'])(
   '%s: the first and the last message of a step can be dropped, although they have arrived',

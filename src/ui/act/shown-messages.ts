@@ -4,11 +4,8 @@ import { faultMenuOf } from '../../analysis/faults/fault-menu.ts'
 import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
 import { withSubject } from '../../analysis/lesson/subject.ts'
 import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
-import type { Cursor } from '../../trace/cursor.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { type EntityId, NONE } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
 import { momentOf, type PictureRun } from '../picture/moment.ts'
+import { sentAt } from './picked-entity.ts'
 
 export const MOST_MESSAGES = 30
 const MOST_SEARCHED = 300
@@ -21,15 +18,6 @@ interface ShownMessage {
   readonly time: number
   /** Such as “lost for S3”. It is empty if every copy arrives. */
   readonly loss: string
-}
-
-/** The picture shows past messages too, so a fault on one takes effect when it was sent. Null if it is no message. */
-export function sentAt(trace: Trace, entity: EntityId): Cursor | null {
-  if (entity === NONE) return null
-  const message =
-    trace.typeOf(entity) === EntityType.exchange ? entity : trace.within(entity, EntityType.frame)
-  const [first] = message === NONE ? [] : trace.recordsOf(message)
-  return first === undefined ? null : trace.cursorAfter(first)
 }
 
 function labelOf({ label, node, arrivals }: Item): string {

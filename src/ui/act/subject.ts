@@ -7,18 +7,8 @@ import { latest } from '../../analysis/lesson/sorted.ts'
 import { machineName } from '../../analysis/lesson/work.ts'
 import { capital } from '../../analysis/wording/names.ts'
 import { shortTime } from '../../analysis/wording/numbers.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { NONE } from '../../trace/record.ts'
 import type { ActionMenu } from '../store/action-menu.ts'
-
-/** The machine that the entity is, or whose process it is. */
-export function machineOf({ trace }: LessonModel, name: string): string | undefined {
-  const entity = trace.find(name)
-  const type = entity === NONE ? undefined : trace.typeOf(entity)
-  return type === EntityType.host || type === EntityType.process
-    ? trace.nameOf(trace.within(entity, EntityType.host))
-    : undefined
-}
+import { machineOf } from './picked-entity.ts'
 
 export function titleOf(model: LessonModel, place: Place, menu: ActionMenu): string {
   const { subject, receiver, isOnLane, time } = menu

@@ -12,7 +12,7 @@ import { Prose } from '../story/prose.tsx'
 import { returnLabel } from '../story/return-label.ts'
 import { useHold } from '../story/use-hold.ts'
 import { useReadOn } from '../story/use-read-on.ts'
-import { experimentProgress } from './experiment-text.tsx'
+import { experimentProgress } from './experiment-progress.ts'
 
 export function DemonstrationPane(): ReactElement {
   const store = useAppStore()

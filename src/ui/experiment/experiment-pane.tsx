@@ -23,7 +23,8 @@ import { PlaceOnPhone } from '../story/progress.tsx'
 import { Results } from '../story/results.tsx'
 import { useReadOn } from '../story/use-read-on.ts'
 import { CompareButton } from './compare-button.tsx'
-import { ExperimentText, experimentProgress } from './experiment-text.tsx'
+import { experimentProgress } from './experiment-progress.ts'
+import { ExperimentText } from './experiment-text.tsx'
 import { KeptValues } from './kept-values.tsx'
 
 /** The values that the experiment tries, unless they stay through the steps already. */

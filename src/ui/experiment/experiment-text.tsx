@@ -6,10 +6,8 @@ import { actWords } from '../../analysis/wording/describe-intervention.ts'
 import { capital } from '../../analysis/wording/names.ts'
 import { shortTime } from '../../analysis/wording/numbers.ts'
 import type { ComparisonRow, Explanation } from '../../experiment/explanation.ts'
-import { rulesIn } from '../../trace/run-rules.ts'
 import type { AppState } from '../store/app-state.ts'
 import {
-  experimentIndex,
   experimentStep,
   explanationHere,
   isAtResult,
@@ -17,8 +15,7 @@ import {
   passedViolationNs,
 } from '../store/changes/experiment.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { demonstrationHere, placeOf } from '../store/modes/mode.ts'
-import { sceneHere } from '../store/modes/shell.ts'
+import { placeOf } from '../store/modes/mode.ts'
 import { countShownSoFar, shownLines } from '../store/pictures/experiment-focus.ts'
 import { showEvent } from '../store/playback/experiment-playback.ts'
 import { Prose } from '../story/prose.tsx'
@@ -27,20 +24,6 @@ import { EventList } from './event-list.tsx'
 import { Harms } from './harms.tsx'
 import { AllEventsButton, PlainFold } from './plain-fold.tsx'
 import './experiment.css'
-
-export function experimentProgress(state: AppState): string {
-  const demonstration = demonstrationHere(state)
-  if (demonstration) {
-    const rule = rulesIn(state.run?.setup.rules).find(({ id }) => id === demonstration.rule)
-    const name = rule ? `rule ${rule.number}` : 'the rule'
-    return demonstration.kind === 'example' ? `An example of ${name}` : `Why is ${name} needed?`
-  }
-  const count = explanationHere(state)?.steps.length ?? 0
-  const name =
-    sceneHere(state)?.label ?? (placeOf(state) === 'sandbox' ? 'Your Sandbox' : 'Your experiment')
-  if (count < 2) return name
-  return `${name} · ${isAtResult(state) ? 'Result' : `Step ${experimentIndex(state) + 1} of ${count}`}`
-}
 
 /** What the user has just done, while its run is simulated. */
 function pendingAction({ held, inputs }: AppState): string {

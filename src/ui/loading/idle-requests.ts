@@ -6,12 +6,13 @@ import { loadGestures } from '../picture/load-gestures.ts'
 import type { Store } from '../store/app-state.ts'
 import { useAppStore } from '../store/context.ts'
 import { loadFailure } from '../store/load-failure.ts'
-import { Definition, OpenMenu } from './popups.ts'
+import { ActionPanel, Definition, OpenMenu } from './idle-parts.ts'
 
 /** A component reports its failure when it is shown. A gesture has no such moment. */
 const requestAll = (store: StoreApi<Store>): Promise<unknown> =>
   Promise.allSettled([
     OpenMenu.ahead(),
+    ActionPanel.ahead(),
     Definition.ahead(),
     loadGlossary(),
     loadGestures().catch(() => store.getState().notify(loadFailure('The picture’s zoom'))),

@@ -1,20 +1,17 @@
 /** What the side column shows in each mode. */
 
-import type { ComponentType, ReactElement } from 'react'
-import { DemonstrationPane } from '../experiment/demonstration-pane.tsx'
-import { ExperimentPane, WatchPane } from '../experiment/experiment-pane.tsx'
-import { LevelPanel } from '../inside/level-panel.tsx'
+import type { ReactElement } from 'react'
 import { useShowsFields } from '../lecture/outline-form.ts'
+import { ActionPanel } from '../loading/idle-parts.ts'
 import { part } from '../loading/part.tsx'
 import { loadWhatIf } from '../loading/parts.ts'
-import { AccountPanel } from '../sandbox/account-panel.tsx'
-import { OperationsPanel } from '../sandbox/operations-panel.tsx'
-import { ShellPanel } from '../sandbox/shell-panel.tsx'
 import { isChangedHere } from '../store/changes/faults.ts'
 import { useApp } from '../store/context.ts'
 import { demonstrationHere, type Mode } from '../store/modes/mode.ts'
 import { Challenge, Draft } from './activity.tsx'
 import { StoryPane } from './story-pane.tsx'
+// The styles of `ActionPanel` load with the screen's, which override some of them.
+import '../sandbox/sandbox.css'
 
 export const MapPane = part(() => loadWhatIf().then((module) => module.MapPane))
 
@@ -39,26 +36,27 @@ function StoryOrWords(): ReactElement {
 
 /** If the run cannot be explained, the story stays. */
 function ExplanationOrStory(): ReactElement {
-  const Pane = useApp(demonstrationHere) ? DemonstrationPane : ExperimentPane
-  return useApp(isChangedHere) ? <Pane /> : <StoryPane />
+  const name = useApp(demonstrationHere) ? 'demonstration' : 'experiment'
+  return useApp(isChangedHere) ? <ActionPanel name={name} /> : <StoryPane />
 }
 
-const PANELS: Readonly<Record<Mode['kind'], ComponentType>> = {
-  story: StoryOrWords,
-  answer: StoryOrWords,
-  takeaway: StoryOrWords,
-  experiment: ExplanationOrStory,
-  operations: OperationsPanel,
-  account: AccountPanel,
-  shell: ShellPanel,
-  map: MapPane,
-  watch: WatchPane,
-  challenge: Challenge,
-  draft: DraftOrCorrection,
-  code: ExplanationOrStory,
+const PANELS: Readonly<Record<Mode['kind'], ReactElement>> = {
+  story: <StoryOrWords />,
+  answer: <StoryOrWords />,
+  takeaway: <StoryOrWords />,
+  experiment: <ExplanationOrStory />,
+  operations: <ActionPanel name="operations" />,
+  account: <ActionPanel name="account" />,
+  shell: <ActionPanel name="shell" />,
+  map: <MapPane />,
+  watch: <ActionPanel name="watch" />,
+  challenge: <Challenge />,
+  draft: <DraftOrCorrection />,
+  code: <ExplanationOrStory />,
 }
+
+const LEVEL_PANEL = <ActionPanel name="level" />
 
 export function ModePanel(): ReactElement {
-  const Panel = useApp(({ mode, inside }) => (inside ? LevelPanel : PANELS[mode.kind]))
-  return <Panel />
+  return useApp(({ mode, inside }) => (inside ? LEVEL_PANEL : PANELS[mode.kind]))
 }

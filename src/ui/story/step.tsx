@@ -1,10 +1,12 @@
 /** The story at the cursor: the introduction, a step, an answer, an experiment or the takeaway. */
 
+// A step's own styles override some of these, so they must follow them.
+import '../experiment/experiment.css'
 import type { ReactElement } from 'react'
 import { gatewayWarnings } from '../../document/validate/gateway-warnings.ts'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
-import { experimentProgress } from '../experiment/experiment-text.tsx'
+import { experimentProgress } from '../experiment/experiment-progress.ts'
 import type { AppState } from '../store/app-state.ts'
 import { hasTyped, isChangedHere } from '../store/changes/faults.ts'
 import { useApp, useAppStore } from '../store/context.ts'

@@ -1,7 +1,7 @@
 /** The one slide of a lecture's challenge or own page, such as an experiment, a rule's demonstration or a Sandbox. */
 import { budgetWords } from '../../../search/results/challenge.ts'
 import { isByHand } from '../../../trace/calls.ts'
-import { experimentProgress } from '../../experiment/experiment-text.tsx'
+import { experimentProgress } from '../../experiment/experiment-progress.ts'
 import { harmSentence } from '../../experiment/harms.tsx'
 import type { AppState, Opening } from '../../store/app-state.ts'
 import { explanationHere } from '../../store/changes/experiment.ts'

@@ -1,7 +1,10 @@
-/** What opens beside something else. It brings Floating UI, and loads straight after a lesson's first picture. */
+/** The components that load straight after a lesson's first picture. The menu and the definition bring Floating UI. */
 import { part } from './part.tsx'
 
 export const OpenMenu = part(() => import('../act/open-menu.tsx').then((its) => its.OpenMenu))
 export const Definition = part(() =>
   import('../glossary/definition.tsx').then((its) => its.Definition),
+)
+export const ActionPanel = part(() =>
+  import('../story/action-panel.tsx').then((its) => its.ActionPanel),
 )
