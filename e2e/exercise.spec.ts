@@ -55,7 +55,7 @@ test('a teacher sets a repair exercise, a student solves it within its locks, it
     await button(page, 'Check').click()
     await expect(verdict).toContainText('✓ Solved', { timeout: 90_000 })
   })
-  await expect(panel(page)).toContainText(/Check did not try .*a crash between the sends/)
+  await expect(panel(page)).toContainText(/Check did not try .*lasting crashes/)
 
   await button(page, 'Share').click()
   await expect(page.getByRole('dialog')).toContainText('The code in the link solves the exercise.')

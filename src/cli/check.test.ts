@@ -39,8 +39,12 @@ test.each([
 test.each([
   [
     ['--file', PAXOS],
-    expect.arrayContaining(['partitions', 'reboots of Acceptor']),
-    expect.stringMatching(/^Check did not try .*a crash between the sends of one handler.*\.\n$/),
+    expect.arrayContaining([
+      'partitions',
+      'reboots of Acceptor',
+      'crashes between the sends of one handler',
+    ]),
+    expect.stringMatching(/^Check did not try lasting crashes, .*\.\n$/),
   ],
   [['lost-reply'], expect.arrayContaining(['lose']), expect.not.stringContaining('lost messages')],
   [['--file', SCRIPT], [], expect.stringContaining('only the seed varies')],

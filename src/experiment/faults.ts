@@ -4,6 +4,9 @@ import { fateOf, passesSignals } from '../analysis/lesson/cable.ts'
 import { withDiagramNames } from '../analysis/lesson/diagram-names.ts'
 import type { Item, LessonModel } from '../analysis/lesson/model.ts'
 import { indexesOf, injectedIn } from '../analysis/lesson/records.ts'
+import { copyPhrases, unsentBy } from '../analysis/protocol/aborted-sends.ts'
+import { sentMessage } from '../analysis/protocol/code-trace.ts'
+import { handlerAt } from '../analysis/protocol/handlers.ts'
 import {
   actWords,
   driftWords,
@@ -189,6 +192,29 @@ function onSender(model: LessonModel, what: Intervention, record: RecordIndex): 
   return { at, label, drawn: [...(item?.arrivals.map((each) => each.at) ?? []), at], node, item }
 }
 
+/** Describes an abort, with the messages of its handler that have left and those that have not. */
+function betweenSends(model: LessonModel, what: Intervention, record: RecordIndex): Effect | null {
+  const { trace, unfolded } = model
+  const at = indexesOf(trace, 'crash').find((each) => trace.cause(each) === record)
+  if (at === undefined) return null
+  const target = trace.nameOf(trace.entity(at))
+  const crash = onMachine(model, { ...what, target, time: trace.time(at) }, at - 1)
+  const unsent = unsentBy(trace, record)
+  if (!crash || !unsent[0]) return crash
+  const sends = handlerAt(trace, unsent[0].at)?.sends ?? []
+  const sent = sends.flatMap((send) => {
+    const message = sentMessage(trace, trace.entity(send))
+    const item = unfolded.all.find((each) => each.at === send)
+    return message ? { label: item?.label ?? message.name, receivers: message.receivers } : []
+  })
+  const [left, stopped] = [sent, unsent].map((all) => joinWithAnd(copyPhrases(all, messageName)))
+  const label = left
+    ? ` between its sends. It has sent ${left}, but not ${stopped}.`
+    : ` before it can send ${stopped}.`
+  const drawn = [...crash.drawn, ...unsent.map((each) => each.at), ...sends]
+  return { ...crash, label: crash.label.slice(0, -1) + label, drawn }
+}
+
 function onLinkOrClock(model: LessonModel, what: Intervention, record: RecordIndex): Effect | null {
   const { action, target, amount = 0 } = what
   const item = model.unfolded.all.find(({ at }) => at === record + 1)
@@ -228,6 +254,7 @@ const EFFECTS: Readonly<Record<string, (...given: Parameters<typeof onCall>) => 
   ...{ disconnect: onLinkOrClock, reconnect: onLinkOrClock },
   ...{ drift: onLinkOrClock, jump: onLinkOrClock },
   interrupt: onWrite,
+  abort: betweenSends,
   call: onCall,
   fire: onTimer,
 }

@@ -1,4 +1,5 @@
 /** What a typed session is compared with. */
+import { struckName } from '../trace/actions.ts'
 import { type Intervention, isFromTerminal, isTyped, type RunInputs } from '../trace/run-inputs.ts'
 
 /** The faults since the system was last whole, with their repairs. */
@@ -8,7 +9,7 @@ function latestOutage(interventions: readonly Intervention[]): Intervention[] {
   for (const fault of interventions.filter((each) => !isTyped(each))) {
     const { action, target } = fault
     outage = broken.size === 0 ? [fault] : [...outage, fault]
-    if (action === 'crash' || action === 'halt') broken.add(target)
+    if (action === 'crash' || action === 'halt' || action === 'abort') broken.add(struckName(fault))
     else if (action === 'isolate' || action === 'cut') broken.add('cable')
     else if (action === 'reboot' || action === 'heal')
       broken.delete(action === 'heal' ? 'cable' : target)

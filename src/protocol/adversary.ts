@@ -28,7 +28,7 @@ export class Adversary extends FaultChooser implements Listener {
   /** Long delays that `release` may shorten. */
   private readonly held: Struck[] = []
   /** For each machine, when its last fault ends. */
-  private readonly busyUntil = this.cluster.machines.map(() => -1)
+  protected readonly busyUntil = this.cluster.machines.map(() => -1)
   private readonly crashed: NodeId[] = []
   /** The partition that has not healed yet. */
   private partition: Intervention[] | null = null
@@ -52,7 +52,7 @@ export class Adversary extends FaultChooser implements Listener {
     if (this.powers.heal) this.heal(this.healNs)
   }
 
-  private get timeoutNs(): number {
+  protected get timeoutNs(): number {
     return Math.max(this.timerNs, 10 * this.latencyNs)
   }
 
@@ -186,13 +186,19 @@ export class Adversary extends FaultChooser implements Listener {
       ])
     else if (fault === 'pause') this.place([{ time, action: 'pause', target, amount }])
     else {
-      const down = this.crashed.filter(({ kind }) => kind === id.kind).length
-      if (down >= (this.powers.crashes.get(id.kind) ?? 0)) return
-      this.crashed.push(id)
+      if (!this.takeCrash(id)) return
       endNs = Number.POSITIVE_INFINITY
       this.place([{ time, action: 'crash', target }])
     }
     this.busyUntil[id.place] = endNs
+  }
+
+  /** Counts a node as down for good, if the protocol tolerates one more of its class. */
+  protected takeCrash(id: NodeId): boolean {
+    const down = this.crashed.filter(({ kind }) => kind === id.kind).length
+    if (down >= (this.powers.crashes.get(id.kind) ?? 0)) return false
+    this.crashed.push(id)
+    return true
   }
 
   /** A new partition replaces the present one. */

@@ -1,7 +1,7 @@
 /** Picks, from any list of faults, those that the adversary could have injected itself. */
 
 import { NS_PER_US } from '../base/time-units.ts'
-import { episodesOf, repairOf } from '../trace/actions.ts'
+import { episodesOf, repairOf, struckName } from '../trace/actions.ts'
 import type { ActionName } from '../trace/kinds.ts'
 import { type Episode, type Intervention, linkOf } from '../trace/run-inputs.ts'
 import type { NodeId, Protocol } from './model.ts'
@@ -32,13 +32,19 @@ function isClaimed(
     powers.victims[kind].some((node) => node.name === name)
   const areUnreliable = (...names: (string | undefined)[]): boolean =>
     names[0] !== names[1] && names.map(nodeOf).every((n) => n && !claims.reliable.includes(n.kind))
-  const lasting = earlier.flatMap(([each, its]) => (each?.action === action && !its ? each : []))
+  const lastingOf = (...actions: ActionName[]): Intervention[] =>
+    earlier.flatMap(([each, its]) => (each && actions.includes(each.action) && !its ? each : []))
+  const lasting = lastingOf(action)
   const { sender, receiver } = messageOf(fault) ?? {}
   const isExposed = areUnreliable(sender, receiver)
   const isShort = amount * NS_PER_US <= powers.delayNs
   const { from, to } = linkOf(target)
-  const kind = nodeOf(target)?.kind
-  const down = lasting.filter((each) => nodeOf(each.target)?.kind === kind).length
+  const victim = struckName(fault)
+  const kind = nodeOf(victim)?.kind
+  const down = lastingOf('crash', 'abort').filter((each) => nodeOf(struckName(each))?.kind === kind)
+  const mayCrash = repair
+    ? may('outage', victim)
+    : down.length < ((kind && powers.crashes.get(kind)) ?? 0)
   const rules: Partial<Record<ActionName, boolean>> = {
     lose: isExposed && powers.lose,
     duplicate: isExposed && powers.duplicate,
@@ -47,7 +53,8 @@ function isClaimed(
     stall: powers.stall && may('pause', sender),
     pause: may('pause', target),
     reboot: may('reboot', target),
-    crash: repair ? may('outage', target) : down < ((kind && powers.crashes.get(kind)) ?? 0),
+    crash: mayCrash,
+    abort: powers.abort && mayCrash,
     isolate:
       powers.victims.isolate.length > 0 &&
       target.split(',').every(nodeOf) &&

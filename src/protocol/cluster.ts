@@ -12,8 +12,9 @@ import { state as execution, groupDigits } from '../python/limits.ts'
 import { Instance, type Keywords, PyFunction, type Value } from '../python/values.ts'
 import { Watchers } from '../python/watch.ts'
 import type { Call } from '../trace/calls.ts'
-import { NONE, type RecordIndex } from '../trace/record.ts'
+import type { RecordIndex } from '../trace/record.ts'
 import type { ProtocolError } from '../trace/setup.ts'
+import { Aborts } from './aborts.ts'
 import { ANY_STEP, EVERYTHING, historyBit, Invariants } from './invariants.ts'
 import type { NonLinearizable } from './linearizability/judge.ts'
 import type { Listener } from './listener.ts'
@@ -28,7 +29,7 @@ import {
   timerKey,
 } from './machine.ts'
 import { type NodeClass, type NodeId, PROTOCOL_LIMITS, type Protocol } from './model.ts'
-import { type Delivery, type Message, Network } from './network.ts'
+import { type Delivery, type Message, Network, newMessage } from './network.ts'
 import { RunLimits } from './run-limits.ts'
 
 export type { Listener, Machine }
@@ -41,6 +42,7 @@ export class Cluster {
   readonly machines: readonly Machine[]
   readonly network: Network
   readonly invariants: Invariants
+  readonly aborts = new Aborts(this)
   listener: Listener = {}
   /** Offers each new message to the faults that wait for one. */
   intercept: ((message: Message) => void) | null = null
@@ -122,7 +124,7 @@ export class Cluster {
       this.callIfDefined(machine, 'start')
       this.listener.handlerEnds?.(machine)
     }
-    this.settle()
+    if (!this.aborts.crashSenders()) this.settle()
   }
 
   crash(machine: Machine): void {
@@ -219,7 +221,7 @@ export class Cluster {
     if (asked) this.listener.returned?.(result)
     this.invariants.outdate(machine.watchers.end(), machine.id.kind)
     this.listener.handlerEnds?.(machine)
-    this.settle()
+    if (!this.aborts.crashSenders()) this.settle()
   }
 
   /** Returns false if the receiver is down. */
@@ -247,27 +249,24 @@ export class Cluster {
   send(from: Instance, to: readonly NodeId[], name: string, fields: Keywords | null): void {
     if (to.length === 0) return
     const { id: sender, sent } = machineOf(from)
-    let remote = 0
-    for (const receiver of to) {
-      needHandler(receiver.kind, name, 'message', fields)
-      if (receiver !== sender) remote++
-    }
+    for (const receiver of to) needHandler(receiver.kind, name, 'message', fields)
     this.messages += to.length
     if (this.messages > PROTOCOL_LIMITS.messages)
       throw new LimitError(`A run sends at most ${groupDigits(PROTOCOL_LIMITS.messages)} messages.`)
-    this.counts.set(name, (this.counts.get(name) ?? 0) + remote)
     const ordinal = (sent.get(name) ?? 0) + 1
     sent.set(name, ordinal)
-    const message: Message = {
-      sender,
-      name,
-      ordinal,
-      fields,
-      sentNs: this.sim.now,
-      deliveries: [],
-      pending: to.length,
-      entity: NONE,
-    }
+    const message = newMessage(sender, name, ordinal, fields, this.sim.now)
+    this.listener.aboutToSend?.(message, to)
+    const leaving = this.aborts.leaving(message, to)
+    if (leaving.length > 0) this.transmit(message, leaving)
+    if (leaving.length < to.length) this.aborts.reportUnsent(message, to, leaving)
+  }
+
+  private transmit(message: Message, to: readonly NodeId[]): void {
+    const { sender, name } = message
+    let remote = 0
+    for (const receiver of to) if (receiver !== sender) remote++
+    this.counts.set(name, (this.counts.get(name) ?? 0) + remote)
     this.log.push(message)
     this.listener.sending?.(message, to)
     this.network.transmit(message, to)

@@ -62,6 +62,7 @@ export class Declarations {
     crash: new Map(),
     reliable: [],
     late: false,
+    atomicHandlers: false,
     partialPartitions: false,
     links: 0,
     drift: 0,
@@ -82,7 +83,7 @@ export class Declarations {
         return body(...args)
       })
     const kinds = ['loss?', 'duplication?', 'reordering?', 'reboot?', 'crash?', 'pause?', 'delay?']
-    const outages = ['partial_partitions?', 'links?', 'drift?', 'clock_jump?']
+    const outages = ['partial_partitions?', 'links?', 'drift?', 'clock_jump?', 'atomic_handlers?']
     return [
       declaration('always', ['function'], (test) => this.invariant(test, 'safety', 'always')),
       declaration('eventually', ['function'], (f) => this.invariant(f, 'liveness', 'eventually')),
@@ -227,7 +228,7 @@ export class Declarations {
     return null
   }
 
-  private claimOutages([partial, links, drift, jump]: (Value | undefined)[]): void {
+  private claimOutages([partial, links, drift, jump, atomic]: (Value | undefined)[]): void {
     const { claims } = this
     const sizeOf = (value: Value, what: string, most: number): number => {
       if (value === true) throw wrong(what, `a number from 0 to ${most}`, value)
@@ -237,6 +238,7 @@ export class Declarations {
     if (links !== undefined) claims.links = wholeOf(links ?? 0, 'links', 0, PROTOCOL_LIMITS.nodes)
     if (drift !== undefined) claims.drift = sizeOf(drift, 'drift', 0.9)
     if (jump !== undefined) claims.jumpNs = nanos(sizeOf(jump, 'clock_jump', 1e6))
+    if (atomic !== undefined) claims.atomicHandlers = truthy(atomic)
   }
 
   private crashing(cls: Value): NodeClass {

@@ -148,9 +148,7 @@ export class Drawing {
     this.last.delete(host)
   }
 
-  labelMessage(message: Message): void {
-    const { sim } = this.cluster
-    const { name, fields } = message
+  styleOf({ name, fields }: Message): { label: string; tone: (typeof TONES)[number] } {
     const { label = null, tone = null } = this.display.messages.get(name) ?? {}
     const values = (fields?.names ?? []).map((key, i) => {
       const value = fields?.values[i] ?? null
@@ -160,10 +158,17 @@ export class Drawing {
     const chosen = ({ call }: Reader): string => this.attempt(() => str(call([], fields)), usual)
     const text = label === null ? usual : typeof label === 'string' ? label : chosen(label)
     const wanted = tone === null || typeof tone === 'string' ? tone : chosen(tone)
-    const style = {
+    return {
       label: shortenText(text, LABEL_MAX),
       tone: TONES.find((each) => each === wanted) ?? 'request',
     }
+  }
+
+  labelMessage(message: Message): void {
+    const { sim } = this.cluster
+    const { name } = message
+    const { label = null } = this.display.messages.get(name) ?? {}
+    const style = this.styleOf(message)
     // A figure has no room for the fields, unless the file has chosen them.
     const inFigure = label === null ? { ...style, label: name.toUpperCase() } : style
     if (this.display.figures.length > 0) this.styles.set(messageId(message), inFigure)

@@ -51,7 +51,8 @@ export class Faults {
       this.endedNs.push(0)
       sim.intervene({
         time: what.time,
-        afterEvents: what.cut ?? Number.POSITIVE_INFINITY,
+        // An abort must be waiting when its handler runs.
+        afterEvents: what.cut ?? (what.action === 'abort' ? 0 : Number.POSITIVE_INFINITY),
         act: () => {
           this.cluster.listener.advancing?.()
           this.endedNs[index] = sim.now
@@ -73,6 +74,8 @@ export class Faults {
         return this.trap(what, index)
       case 'stall':
         return this.stall(what, index)
+      case 'abort':
+        return this.abort(what, index)
       case 'disconnect':
       case 'reconnect':
         return this.link(what)
@@ -103,7 +106,7 @@ export class Faults {
         return () => this.heal()
       default:
         throw new BadInput(
-          `A protocol’s faults are lose, corrupt, delay, hold, duplicate, crash, reboot, pause, stall, isolate, heal, disconnect, reconnect, drift and jump, not “${action}”.`,
+          `A protocol’s faults are lose, corrupt, delay, hold, duplicate, crash, abort, reboot, pause, stall, isolate, heal, disconnect, reconnect, drift and jump, not “${action}”.`,
         )
     }
   }
@@ -149,7 +152,7 @@ export class Faults {
         this.cluster.listener.advancing?.()
         machine.backlog = null
         this.listener?.paused(machine, false)
-        for (const work of backlog) work()
+        for (const work of backlog) if (machine.isRunning) work()
       }
       this.cluster.sim.after(Math.round(ns), resume, undefined)
       return true
@@ -250,6 +253,21 @@ export class Faults {
         return false
       }
       return !this.setTrap(offer) && first !== null
+    }
+  }
+
+  /** The sender of the next matching message crashes before that message leaves. */
+  private abort({ target }: Intervention, index: number): Act {
+    const { aborts, sim } = this.cluster
+    const [matches, receiver] = this.messagesOf(target, 'abort')
+    const onStrike = (): void => {
+      this.missing.delete(index)
+      this.sentNs.set(index, sim.now)
+      this.endedNs[index] = sim.now
+    }
+    return (record) => {
+      aborts.arm({ matches, receiver, record, onStrike })
+      return false
     }
   }
 

@@ -19,6 +19,9 @@ export interface Listener {
   initialized?(): void
   handlerEnds?(machine: Machine): void
   recorded?(history: string, value: Value): void
+  /** A crash may still keep some of the copies from leaving. */
+  aboutToSend?(message: Message, receivers: readonly NodeId[]): void
+  unsent?(message: Message, receivers: readonly NodeId[], because: RecordIndex): void
   sending?(message: Message, receivers: readonly NodeId[]): void
   sent?(message: Message): void
   timerSet?(ns: number): void

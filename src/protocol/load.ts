@@ -109,7 +109,10 @@ function load(
   const protocol: Protocol = {
     title: module.doc?.trim() ? labelOf('', module.doc).replace(/\.$/, '') : null,
     ...{ module, interpreter, probe, binding, classes: classes.all, nodes, display },
-    ...{ invariants, goals, parameters, claims, latencies, clocks, runNs },
+    ...{ invariants, goals, parameters, latencies, clocks, runNs },
+    // An exercise may have been handed out without such crashes, and its answers must keep their marks.
+    claims:
+      exercise && !exercise.crashesBetweenSends ? { ...claims, atomicHandlers: true } : claims,
     longOutageNs: nanos(Number(exercise?.longOutageMs ?? 0)),
     reserved: exercise ? reservedBy(exercise) : new Map(),
     givenNames: [...given.keys()],

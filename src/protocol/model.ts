@@ -136,6 +136,8 @@ export interface Claims {
   reliable: readonly NodeClass[]
   /** In some runs the faults go on to the end. */
   late: boolean
+  /** No crash of Check's falls between the sends of one handler. */
+  atomicHandlers: boolean
   /** Single links fail and heal. */
   partialPartitions: boolean
   /** So many pairs of machines may lose their link for good. */
@@ -188,6 +190,8 @@ export interface Locks {
   readonly marking?: string | undefined
   /** Without it, Check leaves out these two kinds of fault. */
   readonly holdsAndStalls?: boolean | undefined
+  /** Without it, Check takes handlers to be atomic. */
+  readonly crashesBetweenSends?: boolean | undefined
   /** With it, some of Check's runs have an outage that lasts until this time. */
   readonly longOutageMs?: number | undefined
   /** With it, Check also delivers the copy of a message long after its original. */

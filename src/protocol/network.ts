@@ -70,6 +70,16 @@ type Endpoints = Pick<Cluster, 'deliver' | 'lose' | 'listener'>
 /** Between two messages on one link, and between a message and its duplicate. */
 export const GAP_NS = 10 * NS_PER_US
 
+export function newMessage(
+  sender: NodeId,
+  name: string,
+  ordinal: number,
+  fields: Keywords | null,
+  sentNs: number,
+): Message {
+  return { sender, name, ordinal, fields, sentNs, deliveries: [], pending: 0, entity: NONE }
+}
+
 export const messageId = ({ sender, name, ordinal }: Message): string =>
   `${sender.name}/${name}.${ordinal}`
 
@@ -99,6 +109,7 @@ export class Network {
   transmit(message: Message, receivers: readonly NodeId[]): void {
     const { sender, ordinal } = message
     this.inFlight.add(message)
+    message.pending = receivers.length
     for (const receiver of receivers) {
       const link = this.linkOf(sender, receiver)
       // A latency depends only on the message's identity, so a fault leaves the others as they were.

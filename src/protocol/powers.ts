@@ -1,6 +1,7 @@
 /** The faults that an adversary may inject: those that a protocol claims to tolerate, or a challenge allows. */
 
 import { NS_PER_US } from '../base/time-units.ts'
+import { struckName } from '../trace/actions.ts'
 import { isCall } from '../trace/calls.ts'
 import type { ActionName } from '../trace/kinds.ts'
 import { type Intervention, PPM } from '../trace/run-inputs.ts'
@@ -18,6 +19,8 @@ export const MACHINE_FAULTS = [
 ] as const
 export type MachineFault = (typeof MACHINE_FAULTS)[number]
 
+const POWER_ACTIONS: readonly ActionName[] = ['crash', 'abort', 'reboot']
+
 export interface Powers {
   readonly lose: boolean
   readonly duplicate: boolean
@@ -31,6 +34,8 @@ export interface Powers {
   readonly hold: boolean
   /** A pause may hold back the messages of the handler that has just run. */
   readonly stall: boolean
+  /** A crash or a reboot may strike between the sends of one handler. */
+  readonly abort: boolean
   /** How many pairs of machines may lose their link for good. */
   readonly links: number
   readonly driftPpm: number
@@ -51,11 +56,13 @@ export function claimedPowers(
   holdsAndStalls: boolean,
 ): Powers {
   const nodesOf = (kinds: Iterable<NodeClass>): NodeId[] => [...kinds].flatMap((kind) => kind.nodes)
-  const staysDown = ({ name }: NodeId): boolean =>
-    given
-      .filter(({ action, target }) => target === name && ['crash', 'reboot'].includes(action))
+  const staysDown = ({ name }: NodeId): boolean => {
+    const last = given
+      .filter((each) => POWER_ACTIONS.includes(each.action) && struckName(each) === name)
       .sort((a, b) => a.time - b.time)
-      .at(-1)?.action === 'crash'
+      .at(-1)
+    return last !== undefined && last.action !== 'reboot'
+  }
   const linked = nodes.filter(({ kind }) => !claims.reliable.includes(kind))
   return {
     lose: claims.loss,
@@ -72,6 +79,7 @@ export function claimedPowers(
     },
     hold: holdsAndStalls && claims.reordering && (claims.loss || claims.partialPartitions),
     stall: holdsAndStalls,
+    abort: !claims.atomicHandlers,
     links: claims.links,
     driftPpm: Math.floor(claims.drift * PPM + 1e-6),
     jumpUs: Math.floor(claims.jumpNs / NS_PER_US),
@@ -107,6 +115,7 @@ export function allowedPowers(
     },
     hold: isAllowed('hold', '*'),
     stall: victims('stall').length > 0,
+    abort: victims('abort').length > 0,
     links: isAllowed('disconnect', '*') ? 2 : 0,
     driftPpm: victims('drift').length > 0 ? CHALLENGE_DRIFT_PPM : 0,
     jumpUs: Math.min(1e9, Math.ceil(runNs / NS_PER_US / 4)),

@@ -1,7 +1,9 @@
 /** Applies faults to messages by their kind and time, because a message's number changes with almost any other fault. */
 import type { Episode, Intervention } from '../trace/run-inputs.ts'
-import type { Listener } from './cluster.ts'
+import { earliestRebootNs } from './aborts.ts'
+import type { Cluster, Listener } from './cluster.ts'
 import type { Faults } from './faults.ts'
+import type { NodeId } from './model.ts'
 import { type Message, messageId, strike } from './network.ts'
 
 const MESSAGE_TARGET = /^([^/]+)\/(.+)\.(\d+|\*)(?:@(.+))?$/
@@ -29,41 +31,73 @@ export const byKind = (fault: Intervention): Intervention => ({
 
 /** A fault that is armed from the start finds its message whenever that is sent. */
 export const armFromStart = (episodes: readonly Episode[]): Episode[] =>
-  episodes.map((each) => (isOnMessage(each) ? each.map((its) => ({ ...its, time: 0 })) : each))
+  episodes.map((each) =>
+    isOnMessage(each) ? each.map((its, i) => (i === 0 ? { ...its, time: 0 } : its)) : each,
+  )
+
+interface Waiting extends MessageTarget {
+  readonly fault: Intervention
+  /** The reboot after an abort. */
+  readonly repair: Intervention | undefined
+}
+
+function isMeant({ fault, sender, name, ordinal }: Waiting, message: Message): boolean {
+  if (name !== message.name || sender !== message.sender.name) return false
+  return ordinal === '*' ? message.sentNs >= fault.time : Number(ordinal) === message.ordinal
+}
+
+const boundTo = (message: Message, { fault, receiver }: Waiting): Intervention => ({
+  ...fault,
+  time: message.sentNs,
+  target: messageId(message) + (receiver ? `@${receiver}` : ''),
+})
 
 export class Rebinder implements Listener {
   /** The faults that have found a message, each with that message's name and time. */
   readonly bound: Episode[] = []
+  private readonly cluster: Cluster
   private readonly faults: Faults
-  private waiting: (MessageTarget & { readonly fault: Intervention })[]
+  private waiting: Waiting[]
 
-  constructor(faults: Faults, onMessages: readonly Intervention[]) {
+  constructor(cluster: Cluster, faults: Faults, onMessages: readonly Episode[]) {
+    this.cluster = cluster
     this.faults = faults
-    this.waiting = onMessages.flatMap((fault) => {
-      const target = messageOf(fault)
-      return target ? [{ ...target, fault }] : []
+    this.waiting = onMessages.flatMap(([fault, repair]) => {
+      const target = fault && messageOf(fault)
+      return fault && target ? [{ ...target, fault, repair }] : []
     })
   }
 
+  aboutToSend(message: Message, receivers: readonly NodeId[]): void {
+    const { aborts } = this.cluster
+    for (const each of this.waiting) {
+      if (each.fault.action !== 'abort' || !isMeant(each, message)) continue
+      const receiver = receivers.find(({ name }) => (each.receiver ?? name) === name)
+      if (!receiver || aborts.hasStruck(message.sender)) continue
+      const earliestNs = earliestRebootNs(message)
+      const { repair } = each
+      const reboots = repair ? [{ ...repair, time: Math.max(repair.time, earliestNs) }] : []
+      aborts.armForNext(receiver)
+      this.faults.place(reboots)
+      this.bound.push([boundTo(message, each), ...reboots])
+      this.waiting = this.waiting.filter((other) => other !== each)
+      return
+    }
+  }
+
   sent(message: Message): void {
-    const { sender, name, ordinal, sentNs: time } = message
     // Two delays of one message could exceed the claimed bound, so the second waits for the next message.
     const used: string[] = []
     for (const each of this.waiting) {
-      if (each.name !== name || each.sender !== sender.name) continue
       const { fault, receiver } = each
-      if (each.ordinal === '*' ? time < fault.time : Number(each.ordinal) !== ordinal) continue
+      if (fault.action === 'abort' || !isMeant(each, message)) continue
       const use = ['duplicate', 'stall'].includes(fault.action) ? fault.action : 'fate'
       const struck = message.deliveries.filter(
         ({ receiver: to }) => (receiver ?? to.name) === to.name,
       )
       if (struck.length === 0 || used.includes(`${use} ${receiver}`)) continue
       used.push(`${use} ${receiver}`)
-      const bound = {
-        ...fault,
-        time,
-        target: messageId(message) + (receiver ? `@${receiver}` : ''),
-      }
+      const bound = boundTo(message, each)
       if (fault.action === 'stall') this.faults.place([bound])
       else for (const delivery of struck) strike(delivery, fault.action, fault.amount ?? 0)
       this.bound.push([bound])

@@ -267,6 +267,14 @@ export class Recorder implements Listener {
     this.sim.follow(this.handler)
   }
 
+  unsent(message: Message, receivers: readonly NodeId[], because: RecordIndex): void {
+    const { sim, drawing } = this
+    if (!drawing) return
+    const to = sim.string(receivers.map(({ name }) => name).join())
+    const label = sim.string(drawing.styleOf(message).label)
+    sim.report(Kind.messageUnsent, this.hostOf(message.sender).entity, to, because, label)
+  }
+
   marked({ id }: Machine, label: string, tone: string, isPrint: boolean): void {
     const values = { label: shortenText(label, 80), tone }
     const mark = this.sim.record('nodeMarked', this.hostOf(id).entity, values)

@@ -26,7 +26,9 @@ export function notClaimed({ claims, classes }: Protocol): string[] {
     sparing('reboots', reboot),
     sparing('pauses', pause),
     claims.drift === 0 && claims.jumpNs === 0 && 'clock faults',
-    // A handler is atomic. Only the loss of some of its messages has the same effect.
-    `a crash between the sends of one handler${loss && crashing.length + reboot.length > 0 ? ' (except as lost messages)' : ''}`,
+    // Where handlers are atomic, only the loss of some of their messages has the same effect.
+    claims.atomicHandlers &&
+      crashing.length + reboot.length > 0 &&
+      `a crash between the sends of one handler${loss ? ' (except as lost messages)' : ''}`,
   ].filter((each) => each !== false)
 }

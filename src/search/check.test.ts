@@ -74,8 +74,8 @@ test('the adversary keeps to the claims, and its faults end by the middle of the
     const found = trials.explore(seed)
     // A replay whose faults end late gives null.
     expect(trials.replay(seed, found.episodes), `seed ${seed}`).toBe('never')
-    const down = found.episodes.filter((each) => each.at(-1).action === 'crash')
-    expect(down.map(([{ target }]) => target).join()).toMatch(/^(S\d)?$/)
+    const down = found.episodes.filter((each) => ['crash', 'abort'].includes(each.at(-1).action))
+    expect(down.map(([{ target }]) => target.split('/')[0]).join()).toMatch(/^(S\d)?$/)
     expect(found.episodes.filter((each) => each.at(-1).action === 'isolate')).toEqual([])
     for (const { action, target, amount } of found.episodes.flat()) {
       seen.add(action)
@@ -83,7 +83,7 @@ test('the adversary keeps to the claims, and its faults end by the middle of the
       if (action === 'reboot' || action === 'pause') expect(target).toBe('C')
     }
   }
-  expect([...seen].sort().join()).toBe('crash,delay,heal,isolate,lose,pause,reboot,stall')
+  expect([...seen].sort().join()).toBe('abort,crash,delay,heal,isolate,lose,pause,reboot,stall')
 })
 
 test.each([

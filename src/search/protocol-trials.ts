@@ -1,11 +1,9 @@
 /** Check's runs of a Python protocol: the same cluster as in an ordinary run, without a recorder. */
 
-import { joinWithAnd } from '../analysis/wording/describe-intervention.ts'
-import { count } from '../analysis/wording/numbers.ts'
-import { NS_PER_MS } from '../base/time-units.ts'
 import type { BoundScenario } from '../document/binding/bound.ts'
 import { AssertionFailure, BudgetExceeded } from '../engine/assert.ts'
 import { DEFAULT_LIMITS, Simulation } from '../engine/simulation.ts'
+import { AbortingAdversary, canAbort } from '../protocol/aborting-adversary.ts'
 import { Adversary } from '../protocol/adversary.ts'
 import { lengthNs } from '../protocol/by-hand.ts'
 import { Cluster } from '../protocol/cluster.ts'
@@ -18,11 +16,10 @@ import {
   LONG_RUN_EVENTS,
   longOutage,
   outageEndNs,
-  outageText,
   runLengthNs,
   SURE_OUTAGE_NS,
 } from '../protocol/long-outage.ts'
-import { type NodeClass, PROTOCOL_LIMITS, type Protocol } from '../protocol/model.ts'
+import { PROTOCOL_LIMITS, type Protocol } from '../protocol/model.ts'
 import { HORIZON_NS, Overtime } from '../protocol/overtime.ts'
 import { claimedPowers, type Powers } from '../protocol/powers.ts'
 import { isOnMessage, Rebinder } from '../protocol/rebinder.ts'
@@ -33,10 +30,11 @@ import { notClaimed } from '../protocol/unclaimed-faults.ts'
 import { protocolOf } from '../runner/protocol-run.ts'
 import { isCall } from '../trace/calls.ts'
 import { EndReason } from '../trace/kinds.ts'
-import { type Episode, type Intervention, PPM } from '../trace/run-inputs.ts'
+import type { Episode, Intervention } from '../trace/run-inputs.ts'
 import type { Failing, Trials } from './check.ts'
+import { faultsTried } from './faults-tried.ts'
 import { EMPTY_TALLY, type Tally, WORKLOAD } from './results/check.ts'
-import { withoutIdleHeals } from './shrink.ts'
+import { withoutIdleHeals, withoutNeedlessAborts } from './shrink.ts'
 import { WorkWatch } from './work-watch.ts'
 
 const STOP = new BudgetExceeded(EndReason.assertion)
@@ -45,6 +43,8 @@ const GOAL = 'the goal'
 const LATE_RUNS = 4
 /** Where messages can outlive a partition, one run in so many is a stale burst. */
 const BURST_RUNS = 7
+/** Where machines may fail, one run in so many has crashes between sends. */
+const ABORT_RUNS = 9
 /** In an exercise that asks for them, one run in so many has late copies. */
 const COPY_RUNS = 13
 /** In an exercise with reboots, one clean run in so many is repeated with a reboot after a timeout. */
@@ -60,6 +60,13 @@ const byTime = (a: Intervention, b: Intervention): number => a.time - b.time
 const isLive = (cluster: Cluster): boolean =>
   cluster.protocol.invariants.every(
     (each) => each.kind !== 'liveness' || evaluateAside(cluster, each, { steps: 0 }),
+  )
+
+/** Without another fault, an abort may strike after its reboot. Its machine would then stay down, which nobody has claimed. */
+const missesReboot = (episodes: readonly Episode[], { all, sentNs }: Faults): boolean =>
+  episodes.some(
+    ([fault, reboot]) =>
+      fault?.action === 'abort' && reboot && (sentNs.get(all.indexOf(fault)) ?? -1) >= reboot.time,
   )
 
 export class ProtocolTrials implements Trials {
@@ -107,32 +114,7 @@ export class ProtocolTrials implements Trials {
   }
 
   get tried(): string[] {
-    const { loss, duplication, reordering, delayNs, reboot, pause, crash } = this.protocol.claims
-    const { partialPartitions, links, jumpNs } = this.protocol.claims
-    const { longOutageNs } = this.protocol
-    const { hold, stall, driftPpm } = this.powers
-    const names = (kinds: readonly NodeClass[]): string =>
-      joinWithAnd(kinds.map(({ cls }) => cls.name))
-    return [
-      delayNs > 0 &&
-        `delays${Number.isFinite(delayNs) ? ` of up to ${delayNs / NS_PER_MS} ms` : ''}`,
-      loss && 'lost messages',
-      loss && 'partitions',
-      partialPartitions && 'partial partitions',
-      links > 0 && `lasting failures of up to ${count(links, 'link')}`,
-      duplication && 'duplicates',
-      this.hasLateCopies && 'late duplicates',
-      reordering && 'reordering',
-      hold && delayNs > 0 && 'messages that outlive a partition',
-      driftPpm > 0 && `clock drift of up to ${driftPpm / (PPM / 100)} %`,
-      jumpNs > 0 && `clock jumps of up to ${jumpNs / NS_PER_MS} ms`,
-      reboot.length > 0 && `reboots of ${names(reboot)}`,
-      pause.length > 0 && `pauses of ${names(pause)}`,
-      pause.length > 0 && stall && 'pauses just before a send',
-      ...[...crash].map(([{ cls }, most]) => most > 0 && `crashes of up to ${most} ${cls.name}`),
-      longOutageNs > 0 && `outages of up to ${outageText(longOutageNs / NS_PER_MS)}`,
-      this.workloads.length > 1 && 'long workloads',
-    ].filter((each) => each !== false)
+    return faultsTried(this.protocol, this.powers, this.hasLateCopies, this.workloads.length > 1)
   }
 
   get faultsNotTried(): string[] {
@@ -151,7 +133,8 @@ export class ProtocolTrials implements Trials {
     const powers = isLate ? { ...this.powers, endNs: runNs } : this.powers
     const isBurst = draw % BURST_RUNS === 0 && canBurst(powers)
     const isCopying = this.hasLateCopies && draw % COPY_RUNS === 0
-    const Strategy = isCopying ? LateCopies : isBurst ? StaleBurst : Adversary
+    const Usual = draw % ABORT_RUNS === 0 && canAbort(powers) ? AbortingAdversary : Adversary
+    const Strategy = isCopying ? LateCopies : isBurst ? StaleBurst : Usual
     const adversary = new Strategy(cluster, faults, powers, draw)
     cluster.listener = adversary
     const failure = this.failureOf(cluster)
@@ -261,6 +244,7 @@ export class ProtocolTrials implements Trials {
     const endNs = this.isLong(episodes)
       ? runLengthNs(this.protocol, faults.all) / 2
       : this.powers.endNs
+    if (missesReboot(episodes, faults)) return null
     if (faults.beforeEpoch.some((i) => i >= this.given.length)) return null
     // Without another fault, a message may be sent later, and its fault would then leave too little time to recover.
     const isLate = faults.endedNs.some((ns, i) => i >= this.given.length && ns > endNs)
@@ -278,7 +262,7 @@ export class ProtocolTrials implements Trials {
   ): { failure: string | null; timeNs: number; episodes: Episode[] } {
     const others = episodes.filter((each) => !isOnMessage(each))
     const { cluster, faults } = this.build(seed, others.flat())
-    const rebinder = new Rebinder(faults, episodes.filter(isOnMessage).flat())
+    const rebinder = new Rebinder(cluster, faults, episodes.filter(isOnMessage))
     cluster.listener = rebinder
     const failure = this.failureOf(cluster, Math.min(Math.ceil(untilNs), this.runNs))
     const timeNs = this.isLiveness(failure) ? this.runNs : cluster.sim.now
@@ -300,7 +284,9 @@ export class ProtocolTrials implements Trials {
       .sort(byTime)
     // A message without latency has arrived by the end of the instant in which it is sent.
     const fails = (some: Episode): boolean => this.replay(seed, [some]) === failure
-    const all = fails(timed) ? timed : placed.sort(byTime)
+    // A challenge may allow an abort, and no plain crash.
+    const plainest = (): Intervention[] => (this.goal ? timed : withoutNeedlessAborts(timed, fails))
+    const all = fails(timed) ? plainest() : placed.sort(byTime)
     const fewer = withoutIdleHeals(all)
     return fewer.length < all.length && fails(fewer) ? fewer : all
   }

@@ -1,6 +1,7 @@
 /** Makes the faults of a failing run few and easy to read. Check, Show me and the sweeps share it. */
 
 import { NS_PER_US } from '../base/time-units.ts'
+import { struckName } from '../trace/actions.ts'
 import { type Episode, type Intervention, machinesIn } from '../trace/run-inputs.ts'
 
 /** Removes items while `fails` stays true: first large blocks, then single ones, until none can be left out. */
@@ -33,6 +34,7 @@ function plainerFaults(episode: Episode, canLose: boolean): Episode[] {
   const [reboot] = repair
   if (action === 'crash' && reboot) return [[{ ...reboot, time }], [reboot]]
   const loss = canLose ? [[{ time, action: 'lose' as const, target }]] : []
+  if (action === 'abort') return [...loss, ...(reboot ? [[reboot]] : [])]
   if (action === 'delay') return loss
   if (action === 'hold') return [...loss, [{ ...fault, action: 'delay' }]]
   const side = action === 'isolate' ? machinesIn(target) : []
@@ -94,6 +96,25 @@ export function withoutIdleHeals(faults: readonly Intervention[]): Intervention[
     ({ action }, i) => action === 'heal' && changes[i - 1]?.action === 'heal',
   )
   return faults.filter((each) => !idle.includes(each))
+}
+
+/** If a crash before or after the handler will do, its place among the sends would only mislead. Each abort has its handler's time. */
+export function withoutNeedlessAborts(
+  faults: readonly Intervention[],
+  fails: (some: readonly Intervention[]) => boolean,
+): Intervention[] {
+  return faults
+    .reduce(
+      (kept, fault, i) => {
+        if (fault.action !== 'abort') return kept
+        const target = struckName(fault)
+        const times = [fault.time, fault.time - NS_PER_US].filter((time) => time >= 0)
+        const crashes = times.map((time) => kept.with(i, { time, action: 'crash', target }))
+        return crashes.find(fails) ?? kept
+      },
+      [...faults],
+    )
+    .sort((a, b) => a.time - b.time)
 }
 
 /** The fewest and plainest faults that still fail: a reboot for an outage, a loss for a delay, a smaller partition. */

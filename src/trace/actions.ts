@@ -82,6 +82,12 @@ const TABLE = {
     amount: DURATION,
     needsProtocol: true,
   },
+  abort: {
+    target: 'message',
+    words: 'crash a machine between its sends',
+    repair: 'reboot',
+    needsProtocol: true,
+  },
   drift: {
     target: 'machine',
     words: 'make a clock drift',
@@ -134,17 +140,22 @@ export const isRepair = (action: ActionName): boolean =>
 
 type Act = Pick<Intervention, 'action' | 'target'>
 
+/** The target, or the machine that an abort crashes: it names a message, but is a fault of the sender. */
+export const struckName = ({ action, target }: Act): string =>
+  action === 'abort' ? target.slice(0, target.indexOf('/')) : target
+
 /** The intervention that ends a fault at the given time, or null if the fault has no repair. */
-export function repairOf({ action, target }: Act, time: number): Intervention | null {
+export function repairOf(fault: Act, time: number): Intervention | null {
+  const { action } = fault
   const { repair } = ACTION_TABLE[action]
   if (!repair) return null
-  return { time, action: repair, target: actsOn(action, 'machines') ? 'cable' : target }
+  return { time, action: repair, target: actsOn(action, 'machines') ? 'cable' : struckName(fault) }
 }
 
 /** Whether `later` ends `fault`. Isolated machines rejoin whichever network is healed. */
 export const repairs = (later: Act, fault: Act): boolean =>
   later.action === ACTION_TABLE[fault.action].repair &&
-  (later.target === fault.target || actsOn(fault.action, 'machines'))
+  (later.target === struckName(fault) || actsOn(fault.action, 'machines'))
 
 /** Whether `later` replaces the amount that `fault` has set, such as a processor's speed. */
 const resets = (later: Act, { action, target }: Act): boolean =>

@@ -39,6 +39,8 @@ export const Action = {
   call: 38,
   /** A timer of a protocol's node. */
   fire: 39,
+  /** The sender of a message, which crashes before that message and the rest of its handler's leave. */
+  abort: 40,
 } as const
 export type ActionName = keyof typeof Action
 export const EndReason = {

@@ -225,7 +225,9 @@ function startStop(context: Context, link: Link, others: readonly Stop[]): Stop 
 /** A fault on a message is told after the whole handler that sends it. */
 function toldAt(trace: Trace, { item, intervention, at }: Fault): RecordIndex {
   const sender =
-    item?.type === 'message' && intervention.action !== 'stall' && handlerAt(trace, item.at)
+    intervention.action === 'abort'
+      ? handlerAt(trace, at)
+      : item?.type === 'message' && intervention.action !== 'stall' && handlerAt(trace, item.at)
   return sender ? Math.max(at, lastRecordOf(trace, sender)) : at
 }
 

@@ -9,7 +9,7 @@ import type { ScenarioDocument } from '../../document/document.ts'
 import { valuesOf } from '../../document/parameters.ts'
 import { either } from '../../document/refusal.ts'
 import type { Challenge } from '../../document/schema/challenge-schema.ts'
-import { ACTION_TABLE, actsOn } from '../../trace/actions.ts'
+import { ACTION_TABLE, actsOn, struckName } from '../../trace/actions.ts'
 import type { ActionName } from '../../trace/kinds.ts'
 import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
 import { isMetricError, NOT_EVALUABLE } from '../../trace/script.ts'
@@ -49,9 +49,11 @@ export interface Verdict {
 
 export const FRAME_ACTIONS: readonly ActionName[] = ['lose', 'corrupt', 'delay', 'duplicate']
 
-/** A stall names a message, but it is a fault of the sender. */
+/** A stall or an abort names a message, but it is a fault of the sender. */
 const isNetworkFault = (action: ActionName): boolean =>
-  action !== 'stall' && actsOn(action, 'message', 'machines', 'network', 'link')
+  action !== 'stall' &&
+  action !== 'abort' &&
+  actsOn(action, 'message', 'machines', 'network', 'link')
 
 export function startOf(document: ScenarioDocument, { set = {}, seed }: Challenge): RunInputs {
   return { ...defaultInputs(document), parameters: set, ...(seed === undefined ? {} : { seed }) }
@@ -69,7 +71,8 @@ export function faultsUsed(faults: readonly Intervention[]): number {
     const endsIsolation = action === 'heal' && isIsolated
     if (!endsIsolation && awaitedRepairs.get(target) !== action) used++
     if (action === 'isolate' || action === 'heal') isIsolated = action === 'isolate'
-    if (action !== 'isolate') awaitedRepairs.set(target, ACTION_TABLE[action].repair)
+    if (action !== 'isolate')
+      awaitedRepairs.set(struckName({ action, target }), ACTION_TABLE[action].repair)
   }
   return used
 }

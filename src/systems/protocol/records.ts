@@ -18,6 +18,10 @@ export const records = {
     line: number('of the call of `send`'),
     receivers: text('their names, with commas between them'),
   }),
+  messageUnsent: point(4010, 'signal', 'host: it crashes before these copies leave', {
+    label: text(),
+    receivers: stored(text('their names, with commas between them'), 'b'),
+  }),
   nodeMarked: point(4004, 'message', 'host', {
     label: text('the text of `self.mark` or `print`'),
     tone: text(),

@@ -63,6 +63,7 @@ export function ExerciseDialog({ onClose }: { readonly onClose: () => void }): R
       locked: [...locked],
       starter: protocol ?? '',
       holdsAndStalls: true,
+      crashesBetweenSends: true,
       lateCopies: true,
     }
     const text = JSON.stringify({ id: 'exercise', protocol, protocolDisplay, exercise })

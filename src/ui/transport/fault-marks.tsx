@@ -4,7 +4,7 @@ import type { ReactElement } from 'react'
 import { machineNamer } from '../../analysis/lesson/work.ts'
 import { actWords } from '../../analysis/wording/describe-intervention.ts'
 import { shortTime } from '../../analysis/wording/numbers.ts'
-import { isRepair, repairs } from '../../trace/actions.ts'
+import { isRepair, repairs, struckName } from '../../trace/actions.ts'
 import { isCall } from '../../trace/calls.ts'
 import { formatIntervention, type Intervention, isTyped } from '../../trace/run-inputs.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
@@ -16,7 +16,7 @@ import './fault-marks.css'
 /** The reboot of a running machine is a fault. */
 function endsFault(what: Intervention, all: readonly Intervention[]): boolean {
   if (what.action !== 'reboot') return isRepair(what.action)
-  const earlier = all.filter(({ target, time }) => target === what.target && time < what.time)
+  const earlier = all.filter((each) => struckName(each) === what.target && each.time < what.time)
   const latest = earlier.findLast((each) => each.action === 'reboot' || repairs(what, each))
   return latest !== undefined && repairs(what, latest)
 }

@@ -4,6 +4,7 @@ import {
   linkWords,
 } from '../../../analysis/wording/describe-intervention.ts'
 import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { literal } from '../../../analysis/wording/marks.ts'
 import { capital, frameName } from '../../../analysis/wording/names.ts'
 
 export const descriptions = {
@@ -15,6 +16,8 @@ export const descriptions = {
     `${host} sends **${message.toUpperCase()}**${fields && ` with ${fields}`}.`,
   messageAddressed: ({ trace, entity, line, receivers }) =>
     `Line ${line} sends ${frameName(trace, entity)} to ${receivers.replaceAll(',', ', ')}.`,
+  messageUnsent: ({ host, label, receivers }) =>
+    `${host} crashes before it can send ${literal(label)} to ${receivers.replaceAll(',', ', ')}.`,
   nodeMarked: ({ host, label }) => `${host}: ${label}.`,
   nodePaused: ({ host, isPaused }) => `${host} **${isPaused ? 'pauses' : 'resumes'}**.`,
   linkChanged: ({ link, isUp }) =>

@@ -1,8 +1,10 @@
 /** Draws the faults of a protocol's run that are not a message's fate. */
 import { joinWithAnd, type Lesson } from '../../../analysis/api.ts'
 import { linkLabel, linksAfter } from '../../../analysis/faults/failed-links.ts'
+import { copyPhrases, unsentBy } from '../../../analysis/protocol/aborted-sends.ts'
 import { driftWords, jumpWords } from '../../../analysis/wording/describe-intervention.ts'
 import { length } from '../../../analysis/wording/numbers.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import { NS_PER_US } from '../../../base/time-units.ts'
 import { linkOf, machinesIn } from '../../../trace/run-inputs.ts'
 
@@ -13,9 +15,23 @@ export function describeFaults(lesson: Lesson): void {
     const end = pauses.slice(i + 1).find(({ entity }) => entity === record.entity)
     lesson.span(record, end, record.entity, 'paused', { tone: 'timer' })
   }
+  describeUnsent(lesson)
   describeConditions(lesson)
   for (const record of lesson.records('protocolFailed'))
     if (record.host) lesson.mark(record, record.host, `error in line ${record.line}`, 'loss')
+}
+
+/** A copy that has not left has no arrow, so its sender's lane names it. */
+function describeUnsent(lesson: Lesson): void {
+  const { trace } = lesson
+  for (const { index, action } of lesson.records('intervention')) {
+    const unsent = action === 'abort' ? unsentBy(trace, index) : []
+    for (const copies of groupBy(unsent, ({ label }) => label).values()) {
+      const { at } = copies[0] as (typeof copies)[number]
+      const [phrase] = copyPhrases(copies, ({ label }) => label)
+      lesson.mark(at, trace.entity(at), `not sent: ${phrase}`, 'loss')
+    }
+  }
 }
 
 /** These faults last long after their marks have left the picture, so a heading names all that are in force. */

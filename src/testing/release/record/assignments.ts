@@ -71,6 +71,7 @@ async function exercise() {
     locked: ['Client'],
     starter: STARTER,
     holdsAndStalls: true,
+    crashesBetweenSends: true,
     lateCopies: true,
   }
   const untried = openFile({ document: { id: 'exercise', protocol: STARTER, exercise: given } })
