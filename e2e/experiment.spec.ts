@@ -90,6 +90,18 @@ for (const [mode, width, height] of [
     await expect(heading(app)).toHaveText(title)
   })
 
+test('a menu that opens while the page is entering full screen stays in front', async ({
+  app,
+  page,
+}) => {
+  await openDecision(app)
+  await openMenu(page, 'P2')
+  await page.evaluate(() => document.documentElement.requestFullscreen())
+  await choose(page, 'Crash it')
+  await expect(app.story).toContainText('Your experiment ·')
+  await page.evaluate(() => document.exitFullscreen())
+})
+
 test('a message of the picture is dropped by keyboard, and the experiment outlasts a reload and the story', async ({
   app,
   page,

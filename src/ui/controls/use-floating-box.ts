@@ -44,7 +44,17 @@ export function useFloatingBox(
     ],
   })
   const { refs } = floating
-  useLayoutEffect(() => refs.floating.current?.showPopover?.(), [refs])
+  useLayoutEffect(() => {
+    const box = refs.floating.current
+    box?.showPopover?.()
+    // A page that enters full screen covers the popovers that are already open.
+    const raise = (): void => {
+      box?.hidePopover?.()
+      box?.showPopover?.()
+    }
+    document.addEventListener('fullscreenchange', raise)
+    return () => document.removeEventListener('fullscreenchange', raise)
+  }, [refs])
   useLayoutEffect(() => refs.setPositionReference(anchor), [refs, anchor])
   return floating
 }
