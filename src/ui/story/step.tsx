@@ -19,7 +19,7 @@ import { annotationNotice } from '../store/story/page-notices.ts'
 import { pageText } from '../store/story/page-text.ts'
 import { isAnswerShown, questionHere } from '../store/story/questions.ts'
 import { isAtReview } from '../store/story/review.ts'
-import { currentStep, hasBegun, sideOfStep, stepHere } from '../store/story/steps.ts'
+import { currentStep, hasBegun, sideOfStep, stepHere, storyOf } from '../store/story/steps.ts'
 import { isAnswerTied } from '../store/story/voice.ts'
 import { Caption } from './caption.tsx'
 import { missingWords } from './missing-steps.ts'
@@ -49,7 +49,8 @@ export function progressLabel(state: AppState): string {
   const name = isRound(state) ? 'Practice: question' : 'Step'
   const number = stepNumber(place)
   if (number === 0 && state.lecture) return 'An extra step'
-  return `${name} ${number} of ${order.length}`
+  const isCounted = state.stepsLocated || order.length >= storyOf(place).length
+  return isCounted ? `${name} ${number} of ${order.length}` : `${name} ${number}`
 }
 
 const WITHOUT_STEPS =

@@ -34,8 +34,10 @@ export function useNeedsTerminals(): boolean {
   return isInUse || (suggestsCommand && !opening)
 }
 
+const isLarge = (): boolean => isWindow(LARGE_WINDOW)
+
 export function useSideTerminals(): boolean {
-  useSyncExternalStore(watchWindow, () => isWindow(LARGE_WINDOW))
+  useSyncExternalStore(watchWindow, isLarge, isLarge)
   return useApp((s) => hasSideTerminals(s))
 }
 

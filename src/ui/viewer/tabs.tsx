@@ -154,6 +154,9 @@ export function Tabs({ terminal, users, hidesChart }: Props): ReactElement {
   const opensAtActivity = useApp(
     (s) => isShell && s.challenge !== null && s.document?.view?.figure === 'activity',
   )
+  const figureOfStep = useApp(
+    (s) => isShell && s.mode.kind === 'story' && stepHere(s)?.figures?.[0],
+  )
   // Where a session opens on the Timeline, that has all its messages.
   const hasOnlyTimeline = useApp(
     (s) =>
@@ -168,6 +171,8 @@ export function Tabs({ terminal, users, hidesChart }: Props): ReactElement {
   const isWholeSession = useApp((s) => s.mode.kind === 'shell' && s.inside === null)
   const isCovered = terminal?.isShown || users?.isShown || hidesChart
   const isInvited = useApp((s) => s.mode.kind === 'story' && !!stepHere(s)?.try)
+  // The path of the levels needs the room, above all beside the outline.
+  const isInside = useApp((s) => s.inside !== null)
   const hasOneChart = useApp((s) => onlyTab(shownState(s)) !== undefined)
   const { stageShare = 0, hasTabsBelow = false } = useStageShare() ?? {}
   const button = (label: string, isOn: boolean, change: Partial<AppState>): ReactElement => (
@@ -218,13 +223,16 @@ export function Tabs({ terminal, users, hidesChart }: Props): ReactElement {
           ) : null}
           {isWired ? button('Wire', tab === 'wire', { tab: 'wire' }) : null}
           {isShell ? figureButton('Files', 'replicas') : null}
-          {/* A stored step or link may still show this figure. */}
-          {figure === 'activity' || opensAtActivity ? figureButton('Activity', 'activity') : null}
+          {/* Only a step or a link chooses these figures, and the tab leads back to them. */}
+          {[figure, figureOfStep].includes('disks') ? figureButton('Disks', 'disks') : null}
+          {[figure, figureOfStep].includes('activity') || opensAtActivity
+            ? figureButton('Activity', 'activity')
+            : null}
         </>
       )}
       {hasTabsBelow && isWholeSession && tab === 'timeline' ? <TimelineHint /> : null}
       {tab === 'diagram' || isProtocolTab(tab) || isCovered ? null : <TimelineButtons />}
-      {isNarrow && !terminal ? null : <MachinesButton isShort={isNarrow} />}
+      {isNarrow && !terminal ? null : <MachinesButton isShort={isNarrow || isInside} />}
     </div>
   )
 }
