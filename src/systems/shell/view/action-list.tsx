@@ -14,7 +14,6 @@ import {
 import { actionWords } from '../../../analysis/sandbox/event-lines.ts'
 import { withoutMarks } from '../../../analysis/wording/marks.ts'
 import { shortTime } from '../../../analysis/wording/numbers.ts'
-import { actsOn } from '../../../trace/actions.ts'
 import { type Intervention, isFromTerminal, isOpeningLine } from '../../../trace/run-inputs.ts'
 import { Button } from '../../../ui/controls/button.tsx'
 import { movingFocus } from '../../../ui/controls/focus.ts'
@@ -59,11 +58,10 @@ interface RowProps {
 
 const Row = memo(function Row(props: RowProps): ReactElement {
   const { action, line, result, isChosen, isCurrent, toggle } = props
-  const machine = terminalOf(action) ?? (actsOn(action.action, 'machine') ? action.target : '')
   return (
     <tr data-state={result?.state} data-chosen={isChosen} aria-current={isCurrent}>
       <td>{shortTime(action.time)}</td>
-      <td>{machine}</td>
+      <td>{terminalOf(action)}</td>
       <th scope="row" data-typed={isFromTerminal(action)}>
         <button
           type="button"
