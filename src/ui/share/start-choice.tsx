@@ -15,7 +15,7 @@ export type LinkStart = 'instant' | 'replay' | 'start'
 const SESSION_STARTS: Readonly<Record<LinkStart, string>> = {
   replay: 'Replay from the start',
   instant: 'Open at this instant',
-  start: 'Open from the start, without your actions',
+  start: 'Open without your actions',
 }
 
 function ScenarioWords(): ReactElement {
