@@ -203,7 +203,7 @@ test.each([
   [
     16,
     'make -B',
-    ' It needed only 4 of the 16 processors at a time, because make runs at most 4 programs at once (-\u2060j4).',
+    ' It needed only 4 of the 16 processors at a time, because make runs at most 4 programs at once (its option -\u2060j sets that).',
   ],
   [
     16,

@@ -52,7 +52,7 @@ export function poolUseSentence({ trace, setup }: LessonRun, command: number): s
   // The word joiner keeps the option on one line.
   const reason =
     most === limit
-      ? `make runs at most ${programs} at once (-\u2060j${limit})`
+      ? `make runs at most ${programs} at once (its option -\u2060j sets that)`
       : `make had at most ${programs} to run at once`
   return `It needed only ${most} of the ${pool.length} processors at a time, because ${reason}.`
 }
