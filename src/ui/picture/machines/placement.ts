@@ -169,7 +169,9 @@ function arrange(model: LessonModel, room: Room): Shelves {
     usual(shelves) <= (room.fills ? room.height : BAND) && least(shelves) <= room.height
   let lowest: Shelves | undefined
   const members = model.cards
-  const all = { members, group: { label: `${members.length} machines`, members, isAlike: true } }
+  // A step may leave out a few machines, and a count would then be taken for the size of the system.
+  const label = members.length > MOST_NAMED ? `${members.length} machines` : 'Machines'
+  const all = { members, group: { label, members, isAlike: true } }
   const wrapped = (form: Form): Shelves => [
     [blockOf(all, form, Math.ceil(blockOf(all, form, 1).width / (0.85 * width)))],
   ]
