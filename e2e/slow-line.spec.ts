@@ -54,6 +54,14 @@ test('a Sandbox’s picture does not wait for its panel, which opens when it has
   await expect(app.story.locator('.sandbox-text')).toBeVisible()
 })
 
+test('no description imports a file that loads after the first picture', () => {
+  const descriptions = readdirSync('dist/assets').filter((name) => name.includes('diagram-'))
+  const importsLater = (name) =>
+    /from"\.\/(explaining|popups|action-panel)-/.test(readFileSync(`dist/assets/${name}`, 'utf8'))
+  expect(descriptions).not.toEqual([])
+  expect(descriptions.filter(importsLater)).toEqual([])
+})
+
 test('a caption is drawn without the glossary, and does not move when its terms are marked', async ({
   app,
   page,

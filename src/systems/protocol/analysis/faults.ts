@@ -1,7 +1,12 @@
 /** Draws the faults of a protocol's run that are not a message's fate. */
-import { joinWithAnd, type Lesson } from '../../../analysis/api.ts'
-import { linkLabel, linksAfter } from '../../../analysis/faults/failed-links.ts'
-import { copyPhrases, unsentBy } from '../../../analysis/protocol/aborted-sends.ts'
+import {
+  copyPhrases,
+  joinWithAnd,
+  type Lesson,
+  linkLabel,
+  linksAfter,
+  unsentBy,
+} from '../../../analysis/api.ts'
 import { driftWords, jumpWords } from '../../../analysis/wording/describe-intervention.ts'
 import { length } from '../../../analysis/wording/numbers.ts'
 import { groupBy } from '../../../base/group-by.ts'
