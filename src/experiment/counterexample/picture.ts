@@ -3,7 +3,7 @@
 import { isOutage } from '../../analysis/lesson/is-outage.ts'
 import type { Addition } from '../../analysis/lesson/picture-mode.ts'
 import type { Subject } from '../../analysis/lesson/subject.ts'
-import { changesOf } from '../../analysis/protocol/handlers.ts'
+import { changesOf, handlerAt } from '../../analysis/protocol/handlers.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { Operation } from '../../trace/dependencies.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
@@ -57,7 +57,7 @@ export function subjectOf(context: Context, failure: Failure, stops: readonly St
 }
 
 /**
- * The variables for the table: the invariant's, and then those that the steps change or name most often.
+ * The variables for the table: the invariant's, those that the steps name most often, and then their handlers' others.
  * It searches the code, because a variable that is never written is in no chain.
  */
 export function variablesOf(
@@ -69,16 +69,20 @@ export function variablesOf(
   const known = new Set(
     [...changesOf(run.model.trace).values()].flatMap((each) => [...each.keys()]),
   )
+  const namesIn = (lines: readonly number[]): string[] =>
+    lines.flatMap((line) => code[line - 1]?.match(/(?<=\bself\.)\w+/g) ?? [])
   const ofStop = ({ writes, lines, conditions = [] }: Stop): string[] => [
     ...writes.map(({ variable }) => variable),
-    ...[...lines, ...conditions].flatMap(
-      (line) => code[line - 1]?.match(/(?<=\bself\.)\w+/g) ?? [],
-    ),
+    ...namesIn([...lines, ...conditions]),
   ]
+  const executed = stops.flatMap(({ at, isFault }) =>
+    isFault ? [] : (handlerAt(run.model.trace, at)?.lines.split(',').map(Number) ?? []),
+  )
   const mentions = [...groupBy(stops.flatMap(ofStop), (name) => name)]
   const names = [
     ...evidence.variables.map(({ name }) => name),
     ...mentions.sort(([, a], [, b]) => b.length - a.length).map(([name]) => name),
+    ...namesIn(executed),
   ]
   return [...new Set(names)].filter((name) => known.has(name))
 }
