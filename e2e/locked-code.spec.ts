@@ -1,5 +1,6 @@
+import { linkToLesson } from './lesson-links.ts'
 import { expect, test } from './page.ts'
-import { code, expectSettled, steps } from './protocol-page.ts'
+import { code, codeText, expectSettled, steps } from './protocol-page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } })
 
@@ -24,4 +25,17 @@ test('locked code starts folded, and opens by keyboard and for a step of a count
   await line('class Client').click({ position: { x: 2, y: 5 } })
   for (const _ of 'class Client(Node):\n') await page.keyboard.press('ArrowRight')
   await expect(line('class Client')).not.toContainText('folded')
+})
+
+test('several lines that arrive at once, as in dictation, change no other line', async ({
+  app,
+  page,
+}) => {
+  await app.open(linkToLesson('repair-raft-election-2'))
+  await expectSettled(page)
+  const before = await codeText(page)
+  const lines = '\ndef helper():\n    return 1\n'
+  await code(page).press('ControlOrMeta+End')
+  await page.keyboard.insertText(lines)
+  await expect.poll(() => codeText(page)).toBe(before + lines)
 })

@@ -56,12 +56,16 @@ async function complete({
   return { from: found.typedFrom, options }
 }
 
-/** When Chrome itself replaces a selection it adds inline styles, which violate the content security policy. */
-export const typeOverSelection = EditorView.domEventHandlers({
+/**
+ * When Chrome itself replaces a selection it adds inline styles, which violate the content security policy. When it
+ * inserts several lines, as dictation does, CodeMirror can misread the result and join two other lines.
+ */
+export const insertTypedText = EditorView.domEventHandlers({
   beforeinput({ inputType, data, cancelable }, view) {
     const { state } = view
     const { from, to } = state.selection.main
-    if (inputType !== 'insertText' || !data || !cancelable || from === to) return false
+    if (inputType !== 'insertText' || !data || !cancelable) return false
+    if (from === to && !data.includes('\n')) return false
     const insert = (): Transaction =>
       state.update(state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true })
     // A quote or a bracket wraps the selection instead.
@@ -95,7 +99,7 @@ export function codeState(text: string): EditorState {
       ]),
       EditorView.lineWrapping,
       hangingIndent,
-      typeOverSelection,
+      insertTypedText,
       // tabindex lets assistive tools see that the scrolling area can be reached.
       EditorView.contentAttributes.of({ 'aria-label': 'Scenario text', tabindex: '0' }),
       codeTheme,

@@ -29,7 +29,7 @@ import {
 } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 import { layout } from '../editor/code-theme.ts'
-import { typeOverSelection } from '../editor/code-view.ts'
+import { insertTypedText } from '../editor/code-view.ts'
 import { hangingIndent } from '../editor/hanging-indent.ts'
 import { complete } from './completion.ts'
 import { lineMarks } from './line-marks.ts'
@@ -169,7 +169,7 @@ export function pythonState(text: string): EditorState {
       leaveAfterEscape,
       EditorView.lineWrapping,
       hangingIndent,
-      typeOverSelection,
+      insertTypedText,
       lineMarks,
       EditorView.contentAttributes.of({
         'aria-label': 'Protocol code',
