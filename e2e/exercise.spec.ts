@@ -52,9 +52,12 @@ test('a teacher sets a repair exercise, a student solves it within its locks, it
   await expect.poll(() => codeText(page)).toContain('loss=True')
   const answer = await linkAfter(page, async () => {
     await replace(page, 'pass', 'self.set_timer("retry", 10)')
+    await expect(verdict).toContainText('○ Not checked yet. Press Check.')
     await button(page, 'Check').click()
     await expect(verdict).toContainText('✓ Solved', { timeout: 90_000 })
   })
+  await page.reload()
+  await expect(verdict).toContainText('✓ Solved', { timeout: 90_000 })
   await expect(panel(page)).toContainText(/Check did not try .*lasting crashes/)
 
   await button(page, 'Share').click()
@@ -81,7 +84,6 @@ test('a teacher sets a repair exercise, a student solves it within its locks, it
     <script>addEventListener('message', ({ data }) => { window[data.type] = data })</script>${embed}`
   await page.route('**/course', (route) => route.fulfill({ contentType: 'text/html', body }))
   await page.goto('course')
-  await page.frameLocator('iframe').getByRole('button', { name: 'Check', exact: true }).click()
   await expect
     .poll(() => page.evaluate('window.solved'), { timeout: 90_000 })
     .toMatchObject({
@@ -114,7 +116,6 @@ test('a table of fixed size fails under a long workload, and the page shows that
   await app.open()
   const file = { name: 'answer.json', mimeType: 'application/json', buffer: Buffer.from(text) }
   await page.getByLabel('Open a scenario file').setInputFiles(file)
-  await button(page, 'Check').click()
   await expect(result(page)).toContainText('Violated', { timeout: 90_000 })
   await expect(page.getByText('workload = 40')).toBeVisible()
   // The student needs the code and the whole task next.

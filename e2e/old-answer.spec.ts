@@ -15,7 +15,6 @@ test('an answer in an earlier release’s link meets today’s invariants', asyn
   await app.open(encodeLink({ document, inputs: defaultInputs(document), ...place }).slice(1))
   const task = page.getByRole('region', { name: 'Exercise' })
   await expect(task).toContainText('Also required')
-  await page.getByRole('button', { name: 'Check', exact: true }).click()
   await expect(page.getByRole('status', { name: 'Result' })).toContainText(
     'only if messages can have brought',
     {

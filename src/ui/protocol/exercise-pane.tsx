@@ -16,7 +16,7 @@ import { listDrafts } from '../editor/drafts.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { linkTo } from '../store/links/plain-links.ts'
 import { replaceCode, useCode } from './session.ts'
-import { type CheckState, useCheck } from './use-check.ts'
+import { type CheckState, checkOnce, hasVerdict, useCheck } from './use-check.ts'
 import '../challenge/challenge.css'
 
 export function ExercisePane(): ReactElement | null {
@@ -28,29 +28,41 @@ type Standing = readonly [verdict: string, explanation: string]
 
 export const SOLVED = '✓ Solved.'
 const NOT_SOLVED = '○ Not solved.'
+const NOT_CHECKED = '○ Not checked yet.'
 const TOO_SLOW = '○ Not marked: too slow.'
 
-/** `check` is of the code in the editor, which keeps the locks. */
-export function standingOf(exercise: Exercise, check: CheckState | null): Standing {
-  if (check?.status === 'too slow')
+function lockedSentence({ locked = [] }: Exercise): string {
+  const classes = locked.map((name) => `class ${name}`)
+  return `The ${joinWithAnd(['invariants', 'goals', 'faults', 'machines', ...classes])} are locked.`
+}
+
+const unsolved = (exercise: Exercise): Standing => [
+  NOT_SOLVED,
+  `Change the code until it passes Check. ${lockedSentence(exercise)}`,
+]
+
+/** `code` keeps the locks, and `check` is of that code. Only the starter is known to be wrong without a Check. */
+export function standingOf(exercise: Exercise, code: string, check: CheckState | null): Standing {
+  if (!check || !hasVerdict(check)) {
+    if (code === exercise.starter) return unsolved(exercise)
+    const advice = check?.status === 'running' ? 'Check is running.' : 'Press Check.'
+    return [NOT_CHECKED, `${advice} ${lockedSentence(exercise)}`]
+  }
+  if (check.parameters !== '{}')
+    return [NOT_CHECKED, 'The code must pass Check with the parameters at their defaults.']
+  if (check.status === 'too slow')
     return [TOO_SLOW, 'Make the code do less work or wait less, and press Check again.']
-  const { violation, error } = check?.found ?? {}
+  const { violation, error } = check.found ?? {}
   const failed = violation?.check ?? error?.where
-  if (check && failed !== undefined && isOwnCheck(exercise, check.document.protocol ?? '', failed))
+  if (failed !== undefined && isOwnCheck(exercise, code, failed))
     return [
       '○ Not decided.',
       `Check stopped at your own function ${failed}, which does not count for the mark. Correct or remove it, and press Check again.`,
     ]
-  if (check?.status !== 'clean') {
-    const classes = (exercise.locked ?? []).map((name) => `class ${name}`)
-    const locked = joinWithAnd(['invariants', 'goals', 'faults', 'machines', ...classes])
-    return [NOT_SOLVED, `Change the code until it passes Check. The ${locked} are locked.`]
-  }
-  if (check.parameters !== '{}')
-    return [NOT_SOLVED, 'The code must pass Check with the parameters at their defaults.']
+  if (check.status !== 'clean') return unsolved(exercise)
   const shortfall = shortfallOf(exercise, check.done, check.sometimes, check.actsOnTrueTime)
   if (shortfall) return [shortfall.isTooSlow ? TOO_SLOW : NOT_SOLVED, shortfall.sentence]
-  return isStarter(exercise, check.document.protocol ?? '')
+  return isStarter(exercise, code)
     ? [NOT_SOLVED, 'This is the starter, unchanged. Tell your teacher that it passes Check.']
     : [SOLVED, 'To hand in your answer, copy this page’s link.']
 }
@@ -61,24 +73,31 @@ function scrollToTop(task: HTMLElement | null): void {
 }
 
 function Task({
-  document: { protocol = '' },
+  document,
   exercise,
 }: {
   readonly document: ScenarioDocument
   readonly exercise: Exercise
 }): ReactElement {
+  const { protocol = '' } = document
   const store = useAppStore()
   const text = useCode((s) => s.text)
   const check = useCheck()
   const problem = useMemo(() => lockProblem(exercise, protocol), [exercise, protocol])
   const [verdict, explanation] = problem
     ? ['✕ Against the rules.', problem]
-    : standingOf(exercise, text === protocol ? check : null)
+    : standingOf(exercise, text, text === protocol ? check : null)
   const isUntouched = text === exercise.starter
   const answer = useMemo(
     () => (isUntouched ? storedAnswer(exercise) : undefined),
     [exercise, isUntouched],
   )
+  const isEdited = useCode((s) => s.isEdited)
+  const isOpenedAnswer = !isEdited && !isUntouched && !problem && text === protocol
+  // A link carries no verdict, because anyone could forge one.
+  useEffect(() => {
+    if (isOpenedAnswer) checkOnce(store, document)
+  }, [isOpenedAnswer, store, document])
   const isSolved = verdict === SOLVED
   useEffect(() => {
     const state = store.getState()

@@ -38,13 +38,21 @@ interface Code {
   readonly text: string
   /** Counts the texts opened, so that the editor can tell a new text from an edit. */
   readonly opened: number
+  /** The user has changed the text since it was opened. */
+  readonly isEdited: boolean
   /** Why the text that was loaded last cannot run. */
   readonly problem: (CodeProblem & { readonly text: string }) | null
   /** The library's code, if an earlier draft was opened in its place. */
   readonly replaced: string | null
 }
 
-export const useCode = create<Code>(() => ({ text: '', opened: 0, problem: null, replaced: null }))
+export const useCode = create<Code>(() => ({
+  text: '',
+  opened: 0,
+  isEdited: false,
+  problem: null,
+  replaced: null,
+}))
 
 /** The document that the text belongs to; null before it first loads. */
 let shown: ScenarioDocument | null | undefined
@@ -168,7 +176,13 @@ export function openCode(store: StoreApi<Store>): void {
   if (draft) openDraft(draft)
   const text = draft?.text ?? document?.protocol ?? newProtocol
   const replaced = isLibrary && text !== document?.protocol ? (document?.protocol ?? null) : null
-  useCode.setState(({ opened }) => ({ text, opened: opened + 1, problem: null, replaced }))
+  useCode.setState(({ opened }) => ({
+    text,
+    opened: opened + 1,
+    isEdited: false,
+    problem: null,
+    replaced,
+  }))
   // The start of a run is an empty diagram.
   if (document?.story.length === 0 && cursor.time === 0) followOutcome(store)
   loadCode(store)
@@ -184,7 +198,7 @@ export function protocolOfCode(): NonNullable<Draft['protocol']> {
 /** A text that is replaced stays under Drafts, and `text` starts another draft. */
 export function editCode(store: StoreApi<Store>, text: string, isReplaced: boolean): void {
   const { document, notify } = store.getState()
-  useCode.setState({ text })
+  useCode.setState({ text, isEdited: true })
   if (isReplaced || draftId === undefined || useDrafts.getState().current?.id !== draftId)
     startDraft(document?.title ?? 'Protocol', text, protocolOfCode())
   else if (editDraft({ text }))

@@ -4,16 +4,16 @@ import type { Exercise, ScenarioDocument } from '../../document/document.ts'
 import { lockProblem } from '../../protocol/exercise.ts'
 import { SOLVED, standingOf } from './exercise-pane.tsx'
 import { isEditing, useCode } from './session.ts'
-import { type CheckState, useCheck } from './use-check.ts'
+import { type CheckState, hasVerdict, useCheck } from './use-check.ts'
 
 function standing(exercise: Exercise, protocol: string, check: CheckState | null): string {
   if (protocol === exercise.starter)
     return 'The link holds the exercise as it is handed out, without an answer.'
   const problem = lockProblem(exercise, protocol)
   if (problem) return `The code in the link does not solve the exercise. ${problem}`
-  if (!check || ['running', 'cancelled', 'failed'].includes(check.status))
+  if (!check || !hasVerdict(check))
     return 'The code in the link has not passed Check yet, so it may not solve the exercise.'
-  const [verdict, explanation] = standingOf(exercise, check)
+  const [verdict, explanation] = standingOf(exercise, protocol, check)
   return verdict === SOLVED
     ? 'The code in the link solves the exercise.'
     : `The code in the link is not a solution yet. ${explanation}`

@@ -29,6 +29,7 @@ import { showResult } from '../store/playback/experiment-playback.ts'
 import { endOf, jump } from '../store/playback/lesson-playback.ts'
 import { NOTHING_SELECTED } from '../store/runs/on-screen.ts'
 import { afterRun } from '../store/runs/when-ready.ts'
+import { maySearch } from '../store/scenario.ts'
 
 export interface CheckState extends Omit<Tally, 'mostSteps'> {
   readonly document: ScenarioDocument
@@ -43,6 +44,9 @@ export interface CheckState extends Omit<Tally, 'mostSteps'> {
   /** Why it failed, found no work, or is too slow. */
   readonly sentence?: string
 }
+
+export const hasVerdict = ({ status }: CheckState): boolean =>
+  !['running', 'cancelled', 'failed'].includes(status)
 
 const useLatest = create<{ check: CheckState | null }>(() => ({ check: null }))
 let stop: (() => void) | undefined
@@ -90,12 +94,14 @@ function showRun(store: StoreApi<Store>, inputs: Partial<RunInputs>, move: () =>
 
 export const cancelCheck = (): void => stop?.()
 
+const hasFailed = (run: AppState['run']): boolean =>
+  !!run?.summary && failureOf(run).record !== NONE
+
 /** For an edited document, the latest run that failed before that edit or an earlier one. */
 const lastCounterexamples = new WeakMap<ScenarioDocument, RunInputs>()
 
 export function keepCounterexample({ document, run }: AppState, edited: ScenarioDocument): void {
-  const hasFailed = run?.summary && failureOf(run).record !== NONE
-  const last = hasFailed ? run.inputs : document && lastCounterexamples.get(document)
+  const last = run && hasFailed(run) ? run.inputs : document && lastCounterexamples.get(document)
   if (last && last.interventions.length > 0) lastCounterexamples.set(edited, last)
 }
 
@@ -120,12 +126,30 @@ export function checkJobOf({
   return { document, inputs: start, near: lastCounterexamples.get(document) }
 }
 
-/** Checks the store's document with its parameters. A counterexample becomes the run on screen. */
-export function startCheck(store: StoreApi<Store>): void {
+function showCounterexample(store: StoreApi<Store>, { inputs }: Counterexample): void {
+  store.setState({ ...NOTHING_SELECTED, pane: 'story' })
+  showRun(store, inputs, () => showOutcome(store))
+}
+
+const checked = new WeakSet<ScenarioDocument>()
+
+/** A Check that the user has not asked for. It leaves a failing run on screen, since a link may be meant to show that. */
+export function checkOnce(store: StoreApi<Store>, document: ScenarioDocument): void {
+  if (checked.has(document) || !maySearch(store.getState())) return
+  startCheck(store, (_, found) =>
+    afterRun(store, () => {
+      if (!hasFailed(store.getState().run)) showCounterexample(store, found)
+    }),
+  )
+}
+
+/** Checks the store's document with its parameters. A counterexample usually becomes the run on screen. */
+export function startCheck(store: StoreApi<Store>, onFound = showCounterexample): void {
   const state = store.getState()
   const job = checkJobOf(state)
   if (!job) return
   const { document } = job
+  checked.add(document)
   cancelCheck()
   let check: CheckState = {
     document,
@@ -151,8 +175,7 @@ export function startCheck(store: StoreApi<Store>): void {
       tooSlow: () => update({ status: 'too slow', sentence: tooSlowSentence(budgetOf(document)) }),
       found: (found) => {
         update({ status: 'found', found })
-        store.setState({ ...NOTHING_SELECTED, pane: 'story' })
-        showRun(store, found.inputs, () => showOutcome(store))
+        onFound(store, found)
       },
       failed: (sentence) => update({ status: 'failed', sentence }),
       ended: () => {
