@@ -258,9 +258,11 @@ export function faultStops(
       ? ` It ${lossWords(writes, more)}${lineWords(lines)}.`
       : statedLoss(model, fault)
     const then = restart && startStop(context, restart, between)
-    const drawn = fault.item
-      ? [fault.item.at]
-      : fault.drawn.flatMap((each) => sentMessage(trace, trace.entity(each))?.record ?? each)
+    // An abort also needs the marks of the copies that have not left.
+    const drawn =
+      fault.item && fault.intervention.action !== 'abort'
+        ? [fault.item.at]
+        : fault.drawn.flatMap((each) => sentMessage(trace, trace.entity(each))?.record ?? each)
     return {
       at: then?.at ?? (start ? lastRecordOf(trace, start) : toldAt(trace, fault)),
       sentence: fault.label.replace(/\.$/, `${times}.`) + loses + (then ? ` ${then.sentence}` : ''),

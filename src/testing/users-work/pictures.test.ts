@@ -71,6 +71,25 @@ describe('a counterexample shows its cause', () => {
     expect(labelsIn(diagram)).toContain('C: WRITE x, 1')
   })
 
+  test('it draws the messages that left before a crash, and names the others', async () => {
+    const broadcast = documentFrom(`
+class Sender(Node):
+    def start(self):
+        self.send(nodes(Receiver), "data")
+class Receiver(Node):
+    count = 3
+    def on_data(self, sender):
+        record("got", self.id)
+@eventually
+def agreement():
+    return len(history("got")) in (0, 3)
+`)
+    const { diagram } = await counterexample(broadcast, ['0ns:abort:S/data.1@R3'])
+    expect(labelsIn(diagram)).toEqual(
+      expect.arrayContaining(['S: DATA', 'S: not sent: DATA to R3']),
+    )
+  })
+
   test('it names the message that a partition stops before a violation', async () => {
     const { story } = await counterexample(commit, ['3.1ms:isolate:P3'], 21)
     expect(story).toMatch(/PRECOMMIT from C does not reach P3 \(line 33\).*is violated/s)
