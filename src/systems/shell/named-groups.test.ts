@@ -127,7 +127,7 @@ test('a missed multicast shows on the stage, in the caption and in the result', 
   ])
   const { operations, decisions } = model.work()
   expect(operations.map(({ words, harm }) => [words, harm])).toEqual([
-    ['3 members', undefined],
+    ['3 joined', undefined],
     ['1 reply', undefined],
     ['2 replies', 'P3 missed it'],
   ])
@@ -149,6 +149,43 @@ test('a missed multicast shows on the stage, in the caption and in the result', 
       .values[0].text
   expect(['P1', 'P2', 'P3'].map(textOn)).toEqual(['22', '22', 'one'])
 })
+
+const lastOperation = async (actions) => (await modelOf(actions)).work().operations.at(-1)
+
+test.each([
+  ['group send -a workers hello', 3e5, '2 replies (late at P2)'],
+  ['group kill workers', 2e6, '2 killed (late at P2)'],
+])('a paused member gets “%s” late, and is not said to miss it', async (line, amount, words) => {
+  const model = await modelOf([{ ...at(1, 'pause', 'P2'), amount }, typed(1.1, line)])
+  const { operations, decisions } = model.work()
+  expect(operations.at(-1)).toMatchObject({ words })
+  expect(decisions.filter(({ act }) => act.startsWith('misses'))).toEqual([])
+  expect(captionAt(model, operations.at(-1).end + 1)).toContain('It reaches P2 only after')
+})
+
+test.each([
+  ['group join workers P1 P4', /^1 joined$/],
+  ['group leave workers P1 P2', /^2 have left$/],
+  ['group leave workers P4', /^done/],
+])('the result of “%s” counts only the changes', async (line, words) => {
+  const operation = await lastOperation([typed(1, line)])
+  expect(operation.words ?? operation.state).toMatch(words)
+})
+
+test('a multicast whose sender crashes is said to reach the members', async () => {
+  const { result } = await lastOperation([
+    typed(2, 'group send -a workers hello'),
+    at(2.04, 'crash', 'W1'),
+  ])
+  expect(result).toBe('interrupted; still reaches P1, P2 and P3')
+})
+
+test('the case of a group’s name does not matter', () =>
+  expect(lines('group members WORKERS', 'group members Files', 'group join Files P1')).toEqual([
+    'P1 P2 P3',
+    'F1 F2 F3',
+    expect.stringContaining('can only be asked'),
+  ]))
 
 function stageAt(model, time, run = {}) {
   const cursor = { time, ordinal: -1 }

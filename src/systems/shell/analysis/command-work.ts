@@ -13,6 +13,7 @@ import { done, duration, failed, groupBy, indexesOf, NONE, waiting } from '../..
 import type { Wait } from '../../../trace/work.ts'
 import { FAILS, INTERRUPTED, Rule, UNREACHABLE } from '../records.ts'
 import { commitPointOf } from './command-reasons.ts'
+import { effectOnGroup } from './group-words.ts'
 import { type Job, jobsOfCommand, membersOf, runsFrom } from './jobs.ts'
 import { inDoubt, type Transaction, transactionsOf } from './transactions.ts'
 import {
@@ -102,7 +103,7 @@ function successOf({ decisions, transactions, reads }: Command): (RecordIndex | 
 function interrupted(
   trace: Trace,
   label: string,
-  { transactions }: Command,
+  { begun, transactions }: Command,
 ): Omit<Fate, 'restsOn'> {
   const doubting = [...new Set(transactions.flatMap((each) => inDoubt(each, NONE)))].sort(
     byMachine(trace),
@@ -113,7 +114,7 @@ function interrupted(
       ? `leaves ${listOrCount(doubting, 'servers')} in doubt`
       : commits
         ? 'keeps what it has committed'
-        : 'changes no file'
+        : (effectOnGroup(trace, begun.command) ?? 'changes no file')
   const fate = failed(`interrupted; ${effect}`, `${label} is cut short, and ${effect}`)
   return { ...fate, leavesWaiting: doubting.length > 0 }
 }

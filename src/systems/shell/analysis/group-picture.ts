@@ -69,8 +69,10 @@ function describeMember(lesson: Lesson, { at, end, host, process, name, place }:
   const show = (from: RecordIndex, row: string, ...chips: Chip[]): void =>
     lesson.row(from, host, row, chips, ON_STAGE)
   const receipts = lesson.records('textReceived').filter(({ entity }) => entity === process)
-  const misses = groupCallsOf(lesson.trace).flatMap(({ begun, ended, missed }) =>
-    begun.action === 'send' && begun.group === name && missed.includes(host) ? (ended ?? []) : [],
+  const misses = groupCallsOf(lesson.trace).flatMap(({ begun, ended, missed, late }) =>
+    begun.action === 'send' && begun.group === name && [...missed, ...late].includes(host)
+      ? (ended ?? [])
+      : [],
   )
   show(at, groupRow, { text: name, tone: 'group' })
   const changes = [at, ...[...receipts, ...misses].map(({ index }) => index)]

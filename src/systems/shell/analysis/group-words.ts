@@ -30,7 +30,7 @@ export function groupCallSentence(trace: Trace, call: GroupCall): string {
 
 /** Once it has ended. */
 export function groupResultSentence(trace: Trace, call: GroupCall): string {
-  const { begun, ended, missed, receipts } = call
+  const { begun, ended, missed, late, receipts } = call
   const { host, action, group, index } = begun
   if (action === 'join' || action === 'leave') {
     const changed = recordsOf(trace, [action === 'join' ? 'joined' : 'left'], index, ended?.index)
@@ -41,18 +41,31 @@ export function groupResultSentence(trace: Trace, call: GroupCall): string {
   }
   const what = whatIsSent(trace, call)
   const reached = [...receipts.keys()]
-    .filter((each) => !missed.includes(each))
+    .filter((each) => !late.includes(each))
     .sort((a, b) => trace.find(a) - trace.find(b))
   const answers = ended?.answers ?? 0
   return [
     reached.length > 0
       ? `${withVerb(reached, 'has', 'have')} received ${what}`
-      : `No member of ${group} has received ${what}`,
+      : `No member of ${group} has received ${what}${late.length > 0 ? ' in time' : ''}`,
     reached.length > 0 && missed.length > 0
       ? `, but ${withVerb(missed, 'has', 'have')} missed it`
       : '',
+    late.length > 0 ? `. It reaches ${machines(late)} only after the command has ended` : '',
     `. ${host} has taken ${answers === 0 ? 'no reply' : answers === 1 ? 'one reply' : `${answers} replies`}.`,
   ].join('')
+}
+
+/** What a line that a crash cuts short has done to a group, as a clause. It is undefined if the line has not addressed one. */
+export function effectOnGroup(trace: Trace, command: number): string | undefined {
+  const call = groupCallsOfCommand(trace, command).findLast(
+    ({ begun }) => begun.action !== 'members',
+  )
+  if (!call) return undefined
+  const { action, group } = call.begun
+  if (action === 'join' || action === 'leave') return `may have changed the group ${group}`
+  const reached = [...call.receipts.keys()].sort((a, b) => trace.find(a) - trace.find(b))
+  return reached.length > 0 ? `still reaches ${machines(reached)}` : `reaches no member of ${group}`
 }
 
 /** Adds to a line's fate what its commands `group` have learned, and whom they have missed. */
@@ -64,19 +77,16 @@ function withGroupResult(trace: Trace, fate: Operation): Operation {
   if (fate.state !== 'done') return answers === 'no reply' ? { ...fate, words: answers } : fate
   const partial = calls.find(({ missed }) => missed.length > 0)
   const restsOn = [...(fate.restsOn ?? []), (partial ?? last).ended?.index ?? NONE]
-  if (!partial)
-    return {
-      ...fate,
-      result: answers,
-      words: answers,
-      sentence: `${fate.sentence}, with ${answers}`,
-      restsOn,
-    }
+  if (!partial) {
+    if (!answers) return fate
+    const words = last.late.length > 0 ? `${answers} (late at ${machines(last.late)})` : answers
+    return { ...fate, result: words, words, sentence: `${fate.sentence}, with ${words}`, restsOn }
+  }
   const harm = `${machines(partial.missed)} missed it`
   return {
     ...fate,
-    result: `${answers}; ${harm}`,
-    words: answers,
+    result: `${answers || 'done'}; ${harm}`,
+    words: answers || 'done',
     sentence: `${withVerb(partial.missed, 'misses', 'miss')} ${whatIsSent(trace, partial)}, although the command succeeds`,
     isWrong: true,
     harm,

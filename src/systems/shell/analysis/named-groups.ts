@@ -35,8 +35,10 @@ export interface GroupCall {
   readonly multicast: EntityId
   /** When it arrives at each host's member, which may be after the command's end. */
   readonly receipts: ReadonlyMap<string, RecordIndex>
-  /** The hosts that have a member throughout the call, which has not got the multicast by the call's end. */
+  /** The hosts that have a member throughout the call, which never gets the multicast. */
   readonly missed: readonly string[]
+  /** Those whose member gets it only after the call's end. */
+  readonly late: readonly string[]
 }
 
 function receiptsOf(trace: Trace, multicast: EntityId): Map<string, RecordIndex> {
@@ -71,12 +73,15 @@ export const groupCallsOf = cached((trace: Trace): GroupCall[] => {
     const multicast = (isMulticast ? opened?.entity : undefined) ?? NONE
     const receipts = receiptsOf(trace, multicast)
     const { members = [] } = namedGroupsOf(trace).find(({ name }) => name === group) ?? {}
-    const missed = (isMulticast && ended ? membersAt(members, index) : [])
+    const hosts = (isMulticast && ended ? membersAt(members, index) : [])
       .filter(({ end }) => end > (ended?.index ?? NONE))
       .map(({ host }) => host)
-      .filter((host) => !receipts.has(host) || isLate(trace, receipts.get(host), ended))
       .sort((a, b) => trace.find(a) - trace.find(b))
-    return { begun, ended, command, multicast, receipts, missed }
+    const missed = hosts.filter((host) => !receipts.has(host))
+    const late = hosts.filter(
+      (host) => receipts.has(host) && isLate(trace, receipts.get(host), ended),
+    )
+    return { begun, ended, command, multicast, receipts, missed, late }
   })
 })
 
@@ -89,10 +94,11 @@ const isLate = (trace: Trace, receipt = NONE, ended: GroupCall['ended']): boolea
 export const groupCallsOfCommand = (trace: Trace, command: number): GroupCall[] =>
   groupCallsOf(trace).filter((each) => each.command === command)
 
-/** What its sender has learned, in a word or two. */
+/** What its sender has learned, in a few words. It is empty if no host has confirmed a change, because a silent one may have made it. */
 export function answersOf({ action }: GroupCall['begun'], answers: number): string {
-  if (action === 'leave') return `${answers || 'none'} left`
-  if (action === 'join') return answers > 0 ? count(answers, 'member') : 'none joined'
+  if (action === 'join') return answers > 0 ? `${answers} joined` : ''
+  if (action === 'leave')
+    return answers > 0 ? `${answers} ${answers > 1 ? 'have' : 'has'} left` : ''
   if (answers === 0) return 'no reply'
   if (action === 'send') return answers === 1 ? '1 reply' : `${answers} replies`
   return action === 'kill' ? `${answers} killed` : count(answers, 'member')

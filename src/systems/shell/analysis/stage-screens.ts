@@ -97,10 +97,8 @@ export function describeScreens(lesson: Lesson): void {
       show(index, host, 'Output', result, record.status === 0 ? 'plain' : 'loss')
     } else {
       const { begun, ended } = groupCallsOfCommand(lesson.trace, record.command).at(-1) ?? {}
-      const last =
-        begun && ended && ended.index < index
-          ? answersOf(begun, ended.answers)
-          : lastOutput(lesson, record)
+      const answers = begun && ended && ended.index < index && answersOf(begun, ended.answers)
+      const last = answers || lastOutput(lesson, record)
       if (last) show(index, host, 'Output', last)
     }
   }

@@ -49,7 +49,7 @@ async function sandbox(text: string) {
 test('one paste makes a scenario and shows its results, and one Undo takes it back', async () => {
   const { results, written, act, actions, state } = await sandbox(SCENARIO)
   expect(results()).toEqual([
-    '3 members',
+    '3 joined',
     'T1',
     expect.stringMatching(/^done/),
     '3 replies',

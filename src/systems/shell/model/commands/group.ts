@@ -57,9 +57,9 @@ function* hostsNamed(words: readonly string[]): Step<Set<string>> {
 
 /** Asks each host's manager to start or end its member. A host that fails does not stop the others. */
 function* changeMembers(io: Io, action: 'join' | 'leave', args: readonly string[]): Ending {
-  const [name, ...words] = args
+  const name = args[0]?.toLowerCase()
   if (name === undefined) throw usage(`${action} NAME [HOST...]`)
-  const hosts = yield* hostsNamed(words)
+  const hosts = yield* hostsNamed(args.slice(1))
   const group = yield* begin(io, action, name)
   const [code, changed, unchanged] =
     action === 'join'
@@ -75,12 +75,12 @@ function* changeMembers(io: Io, action: 'join' | 'leave', args: readonly string[
       const outcome = found.message
         ? `it may have ${changed.slice(4)}`
         : 'nothing has changed there'
-      io.warn(`${host} does not answer, so it is down or cut off; ${outcome}`)
+      io.warn(`${host} does not answer; ${outcome}`)
     } else if (reply.value === Membership.full)
       io.warn(`${host} has no room: a host can be in ${MEMBERS_PER_HOST_MAX} groups`)
     else {
       const isChanged = reply.value === Membership.changed
-      if (isChanged || action === 'join') answers++
+      if (isChanged) answers++
       io.print(`${host} ${isChanged ? changed : unchanged} ${name}`)
     }
   }
@@ -89,7 +89,9 @@ function* changeMembers(io: Io, action: 'join' | 'leave', args: readonly string[
 }
 
 /** Returns the group. Whatever changes a member must not be repeated if this program is lost. */
-function* begin({ session }: Io, action: Action, name: string): Step<Pid> {
+function* begin({ session }: Io, action: Action, typed: string): Step<Pid> {
+  // As with a machine's name, the case does not matter.
+  const name = typed.toLowerCase()
   const isFileServers = name === FILE_SERVERS_GROUP
   if (isFileServers && action !== 'members')
     throw new Refusal(`${name}: the file servers’ group can only be asked, with group members`)
@@ -138,7 +140,8 @@ function* send(io: Io, args: readonly string[]): Step {
 
 function* members(io: Io, [name, extra]: readonly string[]): Step {
   if (name === undefined || extra !== undefined) throw usage('members NAME')
-  const code = name === FILE_SERVERS_GROUP ? Request.locateServer : Request.whoIsMember
+  const isFileServers = name.toLowerCase() === FILE_SERVERS_GROUP
+  const code = isFileServers ? Request.locateServer : Request.whoIsMember
   const replies = yield* gather(yield* begin(io, 'members', name), message(code))
   yield* requireAnswers(name, replies.length)
   yield* stopWaiting(name)
