@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
+import { parseFault } from '../../search/mutants.ts'
 import { spreadSeeds } from '../../testing/harness/sweep-size.ts'
 import { trial } from '../../testing/runs/trial.ts'
 import { judgeGroups } from '../../testing/shell/group-oracle.ts'
@@ -178,6 +179,26 @@ test('a multicast whose sender crashes is said to reach the members', async () =
     at(2.04, 'crash', 'W1'),
   ])
   expect(result).toBe('interrupted; still reaches P1, P2 and P3')
+})
+
+test.each([
+  [
+    [parseFault('0.5s:delay:*DESTROY*=3000000'), typed(0.6, 'group kill workers')],
+    'group join workers P1',
+    'P1 leaves workers: a delayed KILL from W1',
+  ],
+  [
+    [parseFault('0.1s:delay:W1.group/send8/SEND.1=3000000')],
+    'group leave workers P3',
+    'P3 joins workers: a delayed JOIN from W1',
+  ],
+])('a late copy that undoes a later command is explained (%#)', async (actions, line, words) => {
+  const { work, trace } = await modelOf([...actions, typed(1.5, line)])
+  const { decisions } = work()
+  const late = decisions.filter(({ rule }) => rule === 'obeys a delayed request')
+  expect(late.map(({ host, act, reason }) => `${trace.nameOf(host)} ${act}: ${reason}`)).toEqual([
+    expect.stringContaining(words),
+  ])
 })
 
 test('the case of a group’s name does not matter', () =>

@@ -6,7 +6,13 @@ import { groupName } from '../../../analysis/wording/names.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { Operation } from '../../../trace/work.ts'
 import { machines } from './fault-captions.ts'
-import { answersOf, type GroupCall, groupCallsOf, groupCallsOfCommand } from './named-groups.ts'
+import {
+  answersOf,
+  type GroupCall,
+  groupCallsOf,
+  groupCallsOfCommand,
+  lateChangesOf,
+} from './named-groups.ts'
 
 /** The multicast as an object of a sentence. */
 function whatIsSent(trace: Trace, { begun }: GroupCall): string {
@@ -114,6 +120,14 @@ export function describeGroupWork(lesson: Lesson, work: WorkDraft): void {
   for (const call of groupCallsOf(trace)) {
     const { begun, ended, missed } = call
     if (!ended) continue
+    for (const change of lateChangesOf(trace, call))
+      work.because(
+        change,
+        hostName(trace, change.member),
+        `${change.type === 'joined' ? 'joins' : 'leaves'} ${begun.group}`,
+        `a delayed ${begun.action.toUpperCase()} from ${begun.host} is obeyed although its command has ended`,
+        { rule: 'obeys a delayed request', isConclusion: true },
+      )
     const repetition =
       ended.answers > 0
         ? 'repeats a multicast only until its first reply'

@@ -7,6 +7,7 @@ import {
   kernelMembers,
   membersAt,
 } from '../../../analysis/lesson/process-groups.ts'
+import { groupName } from '../../../analysis/wording/names.ts'
 import { count } from '../../../analysis/wording/numbers.ts'
 import { GROUP_ENTITY_PREFIX } from '../records.ts'
 import { commandOf } from './work.ts'
@@ -41,12 +42,12 @@ export interface GroupCall {
   readonly late: readonly string[]
 }
 
-function receiptsOf(trace: Trace, multicast: EntityId): Map<string, RecordIndex> {
-  const receipts = new Map<string, RecordIndex>()
-  for (const index of multicast === NONE ? [] : trace.recordsOf(multicast).toReversed()) {
+function receiptsOf(trace: Trace, exchange: EntityId): [host: string, at: RecordIndex][] {
+  const receipts: [string, RecordIndex][] = []
+  for (const index of exchange === NONE ? [] : trace.recordsOf(exchange)) {
     const record = trace.read(index)
-    if (record.type === 'received') receipts.set(hostName(trace, record.receiver), index)
-    if (record.type === 'controlled') receipts.set(hostName(trace, record.target), index)
+    if (record.type === 'received') receipts.push([hostName(trace, record.receiver), index])
+    if (record.type === 'controlled') receipts.push([hostName(trace, record.target), index])
   }
   return receipts
 }
@@ -71,7 +72,7 @@ export const groupCallsOf = cached((trace: Trace): GroupCall[] => {
       (each) => trace.parentOf(each.entity) === entity,
     )
     const multicast = (isMulticast ? opened?.entity : undefined) ?? NONE
-    const receipts = receiptsOf(trace, multicast)
+    const receipts = new Map(receiptsOf(trace, multicast).reverse())
     const { members = [] } = namedGroupsOf(trace).find(({ name }) => name === group) ?? {}
     const hosts = (isMulticast && ended ? membersAt(members, index) : [])
       .filter(({ end }) => end > (ended?.index ?? NONE))
@@ -90,6 +91,27 @@ const SAME_FRAME_NS = 5e7
 
 const isLate = (trace: Trace, receipt = NONE, ended: GroupCall['ended']): boolean =>
   trace.time(receipt) - (ended?.time ?? 0) > SAME_FRAME_NS
+
+/** The members that join or leave through a request of this call that arrives after its end, perhaps for the second time. */
+export function lateChangesOf(
+  trace: Trace,
+  { begun, ended }: GroupCall,
+): LessonRecord<'joined' | 'left'>[] {
+  if (!ended || begun.action === 'send' || begun.action === 'members') return []
+  const arrivals = recordsOf(trace, ['sendOpen'], begun.index, ended.index)
+    .filter(({ entity }) => trace.parentOf(entity) === begun.entity)
+    .flatMap(({ entity }) => receiptsOf(trace, entity))
+    .filter(([, at]) => isLate(trace, at, ended))
+  const type = begun.action === 'join' ? 'joined' : 'left'
+  return recordsOf(trace, [type], ended.index).filter(
+    ({ entity, member, index, time }) =>
+      groupName(trace, entity) === begun.group &&
+      arrivals.some(
+        ([host, at]) =>
+          host === hostName(trace, member) && at < index && time - trace.time(at) < SAME_FRAME_NS,
+      ),
+  )
+}
 
 export const groupCallsOfCommand = (trace: Trace, command: number): GroupCall[] =>
   groupCallsOf(trace).filter((each) => each.command === command)
