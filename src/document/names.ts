@@ -59,6 +59,8 @@ export function nameProblem(
   )
     return `${quoted} could be mistaken for a process group`
   if (document.networks?.some((each) => is(each.name))) return `${quoted} is a network’s name`
+  if (['others', 'ethernet'].includes(lower))
+    return `${quoted} is the name of a row in the Timeline`
   if (KEYWORDS.includes(lower)) return `${quoted} could be mistaken for a word of a command`
   const [owner] = [...others].find(([, taken]) => is(taken)) ?? []
   return owner ? `${owner} is already called “${others.get(owner)}”` : null

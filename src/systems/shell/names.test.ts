@@ -125,6 +125,7 @@ describe('the parameter', () => {
     ['W1:1st', 'for a number'],
     ['W1:p99', 'standard name'],
     ['W1:rs', 'standard name'],
+    ['W1:Others', 'a row in the Timeline'],
     ['W1:T1', 'transaction'],
     ['W1:Files', 'process group'],
     ['W1:site2', 'network'],
