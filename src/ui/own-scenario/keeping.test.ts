@@ -68,6 +68,13 @@ test('another scenario loses neither an untitled one nor the lesson’s own Sand
   expect([titleHere(tab.state()), ...tab.lines()]).toEqual([SYSTEM.title, 'pwd'])
 })
 
+test('the Lesson opens on the Diagram, of which its captions speak', async () => {
+  const tab = await author('ls')
+  expect(tab.state().tab).toBe('timeline')
+  await tab.act((s) => s.visit('lesson'))
+  expect(tab.state().tab).toBe('diagram')
+})
+
 const [scene] = scenesOf(SYSTEM)
 
 test.each([

@@ -190,7 +190,7 @@ export function resumeTour(store: StoreApi<Store>): void {
   const { inputs } = store.getState()
   if (!inputs) return
   const along = { ...CLEARED, named: null, changes: {}, back: null, cursor: BEGIN }
-  changeRun(store, { ...inputs, parameters: {}, interventions: [] }, along)
+  changeRun(store, { ...inputs, parameters: {}, interventions: [] }, { ...along, tab: 'diagram' })
   returnToPage(store, undefined)
 }
 

@@ -33,7 +33,7 @@ test('the first page shows one write on three servers, and nothing of two-phase 
   await open(wholeSystem, { page: { step: 'save' } })
   for (const shown of ['WRITE note', 'note v1']) expect(words()).toContain(shown)
   expect(words()).not.toMatch(/PREPARE|COMMIT|in doubt/)
-  expect(column()).toContain('we omit the messages that make the write final')
+  expect(column()).toContain('The diagram omits the messages that make the write final')
 })
 
 test('nothing before the deeper steps needs PREPARE', () => {
@@ -72,7 +72,8 @@ test('the command line finds the step “start” in a short session', async () 
 test('a line on the first page finds the note that the picture shows', async () => {
   const { state, act, open } = testPage(libraryDocument, { plays: false })
   await open(wholeSystem, { page: { step: 'save' } })
-  const { time } = state().cursor
+  // A line is typed at the next whole millisecond.
+  const time = Math.ceil(state().cursor.time / 1e6) * 1e6
   await act((s) => s.typeLine('W2', 'cat note'))
   expect(state().inputs.interventions).toMatchObject([{ time, text: 'cat note' }])
   const { lines } = terminalState(terminalRecords(state().run.trace), 'W2')

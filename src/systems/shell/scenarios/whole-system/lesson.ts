@@ -84,7 +84,7 @@ export const lesson: Lesson = {
       at: NOTE_SAVED,
       when: [ON_TOUR, ALONE],
       assumes: [is('fileServers', 3)],
-      text: 'You save a note on the workstation W1, and name no other machine. Yet three file servers each get a copy.\n\nIn the diagram, lines are machines and arrows are messages. Time runs to the right. For now, we omit the messages that make the write final.',
+      text: 'You save a note on the workstation W1, and name no other machine. Yet three file servers each get a copy.\n\nIn the diagram, lines are machines and arrows are messages. Time runs to the right. The diagram omits the messages that make the write final.',
       note: 'A **distributed operating system** makes many machines look like one computer. They share no memory, so everything that they do together takes messages on the network. The copies keep the note available when a server crashes.',
       suggestions: [BUILD_FROM_START],
       figures: ['sequence'],
