@@ -8,6 +8,15 @@ export interface PacketFormat<Field extends string> extends ByteFormat {
   content(type: string, values: Readonly<Record<Field, number>>, data: Uint8Array): FrameContent
 }
 
+/** Fills in the last two bytes. A stream has megabytes of data, for which `reduce` is too slow. */
+function putSum(bytes: Uint8Array): void {
+  const end = bytes.length - 2
+  let sum = 0
+  for (let i = 0; i < end; i++) sum += bytes[i] as number
+  bytes[end] = sum >>> 8
+  bytes[end + 1] = sum
+}
+
 /** A type byte, big-endian fields of the given widths, the data and a 16-bit sum. */
 export function packetFormat<Field extends string>(
   protocol: string,
@@ -30,10 +39,7 @@ export function packetFormat<Field extends string>(
       at += width
     }
     bytes.set(data, at)
-    new DataView(bytes.buffer).setUint16(
-      bytes.length - 2,
-      bytes.reduce((sum, byte) => sum + byte, 0),
-    )
+    putSum(bytes)
     return bytes
   }
   return {
