@@ -1,5 +1,6 @@
 /** Finds every message of a run, with its sender, its destination and its outcome. */
 
+import { cached } from '../../base/cached.ts'
 import { countWhile } from '../../base/search.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { Kind, PACKET_NAMES } from '../../trace/kinds.ts'
@@ -104,6 +105,12 @@ function lossOf(record: RecordOf<(typeof OUTCOMES)[number]>): string | undefined
   return record.type === 'overrun' || record.type === 'damaged' ? record.type : undefined
 }
 
+/** The hosts that are attached to several networks. Only they relay frames. */
+const gatewaysOf = cached(({ networks = [] }: LessonRun['setup']): ReadonlySet<EntityId> => {
+  const hosts = networks.flatMap(({ attachments }) => attachments.map(({ host }) => host))
+  return new Set(hosts.filter((host, i) => hosts.indexOf(host) < i))
+})
+
 /** A bridge relays broadcasts that its own kernel ignores. */
 const isRelayedBy = (trace: Trace, frame: EntityId, host: EntityId): boolean =>
   trace.find(trace.nameOf(frame).replace(/\.\d+$/, `-via-${trace.nameOf(host)}.1`)) !== NONE
@@ -124,7 +131,7 @@ export function outcomes(
     const { type, receiver: to } = record
     if (type === 'ignored') {
       const { reason } = record
-      if (setup.networks && isRelayedBy(trace, frame, to)) continue
+      if (gatewaysOf(setup).has(to) && isRelayedBy(trace, frame, to)) continue
       if (to === addressee && reason === 'notMine') byHost.set(to, { to, at, lost: 'ignored' })
       else if (reason === 'notMine' || reason === 'noMember') byHost.delete(to)
       else if (reason === 'checksum') byHost.set(to, { to, at, lost: 'damaged' })
