@@ -1,13 +1,14 @@
 import type { ReactElement } from 'react'
 import { useApp } from '../store/context.ts'
-import { opensReading, scenarioIn } from '../store/links/plain-links.ts'
+import { opensReading } from '../store/links/plain-links.ts'
 import { TextLink } from '../text-page/text-link.tsx'
 import { Glyph } from '../theme/glyphs.tsx'
 import { cardsOf } from './library.ts'
+import { useLinkedLesson } from './linked-lesson.ts'
 
 /** Continues the frame of index.html until a screen has loaded. The first load must hold all that it draws. */
 export function OpeningFrame({ name }: { readonly name?: string }): ReactElement {
-  const [card] = cardsOf([scenarioIn(location.hash)])
+  const [card] = cardsOf([useLinkedLesson(location.hash)])
   const isEmbedded = useApp((s) => s.embed)
   return (
     <div className="opening">
@@ -18,6 +19,11 @@ export function OpeningFrame({ name }: { readonly name?: string }): ReactElement
       <p className="opening-status" role="status">
         Loading {name ?? (card ? `“${card.title}”` : 'the page')}…
       </p>
+      {card ? (
+        <p className="opening-reason">
+          The picture appears once the simulator has arrived and has made this link’s run.
+        </p>
+      ) : null}
       {card && !isEmbedded && opensReading(location.hash) ? <TextLink id={card.id} /> : null}
     </div>
   )
