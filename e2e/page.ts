@@ -33,6 +33,16 @@ function onLostRequest(page: Page, report: (request: Request) => void): void {
   })
 }
 
+/** Holds back the matching files. The result lets them pass. */
+export async function holdBack(page: Page, pattern: RegExp): Promise<() => void> {
+  let release = (): void => {}
+  const released = new Promise<void>((resolve) => {
+    release = resolve
+  })
+  await page.route(pattern, (route) => released.then(() => route.continue()))
+  return release
+}
+
 /** Chooses an entry of the header's More menu. */
 export async function chooseMore(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'More', exact: true }).click()

@@ -1,18 +1,8 @@
 // What a link shows and requests while its files are on their way.
 import { readdirSync, readFileSync } from 'node:fs'
 import { linkToCalls, linkToDocument, linkToLesson } from './lesson-links.ts'
-import { expect, test } from './page.ts'
+import { expect, holdBack, test } from './page.ts'
 import { defaultInputs, library, libraryDocument } from './product.ts'
-
-/** Holds back the matching files. The result lets them pass. */
-async function holdBack(page, pattern) {
-  let release = () => {}
-  const released = new Promise((resolve) => {
-    release = resolve
-  })
-  await page.route(pattern, (route) => released.then(() => route.continue()))
-  return release
-}
 
 for (const file of ['runtime', 'scenario'])
   test(`the opening frame stays and names the lesson while the ${file} script is late`, async ({

@@ -21,17 +21,23 @@ import {
   libraryDocument,
   sources,
 } from './registry/catalogue.ts'
+import { recordPages } from './testing/release/record/pages.ts'
+import { stillFile } from './ui/still/still-file.ts'
+import { linkTo } from './ui/store/links/plain-links.ts'
 
 const library = { documents, gallery, glossary, lectures, sources }
 
-test('a lesson is drawn again only if it has changed, and a plot’s error fails the build', async () => {
+test('a lesson and its stills are drawn again only if it has changed, and a plot’s error fails the build', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'one-machine-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
-  const draw = (document) => drawnLessons([{ document, terms: [], titles: {} }], folder)
+  const draw = (document) =>
+    drawnLessons([{ source: { document, terms: [], titles: {} }, hasStills: true }], folder)
   const writtenAt = () => statSync(join(folder, 'rpc-stubs.txt')).mtimeMs
   const lesson = libraryDocument('rpc-stubs')
   const first = [await draw(lesson), writtenAt()]
   expect([await draw(lesson), writtenAt()]).toEqual(first)
+  const links = [linkTo(lesson), ...recordPages(lesson).map(({ link }) => link)]
+  expect(Object.keys(first[0][0].stills).sort()).toEqual(links.map(stillFile).sort())
   const story = [{ ...lesson.story[0], figures: ['plot:missing'] }, ...lesson.story.slice(1)]
   await expect(draw({ ...lesson, story })).rejects.toThrow(
     /rpc-stubs could not be drawn.*plot:missing failed/,

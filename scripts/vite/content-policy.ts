@@ -39,3 +39,9 @@ export function withContentPolicy(
     () => `<meta http-equiv="Content-Security-Policy" content="${policy}">${firstScript}`,
   )
 }
+
+/** Adds an inline script to a page that has its policy. It stands before the title, because after a style sheet it would wait for that. */
+export const withAllowedScript = (html: string, script: string): string =>
+  html
+    .replace("script-src 'self'", `$& ${allow(script)}`)
+    .replace('<title>', () => `<script>${script}</script><title>`)

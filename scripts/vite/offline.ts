@@ -18,6 +18,7 @@ export function offline(): Plugin[] {
         SINGLE_FILE,
         'manual/**',
         'lessons/**',
+        'stills/**',
         'preview.png',
         previewFile('*'),
         '404.html',

@@ -1,4 +1,4 @@
-/** Has lessons drawn as text, and keeps each until it or the code that draws it changes. */
+/** Has lessons drawn as text and as stills, and keeps each until it or the code that draws it changes. */
 import { fork } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
@@ -6,13 +6,13 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import type { Plugin } from 'rolldown'
-import type { TextPageSource } from '../../src/ui/text-page/text-page.tsx'
 import { bundle, cache, root } from '../lib/project.mjs'
-import type { TextPageReply } from './draw-text-pages.ts'
+import type { DrawingReply, DrawingRequest, DrawnLesson } from './draw-text-pages.ts'
 import { NODE_FLAGS, writeAtomically } from './evaluated.ts'
 
 /** Each process loads and compiles the whole simulator. */
 const MOST_PROCESSES = 4
+const PARTS = 'src/ui/loading/parts.ts'
 const UNUSED = '\0unused'
 
 /** The store runs without workers, style sheets or the library's chunks. */
@@ -26,17 +26,29 @@ const withoutBrowser: Plugin = {
       return startsWorkers ? join(root, 'scripts/vite/local-worker.ts') : undefined
     },
   },
-  load: { filter: { id: /unused$/ }, handler: () => 'module.exports = {}' },
+  load: {
+    filter: { id: /unused$/ },
+    handler: () => 'module.exports = { cards: [], measured: [], lectures: [] }',
+  },
+}
+
+/** A still has none of the parts that the page loads on demand, and through them it would import the whole page. */
+const withoutParts: Plugin = {
+  name: 'without-parts',
+  resolveId: (id, importer = '', { kind }) =>
+    kind === 'dynamic-import' && (id.endsWith('.tsx') || importer === join(root, PARTS))
+      ? UNUSED
+      : undefined,
 }
 
 export const bundledWithoutBrowser = (entry: string): Promise<string> =>
-  bundle(entry, ['src', 'scripts/vite'], [withoutBrowser], {
+  bundle(entry, ['src', 'scripts/vite'], [withoutBrowser, withoutParts], {
     hasSourceMap: false,
     sources: /\.(tsx?|json|py|css)$/,
   })
 
 interface Job {
-  readonly source: TextPageSource
+  readonly request: DrawingRequest
   readonly file: string
   /** The first line of the file: a hash of what it was drawn from. */
   readonly stamp: string
@@ -51,13 +63,13 @@ async function work(script: string, queue: Job[]): Promise<void> {
   ])
   try {
     for (let job = queue.shift(); job; job = queue.shift()) {
-      child.send(job.source)
-      const [reply] = (await Promise.race([once(child, 'message'), ended])) as [TextPageReply]
+      child.send(job.request)
+      const [reply] = (await Promise.race([once(child, 'message'), ended])) as [DrawingReply]
       if ('failure' in reply)
         throw new Error(
-          `The page of text of ${job.source.document.id} could not be drawn. ${reply.failure}`,
+          `The page of text of ${job.request.source.document.id} could not be drawn. ${reply.failure}`,
         )
-      writeAtomically(job.file, job.stamp + reply.markup)
+      writeAtomically(job.file, job.stamp + JSON.stringify(reply))
     }
   } finally {
     // After a failure, the other processes stop too.
@@ -66,19 +78,18 @@ async function work(script: string, queue: Job[]): Promise<void> {
   }
 }
 
-/** The markup of each lesson's article. */
 export async function drawnLessons(
-  sources: readonly TextPageSource[],
+  requests: readonly DrawingRequest[],
   folder = join(cache, 'text-pages'),
-): Promise<string[]> {
+): Promise<DrawnLesson[]> {
   const script = await bundledWithoutBrowser('scripts/vite/draw-text-pages.ts')
   const code = createHash('sha256')
     .update(readFileSync(script))
     .update(readFileSync('package-lock.json'))
-  const jobs = sources.map((source) => ({
-    source,
-    file: join(folder, `${source.document.id}.txt`),
-    stamp: `${code.copy().update(JSON.stringify(source)).digest('hex')}\n`,
+  const jobs = requests.map((request) => ({
+    request,
+    file: join(folder, `${request.source.document.id}.txt`),
+    stamp: `${code.copy().update(JSON.stringify(request)).digest('hex')}\n`,
   }))
   const queue = jobs.filter(
     ({ file, stamp }) => !existsSync(file) || !readFileSync(file, 'utf8').startsWith(stamp),
@@ -86,5 +97,5 @@ export async function drawnLessons(
   mkdirSync(folder, { recursive: true })
   const length = Math.min(queue.length, availableParallelism(), MOST_PROCESSES)
   await Promise.all(Array.from({ length }, () => work(script, queue)))
-  return jobs.map(({ file, stamp }) => readFileSync(file, 'utf8').slice(stamp.length))
+  return jobs.map(({ file, stamp }) => JSON.parse(readFileSync(file, 'utf8').slice(stamp.length)))
 }

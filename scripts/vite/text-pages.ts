@@ -7,6 +7,7 @@ import { withContentPolicy } from './content-policy.ts'
 import { escapeHtml, iconTag, type Preview, previewTags, siteAddress, sitemap } from './previews.ts'
 import type { Library } from './print-library.ts'
 import { SOURCE_INDEX, sourceIndex } from './source-index.ts'
+import { withStillScript } from './still-script.ts'
 import { drawnLessons } from './text-page-cache.ts'
 
 const CONTENTS = 'lessons/index.html'
@@ -83,16 +84,21 @@ export function sourcesOf({ documents, gallery, glossary, lectures }: Library): 
 export async function textFiles(
   library: Library,
   isWanted: (file: string) => boolean = () => true,
+  hasStills = false,
 ): Promise<Map<string, string>> {
   const sources = sourcesOf(library).filter(({ document }) => isWanted(fileOf(document.id)))
-  const articles = sources.length > 0 ? await drawnLessons(sources) : []
+  const requests = sources.map((source) => ({ source, hasStills }))
+  const lessons = requests.length > 0 ? await drawnLessons(requests) : []
   const files = new Map([
     [CONTENTS, contents(library)],
     [`${SOURCE_INDEX.path}index.html`, framed('../../', SOURCE_INDEX, sourceIndex(library))],
     [STYLE, styleSheet()],
   ])
-  for (const [i, source] of sources.entries())
-    files.set(fileOf(source.document.id), framedLesson(source, articles[i] as string))
+  for (const [i, { article, stills }] of lessons.entries()) {
+    const source = sources[i] as TextPageSource
+    files.set(fileOf(source.document.id), framedLesson(source, article))
+    for (const [file, text] of Object.entries(stills)) files.set(file, text)
+  }
   const site = siteAddress()
   const paths = [
     '',
@@ -127,7 +133,7 @@ export const servedTextPages = (library: () => Promise<Library>): Plugin => ({
   },
 })
 
-/** A build draws all pages while it bundles the live page. */
+/** A build draws all pages, and the stills from the same runs, while it bundles the live page. */
 export function builtTextPages(library: () => Promise<Library>): Plugin {
   let files: ReturnType<typeof textFiles>
   return {
@@ -137,10 +143,12 @@ export function builtTextPages(library: () => Promise<Library>): Plugin {
     buildStart() {
       // A wrong address should not be reported only after minutes of drawing.
       siteAddress()
-      files = library().then(textFiles)
+      files = library().then((its) => textFiles(its, undefined, true))
       // `generateBundle` reports a failure.
       files.catch(() => undefined)
     },
+    transformIndexHtml: async (html, { bundle = {} }) =>
+      withStillScript(html, [...(await files).keys()], bundle),
     async generateBundle() {
       for (const [fileName, source] of await files)
         this.emitFile({ type: 'asset', fileName, source })

@@ -59,6 +59,7 @@ const FEATURES = inPage(
     'protocol',
     'sandbox',
     'share',
+    'still',
     'story',
     'syllabus',
     'text-page',

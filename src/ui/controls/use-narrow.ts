@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react'
 
 /** The windows that show a lesson as one page which scrolls. screens/narrow.css has the same query. */
-const NARROW_WINDOW =
+export const NARROW_WINDOW =
   '(max-width: 44.9375em), (max-width: 63.9375em) and (orientation: portrait), (max-height: 29.9375em)'
 
 /** Such a window has the picture beside the text if it also matches this query. */

@@ -6,6 +6,7 @@ import { useIsNarrow } from '../controls/use-narrow.ts'
 import { isInCourse, nextLesson, placeInPath } from '../gallery/path.ts'
 import { Inspector } from '../inspector/lazy.ts'
 import { useIdleRequests } from '../loading/idle-requests.ts'
+import { useHandover } from '../still/use-handover.ts'
 import type { Store } from '../store/app-state.ts'
 import { isExplaining } from '../store/changes/experiment.ts'
 import { isMapping } from '../store/changes/what-if.ts'
@@ -63,6 +64,7 @@ export function LessonPanel(): ReactElement {
   usePageScrolling(panel)
   useKeptFocus(panel)
   useSuccessor()
+  useHandover(busy)
   const page = useApp((s) => `${progressLabel(s)}${answerHere(s) ? ' answer' : ''}`)
   useEffect(() => {
     if (page !== '') panel.current?.scrollTo({ top: 0 })

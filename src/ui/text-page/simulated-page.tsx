@@ -1,5 +1,5 @@
 /** Makes the runs of a page of text. It turns the lesson's pages in the live page's store, as a handout does. */
-import type { ReactElement } from 'react'
+import type { ComponentProps, ReactElement } from 'react'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { visitAnswer, walkLesson } from '../share/walk-lesson.ts'
 import { linkOf } from '../store/links/link.ts'
@@ -7,7 +7,9 @@ import { figuresHere } from '../store/pictures/step-focus.ts'
 import { loadPlots, plotsOf } from '../store/pictures/sweep-plots.ts'
 import { TextPage, type TextPageSource } from './text-page.tsx'
 
-export async function simulatedPage(source: TextPageSource): Promise<ReactElement> {
+export async function simulatedPage(
+  source: TextPageSource,
+): Promise<ReactElement<ComponentProps<typeof TextPage>>> {
   const { document } = source
   const { signal } = new AbortController()
   const opening = { document, authored: false, inputs: defaultInputs(document) }

@@ -46,7 +46,7 @@ import { useMagnifying } from '../store/pictures/use-magnifying.ts'
 import { usePlots } from '../store/pictures/use-plots.ts'
 import { replacesCards, showsCode } from '../store/scenario.ts'
 import { type DrawnRuns, RunSwitch } from './run-switch.tsx'
-import { type StageShare, useStageShare } from './stage-share.ts'
+import { useStageShare, withStageShare } from './stage-share.ts'
 
 const PRINTED_SIZE = { width: 840, height: 700 }
 /** On a phone, the Timeline needs this much more height than the Diagram to label its arrows (px). */
@@ -93,9 +93,6 @@ const detailed = ({ model, cursor, title, isReadOnly = false }: PictureRun): Pic
   isReadOnly,
   step: { to: cursor, figures: ['topology'], place: 'right' },
 })
-
-const withStageShare = (run: PictureRun, share: StageShare | undefined): PictureRun =>
-  run.step && share ? { ...run, step: { ...run.step, show: { ...run.step.show, ...share } } } : run
 
 /** A kept callback keeps the variables of its function alive. In a component, they would include earlier runs. */
 function usePick(model: LessonModel | null): (picked: Picked) => void {

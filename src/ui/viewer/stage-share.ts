@@ -1,5 +1,6 @@
 /** Divides a shell's picture between its stage and its chart, and says whether the tabs stand between the two. */
 import { lessonModelOf } from '../picture/load-model.ts'
+import type { PictureRun } from '../picture/moment.ts'
 import { isHistoryFolded } from '../picture/stage/seating.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
@@ -29,6 +30,9 @@ export interface StageShare {
   readonly stageShare: number
   readonly hasTabsBelow: boolean
 }
+
+export const withStageShare = (run: PictureRun, share: StageShare | undefined): PictureRun =>
+  run.step && share ? { ...run, step: { ...run.step, show: { ...run.step.show, ...share } } } : run
 
 /** On a phone, the picture of a session or a Timeline is this many times as high as the lesson's, and its chart gets all the added room. */
 export const SESSION_GROWTH = 1.3

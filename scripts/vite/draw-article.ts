@@ -1,0 +1,28 @@
+/** Makes the markup of a page of text, for the build and for the installed package. */
+import type { ReactElement } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
+import tokens from '../../src/ui/theme/tokens.css?raw'
+import { compact } from './compact-svg.ts'
+
+// The store asks for these parts of a browser. Node has a navigator only from version 21.
+globalThis.requestAnimationFrame = () => 0
+globalThis.navigator ??= {} as Navigator
+
+/**
+ * A browser's reader view deletes whatever is hidden from screen readers, so here only the picture's role hides its shapes.
+ * That view has no style sheet either, but a picture without a size of its own still takes the width of the text.
+ */
+const forReaderView = (markup: string): string =>
+  markup
+    .replaceAll('<g aria-hidden="true"', '<g')
+    .replace(/ width="[^"]*" height="[^"]*"(?= viewBox=)/g, '')
+
+/** Without the style sheet, every shape of a picture would be black. Each token falls back to the light theme, which is the first. */
+function withFallbacks(markup: string): string {
+  const declared = [...tokens.matchAll(/(--[\w-]+):\s+([^;]+);/g)]
+  const values = new Map(declared.reverse().map(([, name, value]) => [name, value]))
+  return markup.replace(/="var\((--[\w-]+)\)"/g, (_, name) => `="var(${name},${values.get(name)})"`)
+}
+
+export const articleOf = (page: ReactElement): string =>
+  withFallbacks(forReaderView(compact(renderToStaticMarkup(page))))
