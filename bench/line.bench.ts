@@ -18,6 +18,7 @@ const CRASH_LIMIT = 1.1
 const SLOW_LIMIT = 0.85
 const FAST_LIMIT = 1
 const BYTES_LIMIT = 0.78
+const STILL_LIMIT = 0.2
 /** The step “promise” of two-phase commit, by the run and the instant that it had in 1.0.0. */
 const OLD_LINK =
   '#s=1p.two-phase-commit@1!t=59421242.9!sel=P1.participant!pace=broken!print=ab1f.5bdb.mjn129'
@@ -26,6 +27,8 @@ const OLD_LINK_LIMIT = 1.2
 type Line = 'slow' | 'fast'
 interface Sample {
   readonly ms: number
+  /** Until the first picture and caption, which may be a still's. */
+  readonly pictureMs: number
   readonly bytes: number
 }
 
@@ -42,6 +45,12 @@ export default async function bench(): Promise<void> {
       detail(`${id} in ${base.name}`, written(before))
       releaseRatio(`${id}: bytes against ${base.name}`, now.bytes / before.bytes, BYTES_LIMIT)
       releaseRatio(`${id}: time against ${base.name}`, now.ms / before.ms, SLOW_LIMIT)
+      row(`${id}: picture and caption on the slow line`, `${now.pictureMs.toFixed(0)} ms`)
+      releaseRatio(
+        `${id}: picture and caption against ${base.name}`,
+        now.pictureMs / before.pictureMs,
+        STILL_LIMIT,
+      )
       const [fast, fastBefore] = await inTurn(browser, both, 'fast')
       releaseRatio(
         `${id}: time on a fast line against ${base.name}`,
@@ -78,9 +87,14 @@ async function inTurn(browser: Browser, links: readonly string[], line: Line): P
     for (const [i, link] of links.entries()) samples[i].push(await open(browser, link, line))
   return samples.map((own) => ({
     ms: median(own.map(({ ms }) => ms)),
+    pictureMs: median(own.map(({ pictureMs }) => pictureMs)),
     bytes: median(own.map(({ bytes }) => bytes)),
   }))
 }
+
+/** Runs in the page, once a frame: the time, if a still or the live page shows a picture. */
+const pictureAt = (): number | false =>
+  document.querySelector('.still:not([hidden]), main svg text') !== null && performance.now()
 
 /** Runs in the page: the bytes of all files that had arrived by then, with their headers. */
 function bytesUntil(ms: number): number {
@@ -99,8 +113,11 @@ async function open(browser: Browser, link: string, line: Line): Promise<Sample>
     await session.send('Network.emulateNetworkConditions', SLOW_LINE)
   }
   await page.goto(link, { waitUntil: 'commit' })
-  const ms = await (await page.waitForFunction(readyAt, null, { timeout: 120_000 })).jsonValue()
+  const timeOf = async (moment: () => number | false): Promise<number> =>
+    Number(await (await page.waitForFunction(moment, null, { timeout: 120_000 })).jsonValue())
+  const pictureMs = await timeOf(pictureAt)
+  const ms = await timeOf(readyAt)
   const bytes = await page.evaluate(bytesUntil, ms)
   await page.close()
-  return { ms, bytes }
+  return { ms, pictureMs, bytes }
 }
