@@ -83,6 +83,8 @@ async function expectSameAsReplay(inputs) {
     textOf([continued.setup, continued.chunks]) === textOf([replayed.setup, replayed.chunks]),
   ).toBe(true)
   const [trace, whole] = [new Trace(continued.past, shown), new Trace(replayed.chunks)]
+  // The past alone must know nothing of the future that it had on screen.
+  expect(answersOf(trace) === answersOf(new Trace(continued.past))).toBe(true)
   for (const chunk of continued.chunks.slice(continued.past.length)) trace.append(chunk)
   expect(answersOf(trace) === answersOf(whole)).toBe(true)
   shown = trace
