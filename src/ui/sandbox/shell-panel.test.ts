@@ -52,11 +52,11 @@ test('among other users, the list has the user’s own actions, and no result fr
     expect.stringMatching(/^2 s · W1 · pwd · done/),
     '3 s · W1 · hostname · to come',
     '7 s · W1 · whoami · to come',
-    '8 s · P4 · crash P4 · to come',
+    '8 s · crash P4 · to come',
   ])
   expect(busy.columnAt(2.5)).toMatch(/Remove later actions\n.*Other users/s)
   expect(busy.rowsAt(6)[0]).toMatch(/sleep 4 & · done in 4/)
-  expect(busy.rowsAt(9).at(-1)).toBe('8 s · P4 · crash P4 · done')
+  expect(busy.rowsAt(9).at(-1)).toBe('8 s · crash P4 · done')
 })
 
 test('a line says that it waits for its shell, and what has kept it from running', async () => {
@@ -80,7 +80,7 @@ test('a line says that it waits for its shell, and what has kept it from running
     expect.stringMatching(/^4 s · W1 · jobs · done · waited 1\.\d+ s for its shell$/),
     expect.stringMatching(/^6 s · W1 · sleep 2 · interrupted/),
     '7 s · W1 · pwd · lost when W1 crashed',
-    '7.5 s · W1 · crash W1 · done',
+    '7.5 s · crash W1 · done',
     '8 s · W1 · ls · not typed: W1 is down',
     '9 s · drop a message · no effect: no such message',
   ])
