@@ -86,7 +86,7 @@ export {
   whileDown,
 } from './lesson/transaction-states.ts'
 export type { WorkDraft } from './lesson/work.ts'
-export { copyPhrases, unsentBy } from './protocol/aborted-sends.ts'
+export { copyPhrases, unsentBy } from './protocol/unsent-copies.ts'
 export { duration } from './wording/durations.ts'
 export { literal } from './wording/marks.ts'
 export { listOf } from './wording/member-lists.ts'

@@ -4,9 +4,9 @@ import { fateOf, passesSignals } from '../analysis/lesson/cable.ts'
 import { withDiagramNames } from '../analysis/lesson/diagram-names.ts'
 import type { Item, LessonModel } from '../analysis/lesson/model.ts'
 import { indexesOf, injectedIn } from '../analysis/lesson/records.ts'
-import { copyPhrases, unsentBy } from '../analysis/protocol/aborted-sends.ts'
 import { sentMessage } from '../analysis/protocol/code-trace.ts'
 import { handlerAt } from '../analysis/protocol/handlers.ts'
+import { copyPhrases, unsentBy } from '../analysis/protocol/unsent-copies.ts'
 import {
   actWords,
   driftWords,
@@ -192,7 +192,7 @@ function onSender(model: LessonModel, what: Intervention, record: RecordIndex): 
   return { at, label, drawn: [...(item?.arrivals.map((each) => each.at) ?? []), at], node, item }
 }
 
-/** Describes an abort, with the messages of its handler that have left and those that have not. */
+/** Describes a crash between sends, with the messages of its handler that have left and those that have not. */
 function betweenSends(model: LessonModel, what: Intervention, record: RecordIndex): Effect | null {
   const { trace, unfolded } = model
   const at = indexesOf(trace, 'crash').find((each) => trace.cause(each) === record)
@@ -254,7 +254,7 @@ const EFFECTS: Readonly<Record<string, (...given: Parameters<typeof onCall>) => 
   ...{ disconnect: onLinkOrClock, reconnect: onLinkOrClock },
   ...{ drift: onLinkOrClock, jump: onLinkOrClock },
   interrupt: onWrite,
-  abort: betweenSends,
+  'crash-before': betweenSends,
   call: onCall,
   fire: onTimer,
 }

@@ -9,7 +9,8 @@ function latestOutage(interventions: readonly Intervention[]): Intervention[] {
   for (const fault of interventions.filter((each) => !isTyped(each))) {
     const { action, target } = fault
     outage = broken.size === 0 ? [fault] : [...outage, fault]
-    if (action === 'crash' || action === 'halt' || action === 'abort') broken.add(struckName(fault))
+    if (action === 'crash' || action === 'halt' || action === 'crash-before')
+      broken.add(struckName(fault))
     else if (action === 'isolate' || action === 'cut') broken.add('cable')
     else if (action === 'reboot' || action === 'heal')
       broken.delete(action === 'heal' ? 'cable' : target)

@@ -41,7 +41,9 @@ function isClaimed(
   const { from, to } = linkOf(target)
   const victim = struckName(fault)
   const kind = nodeOf(victim)?.kind
-  const down = lastingOf('crash', 'abort').filter((each) => nodeOf(struckName(each))?.kind === kind)
+  const down = lastingOf('crash', 'crash-before').filter(
+    (each) => nodeOf(struckName(each))?.kind === kind,
+  )
   const mayCrash = repair
     ? may('outage', victim)
     : down.length < ((kind && powers.crashes.get(kind)) ?? 0)
@@ -54,7 +56,7 @@ function isClaimed(
     pause: may('pause', target),
     reboot: may('reboot', target),
     crash: mayCrash,
-    abort: powers.abort && mayCrash,
+    'crash-before': powers.betweenSends && mayCrash,
     isolate:
       powers.victims.isolate.length > 0 &&
       target.split(',').every(nodeOf) &&

@@ -14,7 +14,6 @@ import { Watchers } from '../python/watch.ts'
 import type { Call } from '../trace/calls.ts'
 import type { RecordIndex } from '../trace/record.ts'
 import type { ProtocolError } from '../trace/setup.ts'
-import { Aborts } from './aborts.ts'
 import { ANY_STEP, EVERYTHING, historyBit, Invariants } from './invariants.ts'
 import type { NonLinearizable } from './linearizability/judge.ts'
 import type { Listener } from './listener.ts'
@@ -31,6 +30,7 @@ import {
 import { type NodeClass, type NodeId, PROTOCOL_LIMITS, type Protocol } from './model.ts'
 import { type Delivery, type Message, Network, newMessage } from './network.ts'
 import { RunLimits } from './run-limits.ts'
+import { SendCrashes } from './send-crashes.ts'
 
 export type { Listener, Machine }
 
@@ -42,7 +42,7 @@ export class Cluster {
   readonly machines: readonly Machine[]
   readonly network: Network
   readonly invariants: Invariants
-  readonly aborts = new Aborts(this)
+  readonly sendCrashes = new SendCrashes(this)
   listener: Listener = {}
   /** Offers each new message to the faults that wait for one. */
   intercept: ((message: Message) => void) | null = null
@@ -124,7 +124,7 @@ export class Cluster {
       this.callIfDefined(machine, 'start')
       this.listener.handlerEnds?.(machine)
     }
-    if (!this.aborts.crashSenders()) this.settle()
+    if (!this.sendCrashes.crashSenders()) this.settle()
   }
 
   crash(machine: Machine): void {
@@ -221,7 +221,7 @@ export class Cluster {
     if (asked) this.listener.returned?.(result)
     this.invariants.outdate(machine.watchers.end(), machine.id.kind)
     this.listener.handlerEnds?.(machine)
-    if (!this.aborts.crashSenders()) this.settle()
+    if (!this.sendCrashes.crashSenders()) this.settle()
   }
 
   /** Returns false if the receiver is down. */
@@ -257,9 +257,9 @@ export class Cluster {
     sent.set(name, ordinal)
     const message = newMessage(sender, name, ordinal, fields, this.sim.now)
     this.listener.aboutToSend?.(message, to)
-    const leaving = this.aborts.leaving(message, to)
+    const leaving = this.sendCrashes.leaving(message, to)
     if (leaving.length > 0) this.transmit(message, leaving)
-    if (leaving.length < to.length) this.aborts.reportUnsent(message, to, leaving)
+    if (leaving.length < to.length) this.sendCrashes.reportUnsent(message, to, leaving)
   }
 
   private transmit(message: Message, to: readonly NodeId[]): void {

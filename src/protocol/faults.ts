@@ -51,8 +51,8 @@ export class Faults {
       this.endedNs.push(0)
       sim.intervene({
         time: what.time,
-        // An abort must be waiting when its handler runs.
-        afterEvents: what.cut ?? (what.action === 'abort' ? 0 : Number.POSITIVE_INFINITY),
+        // A crash between sends must be waiting when its handler runs.
+        afterEvents: what.cut ?? (what.action === 'crash-before' ? 0 : Number.POSITIVE_INFINITY),
         act: () => {
           this.cluster.listener.advancing?.()
           this.endedNs[index] = sim.now
@@ -74,8 +74,8 @@ export class Faults {
         return this.trap(what, index)
       case 'stall':
         return this.stall(what, index)
-      case 'abort':
-        return this.abort(what, index)
+      case 'crash-before':
+        return this.crashBefore(what, index)
       case 'disconnect':
       case 'reconnect':
         return this.link(what)
@@ -106,7 +106,7 @@ export class Faults {
         return () => this.heal()
       default:
         throw new BadInput(
-          `A protocol’s faults are lose, corrupt, delay, hold, duplicate, crash, abort, reboot, pause, stall, isolate, heal, disconnect, reconnect, drift and jump, not “${action}”.`,
+          `A protocol’s faults are lose, corrupt, delay, hold, duplicate, crash, crash-before, reboot, pause, stall, isolate, heal, disconnect, reconnect, drift and jump, not “${action}”.`,
         )
     }
   }
@@ -257,16 +257,16 @@ export class Faults {
   }
 
   /** The sender of the next matching message crashes before that message leaves. */
-  private abort({ target }: Intervention, index: number): Act {
-    const { aborts, sim } = this.cluster
-    const [matches, receiver] = this.messagesOf(target, 'abort')
+  private crashBefore({ target }: Intervention, index: number): Act {
+    const { sendCrashes, sim } = this.cluster
+    const [matches, receiver] = this.messagesOf(target, 'crash-before')
     const onStrike = (): void => {
       this.missing.delete(index)
       this.sentNs.set(index, sim.now)
       this.endedNs[index] = sim.now
     }
     return (record) => {
-      aborts.arm({ matches, receiver, record, onStrike })
+      sendCrashes.arm({ matches, receiver, record, onStrike })
       return false
     }
   }

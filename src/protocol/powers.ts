@@ -19,7 +19,7 @@ export const MACHINE_FAULTS = [
 ] as const
 export type MachineFault = (typeof MACHINE_FAULTS)[number]
 
-const POWER_ACTIONS: readonly ActionName[] = ['crash', 'abort', 'reboot']
+const POWER_ACTIONS: readonly ActionName[] = ['crash', 'crash-before', 'reboot']
 
 export interface Powers {
   readonly lose: boolean
@@ -35,7 +35,7 @@ export interface Powers {
   /** A pause may hold back the messages of the handler that has just run. */
   readonly stall: boolean
   /** A crash or a reboot may strike between the sends of one handler. */
-  readonly abort: boolean
+  readonly betweenSends: boolean
   /** How many pairs of machines may lose their link for good. */
   readonly links: number
   readonly driftPpm: number
@@ -79,7 +79,7 @@ export function claimedPowers(
     },
     hold: holdsAndStalls && claims.reordering && (claims.loss || claims.partialPartitions),
     stall: holdsAndStalls,
-    abort: !claims.atomicHandlers,
+    betweenSends: !claims.atomicHandlers,
     links: claims.links,
     driftPpm: Math.floor(claims.drift * PPM + 1e-6),
     jumpUs: Math.floor(claims.jumpNs / NS_PER_US),
@@ -115,7 +115,7 @@ export function allowedPowers(
     },
     hold: isAllowed('hold', '*'),
     stall: victims('stall').length > 0,
-    abort: victims('abort').length > 0,
+    betweenSends: victims('crash-before').length > 0,
     links: isAllowed('disconnect', '*') ? 2 : 0,
     driftPpm: victims('drift').length > 0 ? CHALLENGE_DRIFT_PPM : 0,
     jumpUs: Math.min(1e9, Math.ceil(runNs / NS_PER_US / 4)),

@@ -1,10 +1,10 @@
 /** Applies faults to messages by their kind and time, because a message's number changes with almost any other fault. */
 import type { Episode, Intervention } from '../trace/run-inputs.ts'
-import { earliestRebootNs } from './aborts.ts'
 import type { Cluster, Listener } from './cluster.ts'
 import type { Faults } from './faults.ts'
 import type { NodeId } from './model.ts'
 import { type Message, messageId, strike } from './network.ts'
+import { earliestRebootNs } from './send-crashes.ts'
 
 const MESSAGE_TARGET = /^([^/]+)\/(.+)\.(\d+|\*)(?:@(.+))?$/
 
@@ -37,7 +37,7 @@ export const armFromStart = (episodes: readonly Episode[]): Episode[] =>
 
 interface Waiting extends MessageTarget {
   readonly fault: Intervention
-  /** The reboot after an abort. */
+  /** The reboot after a crash between sends. */
   readonly repair: Intervention | undefined
 }
 
@@ -69,15 +69,15 @@ export class Rebinder implements Listener {
   }
 
   aboutToSend(message: Message, receivers: readonly NodeId[]): void {
-    const { aborts } = this.cluster
+    const { sendCrashes } = this.cluster
     for (const each of this.waiting) {
-      if (each.fault.action !== 'abort' || !isMeant(each, message)) continue
+      if (each.fault.action !== 'crash-before' || !isMeant(each, message)) continue
       const receiver = receivers.find(({ name }) => (each.receiver ?? name) === name)
-      if (!receiver || aborts.hasStruck(message.sender)) continue
+      if (!receiver || sendCrashes.hasStruck(message.sender)) continue
       const earliestNs = earliestRebootNs(message)
       const { repair } = each
       const reboots = repair ? [{ ...repair, time: Math.max(repair.time, earliestNs) }] : []
-      aborts.armForNext(receiver)
+      sendCrashes.armForNext(receiver)
       this.faults.place(reboots)
       this.bound.push([boundTo(message, each), ...reboots])
       this.waiting = this.waiting.filter((other) => other !== each)
@@ -90,7 +90,7 @@ export class Rebinder implements Listener {
     const used: string[] = []
     for (const each of this.waiting) {
       const { fault, receiver } = each
-      if (fault.action === 'abort' || !isMeant(each, message)) continue
+      if (fault.action === 'crash-before' || !isMeant(each, message)) continue
       const use = ['duplicate', 'stall'].includes(fault.action) ? fault.action : 'fate'
       const struck = message.deliveries.filter(
         ({ receiver: to }) => (receiver ?? to.name) === to.name,

@@ -74,7 +74,9 @@ test('the adversary keeps to the claims, and its faults end by the middle of the
     const found = trials.explore(seed)
     // A replay whose faults end late gives null.
     expect(trials.replay(seed, found.episodes), `seed ${seed}`).toBe('never')
-    const down = found.episodes.filter((each) => ['crash', 'abort'].includes(each.at(-1).action))
+    const down = found.episodes.filter((each) =>
+      ['crash', 'crash-before'].includes(each.at(-1).action),
+    )
     expect(down.map(([{ target }]) => target.split('/')[0]).join()).toMatch(/^(S\d)?$/)
     expect(found.episodes.filter((each) => each.at(-1).action === 'isolate')).toEqual([])
     for (const { action, target, amount } of found.episodes.flat()) {
@@ -83,7 +85,9 @@ test('the adversary keeps to the claims, and its faults end by the middle of the
       if (action === 'reboot' || action === 'pause') expect(target).toBe('C')
     }
   }
-  expect([...seen].sort().join()).toBe('abort,crash,delay,heal,isolate,lose,pause,reboot,stall')
+  expect([...seen].sort().join()).toBe(
+    'crash,crash-before,delay,heal,isolate,lose,pause,reboot,stall',
+  )
 })
 
 test.each([

@@ -3,10 +3,10 @@
 import { count } from '../analysis/wording/numbers.ts'
 import { NS_PER_MS } from '../base/time-units.ts'
 import { joinWithAnd } from '../base/words.ts'
-import { canAbort } from '../protocol/aborting-adversary.ts'
 import { outageText } from '../protocol/long-outage.ts'
 import type { NodeClass, Protocol } from '../protocol/model.ts'
 import type { Powers } from '../protocol/powers.ts'
+import { canCrashBetweenSends } from '../protocol/send-crash-adversary.ts'
 import { PPM } from '../trace/run-inputs.ts'
 
 export function faultsTried(
@@ -37,7 +37,7 @@ export function faultsTried(
     pause.length > 0 && `pauses of ${names(pause)}`,
     pause.length > 0 && stall && 'pauses just before a send',
     ...[...crash].map(([{ cls }, most]) => most > 0 && `crashes of up to ${most} ${cls.name}`),
-    canAbort(powers) && 'crashes between the sends of one handler',
+    canCrashBetweenSends(powers) && 'crashes between the sends of one handler',
     longOutageNs > 0 && `outages of up to ${outageText(longOutageNs / NS_PER_MS)}`,
     hasLongWorkloads && 'long workloads',
   ].filter((each) => each !== false)

@@ -3,7 +3,6 @@
 import type { BoundScenario } from '../document/binding/bound.ts'
 import { AssertionFailure, BudgetExceeded } from '../engine/assert.ts'
 import { DEFAULT_LIMITS, Simulation } from '../engine/simulation.ts'
-import { AbortingAdversary, canAbort } from '../protocol/aborting-adversary.ts'
 import { Adversary } from '../protocol/adversary.ts'
 import { lengthNs } from '../protocol/by-hand.ts'
 import { Cluster } from '../protocol/cluster.ts'
@@ -23,6 +22,7 @@ import { PROTOCOL_LIMITS, type Protocol } from '../protocol/model.ts'
 import { HORIZON_NS, Overtime } from '../protocol/overtime.ts'
 import { claimedPowers, type Powers } from '../protocol/powers.ts'
 import { isOnMessage, Rebinder } from '../protocol/rebinder.ts'
+import { canCrashBetweenSends, SendCrashAdversary } from '../protocol/send-crash-adversary.ts'
 import { evaluateAside } from '../protocol/side-evaluation.ts'
 import { canBurst, StaleBurst } from '../protocol/stale-burst.ts'
 import { TrueTimeRule } from '../protocol/true-time.ts'
@@ -34,7 +34,7 @@ import type { Episode, Intervention } from '../trace/run-inputs.ts'
 import type { Failing, Trials } from './check.ts'
 import { faultsTried } from './faults-tried.ts'
 import { EMPTY_TALLY, type Tally, WORKLOAD } from './results/check.ts'
-import { withoutIdleHeals, withoutNeedlessAborts } from './shrink.ts'
+import { withoutIdleHeals, withPlainCrashes } from './shrink.ts'
 import { WorkWatch } from './work-watch.ts'
 
 const STOP = new BudgetExceeded(EndReason.assertion)
@@ -44,7 +44,7 @@ const LATE_RUNS = 4
 /** Where messages can outlive a partition, one run in so many is a stale burst. */
 const BURST_RUNS = 7
 /** Where machines may fail, one run in so many has crashes between sends. */
-const ABORT_RUNS = 9
+const SEND_CRASH_RUNS = 9
 /** In an exercise that asks for them, one run in so many has late copies. */
 const COPY_RUNS = 13
 /** In an exercise with reboots, one clean run in so many is repeated with a reboot after a timeout. */
@@ -62,11 +62,13 @@ const isLive = (cluster: Cluster): boolean =>
     (each) => each.kind !== 'liveness' || evaluateAside(cluster, each, { steps: 0 }),
   )
 
-/** Without another fault, an abort may strike after its reboot. Its machine would then stay down, which nobody has claimed. */
+/** Without another fault, a crash between sends may strike after its reboot. Its machine would then stay down, which nobody has claimed. */
 const missesReboot = (episodes: readonly Episode[], { all, sentNs }: Faults): boolean =>
   episodes.some(
     ([fault, reboot]) =>
-      fault?.action === 'abort' && reboot && (sentNs.get(all.indexOf(fault)) ?? -1) >= reboot.time,
+      fault?.action === 'crash-before' &&
+      reboot &&
+      (sentNs.get(all.indexOf(fault)) ?? -1) >= reboot.time,
   )
 
 export class ProtocolTrials implements Trials {
@@ -133,7 +135,8 @@ export class ProtocolTrials implements Trials {
     const powers = isLate ? { ...this.powers, endNs: runNs } : this.powers
     const isBurst = draw % BURST_RUNS === 0 && canBurst(powers)
     const isCopying = this.hasLateCopies && draw % COPY_RUNS === 0
-    const Usual = draw % ABORT_RUNS === 0 && canAbort(powers) ? AbortingAdversary : Adversary
+    const Usual =
+      draw % SEND_CRASH_RUNS === 0 && canCrashBetweenSends(powers) ? SendCrashAdversary : Adversary
     const Strategy = isCopying ? LateCopies : isBurst ? StaleBurst : Usual
     const adversary = new Strategy(cluster, faults, powers, draw)
     cluster.listener = adversary
@@ -284,8 +287,8 @@ export class ProtocolTrials implements Trials {
       .sort(byTime)
     // A message without latency has arrived by the end of the instant in which it is sent.
     const fails = (some: Episode): boolean => this.replay(seed, [some]) === failure
-    // A challenge may allow an abort, and no plain crash.
-    const plainest = (): Intervention[] => (this.goal ? timed : withoutNeedlessAborts(timed, fails))
+    // A challenge may allow a crash between sends, and no plain crash.
+    const plainest = (): Intervention[] => (this.goal ? timed : withPlainCrashes(timed, fails))
     const all = fails(timed) ? plainest() : placed.sort(byTime)
     const fewer = withoutIdleHeals(all)
     return fewer.length < all.length && fails(fewer) ? fewer : all

@@ -34,7 +34,7 @@ function plainerFaults(episode: Episode, canLose: boolean): Episode[] {
   const [reboot] = repair
   if (action === 'crash' && reboot) return [[{ ...reboot, time }], [reboot]]
   const loss = canLose ? [[{ time, action: 'lose' as const, target }]] : []
-  if (action === 'abort') return [...loss, ...(reboot ? [[reboot]] : [])]
+  if (action === 'crash-before') return [...loss, ...(reboot ? [[reboot]] : [])]
   if (action === 'delay') return loss
   if (action === 'hold') return [...loss, [{ ...fault, action: 'delay' }]]
   const side = action === 'isolate' ? machinesIn(target) : []
@@ -98,15 +98,15 @@ export function withoutIdleHeals(faults: readonly Intervention[]): Intervention[
   return faults.filter((each) => !idle.includes(each))
 }
 
-/** If a crash before or after the handler will do, its place among the sends would only mislead. Each abort has its handler's time. */
-export function withoutNeedlessAborts(
+/** If a crash before or after the handler will do, its place among the sends would only mislead. Each crash between sends has its handler's time. */
+export function withPlainCrashes(
   faults: readonly Intervention[],
   fails: (some: readonly Intervention[]) => boolean,
 ): Intervention[] {
   return faults
     .reduce(
       (kept, fault, i) => {
-        if (fault.action !== 'abort') return kept
+        if (fault.action !== 'crash-before') return kept
         const target = struckName(fault)
         const times = [fault.time, fault.time - NS_PER_US].filter((time) => time >= 0)
         const crashes = times.map((time) => kept.with(i, { time, action: 'crash', target }))

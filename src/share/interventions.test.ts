@@ -77,6 +77,7 @@ test('what is written can be read', () => {
     .map(({ time, cut, action, target, part, text }): Intervention => {
       if (action === 'type') return { time, action, target, text }
       if (action === 'call') return { time, action, target, text: `send ${text}`.trim() }
+      if (action === 'crash-before') return { time, action, target: `S/${target}` }
       if (action === 'isolate') return { time, action, target: target.replace(/[./]/g, ',M') }
       if (action.endsWith('connect')) return { time, action, target: part < 0.5 ? 'A,B' : 'B@A' }
       const rule = ACTION_TABLE[action].amount

@@ -82,7 +82,7 @@ const TABLE = {
     amount: DURATION,
     needsProtocol: true,
   },
-  abort: {
+  'crash-before': {
     target: 'message',
     words: 'crash a machine between its sends',
     repair: 'reboot',
@@ -140,9 +140,9 @@ export const isRepair = (action: ActionName): boolean =>
 
 type Act = Pick<Intervention, 'action' | 'target'>
 
-/** The target, or the machine that an abort crashes: it names a message, but is a fault of the sender. */
+/** The target, or the machine that a crash between sends crashes: it names a message, but is a fault of the sender. */
 export const struckName = ({ action, target }: Act): string =>
-  action === 'abort' ? target.slice(0, target.indexOf('/')) : target
+  action === 'crash-before' ? target.slice(0, target.indexOf('/')) : target
 
 /** The intervention that ends a fault at the given time, or null if the fault has no repair. */
 export function repairOf(fault: Act, time: number): Intervention | null {

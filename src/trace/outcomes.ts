@@ -40,7 +40,7 @@ export const Action = {
   /** A timer of a protocol's node. */
   fire: 39,
   /** The sender of a message, which crashes before that message and the rest of its handler's leave. */
-  abort: 40,
+  'crash-before': 40,
 } as const
 export type ActionName = keyof typeof Action
 export const EndReason = {

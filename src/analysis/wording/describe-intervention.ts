@@ -67,7 +67,7 @@ export const ACTS: Readonly<Record<ActionName, Act>> = {
   reconnect: (t) => ['repair', t],
   hold: (t, n) => ['hold', `${t} back ${holdWords(n)}`],
   stall: (t, n) => ['pause', `the sender of ${t} for ${length(n * 1000)}, just before it leaves`],
-  abort: (t) => ['crash', `the sender of ${t}, just before it leaves`],
+  'crash-before': (t) => ['crash', `the sender of ${t}, just before it leaves`],
   drift: (t, n) => ['make', `the clock of ${t} run ${driftWords(n)}`],
   jump: (t, n) => ['make', `the clock of ${t} jump ${jumpWords(n)}`],
 }

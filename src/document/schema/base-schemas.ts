@@ -155,7 +155,7 @@ export function targetProblem(action: ActionName, target: string): string | null
     return LINK.test(target)
       ? null
       : `${quoteValue(target)} is not a link; write S1,S3 for both directions, or S1@S3 for the messages from S1 to S3`
-  if (action === 'abort' && !/^[A-Za-z][A-Za-z0-9-]*\//.test(target))
+  if (action === 'crash-before' && !/^[A-Za-z][A-Za-z0-9-]*\//.test(target))
     return `${quoteValue(target)} is not a message of one sender; write one such as S/data.1, or S/data.1@R2 for one receiver’s copy`
   if ((action === 'isolate' ? MACHINES : IDENTITY).test(target)) return null
   const example = action === 'isolate' ? 'F3, or F2,F3 for two sides' : 'F or A.client/send1'

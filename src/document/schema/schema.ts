@@ -129,7 +129,10 @@ export const exercise = objectOf({
     yesOrNo,
     'Check also tries the faults `hold` and `stall`, as it does outside exercises. The page sets it in a new exercise.',
   ),
-  crashesBetweenSends: optional(yesOrNo, 'Check also tries `abort`. The page sets this too.'),
+  crashesBetweenSends: optional(
+    yesOrNo,
+    'Check also tries `crash-before`. The page sets this too.',
+  ),
   lateCopies: optional(
     yesOrNo,
     'Where duplication and reordering are declared, Check also delivers the copy of a message long after its original.',

@@ -225,7 +225,7 @@ function startStop(context: Context, link: Link, others: readonly Stop[]): Stop 
 /** A fault on a message is told after the whole handler that sends it. */
 function toldAt(trace: Trace, { item, intervention, at }: Fault): RecordIndex {
   const sender =
-    intervention.action === 'abort'
+    intervention.action === 'crash-before'
       ? handlerAt(trace, at)
       : item?.type === 'message' && intervention.action !== 'stall' && handlerAt(trace, item.at)
   return sender ? Math.max(at, lastRecordOf(trace, sender)) : at
@@ -258,9 +258,9 @@ export function faultStops(
       ? ` It ${lossWords(writes, more)}${lineWords(lines)}.`
       : statedLoss(model, fault)
     const then = restart && startStop(context, restart, between)
-    // An abort also needs the marks of the copies that have not left.
+    // A crash between sends also needs the marks of the copies that have not left.
     const drawn =
-      fault.item && fault.intervention.action !== 'abort'
+      fault.item && fault.intervention.action !== 'crash-before'
         ? [fault.item.at]
         : fault.drawn.flatMap((each) => sentMessage(trace, trace.entity(each))?.record ?? each)
     return {

@@ -49,10 +49,10 @@ export interface Verdict {
 
 export const FRAME_ACTIONS: readonly ActionName[] = ['lose', 'corrupt', 'delay', 'duplicate']
 
-/** A stall or an abort names a message, but it is a fault of the sender. */
+/** A stall or a crash between sends names a message, but it is a fault of the sender. */
 const isNetworkFault = (action: ActionName): boolean =>
   action !== 'stall' &&
-  action !== 'abort' &&
+  action !== 'crash-before' &&
   actsOn(action, 'message', 'machines', 'network', 'link')
 
 export function startOf(document: ScenarioDocument, { set = {}, seed }: Challenge): RunInputs {

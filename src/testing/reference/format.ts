@@ -281,7 +281,7 @@ const EFFECTS: Readonly<Record<ActionName, string>> = {
   reconnect: 'Repairs such a link. `heal` does not.',
   hold: 'Delays a frame together with its retransmissions. In a protocol it delays one message, which only a partition at its arrival can then lose. Without an amount, it never ends.',
   stall: 'Pauses the sender of a protocol’s message just before the message leaves.',
-  abort: 'Crashes the sender of a protocol’s message just before the message leaves.',
+  'crash-before': 'Crashes the sender of a protocol’s message just before the message leaves.',
   drift: 'Makes the clock and timers of a protocol’s node run fast, or slow if it is negative.',
   jump: 'Moves the clock of a protocol’s node forward, or back if it is negative, but not its timers.',
 }

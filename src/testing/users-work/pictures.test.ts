@@ -84,7 +84,7 @@ class Receiver(Node):
 def agreement():
     return len(history("got")) in (0, 3)
 `)
-    const { diagram } = await counterexample(broadcast, ['0ns:abort:S/data.1@R3'])
+    const { diagram } = await counterexample(broadcast, ['0ns:crash-before:S/data.1@R3'])
     expect(labelsIn(diagram)).toEqual(
       expect.arrayContaining(['S: DATA', 'S: not sent: DATA to R3']),
     )

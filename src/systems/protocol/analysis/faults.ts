@@ -30,7 +30,7 @@ export function describeFaults(lesson: Lesson): void {
 function describeUnsent(lesson: Lesson): void {
   const { trace } = lesson
   for (const { index, action } of lesson.records('intervention')) {
-    const unsent = action === 'abort' ? unsentBy(trace, index) : []
+    const unsent = action === 'crash-before' ? unsentBy(trace, index) : []
     for (const copies of groupBy(unsent, ({ label }) => label).values()) {
       const { at } = copies[0] as (typeof copies)[number]
       const [phrase] = copyPhrases(copies, ({ label }) => label)

@@ -104,7 +104,7 @@ function protocolFaultLinks() {
     ['50ms:disconnect:S2@S1'],
     ['50ms:hold:*=100ms'],
     ['50ms:stall:*=60ms'],
-    ['50ms:abort:S1/*@S3', '400ms:reboot:S1'],
+    ['50ms:crash-before:S1/*@S3', '400ms:reboot:S1'],
     ['50ms:drift:S1=-10%'],
     ['50ms:jump:S1=-20ms'],
   ].map((faults) => {

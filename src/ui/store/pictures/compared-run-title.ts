@@ -58,7 +58,7 @@ const DONE: Readonly<Record<ActionName, (amount: number) => string>> = {
   fire: () => 'fires early',
   call: () => 'is asked for an operation',
   stall: (us) => `leaves after a pause of ${length(us * 1000)}`,
-  abort: () => 'is stopped by its sender’s crash',
+  'crash-before': () => 'is stopped by its sender’s crash',
   drift: (ppm) => `has a clock that runs ${driftWords(ppm)}`,
   jump: (us) => `has a clock that jumps ${jumpWords(us)}`,
 }
@@ -76,7 +76,7 @@ const LATER: Partial<Record<ActionName, true>> = {
   duplicate: true,
   hold: true,
   stall: true,
-  abort: true,
+  'crash-before': true,
   pin: true,
   tear: true,
   interrupt: true,

@@ -2,21 +2,21 @@
 
 import { NS_PER_US } from '../base/time-units.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
-import { earliestRebootNs } from './aborts.ts'
 import { Adversary } from './adversary.ts'
 import type { NodeId } from './model.ts'
 import { type Message, messageId } from './network.ts'
 import type { Powers } from './powers.ts'
+import { earliestRebootNs } from './send-crashes.ts'
 
 /** The chance for each copy of one kind of message. Kinds that are spared leave the few crashes to the later ones. */
 const RATES = [0, 0, 0, 0.03, 0.1, 0.3, 0.3, 0.5]
 
-export const canAbort = ({ abort, victims }: Powers): boolean =>
-  abort && victims.crash.length + victims.reboot.length + victims.outage.length > 0
+export const canCrashBetweenSends = ({ betweenSends, victims }: Powers): boolean =>
+  betweenSends && victims.crash.length + victims.reboot.length + victims.outage.length > 0
 
-export class AbortingAdversary extends Adversary {
+export class SendCrashAdversary extends Adversary {
   private left = this.plan.pick([1, 1, 2, 4])
-  private readonly abortRates = new Map<string, number>()
+  private readonly crashRates = new Map<string, number>()
 
   aboutToSend(message: Message, receivers: readonly NodeId[]): void {
     const { plan, powers, cluster } = this
@@ -24,8 +24,8 @@ export class AbortingAdversary extends Adversary {
     if (this.left === 0 || sentNs > plan.lastNs) return
     const rebootNs = earliestRebootNs(message)
     if ((this.busyUntil[sender.place] as number) > sentNs || rebootNs > powers.endNs) return
-    const rate = this.abortRates.get(name) ?? plan.pick(RATES)
-    this.abortRates.set(name, rate)
+    const rate = this.crashRates.get(name) ?? plan.pick(RATES)
+    this.crashRates.set(name, rate)
     const receiver = receivers.find(
       (each) => !cluster.network.isReliable(sender, each) && plan.happens(rate),
     )
@@ -37,9 +37,9 @@ export class AbortingAdversary extends Adversary {
       ? [{ time: endNs, action: 'reboot', target: sender.name }]
       : []
     const target = `${messageId(message)}@${receiver.name}`
-    this.placed.push([{ time: 0, action: 'abort', target }, ...reboots])
+    this.placed.push([{ time: 0, action: 'crash-before', target }, ...reboots])
     this.faults.place(reboots)
-    cluster.aborts.armForNext(receiver)
+    cluster.sendCrashes.armForNext(receiver)
   }
 
   /** When the sender restarts, if ever; null if it may not fail. */

@@ -9,7 +9,7 @@ import type { Cluster, Machine } from './cluster.ts'
 import type { NodeId } from './model.ts'
 import { type Message, messageId } from './network.ts'
 
-export interface Abort {
+export interface SendCrash {
   readonly matches: (messageId: string) => boolean
   /** The receiver whose copy is the first not to leave; null for the whole message. */
   readonly receiver: NodeId | null
@@ -21,18 +21,18 @@ export interface Abort {
 export const earliestRebootNs = ({ sentNs }: Message): number =>
   (Math.floor(sentNs / NS_PER_US) + 2) * NS_PER_US
 
-export class Aborts {
+export class SendCrashes {
   private readonly cluster: Cluster
-  private readonly waiting: Abort[] = []
+  private readonly waiting: SendCrash[] = []
   /** The senders that are about to crash. There can be several only at the first boot. */
-  private readonly struck = new Map<NodeId, Abort>()
+  private readonly struck = new Map<NodeId, SendCrash>()
 
   constructor(cluster: Cluster) {
     this.cluster = cluster
   }
 
-  arm(abort: Abort): void {
-    this.waiting.push(abort)
+  arm(crash: SendCrash): void {
+    this.waiting.push(crash)
   }
 
   /** For a listener that has chosen the message which is about to be sent. */
@@ -57,12 +57,12 @@ export class Aborts {
   /** Returns the place of the first copy that a waiting fault stops, or -1. */
   private strike(message: Message, receivers: readonly NodeId[]): number {
     const id = messageId(message)
-    for (const [i, abort] of this.waiting.entries()) {
-      const first = abort.receiver ? receivers.indexOf(abort.receiver) : 0
-      if (first < 0 || !abort.matches(id)) continue
+    for (const [i, crash] of this.waiting.entries()) {
+      const first = crash.receiver ? receivers.indexOf(crash.receiver) : 0
+      if (first < 0 || !crash.matches(id)) continue
       this.waiting.splice(i, 1)
-      this.struck.set(message.sender, abort)
-      abort.onStrike?.()
+      this.struck.set(message.sender, crash)
+      crash.onStrike?.()
       return first
     }
     return -1
@@ -71,7 +71,7 @@ export class Aborts {
   reportUnsent(message: Message, receivers: readonly NodeId[], leaving: readonly NodeId[]): void {
     // A list may name a receiver twice.
     const unsent = leaving.reduce((rest, each) => rest.toSpliced(rest.indexOf(each), 1), receivers)
-    const { record } = this.struck.get(message.sender) as Abort
+    const { record } = this.struck.get(message.sender) as SendCrash
     this.cluster.listener.unsent?.(message, unsent, record)
   }
 

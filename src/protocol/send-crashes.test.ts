@@ -54,41 +54,41 @@ function run(faults, claims = '', source = BROADCAST) {
   return runScenario(document, { ...defaultInputs(document), interventions }, { level: 'nothing' })
 }
 
-describe('an abort', () => {
+describe('a crash between sends', () => {
   test.each([
-    ['0ms:abort:S/data.1', '', 0],
-    ['0ms:abort:S/data.1@R2', 'R1', 1],
-    ['5ms:abort:S/data.1@R3', 'R1,R2', 2],
-    ['0ms:abort:S/note.1', 'R1,R2,R3', 3],
+    ['0ms:crash-before:S/data.1', '', 0],
+    ['0ms:crash-before:S/data.1@R2', 'R1', 1],
+    ['5ms:crash-before:S/data.1@R3', 'R1,R2', 2],
+    ['0ms:crash-before:S/note.1', 'R1,R2,R3', 3],
   ])('%s lets only %j get their messages, and no other handler run', (fault, got, messagesSent) => {
     expect(run(fault).metrics).toMatchObject({ got, messagesSent, sender: '' })
   })
 
   test('saves the durable writes that follow the last send', () => {
-    expect(run('0ms:abort:S/data.1@R2 6ms:reboot:S').metrics.sender).toBe('1')
+    expect(run('0ms:crash-before:S/data.1@R2 6ms:reboot:S').metrics.sender).toBe('1')
   })
 
   test('spares a reliable link', () => {
-    expect(run('0ms:abort:S/data.1@R2', 'faults(reliable=[Log])').metrics.got).toBe('R1,L')
+    expect(run('0ms:crash-before:S/data.1@R2', 'faults(reliable=[Log])').metrics.got).toBe('R1,L')
   })
 
   test('ends the work that has waited for a pause', () => {
-    expect(run('1ms:pause:S=10ms 2ms:abort:S/data.1@R2').metrics.got).toBe('R1')
+    expect(run('1ms:pause:S=10ms 2ms:crash-before:S/data.1@R2').metrics.got).toBe('R1')
   })
 
   test('can strike at the first boot', () => {
     const early = BROADCAST.replace('self.set_timer("go", 5)', 'self.on_go()')
-    expect(run('0ms:abort:S/data.1@R2', '', early).metrics.got).toBe('R1')
+    expect(run('0ms:crash-before:S/data.1@R2', '', early).metrics.got).toBe('R1')
   })
 
   test('does not apply to a message that has left', () => {
-    const { metrics, didNotApply } = run('5.5ms:abort:S/data.1@R2')
+    const { metrics, didNotApply } = run('5.5ms:crash-before:S/data.1@R2')
     expect([metrics.got, didNotApply.length]).toEqual(['also,R1,R2,R3,L', 1])
   })
 
   test('is told after its handler, with the copies that have not left', async () => {
     const document = documentFrom(BROADCAST)
-    const interventions = [parseFault('5ms:abort:S/data.1@R2')]
+    const interventions = [parseFault('5ms:crash-before:S/data.1@R2')]
     const { steps } = await explanationOf(document, { ...defaultInputs(document), interventions })
     expect(steps.map(({ text }) => text).join('\n')).toMatch(
       /S sends DATA to R1\b.*It has sent DATA to R1, but not DATA to R2 and R3 and NOTE to L\./s,
@@ -96,7 +96,9 @@ describe('an abort', () => {
   })
 
   test('must name a sender', () => {
-    expect(parseIntervention('1ms:abort:S').sentence).toContain('is not a message of one sender')
+    expect(parseIntervention('1ms:crash-before:S').sentence).toContain(
+      'is not a message of one sender',
+    )
   })
 })
 
@@ -108,8 +110,8 @@ describe('Check', () => {
   const trialsOf = (claims) => new ProtocolTrials(bindDocument(documentFrom(claims)).bound)
 
   test.each([
-    ['crash={Sender: 1}', /^5ms:abort:S\/data\.1@R[23]$/],
-    ['reboot=[Sender]', /^5ms:abort:S\/data\.1@R[23] \S+:reboot:S$/],
+    ['crash={Sender: 1}', /^5ms:crash-before:S\/data\.1@R[23]$/],
+    ['reboot=[Sender]', /^5ms:crash-before:S\/data\.1@R[23] \S+:reboot:S$/],
   ])('breaks a broadcast under faults(%s)', (claims, faults) => {
     const { inputs, violation } = search(`faults(${claims})`)
     expect(inputs.interventions.map(formatIntervention).join(' ')).toMatch(faults)
@@ -134,7 +136,7 @@ describe('Check', () => {
   test('leaves no machine down that may only reboot', () => {
     const trials = trialsOf(`${BROADCAST}faults(reboot=[Sender])`)
     const failures = ['4ms', '6ms'].map((at) =>
-      trials.replay(1, [['0ms:abort:S/data.1@R2', `${at}:reboot:S`].map(parseFault)]),
+      trials.replay(1, [['0ms:crash-before:S/data.1@R2', `${at}:reboot:S`].map(parseFault)]),
     )
     expect(failures).toEqual([null, 'agreement'])
   })
@@ -142,11 +144,11 @@ describe('Check', () => {
   test('shows a plain crash if that is enough', () => {
     const needsSender = '@eventually\ndef up():\n    return len(states(Sender)) == 1\n'
     const trials = trialsOf(`${BROADCAST}${needsSender}faults(crash={Sender: 1})`)
-    const faults = trials.finish(1, [[parseFault('0ms:abort:S/note.1')]])
+    const faults = trials.finish(1, [[parseFault('0ms:crash-before:S/note.1')]])
     expect(faults.map(formatIntervention)).toEqual(['5ms:crash:S'])
   })
 
-  test('searches near an earlier counterexample only while its abort is claimed', () => {
+  test('searches near an earlier counterexample only while its crash between sends is claimed', () => {
     const { inputs } = search('faults(reboot=[Sender])')
     const found = ['reboot=[Sender]', 'reboot=[Sender], atomic_handlers=True'].map((claims) => {
       const document = documentFrom(`${BROADCAST}faults(${claims})`)
