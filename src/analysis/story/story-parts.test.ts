@@ -48,7 +48,7 @@ describe('beats', () => {
     const whole = stepCursors(trace, document.story)
     const search = new StepSearch(trace, document.story)
     let times = 0
-    while (search.look(3)) times++
+    while (search.look(1)) times++
     expect(search.cursors).toEqual(whole)
     expect(times).toBeGreaterThan(10)
   })
