@@ -3,6 +3,7 @@ import type { Trace } from '../../trace/trace.ts'
 import type { Item } from './model.ts'
 
 /** Whether an item draws a crash, a restart or a pause. */
-export const isOutage = (trace: Trace, { at, type }: Item): boolean =>
+export const isOutage = (trace: Trace, { at, type, label }: Item): boolean =>
   type !== 'message' &&
-  [Kind.crash, Kind.reboot, Kind.nodePaused].some((kind) => kind === trace.kind(at))
+  ([Kind.crash, Kind.reboot, Kind.nodePaused].some((kind) => kind === trace.kind(at)) ||
+    (trace.kind(at) === Kind.burstOpen && label === 'paused'))

@@ -1,6 +1,5 @@
 /** Leaves out of a session what is too short to read at the Timeline's scale. */
 
-import { cached } from '../../base/cached.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
 import { Kind } from '../../trace/kinds.ts'
@@ -9,27 +8,10 @@ import type { Item, LessonModel } from '../lesson/model.ts'
 import { hasAllUsers } from '../lesson/owners.ts'
 import { Intervals, latest } from '../lesson/sorted.ts'
 import { poolByOwner } from './pool-by-owner.ts'
+import { firstAttemptsOf, haveRoom, LEAST_MESSAGE_WIDTH, MESSAGE_WIDTH, newsOf } from './room.ts'
 import { isTrack } from './run-tracks.ts'
 import { kindOf } from './session-tracks.ts'
 import { spansIn, type TimeRange } from './track.ts'
-
-/** In pixels: the room that a message should have, and the least in which the messages of a round still share a label. */
-const MESSAGE_WIDTH = 36
-export const LEAST_MESSAGE_WIDTH = 18
-
-const firstAttemptsOf = cached(
-  ({ all }: Intervals<Item>) =>
-    new Intervals(all.filter(({ type, dashed }) => type === 'message' && !dashed)),
-)
-
-/** Whether each message of a range gets `each` px of `width`. A retransmission shares the label of its first attempt, and needs none. */
-export const haveRoom = (
-  { trace }: LessonModel,
-  items: Intervals<Item>,
-  range: TimeRange,
-  width: number,
-  each = MESSAGE_WIDTH,
-): boolean => spansIn(trace, firstAttemptsOf(items), range, width / each + 1).length <= width / each
 
 export const isInBuild = ({ sections }: LessonModel, { at }: Item): boolean =>
   latest(sections, at + 1)?.figure === 'activity'
@@ -163,12 +145,15 @@ export function atScale(
   model: LessonModel,
   range: TimeRange,
   x: (time: number) => number,
+  isElastic = false,
 ): LessonModel {
   const { trace, topics } = model
   if (!model.overview) return model
   const width = x(range.to) - x(range.from)
-  const source = haveRoom(model, model.unfolded, range, width) ? model.unfolded : model.overview
-  const haveRoundsRoom = haveRoom(model, source, range, width, LEAST_MESSAGE_WIDTH)
+  const counted = isElastic ? newsOf(model) : firstAttemptsOf
+  const isWhole = haveRoom(model, counted(model.unfolded), range, width)
+  const source = isWhole ? model.unfolded : model.overview
+  const haveRoundsRoom = haveRoom(model, counted(source), range, width, LEAST_MESSAGE_WIDTH)
   const resends = haveRoundsRoom && source === model.overview ? lostResendsOf(model) : []
   const items = [...itemsFor(model, source, range), ...resends]
   const isThinnedOut = (bar: Item): boolean =>

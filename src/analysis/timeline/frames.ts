@@ -10,8 +10,8 @@ import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { recordsOf } from '../lesson/records.ts'
 import { latest } from '../lesson/sorted.ts'
 import { endNsOf, LAST_REPLIES_NS, typedCommandsOf } from '../sandbox/typed-commands.ts'
-import { haveRoom, LEAST_MESSAGE_WIDTH } from './detail.ts'
 import { messagesOf } from './lane-tracks.ts'
+import { haveRoom, LEAST_MESSAGE_WIDTH, newsOf } from './room.ts'
 import { isTrack } from './run-tracks.ts'
 import { spansIn, type TimeRange } from './track.ts'
 
@@ -110,7 +110,8 @@ export function framesWithRoom(
   if (!overview || model.setup.otherUsers) return undefined
   const { from: start, to } = frameAt(model, time)
   const fits = (from: number, each?: number): boolean =>
-    !hasBuild(model, { from, to }) && haveRoom(model, overview, { from, to }, width, each)
+    !hasBuild(model, { from, to }) &&
+    haveRoom(model, newsOf(model)(overview), { from, to }, width, each)
   if (!fits(start, LEAST_MESSAGE_WIDTH)) return undefined
   let from = start
   for (const frame of framesOf(model).toReversed()) {

@@ -6,14 +6,11 @@ import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
 import { isStep } from '../../analysis/lesson/picture-mode.ts'
 import { withSubject } from '../../analysis/lesson/subject.ts'
 import { type Axis, LINEAR, scaleOf } from '../../analysis/timeline/axis.ts'
-import {
-  atScale,
-  haveRoom,
-  LEAST_MESSAGE_WIDTH,
-  withoutMargin,
-} from '../../analysis/timeline/detail.ts'
+import { atScale, withoutMargin } from '../../analysis/timeline/detail.ts'
 import { framesWithRoom, hasBuild, roundsOf } from '../../analysis/timeline/frames.ts'
 import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
+import { kindsLeftOut, withLateNames } from '../../analysis/timeline/own-session.ts'
+import { haveRoom, LEAST_MESSAGE_WIDTH, newsOf } from '../../analysis/timeline/room.ts'
 import { spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
 import { cached } from '../../base/cached.ts'
 import type { ChosenRange } from '../../share/chosen-range.ts'
@@ -71,7 +68,8 @@ export function isSmallSession(
   const all = { from: 0, to: range.to }
   return (
     !timeRange?.fitsRun ||
-    (!hasBuild(model, all) && haveRoom(model, model.overview, all, width, LEAST_MESSAGE_WIDTH))
+    (!hasBuild(model, all) &&
+      haveRoom(model, newsOf(model)(model.overview), all, width, LEAST_MESSAGE_WIDTH))
   )
 }
 
@@ -100,6 +98,8 @@ export interface LaidOut extends View {
   readonly rows: readonly Row[]
   readonly axis: Axis
   readonly messages: readonly Item[]
+  /** The first of each kind of message that a user's own session has no room for. */
+  readonly leftOut?: readonly Item[]
   readonly isWire: boolean
   readonly level?: Level
 }
@@ -194,18 +194,18 @@ function onAxis(
   isFramed: boolean,
   rowsIn: (view: View) => Row[],
 ): LaidOut {
-  const { whole, moment } = view
+  const { whole, moment, isOwn } = view
   const range = chosen ?? rangeBetween(axis, 0, 1)
-  const scaled =
-    moment.model === whole && !isWire
-      ? atScale(whole, range, scaleOf(axis, range, 0, width))
-      : moment.model
+  const isUnscaled = moment.model === whole && !isWire
+  const scaled = isUnscaled ? atScale(whole, range, scaleOf(axis, range, 0, width)) : moment.model
   const isCommand = whole.levels && isFramed && !chosen && !isWire
-  const model = isCommand ? withoutMargin(scaled, { from: range.from, to: work.from }) : scaled
+  const kept = isCommand ? withoutMargin(scaled, { from: range.from, to: work.from }) : scaled
+  const model = isOwn && isUnscaled ? withLateNames(whole, kept) : kept
   const shown = { ...view, moment: { ...moment, model } }
   const rows = model === moment.model ? detailed : rowsIn(shown)
   const messages = messagesIn({ ...shown, range }, chosen !== null)
-  return { ...shown, title, range, rows, axis, messages, isWire }
+  const leftOut = isOwn ? kindsLeftOut(whole, scaled, chosen ?? work) : []
+  return { ...shown, title, range, rows, axis, messages, leftOut, isWire }
 }
 
 function arrange(
@@ -216,6 +216,7 @@ function arrange(
 ): LaidOut[] {
   const { timeRange, unfolded, lanesFirst, omitted, fitsRun } = layout
   const isElastic = layout.isElastic && (!timeRange || axes.length > 0)
+  const isTyped = !!(layout.isLive || layout.isElastic) && isSession(runs) && !!runs[0]?.frame
   const rowsIn = (view: View, top: number): Row[] =>
     (isSession(runs) ? sessionRows : rowsOf)(
       { ...view, moment: forLayout(view.moment) },
@@ -241,11 +242,11 @@ function arrange(
           : timeRange && shifted(timeRange, offset)
       // What follows the step gets no rows.
       const known = { from: (chosen ?? work).from, to: Math.min((chosen ?? work).to, full.time) }
+      const isOwn = isTyped && !isWire && !whole.setup.otherUsers && !hasBuild(whole, work)
       // An elastic axis is made from the messages, so they are chosen first.
-      const moment =
-        isElastic && whole.overview
-          ? { ...full, model: atScale(whole, known, scaleOf(LINEAR, known, 0, width)) }
-          : full
+      const scaled =
+        isElastic && whole.overview && atScale(whole, known, scaleOf(LINEAR, known, 0, width), true)
+      const moment = scaled ? { ...full, model: withLateNames(whole, scaled) } : full
       const outer = { from: Math.min(known.from, own.from), to: Math.max(known.to, own.to) }
       const top = (title ? TITLE : 0) + AXIS_HEIGHT
       const view = {
@@ -255,6 +256,7 @@ function arrange(
         lanesFirst,
         omitted,
         isElastic,
+        isOwn,
         range: known,
         outer,
         isCompared: runs.length > 1,

@@ -149,7 +149,14 @@ function labelInRow(plot: Plot, bar: Bar, row: readonly Bar[]): boolean {
     formsOf(look).slice(model.overview && bar.stages?.length ? 1 : 0)
   const pointing = (form: string, isLeft: boolean): string =>
     !bar.isPointedAt ? form : isLeft ? `${form} →` : `← ${form}`
-  const obstacles = [...row.map((each) => each.box), ...plot.signs]
+  // A mark within a command's bar, such as its decision, has its label there.
+  const isAround = (each: Bar): boolean =>
+    !!model.overview &&
+    !!plot.axis.isElastic &&
+    each.tone === 'muted' &&
+    each.at < bar.at &&
+    bar.end <= each.end
+  const obstacles = [...row.flatMap((each) => (isAround(each) ? [] : each.box)), ...plot.signs]
   const placesOf = (forms: readonly string[]): Box[] =>
     [!bar.isPointedAt, !!bar.isPointedAt].flatMap((isLeft) =>
       forms.flatMap((form) => {

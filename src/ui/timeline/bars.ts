@@ -29,6 +29,8 @@ export const MOST_DECLARED_LEVELS = 16
 const NARROW = 7
 /** A narrower bar is not divided into its stages. */
 const DIVIDED = 150
+/** A label such as “aborted” needs this much room after its stage begins. */
+const OUTCOME = 70
 const COLUMN = 4
 
 /** The spans of a track that are in view, each on a level where it overlaps no other. */
@@ -154,9 +156,10 @@ export function boxAt({ xOf }: Plot, { box, end }: Bar, now: Now): Box {
 /**
  * Divides a bar into its stages if it is at least 150 px wide. In 100 px, “voting” and “committing” would have no room
  * for their words, so the bar stays whole, and takes the words of its latest stage.
+ * In a session, it also stays whole if its outcome would have no room before the chart's edge.
  */
 function partsOf(
-  { moment, xOf, range }: Plot,
+  { moment, xOf, range, sketch }: Plot,
   span: Span,
   track: Track,
 ): (Span & Pick<Bar, 'lookAt'>)[] {
@@ -181,7 +184,10 @@ function partsOf(
     (stage) =>
       stage.end >= begin && stage.at < moment.prefix && !(stages.length === 2 && stage.at === end),
   )
-  if (xOf(end) - xOf(at) < DIVIDED) return [{ at, end, lookAt: whole }]
+  const isSession = !!moment.model.overview && !moment.step && !moment.show.inside
+  const hidesOutcome =
+    isSession && end < moment.prefix && sketch.width - xOf(stages.at(-1)?.at ?? at) < OUTCOME
+  if (xOf(end) - xOf(at) < DIVIDED || hidesOutcome) return [{ at, end, lookAt: whole }]
   return shown.map((stage, i) => {
     const next = i === 0 && stages[1]?.at === end ? stages[1] : undefined
     return {

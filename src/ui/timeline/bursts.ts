@@ -54,7 +54,11 @@ export function burstsOf({ model, show }: Moment, arrows: readonly TiedArrow[]):
     const own = arrows.length > 20 ? (train ?? label) : label
     const name = model.overview && isLost(arrow) ? kindName(arrow.item) : own
     // A session's label counts every attempt, because the first may have no room for a label of its own.
-    const key = [name, tone, !isSession && dashed, arrow.repeats.length > 0 && arrow.at].join()
+    const key = [
+      name,
+      tone,
+      ...(isSession ? [] : [dashed, arrow.repeats.length > 0 && arrow.at]),
+    ].join()
     const open = (alike.get(key) ?? []).filter((each) => xOf(arrow) - xOf(each.at(-1)) < BURST_GAP)
     const burst =
       open.find((each) => !isFew || each.every((other) => shareAnEnd(other, arrow))) ?? []

@@ -7,7 +7,6 @@ import { laneTracks, messagesOf } from '../../analysis/timeline/lane-tracks.ts'
 import { countBefore, spansIn } from '../../analysis/timeline/track.ts'
 import { count } from '../../analysis/wording/numbers.ts'
 import { joinWithAnd } from '../../base/words.ts'
-import { Kind } from '../../trace/kinds.ts'
 import { fits } from '../picture/text.ts'
 import { inOrder, labelBeside, labelInside } from './bar-labels.ts'
 import { type Bar, drawHistogram, drawStack, stackOf } from './bars.ts'
@@ -101,11 +100,8 @@ function announces(mark: Bar, bar: Bar): boolean {
   return mark.label === bar.label ? distance < reach : isAlike && distance < 1 && !!bar.isState
 }
 
-/** The first “timeout” stands for its repeats, the partition's own bar says “cut off”, and a session's transaction says “committed”. */
+/** The first “timeout” stands for its repeats, and the partition's own bar says “cut off”. */
 function isSaid({ axis, moment: { model } }: Plot, rows: readonly Row[], mark: Bar): boolean {
-  const isCommit = mark.tone === 'strong' && model.trace.kind(mark.at) === Kind.decided
-  // Its label would hide the heads of the votes.
-  if (isCommit && model.overview && axis.isElastic) return true
   const partitions = rows.some(({ name }) => name === 'Partition') ? model.partitions : []
   return (
     !!axis.repeats?.has(mark.at) || partitions.some(({ at, end }) => [at, end].includes(mark.at))

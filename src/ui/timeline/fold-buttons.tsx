@@ -40,7 +40,7 @@ export function FoldButtons({ scene, scale }: Props): ReactElement {
         <select
           aria-label="Rows to unfold or fold"
           className="link-text"
-          data-side={scene.axis.isElastic ? 'right' : 'left'}
+          data-side={(scene.isListOnRight ?? scene.axis.isElastic) ? 'right' : 'left'}
           style={{ top: (scene.panels[0]?.top ?? 0) * scale }}
           value=""
           onChange={({ target }) => toggle(target.value)}

@@ -232,7 +232,7 @@ export function labelBurst(
   const placeAt = labelPlace(plot, burst, box, [...placed])
   placed.push(placeAt)
   written.push([sent, box])
-  const end = Math.max(flight.end, burst[0]?.repeats.at(-1)?.at ?? 0)
+  const end = Math.max(flight.end, ...burst.map(({ repeats }) => repeats.at(-1)?.at ?? 0))
   plot.layers.during({ ...flight, end }, (sketch, now) => {
     const place = placeAt(now)
     if (place) writeLabel(sketch, place, labelOf(plot, burst, areLost || misleads, now.prefix))

@@ -25,7 +25,7 @@ export const AXIS_HEIGHT = 26
 export const LABEL_HEIGHT = 19
 const NOT_TO_SCALE = 'not to scale'
 const TICK_GAP = 70
-const LIST_WIDTH = 86
+const CORNER_WIDTH = 86
 /** A narrower fold has no room for its torn edges. */
 const LEAST_FOLD = 24
 
@@ -179,8 +179,8 @@ export function spacedOut<T extends Pick<Tick, 'time'>>(
 }
 
 function ticksOfStep({ axis: { events = [] }, range, x, right, moment }: Plot): Tick[] {
-  // A session's rows are close, so their list covers the right corner.
-  const last = moment.model.overview ? x.invert(right - LIST_WIDTH) : range.to
+  // In a session, the right corner says that the axis is not to scale.
+  const last = moment.model.overview ? x.invert(right - CORNER_WIDTH) : range.to
   const inView = events.filter((time) => range.from <= time && time <= last)
   return spacedOut(
     inView.map((time) => ({ time })),
@@ -204,11 +204,11 @@ export function drawElasticAxis(
   const recordAt = (time: number): number => moment.model.trace.firstAt(time + 1) - 1
   layers.from(0, () => {
     sketch.line([left, y], [right, y], { stroke: 'edge', weight: 1, dashed: true })
-    sketch.text([MARGIN, top + 10], NOT_TO_SCALE, {
-      size: 12,
-      ink: 'ink-3',
-      room: left - MARGIN - 4,
-    })
+    const style = { size: 12, ink: 'ink-3' }
+    // A session's rows are close, so their list needs the left corner. On the right, it would cover the first row's labels.
+    if (moment.model.overview)
+      sketch.text([sketch.width - 2, top + 7], NOT_TO_SCALE, { ...style, anchor: 'end' })
+    else sketch.text([MARGIN, top + 10], NOT_TO_SCALE, { ...style, room: left - MARGIN - 4 })
     sketch.say('The axis is not to scale')
   })
   for (const fold of axis.folds)

@@ -2,6 +2,7 @@
 import { messageName, verbOfMark } from '../../analysis/lesson/label-names.ts'
 import type { Item } from '../../analysis/lesson/model.ts'
 import { foldRepeats } from '../../analysis/lesson/repeats.ts'
+import { commandOfItem } from '../../analysis/timeline/room.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { RecordIndex } from '../../trace/record.ts'
 import type { Moment } from '../picture/moment.ts'
@@ -47,7 +48,7 @@ const isAttempt = ({ dashed, tone, arrivals }: Item): boolean =>
  * otherwise.
  * With a `likeness`, every message that is like an earlier one is a repeat too.
  */
-export function repeatsAmong(
+function repeatsWithin(
   { model, show, highlighted }: Moment,
   items: readonly Item[],
   likeness?: Likeness,
@@ -86,6 +87,17 @@ export function repeatsAmong(
     messages.filter((item) => !repeats.has(item)).flatMap(({ at, request }) => [at, request]),
   )
   return new Set([...repeats].map(({ at }) => at).filter((at) => !news.has(at)))
+}
+
+/** In a session, each command is news: the votes of a second commit do not repeat those of the first. */
+export function repeatsAmong(
+  moment: Moment,
+  items: readonly Item[],
+  likeness?: Likeness,
+): Set<RecordIndex> {
+  const { model } = moment
+  const commands = groupBy(items, (item) => model.overview && commandOfItem(model, item))
+  return new Set([...commands.values()].flatMap((own) => [...repeatsWithin(moment, own, likeness)]))
 }
 
 /**

@@ -48,6 +48,8 @@ export interface Row {
   readonly node?: LessonNode
   /** The machines that share the row, which then has no `node`. */
   readonly members?: readonly LessonNode[]
+  /** Its members have no arrow, bar or mark. */
+  readonly isIdle?: boolean
   /** The transmissions that the row sums up. */
   readonly network?: Track
   readonly stack?: Stack
@@ -73,6 +75,8 @@ export interface View {
   readonly unfolded: readonly string[]
   readonly isCompared: boolean
   readonly isElastic?: boolean | undefined
+  /** It shows a user's own commands, and not a lesson's step, a build or other users. */
+  readonly isOwn?: boolean
   readonly lanesFirst?: readonly string[] | undefined
   /** The rows that only repeat the arrows. They still appear for a missed member, or for a highlight that needs them. */
   readonly omitted?: readonly ('multicast' | 'network')[] | undefined

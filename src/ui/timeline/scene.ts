@@ -27,6 +27,7 @@ import { drawRows } from './draw-rows.ts'
 import { drawWire } from './draw-wire.ts'
 import { type FramedRun, fitted, framed, paged } from './framing.ts'
 import type { Drawing, Now } from './layers.ts'
+import { noteLeftOut } from './left-out.ts'
 import { levelOf } from './level-view.ts'
 import {
   AXIS_HEIGHT,
@@ -71,6 +72,8 @@ export interface TimelineScene {
   readonly left: number
   readonly right: number
   readonly height: number
+  /** The left corner says that the axis is not to scale, so the list of rows takes the right one. */
+  readonly isListOnRight?: boolean
   /** In a sandbox, the place of the cursor. No later instant has a place. */
   readonly playhead?: number
 }
@@ -91,6 +94,7 @@ function draw(run: LaidOut, { width, height }: Size, left: number): Plot {
   }
   if (isWire) drawWire(plot, whole, top, bottom, run.level)
   else drawRows(plot, rows, messages, top, bottom)
+  noteLeftOut(plot, run.leftOut ?? [], rows)
   return plot
 }
 
@@ -267,6 +271,7 @@ export function timelineScenes(): (
     })
     const { range, x, left, right } = (panels[0] as { plot: Plot }).plot
     const [axis, fitsRun] = [all[0]?.run.axis ?? LINEAR, settings.timeRange?.fitsRun]
-    return { panels, range, x, axis, fitsRun, left, right, height: y }
+    const isListOnRight = !!axis.isElastic && !runs[0]?.model.overview
+    return { panels, range, x, axis, fitsRun, left, right, isListOnRight, height: y }
   }
 }

@@ -4,6 +4,7 @@ import type { LessonNode } from '../../analysis/lesson/model.ts'
 import { hasAllUsers, hasOwners } from '../../analysis/lesson/owners.ts'
 import { USERS_DETAIL_NS } from '../../analysis/timeline/detail.ts'
 import { frameAt, hasBuild } from '../../analysis/timeline/frames.ts'
+import { commandBarsOf } from '../../analysis/timeline/own-session.ts'
 import { runTracks } from '../../analysis/timeline/run-tracks.ts'
 import {
   jobTrack,
@@ -65,6 +66,8 @@ const HEIGHTS: HeightsByKind = {
 /** Outside a build, messages are the subject, so each machine that takes part leaves room for their labels. */
 const SPEAKER: Heights = [LEVEL + 1, 48]
 const SPEAKERS_BAR = 18
+/** In a lower row, the labels of a command's messages need the place of its bar. */
+const WITH_COMMANDS = 24
 const WITH_SPEAKERS: HeightsByKind = {
   workstation: { ...HEIGHTS.workstation, own: SPEAKER },
   pool: { own: SPEAKER, shared: [2 * LEVEL, 4 * LEVEL] },
@@ -205,7 +208,13 @@ function ownRow(view: View, heights: HeightsByKind, node: LessonNode, count: num
   const fill = (height: number): Unplaced => {
     // One filled bar would hide another.
     const levels = kind === 'pool' ? Infinity : levelsIn(height)
-    const stack = stackOf(view, programTrack(view.moment.model, node), levels)
+    const commands = view.isOwn && height >= WITH_COMMANDS && commandBarsOf(view.whole)(node)
+    const extras = commands
+      ? spansIn(view.whole.trace, commands.spans, view.range, NONE).map(
+          (bar) => [bar, commands] as const,
+        )
+      : []
+    const stack = stackOf(view, programTrack(view.moment.model, node), levels, extras)
     return { type: 'lane', name, node, fold, stack }
   }
   const { own, shared } = heights[kind]
@@ -234,6 +243,11 @@ function sharedRow(
     stack: stackIn(height),
   })
   return { heights, fill }
+}
+
+function idleRow(view: View, members: readonly LessonNode[]): Planned {
+  const { heights, fill } = sharedRow(view, 'other', members, THIN)
+  return { heights, fill: (height) => ({ ...fill(height), isIdle: true }) }
 }
 
 function rowsOfKinds(
@@ -280,7 +294,7 @@ function rowsOfSpeakers(
     ...rowsFor(shown.filter(isOf('pool'))),
     ...later,
     ...rowsFor(shown.filter((node) => !isOf('pool')(node))),
-    ...(others.length > 0 ? [sharedRow(view, 'other', others, THIN)] : []),
+    ...(others.length > 0 ? [idleRow(view, others)] : []),
   ]
 }
 

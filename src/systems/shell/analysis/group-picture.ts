@@ -89,6 +89,24 @@ function describeMember(lesson: Lesson, { at, end, host, process, name, place }:
   if (end !== NONE) for (const row of [groupRow, textRow, TEXT_IN_BRIEF]) show(end, row)
 }
 
+/** A processor without a line for its program says “idle” or “crashed” where its first member's text would be. */
+function describeVacancy(lesson: Lesson, host: string): void {
+  const seats = seatsOf(lesson.trace).filter((seat) => seat.host === host)
+  const power = lesson.records('crash', 'reboot').filter((record) => record.host === host)
+  const changes = [
+    0,
+    ...power.map(({ index }) => index),
+    ...seats.flatMap(({ at, end }) => [at, end]),
+  ]
+  for (const at of changes.filter((each) => each !== NONE)) {
+    const present = seats.filter((seat) => seat.at <= at && at < seat.end)
+    const show = (...chips: Chip[]): void => lesson.row(at, host, rowsAt(0)[1], chips, ON_STAGE)
+    if (power.findLast(({ index }) => index <= at)?.type === 'crash') show(CRASHED)
+    else if (present.length === 0) show({ text: 'idle', tone: 'plain' })
+    else if (present.every(({ place }) => place > 0)) show()
+  }
+}
+
 /** A group has a bar for as long as it has a member. */
 function barsOf({ name, members }: NamedGroup): { stages: Stage[]; end: RecordIndex }[] {
   const bars: ReturnType<typeof barsOf> = []
@@ -122,8 +140,5 @@ export function describeNamedGroups(lesson: Lesson): void {
     }
   }
   for (const seat of seatsOf(trace)) describeMember(lesson, seat)
-  const [pool, [, textRow]] = [poolOfMembers(lesson), rowsAt(0)]
-  for (const { type, index, host } of lesson.records('crash', 'reboot'))
-    if (pool.includes(host))
-      lesson.row(index, host, textRow, type === 'crash' ? [CRASHED] : [], ON_STAGE)
+  for (const host of poolOfMembers(lesson)) describeVacancy(lesson, host)
 }

@@ -1,6 +1,6 @@
 /** What a command's messages come to: one arrow for a quorum read, a fan for a round, and no housekeeping. */
 
-import type { Arrival, EntityId, Lesson, LessonRecord } from '../../../analysis/api.ts'
+import type { Arrival, EntityId, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
 import { countWhile, hostName, pushTo } from '../../../analysis/api.ts'
 import { isInjected } from '../../../analysis/lesson/defaults.ts'
 import { labelWithAlias } from './message-names.ts'
@@ -27,6 +27,11 @@ const isRequest = ({ type }: Named): boolean => type === 'SEND' || type === 'DES
 const repliesOf = ({ exchanges }: Round): Named[] =>
   exchanges.flat().filter(({ isReply }) => isReply)
 const hasLoss = ({ exchanges }: Round): boolean => !exchanges.flat().every(isDelivered)
+
+function toneOf({ name, isReply, isMulticast }: Named): Tone {
+  if (isReply) return /^(NO|CONFLICT|LOCKED)\b/.test(name) ? 'loss' : 'reply'
+  return isMulticast ? 'group' : 'request'
+}
 
 /** A request leaves together with the one before it, unless it follows an earlier request's reply or retransmission. */
 function arrivalsOf({ exchanges, first }: Round): Arrival<EntityId>[] {
@@ -66,7 +71,7 @@ function describeRound(lesson: Lesson, round: Round): void {
   if (isShown && isRequest(first))
     lesson.summary(first.sent, first.from, arrivalsOf(round), {
       ...labelWithAlias(first.name + (kind === 'INSTALL' ? installedVersion(lesson, first) : '')),
-      tone: first.isMulticast ? 'group' : 'request',
+      tone: toneOf(first),
     })
   for (const packet of [
     ...retriesOf(round),
@@ -79,7 +84,7 @@ function describeRound(lesson: Lesson, round: Round): void {
     lesson.summary(sent, from, arrivals, {
       ...labelWithAlias(label),
       isReply,
-      tone: !isReply ? 'request' : /^(NO|CONFLICT|LOCKED)\b/.test(name) ? 'loss' : 'reply',
+      tone: toneOf(packet),
       dashed: isRetransmission,
       ...(isShown && isReply && { request: first.sent }),
     })

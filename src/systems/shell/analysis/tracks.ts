@@ -1,4 +1,4 @@
-/** Transactions as tracks above the lanes, and as marks and chips on their servers. */
+/** Transactions as tracks above the lanes, and as marks and chips on their servers. A pause is a bar on its machine's lane. */
 
 import type { Lesson, LessonRecord, RecordIndex, Stage, Tone } from '../../../analysis/api.ts'
 import { NONE } from '../../../analysis/api.ts'
@@ -170,7 +170,16 @@ function describeTransactions(lesson: Lesson): void {
   }
 }
 
+function describePauses(lesson: Lesson): void {
+  // A session has very many bursts, and seldom a pause.
+  if (!lesson.records('intervention').some(({ action }) => action === 'pause')) return
+  for (const { stage, index, host } of lesson.records('burstOpen'))
+    if (stage === 'paused')
+      lesson.span(index, lesson.trace.closeOf(index), host, 'paused', { tone: 'timer' })
+}
+
 export function describeTracks(lesson: Lesson): void {
+  describePauses(lesson)
   describeTransactions(lesson)
   for (const { ids } of transactionsOf(lesson.trace))
     for (const id of ids) lesson.transactionName(id, attemptName(lesson.trace, id))

@@ -1,0 +1,52 @@
+/** Says which kinds of message a session's Timeline leaves out, so that no request looks unanswered. */
+
+import type { Item } from '../../analysis/lesson/model.ts'
+import type { Box } from '../picture/sketch.ts'
+import { textWidth } from '../picture/text.ts'
+import type { Plot } from './plot.ts'
+import type { Row } from './rows.ts'
+
+const SIZE = 12
+const SHORTEST = 'Zoom in to see more'
+
+/** From the longest form to the shortest. */
+const notesOf = (kinds: readonly Item[]): string[] =>
+  kinds.map((_, omitted) => {
+    const names = kinds.slice(0, kinds.length - omitted).map(({ label }) => label)
+    return `Not drawn until you zoom in: ${names.join(', ')}${omitted > 0 ? ', …' : ''}`
+  })
+
+/**
+ * The note gives way to every label. It stands on the row of the idle machines, where it hides nothing, or else on the
+ * network's. It names only what has been sent.
+ */
+export function noteLeftOut(
+  { sketch, layers, left, right }: Plot,
+  kinds: readonly Item[],
+  rows: readonly Row[],
+): void {
+  const [first, last] = [kinds[0], kinds.at(-1)]
+  if (!first || !last) return
+  const notes = notesOf(kinds)
+  sketch.say(notes[0] ?? SHORTEST)
+  const placesOn = ({ y }: Row, note: string): Box[] => {
+    const width = textWidth(note, SIZE)
+    const xs = width <= right - left ? [left, right - width] : []
+    return xs.map((x) => ({ x, y: y - SIZE / 2, width, height: SIZE }))
+  }
+  const free = [rows.find(({ isIdle }) => isIdle), rows.findLast(({ type }) => type === 'track')]
+  const box = sketch.firstFree(
+    free.flatMap((row) => (row ? [...notes, SHORTEST].flatMap((note) => placesOn(row, note)) : [])),
+  )
+  if (!box) return
+  const texts = kinds.map(
+    (_, i) =>
+      notesOf(kinds.slice(0, i + 1)).find((note) => textWidth(note, SIZE) <= box.width) ?? SHORTEST,
+  )
+  layers.during({ at: first.at, end: last.at }, (layer, { prefix }) => {
+    const text = texts[kinds.findLastIndex(({ at }) => at < prefix)]
+    if (!text) return
+    layer.rect({ ...box, width: textWidth(text, SIZE) + 4 }, { fill: 'surface' }, 0)
+    layer.text([box.x, box.y + SIZE / 2], text, { size: SIZE, ink: 'ink-2' })
+  })
+}
