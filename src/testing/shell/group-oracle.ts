@@ -108,7 +108,9 @@ const drawnMembers = (model, prefix) =>
       const [group, text] = ['Group', 'Text'].map(
         (row) => latest(rowOf(node, row + place)?.history ?? [], prefix)?.chips[0]?.text,
       )
-      return group || text ? `${node.name} ${group} ${text}` : []
+      // A processor without a member says its own condition on that line.
+      const isVacant = !group && [undefined, 'idle', 'crashed'].includes(text)
+      return isVacant ? [] : `${node.name} ${group} ${text}`
     }),
   )
 
