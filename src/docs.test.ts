@@ -201,6 +201,7 @@ const shellWords = (line: string): string[] =>
 test('each documented command is accepted', async () => {
   const typed = pages
     .flatMap((page) => fences(page, 'sh'))
+    .map((text) => text.replaceAll('\\\n', ''))
     .flatMap((text) => [...text.matchAll(/^npm run --silent sim -- ((?:run|list)[^"<#\n]*)$/gm)])
     .filter(([, words]) => !words?.includes('--file'))
   expect(typed.length).toBeGreaterThan(0)

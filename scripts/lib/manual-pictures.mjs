@@ -71,6 +71,18 @@ async function card(page) {
 }
 
 /** @type {Scene} */
+async function ownScenario(page) {
+  const [, text = ''] = /```text\n(.*?)```/s.exec(read('README.md')) ?? []
+  await press(page, 'New scenario')
+  await page.getByLabel('The scenario’s title').fill('A missed multicast beside a commit')
+  await press(page, 'Edit as text')
+  await page.getByLabel('Your actions as text').fill(text)
+  await press(page, 'Apply')
+  await page.getByRole('row', { name: /committed/ }).waitFor()
+  await settled(page)
+}
+
+/** @type {Scene} */
 async function presenter(page) {
   await openCommit(page)
   await press(page, 'Present')
@@ -198,6 +210,7 @@ export async function shootManual(browser, options) {
     'what-if': whatIf,
     rules,
     card,
+    'own-scenario': ownScenario,
     question,
     lesson,
     presenter,
