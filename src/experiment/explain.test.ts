@@ -126,7 +126,9 @@ run_for(50)
 
 test('a quorum of three in Python names three votes', async () => {
   const { causes } = await experiment(own(VOTES), {}, markOf('wins'))
-  expect(causes.at(-1)).toBe('On VOTE from V1, V2 and V3, L adds V3 to its votes (line 6).')
+  expect(causes.at(-1)).toBe(
+    'On VOTE from V1, V2 and V3, L adds V1, V2 and V3 to its votes (line 6).',
+  )
 })
 
 test('a fault is named only if the result disappears without it', async () => {

@@ -34,13 +34,17 @@ const fails = ({ violations, limits = [] }: RunSummary, id: string): boolean =>
 
 const REPAIRS: Readonly<Record<string, string>> = {
   crash: 'reboot',
+  'crash-before': 'reboot',
   halt: 'reboot',
   disconnect: 'reconnect',
 }
 
+/** A crash between sends names a message, whose name begins with the machine's. */
+const struckBy = ({ intervention }: Fault): string | undefined => intervention.target.split('/')[0]
+
 /**
  * A fault counts unless a run without it has the same failure. If that leaves none, all count.
- * Its repair counts with it, or a crashed node would seem to run on.
+ * A fault and its repair count together, or a crashed node would seem to run on, or to restart without a crash.
  */
 export function necessaryFaults(context: Context, failure: InvariantStatus): Fault[] {
   const { faults, omissions = [], run } = context
@@ -54,11 +58,14 @@ export function necessaryFaults(context: Context, failure: InvariantStatus): Fau
     return !without?.summary || isHeal(fault) || !fails(without.summary, failure.id)
   })
   if (needed.every(isHeal)) return changes
-  const repairs = needed.map(({ at, intervention: { action, target } }) =>
+  const repairOf = (fault: Fault): Fault | undefined =>
     changes.find(
-      ({ at: its, intervention }) =>
-        its > at && intervention.target === target && intervention.action === REPAIRS[action],
-    ),
-  )
-  return changes.filter((fault) => needed.includes(fault) || repairs.includes(fault))
+      ({ at, intervention: { action, target } }) =>
+        at > fault.at &&
+        target === struckBy(fault) &&
+        action === REPAIRS[fault.intervention.action],
+    )
+  const pairs = changes.map((fault) => [fault, repairOf(fault)])
+  const told = pairs.filter((pair) => needed.some((fault) => pair.includes(fault))).flat()
+  return changes.filter((fault) => told.includes(fault))
 }

@@ -51,11 +51,21 @@ export interface Evidence {
   readonly comparison: string | undefined
 }
 
+/** A test that has kept a handler from sending a message. */
+export interface SendGuard {
+  readonly line: number
+  readonly code: string
+  readonly isTrue: boolean
+  readonly reads: readonly Write[]
+}
+
 export interface Dependencies {
   /** For each record, the writes that it depends on, most telling first. A write that shares its record has an entry of its own. */
   readonly reads: ReadonlyMap<RecordIndex | Write, readonly Write[]>
   /** For a write, a message or a handler: the lines of the tests that led to it, some of which may not have run. */
   readonly conditions: ReadonlyMap<RecordIndex | Write, readonly number[]>
+  /** By the record of the handler. */
+  readonly guards: ReadonlyMap<RecordIndex, readonly SendGuard[]>
   /** In the order in which they happen. */
   readonly writes: readonly Write[]
   /** By the record of a violation. */

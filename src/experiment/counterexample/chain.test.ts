@@ -5,8 +5,12 @@ import { defaultInputs } from '../../document/default-inputs.ts'
 import { exercises } from '../../registry/catalogue.ts'
 import { Check } from '../../search/check.ts'
 import doubleCount from '../../testing/fixtures/double-count.py?raw'
+import halfRelayed from '../../testing/fixtures/half-relayed.py?raw'
+import informedEarly from '../../testing/fixtures/informed-early.py?raw'
+import noWriteBack from '../../testing/fixtures/no-write-back.py?raw'
+import slowLease from '../../testing/fixtures/slow-lease.py?raw'
 import staleRelease from '../../testing/fixtures/stale-release.py?raw'
-import { problemsIn } from '../../testing/protocols/counterexample-problems.ts'
+import { problemsIn, untoldFaults } from '../../testing/protocols/counterexample-problems.ts'
 import { documentFrom } from '../../testing/protocols/planted.ts'
 import { recordRun } from '../../what-if/recorded-run.ts'
 
@@ -16,6 +20,7 @@ async function explained(document) {
   const run = await recordRun(document, inputs)
   const explanation = await explainRun(document, run, true)
   expect(problemsIn(document, run, explanation)).toEqual([])
+  expect(untoldFaults(run, explanation)).toEqual([])
   const { steps } = toPrintedExplanation(explanation)
   return { run, explanation, steps, story: steps.map(({ text }) => text).join('\n') }
 }
@@ -36,6 +41,41 @@ test('a call that is executed twice passes the server twice, and the other clien
   const { story } = await explained(exercises.find(({ id }) => id === 'repair-at-most-once'))
   expect(story.match(/^On CALL.* S sends EXECUTE/gm)).toHaveLength(2)
   expect(new Set(story.match(/\bC\d\b/g)).size).toBe(1)
+})
+
+test('a crash before a send has its handler, its restart, and the test that prevents a second send', async () => {
+  const { run, explanation, story } = await explained(documentFrom(informedEarly))
+  expect(story).toMatch(
+    /decision to 'commit' and adds S1, S2 and S3 to its informed.*\nC crashes before.*\nC restarts\..* C sends nothing, .*“shard not in self.informed” is false \(line 32\)/,
+  )
+  const without = (words) => {
+    const result = explanation.steps.at(-1)
+    const causes = result.causes.map((each) => ({
+      ...each,
+      sentence: each.sentence.replace(words, ''),
+    }))
+    return untoldFaults(run, { ...explanation, steps: [{ ...result, causes }] })
+  }
+  expect(without('C restarts')).toEqual(['No step tells “C restarts.”'])
+  expect(without('(line 32)')).toEqual([expect.stringContaining('keeps a restart from sending')])
+})
+
+test('an unmet goal names the test that keeps a handler from relaying', async () => {
+  expect((await explained(documentFrom(halfRelayed))).story).toContain(
+    'to its delivered (line 22). It sends nothing, because “sender == origin” is false (line 23).',
+  )
+})
+
+test('the timer that a slow clock delays is told, and acts are in the order of the code', async () => {
+  const { story } = await explained(documentFrom(slowLease))
+  expect(story).toContain('(lines 36 and 38). Its slow clock delays its release timer')
+  expect(story).toMatch(/sets its expire timer and sends GRANT.*\(lines 12, 13 and 14\)/)
+})
+
+test('answers that share a step each have their write', async () => {
+  expect((await explained(documentFrom(noWriteBack))).steps.at(-1).text).toMatch(
+    /from R\d and R\d, C sets its answers\[R\d\] and answers\[R\d\] to 0/,
+  )
 })
 
 const counting = (limit) => `

@@ -5,9 +5,11 @@
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { sentMessage } from '../../analysis/protocol/code-trace.ts'
 import { type Handler, handlerAt, handlersOf } from '../../analysis/protocol/handlers.ts'
+import type { SendGuard, Write } from '../../trace/dependencies.ts'
 import type { TimerSpan } from '../../trace/timers.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { type Effect, isWrite, readsOf } from './effects.ts'
+import { guardsOf } from './silence.ts'
 import { timerBehind, timersSetBy } from './timers.ts'
 
 export interface Link {
@@ -16,6 +18,10 @@ export interface Link {
   readonly effects: readonly Effect[]
   /** The timers that it sets for later links. */
   readonly timers: readonly TimerSpan[]
+  /** Those of its timers that a slow clock has not yet fired at the failure. */
+  readonly lateTimers?: readonly TimerSpan[]
+  /** The tests that have kept it from sending, if the failure depends on that. */
+  readonly guards: readonly SendGuard[]
   /** The earlier handlers of the equal votes that it counts. They share its step. */
   readonly votes: readonly Handler[]
   /** The fewest links that lie between it and the failure. */
@@ -23,7 +29,7 @@ export interface Link {
 }
 
 /** A handler is a root as a whole, even if it has done nothing. */
-export type Root = Effect | Handler
+export type Root = Effect | Handler | SendGuard
 
 /** A cause comes before its effect, so one pass from the end of the run reaches them all. */
 function linksBehind(model: LessonModel, roots: readonly Root[]): Link[] {
@@ -34,17 +40,22 @@ function linksBehind(model: LessonModel, roots: readonly Root[]): Link[] {
   const links: Link[] = []
   for (const handler of handlersOf(trace).toReversed()) {
     const { at, writes, sends } = handler
-    const follow = (effect: Effect, distance: number): void => {
-      for (const write of readsOf(model, effect))
-        reach(write, writes.includes(write) ? distance : distance + 1)
+    const reachAll = (reads: readonly Write[], distance: number): void => {
+      for (const write of reads) reach(write, writes.includes(write) ? distance : distance + 1)
     }
+    const follow = (effect: Effect, distance: number): void =>
+      reachAll(readsOf(model, effect), distance)
+    const guards = guardsOf(trace, handler).filter((guard) => distances.has(guard))
+    for (const { reads } of guards) reachAll(reads, 0)
     const all = [...sends, ...writes.toReversed()]
     if (distances.has(handler)) for (const effect of all) reach(effect, 0)
     for (const effect of all)
       if (distances.has(effect)) follow(effect, distances.get(effect) as number)
     const effects = [...writes, ...sends].filter((effect) => distances.has(effect))
     const timers = timersSetBy(trace, handler).filter((timer) => distances.has(timer))
-    const own = [handler, ...effects, ...timers].flatMap((each) => distances.get(each) ?? [])
+    const own = [handler, ...effects, ...timers, ...guards].flatMap(
+      (each) => distances.get(each) ?? [],
+    )
     if (own.length === 0) continue
     const distance = Math.min(...own)
     // Without a write or a send, its step shows the test that has prevented them.
@@ -53,7 +64,7 @@ function linksBehind(model: LessonModel, roots: readonly Root[]): Link[] {
     const fired = timerBehind(trace, handler)
     if (sent) reach(sent.record, distance + 1)
     if (fired && isSetOnPurpose(trace, fired, handler)) reach(fired, distance + 1)
-    links.push({ handler, effects, timers, votes: [], distance })
+    links.push({ handler, effects, timers, guards, votes: [], distance })
   }
   return links.reverse()
 }

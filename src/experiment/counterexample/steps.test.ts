@@ -119,7 +119,7 @@ def nobody_wins():
     return not states(Leader)[0].won
 `)
   expect(steps.at(-1).text).toMatch(
-    /^On VOTE from V1, V2 and V3, L adds V3 to its votes and sets its won to True \(lines 8 and 10\)\..* At the violation, “states\(Leader\)\[0\]\.won” is true\.$/,
+    /^On VOTE from V1, V2 and V3, L adds V1, V2 and V3 to its votes and sets its won to True \(lines 8 and 10\)\..* At the violation, “states\(Leader\)\[0\]\.won” is true\.$/,
   )
   expect(texts(steps).join()).not.toContain('BEAT')
 })
@@ -150,7 +150,9 @@ def answered():
 run_for(95)
 `
   const steps = texts(await told(protocol, ['0ms:lose:S/answer.1@C']))
-  expect(steps).toContain('On ASK from C, S changes nothing (line 17).')
+  expect(steps).toContain(
+    'On ASK from C, S changes nothing (line 17). It sends nothing, because “self.seen” is true (line 16).',
+  )
   expect(steps.at(-1)).toContain('At the end of the run, “states(Client)[0].done” is false.')
 })
 

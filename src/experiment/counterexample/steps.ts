@@ -12,8 +12,10 @@ import { chainOf, type Link } from './chain.ts'
 import { resultWords } from './failure-words.ts'
 import { subjectOf, variablesOf } from './picture.ts'
 import { type Failure, failureFrom, rootsOfFailure } from './roots.ts'
+import { silentRoots } from './silence.ts'
 import { lossStops, stoppedMessages } from './stopped.ts'
 import { faultStops, handlerStop, restartLink, type Stop } from './stops.ts'
+import { timersSetBy } from './timers.ts'
 
 /** A chain with more handlers is folded. */
 const LONGEST_UNFOLDED = 16
@@ -56,14 +58,33 @@ function listedLinks(links: readonly Link[]): Set<Link | undefined> {
   ])
 }
 
+/** A slow clock can cause a failure by a timer that has not fired yet. Nothing reads that timer, so no chain has it. */
+function withLateTimers(
+  trace: Trace,
+  link: Link,
+  faults: readonly Fault[],
+  witness: RecordIndex,
+): Link {
+  const isSlow = faults.some(
+    ({ intervention: { action, target, amount = 0 } }) =>
+      action === 'drift' && amount < 0 && target === link.handler.node,
+  )
+  const lateTimers = timersSetBy(trace, link.handler).filter(({ to }) => isSlow && to > witness)
+  return { ...link, lateTimers, timers: [...new Set([...link.timers, ...lateTimers])] }
+}
+
 function stopsOf(context: Context, failure: Failure, named: readonly Fault[]): Stops {
   const { model } = context.run
   const { witness, last } = failure
-  const chain = chainOf(model, rootsOfFailure(context, failure))
+  const needed = named.filter(({ at }) => at <= witness)
+  const roots = rootsOfFailure(context, failure)
+  const silent = failure.stuck ? silentRoots(model.trace, roots, needed) : []
+  const chain = chainOf(model, [...roots, ...silent]).map((link) =>
+    withLateTimers(model.trace, link, needed, witness),
+  )
   // A restart that is a link of the chain is told even if the run would fail without it.
   const faults = context.faults.filter(
-    (fault) =>
-      (named.includes(fault) && fault.at <= witness) || restartLink(model.trace, fault, chain),
+    (fault) => needed.includes(fault) || restartLink(model.trace, fault, chain),
   )
   const restarts = faults.map((fault) => restartLink(model.trace, fault, chain))
   const links = chain.filter((link) => link.handler === last || !restarts.includes(link))

@@ -5,16 +5,11 @@ import type { Addition } from '../../analysis/lesson/picture-mode.ts'
 import { indexesOf } from '../../analysis/lesson/records.ts'
 import { sentMessage } from '../../analysis/protocol/code-trace.ts'
 import type { Write } from '../../analysis/protocol/dependencies.ts'
-import {
-  type Handler,
-  handlerAt,
-  handlersOf,
-  lastRecordOf,
-  timerOf,
-} from '../../analysis/protocol/handlers.ts'
+import { handlerAt, lastRecordOf, timerOf } from '../../analysis/protocol/handlers.ts'
 import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
 import { literal } from '../../analysis/wording/marks.ts'
 import { distinctAscending } from '../../base/arithmetic.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { countWhile } from '../../base/search.ts'
 import { isCallHandler } from '../../trace/calls.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
@@ -25,6 +20,7 @@ import type { Fault } from '../faults.ts'
 import type { Link } from './chain.ts'
 import { type Effect, isWrite, recordOf } from './effects.ts'
 import { lossesAt, overwrittenBy } from './overwritten.ts'
+import { restartOf, silenceWords } from './silence.ts'
 import { timersEndedBy, timersSetBy, timerWords } from './timers.ts'
 
 /** A stop is one step of a counterexample: a handler, a fault, or a message that a fault stops. */
@@ -50,6 +46,9 @@ export interface Stop {
 
 const MOST_LOSSES = 4
 const FIELDS_MAX = 34
+const MOST_ENTRIES = 4
+/** Splits a predicate around what it enters, as in `adds S1 to its votes` or `sets its answers[R1] to 0`. */
+const ENTRY = /^(adds |sets its )(.*?)( to .*)$/
 
 /** Names a message, with its fields if they are short. */
 export function messageWords(trace: Trace, frames: readonly number[]): string {
@@ -75,9 +74,29 @@ function writeWords(trace: Trace, write: Write): string {
     : write.predicate
 }
 
-function effectWords(trace: Trace, effect: Effect, { sends }: Handler): string {
-  if (isWrite(effect)) return literal(writeWords(trace, effect))
-  const fan = sends.filter((each) => lineOf(trace, each) === lineOf(trace, effect))
+/** Names with a write those of the same line in the votes that share its step, and in the earlier turns of its loop. */
+function entryWords(trace: Trace, write: Write, { votes, effects }: Link): string {
+  const turns = effects.filter(isWrite).filter(({ place }) => place === write.place)
+  const alike = [...votes.flatMap(({ writes }) => writes), ...(write.verb === 'adds' ? turns : [])]
+    .filter(({ line, variable }) => line === write.line && variable === write.variable)
+    .filter((each) => each !== write && each.verb === write.verb)
+  if (alike.length === 0) return writeWords(trace, write)
+  const parts = [...alike, write].map(({ predicate }) => {
+    const [, verb, entry = '', rest] = ENTRY.exec(predicate) ?? []
+    return { frame: verb ? `${verb}\n${rest}` : predicate, entry }
+  })
+  const phrases = [...groupBy(parts, ({ frame }) => frame)].map(([frame, its]) => {
+    const entries = its.map(({ entry }) => entry)
+    const more = entries.length - MOST_ENTRIES
+    const named = more > 1 ? [...entries.slice(-MOST_ENTRIES), `${more} more`] : entries
+    return frame.split('\n').join(joinWithAnd(named))
+  })
+  return joinWithAnd(phrases)
+}
+
+function effectWords(trace: Trace, effect: Effect, link: Link): string {
+  if (isWrite(effect)) return literal(entryWords(trace, effect, link))
+  const fan = link.handler.sends.filter((each) => lineOf(trace, each) === lineOf(trace, effect))
   const frames = fan.map((each) => trace.entity(each))
   const receivers = [
     ...new Set(frames.flatMap((frame) => sentMessage(trace, frame)?.receivers ?? [])),
@@ -108,16 +127,23 @@ function triggerWords(trace: Trace, { handler, votes }: Link): string {
 /** What a handler does, and in which lines. Its timers are named if it does nothing else, or if one leads to the failure. */
 function deedsOf(
   { run: { model, summary } }: Context,
-  { handler, timers: awaited }: Link,
+  link: Link,
   effects: readonly Effect[],
 ): { readonly deeds: string; readonly lines: number[] } {
   const { trace } = model
+  const { handler, timers: awaited } = link
   const timers = awaited.length + effects.length > 0 ? awaited : timersSetBy(trace, handler)
-  const words = [
-    ...effects.map((each) => effectWords(trace, each, handler)),
-    ...timerWords('sets', timers),
-  ]
-  const lines = [...effects.map((each) => lineOf(trace, each)), ...timers.map(({ line }) => line)]
+  const order = handler.lines.split(',').map(Number)
+  const placeOf = ({ lines }: { lines: number[] }): number => order.indexOf(lines[0] ?? 0)
+  const acts = [
+    ...effects.map((each) => ({
+      text: effectWords(trace, each, link),
+      lines: [lineOf(trace, each)],
+    })),
+    ...timerWords('sets', timers).map((text) => ({ text, lines: timers.map(({ line }) => line) })),
+  ].sort((a, b) => placeOf(a) - placeOf(b))
+  const words = acts.map(({ text }) => text)
+  const lines = acts.flatMap((act) => act.lines)
   const failure = indexesOf(trace, 'protocolFailed').find((at) => trace.entity(at) === handler.host)
   if (summary.error && failure !== undefined && handlerAt(trace, failure) === handler) {
     words.push('stops with an error')
@@ -126,7 +152,7 @@ function deedsOf(
   if (words.length === 0)
     return {
       deeds: timerWords('cancels', timersEndedBy(trace, handler))[0] ?? 'changes nothing',
-      lines: handler.lines.split(',').map(Number).slice(-1),
+      lines: order.slice(-1),
     }
   const deeds =
     words.length > 2 || timers.length > 0
@@ -138,7 +164,7 @@ function deedsOf(
 export function handlerStop(context: Context, link: Link): Stop {
   const { model } = context.run
   const { trace } = model
-  const { handler, votes } = link
+  const { handler, votes, guards, lateTimers = [] } = link
   const effects = namedEffects(trace, link)
   const executed = handler.lines.split(',').map(Number)
   const { deeds, lines } = deedsOf(context, link, effects)
@@ -159,14 +185,24 @@ export function handlerStop(context: Context, link: Link): Stop {
   )
   const decision = model.work().decisions.findLast(({ at }) => at === handler.at)
   const why = decision ? ` ${handler.node} ${decision.act}, because ${decision.reason}.` : ''
+  const late = timerWords('delays', lateTimers).map(
+    (words) => ` Its slow clock ${words}, and the run fails first.`,
+  )
+  // A handler whose writes have no part in the failure is told by its silence alone.
+  const hasWritten = handler.writes.length > 0 || handler.name === 'start'
+  const isOnlySilent = guards.length > 0 && effects.length + link.timers.length === 0 && hasWritten
+  const act = isOnlySilent
+    ? silenceWords(guards)
+    : `${deeds}${lineWords(lines)}.${guards[0] ? ` It ${silenceWords(guards)}` : ''}`
+  const guarding = guards.map(({ line }) => line)
   return {
     at: lastRecordOf(trace, handler),
-    conditions: executed.filter((line) => tests.includes(line)),
+    conditions: [...new Set([...executed.filter((line) => tests.includes(line)), ...guarding])],
     reason: decision?.reason,
-    sentence: `${triggerWords(trace, link)}, ${handler.node} ${deeds}${lineWords(lines)}.${why}`,
+    sentence: `${triggerWords(trace, link)}, ${handler.node} ${act}${late.join('')}${why}`,
     machine: handler.node,
     isFault: false,
-    lines,
+    lines: isOnlySilent ? guarding : lines,
     writes,
     drawn: [...received, ...sent],
     anchors: [...(label ? [place] : []), handler.at, ...sent, ...received],
@@ -205,19 +241,17 @@ function statedLoss(model: LessonModel, { intervention, at }: Fault): string {
 
 /** The link of the handler with which a node restarts. */
 export function restartLink(trace: Trace, fault: Fault, chain: readonly Link[]): Link | undefined {
-  if (fault.intervention.action !== 'reboot') return undefined
-  const start = handlersOf(trace).find(({ at }) => at >= fault.at)
-  const isOwn = start?.name === 'start' && start.host === fault.node?.host
-  return isOwn ? chain.find(({ handler }) => handler === start) : undefined
+  const start = restartOf(trace, fault)
+  return chain.find(({ handler }) => handler === start)
 }
 
 /** What a restarted node does at its start, besides losing values, if that has no stop of its own. */
 function startStop(context: Context, link: Link, others: readonly Stop[]): Stop | undefined {
-  const { handler, timers } = link
+  const { handler, timers, guards } = link
   if (others.some(({ at }) => at === lastRecordOf(context.run.model.trace, handler)))
     return undefined
   const effects = link.effects.filter((each) => !isWrite(each) || each.verb !== 'loses')
-  if (effects.length + timers.length === 0) return undefined
+  if (effects.length + timers.length + guards.length === 0) return undefined
   const writes = effects.filter(isWrite)
   return handlerStop(context, { ...link, handler: { ...handler, writes }, effects })
 }

@@ -26,7 +26,10 @@ export function timersEndedBy(trace: Trace, handler: Handler): TimerSpan[] {
 }
 
 /** Such as `sets its **retry** timer`. Without timers, the list is empty. */
-export function timerWords(verb: 'sets' | 'cancels', timers: readonly TimerSpan[]): string[] {
+export function timerWords(
+  verb: 'sets' | 'cancels' | 'delays',
+  timers: readonly TimerSpan[],
+): string[] {
   const names = [...new Set(timers.map(({ name }) => `**${name}**`))]
   if (names.length === 0) return []
   return [`${verb} its ${joinWithAnd(names)} ${timers.length > 1 ? 'timers' : 'timer'}`]

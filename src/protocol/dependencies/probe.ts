@@ -9,6 +9,7 @@ import { sliceRange } from '../../python/subscripts.ts'
 import type * as Syntax from '../../python/syntax.ts'
 import { DictView, type Frame, Instance, List, type Value } from '../../python/values.ts'
 import type { Read, Reads } from './reads.ts'
+import { SendGuards } from './send-guards.ts'
 import { READS_MAX, Shadow, textOf, type Written } from './shadow.ts'
 import {
   assignedNames,
@@ -18,8 +19,9 @@ import {
   methodOf,
   testBefore,
 } from './statements.ts'
+import { codeIn } from './verdict.ts'
 
-/** The latest evaluation of one expression. */
+/** The latest evaluation of one expression. A statement has only its `order`. */
 interface Result {
   value: Value
   /** Counts the evaluations of all expressions. */
@@ -73,6 +75,7 @@ function narrowToDifference(one: Result, other: Result): void {
 export class ReadProbe implements Probe {
   private watching: Reads | null = null
   private evaluations = 0
+  private readonly guards = new SendGuards()
   private readonly results = new Map<Syntax.Node, Result>()
   private readonly locals = new Map<Scope, Map<string, object>>()
 
@@ -240,6 +243,15 @@ export class ReadProbe implements Probe {
     }
   }
 
+  /** Call it when an `if` has ended. `begun` is its `order`. */
+  private noteGuards(reads: Reads, node: Syntax.If, scope: Scope, begun: number): void {
+    const taken = node.branches.find(({ body }) => this.resultOf(body[0] ?? node).order > begun)
+    for (const branch of this.guards.preventing(node, taken)) {
+      const code = codeIn(scope.module?.text ?? '', branch.test)
+      reads.guarded({ line: branch.test.line, code, isTrue: branch === taken })
+    }
+  }
+
   statement<T>(
     node: Syntax.Statement,
     scope: Scope,
@@ -256,6 +268,8 @@ export class ReadProbe implements Probe {
     const isGuard = canJump(node)
     const branches = node.kind === 'if' ? node.branches : node.kind === 'while' ? [node] : []
     const tests = branches.map(({ test }) => test.line)
+    const result = this.resultOf(node)
+    this.guards.add(node)
     return (frame) => {
       const { reads } = this
       if (!reads) return execute(frame)
@@ -264,7 +278,10 @@ export class ReadProbe implements Probe {
       watched.executed(outer)
       reads.line = node.line
       if (tests.length > 0) stack.push({ writes: NOTHING, tests })
+      const begun = ++this.evaluations
+      result.order = begun
       const outcome = execute(frame)
+      if (node.kind === 'if') this.noteGuards(reads, node, scope, begun)
       if (node.kind === 'return')
         reads.returned = { value: node.value, source: scope.module?.text ?? '' }
       const target = readTarget?.(reads, null)

@@ -1,4 +1,5 @@
 /** The reads that the statement being executed depends on: its own, and those of the conditions that led to it. */
+import type { SendGuard } from '../../trace/dependencies.ts'
 import type { Written } from './shadow.ts'
 import type { Tracker } from './tracker.ts'
 import type { Return } from './verdict.ts'
@@ -21,6 +22,8 @@ export class Reads {
   returned: Return | null = null
   /** The reads of the latest `if` that has ended, with those inside it. They tell why a handler has done nothing. */
   lastTest: readonly Read[] = []
+  /** By their lines. */
+  readonly guards = new Map<number, SendGuard>()
   private readonly most: number
 
   constructor(watched: Tracker, most: number) {
@@ -32,6 +35,12 @@ export class Reads {
     const read = { writes }
     this.stack.push(read)
     return read
+  }
+
+  /** Notes a test that has just prevented a send. In a loop, it keeps the reads of the earlier turns. */
+  guarded(test: Omit<SendGuard, 'reads'>): void {
+    const reads = new Set([...this.writes(), ...(this.guards.get(test.line)?.reads ?? [])])
+    this.guards.set(test.line, { ...test, reads: [...reads].slice(0, this.most) })
   }
 
   /** The lines of the tests that have led here. An `elif` among them may not have been reached. */

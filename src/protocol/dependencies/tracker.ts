@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/group-by.ts'
 import { state as execution } from '../../python/limits.ts'
 import type { Instance, Value } from '../../python/values.ts'
-import type { Dependencies, Evidence } from '../../trace/dependencies.ts'
+import type { Dependencies, Evidence, SendGuard } from '../../trace/dependencies.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Cluster, Machine } from '../cluster.ts'
 import type { Invariant } from '../model.ts'
@@ -51,6 +51,7 @@ export class Tracker {
   readonly shadows = new Shadows()
   private readonly table = new Map<RecordIndex | Written, readonly Written[]>()
   private readonly conditions = new Map<RecordIndex | Written, readonly number[]>()
+  private readonly guards = new Map<RecordIndex, readonly SendGuard[]>()
   private readonly writes: Written[] = []
   private readonly evidence = new Map<RecordIndex, Evidence>()
   /** While an invariant is evaluated: the lines and the variables that it has read. */
@@ -79,6 +80,7 @@ export class Tracker {
       writes: this.writes,
       evidence: this.evidence,
       conditions: this.conditions,
+      guards: this.guards,
     }
   }
 
@@ -235,6 +237,11 @@ export class Tracker {
     }
     if (effects.length === 0) reads.stack.push(...reads.lastTest)
     this.conditions.set(record, reads.tests())
+    if (reads.guards.size > 0)
+      this.guards.set(
+        record,
+        [...reads.guards.values()].sort((a, b) => a.line - b.line),
+      )
     const all = merged([{ write: null, reads: reads.writes() }, ...effects])
     if (all.length === 0) return
     this.note(record, this.cluster.sim.records, all)

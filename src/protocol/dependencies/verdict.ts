@@ -25,6 +25,9 @@ const VALUE_MAX = 60
 /** A longer operand is not quoted a second time. */
 const CODE_MAX = 26
 
+export const codeIn = (source: string, { from, to }: Node): string =>
+  source.slice(from, to).replace(/\s*\n\s*/g, ' ')
+
 function orderOf(node: Node, latest: Latest): number {
   let last = 0
   walk(node, (each) => {
@@ -98,7 +101,7 @@ export function comparisonWords(
   const isConstant = !value || value.kind === 'constant'
   const node = isConstant ? test && deciding(test, true, latest) : deciding(value, false, latest)
   if (!node) return undefined
-  const codeOf = ({ from, to }: Node): string => source.slice(from, to).replace(/\s*\n\s*/g, ' ')
+  const codeOf = (each: Node): string => codeIn(source, each)
   const nodes = nodesIn(node.kind === 'compare' ? node.operands : [node], latest)
   const where = nodes.length > 0 ? ` for ${nodes.join(' and ')}` : ''
   const claim = `“${codeOf(node)}” is ${latest(node).value}${where}`
@@ -119,7 +122,7 @@ export function comparisonWords(
   const values = operands.flatMap(({ code, node: own }, i) => {
     if ((own && isLiteral(own)) || code === texts[i]) return []
     const isSide = own && code.length > CODE_MAX && node.operands.length === 2
-    const name = isSide ? `its ${i === 0 ? 'left' : 'right'} side` : code
+    const name = isSide ? (i === 0 ? 'its left side' : 'the right side') : code
     return `${name} is ${fitValueText(texts[i] as string, VALUE_MAX, texts)}${counted(own, latest)}`
   })
   if (values.length === 0) return undefined

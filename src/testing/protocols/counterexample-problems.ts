@@ -3,13 +3,14 @@
  * reader gets them with what the run has noted, and imports nothing that chooses them.
  */
 import { sentMessage } from '../../analysis/protocol/code-trace.ts'
-import { type Handler, handlerAt } from '../../analysis/protocol/handlers.ts'
+import { type Handler, handlerAt, handlersOf } from '../../analysis/protocol/handlers.ts'
 import { withoutMarks } from '../../analysis/wording/marks.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { explainRun } from '../../cli/explain.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { ExplainedRun, Explanation, ExplanationStep } from '../../experiment/explanation.ts'
 import { newFailures } from '../../experiment/failures.ts'
+import { faultsOf } from '../../experiment/faults.ts'
 import type { Write } from '../../trace/dependencies.ts'
 import type { RecordIndex } from '../../trace/record.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
@@ -149,6 +150,24 @@ export function problemsIn(
       .filter(({ handler }) => !ancestors.has(handler))
       .map(({ sentence }) => `The violation does not depend on “${sentence}”`),
   ]
+}
+
+/** Check's shrinking leaves no idle fault, so each needs a step. An unmet goal also needs the reason of a silent restart. */
+export function untoldFaults(run: ExplainedRun, { steps, witness }: Explanation): string[] {
+  const { trace } = run.model
+  const result = steps.at(-1)
+  const sentences = (result?.causes ?? []).map(({ sentence }) => sentence)
+  const faults = faultsOf(run, null).filter(({ at, isChange }) => isChange && at <= witness)
+  return faults.flatMap(({ label, at, intervention }) => {
+    const own = sentences.filter((sentence) => sentence.startsWith(label.slice(0, -1)))
+    if (own.length === 0) return `No step tells “${label}”`
+    const start = handlersOf(trace).find((handler) => handler.at >= at)
+    const isSilent = intervention.action === 'reboot' && start?.sends.length === 0
+    const guards = isSilent && result?.isAtEnd && trace.notes?.dependencies?.guards.get(start.at)
+    return (guards || [])
+      .filter(({ line }) => !own.some((sentence) => sentence.includes(`(line ${line})`)))
+      .map(({ code }) => `No step tells that “${code}” keeps a restart from sending.`)
+  })
 }
 
 export async function counterexampleProblems(

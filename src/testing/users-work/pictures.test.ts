@@ -13,7 +13,7 @@ import { endOf, jump } from '../../ui/store/playback/lesson-playback.ts'
 import { recordRun } from '../../what-if/recorded-run.ts'
 import { diagramsOf } from '../library/drawn-diagram.ts'
 import { testPage } from '../page/page.ts'
-import { problemsIn } from '../protocols/counterexample-problems.ts'
+import { problemsIn, untoldFaults } from '../protocols/counterexample-problems.ts'
 import { documentFrom } from '../protocols/planted.ts'
 import { USERS_WORK, usersDocument } from './users-work.ts'
 import '../../ui/store/links/own-document.ts'
@@ -160,7 +160,10 @@ def empty():
       const { trace } = run.model
       const explanation = await explainRun(document, run)
       // Code that stops with an error gets a short account, and no counterexample.
-      if (!run.summary.error) expect(problemsIn(document, run, explanation), name).toEqual([])
+      if (!run.summary.error) {
+        expect(problemsIn(document, run, explanation), name).toEqual([])
+        expect(untoldFaults(run, explanation), name).toEqual([])
+      }
       for (const { at, sentence } of explanation.steps.at(-1).causes) {
         if (!sentence.startsWith('On ')) continue
         const { writes, sends, ...handler } = handlerAt(trace, at)
