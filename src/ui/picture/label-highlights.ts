@@ -34,7 +34,9 @@ export function highlightLabels(
   if (unmatched.length === 0) return
   for (const sketch of sketches)
     for (const shape of sketch.shapes.filter((each) => each.type === 'text')) {
-      const matches = [shape.full, shape.text].flatMap((label) => patternsFor(label, patterns))
+      const matches = [shape.full, shape.text, shape.alias ?? shape.full].flatMap((label) =>
+        patternsFor(label, patterns),
+      )
       if (matches.some((each) => unmatched.includes(each)))
         sketch.highlight(growBox(shape.box, 0.5), [...new Set(matches)])
     }

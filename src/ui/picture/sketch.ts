@@ -35,6 +35,8 @@ interface TextStyle {
   readonly room?: number
   /** Code is never shortened. */
   readonly mono?: boolean
+  /** Another name by which a step may highlight the text. */
+  readonly alias?: string
 }
 
 /** A part of a line of text that has its own style. */

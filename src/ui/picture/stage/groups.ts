@@ -181,7 +181,7 @@ function drawName(
   sketch: Sketch,
   { band }: Outline,
   name: string,
-  tone: Tone,
+  { tone, name: group }: { readonly tone: Tone; readonly name: string },
   isBeside: boolean,
 ): boolean {
   const width = textWidth(name, TYPE)
@@ -195,7 +195,15 @@ function drawName(
   )
   if (!place) return false
   if (isBeside || width > band.width - 6) sketch.rect(growBox(place, 3), { fill: fillOf(tone) })
-  sketch.text(centreOf(place), name, { size: TYPE, bold: true, anchor: 'middle', ink: inkOf(tone) })
+  // The form of the name depends on the room, so a highlight needs one that does not.
+  const alias = `Process group: ${group}`
+  sketch.text(centreOf(place), name, {
+    size: TYPE,
+    bold: true,
+    anchor: 'middle',
+    ink: inkOf(tone),
+    alias,
+  })
   return true
 }
 
@@ -240,13 +248,13 @@ export function drawGroups(sketch: Sketch, moment: Moment, layout: StageLayout):
       sketch.highlights.push({ matches, box })
   }
   for (const group of groups) {
-    const { name, number, members, outlines, tone } = group
+    const { name, number, members, outlines } = group
     const isJoined = moment.model.processGroups.length > 0
     let isNamed = false
     for (const outline of outlines) {
       const names = namesOf(group, outline, isJoined)
       const draw = (text: string, isBeside: boolean): boolean =>
-        drawName(sketch, outline, text, tone, isBeside)
+        drawName(sketch, outline, text, group, isBeside)
       // A further outline repeats the name only if its band has room for it.
       if (isNamed)
         names.some(
