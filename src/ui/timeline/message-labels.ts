@@ -217,7 +217,9 @@ export function labelBurst(
   const isOwn = (box: Box): boolean => !isOnAnotherArrow(box, burst, arrows)
   const isBest = (box: Box): boolean => isInOrder(box) && isOwn(box)
   const first =
-    (isTyped ? placeOfTyped(plot, look, burst, anchors, places, isOwn, isBrief) : undefined) ??
+    (isTyped
+      ? placeOfTyped(plot, look, burst, anchors, places, { isOwn, isBest }, isBrief)
+      : undefined) ??
     findPlace(plot, look, places, tips, isBest) ??
     (needsName ? findPlace(plot, look, places, tips, isOwn) : undefined)
   const misleads = isTightSession && !!first && isOnOtherWorkstation(plot, first, burst, rows)

@@ -24,7 +24,7 @@ export function placeOfTyped(
   burst: readonly TiedArrow[],
   anchors: readonly Point[],
   others: (width: number) => Point[],
-  isOwn: (box: Box) => boolean,
+  { isOwn, isBest }: Readonly<Record<'isOwn' | 'isBest', (box: Box) => boolean>>,
   isBrief: boolean,
 ): Box | undefined {
   const rays = burst.flatMap((arrow) => arrow.rays)
@@ -45,12 +45,13 @@ export function placeOfTyped(
     ...before.map((y): Point => [startAt(y) - width / 2 + 6, y]),
     ...placesAtEnds(rays, width),
   ]
-  const isClear = (box: Box): boolean => isOwn(box) && costOf(plot, box, []) === 0
+  const isClear = (box: Box): boolean => isBest(box) && costOf(plot, box, []) === 0
   const shortest = { ...look, forms: formsOf(look).toSorted((a, b) => a.length - b.length) }
   const tips = rays.map(({ tip }) => tip)
   return (
     findPlace(plot, isBrief ? shortest : look, reserved, tips, isClear) ??
     findPlace(plot, shortest, places, tips, isClear) ??
+    findPlace(plot, shortest, places, tips, isBest) ??
     findPlace(plot, shortest, places, tips, isOwn) ??
     findPlace(plot, shortest, places, tips)
   )
