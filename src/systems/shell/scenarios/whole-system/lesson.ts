@@ -6,7 +6,7 @@ import { whatIf } from './cases.ts'
 import { BUILD_WITHOUT_F2, challenges } from './challenges.ts'
 import { notes } from './notes.ts'
 import { SHARED_STEP, SHARED_SYSTEM } from './other-users.ts'
-import { KILLED_JOB, SCENES, STALE_REPLICA } from './scenes.ts'
+import { KILLED_JOB, MISSED_MULTICAST, SCENES, STALE_REPLICA } from './scenes.ts'
 import { PLAIN_BUILD, STEPS_INSIDE } from './steps-inside.ts'
 
 const REPLICATED: readonly Condition[] = [ON_TOUR, atLeast('fileServers', 3)]
@@ -74,6 +74,7 @@ export const lesson: Lesson = {
   runs: [
     run('stale', 'F1 has missed a write', { interventions: STALE_REPLICA }),
     run('kill', 'A job is killed', { interventions: KILLED_JOB }),
+    run('multicast', 'P3 misses a multicast', { interventions: MISSED_MULTICAST }),
     run('build', 'F1 crashes during the build'),
     PLAIN_BUILD,
     SHARED_SYSTEM,

@@ -29,6 +29,15 @@ export const STALE_REPLICA = [
 const shown = (output: string) => ({ kind: 'textShown', where: { output } })
 const CRASH = { occurs: { kind: 'crash' } }
 
+export const MISSED_MULTICAST = [
+  type(100, 'W1', 'group join workers P1 P2 P3'),
+  type(250, 'W2', 'begin; echo 90 > savings'),
+  fault(400, 'isolate', 'P3'),
+  type(420, 'W1', 'group send -a workers hello'),
+  type(450, 'W2', 'commit'),
+  fault(600, 'heal', 'cable'),
+]
+
 export const SCENES: readonly Scene[] = [
   {
     label: 'Crash in a build',
@@ -126,14 +135,7 @@ export const SCENES: readonly Scene[] = [
   },
   {
     label: 'Missed multicast',
-    scene: [
-      type(100, 'W1', 'group join workers P1 P2 P3'),
-      type(250, 'W2', 'begin; echo 90 > savings'),
-      fault(400, 'isolate', 'P3'),
-      type(420, 'W1', 'group send -a workers hello'),
-      type(450, 'W2', 'commit'),
-      fault(600, 'heal', 'cable'),
-    ],
+    scene: MISSED_MULTICAST,
     watch: 'P3 is cut off while W1 multicasts and W2 commits. Watch who learns that it is missing.',
     outcome: {
       title: 'P3 misses the text, and nobody notices',
