@@ -82,6 +82,6 @@ test('a teacher compares two runs without writing JSON', async ({ app, page }) =
   await page.getByText('Change the picture').click()
   await page.getByLabel('Title of this run').fill('Broken')
   await page.getByLabel('Compare with').selectOption('Run 1')
-  await page.getByLabel('Hide the machines').check()
+  await page.getByRole('checkbox', { name: 'Hide the machines' }).check()
   await expect(page.locator(PICTURE)).toContainText(/Broken.*crashed.*Run 1/)
 })
