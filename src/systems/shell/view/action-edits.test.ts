@@ -46,6 +46,18 @@ async function sandbox(text: string) {
   }
 }
 
+test('a fault that comes to strike another multicast is said to strike only its own copy', async () => {
+  const { edit, actions, state } = await sandbox(`set pool=4
+100 ms W1 group join g P1 P2 P4
+1 s lose W1.group#2/send3/SEND.1@P2
+1 s W1 group send -a g hello
+2 s W1 group send -a g bye`)
+  await edit(actions().find(({ text }) => text?.endsWith('hello')))
+  expect(state().notice.sentence).toContain(
+    'now strikes SEND bye to P2 instead of SEND hello to P2.',
+  )
+})
+
 test('one paste makes a scenario and shows its results, and one Undo takes it back', async () => {
   const { results, written, act, actions, state } = await sandbox(SCENARIO)
   expect(results()).toEqual([

@@ -60,7 +60,9 @@ export function struckMessage(run: RunView | null, fault: Intervention): string 
   if (!model || run?.summary?.didNotApply.includes(formatIntervention(fault))) return undefined
   const item = struckItem(model, fault)
   const receivers = [...new Set(item?.arrivals.map(({ to }) => to.name))].sort()
-  return item && `${item.label} to ${receivers.join(', ')}`
+  // A fault may strike only one receiver's copy.
+  const named = receivers.find((name) => fault.target.endsWith(`@${name}`))
+  return item && `${item.label} to ${named ?? receivers.join(', ')}`
 }
 
 /** Null if the fault still strikes the message `old`. */
