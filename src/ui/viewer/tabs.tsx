@@ -56,6 +56,7 @@ function MachinesButton({ isShort = false }: { readonly isShort?: boolean }): Re
     <Button
       className="machines-button"
       aria-label={label}
+      title={isShort ? label : undefined}
       onClick={() => setState({ hidesMachines: !isHidden })}
     >
       {isShort ? (isHidden ? '▾' : '▴') : label}
@@ -171,8 +172,8 @@ export function Tabs({ terminal, users, hidesChart }: Props): ReactElement {
   const isWholeSession = useApp((s) => s.mode.kind === 'shell' && s.inside === null)
   const isCovered = terminal?.isShown || users?.isShown || hidesChart
   const isInvited = useApp((s) => s.mode.kind === 'story' && !!stepHere(s)?.try)
-  // The path of the levels needs the room, above all beside the outline.
-  const isInside = useApp((s) => s.inside !== null)
+  // The path of the levels needs the room, and so do the Timeline's buttons in the bar of Present.
+  const isCrowded = useApp((s) => s.inside !== null || (s.presenting && tab !== 'diagram'))
   const hasOneChart = useApp((s) => onlyTab(shownState(s)) !== undefined)
   const { stageShare = 0, hasTabsBelow = false } = useStageShare() ?? {}
   const button = (label: string, isOn: boolean, change: Partial<AppState>): ReactElement => (
@@ -232,7 +233,7 @@ export function Tabs({ terminal, users, hidesChart }: Props): ReactElement {
       )}
       {hasTabsBelow && isWholeSession && tab === 'timeline' ? <TimelineHint /> : null}
       {tab === 'diagram' || isProtocolTab(tab) || isCovered ? null : <TimelineButtons />}
-      {isNarrow && !terminal ? null : <MachinesButton isShort={isNarrow || isInside} />}
+      {isNarrow && !terminal ? null : <MachinesButton isShort={isNarrow || isCrowded} />}
     </div>
   )
 }
