@@ -34,7 +34,7 @@ test('a deck has a slide for each page, whose link opens that page', async ({ ap
   await app.openLesson(lesson.id)
   await page.keyboard.press('s')
   await app.exports()
-  const warning = page.getByText('The slides’ links need a public address.')
+  const warning = page.getByText('Their links need a public address.')
   await expect(warning).toBeVisible()
   await page.getByLabel('Public address').fill(SITE)
   await expect(warning).toHaveCount(0)

@@ -82,7 +82,6 @@ test('the remote reads a long result to its end before it leaves, and the presen
 }) => {
   await openStep(app, 'two-phase-commit', 'The commit point')
   await page.keyboard.press('p')
-  // A menu that opens before the page has gone full screen stays behind it.
   await page.waitForFunction(() => document.fullscreenElement)
   await openMenu(page, 'C')
   await choose(page, 'Crash it')

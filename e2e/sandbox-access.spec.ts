@@ -23,6 +23,8 @@ test('on a phone, the stage with all its processes, the buttons and the clock ar
   for (const [lesson, main, count, text] of LESSONS)
     await test.step(lesson, async () => {
       await openSandbox(app, lesson)
+      // An empty session has nothing to skip, and so lacks that button.
+      if (lesson === 'whole-system') await button(page, main).click()
       for (const name of [main, 'Skip ahead'])
         await expect(button(page, name)).toBeInViewport({ ratio: 1 })
       await expect(page.locator('svg text', { hasText: text }).first()).toBeInViewport()
