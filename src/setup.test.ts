@@ -14,7 +14,7 @@ const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8'))
 const scratch = mkdtempSync(join(tmpdir(), 'one-machine-'))
 afterAll(() => rmSync(scratch, { recursive: true }))
 
-test('the stated and the checked Node range are exactly what the locked packages allow', () => {
+test('the stated and the checked Node range agree, and every locked package allows them', () => {
   const ranges = Object.entries(packages)
     .filter(([path, { optional, os }]) => path !== '' && (!optional || os))
     .map(([, locked]) => locked.engines?.node ?? '*')
@@ -22,12 +22,15 @@ test('the stated and the checked Node range are exactly what the locked packages
   for (let major = 16; major <= 32; major++)
     for (let minor = 0; minor <= 30; minor++) {
       const version = `${major}.${minor}.0`
-      const isAllowed = distinct.every((range) => semver.satisfies(version, range))
-      expect(semver.satisfies(version, engines.node), version).toBe(isAllowed)
-      expect(nodeProblem('.', version) === null, version).toBe(isAllowed)
+      const isStated = semver.satisfies(version, engines.node)
+      expect(nodeProblem('.', version) === null, version).toBe(isStated)
+      if (isStated)
+        expect(distinct.filter((range) => !semver.satisfies(version, range))).toEqual([])
     }
   expect(packages[''].engines).toEqual(engines)
-  expect(readFileSync('README.md', 'utf8')).toContain(`\`${engines.node}\``)
+  expect(readFileSync('README.md', 'utf8')).toContain(
+    `Node ${semver.minVersion(engines.node).major} or newer`,
+  )
 })
 
 const LINUX = { os: 'linux', cpu: 'x64', libc: 'glibc' }
@@ -91,9 +94,9 @@ function start(node, install) {
 }
 
 test('npm start refuses another Node before it installs', () => {
-  const { status, stderr } = start('^4.2.0 || >=900.0.0', '')
+  const { status, stderr } = start('>=900.0.0', '')
   expect(status).toBe(1)
-  expect(stderr).toContain('needs Node 4.x from 4.2, or 900.0 and newer.')
+  expect(stderr).toContain('needs Node 900 or newer.')
   expect(stderr).not.toContain('npm ci')
 })
 

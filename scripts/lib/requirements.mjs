@@ -11,26 +11,14 @@ import { join } from 'node:path'
 const readJson = (file) => JSON.parse(readFileSync(file, 'utf8'))
 
 /**
- * Understands the alternatives that package.json uses: `^1.2.0` and `>=1.2.0`.
  * @param {string} root
  * @param {string} version of Node
  * @returns {string | null} why this version cannot be used
  */
 export function nodeProblem(root, version = process.versions.node) {
-  const [major = 0, minor = 0] = version.split('.').map(Number)
-  /** @type {string[]} */
-  const alternatives = readJson(join(root, 'package.json')).engines.node.split('||')
-  const ranges = alternatives.map((text) => {
-    const [first = 0, second = 0] = (text.match(/\d+/g) ?? []).map(Number)
-    const isOpen = text.includes('>=')
-    return {
-      holds: major === first ? minor >= second : isOpen && major > first,
-      name: isOpen ? `${first}.${second} and newer` : `${first}.x from ${first}.${second}`,
-    }
-  })
-  if (ranges.some(({ holds }) => holds)) return null
-  const names = ranges.map(({ name }) => name).join(', or ')
-  return `This is Node ${version}. One Machine needs Node ${names}. Switch to one of these and run the command again.`
+  const oldest = Number(readJson(join(root, 'package.json')).engines.node.match(/\d+/))
+  if (Number.parseInt(version, 10) >= oldest) return null
+  return `This is Node ${version}. One Machine needs Node ${oldest} or newer. Install it and run the command again.`
 }
 
 /** @returns {Platform} */

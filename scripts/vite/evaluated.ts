@@ -13,8 +13,11 @@ const SOURCE = /^src\/(?!ui\/).*(?<!\.test)\.(ts|json|py)$/
 export const isSource = (file: string, checkout = root): boolean =>
   SOURCE.test(normalizePath(relative(checkout, file)))
 
-/** Simulating makes much short-lived garbage. */
-export const NODE_FLAGS = ['--max-semi-space-size=64']
+/**
+ * Simulating makes much short-lived garbage. Node's own `sessionStorage` would carry what the page's code stores
+ * from one page or test to the next.
+ */
+export const NODE_FLAGS = ['--max-semi-space-size=64', '--no-experimental-webstorage']
 
 /** Runs a bundled script in a process of its own, so that Vite can work meanwhile, and returns what it prints. */
 async function outputOf(path: string): Promise<string> {

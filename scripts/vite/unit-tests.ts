@@ -1,11 +1,11 @@
 /** Vitest's settings, which divide the unit tests into three projects by what they need. */
-import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import type { TestProjectConfiguration } from 'vitest/config'
 import type { InlineConfig, ProjectConfig } from 'vitest/node'
 import { Journal } from '../lib/journal.mjs'
 import { runsFile } from '../lib/tiers.mjs'
 import { bundledTests, type PageModules } from './bundled-tests.ts'
+import { NODE_FLAGS } from './evaluated.ts'
 import { LibraryFirst } from './test-order.ts'
 
 /** Only Vitest's own loader can replace a module or load it again, so these tests are not bundled. */
@@ -17,19 +17,8 @@ const MOCKS_MODULES = /\bvi\.(mock|doMock|resetModules)\b/
 const NEEDS_ISOLATION =
   /\bvi\.(?!fn\b|waitFor\b|spyOn\(\w+\.prototype|restoreAllMocks)|\bglobalThis\b(?!\.\w+ \?\?=)|PROGRAMS as Map|@isolated/
 
-/**
- * Tests run much code briefly, so that V8's optimiser and collector would take half of the processor time. Node refuses a flag
- * that its version does not have.
- */
-function engineFlags(): string[] {
-  const known = execFileSync(process.execPath, ['--v8-options'], { encoding: 'utf8' })
-  return Object.entries({
-    'min-semi-space-size': 64,
-    'max-semi-space-size': 64,
-    'max-inlined-bytecode-size-cumulative': 150,
-    'interrupt-budget': 400_000,
-  }).flatMap(([name, value]) => (known.includes(`--${name} (`) ? [`--${name}=${value}`] : []))
-}
+/** Tests run much code briefly, so that V8's optimiser and collector would otherwise take half of the processor time. */
+const ENGINE_FLAGS = ['--min-semi-space-size=64', '--max-inlined-bytecode-size-cumulative=150']
 
 const matching = (files: readonly string[], pattern: RegExp): string[] =>
   files.filter((file) => pattern.test(readFileSync(file, 'utf8')))
@@ -48,7 +37,7 @@ function projects(modules: PageModules): TestProjectConfiguration[] {
   const shared: ProjectConfig = {
     setupFiles: ['src/testing/harness/after-each-file.ts'],
     chaiConfig: { truncateThreshold: 300 },
-    execArgv: engineFlags(),
+    execArgv: [...NODE_FLAGS, ...ENGINE_FLAGS],
     // Nothing is timed: a busy machine is no failure.
     testTimeout: 120_000,
     hookTimeout: 120_000,

@@ -10,7 +10,7 @@ const PAGE = /^\/lessons\/([\w-]+)(\/(?:index(?:\.html)?)?)?(\?.*)?$/
 /** Drawing takes seconds, so a process of its own does it while the server goes on answering. */
 async function drawn(script: string, file: string): Promise<string> {
   const options = { env: { ...process.env, NODE_ENV: 'production' }, maxBuffer: 2 ** 26 }
-  const args = ['--max-semi-space-size=64', script, file]
+  const args = ['--max-semi-space-size=64', '--no-experimental-webstorage', script, file]
   return (await promisify(execFile)(process.execPath, args, options)).stdout
 }
 
