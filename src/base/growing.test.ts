@@ -4,8 +4,8 @@ import { Growing, PAGE } from './growing.ts'
 
 const ordered = fc.array(fc.nat(500), { maxLength: 60 }).map((list) => list.sort((a, b) => a - b))
 
-test('a search finds the same wherever the one before it ended, also after the list has grown', () => {
-  fc.assert(
+test('a search finds the same wherever the one before it ended, also after the list has grown', async () => {
+  await fc.assert(
     fc.property(ordered, fc.array(fc.nat(520), { maxLength: 30 }), (values, limits) => {
       const list = new Growing()
       const half = values.length >> 1
@@ -29,9 +29,9 @@ test('what is put in comes out, in order; beyond its end there is nothing', () =
   expect(list.listed(5, 5)).toEqual([])
 })
 
-test('a list of several pages holds what an array would, wherever it had to grow', () => {
+test('a list of several pages holds what an array would, wherever it had to grow', async () => {
   const count = fc.oneof(fc.nat(2 * PAGE), fc.constantFrom(0, 1, PAGE - 1, PAGE))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(count, fc.boolean()), { maxLength: 5 }), (steps) => {
       const list = new Growing()
       let known: number[] = []

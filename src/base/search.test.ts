@@ -1,9 +1,9 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { countBelow, countWhile } from './search.ts'
 
-test('a binary search finds what a linear one finds', () => {
-  fc.assert(
+test('a binary search finds what a linear one finds', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(20)), fc.nat(21), fc.nat(), (values, limit, position) => {
       const list = values.toSorted((a, b) => a - b)
       const below = list.filter((value) => value < limit).length

@@ -5,7 +5,7 @@ import { createServer, METHODS } from 'node:http'
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { siteFiles, withCompression } from './site-files.ts'
 
@@ -124,7 +124,7 @@ test('no request ends the server, or makes it fail', async () => {
   })
   const statuses = new Set()
   await fc.assert(
-    fc.asyncProperty(requests, async (request) => {
+    fc.property(requests, async (request) => {
       const status = await statusOf(request)
       statuses.add(status)
       // Node itself closes the connection after CONNECT.

@@ -2,8 +2,8 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { EventQueue } from './event-queue.ts'
 
-test('events are ordered by time, then by insertion', () => {
-  fc.assert(
+test('events are ordered by time, then by insertion', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(20), { maxLength: 400 }), (times) => {
       const queue = new EventQueue()
       times.forEach((time, slot) => {
@@ -18,8 +18,8 @@ test('events are ordered by time, then by insertion', () => {
   )
 })
 
-test('pushing while popping keeps the order', () => {
-  fc.assert(
+test('pushing while popping keeps the order', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(9), fc.nat(9)), { maxLength: 200 }), (steps) => {
       const queue = new EventQueue()
       const times: number[] = []
@@ -37,12 +37,12 @@ test('pushing while popping keeps the order', () => {
   )
 })
 
-test('any mix of pushes, peeks and pops agrees with a sorted list', () => {
+test('any mix of pushes, peeks and pops agrees with a sorted list', async () => {
   const operation = fc.oneof(
     fc.record({ does: fc.constant('push' as const), time: fc.nat(12) }),
     fc.record({ does: fc.constantFrom('pop' as const, 'look' as const), time: fc.constant(0) }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 300 }), (operations) => {
       const queue = new EventQueue()
       const list: { readonly time: number; readonly slot: number }[] = []

@@ -211,9 +211,9 @@ function traced(given: Model, level: RecordingLevel, watchers = 0) {
 }
 
 describe('random models', () => {
-  test('run in the oracle’s order and end as it does', () => {
+  test('run in the oracle’s order and end as it does', async () => {
     const reasons = new Set<number>()
-    fc.assert(
+    await fc.assert(
       fc.property(model, (given) => {
         const expected = oracle(given)
         reasons.add(expected.reason)
@@ -230,8 +230,8 @@ describe('random models', () => {
     ])
   })
 
-  test('have the same fingerprint at every recording level and with any observer', () => {
-    fc.assert(
+  test('have the same fingerprint at every recording level and with any observer', async () => {
+    await fc.assert(
       fc.property(model, fc.nat(3), (given, watchers) => {
         const everything = traced(given, 'everything')
         for (const other of [
@@ -247,8 +247,8 @@ describe('random models', () => {
     )
   })
 
-  test('keep their summary records, relinked to the nearest retained cause', () => {
-    fc.assert(
+  test('keep their summary records, relinked to the nearest retained cause', async () => {
+    await fc.assert(
       fc.property(model, (given) => {
         const { trace: all } = traced(given, 'everything')
         const { trace: summary } = traced(given, 'summaries')
@@ -278,8 +278,8 @@ describe('random models', () => {
     )
   })
 
-  test('are the same up to an intervention, and up to an earlier end', () => {
-    fc.assert(
+  test('are the same up to an intervention, and up to an earlier end', async () => {
+    await fc.assert(
       fc.property(model, outside, fc.nat(40), (given, added, untilNs) => {
         const early = ({ log }: Run): string[] =>
           log.filter((entry) => timeOf(entry) < Math.min(added.time, untilNs))

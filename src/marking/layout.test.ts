@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   brief,
@@ -203,8 +203,7 @@ describe.each(Object.entries(EXPORTS))('any class, as %s', (kind, exported) => {
     const [extension, content] = exported(students)
     return brief(await markSampleList({ [`${name}.${extension}`]: content }))
   }
-  const holds = (...parts) =>
-    fc.assert(fc.asyncProperty(classes, ...parts), { numRuns: 15, seed: 1 })
+  const holds = (...parts) => fc.assert(fc.property(classes, ...parts), { numRuns: 15, seed: 1 })
 
   test('each student has a row with the own verdict', () =>
     holds(async (students) => {

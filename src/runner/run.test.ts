@@ -67,8 +67,8 @@ const interventions: fc.Arbitrary<Intervention> = fc
   })
 
 describe('equal tuples', () => {
-  test('give equal traces, record by record', () => {
-    fc.assert(
+  test('give equal traces, record by record', async () => {
+    await fc.assert(
       fc.property(seeds, fc.array(interventions, { maxLength: 3 }), (seed, list) => {
         const inputs = { seed, interventions: list }
         const [one, two] = [trial(busy, inputs), trial(busy, inputs)]
@@ -85,8 +85,8 @@ describe('equal tuples', () => {
   })
 })
 
-test('an intervention at t changes nothing before t', () => {
-  fc.assert(
+test('an intervention at t changes nothing before t', async () => {
+  await fc.assert(
     fc.property(seeds, interventions, (seed, what) => {
       const without = trial(busy, { seed })
       const with_ = trial(busy, { seed, interventions: [what] })
@@ -96,8 +96,8 @@ test('an intervention at t changes nothing before t', () => {
   )
 })
 
-test('fingerprint, metrics and length are the same at every recording level', () => {
-  fc.assert(
+test('fingerprint, metrics and length are the same at every recording level', async () => {
+  await fc.assert(
     fc.property(seeds, interventions, (seed, what) => {
       const at = (level: 'everything' | 'summaries' | 'nothing') =>
         trial(busy, { seed, interventions: [what] }, level, { checks: true }).summary

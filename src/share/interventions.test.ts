@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ACTIONS } from '../document/schema/base-schemas.ts'
 import { ACTION_TABLE } from '../trace/actions.ts'
@@ -64,7 +64,7 @@ describe('sentences', () => {
   })
 })
 
-test('what is written can be read', () => {
+test('what is written can be read', async () => {
   const act = fc
     .record({
       time: fc.maxSafeNat(),
@@ -84,7 +84,7 @@ test('what is written can be read', () => {
       const amount = rule ? { amount: rule.min + Math.round(part * (rule.max - rule.min)) } : {}
       return { time, ...(cut === undefined ? {} : { cut }), action, target, ...amount }
     })
-  fc.assert(
+  await fc.assert(
     fc.property(act, (intervention) => {
       expect(parseIntervention(formatIntervention(intervention))).toEqual({
         ok: true,
@@ -94,8 +94,8 @@ test('what is written can be read', () => {
   )
 })
 
-test('any text gets an answer', () => {
-  fc.assert(
+test('any text gets an answer', async () => {
+  await fc.assert(
     fc.property(fc.string(), (text) => {
       expect(typeof parseIntervention(text).ok).toBe('boolean')
     }),

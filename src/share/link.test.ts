@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { deflateSync, strToU8 } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import { sweepSize } from '../testing/harness/sweep-size.ts'
@@ -117,8 +117,8 @@ const states: fc.Arbitrary<LinkState> = fc
     }
   })
 
-test('any state comes back as it was', () => {
-  fc.assert(
+test('any state comes back as it was', async () => {
+  await fc.assert(
     fc.property(states, (state) => {
       const link = encodeLink(state)
       expect(link).toMatch(/^#s=[A-Za-z0-9._~!$@/*:=,-]+$/)
@@ -256,7 +256,7 @@ test('text in a link stays text', () => {
   }
 })
 
-test('damaged links never throw and never touch the prototypes', () => {
+test('damaged links never throw and never touch the prototypes', async () => {
   const before = Object.getOwnPropertyNames(Object.prototype)
   const { id, revision } = sample
   const own = { ...full, inputs: { ...full.inputs, scenario: id, revision }, document: sample }
@@ -272,7 +272,7 @@ test('damaged links never throw and never touch the prototypes', () => {
     sign: fc.boolean(),
   })
   const outcomes = new Set<boolean>()
-  fc.assert(
+  await fc.assert(
     fc.property(damage, ({ body, at, cut, put, sign }) => {
       const place = Math.floor(at * body.length)
       const damaged = body.slice(0, place) + put.join('') + body.slice(place + cut)
@@ -283,7 +283,7 @@ test('damaged links never throw and never touch the prototypes', () => {
     { numRuns: sweepSize({ tiers: 4000, full: 20_000 }) },
   )
   expect(outcomes, 'some links open, and some are refused').toEqual(new Set([true, false]))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary', maxLength: 200 }), (text) => {
       decodeLink(text)
       decodeLink(signed(`1p.${text}`))

@@ -13,8 +13,8 @@ const record = fc.record({
   kind: fc.constantFrom(40, CHANGE + 1, CHANGE + 2),
 })
 
-test('the records about an entity are the same whenever they are asked for', () => {
-  fc.assert(
+test('the records about an entity are the same whenever they are asked for', async () => {
+  await fc.assert(
     fc.property(
       fc.array(record, { minLength: 1, maxLength: 60 }),
       fc.integer({ min: 1, max: 5 }),

@@ -13,8 +13,8 @@ const part = fc.record({
   number: fc.nat(3),
 })
 
-test('what is written is read again, whatever chunks it travelled in', () => {
-  fc.assert(
+test('what is written is read again, whatever chunks it travelled in', async () => {
+  await fc.assert(
     fc.property(fc.array(part, { maxLength: 8 }), (parts) => {
       const trace = new Trace()
       const chunks: Chunk[] = []

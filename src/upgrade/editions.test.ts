@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { changesBetween, withChanges } from '../share/text-changes.ts'
@@ -13,9 +13,9 @@ test('the code and display of every protocol in the library are stored', () => {
   ).toEqual([])
 })
 
-test('the changes between two texts lead from the first to the second', () => {
+test('the changes between two texts lead from the first to the second', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'b', '\n', '\r', '\\n', '","', '🙂') })
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (before, after) => {
       expect(withChanges(before, changesBetween(before, after))).toBe(after)
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { firstNonLinearizable } from '../../trace/linearizable.ts'
 import { serialize } from './serializable.ts'
@@ -21,22 +21,22 @@ const isLegal = (accesses) =>
 const kind = fc.constantFrom('read', 'write')
 const value = fc.nat(2)
 
-function expectAgreement(arbitrary, fast, bruteForce) {
+async function expectAgreement(arbitrary, fast, bruteForce) {
   const answers = []
   const agrees = fc.property(arbitrary, (input) => {
     answers.push(bruteForce(input))
     return fast(input) === answers.at(-1)
   })
-  fc.assert(agrees, { seed: 1, numRuns: 2000 })
+  await fc.assert(agrees, { seed: 1, numRuns: 2000 })
   for (const answer of [true, false])
     expect(answers.filter((each) => each === answer).length).toBeGreaterThan(300)
 }
 
-test('linearizability agrees with brute force', () => {
+test('linearizability agrees with brute force', async () => {
   const operation = fc
     .record({ kind, value, start: fc.nat(8), lasts: fc.option(fc.nat(5), { freq: 4 }) })
     .map(({ lasts, ...rest }) => ({ ...rest, end: lasts === null ? null : rest.start + lasts }))
-  expectAgreement(
+  await expectAgreement(
     fc.array(operation, { minLength: 3, maxLength: 5 }),
     (history) => firstNonLinearizable(history, 0) === null,
     (history) =>
@@ -64,14 +64,14 @@ test('failed writes may appear late, but a read may not go back', () => {
 
 const initial = { x: 0, y: 0 }
 
-test('serializability agrees with brute force', () => {
+test('serializability agrees with brute force', async () => {
   const transaction = fc.record({
     outcome: fc.constantFrom('committed', 'committed', 'aborted', 'unknown'),
     accesses: fc.array(fc.record({ kind, value, key: fc.constantFrom('x', 'y') }), {
       maxLength: 3,
     }),
   })
-  expectAgreement(
+  await expectAgreement(
     fc.tuple(fc.array(transaction, { minLength: 2, maxLength: 5 }), fc.option(value, { freq: 2 })),
     ([history, x]) =>
       serialize(history, { initial, final: x === null ? {} : { x } }).result === 'serializable',

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { defaultInputs, runScenario } from '../../runner/run.ts'
@@ -111,7 +111,7 @@ test('a challenge keeps its author’s parameters, but not the faults', () => {
   expect(document.challenges.map(({ goal }) => goal)).toEqual(['Block.'])
 })
 
-test('any annotation and lecture survive their link', () => {
+test('any annotation and lecture survive their link', async () => {
   const text = (maxLength) =>
     fc.string({ unit: 'grapheme', maxLength }).filter((each) => each.length <= maxLength)
   const steps = fc.array(
@@ -121,7 +121,7 @@ test('any annotation and lecture survive their link', () => {
     ),
     { maxLength: 5 },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(text(20), steps, fc.boolean(), fc.boolean(), (title, its, isDraft, inLecture) => {
       const annotation = { title, steps: its, takeaway: '', ...(isDraft ? {} : { run }) }
       const own = encodeLink(stateOf({ annotation }))

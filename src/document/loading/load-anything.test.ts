@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { sweepSize } from '../../testing/harness/sweep-size.ts'
 import { changeSample } from '../../testing/samples/changed-sample.ts'
@@ -7,16 +7,16 @@ import { HOST_LIMITS, loadDocument } from './load.ts'
 
 const limits = { hosts: HOST_LIMITS.link }
 
-test('whatever comes, there is an answer and never an error', () => {
+test('whatever comes, there is an answer and never an error', async () => {
   const before = Object.getOwnPropertyNames(Object.prototype)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.anything({ withNullPrototype: true, withDate: true }), (input) => {
       expect(typeof loadDocument(input, limits).ok).toBe('boolean')
     }),
   )
   const paths = pathsIn(sample)
   let refused = 0
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...paths), fc.jsonValue(), (path, value) => {
       const load = loadDocument(changeSample(path, value), limits)
       if (load.ok) return

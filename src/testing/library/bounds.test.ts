@@ -1,5 +1,5 @@
 // Any numbers in a document give a run that keeps the simulator's own invariants, or one clear sentence.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
 import { library } from '../../registry/catalogue.ts'
@@ -51,7 +51,7 @@ const anyNumber = fc.oneof(
   fc.double({ min: 0, max: 1e6, noNaN: true }),
 )
 
-test('a document with any numbers in it is refused in a sentence, or runs', () => {
+test('a document with any numbers in it is refused in a sentence, or runs', async () => {
   const places = library.map((document) => numbersIn(document))
   const at = fc.nat(library.length - 1).chain((n) =>
     fc.tuple(
@@ -65,7 +65,7 @@ test('a document with any numbers in it is refused in a sentence, or runs', () =
   const numRuns = sweepSize({ tiers: 80, full: 400 })
   let ran = 0
   let refused = 0
-  fc.assert(
+  await fc.assert(
     fc.property(at, ([n, changes]) => {
       const changed = changes.reduce<unknown>(
         (document, [path, value]) => withNumber(document, path, value),

@@ -1,5 +1,5 @@
 // Any parameters give a run that keeps the simulator's own invariants, or one clear sentence.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Parameter, ScenarioDocument } from '../../document/document.ts'
 import { BadInput } from '../../engine/assert.ts'
@@ -55,12 +55,12 @@ function turnedTo(each: Parameter): fc.Arbitrary<ParameterValue> {
 }
 
 export function testParameters(document) {
-  test('runs or is refused in a sentence, whatever the parameters', () => {
+  test('runs or is refused in a sentence, whatever the parameters', async () => {
     const turned = fc.record(
       Object.fromEntries(document.switches.map((each) => [each.key, turnedTo(each)])),
       { requiredKeys: [] },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(turned, fc.nat(1_000_000), (parameters, seed) => {
         const { ended, wrong } = tryParameters(
           document,

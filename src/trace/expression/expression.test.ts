@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { evaluate } from './evaluate.ts'
 import { parseAssignments, parseExpression } from './parse.ts'
@@ -101,14 +101,14 @@ describe('properties', () => {
     ),
   }))
 
-  test('a tree printed with the fewest parentheses has the value of the tree', () => {
-    fc.assert(
+  test('a tree printed with the fewest parentheses has the value of the tree', async () => {
+    await fc.assert(
       fc.property(tree, ({ text, result }) => void expect(value(text)).toBe(result)),
       runs,
     )
   })
 
-  test('any text gives a result, or an ExpressionError at a position within it', () => {
+  test('any text gives a result, or an ExpressionError at a position within it', async () => {
     const tokens =
       "( ) [ ] , . ; = == < + - * / % 0 2.5 'a' x list for in if else not and max range"
     const soup = fc.array(fc.constantFrom(...tokens.split(' ')), { maxLength: 12 })
@@ -120,7 +120,7 @@ describe('properties', () => {
       soup.map((all) => all.join(' ')),
       damaged,
     )
-    fc.assert(
+    await fc.assert(
       fc.property(texts, fc.constantFrom(value, parseAssignments), (text, read) => {
         try {
           read(text)
@@ -133,10 +133,10 @@ describe('properties', () => {
     )
   })
 
-  test('numbers and lists survive being recorded as text', () => {
+  test('numbers and lists survive being recorded as text', async () => {
     const number = fc.double({ min: -1e15, max: 1e15, noNaN: true }).map((n) => n + 0)
     const values = fc.oneof(number, fc.array(fc.oneof(number, fc.string(), fc.array(number))))
-    fc.assert(
+    await fc.assert(
       fc.property(values, (each) => void expect(readValue(formatValue(each))).toEqual(each)),
       runs,
     )

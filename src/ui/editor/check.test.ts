@@ -1,5 +1,5 @@
 // Positions are tested with the real loader and simulator, so that a change to how they name places shows here.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { stepCursors } from '../../analysis/story/story-steps.ts'
 import { ownInterventions } from '../../document/binding/placed-faults.ts'
@@ -101,9 +101,9 @@ describe('an error is marked at its cause', () => {
     expect(errorOf(text)?.from).toBe(text.indexOf('"program": "clerk"') + '"program": '.length)
   })
 
-  test('inside the text, whatever is cut out of it', () => {
+  test('inside the text, whatever is cut out of it', async () => {
     const offset = fc.nat(VALID.length)
-    fc.assert(
+    await fc.assert(
       fc.property(offset, offset, fc.string({ maxLength: 3 }), (a, b, inserted) => {
         const text = VALID.slice(0, Math.min(a, b)) + inserted + VALID.slice(Math.max(a, b))
         const verdict = loadDraft(text)

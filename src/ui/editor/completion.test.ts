@@ -1,5 +1,5 @@
 import { schema, vocabulary } from 'virtual:completion'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Completions, completionsAt } from './completion.ts'
 
@@ -95,10 +95,10 @@ test('nothing is offered in prose, after a value or outside the document', () =>
     expect(complete(source)).toBeNull()
 })
 
-test('any unfinished text gives a range around the cursor, or nothing', () => {
+test('any unfinished text gives a range around the cursor, or nothing', async () => {
   const text = script('{ "send": { "to": "other", "message": "a\\"b" } }')
   const offset = fc.nat(text.length)
-  fc.assert(
+  await fc.assert(
     fc.property(offset, offset, (a, b) => {
       const pos = Math.min(a, b)
       const found = completionsAt(

@@ -1,5 +1,5 @@
 // Whatever a lecturer has edited, everything that reads the lecture must give the same pages.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { TAKEAWAY } from '../../document/story/pictures.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'

@@ -1,5 +1,5 @@
 // Students get nothing that is private, and the same pages as their teacher sees.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { lecturePart } from '../../share/lecture.ts'
@@ -100,7 +100,7 @@ test('however own steps are skipped and ordered, students get the shown ones wit
     fc.shuffledSubarray(all, { minLength: all.length }),
     fc.subarray(all, { maxLength: all.length - 1 }),
   )
-  const property = fc.asyncProperty(choices, async ([order, skipped]) => {
+  const property = fc.property(choices, async ([order, skipped]) => {
     const rows = order.map((row) => ({ ...row, isSkipped: skipped.includes(row) }))
     const lecture = { title: '', lessons: runsOfRows(rows).map(partOfRun) }
     const students = studentsLecture(lecture, PLAIN)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { createStore } from 'zustand/vanilla'
 import { levelNamed, pathTo } from '../../analysis/inside/levels.ts'
@@ -212,7 +212,7 @@ const FAULTS = fc.record({
   lossPercent: fc.constantFrom(0, 0, 5),
 })
 
-test.each(fc.sample(FAULTS, { seed: 1, numRuns: 16 }))(
+test.each(await fc.sample(FAULTS, { seed: 1, numRuns: 16 }))(
   'the levels of $line agree with the trace if $machine crashes at $ms ms',
   async ({ line, machine, ms, restarts, lossPercent }) => {
     const faults = [

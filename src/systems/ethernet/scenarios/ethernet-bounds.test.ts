@@ -1,5 +1,5 @@
 // Any parameter values give a valid run or a clear error.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Parameter, ScenarioDocument, TrafficSpec } from '../../../document/document.ts'
 import { sweepSize } from '../../../testing/harness/sweep-size.ts'
@@ -48,11 +48,11 @@ test.each([
   [ethernetUnderLoad, { runMs: 60 }],
 ] as const)(
   'whatever is turned',
-  (document, most) => {
+  async (document, most) => {
     const turned = fc.record(
       Object.fromEntries(document.switches.map((each) => [each.key, turnedTo(each, most)])),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(turned, (parameters) => {
         const wrong = told(document, parameters)
         // A refusal does not count as a run.

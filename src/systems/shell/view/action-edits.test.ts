@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
 import { run } from '../../../cli/run.ts'
 import { formatIntervention } from '../../../share/interventions.ts'
@@ -115,45 +115,42 @@ test('after any edits and Undo, the list, its text, the link and the saved file 
     time: fc.integer({ min: 0, max: 900e6 }),
     text: fc.constantFrom(...LINES),
   })
-  const property = fc.asyncProperty(
-    fc.array(step, { minLength: 8, maxLength: 10 }),
-    async (steps) => {
-      const user = await sandbox(SCENARIO)
-      const { act, state, actions, edit, paste, written } = user
-      const earlier: string[] = []
-      for (const { kind, place, time, text } of steps) {
-        const [before, inputs] = [written(), state().inputs.interventions]
-        const [above, action] = [-1, 0].map((by) => actions()[(place % actions().length) + by])
-        if (kind === 'undo' && earlier.length > 0) {
-          await act((s) => s.undo())
-          expect(written()).toBe(earlier.pop())
-          continue
-        }
-        if (kind === 'reword' && action?.text) await edit(action, { text })
-        if (kind === 'retime' && action) await edit(action, { time })
-        if (kind === 'join' && above) await edit(action, { time: above.time })
-        if (kind === 'remove' && action) await edit(action)
-        if (kind === 'type') await act((s) => s.typeLine('bob', text))
-        if (kind === 'seed') await paste(before.replace(/( seed=\d+)?\n/, ` seed=${time}\n`))
-        if (kind === 'fault')
-          await paste(`${before}${time} ns ${['alice crash P2', 'isolate south'][place % 2]}`)
-        if (state().inputs.interventions !== inputs) earlier.push(before)
+  const property = fc.property(fc.array(step, { minLength: 8, maxLength: 10 }), async (steps) => {
+    const user = await sandbox(SCENARIO)
+    const { act, state, actions, edit, paste, written } = user
+    const earlier: string[] = []
+    for (const { kind, place, time, text } of steps) {
+      const [before, inputs] = [written(), state().inputs.interventions]
+      const [above, action] = [-1, 0].map((by) => actions()[(place % actions().length) + by])
+      if (kind === 'undo' && earlier.length > 0) {
+        await act((s) => s.undo())
+        expect(written()).toBe(earlier.pop())
+        continue
       }
-      const { summary, inputs } = state().run
-      const [link, path] = [linkOf(state()), join(folder, 'scenario.json')]
-      writeFileSync(path, await (await FILES.json(state())).text())
-      const pasted = (await sandbox(written())).state().run
-      const student = pageUser()
-      await student.follow(link)
-      const printed = [await run(['--file', path, '--json']), await run(['--link', link, '--json'])]
-      const others = [pasted.summary, student.state().run.summary]
-      expect(pasted.inputs.interventions.map(formatIntervention)).toEqual(
-        inputs.interventions.map(formatIntervention),
-      )
-      expect([...others, ...printed.map(({ text }) => JSON.parse(text))].map(eventsOf)).toEqual(
-        Array(4).fill(eventsOf(summary)),
-      )
-    },
-  )
+      if (kind === 'reword' && action?.text) await edit(action, { text })
+      if (kind === 'retime' && action) await edit(action, { time })
+      if (kind === 'join' && above) await edit(action, { time: above.time })
+      if (kind === 'remove' && action) await edit(action)
+      if (kind === 'type') await act((s) => s.typeLine('bob', text))
+      if (kind === 'seed') await paste(before.replace(/( seed=\d+)?\n/, ` seed=${time}\n`))
+      if (kind === 'fault')
+        await paste(`${before}${time} ns ${['alice crash P2', 'isolate south'][place % 2]}`)
+      if (state().inputs.interventions !== inputs) earlier.push(before)
+    }
+    const { summary, inputs } = state().run
+    const [link, path] = [linkOf(state()), join(folder, 'scenario.json')]
+    writeFileSync(path, await (await FILES.json(state())).text())
+    const pasted = (await sandbox(written())).state().run
+    const student = pageUser()
+    await student.follow(link)
+    const printed = [await run(['--file', path, '--json']), await run(['--link', link, '--json'])]
+    const others = [pasted.summary, student.state().run.summary]
+    expect(pasted.inputs.interventions.map(formatIntervention)).toEqual(
+      inputs.interventions.map(formatIntervention),
+    )
+    expect([...others, ...printed.map(({ text }) => JSON.parse(text))].map(eventsOf)).toEqual(
+      Array(4).fill(eventsOf(summary)),
+    )
+  })
   await fc.assert(property, { numRuns: 3, endOnFailure: true })
 }, 120_000)
