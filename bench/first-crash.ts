@@ -12,8 +12,8 @@ const REST_MS = 3000
 async function menuButton(page: Page, start: string): Promise<ElementHandle<HTMLElement>> {
   const found = await page.waitForFunction(
     (text) =>
-      [...document.querySelectorAll<HTMLElement>('[role="dialog"] button')].find(({ innerText }) =>
-        innerText.startsWith(text),
+      [...document.querySelectorAll<HTMLElement>('[role="dialog"] button')].find(
+        ({ textContent }) => textContent.startsWith(text),
       ),
     start,
   )

@@ -45,7 +45,7 @@ export async function open(browser: Browser, link: string): Promise<Page> {
 export async function untilIdle(page: Page): Promise<void> {
   await page.waitForSelector('[data-settled="true"]')
   const cpuTime = await cpuClock(page)
-  for (let before = 0; (await cpuTime()) - before > IDLE_CPU_MS; ) {
+  for (let before = 0; (await cpuTime()) - before > IDLE_CPU_MS;) {
     before = await cpuTime()
     await page.waitForTimeout(READING_MS)
   }

@@ -48,7 +48,7 @@ function bytesPerEvent(document: ScenarioDocument, parameters: RunInputs['parame
 /** The small run is repeated to the length of the large one, so that both bear as much compilation and collection. */
 function timeRatio(small: () => void, large: () => void, repeats: number): number {
   const ratios: number[] = []
-  for (let spent = 0; ratios.length < ROUNDS || spent < BUDGET_MS; ) {
+  for (let spent = 0; ratios.length < ROUNDS || spent < BUDGET_MS;) {
     const smallMs = cpuTime(() => Array.from({ length: repeats }, small))
     const largeMs = cpuTime(large)
     ratios.push((repeats * largeMs) / smallMs)

@@ -52,7 +52,7 @@ export function pictureProblems(svg: Element): string[] {
 
 /** Runs in the page. Waits until nothing is loading or playing and the picture has the size of its box. */
 async function whenSettled(picture: string) {
-  for (const end = performance.now() + 120_000; performance.now() < end; ) {
+  for (const end = performance.now() + 120_000; performance.now() < end;) {
     await new Promise(requestAnimationFrame)
     const story = document.querySelector('[data-settled="true"]')
     // Above terminals, the Timeline may be drawn without the machines.

@@ -35,7 +35,7 @@ export class Growing {
   append(values: Uint8Array | Uint32Array): void {
     const first = this.length
     this.extend(first + values.length, 0)
-    for (let at = first; at < this.length; ) {
+    for (let at = first; at < this.length;) {
       const from = at & (PAGE - 1)
       const part = values.subarray(at - first, at - first + PAGE - from)
       this.pageOf(at).set(part, from)

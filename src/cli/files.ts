@@ -67,7 +67,7 @@ function withOpen<T>(path: string, mode: 'r' | 'w', work: (descriptor: number) =
 export function readBytes(path: string, limit: number): Uint8Array | null {
   return withOpen(path, 'r', (descriptor) => {
     const buffer = Buffer.allocUnsafe(limit)
-    for (let size = 0; size < limit; ) {
+    for (let size = 0; size < limit;) {
       const count = readSync(descriptor, buffer, size, limit - size, null)
       size += count
       if (count === 0) return buffer.subarray(0, size)

@@ -123,7 +123,7 @@ export function lockedIn(
   const isFixed = (each: Statement): boolean =>
     each.kind === 'class' ? closed.has(each.name) : each.kind !== 'import' && !isFree(each)
   let locked: Statement[] = []
-  for (let count = -1; count < locked.length; ) {
+  for (let count = -1; count < locked.length;) {
     count = locked.length
     const used = namesIn([...locked, ...others])
     locked = body.filter(

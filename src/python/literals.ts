@@ -95,7 +95,7 @@ class Reader {
 
   private skipExpression(): void {
     const { text } = this.source
-    for (let depth = 0; this.at < this.to; ) {
+    for (let depth = 0; this.at < this.to;) {
       const character = text[this.at]!
       const string = `"'`.includes(character) && stringAt(this.source, this.at, this.to)
       if (string) this.at = string.end

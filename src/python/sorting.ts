@@ -14,7 +14,7 @@ function mergeSort(places: number[], keys: Value[], mustBeTotal: boolean): numbe
   if (!left || !right) return null
   charge(places.length >> 2)
   const merged: number[] = []
-  for (let i = 0, j = 0; i + j < places.length; ) {
+  for (let i = 0, j = 0; i + j < places.length;) {
     const difference =
       i === left.length ? -1 : j === right.length ? 1 : order(keys[right[j]!]!, keys[left[i]!]!)
     if (mustBeTotal && Number.isNaN(difference)) return null
@@ -34,7 +34,7 @@ function insertionSort(places: number[], keys: Value[]): number[] {
   for (; done < places.length; done++) {
     charge(1)
     let low = 0
-    for (let high = done; low < high; ) {
+    for (let high = done; low < high;) {
       const middle = (low + high) >> 1
       if (isBefore(done, middle)) high = middle
       else low = middle + 1

@@ -11,29 +11,9 @@ export interface Span {
 type Of<Kind extends string, Fields = unknown> = Span & { readonly kind: Kind } & Readonly<Fields>
 
 export type BinaryOperator =
-  | '+'
-  | '-'
-  | '*'
-  | '/'
-  | '//'
-  | '%'
-  | '**'
-  | '&'
-  | '|'
-  | '^'
-  | '<<'
-  | '>>'
+  '+' | '-' | '*' | '/' | '//' | '%' | '**' | '&' | '|' | '^' | '<<' | '>>'
 export type CompareOperator =
-  | '=='
-  | '!='
-  | '<'
-  | '<='
-  | '>'
-  | '>='
-  | 'in'
-  | 'not in'
-  | 'is'
-  | 'is not'
+  '==' | '!=' | '<' | '<=' | '>' | '>=' | 'in' | 'not in' | 'is' | 'is not'
 
 export type Name = Of<'name', { name: string }>
 export type Attribute = Of<'attribute', { object: Expression; name: string }>

@@ -10,7 +10,7 @@ export function shrink<T>(
   fails: (some: readonly T[]) => boolean,
 ): readonly T[] {
   let kept = items
-  for (let size = kept.length; size > 0; ) {
+  for (let size = kept.length; size > 0;) {
     const before = kept.length
     // From the end, because late faults are the least likely to matter.
     for (let end = kept.length; end > 0; end -= size) {

@@ -3,14 +3,7 @@ import type { ActionName } from './outcomes.ts'
 import type { Episode, Intervention } from './run-inputs.ts'
 
 export type TargetKind =
-  | 'message'
-  | 'machine'
-  | 'machines'
-  | 'network'
-  | 'link'
-  | 'process'
-  | 'disk'
-  | 'timer'
+  'message' | 'machine' | 'machines' | 'network' | 'link' | 'process' | 'disk' | 'timer'
 
 export interface ActionInfo {
   readonly target: TargetKind

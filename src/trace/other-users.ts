@@ -35,15 +35,7 @@ export const copyingLine = (home: string): string =>
   `mkdir -p ${home} && cp *.c *.h Makefile ${home} && cd ${home}`
 
 export type TaskKind =
-  | 'setup'
-  | 'save'
-  | 'append'
-  | 'read'
-  | 'edit'
-  | 'build'
-  | 'pipeline'
-  | 'long job'
-  | 'print'
+  'setup' | 'save' | 'append' | 'read' | 'edit' | 'build' | 'pipeline' | 'long job' | 'print'
 
 export interface Task {
   readonly kind: TaskKind

@@ -75,7 +75,7 @@ export class ValueWriter {
     const fields = list.split(', ')
     // A text may contain the separator.
     const isText = (field = '0'): boolean => typeof readValue(field) === 'string'
-    for (let i = 0; shapes.length > 0 && fields.length > shapes.length && i < fields.length; )
+    for (let i = 0; shapes.length > 0 && fields.length > shapes.length && i < fields.length;)
       if (isText(fields[i]) && isText(fields[i + 1]))
         fields.splice(i, 2, `${fields[i]}, ${fields[i + 1]}`)
       else i++

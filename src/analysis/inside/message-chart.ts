@@ -71,7 +71,7 @@ export const shortName = (trace: Trace, process: EntityId): string =>
 /** A process that the message has made ready is still inside its call, so that state is not shown. */
 function statesOf(trace: Trace, process: EntityId, span: Span): State[] {
   const changes: { at: RecordIndex; state: string }[] = []
-  for (let at = span.end; at > span.at; ) {
+  for (let at = span.end; at > span.at;) {
     at = trace.lastChange(process, Field.state, at)
     if (at === NONE) break
     changes.push({ at: Math.max(at, span.at), state: trace.field(at, 'change:state', 'after') })

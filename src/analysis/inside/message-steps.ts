@@ -10,13 +10,7 @@ import type { Span } from '../timeline/track.ts'
 import { stageName } from '../wording/names.ts'
 
 export type Part =
-  | KernelPart
-  | 'cable'
-  | 'interfaces'
-  | 'contention'
-  | 'waiting'
-  | 'server'
-  | 'other'
+  KernelPart | 'cable' | 'interfaces' | 'contention' | 'waiting' | 'server' | 'other'
 
 export interface Activity {
   readonly part: Part

@@ -118,9 +118,6 @@ type ModeField = keyof SandboxMode | keyof CounterexampleMode
 type Only<Mode> = Mode & { readonly [Field in Exclude<ModeField, keyof Mode>]?: never }
 
 export type PictureMode =
-  | Only<StepMode>
-  | Only<ExperimentMode>
-  | Only<CounterexampleMode>
-  | Only<SandboxMode>
+  Only<StepMode> | Only<ExperimentMode> | Only<CounterexampleMode> | Only<SandboxMode>
 
 export const isStep = ({ mode = 'step' }: PictureMode = {}): boolean => mode === 'step'

@@ -71,7 +71,7 @@ function foldRounds(items: readonly Item[], folding: Folding, lengths: number[])
     return [1, 1]
   }
   const folded: Item[] = []
-  for (let first = 0; first < items.length; ) {
+  for (let first = 0; first < items.length;) {
     const [length, rounds] = repeatAt(first)
     const column = (i: number): Item[] =>
       Array.from({ length: rounds }, (_, round) => items[first + i + round * length] as Item)

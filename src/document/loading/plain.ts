@@ -14,12 +14,7 @@ const isCode = (path: readonly (string | number)[]): boolean =>
   CODE.includes(path.findLast((key) => typeof key === 'string'))
 
 export type Plain =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly Plain[]
-  | { readonly [key: string]: Plain }
+  null | boolean | number | string | readonly Plain[] | { readonly [key: string]: Plain }
 
 /** Names that every JavaScript object has, which a document may therefore not use. */
 export function isReservedName(name: string): boolean {

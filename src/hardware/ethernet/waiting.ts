@@ -25,7 +25,7 @@ export class Waiting {
   /** Makes each station sense the carrier once. A station may remove itself meanwhile. */
   wake(): void {
     const { stations } = this
-    for (let i = 0; i < stations.length; ) {
+    for (let i = 0; i < stations.length;) {
       const station = stations[i] as NetworkInterface
       station.senseCarrier()
       if (stations[i] === station) i++

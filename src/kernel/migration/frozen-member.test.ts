@@ -52,7 +52,7 @@ function* caller(group: Pid) {
   yield* Delay(315 * MS)
   yield* Send(group, message(Request.areYouAlive, 1))
   yield* Compute(100 * MS)
-  for (let got = 1; yield* GetReply(50 * MS); ) yield* Show('answers', ++got)
+  for (let got = 1; yield* GetReply(50 * MS);) yield* Show('answers', ++got)
   for (;;) yield* Receive()
 }
 

@@ -43,11 +43,7 @@ export interface GroupKnown {
   readonly frames: number
 }
 export type JoinResult =
-  | 'joined'
-  | 'anotherUser'
-  | 'noSuchGroup'
-  | 'alreadyMember'
-  | 'noSuchProcess'
+  'joined' | 'anotherUser' | 'noSuchGroup' | 'alreadyMember' | 'noSuchProcess'
 
 export class ReceiveCall extends SystemCall<Received> {}
 export class ReplyCall extends SystemCall<boolean, { to: Pid; message: Message }> {}

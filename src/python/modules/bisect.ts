@@ -19,7 +19,7 @@ const search =
     const length = lengthOf(items) ?? raise('TypeError', `${name}() needs a sorted list.`)
     let low = asInt(lo, 'lo')
     if (low < 0) raise('ValueError', 'lo cannot be negative.')
-    for (let high = hi === null || hi === -1 ? length : asInt(hi, 'hi'); low < high; ) {
+    for (let high = hi === null || hi === -1 ? length : asInt(hi, 'hi'); low < high;) {
       charge(1)
       const middle = low + Math.floor((high - low) / 2)
       const rank = rankOf(getItem(items, middle))

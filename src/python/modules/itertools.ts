@@ -27,7 +27,7 @@ type Candidate = (from: number, chosen: readonly number[]) => number
 function* choices(pools: readonly Value[][], candidate: Candidate): Generator<Value, undefined> {
   const chosen: number[] = []
   if (pools.some(({ length }) => length === 0)) return
-  for (let from = 0; ; ) {
+  for (let from = 0; ;) {
     const pool = pools[chosen.length]
     charge(pool ? 1 : chosen.length)
     if (!pool) yield new Tuple(chosen.map((at, i) => pools[i]![at]!))

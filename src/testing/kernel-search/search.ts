@@ -87,7 +87,7 @@ function simplerPlans(plan: Plan): Plan[] {
 /** Leaves out one thing after another, as long as a problem of this kind remains. */
 export function shrink(plan: Plan, kind: string): Plan {
   let [smallest, place, misses] = [plan, 0, 0]
-  for (let others = simplerPlans(plan); misses < others.length; ) {
+  for (let others = simplerPlans(plan); misses < others.length;) {
     const other = others[place % others.length] as Plan
     if (judge(other).problems.some((problem) => problem.kind === kind))
       [smallest, others, misses, place] = [other, simplerPlans(other), 0, place % others.length]

@@ -18,6 +18,7 @@ export async function loadEnding(): Promise<() => ReactElement> {
   const documents = await Promise.all(courseLessons.map(({ id }) => findScenario(id)))
   const [system, last] = [documents[0], courseLessons.at(-1)]
   if (!system || !last) throw new Error('The library lacks the lessons of the course.')
+  // biome-ignore lint/correctness/noComponentHookFactories: it is made once, when its data has loaded
   return function Ending(): ReactElement {
     useRestoredPosition()
     return (

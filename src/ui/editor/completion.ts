@@ -46,7 +46,7 @@ interface Step {
 /** The entries from the root to the key or scalar that begins at `from`. */
 function pathTo(root: Value, from: number): readonly Step[] {
   const path: Step[] = []
-  for (let parent: Value | undefined = root; parent && parent.kind !== 'scalar'; ) {
+  for (let parent: Value | undefined = root; parent && parent.kind !== 'scalar';) {
     const entry: Entry | undefined = parent.entries.find(
       ({ keyRange, value }) =>
         keyRange?.from === from || (value && value.from <= from && from < value.to),

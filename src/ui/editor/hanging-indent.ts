@@ -7,7 +7,7 @@ const COLUMNS_MAX = 20
 
 function indents({ state, viewport }: EditorView): DecorationSet {
   const lines: Range<Decoration>[] = []
-  for (let at = viewport.from; at <= viewport.to; ) {
+  for (let at = viewport.from; at <= viewport.to;) {
     const { from, to, text } = state.doc.lineAt(at)
     const indent = countColumn(text, state.tabSize, text.length - text.trimStart().length)
     const columns = Math.min(COLUMNS_MAX, indent + 4)

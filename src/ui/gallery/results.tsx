@@ -33,6 +33,7 @@ export async function loadResults(): Promise<ComponentType<Props>> {
     const ids = cardsOf(found.ids).flatMap((entry) => (hasTasks(entry, kind) ? entry.id : []))
     return ids.length > 0 ? { ...found, ids, kind } : { ...found, approximate: true }
   }
+  // biome-ignore lint/correctness/noComponentHookFactories: it is made once, when its data has loaded
   return function Results({ query, keeps, listsTasks }: Props): ReactElement {
     const found = find(query)
     const entries = cardsOf(found.ids).filter(keeps)

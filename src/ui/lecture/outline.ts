@@ -185,7 +185,7 @@ export function partOfRun(run: readonly Row[]): LecturePart {
 export function groupsOf(rows: readonly Row[]): Row[][] {
   const runs = runsOfRows(rows)
   const groups: Row[][] = []
-  for (let i = 0; i < runs.length; ) {
+  for (let i = 0; i < runs.length;) {
     const [head] = runs[i] as [Row]
     const isNew = (row: Row, end: number): boolean =>
       !runs

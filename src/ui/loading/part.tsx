@@ -20,6 +20,7 @@ export function part<Props extends object>(
     loading ??= load()
     Loaded = await loading
   }
+  // biome-ignore lint/correctness/noComponentHookFactories: it is made once, at the top level of a module
   function Part(props: Props): ReactNode {
     const [state, setState] = useState(Loaded ? 'loaded' : 'loading')
     useEffect(() => {
@@ -31,6 +32,7 @@ export function part<Props extends object>(
     if (Loaded) return <Loaded {...props} />
     return state === 'failed' ? failure : placeholder
   }
+  // biome-ignore lint/correctness/noComponentHookFactories: as above
   const Safe = (props: Props): ReactElement => (
     <Boundary>
       <Part {...props} />

@@ -63,7 +63,7 @@ function pressesOf(model: LessonModel, all: readonly Asked[], byHand: ByHand = {
   const hasReasons = patterns.length > 0 && all.some(({ operation }) => operation)
   const reasons = hasReasons ? reasonsOf(model, all, patterns) : []
   const presses: Pressed[] = []
-  for (const left = [...all]; left[0]; ) {
+  for (const left = [...all]; left[0];) {
     const { time, call, operation } = left[0]
     const together = left.flatMap((each) => (each.time === time && each.call) || [])
     const joint = call && jointPress(buttons, together, nameOf)

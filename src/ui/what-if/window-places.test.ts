@@ -69,7 +69,7 @@ test.each(MAPS)('the pages of %s together place every window of %s', async (id, 
   const moment = momentOfMap(baseline.model, kind)
   const endNs = Math.max(...points.map(({ toNs }) => toNs))
   const seen = new Set()
-  for (let place = { start: 0 }; place; ) {
+  for (let place = { start: 0 }; place;) {
     const diagram = mapDiagram(moment, { width: 600, height: 500 }, place)
     const placed = placeWindows(diagram, lines, endNs)
     for (const own of placed) {

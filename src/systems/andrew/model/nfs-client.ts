@@ -110,7 +110,7 @@ export class NfsClient implements DirectoryClient {
     if (mode === 'read') throw new FileError('readOnly')
     if (offset > file.size)
       yield* this.write(file, mode, file.size, new Uint8Array(offset - file.size))
-    for (let done = 0; done < bytes.length; ) {
+    for (let done = 0; done < bytes.length;) {
       const part = bytes.subarray(done, done + BLOCK_BYTES - ((offset + done) % BLOCK_BYTES))
       Object.assign(
         file,

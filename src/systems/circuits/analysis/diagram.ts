@@ -31,7 +31,7 @@ function rowsOf(
   let used = 0
   return pieces.slice(0, most).map((piece, i) => {
     const parts: Row['parts'][number][] = []
-    for (let rest = piece.bytes; rest > 0 && write < writes.length; ) {
+    for (let rest = piece.bytes; rest > 0 && write < writes.length;) {
       const length = writes[write]?.bytes ?? 0
       const value = Math.min(rest, length - used)
       parts.push({

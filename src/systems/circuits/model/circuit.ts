@@ -44,7 +44,7 @@ export class Circuit extends Link {
 
   read(max: number): Uint8Array | null {
     const parts: Uint8Array[] = []
-    for (let room = max; room > 0 && this.readable[0]; ) {
+    for (let room = max; room > 0 && this.readable[0];) {
       const { data } = this.readable[0]
       const part = data.subarray(this.readOffset, this.readOffset + room)
       parts.push(part)
@@ -91,7 +91,7 @@ export class Circuit extends Link {
 
   private fillPacket(): Uint8Array {
     const data = new Uint8Array(Math.min(this.queued, this.options.dataBytes))
-    for (let at = 0; at < data.length; ) {
+    for (let at = 0; at < data.length;) {
       const first = this.unsent[0] as Uint8Array
       const count = Math.min(first.length, data.length - at)
       data.set(first.subarray(0, count), at)

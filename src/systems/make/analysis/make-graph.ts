@@ -104,7 +104,7 @@ function criticalPath(
   way: ReadonlyMap<number, number>,
 ): ReadonlySet<number> {
   const found = new Set<number>()
-  for (let file = last; file !== NONE; ) {
+  for (let file = last; file !== NONE;) {
     found.add(file)
     let next = NONE
     for (const each of before.get(file) ?? [])

@@ -138,7 +138,7 @@ function matches(tokens: readonly string[], name: string): boolean {
   let star = -1
   let resume = 0
   let t = 0
-  for (let i = 0; i < name.length; ) {
+  for (let i = 0; i < name.length;) {
     if (tokens[t] === '*') [star, resume] = [t++, i]
     else if (accepts(tokens[t] ?? '', name[i] as string)) [t, i] = [t + 1, i + 1]
     else if (star < 0) return false

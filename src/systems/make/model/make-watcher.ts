@@ -15,7 +15,7 @@ import { Request } from './protocol.ts'
 export function* makeWatcher(master: Pid, everyNs: number): Program {
   for (;;) {
     yield* Delay(everyNs)
-    for (let file = 0; ; ) {
+    for (let file = 0; ;) {
       const { message: answer } = yield* Send(master, message(Request.whoIsOut, file))
       if (!answer || answer.code === Result.refused) return
       if (answer.code === Result.retry) break

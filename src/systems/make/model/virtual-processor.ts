@@ -72,7 +72,7 @@ const NO_HOST_NS = 60_000_000_000
 
 /** Null if no host is available in time. */
 function* named({ runServer, againNs }: PlacementOptions, file: number): Step<Pid | null> {
-  for (let since: number | null = null; ; ) {
+  for (let since: number | null = null; ;) {
     const { message: answer } = yield* Send(runServer, message(Request.whichHost, file))
     const manager = (answer?.value ?? NO_PROCESS) as Pid
     if (manager !== NO_PROCESS) return manager
@@ -89,7 +89,7 @@ const SILENCES = 2
 
 /** A timeout may be the network's fault, so ask before rerunning the job. */
 function* whatBecame({ againNs }: PlacementOptions, manager: Pid, file: number): Step<number> {
-  for (let silent = 0; silent < SILENCES; ) {
+  for (let silent = 0; silent < SILENCES;) {
     const { result } = yield* QueryProcess(manager)
     if (result === 'replied') {
       silent = 0

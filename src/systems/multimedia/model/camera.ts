@@ -53,7 +53,7 @@ function* run(args: Arguments<typeof CAMERA_ARGS>, self: Pid): Program {
         due: (yield* GetTime()) + RETRANSMIT_NS,
       })
   }
-  for (let frame = 1; frame <= args.frames || pending.size > 0; ) {
+  for (let frame = 1; frame <= args.frames || pending.size > 0;) {
     const captureAt = frame <= args.frames ? frame * VIDEO_FRAME_NS : Infinity
     const [oldest] = pending.values()
     const ack = yield* port.receive(Math.min(captureAt, oldest?.due ?? Infinity))

@@ -161,7 +161,7 @@ export const filmServer = defineProgram({
       'its process and its table of viewers are gone',
     ])
     const bulkReads = args.bulk ? BULK_DEPTH * args.blocks : 0
-    for (let issued = 0; ; ) {
+    for (let issued = 0; ;) {
       while (
         issued < bulkReads &&
         server.queue.filter(({ client }) => client === self).length < BULK_DEPTH

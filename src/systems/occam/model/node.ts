@@ -46,7 +46,7 @@ function* put(output: Channel, value: number): Occam {
 
 /** Inputs once from each flow, in the order in which they become ready. */
 function* take(flows: readonly Flow[]): Occam {
-  for (const open = [...flows]; open.length > 0; ) {
+  for (const open = [...flows]; open.length > 0;) {
     const [value, guard] = yield { alt: open.map(({ input }) => input) }
     for (const flow of open.splice(guard, 1)) flow.value = value
   }

@@ -87,7 +87,7 @@ class TreeServer implements PageStore {
     this.open.delete(client)
     const clerk = machineOf(client)
     let rival: { name: string; ground: Ground | undefined } | undefined
-    for (let base = firstBase; ; ) {
+    for (let base = firstBase; ;) {
       const root = yield* version.save()
       base = yield* this.link(base, root)
       if (base === root) {

@@ -65,7 +65,7 @@ export class Rpc {
   ): Step<CallResult<T>> {
     const { start } = this.buffer
     const text = marshal(body)
-    for (let length = Math.max(text.length, replyBytes); length <= this.buffer.length; ) {
+    for (let length = Math.max(text.length, replyBytes); length <= this.buffer.length;) {
       yield* StoreText(start, text)
       const { message: reply } = yield* Send(
         to,

@@ -125,7 +125,7 @@ function* askForLines(terminal: Pid, asksAgain: boolean): Program {
 
 function* echoKeys(screenBytes: number): Program {
   const screen = yield* Allocate(screenBytes)
-  for (let line = ''; ; ) {
+  for (let line = ''; ;) {
     const request = yield* Receive()
     const { text, grant } = request.message
     if (text === '\n')

@@ -8,8 +8,7 @@ const LEAF_MICROS = 10
 const FORK_MICROS = 200
 
 type Expression =
-  | number
-  | { readonly size: number; readonly left: Expression; readonly right: Expression }
+  number | { readonly size: number; readonly left: Expression; readonly right: Expression }
 
 const tree = (first: number, size: number): Expression =>
   size === 1

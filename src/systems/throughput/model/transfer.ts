@@ -147,7 +147,7 @@ export function* sendFile(args: Arguments<typeof SENDER_ARGS>, self: Pid): Progr
 export function* receiveFile(args: Arguments<typeof RECEIVER_ARGS>, self: Pid): Program {
   const port = yield* openPort(FORMAT, self, 'packet')
   yield* IfLost(() => ['stops receiving', 'the receiving process has died'])
-  for (let expected = 1; ; ) {
+  for (let expected = 1; ;) {
     const { from, sequence, bytes, value } = (yield* port.receive()) as PortPacket
     if (args.receiverMicros > 0) yield* Compute(Math.round(args.receiverMicros * 1000))
     if (sequence === expected || !args.sequenceCheck) {

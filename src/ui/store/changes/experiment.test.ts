@@ -45,7 +45,7 @@ async function runOf(inputs) {
 
 /** Does the work of the worker and the picture, until the store asks for nothing more. */
 async function deliver() {
-  for (let before = null; before !== state(); ) {
+  for (let before = null; before !== state();) {
     before = state()
     const { document, inputs, run, scale } = before
     const wanted = runToPrepare(before)

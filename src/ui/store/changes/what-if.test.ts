@@ -172,7 +172,7 @@ test.each(['paxos', 'eventual-consistency'])(
   async (id) => {
     const page = testPage()
     await page.open(libraryDocument(id))
-    for (let isLast = false; !isLast; ) {
+    for (let isLast = false; !isLast;) {
       isLast = isAtTakeaway(page.state())
       const link = linkOf(page.state())
       if (answerHere(page.state()) || !questionHere(page.state())) {

@@ -162,7 +162,7 @@ function advanceByEvents(
     drawn && approach ? paceToScale(byEvents, drawn, scale, approach) : byEvents
   let position = exactPositions.get(state.cursor) ?? scale.positionAt(state.cursor)
   // The pace may change at every event.
-  for (let left = seconds; left > 1e-9 && position < last; ) {
+  for (let left = seconds; left > 1e-9 && position < last;) {
     const speed = pace(position)
     const ahead = Math.min(left * speed, Math.floor(position) + 1 - position)
     position += ahead

@@ -56,14 +56,7 @@ export interface RpcPacket extends PacketContent {
 }
 
 type HeaderField =
-  | 'to server'
-  | 'client'
-  | 'boot'
-  | 'sequence'
-  | 'server'
-  | 'offset'
-  | 'operation'
-  | 'value'
+  'to server' | 'client' | 'boot' | 'sequence' | 'server' | 'offset' | 'operation' | 'value'
 
 export interface Dialect {
   readonly types: Readonly<Record<Role, string>>

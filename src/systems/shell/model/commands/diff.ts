@@ -23,7 +23,7 @@ function commonLines(a: readonly string[], b: readonly string[]): [number, numbe
       lengths[cell(i, j)] =
         a[i] === b[j] ? from(i + 1, j + 1) + 1 : Math.max(from(i + 1, j), from(i, j + 1))
   const pairs = Array.from({ length: start }, (_, i): [number, number] => [i, i])
-  for (let [i, j] = [start, start]; i < endA && j < endB; )
+  for (let [i, j] = [start, start]; i < endA && j < endB;)
     if (a[i] === b[j]) pairs.push([i++, j++])
     else if (from(i + 1, j) >= from(i, j + 1)) i++
     else j++

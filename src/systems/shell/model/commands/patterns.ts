@@ -103,7 +103,7 @@ function branchOf(symbols: string[], isExtended: boolean, ignoresCase: boolean):
 function partsOf(branches: readonly Branch[], bytes: string, areWords: boolean): string[] {
   const isEdge = (outside: number): boolean => !(areWords && /\w/.test(bytes.charAt(outside)))
   const parts: string[] = []
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const ends = branches.flatMap(({ atoms, isAtStart, isAtEnd }) =>
       (isAtStart && start > 0) || !isEdge(start - 1)
         ? []

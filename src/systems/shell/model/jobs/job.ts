@@ -55,7 +55,7 @@ function* lead(self: Pid, job: ParsedJob, session: Session, number: number): Pro
   yield* joinJob(session)
   let shell: Incoming | null = null
   let status = 0
-  for (let running = job.stages.length; running > 0 || !(shell || job.isBackground); ) {
+  for (let running = job.stages.length; running > 0 || !(shell || job.isBackground);) {
     const request = yield* rpc.receive()
     if (request.message.code === Request.waitForEnd) {
       shell = request

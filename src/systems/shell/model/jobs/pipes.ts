@@ -42,7 +42,7 @@ export function* writePipe({ buffer: { start } }: Rpc, to: Pid, text: string): S
 
 export function* readPipe({ buffer: { start } }: Rpc, from: Pid): Step<string> {
   const grant = { rights: 'write', start, length: RECORD_BYTES * RECORDS_PER_MESSAGE } as const
-  for (let data = ''; ; ) {
+  for (let data = ''; ;) {
     const { message: reply } = yield* Send(
       from,
       message(Request.getRecords, RECORDS_PER_MESSAGE, '', grant),
