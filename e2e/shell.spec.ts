@@ -42,10 +42,8 @@ test('a build plays as packets, a group and votes, and survives a typed crash', 
     }
     watch()
   })
-  await expect(page.getByRole('button', { name: 'Diagram' })).toHaveAttribute(
-    'aria-pressed',
-    'true',
-  )
+  // Unless a figure is chosen, a build shows its activity.
+  await page.getByRole('button', { name: 'Diagram' }).click()
   await type(app, 'make')
   await page.waitForFunction(() => window.seen.hasVotes)
   expect(await page.evaluate(() => window.seen.places.size)).toBeGreaterThan(3)
