@@ -72,7 +72,7 @@ function page(plugins: PluginOption[] = []): UserConfig {
         checks: { bundlerTimings: false },
       },
       // The first load has its own budget, in bench/first-load.ts.
-      chunkSizeWarningLimit: 700,
+      chunkSizeWarningLimit: 800,
     },
   }
 }

@@ -43,11 +43,12 @@ function projects(modules: PageModules): TestProjectConfiguration[] {
     hookTimeout: 120_000,
   }
   const include = ['src/**/*.test.{ts,tsx}']
+  // A project would otherwise inherit the plugins that build the site.
   return [
     { ...modules, test: { ...shared, name: 'mocking', include: mocking } },
     { plugins, test: { ...shared, name: 'alone', include: alone } },
     { plugins, test: { ...shared, name: 'together', include, exclude, isolate: false } },
-  ]
+  ].map((project) => ({ ...project, extends: false }))
 }
 
 export const unitTests = (modules: PageModules): InlineConfig => ({
