@@ -106,9 +106,9 @@ const randomEdits = fc.array(
 )
 
 test.each(
-  fc
-    .sample(randomEdits, { seed: 7, numRuns: sweepSize({ tiers: 2, full: 30 }) })
-    .map((each) => [each]),
+  (await fc.sample(randomEdits, { seed: 7, numRuns: sweepSize({ tiers: 2, full: 30 }) })).map(
+    (each) => [each],
+  ),
 )(
   'after random edits %#, the outline, Next, Back, the deck, the handout, the link and the file agree',
   async (edits) => {
