@@ -74,6 +74,7 @@ export {
   isDeclared,
   programsOf,
   recordsOf,
+  recordsOfEntity,
 } from './lesson/records.ts'
 export { Schedule, withIdleTime } from './lesson/schedule.ts'
 export { lastBefore, pushTo, type Timed } from './lesson/sorted.ts'

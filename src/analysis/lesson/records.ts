@@ -76,6 +76,17 @@ export function recordsOf<K extends RecordName>(
   return indexes.map((index) => recordAt(trace, index)) as unknown as LessonRecord<K>[]
 }
 
+/** One entity's records of these kinds. It reads no others, of which a hundred machines have millions. */
+export function recordsOfEntity<K extends RecordName>(
+  trace: Trace,
+  entity: EntityId,
+  types: readonly K[],
+): LessonRecord<K>[] {
+  const kinds = types.map(kindNumber)
+  const indexes = trace.recordsOf(entity).filter((index) => kinds.includes(trace.kind(index)))
+  return indexes.map((index) => recordAt(trace, index)) as unknown as LessonRecord<K>[]
+}
+
 /** The program of each process. */
 export const programsOf = cached(
   (trace: Trace) =>

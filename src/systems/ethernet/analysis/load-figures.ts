@@ -1,6 +1,7 @@
 /** Figures for a loaded Ethernet: goodput, each station's share, and the backoff ranges. */
 import type { FigureSource, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
 import { count, countWhile, NONE, Schedule } from '../../../analysis/api.ts'
+import { cached } from '../../../base/cached.ts'
 import { lastAttemptsOf } from './losses.ts'
 
 const SAMPLES = 80
@@ -62,7 +63,8 @@ function goodputFigure(lesson: Lesson): FigureSource {
   })
 }
 
-function sharesFigure(lesson: Lesson, sent: readonly LessonRecord[]): FigureSource {
+function sharesFigure(lesson: Lesson): FigureSource {
+  const sent = lesson.records('frameDone').filter(({ outcome }) => outcome === 'sent')
   const stations = byStation(lesson, sent)
   // With more stations, most marks would belong to neither line.
   const abandoned = lesson
@@ -144,6 +146,9 @@ function attemptsOf(lesson: Lesson, rows: number): Schedule {
   return schedule
 }
 
+const contentionFigure = (lesson: Lesson): FigureSource =>
+  attemptsOf(lesson, ROWS_MAX).figure('Frames, collisions and backoffs (in slots)', 90)
+
 /** The first few stations, above the cable on which frames alternate with contention for it. */
 function channelFigure(lesson: Lesson): FigureSource {
   const collided = new Set(lesson.records('collision').map(({ entity }) => entity))
@@ -169,14 +174,15 @@ function channelFigure(lesson: Lesson): FigureSource {
   }
 }
 
+/** Each figure reads most of a long run's records, so it is prepared only when it is first drawn. */
 export function addLoadFigures(lesson: Lesson): void {
-  const sent = lesson.records('frameDone').filter(({ outcome }) => outcome === 'sent')
-  lesson.figure('goodput', goodputFigure(lesson))
-  lesson.figure('shares', sharesFigure(lesson, sent))
-  lesson.figure(
-    'contention',
-    attemptsOf(lesson, ROWS_MAX).figure('Frames, collisions and backoffs (in slots)', 90),
-  )
-  lesson.figure('channel', channelFigure(lesson))
-  lesson.figure('backoff', backoffFigure(lesson))
+  const add = (name: string, prepare: (lesson: Lesson) => FigureSource): void => {
+    const prepared = cached(prepare)
+    lesson.figure(name, (now) => prepared(lesson)(now))
+  }
+  add('goodput', goodputFigure)
+  add('shares', sharesFigure)
+  add('contention', contentionFigure)
+  add('channel', channelFigure)
+  add('backoff', backoffFigure)
 }

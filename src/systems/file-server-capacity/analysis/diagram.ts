@@ -10,6 +10,7 @@ import {
   type Totals,
 } from '../../../trace/server-load.ts'
 import {
+  burstsOf,
   describeDisks,
   describeProcessing,
   isTransferDetail,
@@ -28,11 +29,20 @@ const RESOURCES = [
 
 type Point = readonly [number, number]
 
+/** Most of a run's records are the workstations' bursts, which are no load on a server. */
+function loadRecordsOf(lesson: Lesson): LessonRecord<(typeof LOAD_KINDS)[number]>[] {
+  const bursts = lesson.setup.hosts
+    .filter(({ role }) => role === 'file-server')
+    .flatMap(({ processor }) => burstsOf(lesson, processor))
+  const others = lesson.records(...LOAD_KINDS.filter((kind) => !kind.startsWith('burst')))
+  return [...bursts, ...others].sort((a, b) => a.index - b.index)
+}
+
 function describeFigures(lesson: Lesson): void {
   const { setup } = lesson
   const load = new ServerLoad(setup, WARM_UP_NS)
   const samples: (Totals & { index: number })[] = []
-  for (const record of lesson.records(...LOAD_KINDS)) {
+  for (const record of loadRecordsOf(lesson)) {
     load.add(record)
     if (record.type === 'loadAnswered' && load.totals.requests > 0)
       samples.push({ ...load.totals, index: record.index })

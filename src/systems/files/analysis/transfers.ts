@@ -1,6 +1,14 @@
 /** Lesson parts that the file systems share. */
 
-import type { EntityId, Lesson, Packet, RecordIndex, Tone } from '../../../analysis/api.ts'
+import type {
+  EntityId,
+  Lesson,
+  LessonRecord,
+  Packet,
+  RecordIndex,
+  Tone,
+} from '../../../analysis/api.ts'
+import { recordsOfEntity } from '../../../analysis/api.ts'
 
 const SHORTEST_BAR_NS = 1e6
 
@@ -18,6 +26,12 @@ function flushesOf(lesson: Lesson): ReadonlySet<RecordIndex> {
   return flushes
 }
 
+export const burstsOf = (
+  { trace }: Lesson,
+  processor: EntityId,
+): LessonRecord<'burstOpen' | 'burstClose'>[] =>
+  recordsOfEntity(trace, processor, ['burstOpen', 'burstClose'])
+
 interface Processing {
   readonly label: string
   readonly tone: Tone
@@ -32,11 +46,10 @@ export function describeProcessing(
   lesson: Lesson,
   { label, tone, gapNs, fromReceipt }: Processing,
 ): void {
-  const bursts = lesson.records('burstOpen', 'burstClose')
   const receipts = fromReceipt ? lesson.records('received') : []
   for (const { entity: host, processor, role } of lesson.setup.hosts) {
     if (role !== 'file-server') continue
-    const own = bursts.filter(({ entity }) => entity === processor)
+    const own = burstsOf(lesson, processor)
     let first = own[0]
     own.forEach((record, i) => {
       const next = own[i + 1]

@@ -63,9 +63,10 @@ function versionsOf(lesson: Lesson, histories: Histories): Map<number, Contents>
   const served = servedExchanges(lesson)
   const byClerk = new Map([...histories].map(([clerk, all]) => [hostName(trace, clerk), all]))
   const requests = packets.filter(({ code, isReply }) => !isReply && LINK_REQUESTS.includes(code))
+  const firstRequests = new Map(requests.toReversed().map((each) => [Number(each.text), each]))
   const versions = new Map<number, Contents>([[0, new Map()]])
   for (const { block, successor } of linksOf(lesson)) {
-    const request = requests.find(({ text }) => Number(text) === successor)
+    const request = firstRequests.get(successor)
     if (!request) continue
     const clerk = hostName(trace, served({ entity: request.from, index: request.sent }))
     const contents = new Map(versions.get(block))

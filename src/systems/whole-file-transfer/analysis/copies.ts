@@ -1,6 +1,6 @@
 /** Which pages of the first file are on a server and on its client, for page and whole-file transfer. */
 import type { CellRange, Chip, Lesson, LessonRecord, Packet } from '../../../analysis/api.ts'
-import { brief } from '../../../analysis/api.ts'
+import { brief, countWhile } from '../../../analysis/api.ts'
 import { BLOCK_BYTES } from '../../andrew/records.ts'
 import { describeStage, type StagedFile } from './stage.ts'
 
@@ -76,8 +76,9 @@ function historyOf(lesson: Lesson, path: string, server: string, client: string)
   )
   const transfer = (pages: readonly Page[], page: Page, index: number): Page[] => {
     if (!isPaged) return all(page)
-    const request = requests.findLast(({ sent }) => sent < index)
-    return pages.map((each, i) => (request && i === pageOf(request) ? page : each))
+    const request = requests[countWhile(requests, ({ sent }) => sent < index) - 1]
+    const asked = request && pageOf(request)
+    return pages.map((each, i) => (i === asked ? page : each))
   }
   let last: Copies = { index: 0, server: all('old'), client: all('absent'), hasCrashed: false }
   const history = [last]
