@@ -55,13 +55,18 @@ function repairStyle(
 const REFUSALS: readonly Packet['code'][] = ['no', 'refused', 'aborted']
 
 /** A refusal has the colour of a failure in every lesson, so that it never looks like a successful reply. */
-function toneOf({ type, code, isReply, isMulticast }: Packet): NonNullable<MessageStyle['tone']> {
+export function toneOfPacket({
+  type,
+  code,
+  isReply,
+  isMulticast,
+}: Packet): NonNullable<MessageStyle['tone']> {
   if (type === 'NACK' || (isReply && REFUSALS.includes(code))) return 'loss'
   return isReply ? 'reply' : isMulticast ? 'group' : 'request'
 }
 
 const arrowStyle = (packet: Packet, style: MessageStyle): MessageStyle => ({
-  tone: toneOf(packet),
+  tone: toneOfPacket(packet),
   dashed: packet.isRetransmission,
   isReply: packet.isReply,
   ...style,

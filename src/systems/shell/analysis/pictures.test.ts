@@ -234,6 +234,26 @@ test.each([
   expect(texts.filter((text) => /writ/i.test(text))).toEqual([])
 })
 
+test('a message has the same colour in the overview as when it is unfolded', async () => {
+  const refused = await session(
+    [100, 'W1', 'begin; echo one > note'],
+    [400, 'crash', 'F2'],
+    [410, 'crash', 'F3'],
+    [500, 'reboot', 'F1'],
+    [3000, 'W1', 'commit'],
+  )
+  const orphaned = await session([100, 'W2', 'rm util.c'], [170, 'reboot', 'W2'])
+  const seen = new Set()
+  for (const { overview, unfolded } of [conflict, refused, orphaned])
+    for (const { at, label, tone, isReply } of overview.all) {
+      const same = isReply && unfolded.all.find((each) => each.at === at && each.label === label)
+      if (!same) continue
+      seen.add(label)
+      expect(tone, label).toBe(same.tone)
+    }
+  expect([...seen]).toEqual(expect.arrayContaining(['ABORTED', 'CONFLICT', 'YES']))
+})
+
 test('a stored step still finds a deletion by the labels of a write', async () => {
   const model = await session([100, 'W2', 'rm util.c'])
   const show = { messages: ['WRITE util.c'] }

@@ -2,8 +2,8 @@
 
 import type { Arrival, EntityId, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
 import { countWhile, hostName, pushTo } from '../../../analysis/api.ts'
-import { isInjected } from '../../../analysis/lesson/defaults.ts'
-import { labelWithAlias } from './message-names.ts'
+import { isInjected, toneOfPacket } from '../../../analysis/lesson/defaults.ts'
+import { labelWithAlias, toneOfReply } from './message-names.ts'
 import { type Named, type Round, roundsOf } from './rounds.ts'
 import { packetTopics, transactionFinder } from './transactions.ts'
 import { baseName, commandOf, lineOf } from './work.ts'
@@ -28,10 +28,7 @@ const repliesOf = ({ exchanges }: Round): Named[] =>
   exchanges.flat().filter(({ isReply }) => isReply)
 const hasLoss = ({ exchanges }: Round): boolean => !exchanges.flat().every(isDelivered)
 
-function toneOf({ name, isReply, isMulticast }: Named): Tone {
-  if (isReply) return /^(NO|CONFLICT|LOCKED)\b/.test(name) ? 'loss' : 'reply'
-  return isMulticast ? 'group' : 'request'
-}
+const toneOf = (packet: Named): Tone => toneOfReply(packet).tone ?? toneOfPacket(packet)
 
 /** A request leaves together with the one before it, unless it follows an earlier request's reply or retransmission. */
 function arrivalsOf({ exchanges, first }: Round): Arrival<EntityId>[] {
