@@ -7,6 +7,7 @@ import { argumentsOf, programsOf, recordsOf } from '../../analysis/lesson/record
 import { hostName } from '../../analysis/wording/names.ts'
 import { cached } from '../../base/cached.ts'
 import { groupBy } from '../../base/group-by.ts'
+import { GROUP_ENTITY_PREFIX } from '../../systems/shell/records.ts'
 import type { EntityId } from '../../trace/record.ts'
 
 export interface TrueGroup {
@@ -122,6 +123,17 @@ const jobs: Truth = (model, prefix) => {
     .flatMap(([, entries]) => groupOf('job', entries))
 }
 
+/** The groups that users have formed with the command `group`. */
+const namedGroups: Truth = (model, prefix) =>
+  [...groupBy(tablesAt(model, prefix), ({ group }) => model.trace.localName(group))]
+    .filter(([name]) => name.startsWith(GROUP_ENTITY_PREFIX))
+    .flatMap(([name, entries]) => groupOf(name.slice(GROUP_ENTITY_PREFIX.length), entries))
+
+const jobsAndNamedGroups: Truth = (model, prefix) => [
+  ...jobs(model, prefix),
+  ...namedGroups(model, prefix),
+]
+
 /** A creator that finds the identifier unused founds a group. The Sandbox names processes, and unites groups that meet. */
 const foundings: Truth = (model, prefix) => {
   const { trace, setup, cards } = model
@@ -204,7 +216,7 @@ const portGroup: Truth = (model, prefix) => {
 
 /** The lessons that are about groups. In any other, no group has a row. */
 export const TRUTHS: Readonly<Record<string, Truth>> = {
-  'whole-system': jobs,
+  'whole-system': jobsAndNamedGroups,
   'one-machine-image': jobs,
   'job-as-a-group': kernelGroup('Job’s group', 'job'),
   'multicast-or-unicast': kernelGroup('Process group', 'servers'),
