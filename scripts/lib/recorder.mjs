@@ -10,7 +10,7 @@ export function bundleRecorder() {
     [
       {
         name: 'vite-modules',
-        resolveId: (id) => (/^virtual:|^vitest$|\?worker/.test(id) ? standIn : null),
+        resolveId: (id) => (/^virtual:|^vitest$|\?worker|\.css$/.test(id) ? standIn : null),
       },
     ],
   )
