@@ -121,7 +121,9 @@ test('the server knows every package that the page imports', () => {
   const imported = readdirSync('src', { recursive: true, encoding: 'utf8' })
     .filter((file) => /(?<!\.test)\.tsx?$/.test(file) && !/^(cli|testing)\b/.test(file))
     .flatMap((file) => [
-      ...readFileSync(`src/${file}`, 'utf8').matchAll(/^(?:import .*|\}) from '([\w@][^':]*)'$/gm),
+      ...readFileSync(`src/${file}`, 'utf8').matchAll(
+        /(?:^(?:import .*|\}) from |await import\()'([\w@][^':]*)'/gm,
+      ),
     ])
     .map(([, name]) => name)
   expect(new Set(imported)).toEqual(new Set(PAGE_PACKAGES))

@@ -32,8 +32,10 @@ test('the heading of an aborted transaction ends when the next one begins', asyn
 test('the column calls a second transaction what the picture calls it', async () => {
   const steps = ['W:book A', 'W:commit T', 'W:book B', 'W:abort T']
   const column = (await columnAfter(nestedTransactions, steps)).join('\n')
-  expect(column).toContain('(A): T1 committed with T')
-  expect(column).toContain('(B): T1#2 undone with T#2\n↳ W passes T1#2’s locks to T#2')
+  expect(column).toContain('at A in a subtransaction: T1 committed with T')
+  expect(column).toContain(
+    'at B in a subtransaction: T1#2 undone with T#2\n↳ W passes T1#2’s locks to T#2',
+  )
   expect(column).toContain('Abort T#2: aborted\n↳ W aborts T1#2 too, because T#2 aborts')
 })
 
@@ -45,7 +47,7 @@ test.each([
   [['W:book B'], 'T1 committed provisionally'],
 ])('after %j, the first booking’s row says “%s”', async (steps, words) => {
   const [row] = await columnAfter(nestedTransactions, ['W:book A', ...steps])
-  expect(row).toContain(`(A): ${words}`)
+  expect(row).toContain(`at A in a subtransaction: ${words}`)
 })
 
 test('a grandchild is undone with its parent, although the top level commits', async () => {
