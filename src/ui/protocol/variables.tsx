@@ -133,7 +133,7 @@ function Row({
         return (
           <td key={name} data-read={isRead}>
             {cell && (
-              <button type="button" title={words} aria-label={words} onClick={() => goBack(name)}>
+              <button type="button" title={words} onClick={() => goBack(name)}>
                 {lists ? (
                   <Elements lists={lists} row={row} />
                 ) : (
