@@ -58,7 +58,7 @@ export async function leaveLevels(browser, address) {
   await visit(browser, address)
   await click(browser, '[data-settled=true] button', 'Build from the start')
   // Until the new run arrives, the button is that of the tour's build.
-  await find(browser, 'button', 'Look inside “make”')
+  await find(browser, 'button[aria-label="Look inside “make”"]')
   for (const depth of [1, 2]) {
     await click(browser, 'button', 'Look inside')
     await reaches(depth)
