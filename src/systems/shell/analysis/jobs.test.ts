@@ -175,6 +175,17 @@ function checkState(model, jobs, time, cursor) {
   return running
 }
 
+test('an old job does not take the outline when its first member leaves', async () => {
+  const model = await modelOf([
+    typed(0.1, 'primes 60000 @ P1 &'),
+    typed(0.3, 'primes 60000 @ P2 &', 'W2'),
+    typed(0.5, 'migrate %1 P3', 'W1'),
+    at(1.5, 'crash', 'W1'),
+  ])
+  const running = checkState(model, typedJobs(model), 1.5e9, 1.51e9)
+  expect(running.map(factsOf)).toEqual(['W1 1 primes P3', 'W2 1 primes P2,W2'])
+})
+
 test.each(spreadSeeds({ tiers: 2, full: 60 }))(
   'in random session %i, the drawn jobs agree with the kernels’ tables and the terminals',
   { timeout: 0 },

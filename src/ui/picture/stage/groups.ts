@@ -85,8 +85,8 @@ function candidatesOf(moment: Moment): Candidate[] {
   const whole = moment.model.whole ?? moment.model
   const hostsOf = ({ members }: ProcessGroup): string[] =>
     membersAt(members, moment.prefix - 1).map(({ host }) => host)
-  const since = ({ members }: ProcessGroup): number =>
-    membersAt(members, moment.prefix - 1)[0]?.at ?? 0
+  // A group becomes no newer when its first member leaves.
+  const since = ({ members }: ProcessGroup): number => members[0]?.at ?? 0
   const running = [...jobsAt(whole, moment.prefix), ...namedGroupsIn(whole)]
     .filter((group) => hostsOf(group).length > 0)
     .sort((a, b) => since(a) - since(b))
