@@ -80,8 +80,9 @@ function drawSession(seed) {
     typed(0.1, 'primes 60000 @ P1 & cat absent @ * &'),
     typed(0.11, `migrate %1 ${any(POOL.slice(1))}`),
     ...WORKSTATIONS.slice(1).map((host) => typed(0.15, `${job()} &`, host)),
+    // Any sooner, a Ctrl-C could stop the migration before it has begun.
     ...Array.from({ length: 8 }, () =>
-      typed(0.3 + random.below(2000) / 1000, line(), any(WORKSTATIONS)),
+      typed(0.6 + random.below(2000) / 1000, line(), any(WORKSTATIONS)),
     ),
     ...fault,
   ]
