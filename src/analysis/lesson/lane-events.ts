@@ -82,8 +82,7 @@ function eventsOf(trace: Trace, item: Item): LaneEvent[] {
 function finishedWrites({ trace }: LessonModel): LaneEvent[] {
   return indexesOf(trace, 'diskClose').flatMap((record): LaneEvent[] => {
     const disk = trace.entity(record)
-    const open = trace.recordsOf(disk, 0, record).findLast((at) => trace.kind(at) === Kind.diskOpen)
-    const isWrite = open !== undefined && trace.field(open, 'diskOpen', 'access') === 'write'
+    const isWrite = trace.field(trace.span(record), 'diskOpen', 'access') === 'write'
     if (!isWrite || trace.field(record, 'diskClose', 'outcome') !== 'done') return []
     const host = trace.within(disk, EntityType.host)
     return [{ ...instantOf(trace, host, record), event: 'writes', label: trace.localName(disk) }]
