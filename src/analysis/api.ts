@@ -69,12 +69,12 @@ export {
 } from './lesson/process-groups.ts'
 export {
   argumentsOf,
+  eachRecordOf,
   indexesBetween,
   indexesOf,
   isDeclared,
   programsOf,
   recordsOf,
-  recordsOfEntity,
 } from './lesson/records.ts'
 export { Schedule, withIdleTime } from './lesson/schedule.ts'
 export { lastBefore, pushTo, type Timed } from './lesson/sorted.ts'

@@ -51,6 +51,12 @@ export function indexesBetween(
   return ([] as RecordIndex[]).concat(...lists).sort((a, b) => a - b)
 }
 
+function readRecord(trace: Trace, index: RecordIndex): LessonRecord {
+  const entity = trace.entity(index)
+  const located = { name: trace.localName(entity), host: hostName(trace, entity) }
+  return Object.assign(trace.read(index), located)
+}
+
 /** Descriptions read the same records again and again, and so does every run that shares their chunk. */
 const readIn = cached((_: Columns) => new Map<RecordIndex, LessonRecord>())
 
@@ -58,9 +64,7 @@ function recordAt(trace: Trace, index: RecordIndex): LessonRecord {
   const read = readIn(trace.chunkAt(index))
   const known = read.get(index)
   if (known) return known
-  const entity = trace.entity(index)
-  const located = { name: trace.localName(entity), host: hostName(trace, entity) }
-  const record = Object.assign(trace.read(index), located)
+  const record = readRecord(trace, index)
   read.set(index, record)
   return record
 }
@@ -76,15 +80,17 @@ export function recordsOf<K extends RecordName>(
   return indexes.map((index) => recordAt(trace, index)) as unknown as LessonRecord<K>[]
 }
 
-/** One entity's records of these kinds. It reads no others, of which a hundred machines have millions. */
-export function recordsOfEntity<K extends RecordName>(
+/**
+ * The same records, one at a time. `recordsOf` keeps each one for as long as its run, at several hundred bytes. This keeps
+ * none, and so suits the kinds of which a long run has millions, such as collisions.
+ */
+export function* eachRecordOf<K extends RecordName>(
   trace: Trace,
-  entity: EntityId,
   types: readonly K[],
-): LessonRecord<K>[] {
-  const kinds = types.map(kindNumber)
-  const indexes = trace.recordsOf(entity).filter((index) => kinds.includes(trace.kind(index)))
-  return indexes.map((index) => recordAt(trace, index)) as unknown as LessonRecord<K>[]
+  first = 0,
+): Generator<LessonRecord<K>> {
+  for (const index of indexesBetween(trace, types, first, trace.length))
+    yield readRecord(trace, index) as unknown as LessonRecord<K>
 }
 
 /** The program of each process. */

@@ -3,6 +3,7 @@ import type { IgnoreReason } from '../../../trace/kinds.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 import { count } from '../../wording/numbers.ts'
 import type { LessonRecord } from '../description.ts'
+import { eachRecordOf } from '../records.ts'
 import type { ReasonContext } from './context.ts'
 
 const BAD_CHECKSUM = 'the checksum shows that the packet was damaged on the way'
@@ -51,10 +52,12 @@ function addCollisions({ lesson, work, packetOf, label, name, state }: ReasonCon
   // Where the picture has no signals, a backoff is routine.
   const isDrawn = work.model.defaultFigure === 'space-time'
   const collisions = new Map<EntityId, LessonRecord<'collision'>>()
-  for (const record of lesson.recentRecords('collision', 'backoffOpen', 'frameDone')) {
+  const types = ['collision', 'backoffOpen', 'frameDone'] as const
+  for (const record of eachRecordOf(trace, types, lesson.since)) {
     if (record.type === 'collision') collisions.set(trace.parentOf(record.entity), record)
     const collision = collisions.get(record.entity)
     if (!collision) continue
+    if (record.type === 'frameDone') collisions.delete(record.entity)
     const sender = trace.field(collision.span, 'transmitOpen', 'sender')
     const packet = packetOf(record.entity)
     if (record.type === 'backoffOpen' && isDrawn) {

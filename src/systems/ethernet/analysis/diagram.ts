@@ -1,7 +1,7 @@
 /** CSMA/CD in the Lesson view: each station's state, attempt and backoff. */
 
 import type { Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
-import { isRunByHand } from '../../../analysis/api.ts'
+import { eachRecordOf, indexesOf, isRunByHand } from '../../../analysis/api.ts'
 import { describeWork } from './frame-work.ts'
 import { addLoadFigures } from './load-figures.ts'
 import { describeStageByHand } from './stage-by-hand.ts'
@@ -26,7 +26,7 @@ function describeRanges(lesson: Lesson): void {
   const collisions = new Map<string, number>()
   const show = (at: number, host: string, highest: number): void =>
     lesson.row(at, host, 'Range', [{ text: `0–${highest}`, tone: 'timer' }], { stageOnly: true })
-  for (const record of lesson.records('collision', 'backoffOpen', 'frameDone')) {
+  for (const record of eachRecordOf(lesson.trace, ['collision', 'backoffOpen', 'frameDone'])) {
     const { index, host } = record
     if (record.type === 'collision') collisions.set(host, index)
     else {
@@ -39,7 +39,7 @@ function describeRanges(lesson: Lesson): void {
 
 export function describeLesson(lesson: Lesson): void {
   // Stations are described before any of them has sent, because a sandbox begins that way.
-  const isSilent = lesson.records('transmitOpen').length === 0
+  const isSilent = indexesOf(lesson.trace, 'transmitOpen').length === 0
   if (lesson.setup.networks || (isSilent && !lesson.setup.hosts.some(({ station }) => station)))
     return
   const stations = lesson.setup.hosts.map(({ name }) => name)
@@ -47,7 +47,7 @@ export function describeLesson(lesson: Lesson): void {
   if (isCrowded) lesson.group('Stations', stations, { pool: true })
   for (const station of stations) lesson.status(0, station, 'idle', 'muted')
   const backedOff = new Set<string>()
-  for (const record of lesson.records(...EVENTS)) {
+  for (const record of eachRecordOf(lesson.trace, EVENTS)) {
     const { type, host, name } = record
     lesson.status(record, host, ...stateAfter(record))
     if (isCrowded) continue
@@ -63,7 +63,7 @@ export function describeLesson(lesson: Lesson): void {
   }
   // A frame that waits in its interface is not on the cable; the figure shows the signals instead.
   lesson.nameMessages(() => null)
-  for (const record of lesson.records('accepted', 'damaged'))
+  for (const record of eachRecordOf(lesson.trace, ['accepted', 'damaged']))
     lesson.event(
       record,
       `${record.host}’s frame arrives ${record.type === 'accepted' ? 'intact' : 'damaged'}.`,

@@ -1,6 +1,13 @@
 /** Figures for a loaded Ethernet: goodput, each station's share, and the backoff ranges. */
-import type { FigureSource, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
-import { count, countWhile, NONE, Schedule } from '../../../analysis/api.ts'
+import type { EntityId, FigureSource, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
+import {
+  count,
+  countWhile,
+  eachRecordOf,
+  indexesOf,
+  NONE,
+  Schedule,
+} from '../../../analysis/api.ts'
 import { cached } from '../../../base/cached.ts'
 import { lastAttemptsOf } from './losses.ts'
 
@@ -23,7 +30,7 @@ function sampled(untilNs: number, value: (ns: number) => number): [number, numbe
   })
 }
 
-function byStation<R extends LessonRecord>(
+function byStation<R extends Pick<LessonRecord, 'host'>>(
   { setup }: Lesson,
   records: readonly R[],
 ): [string, R[]][] {
@@ -93,12 +100,18 @@ function sharesFigure(lesson: Lesson): FigureSource {
 }
 
 function backoffFigure(lesson: Lesson): FigureSource {
-  const stations = byStation(lesson, lesson.records('backoffOpen', 'frameDone'))
+  // A station that has finished its frame has no range.
+  const changes = Array.from(
+    eachRecordOf(lesson.trace, ['backoffOpen', 'frameDone']),
+    (record) => ({
+      index: record.index,
+      host: record.host,
+      range: record.type === 'backoffOpen' ? record.window : 0,
+    }),
+  )
+  const stations = byStation(lesson, changes)
   return ({ past }) => {
-    const ranges = stations
-      .flatMap(([, records]) => past(records, 1))
-      .filter((record) => record.type === 'backoffOpen')
-      .map(({ window }) => window)
+    const ranges = stations.flatMap(([, own]) => past(own, 1)).map(({ range }) => range)
     return {
       type: 'bars',
       title: 'Number of stations by backoff range',
@@ -112,26 +125,29 @@ function backoffFigure(lesson: Lesson): FigureSource {
   }
 }
 
+const collidedAttempts = ({ trace }: Lesson): ReadonlySet<EntityId> =>
+  new Set(indexesOf(trace, 'collision').map((at) => trace.entity(at)))
+
 /** Each attempt is drawn as what it turns out to be: a frame, a lost frame or a collision. */
 function attemptsOf(lesson: Lesson, rows: number): Schedule {
   const stations = lesson.setup.hosts.slice(0, rows).map(({ name }) => name)
-  const collided = new Set(lesson.records('collision').map(({ entity }) => entity))
+  const collided = collidedAttempts(lesson)
   const { lastAttempts, losses } = lastAttemptsOf(lesson)
-  const lost = new Set([...losses.keys()].map((frame) => lastAttempts.get(frame)?.entity))
+  const lost = new Set([...losses.keys()].map((frame) => lastAttempts.get(frame)))
   const schedule = new Schedule(stations)
   const { trace, setup } = lesson
   // A station that waits for longer than the gap between frames has sensed a carrier.
   const isLong = ({ index, time }: LessonRecord): boolean =>
     trace.closeOf(index) === NONE ||
     trace.time(trace.closeOf(index)) - time > Math.round(setup.cable.gapBits * setup.cable.bitNs)
-  for (const record of lesson.records(
+  for (const record of eachRecordOf(trace, [
     'transmitOpen',
     'transmitClose',
     'backoffOpen',
     'backoffClose',
     'deferOpen',
     'crash',
-  )) {
+  ])) {
     const { type, host, entity } = record
     if (!stations.includes(host)) continue
     if (type === 'backoffOpen' && record.slots > 0)
@@ -140,7 +156,7 @@ function attemptsOf(lesson: Lesson, rows: number): Schedule {
       schedule.begin(record, host, 'defers', 'pending')
     else if (type !== 'transmitOpen') schedule.end(record, host)
     else if (collided.has(entity)) schedule.begin(record, host, 'collision', 'loss')
-    else if (lost.has(entity)) schedule.begin(record, host, 'lost', 'loss')
+    else if (lost.has(record.index)) schedule.begin(record, host, 'lost', 'loss')
     else schedule.begin(record, host, 'frame', toneOf(lesson, host))
   }
   return schedule
@@ -151,10 +167,10 @@ const contentionFigure = (lesson: Lesson): FigureSource =>
 
 /** The first few stations, above the cable on which frames alternate with contention for it. */
 function channelFigure(lesson: Lesson): FigureSource {
-  const collided = new Set(lesson.records('collision').map(({ entity }) => entity))
+  const collided = collidedAttempts(lesson)
   const schedule = new Schedule(['Cable'])
   let isContended = false
-  for (const record of lesson.records('transmitOpen', 'transmitClose', 'crash')) {
+  for (const record of eachRecordOf(lesson.trace, ['transmitOpen', 'transmitClose', 'crash'])) {
     const collides = collided.has(record.entity)
     if (collides && !isContended && record.type === 'transmitOpen')
       schedule.begin(record, 'Cable', 'contention', 'loss')

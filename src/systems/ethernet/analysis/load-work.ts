@@ -1,7 +1,7 @@
 /** An endless load is one operation, which is judged by its goodput and not frame by frame. */
 
 import type { Lesson, LessonRecord, WorkDraft } from '../../../analysis/api.ts'
-import { count, groupBy } from '../../../analysis/api.ts'
+import { count, eachRecordOf, groupBy, indexesOf } from '../../../analysis/api.ts'
 import { lastAttemptsOf, unnoticedReason } from './losses.ts'
 
 function addCrashes(
@@ -22,10 +22,10 @@ function addCrashes(
 }
 
 /** The percentage of the run during which no station has a frame. */
-function idlePercent({ records, trace }: Lesson): number {
+function idlePercent({ trace }: Lesson): number {
   const endNs = trace.time(trace.length - 1)
   let [waiting, since, idleNs] = [0, 0, 0]
-  for (const { type, time } of records('frameQueued', 'frameDone')) {
+  for (const { type, time } of eachRecordOf(trace, ['frameQueued', 'frameDone'])) {
     if (waiting === 0) idleNs += time - since
     waiting += type === 'frameQueued' ? 1 : -1
     since = time
@@ -35,9 +35,9 @@ function idlePercent({ records, trace }: Lesson): number {
 
 export function describeLoad(lesson: Lesson, work: WorkDraft): void {
   const { trace } = lesson
-  const [first] = lesson.records('frameQueued')
+  const [first] = eachRecordOf(trace, ['frameQueued'])
   if (!first) return
-  const attempts = lesson.records('transmitOpen')
+  const attempts = indexesOf(trace, 'transmitOpen')
   const { lastAttempts, losses } = lastAttemptsOf(lesson)
   const ends = lesson.records('frameDone')
   const isDelivered = ({ outcome, entity }: LessonRecord<'frameDone'>): boolean =>
@@ -63,11 +63,11 @@ export function describeLoad(lesson: Lesson, work: WorkDraft): void {
   const last = ends.findLast(({ outcome }) => outcome === 'sent')
   if (last) {
     const idle = idlePercent(lesson)
-    const collisions = lesson.records('collision').length
+    const collisions = indexesOf(trace, 'collision').length
     const collided = Math.round((100 * collisions) / attempts.length)
     // Only under the oracle does a station try again without a backoff.
     const isOracle =
-      attempts.length > lastAttempts.size && lesson.records('backoffOpen').length === 0
+      attempts.length > lastAttempts.size && indexesOf(trace, 'backoffOpen').length === 0
     let [act, reason] = ['loses time in contention', `${collided}% of attempts collide`]
     if (isOracle) reason = 'each of Q waiting stations tries with probability 1/Q'
     else if (idle > collided)

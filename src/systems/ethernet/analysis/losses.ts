@@ -1,7 +1,14 @@
 /** Which frames are sent but lost, and why their senders do not notice. */
 
-import type { EntityId, Lesson, LessonRecord, Trace, WorkDraft } from '../../../analysis/api.ts'
-import { EntityType, hostName } from '../../../analysis/api.ts'
+import type {
+  EntityId,
+  Lesson,
+  LessonRecord,
+  RecordIndex,
+  Trace,
+  WorkDraft,
+} from '../../../analysis/api.ts'
+import { EntityType, eachRecordOf, hostName, indexesOf } from '../../../analysis/api.ts'
 
 export type Arrival = LessonRecord<'accepted' | 'damaged' | 'lost' | 'overrun'>
 
@@ -14,18 +21,19 @@ export function unnoticedReason(trace: Trace, arrival: Arrival | undefined): str
 }
 
 /** By frame: its last attempt, and that attempt's loss if no station receives it. */
-export function lastAttemptsOf({ records, trace }: Lesson): {
-  lastAttempts: ReadonlyMap<EntityId, LessonRecord>
+export function lastAttemptsOf({ trace }: Lesson): {
+  lastAttempts: ReadonlyMap<EntityId, RecordIndex>
   losses: ReadonlyMap<EntityId, Arrival>
 } {
-  const frameOf = ({ entity }: LessonRecord): EntityId => trace.within(entity, EntityType.frame)
-  const lastAttempts = new Map(records('transmitOpen').map((each) => [frameOf(each), each]))
-  const losses = new Map(
-    records('lost', 'damaged')
-      .filter((each) => each.index > (lastAttempts.get(frameOf(each))?.index ?? 0))
-      .map((each) => [frameOf(each), each]),
-  )
-  for (const each of records('accepted')) losses.delete(frameOf(each))
+  const frameOf = (at: RecordIndex): EntityId => trace.within(trace.entity(at), EntityType.frame)
+  const lastAttempts = new Map<EntityId, RecordIndex>()
+  for (const at of indexesOf(trace, 'transmitOpen')) lastAttempts.set(frameOf(at), at)
+  const losses = new Map<EntityId, Arrival>()
+  for (const loss of eachRecordOf(trace, ['lost', 'damaged'])) {
+    const frame = frameOf(loss.index)
+    if (loss.index > (lastAttempts.get(frame) ?? 0)) losses.set(frame, loss)
+  }
+  for (const at of indexesOf(trace, 'accepted')) losses.delete(frameOf(at))
   return { lastAttempts, losses }
 }
 

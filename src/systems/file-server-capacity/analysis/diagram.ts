@@ -1,6 +1,7 @@
 /** Server load in the Lesson view: utilization, and throughput against mean-value analysis. */
 
-import type { EntityId, Figure, Lesson, LessonRecord } from '../../../analysis/api.ts'
+import type { EntityId, Figure, Lesson, LessonRecord, RecordIndex } from '../../../analysis/api.ts'
+import { indexesBetween } from '../../../analysis/api.ts'
 import { count } from '../../../base/words.ts'
 import {
   LOAD_KINDS,
@@ -30,22 +31,24 @@ const RESOURCES = [
 type Point = readonly [number, number]
 
 /** Most of a run's records are the workstations' bursts, which are no load on a server. */
-function loadRecordsOf(lesson: Lesson): LessonRecord<(typeof LOAD_KINDS)[number]>[] {
+function loadRecordsOf(lesson: Lesson): RecordIndex[] {
+  const { trace } = lesson
   const bursts = lesson.setup.hosts
     .filter(({ role }) => role === 'file-server')
     .flatMap(({ processor }) => burstsOf(lesson, processor))
-  const others = lesson.records(...LOAD_KINDS.filter((kind) => !kind.startsWith('burst')))
-  return [...bursts, ...others].sort((a, b) => a.index - b.index)
+  const others = LOAD_KINDS.filter((kind) => !kind.startsWith('burst'))
+  return bursts.concat(indexesBetween(trace, others, 0, trace.length)).sort((a, b) => a - b)
 }
 
 function describeFigures(lesson: Lesson): void {
-  const { setup } = lesson
+  const { setup, trace } = lesson
   const load = new ServerLoad(setup, WARM_UP_NS)
   const samples: (Totals & { index: number })[] = []
-  for (const record of loadRecordsOf(lesson)) {
+  for (const index of loadRecordsOf(lesson)) {
+    const record = trace.read(index, LOAD_KINDS)
     load.add(record)
     if (record.type === 'loadAnswered' && load.totals.requests > 0)
-      samples.push({ ...load.totals, index: record.index })
+      samples.push({ ...load.totals, index })
   }
   // The figures end on the same totals as the metrics.
   for (const { index } of samples.length > 0 ? lesson.records('runEnd') : [])

@@ -1,14 +1,9 @@
 /** Lesson parts that the file systems share. */
 
-import type {
-  EntityId,
-  Lesson,
-  LessonRecord,
-  Packet,
-  RecordIndex,
-  Tone,
-} from '../../../analysis/api.ts'
-import { recordsOfEntity } from '../../../analysis/api.ts'
+import type { EntityId, Lesson, Packet, RecordIndex, Tone } from '../../../analysis/api.ts'
+import { NONE } from '../../../analysis/api.ts'
+import { countBelow } from '../../../base/search.ts'
+import { Kind } from '../../../trace/kinds.ts'
 
 const SHORTEST_BAR_NS = 1e6
 
@@ -26,11 +21,11 @@ function flushesOf(lesson: Lesson): ReadonlySet<RecordIndex> {
   return flushes
 }
 
-export const burstsOf = (
-  { trace }: Lesson,
-  processor: EntityId,
-): LessonRecord<'burstOpen' | 'burstClose'>[] =>
-  recordsOfEntity(trace, processor, ['burstOpen', 'burstClose'])
+/** The records that open and close a processor's bursts. A long run has millions, so they are not read here. */
+export const burstsOf = ({ trace }: Lesson, processor: EntityId): RecordIndex[] =>
+  trace
+    .recordsOf(processor)
+    .filter((at) => trace.kind(at) === Kind.burstOpen || trace.kind(at) === Kind.burstClose)
 
 interface Processing {
   readonly label: string
@@ -46,22 +41,23 @@ export function describeProcessing(
   lesson: Lesson,
   { label, tone, gapNs, fromReceipt }: Processing,
 ): void {
+  const { trace } = lesson
   const receipts = fromReceipt ? lesson.records('received') : []
-  for (const { entity: host, processor, role } of lesson.setup.hosts) {
+  for (const { entity: host, name, processor, role } of lesson.setup.hosts) {
     if (role !== 'file-server') continue
     const own = burstsOf(lesson, processor)
+    const received = receipts.flatMap(({ index, receiver }) =>
+      trace.parentOf(receiver) === host ? index : [],
+    )
     let first = own[0]
     own.forEach((record, i) => {
       const next = own[i + 1]
-      if (!first || record.type === 'burstOpen' || (next && next.time - record.time < gapNs)) return
-      const { index: since } = first
-      const begin =
-        receipts.find(
-          ({ index, receiver }) =>
-            index > since && index < record.index && lesson.trace.parentOf(receiver) === host,
-        ) ?? first
-      if (record.time - begin.time >= SHORTEST_BAR_NS)
-        lesson.span(begin, record, record.host, label, { tone })
+      const goesOn = next !== undefined && trace.time(next) - trace.time(record) < gapNs
+      if (first === undefined || trace.kind(record) === Kind.burstOpen || goesOn) return
+      const receipt = received[countBelow(received, first + 1)] ?? NONE
+      const begin = receipt < record ? receipt : first
+      if (trace.time(record) - trace.time(begin) >= SHORTEST_BAR_NS)
+        lesson.span(begin, record, name, label, { tone })
       first = next
     })
   }
