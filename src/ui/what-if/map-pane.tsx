@@ -124,8 +124,8 @@ function emptyNote({ faultMap, whatIf, mode }: AppState): string {
   if (faultMap?.points?.length !== 0) return ''
   const missing =
     whatIf.kind === 'lose'
-      ? 'This run has no message that can be lost.'
-      : 'No machine does anything in this run that this fault could interrupt.'
+      ? 'The map loses only the messages that its diagram draws, and has none to try in this run.'
+      : 'The map tries faults only between the events that its diagram draws, and has none to try in this run.'
   return placeOf({ mode: runModeOf({ mode }) }) === 'sandbox'
     ? `${missing} This is the map of your Sandbox. Give its machines some work first, or come here from the Lesson.`
     : missing
