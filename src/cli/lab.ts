@@ -1,5 +1,6 @@
 /** `sim lab` and `sim sweep`: the lab's table and its sweeps without the page. */
 
+import { count } from '../analysis/wording/numbers.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { BadInput } from '../engine/assert.ts'
 import { sweepChart } from '../lab/chart.ts'
@@ -8,7 +9,7 @@ import { runsOf } from '../lab/measure.ts'
 import { type PlotPlan, planPlot, plotRequests, plotSeries } from '../lab/plot-plan.ts'
 import { type LabRow, rowRequests } from '../lab/row.ts'
 import { labRows } from '../lab/rows.ts'
-import type { RunResults } from '../lab/run-request.ts'
+import type { RunRequest, RunResults } from '../lab/run-request.ts'
 import { planSweep, type SweepPoint, seriesOf, sweepRequests } from '../lab/sweep.ts'
 import { tableRow } from '../lab/table.ts'
 import { tableCsv } from '../lab/table-csv.ts'
@@ -16,6 +17,7 @@ import { library, libraryDocument, measured } from '../registry/catalogue.ts'
 import { runRequests } from '../runner/run-requests.ts'
 import type { ParameterValue } from '../trace/run-inputs.ts'
 import { parseArguments, wholeNumber } from './arguments.ts'
+import { progressReporter } from './progress.ts'
 import { LAB_USAGE, SWEEP_USAGE } from './usage.ts'
 
 export interface Printed {
@@ -86,7 +88,7 @@ export function sweep(argv: readonly string[], reading: Reading): Printed {
   if (!scenario || key === null || metric === null) throw new BadInput(`Usage: ${SWEEP_USAGE}`)
   const { values, seeds } = { ...words, seeds: words.seeds ?? DEFAULT_SEEDS }
   const plan = planSweep(scenario, { key, values, metric, seeds, set: words.set })
-  const results = runRequests(sweepRequests(plan), () => scenario)
+  const results = runSweep(scenario, sweepRequests(plan))
   if (words.csv) return { text: chartCsv(sweepChart(scenario, plan), results), status: 0 }
   const text = json({
     scenario: plan.scenario,
@@ -101,6 +103,15 @@ export function sweep(argv: readonly string[], reading: Reading): Printed {
   return { text, status: 0 }
 }
 
+function runSweep(scenario: ScenarioDocument, requests: readonly RunRequest[]): RunResults {
+  const report = progressReporter()
+  return runRequests(
+    requests,
+    () => scenario,
+    (done, all) => report(`Finished ${done} of ${count(all, 'run')}`),
+  )
+}
+
 function pointOf({ x, spread, values, sentence }: SweepPoint): object {
   const none = { mean: null, sd: null, min: null, max: null, count: 0 }
   return { value: x, ...(spread ?? none), values, sentence }
@@ -111,7 +122,7 @@ function namedSweep(scenario: ScenarioDocument, name: string, words: SweepArgume
   if (words.key !== null || words.metric !== null || Object.keys(words.set).length > 0)
     throw new BadInput('A plot has its own parameters and metrics: give --plot and --seeds alone.')
   const plan = planPlot(scenario, name, words.seeds ?? undefined)
-  const results = runRequests(plotRequests(plan), () => scenario)
+  const results = runSweep(scenario, plotRequests(plan))
   if (words.csv) return { text: plotCsv(scenario, plan, results), status: 0 }
   return { text: json(plotJson(plan, results)), status: 0 }
 }

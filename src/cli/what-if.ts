@@ -10,6 +10,7 @@ import { faultMapOf, tryPoint } from '../what-if/fault-map.ts'
 import { type FaultOutcome, nextPoints, windowsOf } from '../what-if/results/windows.ts'
 import { parseArguments } from './arguments.ts'
 import type { Printed } from './lab.ts'
+import { progressReporter } from './progress.ts'
 import { SELECTION_OPTIONS, select } from './selection.ts'
 import { WHAT_IF_USAGE } from './usage.ts'
 
@@ -18,18 +19,6 @@ const OPTIONS = {
   fault: { type: 'string' },
   from: { type: 'string' },
 } as const
-
-const QUIET_MS = 3000
-
-/** Returns a function that reports progress on standard error, once the command has been quiet for a while. */
-function progressReporter(): (progress: string) => void {
-  let lastMs = Date.now()
-  return (progress) => {
-    if (Date.now() - lastMs < QUIET_MS) return
-    lastMs = Date.now()
-    process.stderr.write(`${progress}…\n`)
-  }
-}
 
 /** The status is 0 even if a fault leads to a violation, because finding those is the map's purpose. */
 export async function whatIf(argv: readonly string[]): Promise<Printed> {

@@ -21,9 +21,12 @@ export function runRequest(request: RunRequest, document: ScenarioDocument): Run
 export function runRequests(
   requests: readonly RunRequest[],
   find: (id: string) => ScenarioDocument | undefined,
+  onProgress?: (done: number, all: number) => void,
 ): RunResults {
   const results = new Map<string, RunResult>()
-  for (const request of distinct(requests)) {
+  const all = distinct(requests)
+  for (const [done, request] of all.entries()) {
+    onProgress?.(done, all.length)
     const document = find(request.scenario)
     if (document) results.set(keyOf(request), runRequest(request, document))
   }
