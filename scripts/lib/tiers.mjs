@@ -11,6 +11,7 @@ export const SLOW = [
   'checks/runs.',
   'cli/check.',
   'cli/input.',
+  'cli/long-runs.',
   'cli/mark.',
   'cli/what-if.',
   'document/annotation/annotation.',

@@ -1,8 +1,10 @@
 /** `sim check`: searches for a run that violates an invariant. */
 import type { ScenarioDocument } from '../document/document.ts'
 import { BadInput } from '../engine/assert.ts'
+import type { Explanation } from '../experiment/explanation.ts'
 import { ACTS_ON_TRUE_TIME } from '../protocol/exercise.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
+import { RunTooLong } from '../runner/record-limit.ts'
 import { runScenario } from '../runner/run.ts'
 import { Check } from '../search/check.ts'
 import {
@@ -87,7 +89,7 @@ export async function check(argv: readonly string[]): Promise<Printed> {
   const isIdle = !found && !isTooSlow && result.hasWorked === false
   const { tried, faultsNotTried } = search.trials
   warn(document, result, isIdle, faultsNotTried)
-  const explanation = found ? await runAndExplain(document, found.inputs, true) : null
+  const explanation = found ? await explainFound(document, found.inputs) : null
   const failure = found?.violation ?? found?.error
   // A history can be refuted long before an invariant looks at it.
   const last = document.protocol === undefined ? undefined : explanation?.steps.at(-1)?.picture.to
@@ -125,4 +127,13 @@ export async function check(argv: readonly string[]): Promise<Printed> {
     error: found?.error ?? undefined,
   })
   return { text: `${text}\n`, status: found?.error || isTooSlow || isIdle ? 2 : found ? 1 : 0 }
+}
+
+/** What the search has found is printed even if its run is too long to explain. */
+function explainFound(document: ScenarioDocument, inputs: RunInputs): Promise<Explanation | null> {
+  return runAndExplain(document, inputs, true).catch((error: unknown) => {
+    if (!(error instanceof RunTooLong)) throw error
+    process.stderr.write(`${error.message}\n`)
+    return null
+  })
 }

@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path'
 import type { ScenarioDocument } from '../document/document.ts'
+import { LIMITS } from '../document/limits.ts'
 import { valuesOf } from '../document/parameters.ts'
 import { scriptWarnings } from '../document/script/script-warnings.ts'
 import { mainSteps } from '../document/story/pictures.ts'
@@ -14,6 +15,7 @@ import { traceEvents } from '../export/trace-events.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { watchSteps } from '../runner/missing-steps.ts'
 import { watchNotes } from '../runner/notes.ts'
+import { requireWithinLimit } from '../runner/record-limit.ts'
 import { runScenario } from '../runner/run.ts'
 import { watchTerminals } from '../runner/terminals.ts'
 import { derivedMetrics } from '../search/derive.ts'
@@ -43,7 +45,7 @@ const OPTIONS = {
 
 export async function run(argv: readonly string[]): Promise<Printed> {
   const parsed = parseArguments(argv, OPTIONS, RUN_USAGE)
-  const { derived = false, pcap, dissector, trace: json, file } = parsed.values
+  const { derived = false, explain, pcap, dissector, trace: json, file } = parsed.values
   const outputs = [pcap, json].filter((path) => path !== undefined)
   requireDistinct([...outputs, dissector, file])
   const { document, inputs, challenge } = select(parsed, RUN_USAGE, parsed.values.challenge)
@@ -58,6 +60,7 @@ export async function run(argv: readonly string[]): Promise<Printed> {
     {
       level: 'everything',
       derived: derived,
+      ...(explain && { limits: { recordsMax: LIMITS.records } }),
       observer: (context) => {
         missingSteps = watchSteps(context, mainSteps(document, inputs.parameters))
         notes = watchNotes(context)
@@ -69,6 +72,7 @@ export async function run(argv: readonly string[]): Promise<Printed> {
       ...((outputs.length > 0 || challenge) && { chunk: (chunk) => trace.append(chunk) }),
     },
   )
+  if (explain) requireWithinLimit(summary)
   const invalid = summary.refusedCalls?.find(({ isInvalid }) => isInvalid)
   if (invalid) throw new BadInput(invalid.says)
   const [setup] = setups
@@ -95,14 +99,12 @@ export async function run(argv: readonly string[]): Promise<Printed> {
     endReason: summary.endReason,
     error: summary.error,
     ...(summary.unanswered ? { unanswered: summary.unanswered } : {}),
-    didNotApply: summary.didNotApply.map((what) =>
-      what.replace(/^(\d+)ns/, (_, nanos) => formatTime(Number(nanos))),
-    ),
+    didNotApply: summary.didNotApply.map(withReadableTime),
     missingBeats: missingSteps(summary),
     terminals: terminals(),
     challenge:
       challenge && setup && challengeReport(document, challenge, { inputs, setup, summary, trace }),
-    ...(parsed.values.explain && (await explained(document, inputs))),
+    ...(explain && (await explained(document, inputs))),
     ...makefile,
     notes: [...(makefile?.notes ?? []), ...notes()],
     warnings: warningsOf(document, inputs, summary, await warningsOfLesson(document, setup)),
@@ -110,6 +112,9 @@ export async function run(argv: readonly string[]): Promise<Printed> {
   reportOutput(summary)
   return { text: `${text}\n`, status: statusOf(summary) }
 }
+
+const withReadableTime = (intervention: string): string =>
+  intervention.replace(/^(\d+)ns/, (_, ns) => formatTime(Number(ns)))
 
 function writeExports(
   files: Partial<Record<'pcap' | 'dissector' | 'trace', string>>,

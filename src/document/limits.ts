@@ -20,6 +20,8 @@ export const LIMITS = {
   /** Seconds of watching. */
   sandboxSeconds: 900,
   horizonNs: 6 * 3600e9,
+  /** Of a run that is drawn or explained beside others. */
+  records: 8_000_000,
   sandboxButtons: 3,
   ties: 3,
   /** The patterns of one picture or tie. */

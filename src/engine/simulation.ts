@@ -31,6 +31,8 @@ export interface Limits {
   /** An upper bound on the end time, if `untilNs` is null. */
   readonly atMostNs?: number
   readonly eventsMax: number
+  /** The run ends as at its limit of events, with the batch that passes this number of records. */
+  readonly recordsMax?: number | undefined
   readonly eventsAtOneInstantMax: number
 }
 export const DEFAULT_LIMITS: Limits = {
@@ -176,6 +178,8 @@ export class Simulation extends Emissions {
    * Runs one batch of events. Returns the EndReason, or null if the run continues. Batching does not affect the run.
    */
   advance(limits: Limits): number | null {
+    if (limits.recordsMax !== undefined && this.records > limits.recordsMax)
+      return EndReason.eventBudget
     try {
       return this.loop(limits)
     } catch (error) {

@@ -9,7 +9,7 @@ import type { FaultPoint } from '../experiment/fault-points.ts'
 import { sessionBaseline } from '../experiment/session-baseline.ts'
 import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
-import { type FaultMap, outcomeOf, runWith, withWords } from './fault-map.ts'
+import { type FaultMap, outcomeOf, runWith, tooLongOutcome, withWords } from './fault-map.ts'
 import { recordRun, withOmissions } from './recorded-run.ts'
 import type { FaultOutcome, MapJob } from './results/windows.ts'
 
@@ -22,7 +22,7 @@ export function triesAsShown(
   const baselines = new Map([[runKey(document, map.baseline.inputs), map.baseline]])
   const simulate = async (inputs: RunInputs): Promise<ExplainedRun> =>
     baselines.get(runKey(document, inputs)) ?? recordRun(document, inputs, RECORDED_EVENTS_MAX)
-  return async (index) => {
+  const tryPoint = async (index: number): Promise<FaultOutcome> => {
     const run = await runWith(map, (map.points[index] as FaultPoint).fault)
     const baseline = await simulate(given ?? sessionBaseline(run.inputs))
     baselines.set(runKey(document, baseline.inputs), baseline)
@@ -34,4 +34,5 @@ export function triesAsShown(
     const shown = explain(experiment)?.steps.at(-1)
     return shown ? withWords(outcome, shown) : outcome
   }
+  return (index) => tryPoint(index).catch(tooLongOutcome)
 }

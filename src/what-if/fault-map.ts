@@ -15,6 +15,7 @@ import {
 } from '../experiment/fault-points.ts'
 import { differs, operationsOf, pairsOf } from '../experiment/operations.ts'
 import { endingOfScript, trialOfRequests } from '../experiment/script-requests.ts'
+import { RunTooLong } from '../runner/record-limit.ts'
 import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
 import { type Intervention, type RunInputs, withFault } from '../trace/run-inputs.ts'
 import { headed } from './heading.ts'
@@ -97,6 +98,15 @@ export function outcomeOf({ document, baseline }: FaultMap, run: ExplainedRun): 
   return withWords({ key, case: null, verdict, result, isOnlyUnmet, text, ...words }, last)
 }
 
-export async function tryPoint(map: FaultMap, index: number): Promise<FaultOutcome> {
-  return outcomeOf(map, await runWith(map, (map.points[index] as FaultPoint).fault))
+/** A fault can lead to endless retries. Its run is then refused, but the rest of the map is still made. */
+export function tooLongOutcome(error: unknown): FaultOutcome {
+  if (!(error instanceof RunTooLong)) throw error
+  const [kind, title] = ['too long', 'The run becomes too long to judge']
+  const words = { title, heading: title, evidence: '', text: error.message }
+  return { key: kind, kind, case: null, verdict: null, result: 'unknown', ...words }
+}
+
+export function tryPoint(map: FaultMap, index: number): Promise<FaultOutcome> {
+  const { fault } = map.points[index] as FaultPoint
+  return runWith(map, fault).then((run) => outcomeOf(map, run), tooLongOutcome)
 }

@@ -2,10 +2,11 @@
 
 import { fewOrCounted } from '../base/words.ts'
 import { type Ending, OWN_LOSS } from '../experiment/ending.ts'
+import type { Verdict } from '../experiment/explanation.ts'
 import { NO_CHANGE } from '../experiment/headline.ts'
 import type { FaultOutcome } from './results/windows.ts'
 
-type Told = Pick<FaultOutcome, 'verdict' | 'title'>
+type Told = Pick<FaultOutcome, 'title'> & { readonly verdict: Verdict }
 type Headed = Pick<FaultOutcome, 'kind' | 'evidence' | 'heading'>
 
 export function headed(ending: Ending, { verdict, title }: Told): Headed {

@@ -2,14 +2,17 @@
 import { buildLessonModel } from '../analysis/lesson/build.ts'
 import { ownInterventions } from '../document/binding/placed-faults.ts'
 import type { ScenarioDocument } from '../document/document.ts'
+import { LIMITS } from '../document/limits.ts'
 import type { Experiment, ExplainedRun } from '../experiment/explanation.ts'
 import { omissionsOf } from '../experiment/omissions.ts'
 import { lessonsFor } from '../registry/lessons.ts'
+import { requireWithinLimit } from '../runner/record-limit.ts'
 import { runScenario } from '../runner/run.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import { Trace } from '../trace/trace.ts'
 
+/** Refuses a run that passes the limit of records. */
 export async function recordRun(
   document: ScenarioDocument,
   inputs: RunInputs,
@@ -25,7 +28,7 @@ export async function recordRun(
     {
       level: 'everything',
       derived: false,
-      ...(eventsMax && { limits: { eventsMax } }),
+      limits: { recordsMax: LIMITS.records, ...(eventsMax && { eventsMax }) },
       ...(untilNs && { untilNs }),
     },
     {
@@ -36,6 +39,7 @@ export async function recordRun(
       },
     },
   )
+  requireWithinLimit(summary)
   const run = { trace, setup: setups[0] as RunSetup, inputs }
   const modules = await Promise.all(lessonsFor(run).map(({ load }) => load()))
   const model = buildLessonModel(

@@ -43,6 +43,12 @@ beforeEach(() => {
   worker = new FakeWorker()
 })
 
+test('the worker is told that a run is limited', async () => {
+  new SimulationClient().run({ inputs, document, level: 'everything', isLimited: true }, listener())
+  await settled()
+  expect(posted).toMatchObject([{ type: 'run', isLimited: true }])
+})
+
 describe('when another run is wanted', () => {
   const client = async (): Promise<SimulationClient> => {
     const its = new SimulationClient()

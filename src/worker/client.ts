@@ -16,6 +16,8 @@ export interface RunJob {
   readonly level: RecordingLevel
   /** Also computes the metrics that need a sweep around this run. */
   readonly derived?: boolean
+  /** Refuses the run if it passes the limit of records. */
+  readonly isLimited?: true | undefined
 }
 export interface RunListener {
   /** Nobody has requested the run yet, so any other may displace it. */
@@ -176,14 +178,24 @@ export class SimulationClient {
     this.current = pending
     this.lastMessageAt = performance.now()
     this.missedChecks = 0
-    const { inputs, document, level, derived = false } = pending.job
+    const { inputs, document, level, derived = false, isLimited } = pending.job
     const { runId } = pending
     const previous = this.resumable?.job
     const after =
       previous?.document === document && previous.level === level
         ? this.resumable?.runId
         : undefined
-    this.post({ type: 'run', after, runId, inputs, document, level, derived, paced: true })
+    this.post({
+      type: 'run',
+      after,
+      runId,
+      inputs,
+      document,
+      level,
+      derived,
+      isLimited,
+      paced: true,
+    })
   }
 
   private post(message: ToWorker): void {

@@ -21,6 +21,8 @@ export type ToWorker =
       readonly checks?: boolean | undefined
       /** Also computes the metrics that need a sweep around this run. */
       readonly derived?: boolean
+      /** Refuses the run if it passes the limit of records. */
+      readonly isLimited?: boolean | undefined
       /** The worker stays within a few chunks of those that the page has acknowledged. */
       readonly paced?: boolean
       /** A resumable run of the same document and level, whose chunks the page still has. */

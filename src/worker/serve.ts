@@ -4,7 +4,9 @@
  */
 
 import type { ScenarioDocument } from '../document/document.ts'
+import { LIMITS } from '../document/limits.ts'
 import { BadInput } from '../engine/assert.ts'
+import { requireWithinLimit } from '../runner/record-limit.ts'
 import type { Registry } from '../runner/registry.ts'
 import { type Resume, type RunSink, runInParts } from '../runner/run-in-parts.ts'
 import { TrailingRun } from '../runner/trailing-run.ts'
@@ -131,6 +133,7 @@ async function summaryOf(
   request: RunMessage,
   sink: RunSink,
 ): Promise<RunSummary | null> {
+  const recordsMax = request.isLimited ? LIMITS.records : undefined
   const parts =
     continued(request, sink) ??
     runInParts(
@@ -140,7 +143,7 @@ async function summaryOf(
       {
         level: request.level,
         ...(request.checks && { checks: true }),
-        ...(request.level === 'everything' ? { limits: RECORDED } : {}),
+        ...(request.level === 'everything' ? { limits: { ...RECORDED, recordsMax } } : {}),
       },
       sink,
     )
@@ -176,6 +179,7 @@ async function run({ registry, derivedMetrics }: Simulator, request: RunMessage)
       heartbeat: (simulatedNs) => post({ type: 'heartbeat', runId, simulatedNs }),
     })
     if (!summary) return post({ type: 'given-up', runId })
+    if (request.isLimited) requireWithinLimit(summary)
     const heartbeat = (): void =>
       post({ type: 'heartbeat', runId, simulatedNs: summary.simulatedNs })
     const derived = request.derived

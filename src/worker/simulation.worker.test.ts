@@ -4,6 +4,7 @@ import type { ScenarioDocument } from '../document/document.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { runScenario } from '../runner/run.ts'
 import { TrailingRun } from '../runner/trailing-run.ts'
+import { limitRecordsTo } from '../testing/harness/record-limit.ts'
 import { exchange, trial } from '../testing/runs/trial.ts'
 import { CHUNK_RECORDS } from '../trace/record.ts'
 import type { FromWorker, ToWorker } from './messages.ts'
@@ -59,6 +60,15 @@ test('between two parts of a run it is heard that nobody waits for it; the next 
   )
   const about = said.map((message) => ('runId' in message ? message.runId : 0))
   expect(about.lastIndexOf(2)).toBeLessThan(about.indexOf(3))
+})
+
+test('a limited run is refused as soon as it has passed the limit of records', async () => {
+  limitRecordsTo(1000)
+  const job = { document: long, inputs: defaultInputs(long), level: 'everything' } as const
+  self.onmessage({ data: { type: 'run', runId: 1, ...job, isLimited: true } })
+  const sentence = expect.stringMatching(/^The run is too long/)
+  await vi.waitFor(() => expect(ends()).toMatchObject([{ type: 'failed', sentence }]))
+  expect(said.filter(({ type }) => type === 'chunk')).toHaveLength(1)
 })
 
 describe('a trailing run', () => {

@@ -3,6 +3,7 @@
  * clients. They are no spies, because a spy would keep every listener, and with it the store and all its runs.
  */
 import { BadInput } from '../../engine/assert.ts'
+import { requireWithinLimit } from '../../runner/record-limit.ts'
 import { runScenario } from '../../runner/run.ts'
 import { type RunJob, type RunListener, SimulationClient } from '../../worker/client.ts'
 import { fileCleanups } from '../harness/file-cleanups.ts'
@@ -33,8 +34,10 @@ export function installFakeClient(): void {
   fileCleanups.add(restoreClient)
 }
 
-function serve({ document, inputs, level, derived }: RunJob, listener: RunListener): void {
+function serve(job: RunJob, listener: RunListener): void {
+  const { document, inputs, level, derived, isLimited } = job
   const { setup, chunks, summary } = pageRecording(document, inputs, level)
+  if (isLimited) requireWithinLimit(summary)
   listener.setup?.(setup)
   for (const chunk of chunks) void listener.chunk?.(chunk)
   const sweeps = derived ? cachedDerivedMetrics(document, inputs) : {}
@@ -42,9 +45,11 @@ function serve({ document, inputs, level, derived }: RunJob, listener: RunListen
 }
 
 /** A refused run is not cached. It is made again, because a worker may send the setup before it refuses. */
-function refuse({ document, inputs, level }: RunJob, listener: RunListener): void {
+function refuse({ document, inputs, level, isLimited }: RunJob, listener: RunListener): void {
   try {
-    runScenario(document, inputs, { level }, { setup: (setup) => listener.setup?.(setup) })
+    const sink = { setup: (setup) => listener.setup?.(setup) }
+    const summary = runScenario(document, inputs, { level }, sink)
+    if (isLimited) requireWithinLimit(summary)
   } catch ({ message, place }) {
     listener.failed(message, place)
   }

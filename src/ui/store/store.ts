@@ -149,7 +149,7 @@ export function addActions(
   // A question's background run starts when the question opens, so that the answer is ready in time.
   store.subscribe((state) => {
     const question = state.run ? questionHere(state) : null
-    if (question) runs.startBackgroundRun(question)
+    if (question) runs.background.start(question)
     // Runs that nothing waits for yet come after the first picture.
     const isDue = state.needed !== null || awaitsExplanation(state) || isReady(state)
     if (state.stepsLocated && state.screen === 'scenario' && isDue) runs.prepare()

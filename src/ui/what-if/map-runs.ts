@@ -4,6 +4,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { cached } from '../../base/cached.ts'
 import { LruCache } from '../../base/lru-cache.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
+import { LIMITS } from '../../document/limits.ts'
 import { runKey } from '../../document/story/pictures.ts'
 import type { MapProgress } from '../../what-if/results/window-list.ts'
 import type { MapJob } from '../../what-if/results/windows.ts'
@@ -25,6 +26,10 @@ function keyOfJob({ document, inputs, kind, baseline, showsCode, untilNs }: MapJ
     baseline && runKey(document, baseline),
   ].join()
 }
+
+/** Each worker keeps its own runs, and they all share the tab's memory. */
+const workersFor = (records: number): number =>
+  Math.max(1, Math.min(poolSize(), Math.floor(LIMITS.records / records)))
 
 export class MapRuns {
   readonly job: MapJob
@@ -83,6 +88,7 @@ export class MapRuns {
           publish({ expected: null })
         },
       },
+      workersFor(this.store?.getState().run?.trace.length ?? 0),
     )
   }
 

@@ -30,7 +30,8 @@ export interface FaultOutcome {
   readonly case: string | null
   /** The case, or else the kind of fate. Windows with the same result and kind share a line of the list. */
   readonly kind: string
-  readonly verdict: Verdict
+  /** Null if the run is too long to explain. */
+  readonly verdict: Verdict | null
   readonly result: EndResult
   /** See `Ending`. */
   readonly isOnlyUnmet?: true | undefined

@@ -14,6 +14,7 @@ import { experimentHere, isAtTakeaway } from '../modes/mode.ts'
 import { whyStep } from '../pictures/experiment-focus.ts'
 import { stepFocus } from '../pictures/step-focus.ts'
 import { playLesson } from '../playback/lesson-playback.ts'
+import { BackgroundRuns } from '../runs/background-runs.ts'
 import { eventScale } from '../runs/event-scale.ts'
 import { Runs } from '../runs/runs.ts'
 import { createAppStore } from '../store.ts'
@@ -106,9 +107,11 @@ async function expectSameAfterReload() {
 }
 
 beforeEach(async () => {
-  const spies = ['start', 'startBackgroundRun', 'prepare'].map((name) =>
-    vi.spyOn(Runs.prototype, name).mockImplementation(() => undefined),
-  )
+  const spies = [
+    vi.spyOn(Runs.prototype, 'start'),
+    vi.spyOn(Runs.prototype, 'prepare'),
+    vi.spyOn(BackgroundRuns.prototype, 'start'),
+  ].map((spy) => spy.mockImplementation(() => undefined))
   await open({ document: commit, inputs: defaultInputs(commit) })
   await goTo('instant')
   return () => spies.map((spy) => spy.mockRestore())

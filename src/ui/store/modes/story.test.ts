@@ -5,6 +5,7 @@ import { activeSteps } from '../../../document/story/active-steps.ts'
 import { exchange, trial } from '../../../testing/runs/trial.ts'
 import { linkOf, readLink } from '../links/link.ts'
 import { playLesson } from '../playback/lesson-playback.ts'
+import { BackgroundRuns } from '../runs/background-runs.ts'
 import { Runs } from '../runs/runs.ts'
 import { createAppStore } from '../store.ts'
 import { questionHere } from '../story/questions.ts'
@@ -63,9 +64,10 @@ function press(direction = 1, times = 1) {
 }
 
 beforeEach(() => {
-  const spies = ['start', 'startBackgroundRun'].map((name) =>
-    vi.spyOn(Runs.prototype, name).mockImplementation(() => undefined),
-  )
+  const spies = [
+    vi.spyOn(Runs.prototype, 'start'),
+    vi.spyOn(BackgroundRuns.prototype, 'start'),
+  ].map((spy) => spy.mockImplementation(() => undefined))
   store = createAppStore(() => document)
   state().openRun({ document, authored: false, inputs: defaultInputs(document) })
   return () => spies.map((spy) => spy.mockRestore())

@@ -1,30 +1,29 @@
-/** Brings runs from the workers to the store: the main run, the compared run and the background runs. */
+/** Brings runs from the workers to the store: the main run, the compared run and the lesson's other runs. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { isObserved, resultsFor } from '../../../analysis/story/observed.ts'
 import { type StepPlace, StepSearch, stepCursors } from '../../../analysis/story/story-steps.ts'
 import { moment } from '../../../analysis/wording/numbers.ts'
-import type { Prediction, ScenarioDocument } from '../../../document/document.ts'
-import { questionInputs } from '../../../document/story/pages.ts'
+import type { ScenarioDocument } from '../../../document/document.ts'
 import { runKey } from '../../../document/story/pictures.ts'
 import { linkFingerprint } from '../../../share/same-run.ts'
 import type { Chunk } from '../../../trace/record.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../../../trace/setup.ts'
 import { Trace } from '../../../trace/trace.ts'
-import { SimulationClient } from '../../../worker/client.ts'
+import { type RunJob, SimulationClient } from '../../../worker/client.ts'
 import { EarlyRuns } from '../../../worker/client-early-runs.ts'
 import type { RunView, Store } from '../app-state.ts'
 import { lessonFaults } from '../changes/faults.ts'
 import { stepPlaces } from '../changes/values.ts'
 import { linkedCursor } from '../links/linked-cursor.ts'
-import { bookmarkOf, storyInputs } from '../modes/bookmark.ts'
+import { bookmarkOf } from '../modes/bookmark.ts'
 import { returnTo, updateExperiment } from '../modes/go.ts'
 import { answerHere, experimentHere } from '../modes/mode.ts'
 import { showsCode } from '../scenario.ts'
-import { isOfSweep, needsBackgroundRun, syncQuestion } from '../story/questions.ts'
+import { syncQuestion } from '../story/questions.ts'
 import { runToPrepare } from '../story/step-runs.ts'
 import { storyOf } from '../story/steps.ts'
+import { BackgroundRuns } from './background-runs.ts'
 import { missedFaultsNotice } from './missed-faults.ts'
 import { removedMachineNotice } from './removed-machine.ts'
 import { collect, runViewOf } from './run-view.ts'
@@ -52,14 +51,17 @@ export class Runs {
   private readonly store: StoreApi<Store>
   private readonly main = new SimulationClient()
   readonly early = new EarlyRuns(this.main)
+  readonly background: BackgroundRuns
   private otherClient: SimulationClient | null = null
-  private backgroundClient: SimulationClient | null = null
   /** The document whose run is being prepared. */
   private preparing: ScenarioDocument | null = null
   private stopMain: (() => void) | null = null
+  /** The limit of records applies from the user's first change on, so that a link or a file always opens. */
+  private isLimited = false
 
   constructor(store: StoreApi<Store>) {
     this.store = store
+    this.background = new BackgroundRuns(store)
   }
 
   private isRedrawScheduled = false
@@ -89,10 +91,20 @@ export class Runs {
     this.stopMain = null
   }
 
+  /** The state that the picture still shows, if the user has changed a run of this scenario. */
+  private beforeChange(): Store['held'] {
+    const { held, document, awaitsLinkCursor, awaitedPage } = this.store.getState()
+    return held?.document !== document || awaitsLinkCursor || awaitedPage ? null : held
+  }
+
+  private jobFor(inputs: RunInputs, document: ScenarioDocument): RunJob {
+    return { inputs, document, level: 'everything', ...(this.isLimited && { isLimited: true }) }
+  }
+
   /** Goes back to the run that the picture still shows. False if there is none in this scenario. */
   private returnToHeld(): boolean {
-    const { held, document, awaitsLinkCursor, awaitedPage } = this.store.getState()
-    if (!held || held.document !== document || awaitsLinkCursor || awaitedPage) return false
+    const held = this.beforeChange()
+    if (!held) return false
     returnTo(this.store, bookmarkOf(held), { bookmarks: held.bookmarks, waiting: [] })
     return true
   }
@@ -101,6 +113,7 @@ export class Runs {
   start(inputs: RunInputs, document: ScenarioDocument): void {
     // This run displaces one that is being prepared, which is asked for again afterwards.
     this.preparing = null
+    this.isLimited = this.beforeChange() !== null
     const incoming: Incoming = {
       setup: null,
       trace: new Trace(),
@@ -121,27 +134,24 @@ export class Runs {
         notify({ sentence: missed, isAboutRun: true })
     }
     this.stop()
-    this.stopMain = this.early.run(
-      { inputs, document, level: 'everything' },
-      {
-        setup: (setup, past = []) => {
-          const trace = new Trace(past, this.store.getState().run?.trace)
-          Object.assign(incoming, { setup, trace, chunks: past.length })
-          if (past.length > 0) show()
-        },
-        chunk: (chunk) => {
-          this.append(incoming, chunk, show)
-          // The worker waits until the views have indexed the chunk.
-          return whenIdle()
-        },
-        done: (summary) => {
-          incoming.summary = summary
-          show()
-        },
-        failed: (sentence) => this.fail(sentence, incoming.setup),
-        died: (cause, ns, last) => this.reportWorkerDeath(cause, ns, last),
+    this.stopMain = this.early.run(this.jobFor(inputs, document), {
+      setup: (setup, past = []) => {
+        const trace = new Trace(past, this.store.getState().run?.trace)
+        Object.assign(incoming, { setup, trace, chunks: past.length })
+        if (past.length > 0) show()
       },
-    )
+      chunk: (chunk) => {
+        this.append(incoming, chunk, show)
+        // The worker waits until the views have indexed the chunk.
+        return whenIdle()
+      },
+      done: (summary) => {
+        incoming.summary = summary
+        show()
+      },
+      failed: (sentence) => this.fail(sentence, incoming.setup),
+      died: (cause, ns, last) => this.reportWorkerDeath(cause, ns, last),
+    })
   }
 
   private append(incoming: Incoming, chunk: Chunk, show: () => void): void {
@@ -264,7 +274,7 @@ export class Runs {
     const isWanted = (): boolean => this.store.getState().pendingOther === inputs
     this.otherClient ??= new SimulationClient()
     this.otherClient.run(
-      { inputs, document, level: 'everything' },
+      this.jobFor(inputs, document),
       collect(
         inputs,
         document,
@@ -310,7 +320,7 @@ export class Runs {
       this.store.getState().notify({ sentence: asSentence(sentence) })
       put(null)
     }
-    this.main.run({ inputs, document, level: 'everything' }, collect(inputs, document, put, fail))
+    this.main.run(this.jobFor(inputs, document), collect(inputs, document, put, fail))
   }
 
   /** Simulates a run that omits a fault, and keeps only its summary. */
@@ -342,45 +352,6 @@ export class Runs {
     const { document, inputs, run } = this.store.getState()
     const canTrail = document?.protocol !== undefined || run?.setup.otherUsers !== undefined
     if (document && inputs && canTrail) this.main.trail({ document, inputs, instantsNs })
-  }
-
-  /** Simulates the run that a question is about, if it is not on screen. Only its results are kept. */
-  startBackgroundRun(prediction: Prediction): void {
-    const { document, backgroundResults } = this.store.getState()
-    const inputs = storyInputs(this.store.getState())
-    if (
-      !inputs ||
-      !document ||
-      !needsBackgroundRun(document, prediction) ||
-      prediction.id in backgroundResults
-    )
-      return
-    const asked = questionInputs(inputs, prediction)
-    const until = prediction.untilMs
-    const its = until === undefined ? document : { ...document, until: { timeMs: until } }
-    const put = (metrics: Store['backgroundResults'][string]): void => {
-      if (storyInputs(this.store.getState()) === inputs)
-        this.store.setState((state) => ({
-          backgroundResults: { ...state.backgroundResults, [prediction.id]: metrics },
-        }))
-    }
-    put(null)
-    this.backgroundClient ??= new SimulationClient()
-    if (isObserved(prediction)) {
-      const read = (run: RunView): void =>
-        put(resultsFor(prediction, run, run.summary?.metrics ?? {}))
-      const listener = collect(asked, its, read, () => put('broken-off'))
-      this.backgroundClient.run({ inputs: asked, document: its, level: 'everything' }, listener)
-      return
-    }
-    this.backgroundClient.run(
-      { inputs: asked, document: its, level: 'nothing', derived: isOfSweep(document, prediction) },
-      {
-        done: (summary) => put(summary.metrics),
-        failed: () => put('broken-off'),
-        died: (_, __, last) => last && put('broken-off'),
-      },
-    )
   }
 }
 

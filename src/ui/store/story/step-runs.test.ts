@@ -9,6 +9,7 @@ import { hasTyped, userFaults } from '../changes/faults.ts'
 import { linkOf, readLink } from '../links/link.ts'
 import { isAtTakeaway } from '../modes/mode.ts'
 import { playLesson } from '../playback/lesson-playback.ts'
+import { BackgroundRuns } from '../runs/background-runs.ts'
 import { Runs } from '../runs/runs.ts'
 import { createAppStore } from '../store.ts'
 import { isAnswerShown, needsBackgroundRun } from './questions.ts'
@@ -89,9 +90,11 @@ function open(opening) {
 }
 
 beforeEach(() => {
-  const spies = ['start', 'startBackgroundRun', 'prepare'].map((name) =>
-    vi.spyOn(Runs.prototype, name).mockImplementation(() => undefined),
-  )
+  const spies = [
+    vi.spyOn(Runs.prototype, 'start'),
+    vi.spyOn(Runs.prototype, 'prepare'),
+    vi.spyOn(BackgroundRuns.prototype, 'start'),
+  ].map((spy) => spy.mockImplementation(() => undefined))
   open({ inputs: defaultInputs(document) })
   return () => {
     for (const spy of spies) spy.mockRestore()
