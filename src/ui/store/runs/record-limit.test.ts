@@ -3,6 +3,7 @@ import { defaultInputs } from '../../../document/default-inputs.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { limitRecordsTo } from '../../../testing/harness/record-limit.ts'
 import { testPage } from '../../../testing/page/page.ts'
+import { valuesNotice } from '../story/page-notices.ts'
 
 const document = libraryDocument('ethernet-under-load')
 const LIMIT = 100_000
@@ -18,6 +19,20 @@ test('a change that makes the run too long is refused, and a smaller one is then
   expect(state().run.trace).toBe(run.trace)
   await act((s) => s.change({ parameters: { runMs: 500 } }))
   expect(state().run.summary.simulatedNs).toBe(500e6)
+})
+
+test('a step whose run is too long with the user’s value is shown without it, and says why', async () => {
+  limitRecordsTo(LIMIT)
+  const { state, act, open } = testPage()
+  await open(document)
+  await act((s) => s.storyStep(1))
+  await act((s) => s.setParameter('runMs', 1000))
+  expect(state().run.summary.simulatedNs).toBe(1e9)
+  await act((s) => s.storyStep(-1))
+  expect(state().run.summary.simulatedNs).toBe(20e6)
+  expect(valuesNotice(state())).toMatch(
+    /^Shown without .* This step cannot be simulated with it\.$/,
+  )
 })
 
 test('a link to a longer run still opens whole', async () => {

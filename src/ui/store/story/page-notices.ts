@@ -18,6 +18,7 @@ import {
 } from '../changes/values.ts'
 import { experimentHere, isAtTakeaway } from '../modes/mode.ts'
 import { rivalRun, variedRival } from './rival.ts'
+import { isVariationRefused } from './step-runs.ts'
 import { stepHere, storyOf } from './steps.ts'
 
 /** Leaves out the values that mean nothing in the run on screen. */
@@ -36,6 +37,7 @@ function reasonWithout(state: AppState): string {
   if (experimentHere(state)) return 'This experiment began without it.'
   if (isAtTakeaway(state)) return 'The takeaway is about the lesson’s own values.'
   if (step?.ask) return 'The question is about the lesson’s own values.'
+  if (step && isVariationRefused(state, step)) return 'This step cannot be simulated with it.'
   const compared = step && state.document ? comparedKeys(state.document, step) : []
   return step?.compare && (!takesChanges(step) || compared.some((key) => key in state.changes))
     ? 'This step compares two of the lesson’s own runs.'
@@ -55,7 +57,9 @@ function shortening(state: AppState): string {
 function missingRival(state: AppState): string {
   const [second, run] = [variedRival(state) && stepHere(state)?.compare, rivalRun(state)]
   if (!second || run === undefined || (run && stepCursors(run.trace, [second])[0])) return ''
-  return ', the events of this step’s second run do not happen.'
+  return run
+    ? ', the events of this step’s second run do not happen.'
+    : ', this step’s second run cannot be simulated.'
 }
 
 /** Empty unless the caption was written for another value of its step's slider. */

@@ -102,6 +102,21 @@ export function awaitsOtherRun(state: AppState): boolean {
   return rivalRun(state) === undefined || quoted.some((id) => id && !preparedRun(state, id))
 }
 
+const variedInputs = (
+  { changes }: AppState,
+  document: ScenarioDocument,
+  own: RunInputs,
+  step: StoryStep,
+): RunInputs => withValues(own, withoutKeys(changes, comparedKeys(document, step)))
+
+/** Whether the simulator has refused a step's run with the user's values, such as one that is too long. */
+export function isVariationRefused(state: AppState, step: StoryStep): boolean {
+  const { document, named, prepared } = state
+  if (!document || named === null) return false
+  const varied = variedInputs(state, document, namedInputs(document, named), step)
+  return prepared.get(runKey(document, varied)) === null
+}
+
 /** The named run with the user's values, unless the step cannot take them or is known not to occur with them. */
 export function inputsOfStep(
   state: AppState,
@@ -111,7 +126,7 @@ export function inputsOfStep(
 ): RunInputs {
   const own = namedInputs(document, named)
   if (!step || !takesChanges(step)) return own
-  const varied = withValues(own, withoutKeys(state.changes, comparedKeys(document, step)))
+  const varied = variedInputs(state, document, own, step)
   if (isSameRun(document, own, varied)) return own
   if (!bindDocument(document, varied.parameters).ok) return own
   const isOnScreen = state.run?.summary && isSameRun(document, state.run.inputs, varied)
