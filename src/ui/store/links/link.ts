@@ -30,6 +30,7 @@ import { questionBookmark } from '../modes/bookmark.ts'
 import { demonstrationBehind, experimentHere, runModeOf, STORY } from '../modes/mode.ts'
 import { isOnlyCode, isRound } from '../scenario.ts'
 import { restingPage } from '../story/pages.ts'
+import { isVariationRefused } from '../story/step-runs.ts'
 import { currentStep, outside, storyOf } from '../story/steps.ts'
 import { loadedCarrier, setCarrier } from './carrier.ts'
 import { missingPartNotice } from './missing-part.ts'
@@ -111,7 +112,7 @@ function linkToInstant(state: ScenarioState): LinkState {
     cursor: { time: Math.round(time), ordinal },
     ...modeInLink(outside(state)),
     ...mainOf(document, main),
-    ...(Object.keys(state.changes).length > 0 ? { changes: state.changes } : {}),
+    ...linkedChanges(state),
     ...experimentOf(state),
     ...(state.pane === 'why' ? { why: record ?? 'now' } : {}),
     selection: state.selection?.entity ?? null,
@@ -387,4 +388,10 @@ function selectionOf({ selection, selectedIn, why, ...link }: LinkState): Mark |
     ...(typeof record === 'number' ? { record } : {}),
     ...(selectedIn ? { comparedRun: selectedIn } : {}),
   }
+}
+
+/** Values with which the step's run was refused are left out, because the recipient could not tell why the step lacks them. */
+function linkedChanges(state: AppState): Pick<LinkState, 'changes'> {
+  const { changes } = state
+  return Object.keys(changes).length === 0 || isVariationRefused(state) ? {} : { changes }
 }

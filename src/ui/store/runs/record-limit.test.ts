@@ -3,6 +3,7 @@ import { defaultInputs } from '../../../document/default-inputs.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { limitRecordsTo } from '../../../testing/harness/record-limit.ts'
 import { testPage } from '../../../testing/page/page.ts'
+import { linkOf, readLink } from '../links/link.ts'
 import { valuesNotice } from '../story/page-notices.ts'
 
 const document = libraryDocument('ethernet-under-load')
@@ -33,6 +34,10 @@ test('a step whose run is too long with the user’s value is shown without it, 
   expect(valuesNotice(state())).toMatch(
     /^Shown without .* This step cannot be simulated with it\.$/,
   )
+  const recipient = testPage()
+  await recipient.act((s) => s.openRun(readLink(linkOf(state()), libraryDocument).opening))
+  expect(recipient.state().run.summary.fingerprint).toBe(state().run.summary.fingerprint)
+  expect(valuesNotice(recipient.state())).toBe('')
 })
 
 test('a link to a longer run still opens whole', async () => {

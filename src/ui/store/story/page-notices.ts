@@ -37,7 +37,7 @@ function reasonWithout(state: AppState): string {
   if (experimentHere(state)) return 'This experiment began without it.'
   if (isAtTakeaway(state)) return 'The takeaway is about the lesson’s own values.'
   if (step?.ask) return 'The question is about the lesson’s own values.'
-  if (step && isVariationRefused(state, step)) return 'This step cannot be simulated with it.'
+  if (isVariationRefused(state)) return 'This step cannot be simulated with it.'
   const compared = step && state.document ? comparedKeys(state.document, step) : []
   return step?.compare && (!takesChanges(step) || compared.some((key) => key in state.changes))
     ? 'This step compares two of the lesson’s own runs.'

@@ -109,10 +109,11 @@ const variedInputs = (
   step: StoryStep,
 ): RunInputs => withValues(own, withoutKeys(changes, comparedKeys(document, step)))
 
-/** Whether the simulator has refused a step's run with the user's values, such as one that is too long. */
-export function isVariationRefused(state: AppState, step: StoryStep): boolean {
+/** Whether the simulator has refused the run of the step on screen with the user's values, such as one that is too long. */
+export function isVariationRefused(state: AppState): boolean {
   const { document, named, prepared } = state
-  if (!document || named === null) return false
+  const step = stepHere(state)
+  if (!document || !step || named === null) return false
   const varied = variedInputs(state, document, namedInputs(document, named), step)
   return prepared.get(runKey(document, varied)) === null
 }
