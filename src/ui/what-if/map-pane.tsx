@@ -9,7 +9,7 @@ import {
   openedAt,
   withLineNumber,
 } from '../../what-if/results/window-list.ts'
-import type { MapWindow } from '../../what-if/results/windows.ts'
+import { isTooLong, type MapWindow } from '../../what-if/results/windows.ts'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { bringIntoView } from '../controls/keep-in-view.ts'
@@ -109,9 +109,11 @@ function Line({
           {textOf(told, chosen) ? <Prose text={textOf(told, chosen)} /> : null}
           <Windows line={line} chosen={chosen} />
           {triedAt(chosen) ? <p className="map-windows">{triedAt(chosen)}</p> : null}
-          <Button look="solid" onClick={movingFocus(watchChoice)}>
-            Watch it
-          </Button>
+          {isTooLong(chosen) ? null : (
+            <Button look="solid" onClick={movingFocus(watchChoice)}>
+              Watch it
+            </Button>
+          )}
         </div>
       ) : (
         <PrintedCase line={line} />
@@ -124,11 +126,11 @@ function emptyNote({ faultMap, whatIf, mode }: AppState): string {
   if (faultMap?.points?.length !== 0) return ''
   const missing =
     whatIf.kind === 'lose'
-      ? 'The map loses only the messages that its diagram draws, and has none to try in this run.'
-      : 'The map tries faults only between the events that its diagram draws, and has none to try in this run.'
+      ? 'The map loses only the messages that its own picture has, and has none to try in this run.'
+      : 'The map tries faults only between the events that its own picture has, and has none to try in this run.'
   return placeOf({ mode: runModeOf({ mode }) }) === 'sandbox'
     ? `${missing} This is the map of your Sandbox. Give its machines some work first, or come here from the Lesson.`
-    : missing
+    : `${missing} To cause a fault yourself, select a machine in the Lesson.`
 }
 
 function spokenChoice(state: AppState): string {

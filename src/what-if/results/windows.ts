@@ -53,6 +53,9 @@ export interface MapWindow extends Stretch, Pick<FaultPoint, 'from' | 'to'> {
   readonly outcome: FaultOutcome
 }
 
+/** Such a window's run cannot be watched either. */
+export const isTooLong = ({ outcome }: MapWindow): boolean => outcome.verdict === null
+
 /** The indexes of the next points to try. If all that are left fit, the request also covers those before `fromNs`. */
 export function nextPoints(
   points: readonly FaultPoint[],
