@@ -11,6 +11,6 @@ export function requireWithinLimit({ records, simulatedNs }: RunSummary): void {
   if (records <= LIMITS.records) return
   const seconds = Number((simulatedNs / NS_PER_SECOND).toPrecision(3))
   throw new RunTooLong(
-    `The run is too long: it passes the limit of ${LIMITS.records / 1e6} million records after ${seconds} s of simulated time. Make it shorter, or give it fewer machines or less work.`,
+    `The run is too long: it passes the limit of ${LIMITS.records / 1e6} million records after ${seconds} s of simulated time. Give it less work or an earlier end (“until” in a scenario file).`,
   )
 }
