@@ -9,12 +9,25 @@ function addFrame(src, size) {
   document.body.append(Object.assign(document.createElement('iframe'), { src, ...size }))
 }
 
+/** Waits until the page has stopped scrolling. Otherwise a fast driver presses “Read on” dozens of times during one smooth scroll. */
+function pressNext() {
+  document.querySelector('.foot .next').click()
+  return new Promise((resolve) => {
+    const quietMs = 100
+    let timer = setTimeout(() => resolve(true), quietMs)
+    const postpone = () => {
+      clearTimeout(timer)
+      timer = setTimeout(() => resolve(true), quietMs)
+    }
+    document.addEventListener('scroll', postpone, { capture: true })
+  })
+}
+
 export async function walkInPhoneFrames(browser, url, link) {
   await browser.goto(`${url}blank`)
   for (const [i, size] of [PHONE, TURNED_PHONE].entries()) {
     await browser.evaluate(addFrame, url + link, size)
     const inFrame = (run) => browser.evaluate(`({ document } = frames[${i}]) => (${run})()`)
-    const pressNext = () => inFrame(() => document.querySelector('.foot .next').click())
     for (let presses = 0; ; presses++) {
       assert.ok(presses < MOST_PRESSES, 'The lesson does not end.')
       const { settled, last } = await until('the main button', () =>
@@ -29,7 +42,7 @@ export async function walkInPhoneFrames(browser, url, link) {
           return true
         })
       if (last === 'true') break
-      await pressNext()
+      await inFrame(pressNext)
     }
   }
 }
