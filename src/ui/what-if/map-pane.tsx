@@ -15,7 +15,7 @@ import { movingFocus } from '../controls/focus.ts'
 import { bringIntoView } from '../controls/keep-in-view.ts'
 import { usePrinting } from '../controls/use-printing.ts'
 import type { AppState } from '../store/app-state.ts'
-import { mapChoice, mapLines, otherRunNote } from '../store/changes/what-if.ts'
+import { mapChoice, mapLines, mapRefusal, otherRunNote } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { chooseWindow } from '../store/modes/map.ts'
 import { placeOf, runModeOf } from '../store/modes/mode.ts'
@@ -148,9 +148,9 @@ export function MapPane({ children }: { readonly children?: ReactNode }): ReactE
   const kind = useApp((s) => s.whatIf.kind)
   const lines = useApp(mapLines)
   const choice = useApp(mapChoice)
-  const note = useApp(emptyNote)
+  const note = useApp((s) => mapRefusal(s) ?? emptyNote(s))
   const otherRun = useApp(otherRunNote)
-  const spoken = useApp(spokenChoice)
+  const spoken = useApp((s) => mapRefusal(s) ?? spokenChoice(s))
   return (
     <div className="step-text map-list">
       <h2>{KIND_QUESTIONS[kind]}</h2>

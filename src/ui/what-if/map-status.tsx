@@ -4,6 +4,7 @@ import type { ReactElement } from 'react'
 import { count, groupDigits } from '../../analysis/wording/numbers.ts'
 import type { MapProgress } from '../../what-if/results/window-list.ts'
 import { Button } from '../controls/button.tsx'
+import { mapRefusal } from '../store/changes/what-if.ts'
 import { useApp } from '../store/context.ts'
 import type { MapRuns } from './map-runs.ts'
 
@@ -24,7 +25,8 @@ interface Props {
 }
 
 export function MapStatus({ runs, fromNs }: Props): ReactElement {
-  const progress = useApp((s) => s.faultMap)
+  // The side column tells of a refusal.
+  const progress = useApp((s) => (mapRefusal(s) === null ? s.faultMap : null))
   const { points, outcomes, expected = null } = progress ?? {}
   const isRunning = expected !== null
   return (

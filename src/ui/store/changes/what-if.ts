@@ -1,5 +1,6 @@
 /** The “What if?” map in the store: when it is offered, which run it is of, and its list. src/ui/what-if fills and draws it. */
 
+import { LIMITS } from '../../../document/limits.ts'
 import type { CaseRound } from '../../../document/schema/case-schema.ts'
 import { roundOf, roundsInOrder } from '../../../document/story/case-rounds.ts'
 import { lessonInputs, questionInputs } from '../../../document/story/pages.ts'
@@ -33,6 +34,10 @@ export function offersMap(state: AppState): boolean {
 /** A link's step, and so its question, is known only when its run has arrived. */
 export const showsMap = (state: AppState): boolean =>
   state.mode.kind === 'map' && offersMap(state) && state.stepsLocated && !state.awaitsLinkCursor
+
+/** Why the run in view has no map. Unlike a worker's failure, this cannot be mended by trying again. */
+export const mapRefusal = ({ run, faultMap }: AppState): string | null =>
+  run && run.trace.length > LIMITS.records ? (faultMap?.failure ?? null) : null
 
 /** The map of the run in view. Its baseline is the one that an experiment with one more fault would have. */
 export function mapJobOf(state: AppState): MapJob | null {

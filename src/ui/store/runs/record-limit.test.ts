@@ -3,6 +3,7 @@ import { defaultInputs } from '../../../document/default-inputs.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { limitRecordsTo } from '../../../testing/harness/record-limit.ts'
 import { testPage } from '../../../testing/page/page.ts'
+import { mapRefusal } from '../changes/what-if.ts'
 import { linkOf, readLink } from '../links/link.ts'
 import { valuesNotice } from '../story/page-notices.ts'
 
@@ -47,4 +48,15 @@ test('a link to a longer run still opens whole', async () => {
   expect(state().run.trace.length).toBeGreaterThan(LIMIT)
   expect(state().run.summary.endReason).toBe('time')
   expect(state().refused).toBeNull()
+})
+
+test.each([
+  [LONG, 'The map failed.'],
+  [{}, null],
+])('a map’s failure is final only if its run is too long: %j', async (parameters, refusal) => {
+  limitRecordsTo(LIMIT)
+  const { state, open } = testPage()
+  await open(document, { inputs: { ...defaultInputs(document), parameters } })
+  const faultMap = { points: null, outcomes: new Map(), expected: null, failure: 'The map failed.' }
+  expect(mapRefusal({ ...state(), faultMap })).toBe(refusal)
 })
