@@ -1,4 +1,4 @@
-// npm run release: records what this version writes and prints, in a folder of src/testing/release named after the commit.
+// npm run release [-- COMMIT]: records what this version writes and prints, in a folder of src/testing/release named after the commit.
 // It then raises the version, so that main prints the release that it will become.
 import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -21,7 +21,15 @@ function refuse(message) {
 }
 
 const { version } = JSON.parse(read('package.json'))
-if (process.argv.length > 2) refuse('It takes no arguments. The version is that in package.json.')
+const [released = 'HEAD', ...others] = process.argv.slice(2)
+if (others.length > 0 || released.startsWith('-'))
+  refuse('usage: npm run release [-- COMMIT]; the version is that in package.json')
+if (run('git', ['rev-parse', '--verify', '--quiet', `${released}^{commit}`], { stdio: 'ignore' }))
+  refuse(`There is no commit “${released}”.`)
+const product = ['src', 'public', 'index.html', 'package-lock.json', ':!src/testing']
+const changed = git('diff', '--name-only', released, 'HEAD', '--', ...product)
+if (changed !== '')
+  refuse(`Only the recorder may change after ${released}, but so have:\n${changed}`)
 const changelog = read('CHANGELOG.md')
 const section = changelog.split(/^## /m).find((each) => each.split(/\s/)[0] === version)
 if (!section?.includes('\n- '))
@@ -34,7 +42,7 @@ if (run(...npmCommand('run', '--silent', 'build')) !== 0) process.exit(1)
 
 const entry = await bundleRecorder()
 console.log(`Recording ${version}. This takes some minutes.`)
-const commit = git('rev-parse', '--short=8', 'HEAD')
+const commit = git('rev-parse', '--short=8', released)
 await (await import(pathToFileURL(entry).href)).record(commit)
 // The corpus is read when the module loads, so only a second copy of it knows the new folder.
 await (await import(`${pathToFileURL(entry).href}?again`)).recordHighlights()
