@@ -10,6 +10,7 @@ export function bundleRecorder() {
     [
       {
         name: 'vite-modules',
+        options: (options) => ({ ...options, transform: { define: { 'import.meta.env': '{}' } } }),
         resolveId: (id) => (/^virtual:|^vitest$|\?worker|\.css$/.test(id) ? standIn : null),
       },
     ],

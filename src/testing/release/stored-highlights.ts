@@ -91,6 +91,9 @@ export const SOURCES = {
   annotations: linksIn('annotations', ({ lesson, draft }) => [lesson, draft]),
   lectures: linksIn('lectures', ({ parts }) => parts.map(({ link }) => link)),
   outlines: linksIn('outlines', ({ file }) => readLecture(file).lecture.lessons.map(linkOfPart)),
+  'own-scenarios': linksIn('own-scenarios', ({ lecture }) =>
+    lecture ? readLecture(lecture.file).lecture.lessons.map(linkOfPart) : [],
+  ),
   work: linksIn('work', ({ lecture }) => lecture.lessons.map(({ link }) => link.join(''))),
 }
 

@@ -26,6 +26,7 @@ import { recordKeptSandboxes } from './kept-sandboxes.ts'
 import { recordClassLists, recordLinks } from './links.ts'
 import { recordOutcomes } from './outcomes.ts'
 import { recordOutlines } from './outlines.ts'
+import { recordOwnScenarios } from './own-scenarios.ts'
 import { recordPages } from './pages.ts'
 import { recordDemonstrations, recordFollowings, recordRuleNumbers } from './rules.ts'
 import { recordCourse, recordReadings, recordScreens } from './screens.ts'
@@ -122,6 +123,7 @@ export const RECORDERS = {
   lectures: recordLectures,
   annotations: recordAnnotations,
   outlines: recordOutlines,
+  'own-scenarios': recordOwnScenarios,
   assignments: recordAssignments,
   views: recordViews,
   timelines: recordTimelines,
