@@ -66,8 +66,6 @@ function page(plugins: PluginOption[] = []): UserConfig {
       target: ['chrome111', 'firefox121', 'safari16.4', 'ios16.4'],
       modulePreload: { polyfill: false },
       rolldownOptions: {
-        // unzipit imports this only under Node.
-        external: ['node:worker_threads'],
         output: { chunkFileNames, codeSplitting },
         checks: { bundlerTimings: false },
       },

@@ -1,17 +1,17 @@
 /** What surrounds a page of the manual: the site's header and theme, and the list of pages. */
 import { readFileSync } from 'node:fs'
+import { transform } from 'lightningcss'
 import { Marked } from 'marked'
 import { escapeHtml, iconTag } from './previews.ts'
 
 export const pageOf = (file: string): string => `manual/${file.replace(/\.md$/, '.html')}`
 
 /** Each page has its own copy, so that a page that is stored for offline use is complete. */
-const styleSheet = (): string =>
-  ['src/ui/theme/tokens.css', 'scripts/vite/manual.css']
-    .map((file) => readFileSync(file, 'utf8'))
-    .join('')
-    .replace(/\/\*.*?\*\//gs, '')
-    .replace(/\s+/g, ' ')
+function styleSheet(): string {
+  const files = ['src/ui/theme/tokens.css', 'scripts/vite/manual.css']
+  const code = Buffer.concat(files.map((file) => readFileSync(file)))
+  return transform({ filename: 'manual.css', code, minify: true }).code.toString()
+}
 
 /** Chooses as `firstTheme` does. Storage may be forbidden, and then the system's theme stays. */
 const THEME = `const { dataset } = document.documentElement

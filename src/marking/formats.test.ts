@@ -133,3 +133,19 @@ test.each(Object.keys(ENCODINGS))('%s can be decoded, and leaves Unicode alone',
   expect(new Decoder(encoding).decode(Uint8Array.of(65, 0xc0, 0xc0))).toMatch(/^A\P{ASCII}/u)
   expect(new Decoder(encoding).decode(Buffer.from('Zoë'))).toBe('Zoë')
 })
+
+test.each(['\r\n', '\0'.repeat(70_000)])('bytes after an archive are ignored (%#)', async (end) => {
+  const archive = zip({ 'Ada.txt': RIGHT, 'Bo.txt': WRONG })
+  const list = await read({ 'a.zip': Buffer.concat([archive, Buffer.from(end)]) })
+  expect(list.submissions.map(({ name }) => name)).toEqual(['Ada', 'Bo'])
+})
+
+test('an archive’s paths may be absolute, because nothing is written to them', async () => {
+  const list = await read({ 'a.zip': zip({ '/Ada.txt': RIGHT, '/Bo.txt': WRONG }) })
+  expect(list.submissions.map(({ name }) => name)).toEqual(['Ada', 'Bo'])
+})
+
+test('UTF-16 without a byte order mark is named as the likely cause', async () => {
+  const file = Buffer.from(`Name,Link\nJürgen Groß,${RIGHT}`, 'utf16le')
+  await expect(read({ 'a.csv': file })).rejects.toThrow(/UTF-16 .* Save it as UTF-8/)
+})

@@ -17,6 +17,8 @@ const LITTER =
 const BINARY = /\.(pdf|png|jpe?g|gif|heic|webp|mp4|mov|rar|7z|gz|tar|doc|pptx?|pages|numbers|exe)$/i
 const STRAY_NULS_MAX = 3
 const UNKNOWN_FORMAT = 'Its format cannot be read. Use CSV, .xlsx, HTML, text or a zip archive.'
+const HAS_NULS =
+  'It is probably UTF-16 without a byte order mark, or else it is not text. Save it as UTF-8, or as .xlsx.'
 const OLD_OFFICE =
   'It has a password, or an old Office format. Save it as .xlsx or .docx without a password.'
 
@@ -68,8 +70,8 @@ function fromText(path: string, text: string, budget: Budget): Content {
 function refuseBinary(bytes: Uint8Array): void {
   const start = decodeText(bytes.subarray(0, 1000))
   if (start.startsWith('ÐÏ\x11')) throw new Refusal('', OLD_OFFICE)
-  if (start.startsWith('%PDF') || start.split('\0').length > STRAY_NULS_MAX)
-    throw new Refusal('', UNKNOWN_FORMAT)
+  if (start.startsWith('%PDF')) throw new Refusal('', UNKNOWN_FORMAT)
+  if (start.split('\0').length > STRAY_NULS_MAX) throw new Refusal('', HAS_NULS)
 }
 
 async function opened(

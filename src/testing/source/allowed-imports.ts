@@ -186,7 +186,7 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
       'fflate',
       'htmlparser2',
       'diff',
-      'unzipit',
+      '@zip.js/zip.js/*',
       'iconv-lite',
       '@exodus/bytes/*',
       '@scure/base',
