@@ -1,10 +1,11 @@
 // Every request goes to the server that this file starts on loopback.
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { createServer, METHODS } from 'node:http'
+import { createServer, request as httpRequest, METHODS } from 'node:http'
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { buffer } from 'node:stream/consumers'
 import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { siteFiles, withCompression } from './site-files.ts'
@@ -64,6 +65,18 @@ test.each([
 ])('the range %s gets the status %i', async (range, status, text) => {
   const response = await get('/a.png', { range: `bytes=${range}` })
   expect([response.status, await response.text()]).toEqual([status, text])
+})
+
+test('a range of a text is not compressed, because its numbers count the bytes that are sent', async () => {
+  // `fetch` asks for no compression when it asks for a range.
+  const headers = { range: 'bytes=0-1999', 'accept-encoding': 'gzip' }
+  const { port } = server.address()
+  const [response] = await once(
+    httpRequest({ host: '127.0.0.1', port, path: '/a.txt', headers }).end(),
+    'response',
+  )
+  expect(response.statusCode).toBe(206)
+  expect(await buffer(response)).toEqual(Buffer.from(TEXT).subarray(0, 2000))
 })
 
 test.each(['/lessons/nope/', '/%23s=1p.paxos@1', '/%', '/..%2fbeside.txt', '/.hidden'])(

@@ -5,6 +5,8 @@ import { join } from 'node:path'
 import compression from 'compression'
 import serveStatic from 'serve-static'
 
+const PARTIAL_CONTENT = 206
+
 export function siteFiles(site: string): RequestListener {
   const sendFile = serveStatic(site, { extensions: ['html'] })
   return (request, response) =>
@@ -19,7 +21,10 @@ export function siteFiles(site: string): RequestListener {
 }
 
 export function withCompression(listener: RequestListener): RequestListener {
+  // A range counts the bytes that are sent, but the library would compress them afterwards.
+  const filter: typeof compression.filter = (request, response) =>
+    response.statusCode !== PARTIAL_CONTENT && compression.filter(request, response)
   // Its types ask for Express, but it uses only what Node's own server provides.
-  const compress = compression() as unknown as ReturnType<typeof serveStatic>
+  const compress = compression({ filter }) as unknown as ReturnType<typeof serveStatic>
   return (request, response) => compress(request, response, () => listener(request, response))
 }
