@@ -44,8 +44,10 @@ function tryWriting(entry: Entry, link: string | undefined, isNew: boolean): boo
     if (isNew) history.pushState(entry, '', url)
     else history.replaceState(entry, '', url)
   } catch {
-    // After too many writes, WebKit throws for a while, whereas Chromium silently ignores them.
+    // After too many writes, WebKit throws for a while. Its state is then a new object all the same.
+    return false
   }
+  // Chromium silently ignores such writes.
   return history.state !== previous
 }
 

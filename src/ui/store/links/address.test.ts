@@ -217,7 +217,10 @@ test('each action adds one history entry, and Back undoes them in turn', async (
 test.each(['refused', 'ignored'])('a write that is %s is repeated', (fate) => {
   open(false)
   vi.spyOn(history, 'replaceState').mockImplementationOnce(() => {
-    if (fate === 'refused') throw new Error('Too many calls')
+    if (fate === 'ignored') return
+    // WebKit forgets its copy of the state before it throws, and so returns a new object afterwards.
+    history.state = structuredClone(history.state)
+    throw new Error('Too many calls')
   })
   browser.send('click')
   playTo(5000)
