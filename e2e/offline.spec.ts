@@ -40,6 +40,10 @@ const storedPaths = (page) =>
     )
     return stores.flat().map(({ url }) => new URL(url).pathname)
   })
+const deleteStore = (page) =>
+  page.evaluate(async () => {
+    for (const name of await caches.keys()) await caches.delete(name)
+  })
 const registrations = (page) =>
   page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)
 
@@ -184,15 +188,22 @@ test.describe('with the service worker', () => {
     storeOnly(site.folder, [])
     await page.goto(site.url)
     await stored(page)
-    await page.evaluate(async () => {
-      for (const name of await caches.keys()) await caches.delete(name)
-    })
+    await deleteStore(page)
     await page.reload()
     await expect.poll(() => registrations(page)).toBe(0)
     await expect(page.getByText('Available offline')).toHaveCount(0)
     await page.reload()
     await stored(page)
     expect(await storedPaths(page)).toContain('/course/index.html')
+  })
+
+  test('a lesson’s shared link opens although the store is lost', async ({ page, site }) => {
+    storeOnly(site.folder, [])
+    await page.goto(site.url)
+    await stored(page)
+    await deleteStore(page)
+    await page.goto(`${site.url}lost-reply.lesson.html${LINK}`)
+    await expectRunFinished(page)
   })
 
   test('a copy of the site keeps the store of a copy below it', async ({ page, site }) => {

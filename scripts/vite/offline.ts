@@ -33,7 +33,11 @@ export function offline(): Plugin[] {
             new URL('.', url).href === new URL('.', location.href).href,
           // The lessons' copies of index.html are never stored, so the stored page answers for them all.
           handler: 'CacheOnly',
-          options: { precacheFallback: { fallbackURL: 'index.html' } },
+          options: {
+            precacheFallback: { fallbackURL: 'index.html' },
+            // The worker can outlive its store. Workbox tries the fallbacks in this order.
+            plugins: [{ handlerDidError: ({ request }) => fetch(request) }],
+          },
         },
         {
           urlPattern: /\/manual\/|\/lessons\/([\w-]+\/)?(index\.html|style\.css)?([?#]|$)/,
