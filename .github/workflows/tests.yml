@@ -20,8 +20,8 @@ jobs:
       # Of the runner's browsers, Ubuntu lets only this one start its sandbox.
       CHROMIUM_PATH: /usr/bin/google-chrome
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
           cache: npm
