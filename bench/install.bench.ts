@@ -23,7 +23,7 @@ function secondsToInstall(revision: string): number {
   const cwd = mkdtempSync(join(tmpdir(), 'one-machine-'))
   try {
     writeFileSync(join(cwd, 'package.json'), '{"private":true}')
-    const options = ['--no-audit', '--no-fund', `--cache=${join(cwd, 'cache')}`]
+    const options = ['--allow-git=root', '--no-audit', '--no-fund', `--cache=${join(cwd, 'cache')}`]
     const command = npmCommand('install', ...options, `git+${pathToFileURL('.')}#${commit}`)
     const env = { ...process.env, ONE_MACHINE_THUMBNAILS: 'on' }
     return time(() => execFileSync(...command, { cwd, env, stdio: 'pipe' })) / 1000

@@ -24,11 +24,11 @@ const scratch = mkdtempSync(join(tmpdir(), 'one-machine-'))
 const exec = (cwd, program, args) =>
   execFileSync(program, args, { cwd, encoding: 'utf8', stdio: 'pipe' })
 
-function install(name, source) {
+function install(name, ...source) {
   const folder = join(scratch, name)
   mkdirSync(folder)
   writeFileSync(join(folder, 'package.json'), '{"private":true}')
-  exec(folder, ...npmCommand('install', '--no-audit', '--no-fund', '--prefer-offline', source))
+  exec(folder, ...npmCommand('install', '--no-audit', '--no-fund', '--prefer-offline', ...source))
   // npm's shim is a batch file on Windows, so Node runs the script itself. `npm exec` tests the shim.
   const script = join(folder, 'node_modules/one-machine/dist-cli/one-machine.mjs')
   const bin = (...args) => [process.execPath, [script, ...args]]
@@ -151,10 +151,10 @@ try {
   exec(root, ...npmCommand('pack', '--pack-destination', scratch))
   const commit = exec(root, 'git', ['rev-parse', 'HEAD']).trim()
   for (const [name, source, scenarios] of [
-    ['tarball', join(scratch, readdirSync(scratch)[0]), process.argv.slice(2)],
-    ['git', `git+${pathToFileURL(root)}#${commit}`, ['lost-reply']],
+    ['tarball', [join(scratch, readdirSync(scratch)[0])], process.argv.slice(2)],
+    ['git', ['--allow-git=root', `git+${pathToFileURL(root)}#${commit}`], ['lost-reply']],
   ]) {
-    const installed = install(name, source)
+    const installed = install(name, ...source)
     checkCommands(installed)
     checkReleasedLinks(installed)
     await checkPage(installed, browser, scenarios)

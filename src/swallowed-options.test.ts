@@ -13,7 +13,15 @@ const manual = ['.', 'docs', 'bench']
   .join('\n')
 const commands = [...manual.matchAll(/npm (?:run (?:--silent )?)?([\w:]+) -- ([^`\n]*--[^`\n]*)/g)]
 
-const npm = (...args) => spawnSync(...npmCommand('run', '--silent', ...args), { encoding: 'utf8' })
+const npm = (...args) =>
+  spawnSync(...npmCommand('run', '--loglevel=error', ...args), { encoding: 'utf8' })
+
+/** npm 12 itself refuses the options that it does not know, and starts no script. */
+function keptByNpm(options) {
+  const { stderr } = npm('sim', ...options)
+  const refused = stderr.includes('EUNKNOWNCONFIG') ? stderr.match(/--[a-z][a-z-]+/g) : []
+  return options.filter((option) => !refused.includes(option))
+}
 
 test('every script that the manual shows with an option looks for swallowed ones', () => {
   const files = new Set(commands.map(([, name]) => /scripts\/\S+/.exec(scripts[name])[0]))
@@ -27,14 +35,20 @@ test('a script stops at each option of the manual that npm has kept', () => {
   // For the first two, npm prints its own help or version and starts no script. The others leave no trace:
   // without --update an outdated file fails its test, and without --only the sweep does both halves.
   const unseen = ['--help', '--csv', '--update', '--only']
-  const options = [...new Set(shown.match(/--[a-z][a-z-]+/g))].filter((it) => !unseen.includes(it))
+  const all = [...new Set(shown.match(/--[a-z][a-z-]+/g))]
+  const options = keptByNpm(all.filter((it) => !unseen.includes(it)))
   const { status, stdout, stderr } = npm('sim', 'run', 'lost-reply', ...options)
-  expect([status, stdout.includes('lost-reply')]).toEqual([2, false])
+  expect([status, stdout.includes('fingerprint')]).toEqual([2, false])
   expect(stderr.match(/--[a-z][a-z-]+/g)).toEqual(expect.arrayContaining(options))
   expect(stderr).toContain('Write “npm run sim --” before the arguments.')
 })
 
 test('an option with its value is noticed, and options after -- reach the script', () => {
-  expect(npm('sim', 'run', 'lost-reply', '--set=duplicateTable=off').stderr).toContain('kept --set')
-  expect(npm('sim', '--', '--version')).toMatchObject({ status: 0, stderr: '' })
+  expect(npm('sim', 'run', 'lost-reply', '--set=duplicateTable=off').stderr).toMatch(
+    /(kept|-) --set/,
+  )
+  expect(npm('sim', '--', '--version')).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/^\d+\.\d+\.\d+$/m),
+  })
 })
