@@ -57,6 +57,16 @@ async function onPage(page, part = PART) {
   return { ...user, reword }
 }
 
+test.each([step.id, TAKEAWAY])(
+  'the presenter returns to the reworded heading of %s',
+  async (page) => {
+    const user = await onPage(page)
+    await user.reword((its) => ({ ...its, title: 'My heading' }))
+    await user.act((s) => s.visit('sandbox'))
+    expect(cuesOf(user.state()).returnTitle).toBe('My heading')
+  },
+)
+
 test('every step of the library keeps its ties when each passage is reworded', () => {
   const tied = library.flatMap((each) =>
     each.story.filter(({ ties }) => ties).map((its) => [each, its]),

@@ -3,6 +3,7 @@
 import { filledText } from '../../analysis/story/placeholders.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { TAKEAWAY } from '../../document/story/pictures.ts'
+import type { LecturePart } from '../../share/lecture.ts'
 import { shownPagesOf } from '../../share/lecture-pages.ts'
 import { wordsOf } from '../../share/lecture-words.ts'
 import { withLineNumber } from '../../what-if/results/window-list.ts'
@@ -95,7 +96,7 @@ function nextLessonCues(state: OpenLesson, next: AppState | null): Partial<Cues>
   const isOfThisLesson = part?.from && decodedPart(part)?.inputs.scenario === document.id
   if (part && (isOfThisLesson || staysInLesson(state, 1))) {
     const [page] = shownPagesOf(document, part)
-    return { nextTitle: wordsOf(part, page)?.title || titleOfPage(document, page) }
+    return { nextTitle: titleOfPage(document, part, page) }
   }
   if (part && successorLabel(state) === 'Next') return { nextTitle: part.title }
   const lesson = part ?? gallery.find(({ id }) => id === successor)
@@ -114,31 +115,34 @@ function nextCues(next: AppState | null): Partial<Cues> {
   return { nextTitle: title, nextCaption: joinTexts(...notices, !isAtTakeaway(next) && caption) }
 }
 
-const titleOfPage = (document: ScenarioDocument, id: string | undefined): string =>
-  id === TAKEAWAY
-    ? takeawayTitle(document)
-    : (document.story.find((step) => step.id === id)?.title ?? '')
+function titleOfPage(
+  document: ScenarioDocument,
+  part: LecturePart | undefined,
+  id: string | undefined,
+): string {
+  const usual =
+    id === TAKEAWAY ? takeawayTitle(document) : document.story.find((step) => step.id === id)?.title
+  return wordsOf(part, id)?.title?.trim() || (usual ?? '')
+}
 
 /** The cues are read in every frame, and a bookmark's page does not change. */
-const bookmarkTitles = new WeakMap<Bookmark, string>()
+const bookmarkPages = new WeakMap<Bookmark, string | undefined>()
 
-function titleOfBookmark(state: OpenLesson, bookmark: Bookmark): string {
-  if (bookmark.mode.kind === 'experiment') return 'Your experiment'
-  if (!bookmarkTitles.has(bookmark)) {
+function pageOfBookmark(state: OpenLesson, bookmark: Bookmark): string | undefined {
+  if (!bookmarkPages.has(bookmark)) {
     const left = { ...state, ...bookmark, run: null, approach: null }
-    const page = isAtTakeaway(left) ? TAKEAWAY : pageHere(left)
-    bookmarkTitles.set(bookmark, titleOfPage(state.document, page))
+    bookmarkPages.set(bookmark, isAtTakeaway(left) ? TAKEAWAY : pageHere(left))
   }
-  return bookmarkTitles.get(bookmark) ?? ''
+  return bookmarkPages.get(bookmark)
 }
 
 function returnTitle(state: OpenLesson): string {
   if (state.mode.kind === 'watch') return 'The “What if?” map'
   const bookmark =
     placeOf(state) !== 'lesson' && lastBookmark(state, (each) => placeOf(each) === 'lesson')
-  return bookmark
-    ? titleOfBookmark(state, bookmark)
-    : titleOfPage(state.document, experimentHere(state)?.page)
+  if (bookmark && bookmark.mode.kind === 'experiment') return 'Your experiment'
+  const page = bookmark ? pageOfBookmark(state, bookmark) : experimentHere(state)?.page
+  return titleOfPage(state.document, partHere(state), page)
 }
 
 /** The harms and the numbered events, of which the projector may have room for only a part. */
