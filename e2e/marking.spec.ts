@@ -141,4 +141,12 @@ test('a teacher sets a challenge, two students solve it, and an exported spreads
   await expect(progress).toHaveAttribute('value', '1')
   await button(page, 'Cancel').click()
   await expect(page.getByText('Marking was stopped after 1 of 600 rows')).toBeVisible()
+
+  // Another challenge does not show these marks, and they return with their own.
+  await page.evaluate(() => location.assign('#mark?s=another'))
+  await expect(page.getByLabel('Your link to the challenge')).toHaveValue('#s=another')
+  await expect(page.locator('tbody tr')).toHaveCount(0)
+  await expect(page.getByText('Marking was stopped')).toHaveCount(0)
+  await page.goBack()
+  await expect(page.locator('tbody tr')).toHaveCount(1)
 })

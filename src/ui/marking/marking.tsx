@@ -1,5 +1,5 @@
 /** The page on which a teacher marks a class's links. */
-import { type ReactElement, useEffect } from 'react'
+import { type ReactElement, useEffect, useLayoutEffect } from 'react'
 import { count } from '../../analysis/wording/numbers.ts'
 import type { AttemptPolicy } from '../../marking/attempts.ts'
 import { summaryOf } from '../../marking/reports.ts'
@@ -8,7 +8,16 @@ import { Button } from '../controls/button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { ListChoices } from './list-choices.tsx'
 import { MarksTable } from './marks-table.tsx'
-import { cancel, mark, openFiles, type Results, setList, useSession } from './session.ts'
+import {
+  cancel,
+  mark,
+  openFiles,
+  type Results,
+  resultsOfLink,
+  setLink,
+  setList,
+  useSession,
+} from './session.ts'
 import '../controls/fields.css'
 import './marking.css'
 
@@ -16,9 +25,10 @@ export function Marking(): ReactElement {
   const store = useAppStore()
   const markedLink = useApp((s) => s.markedLink)
   const classFiles = useApp((s) => s.classFiles)
-  const results = useSession((s) => s.results)
-  useEffect(() => {
-    if (markedLink !== '') useSession.setState({ link: markedLink })
+  const results = useSession(resultsOfLink)
+  // Before the first paint, which would otherwise show the previous link's marks.
+  useLayoutEffect(() => {
+    if (markedLink !== '') setLink(markedLink)
     return cancel
   }, [markedLink])
   // After the effect above, so that even the earliest file finds the teacher's link.
@@ -60,11 +70,7 @@ function Inputs(): ReactElement {
     <>
       <label className="form-field">
         <span>Your link to the challenge or exercise</span>
-        <input
-          value={link}
-          spellCheck={false}
-          onChange={({ target }) => useSession.setState({ link: target.value })}
-        />
+        <input value={link} spellCheck={false} onChange={({ target }) => setLink(target.value)} />
       </label>
       <label className="form-field">
         <span>
@@ -110,7 +116,8 @@ function Chooser({ isFolder = false }: { readonly isFolder?: boolean }): ReactEl
 }
 
 function Controls(): ReactElement {
-  const { progress, results, problem, attempt } = useSession()
+  const { progress, problem, attempt } = useSession()
+  const results = useSession(resultsOfLink)
   return (
     <>
       <div className="form-row">

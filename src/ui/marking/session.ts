@@ -19,6 +19,8 @@ import { readPreference } from '../store/memory.ts'
 import { pageSimulator } from './simulator.ts'
 
 export interface Results {
+  /** The teacher's link, against which the class was marked. */
+  readonly link: string
   readonly title: string
   readonly marks: readonly Mark[]
   /** More than `marks` has, if marking was cancelled. */
@@ -55,6 +57,14 @@ export const useSession = create<Session>(() => ({
   problem: '',
 }))
 
+/** Marks are shown only beside the link that they belong to. They return with it, because marking can take minutes. */
+export const resultsOfLink = ({ link, results }: Session): Results | null =>
+  results?.link === link ? results : null
+
+export function setLink(link: string): void {
+  if (link !== useSession.getState().link) useSession.setState({ link, problem: '' })
+}
+
 let running: AbortController | null = null
 let lastOpened: readonly File[] | null = null
 
@@ -88,7 +98,7 @@ export async function mark(): Promise<void> {
     const options = { simulator, site, signal, progress, attempt }
     const marks = await markClass(assignment, list.submissions, options)
     const isExercise = assignment.teacher.state.challenge === undefined
-    set({ results: { title: assignment.title, marks, rows, site, isExercise } })
+    set({ results: { link, title: assignment.title, marks, rows, site, isExercise } })
   } catch (error) {
     set({ problem: sentenceOf(error) })
   }
