@@ -7,6 +7,11 @@ import { runsTier } from './scripts/lib/tiers.mjs'
 
 generateRegistry()
 
+// A test that is chosen by name may lie outside the usual sample. The workers inherit this.
+if (process.argv.some((arg) => /^(-g|--grep)(=|$)/.test(arg))) process.env.ONE_MACHINE_FULL = '1'
+
+/** scripts/test.mjs asks for a report, and has its own stage for the build. */
+const report = process.env.ONE_MACHINE_REPORT
 const port = Number(process.env.ONE_MACHINE_PORT ?? 4791)
 const executablePath = installedBrowser()
 /** Most pages live for a second or two, so only very hot code is worth optimising. */
@@ -31,11 +36,9 @@ export default defineConfig({
   timeout: 240_000,
   expect: { timeout: 45_000 },
   forbidOnly: Boolean(process.env.CI),
-  reporter: [
-    ['dot'],
-    ['./scripts/lib/browser-journal.mjs'],
-    ['json', { outputFile: process.env.ONE_MACHINE_REPORT ?? 'test-results/report.json' }],
-  ],
+  ...(report
+    ? { reporter: [['dot'], ['json', { outputFile: report }]] }
+    : { globalSetup: './scripts/lib/current-build.mjs' }),
   use: {
     // Under a sub-path, as on most static hosts.
     baseURL: `http://127.0.0.1:${port}/one-machine/`,
@@ -59,7 +62,8 @@ export default defineConfig({
   ],
   webServer: {
     command: `node scripts/serve-dist.mjs ${port}`,
-    url: `http://127.0.0.1:${port}/one-machine/`,
+    // The site may not be built yet.
+    url: `http://127.0.0.1:${port}/blank`,
     reuseExistingServer: false,
   },
 })

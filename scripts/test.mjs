@@ -1,4 +1,4 @@
-// npm test [-- [--failed | --shard=i/n] stage … [arguments]], and test:slow, test:full and test:changed [-- branch]: see docs/testing.md.
+// npm test [-- [--shard=i/n] stage … [arguments]], and test:slow, test:full and test:changed [-- branch]: see docs/testing.md.
 // The last line is always `N passed, N failed`, unit and browser tests together.
 import './lib/swallowed-options.mjs'
 import { spawn } from 'node:child_process'
@@ -7,11 +7,9 @@ import { createServer } from 'node:net'
 import { join, relative } from 'node:path'
 import { findBrowser, launchProblem } from './lib/browser.mjs'
 import { changedFiles, testsFor } from './lib/changed.mjs'
-import { Journal, journalName } from './lib/journal.mjs'
 import { cache, ensureInstalled, root, toolCommand } from './lib/project.mjs'
 import { browserReport, failureList, timeTable } from './lib/reports.mjs'
 import { GROUPS, runStages } from './lib/stages.mjs'
-import { TURN } from './lib/turn.mjs'
 
 const SLOWEST_SHOWN = 3
 /** Windows limits the length of a command. */
@@ -24,7 +22,11 @@ const total = { passed: 0, failed: 0, failures: [], times: [] }
 /** @type {Record<string, (tool: Tool, args: string[]) => Promise<boolean>>} */
 const stages = {
   types: (tool, args) => tool('tsc', ['-b', ...args]),
-  lint: (tool, args) => tool('biome', ['check', ...(isFastTier ? latelyChanged() : args)]),
+  lint: (tool, args) =>
+    tool('biome', [
+      'check',
+      ...(lintedFiles ? ['--no-errors-on-unmatched', ...lintedFiles] : args),
+    ]),
   // The fast tier needs only the page, and opens no round of practice.
   build: (tool, args) =>
     isFastTier
@@ -35,14 +37,11 @@ const stages = {
     const reporters = ['--reporter=minimal', '--reporter=./scripts/vite/test-report.ts']
     // Vitest's own choice leaves a core idle. In its settings, this number would override the command line's.
     const workers = args.some((arg) => arg.startsWith('--maxWorkers')) ? [] : ['--maxWorkers=100%']
-    const isNamed = args.some((arg) => /^(-t|--testNamePattern)(=|$)/.test(arg))
-    const env = { ONE_MACHINE_REPORT: reports.unit, ...(isNamed && { ONE_MACHINE_NAMED: '1' }) }
-    const passed = await tool(
-      'vitest',
-      ['run', ...reporters, ...workers, ...(resumes ? ['--passWithNoTests'] : []), ...args],
-      env,
-    )
-    if (existsSync(reports.unit)) addToTotal(readJson(reports.unit))
+    const passed = await tool('vitest', ['run', ...reporters, ...workers, ...args], {
+      ONE_MACHINE_REPORT: reports.unit,
+    })
+    if (existsSync(reports.unit))
+      addToTotal(readJson(reports.unit), 'npm test -- unit --lastFailed')
     return passed
   },
   async browser(tool, args) {
@@ -54,16 +53,14 @@ const stages = {
       total.failures.push(problem.slice(problem.lastIndexOf('\n') + 1))
       return false
     }
-    const allowsNone = resumes ? ['--pass-with-no-tests'] : []
-    const passed = await tool('playwright', ['test', ...allowsNone, ...args], {
+    const passed = await tool('playwright', ['test', ...args], {
       ...(path ? { CHROMIUM_PATH: path } : {}),
-      // Tests that are asked for by name run whether or not they are among a sweep's usual cases.
-      ...(args.includes('-g') || args.includes('--grep') ? { ONE_MACHINE_FULL: '1' } : {}),
       ONE_MACHINE_PORT: process.env.ONE_MACHINE_PORT ?? String(await freePort()),
       ONE_MACHINE_REPORT: reports.browser,
     })
     if (passed) rmSync(join(root, 'test-results'), { recursive: true, force: true })
-    if (existsSync(reports.browser)) addToTotal(browserReport(readJson(reports.browser)))
+    if (existsSync(reports.browser))
+      addToTotal(browserReport(readJson(reports.browser)), 'npx playwright test --last-failed')
     return passed
   },
 }
@@ -75,12 +72,12 @@ const stages = {
 async function runStage(name, runs, isLive) {
   /** @type {Buffer[]} */
   const output = []
-  /** @type {(journal: string) => Tool} */
-  const toolWith = (journal) => (program, args, env) =>
+  /** @type {Tool} */
+  const tool = (program, args, env) =>
     new Promise((resolve, reject) => {
       const child = spawn(...toolCommand(program, args), {
         cwd: root,
-        env: { ...process.env, ONE_MACHINE_TOTAL: '', ONE_MACHINE_JOURNAL: journal, ...env },
+        env: { ...process.env, ONE_MACHINE_TOTAL: '', ...env },
         stdio: isLive ? 'inherit' : ['ignore', 'pipe', 'pipe'],
       })
       for (const stream of [child.stdout, child.stderr])
@@ -88,22 +85,25 @@ async function runStage(name, runs, isLive) {
       child.on('error', reject).on('close', (status) => resolve(status === 0))
     })
   let passed = true
-  for (const args of runs) {
-    const tool = toolWith(join(journals, journalName([name, ...args])))
-    if (!(await stages[name]?.(tool, args))) passed = false
-  }
+  for (const args of runs) if (!(await stages[name]?.(tool, args))) passed = false
   return { passed, output }
 }
 
 /** @param {string} path */
 const readJson = (path) => JSON.parse(readFileSync(path, 'utf8'))
 
-/** @param {import('./lib/reports.mjs').Report} report */
-function addToTotal({ passed, failed, failures, times }) {
+/**
+ * @param {import('./lib/reports.mjs').Report} report
+ * @param {string} [again] the command that repeats its failed tests
+ */
+function addToTotal({ passed, failed, failures, times }, again) {
   total.passed += passed
   total.failed += failed
   total.failures.push(...failures)
   total.times.push(...times)
+  // Without test:full, the failed case may lie outside the sample.
+  if (again && failed > 0 && mode !== '--full')
+    total.failures.push(`To repeat these, run “${again}”.`)
 }
 
 function printTimes() {
@@ -115,16 +115,30 @@ function printTimes() {
 
 /**
  * Linting everything takes a minute, which the slow tier spends. The fast tier lints what has changed since main's previous commit.
- * @returns {string[]} Biome's arguments; without any, it checks every file
+ * @returns {string[] | null} null for every file
  */
 function latelyChanged() {
   try {
     const files = changedFiles('main~').filter((file) => existsSync(join(root, file)))
-    return files.length > MOST_NAMED_FILES ? [] : ['--no-errors-on-unmatched', ...files]
+    return files.length > MOST_NAMED_FILES ? null : files
   } catch {
     // A download or a shallow clone has no such commit.
-    return []
+    return null
   }
+}
+
+/** @type {(name: string) => string} */
+function describeStage(name) {
+  if (name === 'types') return 'TypeScript checks the sources'
+  if (name === 'build') return `Vite builds ${isFastTier ? 'the page' : 'the site'} into dist/`
+  if (name === 'lint')
+    return lintedFiles
+      ? 'Biome checks only the files that differ from the previous commit of main'
+      : 'Biome checks style and common mistakes'
+  const which = { fast: 'the fast', slow: 'the slow', '': 'the' }[chosenTier]
+  return name === 'unit'
+    ? `Vitest runs ${which} tests in src/`
+    : `Playwright runs ${which} tests in e2e/`
 }
 
 /** @returns {Promise<number>} */
@@ -185,23 +199,17 @@ function planShard(plan, option) {
 }
 
 const shard = process.argv.findLast((arg) => arg.startsWith('--shard'))
-const args = process.argv.slice(2).filter((arg) => !arg.startsWith('--shard') && arg !== '--failed')
-// Each command has its own journals, so that trying one test does not forget a long run.
-const journals = join(cache, 'journals', journalName([shard, ...args]))
-const asksToResume = process.argv.includes('--failed')
-const resumes = asksToResume && existsSync(journals)
-if (shard && asksToResume)
-  refuse('--failed takes no --shard, because fewer tests would form other shares.')
+const args = process.argv.slice(2).filter((arg) => !arg.startsWith('--shard'))
 const mode = ['--slow', '--full', '--changed'].includes(args[0] ?? '') ? args.shift() : undefined
-const script = mode ? `npm run test:${mode.slice(2)}` : 'npm test'
-const again = args.length > 0 ? 'the same command with --failed' : `“${script} -- --failed”`
 if (mode === '--full') process.env.ONE_MACHINE_FULL = '1'
 if (mode === '--slow' && args.length === 0) args.push('lint', 'build', 'unit', 'browser')
 // A tool's own arguments choose from both tiers, and an update must reach every generated file.
 const isChosen = args.some((arg) => !Object.hasOwn(stages, arg)) || process.env.UPDATE_GOLDEN
 const tier = mode === undefined ? 'fast' : mode === '--slow' ? 'slow' : ''
-process.env.ONE_MACHINE_TIER = isChosen ? '' : tier
+const chosenTier = isChosen ? '' : tier
+process.env.ONE_MACHINE_TIER = chosenTier
 const isFastTier = mode === undefined && args.length === 0
+const lintedFiles = isFastTier ? latelyChanged() : null
 // Drawing the thumbnails is most of a build, and their tests are in the slow tier.
 if (tier === 'fast') process.env.ONE_MACHINE_THUMBNAILS ??= 'off'
 if (shard && mode === '--changed') refuse('test:changed takes no --shard.')
@@ -212,29 +220,25 @@ if (!ensureInstalled()) {
   console.log('0 passed, 1 failed')
   process.exit(1)
 }
-if (mode !== '--full' && (plan.unit || plan.browser))
-  console.log(`The samples are those of turn ${TURN}.`)
-if (asksToResume && !resumes) console.log('This command has no unfinished run, so all of it runs.')
-if (!resumes) rmSync(journals, { recursive: true, force: true })
-mkdirSync(journals, { recursive: true })
+if (isFastTier)
+  console.log('This is the fast tier of the tests. “npm run test:slow” runs the rest.')
+mkdirSync(cache, { recursive: true })
 const totalFile = process.env.ONE_MACHINE_TOTAL
 const earlierTier = totalFile && readFileSync(totalFile, 'utf8')
 if (earlierTier) addToTotal(JSON.parse(earlierTier))
 const failedStages = await runStages(
   Object.keys(plan).filter((name) => plan[name]?.length),
-  new Journal(join(journals, 'stages')),
   (name, isLive) => runStage(name, plan[name] ?? [], isLive),
   (text) => process.stdout.write(text),
+  describeStage,
 )
 if (failedStages.length > 0) {
   // A stage that fails without a failed test of its own still is a failure.
   total.failed ||= 1
   process.exitCode = 1
-  const advice = shard ? [] : [`To repeat only what failed, run ${again}.`]
-  total.failures.push([...failedStages, ...advice].join(' '))
-} else rmSync(journals, { recursive: true, force: true })
+  total.failures.push(failedStages.join(' '))
+}
 if (totalFile) writeFileSync(totalFile, JSON.stringify(total))
 if (total.times.length > SLOWEST_SHOWN) printTimes()
 if (total.failures.length > 0) console.log(`\n— failures\n${failureList(total.failures)}\n`)
-if (resumes) console.log('This run was partial: it left out what had passed before.')
 console.log(`${total.passed} passed, ${total.failed} failed`)

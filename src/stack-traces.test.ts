@@ -15,13 +15,17 @@ function sourceLineOf(frame) {
   return readFileSync(new URL(originalSource, chunk), 'utf8').split('\n')[originalLine]
 }
 
-test('a stack trace leads to the lines of the product and of the test', () => {
-  let frames = []
-  try {
-    trial(libraryDocument('lost-reply'), { parameters: { unknown: 1 } })
-  } catch ({ stack }) {
-    frames = stack.split('\n').filter((frame) => frame.includes('.mjs:'))
-  }
-  expect(sourceLineOf(frames[0])).toContain('throw new')
-  expect(sourceLineOf(frames.at(-1))).toContain('{ unknown: 1 }')
-})
+// Only Vitest's own loader sets this, and it uses no bundle.
+test.skipIf(import.meta.env.SSR)(
+  'a stack trace leads to the lines of the product and of the test',
+  () => {
+    let frames = []
+    try {
+      trial(libraryDocument('lost-reply'), { parameters: { unknown: 1 } })
+    } catch ({ stack }) {
+      frames = stack.split('\n').filter((frame) => frame.includes('.mjs:'))
+    }
+    expect(sourceLineOf(frames[0])).toContain('throw new')
+    expect(sourceLineOf(frames.at(-1))).toContain('{ unknown: 1 }')
+  },
+)

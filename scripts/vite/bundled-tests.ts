@@ -1,6 +1,7 @@
 /**
  * Runs the unit tests from one bundle, because Vitest takes longer to load the library's thousands of modules than most tests
  * take to run. Vitest still sees each test file under its own name, and the source maps lead a failure to its line.
+ * To watch, or to find the tests of a change, Vitest must know each import, and so it then loads the modules itself.
  */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { isAbsolute, join, relative } from 'node:path'
@@ -89,6 +90,11 @@ export function bundledTests(files: readonly string[], modules: PageModules): Pl
   let vitest: Vitest
   let bundled: Promise<string> | undefined
 
+  function isInBundle(id: string): boolean {
+    const { watch, changed, related } = vitest.config
+    return !(watch || changed || related) && (tests.has(id) || SHARED.includes(id))
+  }
+
   async function bundleChosen(): Promise<string> {
     mkdirSync(cache, { recursive: true })
     // Each run has its own folder, so that two can go on at once. Vitest leaves files below node_modules to Node.
@@ -104,9 +110,11 @@ export function bundledTests(files: readonly string[], modules: PageModules): Pl
     enforce: 'pre',
     configureVitest(context) {
       vitest = context.vitest
+      // Vitest's cache would lead to the folder of an earlier run.
+      context.defineCacheKeyGenerator(({ id }) => (isInBundle(id) ? false : undefined))
     },
     async load(id) {
-      if (!tests.has(id) && !SHARED.includes(id)) return undefined
+      if (!isInBundle(id)) return undefined
       bundled ??= bundleChosen()
       return `export * from '${normalizePath(join(await bundled, entryName(id)))}.mjs'`
     },

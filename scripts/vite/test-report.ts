@@ -1,4 +1,4 @@
-/** Shows the progress of the unit tests, and writes their journal and result for scripts/test.mjs. */
+/** Shows the progress of the unit tests, and writes their result for scripts/test.mjs. */
 import { writeFileSync } from 'node:fs'
 import { relative } from 'node:path'
 import { normalizePath } from 'vite'
@@ -8,9 +8,7 @@ import type {
   TestCase,
   TestModule,
   TestSpecification,
-  Vitest,
 } from 'vitest/node'
-import { Journal } from '../lib/journal.mjs'
 import { root } from '../lib/project.mjs'
 import type { Report } from '../lib/reports.mjs'
 
@@ -46,19 +44,8 @@ export default class TestReport implements Reporter {
   private timer: NodeJS.Timeout | undefined
   private filesDone = 0
   private testsDone = 0
-  private readonly journal = new Journal()
-  private vitest: Vitest | undefined
-  private isCancelled = false
-
-  onInit(vitest: Vitest): void {
-    this.vitest = vitest
-  }
 
   onTestRunStart(files: readonly TestSpecification[]): void {
-    // Cancelling skips the rest of a file, which would then seem to have passed.
-    this.vitest?.onCancel(() => {
-      this.isCancelled = true
-    })
     let minutes = 0
     this.timer = setInterval(() => {
       const done = `${this.testsDone} tests and ${this.filesDone} of ${files.length} files`
@@ -72,23 +59,11 @@ export default class TestReport implements Reporter {
 
   onTestModuleEnd(file: TestModule): void {
     this.filesDone++
-    if (file.state() === 'passed' && !this.isCancelled) this.journal.add(inProject(file.moduleId))
     // The repair can begin while a long run goes on.
     for (const failure of failuresOf(file)) console.log(`Failed: ${failure.split('\n', 1)}`)
-    // An error outside any test fails the run, although its file has passed.
-    this.forgetFilesOf(this.vitest?.state.getUnhandledErrors() as SerializedError[])
-  }
-
-  private forgetFilesOf(errors: readonly SerializedError[]): void {
-    if (errors.length > 0) this.journal.remove(errors.map(fileOf))
   }
 
   onTestRunEnd(files: readonly TestModule[], unhandled: readonly SerializedError[]): void {
-    this.forgetFilesOf(unhandled)
-    // If no file can be blamed for such an error, all must run again.
-    const names = files.map(({ moduleId }) => inProject(moduleId))
-    if (unhandled.length > 0 && names.every((name) => this.journal.has(name)))
-      this.journal.remove(names)
     clearInterval(this.timer)
     const count = (state: 'passed' | 'failed'): number =>
       files.flatMap((file) => [...file.children.allTests(state)]).length

@@ -1,11 +1,11 @@
 /** Vitest's settings, which divide the unit tests into three projects by what they need. */
 import { readdirSync, readFileSync } from 'node:fs'
+import type { Plugin } from 'vite'
 import type { TestProjectConfiguration } from 'vitest/config'
 import type { InlineConfig, ProjectConfig } from 'vitest/node'
-import { Journal } from '../lib/journal.mjs'
 import { runsFile } from '../lib/tiers.mjs'
 import { bundledTests, type PageModules } from './bundled-tests.ts'
-import { NODE_FLAGS } from './evaluated.ts'
+import { isSource, NODE_FLAGS } from './evaluated.ts'
 import { LibraryFirst } from './test-order.ts'
 
 /** Only Vitest's own loader can replace a module or load it again, so these tests are not bundled. */
@@ -20,22 +20,40 @@ const NEEDS_ISOLATION =
 /** Tests run much code briefly, so that V8's optimiser and collector would otherwise take half of the processor time. */
 const ENGINE_FLAGS = ['--min-semi-space-size=64', '--max-inlined-bytecode-size-cumulative=150']
 
+/** A test that is chosen by name may lie outside the usual sample. */
+const namesTests = (): boolean =>
+  process.argv.some((arg) => /^(-t|--testNamePattern)(=|$)/.test(arg))
+
 const matching = (files: readonly string[], pattern: RegExp): string[] =>
   files.filter((file) => pattern.test(readFileSync(file, 'utf8')))
+
+/** In watch mode, Vitest tells a project's plugins of no change, so the data that they compute from the sources would stay old. */
+const renewedData: Plugin = {
+  name: 'one-machine:renewed-data',
+  configureVitest({ vitest, project }) {
+    vitest.vite.watcher.on('change', (file) => {
+      if (!isSource(file)) return
+      const { client, ssr } = project.vite.environments
+      void client.pluginContainer.watchChange(file, { event: 'update' })
+      for (const id of ssr.moduleGraph.idToModuleMap.keys())
+        if (id.startsWith('\0virtual:')) vitest.invalidateFile(id)
+    })
+  },
+}
 
 function projects(modules: PageModules): TestProjectConfiguration[] {
   const all = readdirSync('src', { recursive: true, encoding: 'utf8' })
     .map((file) => `src/${file.replaceAll('\\', '/')}`)
     .filter((file) => /\.test\.tsx?$/.test(file))
-  const journal = new Journal()
-  const chosen = all.filter((file) => runsFile(file) && !journal.has(file))
+  const chosen = all.filter(runsFile)
   const mocking = matching(chosen, MOCKS_MODULES)
   const bundled = chosen.filter((file) => !mocking.includes(file))
   const alone = matching(bundled, NEEDS_ISOLATION)
   const exclude = all.filter((file) => !bundled.includes(file) || alone.includes(file))
-  const plugins = [bundledTests(bundled, modules)]
+  const plugins = [bundledTests(bundled, modules), ...modules.plugins, renewedData]
   const shared: ProjectConfig = {
     setupFiles: ['src/testing/harness/after-each-file.ts'],
+    env: namesTests() ? { ONE_MACHINE_NAMED: '1' } : {},
     chaiConfig: { truncateThreshold: 300 },
     execArgv: [...NODE_FLAGS, ...ENGINE_FLAGS],
     // Nothing is timed: a busy machine is no failure.
@@ -45,10 +63,13 @@ function projects(modules: PageModules): TestProjectConfiguration[] {
   const include = ['src/**/*.test.{ts,tsx}']
   // A project would otherwise inherit the plugins that build the site.
   return [
-    { ...modules, test: { ...shared, name: 'mocking', include: mocking } },
+    {
+      plugins: [...modules.plugins, renewedData],
+      test: { ...shared, name: 'mocking', include: mocking },
+    },
     { plugins, test: { ...shared, name: 'alone', include: alone } },
     { plugins, test: { ...shared, name: 'together', include, exclude, isolate: false } },
-  ].map((project) => ({ ...project, extends: false }))
+  ].map((project) => ({ ...project, define: modules.define, extends: false }))
 }
 
 export const unitTests = (modules: PageModules): InlineConfig => ({
