@@ -40,8 +40,7 @@ const stages = {
     const passed = await tool('vitest', ['run', ...reporters, ...workers, ...args], {
       ONE_MACHINE_REPORT: reports.unit,
     })
-    if (existsSync(reports.unit))
-      addToTotal(readJson(reports.unit), 'npm test -- unit --lastFailed')
+    if (existsSync(reports.unit)) addToTotal(readJson(reports.unit), 'npx vitest run --lastFailed')
     return passed
   },
   async browser(tool, args) {

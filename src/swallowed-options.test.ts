@@ -19,8 +19,9 @@ const npm = (...args) =>
 /** npm 12 itself refuses the options that it does not know, and starts no script. */
 function keptByNpm(options) {
   const { stderr } = npm('sim', ...options)
-  const refused = stderr.includes('EUNKNOWNCONFIG') ? stderr.match(/--[a-z][a-z-]+/g) : []
-  return options.filter((option) => !refused.includes(option))
+  const refused = stderr.includes('Nothing was run') ? [] : (stderr.match(/--[a-z][a-z-]+/g) ?? [])
+  const rest = options.filter((option) => !refused.includes(option.replace('--no-', '--')))
+  return rest.length < options.length ? keptByNpm(rest) : options
 }
 
 test('every script that the manual shows with an option looks for swallowed ones', () => {
