@@ -56,7 +56,7 @@ export const recordsAt = (
   ofKind(trace, frame, Kind[type]).filter((i) => trace.field(i, type, 'receiver') === host)
 
 /** Other exchanges, such as GetPid, carry no message. */
-function requestOf(run: LessonRun, exchange: EntityId): PacketFields {
+export function requestOf(run: LessonRun, exchange: EntityId): PacketFields {
   const [open] = ofKind(run.trace, exchange, Kind.sendOpen)
   const hasMessage = open !== undefined && run.trace.localName(exchange).startsWith('send')
   return new PacketFields(

@@ -27,6 +27,12 @@ export const Rule = {
 export const FAILS = 'fails: '
 /** The cause of a failure in which the only server with a file does not answer. */
 export const UNREACHABLE = 'no file server'
+/** The causes that the pictures name. */
+export const PICTURED_CAUSES = {
+  noQuorum: 'no quorum',
+  locked: 'a file is locked',
+  conflict: 'a conflict',
+} as const
 
 /** What precedes a group's name in that of its entity, so that it cannot be another entity's. */
 export const GROUP_ENTITY_PREFIX = 'group-'

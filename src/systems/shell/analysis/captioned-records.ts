@@ -45,7 +45,7 @@ export const indexOf = cached((trace: Trace) => {
   // An empty line, such as the one that opens a sandbox, is nothing to tell of.
   const records = recordsOf(trace, KINDS).filter((each) =>
     each.type === 'textShown'
-      ? endNoticeOf(each)
+      ? endNoticeOf(trace, each)
       : !('command' in each) || lineOf(trace, each.command).trim() !== '',
   )
   const byEntity = new Map<EntityId, Captioned[]>()

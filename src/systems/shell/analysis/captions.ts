@@ -1,7 +1,7 @@
 /** One sentence on what the system is doing now, and on the faults that are in force. */
 
 import type { LessonRun, Trace } from '../../../analysis/api.ts'
-import { countWhile, hostName, recordsOf } from '../../../analysis/api.ts'
+import { countWhile, hostName, programsOf, recordsOf } from '../../../analysis/api.ts'
 import { FAULT, FILE_BYTES_MAX, INTERRUPTED } from '../records.ts'
 import {
   type Captioned,
@@ -35,7 +35,6 @@ import {
   isBuild,
   isReplicated,
   lineOf,
-  outputOf,
   shortLabel,
 } from './work.ts'
 
@@ -96,7 +95,8 @@ function ofTask(
   { host, entity, line }: Captioned<'taskBegun'>,
   prefix: number,
 ): string {
-  if (/^(ps|top)\b/.test(line))
+  const program = programsOf(trace).get(entity)
+  if (program === 'sh-ps' || program === 'sh-top')
     return `${host} asks all program managers with one multicast, and collects their replies.`
   const [, target] = /^migrate \S+ (\S+)/.exec(line) ?? []
   if (target) return `${host} asks for the program to be moved to ${target}.`
@@ -124,9 +124,12 @@ function ofTask(
   return `${host} runs “${shortLabel(line)}”${host === home ? '' : ` for ${home}`}.`
 }
 
-/** A `kill` that finds no such job sends nothing. */
+/** A `kill` that finds no such job sends nothing. Ctrl-C also sends KILL, but to the job that its command waits for. */
 const killsJob = (trace: Trace, command: number): boolean =>
-  lineOf(trace, command).startsWith('kill %') && indexOf(trace).kills.has(command)
+  indexOf(trace).kills.has(command) &&
+  jobsOfCommand(trace, command).length === 0 &&
+  recordsOf(trace, ['commandEnded']).find((each) => each.command === command)?.status !==
+    INTERRUPTED
 
 function ofEnd(
   run: LessonRun,
@@ -137,15 +140,16 @@ function ofEnd(
   if (status === INTERRUPTED) return `${line} has been stopped on ${host}.`
   if (status !== 0) {
     const error = errorOf(trace, command)
-    const isTooLarge = outputOf(trace, command).at(-1)?.output.includes('File too large')
+    const isTooLarge = error?.endsWith(': File too large')
     const limit = isTooLarge ? ` A file holds at most ${FILE_BYTES_MAX / 1024} KB.` : ''
     return `${line} has failed on ${host}${error ? `: ${error}` : ''}.${limit}`
   }
   const call = groupCallsOfCommand(trace, command).at(-1)
-  if (call?.ended && call.ended.index < index) return groupResultSentence(trace, call)
+  if (call?.ended && call.ended.index < index) return groupResultSentence(run, call)
   if (killsJob(trace, command))
     return `${host} has killed the job with one multicast to its process group.`
-  return /&”$/.test(line)
+  const job = jobsOfCommand(trace, command).at(-1)
+  return job?.number && job.members[0].to > index
     ? `${host} has started ${line} in the background.`
     : `${line} has finished on ${host}. ${poolUseSentence(run, command)}`.trim()
 }
@@ -193,7 +197,7 @@ function sentenceOf(run: LessonRun, record: Captioned, prefix: number): string |
       return ofThaw(trace, record)
     case 'groupAddressed': {
       const call = groupCallsOf(trace).find(({ begun }) => begun.index === record.index)
-      return call ? groupCallSentence(trace, call) : null
+      return call ? groupCallSentence(run, call) : null
     }
     case 'printBegun':
       return `${host} prints the file ${baseName(record.file)}.`

@@ -26,6 +26,7 @@ import {
   lineOf,
   listOrCount,
   quotedLine,
+  runsProgram,
 } from './work.ts'
 
 const LONGEST_ERROR = 44
@@ -272,7 +273,7 @@ export function describeCommandWork(lesson: Lesson, work: WorkDraft): void {
     const end = ended && endOf(trace, ended)
     const own = moves.filter(
       ({ entity, index }) =>
-        /\bmigrate\b/.test(line) || commandOf(trace, entity, index) === command,
+        runsProgram(trace, command, 'migrate') || commandOf(trace, entity, index) === command,
     )
     describeCommand(
       lesson,

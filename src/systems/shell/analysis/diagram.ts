@@ -1,19 +1,20 @@
 /** The whole system in the Lesson view: what each machine runs, the files' versions, and activity over time. */
 
 import type { Chip, EntityId, FigureSource, Lesson, LessonRecord } from '../../../analysis/api.ts'
-import { chipText, chipTone, NONE, nowAt } from '../../../analysis/api.ts'
+import { chipText, chipTone, NONE, nowAt, programsOf } from '../../../analysis/api.ts'
 import { remoteServersOf } from '../../../analysis/timeline/session-tracks.ts'
 import { FAULT } from '../records.ts'
 import { type Activity, activityFigure } from './activity.ts'
 import { describeReasons } from './command-reasons.ts'
 import { commandTable } from './command-table.ts'
 import { describeCommandWork } from './command-work.ts'
+import { describeFailures } from './failure-marks.ts'
 import { describeNamedGroups } from './group-picture.ts'
 import { describeGroupWork } from './group-words.ts'
 import { describeHints, showsHints } from './hints.ts'
 import { describeLevels } from './inside/levels.ts'
 import { describeJobs } from './job-bars.ts'
-import { jobsOf } from './jobs.ts'
+import { jobsOf, type Member } from './jobs.ts'
 import { labelWithAlias, messageNamer, toneOfReply } from './message-names.ts'
 import { describeFreezes, programStyle } from './owned-programs.ts'
 import { finalArrivals } from './relayed.ts'
@@ -189,8 +190,10 @@ function describeServers(lesson: Lesson): void {
 
 /** Each command is a section. A build is shown as activity, and so is whatever is typed while it runs. A command without messages keeps the figure. */
 function describeCommands(lesson: Lesson, talking: ReadonlySet<string>): void {
+  const isMake = ({ process }: Member): boolean =>
+    programsOf(lesson.trace).get(process) === 'sh-make'
   const builds = jobsOf(lesson.trace)
-    .filter(({ line, members }) => /\bmake\b/.test(line) && members.length > 2)
+    .filter(({ members }) => members.length > 2 && members.some(isMake))
     .map(({ command, members }) => ({ command, end: Math.max(...members.map(({ to }) => to)) }))
   const begun = lesson.records('commandBegun')
   const starts = new Map(begun.map(({ command, index }) => [command, index]))
@@ -208,12 +211,6 @@ function describeCommands(lesson: Lesson, talking: ReadonlySet<string>): void {
   for (const record of lesson.records('taskEnded')) {
     if (record.status !== FAULT || !pool.includes(record.host)) continue
     lesson.mark(record, record.host, 'fails', 'loss')
-    lesson.topic(record, commandTopic(record.command))
-  }
-  for (const record of lesson.records('textShown')) {
-    const [reason] = /No quorum|Locked(?= by a transaction)/.exec(record.output) ?? []
-    if (!reason) continue
-    lesson.mark(record, record.host, `fails: ${reason.toLowerCase()}`, 'loss')
     lesson.topic(record, commandTopic(record.command))
   }
 }
@@ -346,6 +343,7 @@ export function* describeLesson(lesson: Lesson): Generator<void, void> {
   if (isLarge(lesson)) {
     describeSummary(lesson)
     describeCommands(lesson, talking)
+    describeFailures(lesson)
     for (const isThere of [false, true])
       states.push(
         ...describeReplicas(

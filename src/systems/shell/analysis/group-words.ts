@@ -1,7 +1,8 @@
 /** What a command `group` does, in captions, reasons and results. Unlike its sender, these know whom a multicast has missed. */
 
-import type { Lesson, RecordIndex, Trace, WorkDraft } from '../../../analysis/api.ts'
+import type { Lesson, LessonRun, RecordIndex, Trace, WorkDraft } from '../../../analysis/api.ts'
 import { hostName, NONE, recordsOf } from '../../../analysis/api.ts'
+import { requestOf } from '../../../analysis/lesson/packets.ts'
 import { groupName } from '../../../analysis/wording/names.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { Operation } from '../../../trace/work.ts'
@@ -15,27 +16,27 @@ import {
 } from './named-groups.ts'
 
 /** The multicast as an object of a sentence. */
-function whatIsSent(trace: Trace, { begun }: GroupCall): string {
+function whatIsSent(run: LessonRun, { begun, multicast }: GroupCall): string {
   if (begun.action !== 'send') return begun.action === 'kill' ? 'KILL' : 'the question'
-  const started = recordsOf(trace, ['taskBegun']).find(({ entity }) => entity === begun.entity)
-  return `“${started?.line.replace(/^group send (-a )?\S+ /, '') ?? ''}”`
+  return multicast === NONE ? 'a text' : `“${requestOf(run, multicast).text}”`
 }
 
 const withVerb = (hosts: readonly string[], one: string, several: string): string =>
   `${machines(hosts)} ${hosts.length > 1 ? several : one}`
 
 /** While the call lasts. */
-export function groupCallSentence(trace: Trace, call: GroupCall): string {
+export function groupCallSentence(run: LessonRun, call: GroupCall): string {
   const { host, action, group } = call.begun
   if (action === 'join') return `${host} has a member of ${group} started on each host in turn.`
   if (action === 'leave') return `${host} has the member of ${group} ended on each host in turn.`
   return action === 'members'
     ? `${host} asks the group ${group} who its members are, with one multicast.`
-    : `${host} sends ${whatIsSent(trace, call)} to the group ${group}, with one multicast.`
+    : `${host} sends ${whatIsSent(run, call)} to the group ${group}, with one multicast.`
 }
 
 /** Once it has ended. */
-export function groupResultSentence(trace: Trace, call: GroupCall): string {
+export function groupResultSentence(run: LessonRun, call: GroupCall): string {
+  const { trace } = run
   const { begun, ended, missed, late, receipts } = call
   const { host, action, group, index } = begun
   if (action === 'join' || action === 'leave') {
@@ -45,7 +46,7 @@ export function groupResultSentence(trace: Trace, call: GroupCall): string {
     const verb = action === 'join' ? 'joined' : 'left'
     return `${changed.length > 0 ? withVerb(changed, 'has', 'have') : 'No host has'} ${verb} the group ${group}.`
   }
-  const what = whatIsSent(trace, call)
+  const what = whatIsSent(run, call)
   const reached = [...receipts.keys()]
     .filter((each) => !late.includes(each))
     .sort((a, b) => trace.find(a) - trace.find(b))
@@ -75,7 +76,8 @@ export function effectOnGroup(trace: Trace, command: number): string | undefined
 }
 
 /** Adds to a line's fate what its commands `group` have learned, and whom they have missed. */
-function withGroupResult(trace: Trace, fate: Operation): Operation {
+function withGroupResult(run: LessonRun, fate: Operation): Operation {
+  const { trace } = run
   const calls = groupCallsOfCommand(trace, trace.field(fate.start, 'commandBegun', 'command'))
   const last = calls.at(-1)
   if (!last?.ended || fate.state === 'waiting') return fate
@@ -93,7 +95,7 @@ function withGroupResult(trace: Trace, fate: Operation): Operation {
     ...fate,
     result: `${answers || 'done'}; ${harm}`,
     words: answers || 'done',
-    sentence: `${withVerb(partial.missed, 'misses', 'miss')} ${whatIsSent(trace, partial)}, although the command succeeds`,
+    sentence: `${withVerb(partial.missed, 'misses', 'miss')} ${whatIsSent(run, partial)}, although the command succeeds`,
     isWrong: true,
     harm,
     restsOn,
@@ -115,7 +117,7 @@ function lossesOf(
 export function describeGroupWork(lesson: Lesson, work: WorkDraft): void {
   const { trace } = lesson
   work.rewordOperations((each) =>
-    trace.kind(each.start) === Kind.commandBegun ? withGroupResult(trace, each) : each,
+    trace.kind(each.start) === Kind.commandBegun ? withGroupResult(lesson, each) : each,
   )
   for (const call of groupCallsOf(trace)) {
     const { begun, ended, missed } = call
@@ -136,7 +138,7 @@ export function describeGroupWork(lesson: Lesson, work: WorkDraft): void {
       work.because(
         ended,
         host,
-        `misses ${whatIsSent(trace, call)}`,
+        `misses ${whatIsSent(lesson, call)}`,
         `the multicast to ${begun.group} has not reached it, and ${begun.host} ${repetition}`,
         { rule: 'misses a multicast', restsOn: lossesOf(lesson, call, host), isConclusion: true },
       )

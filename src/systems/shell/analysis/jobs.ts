@@ -10,8 +10,8 @@ import {
   recordsOf,
 } from '../../../analysis/api.ts'
 import { ownerTone } from '../../../analysis/lesson/owners.ts'
-import { jobGroupNumber, SHELL_TOKEN } from '../../../trace/terminal.ts'
-import { commandOf, endNoticeOf, lineOf, outputOf } from './work.ts'
+import { jobGroupNumber, SHELL_PROGRAM, SHELL_TOKEN } from '../../../trace/terminal.ts'
+import { commandOf, endNoticeOf, lineOf, outputOf, writerOf } from './work.ts'
 
 export interface Member {
   readonly process: EntityId
@@ -121,13 +121,14 @@ function jobOf(trace: Trace, group: Group, next: Group | undefined): Job {
   const [, printed, text] =
     output
       .filter(({ index }) => index < until)
+      .filter((each) => programsOf(trace).get(writerOf(trace, each)) === SHELL_PROGRAM)
       .map((each) => /^\[(\d+)\] ([a-z].*)/.exec(each.output))
       .find(Boolean) ?? []
   const number = printed ? Number(printed) : undefined
   const typed = lineOf(trace, command).trim()
   const own = hasOneJob(typed) ? typed : text ? `${text} &` : stagesOf(trace, group, typed)
   const notice = output
-    .flatMap((each) => endNoticeOf(each) ?? [])
+    .flatMap((each) => endNoticeOf(trace, each) ?? [])
     .find((each) => each.number === number && each.index < leader.to)
   return { ...group, owner: leader.host, line: own || typed, number, notice }
 }

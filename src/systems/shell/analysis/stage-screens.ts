@@ -8,7 +8,7 @@ import { jobsOfCommand, toneOfWork } from './jobs.ts'
 import { answersOf, groupCallsOfCommand } from './named-groups.ts'
 import { hostsOf } from './stage-plan.ts'
 import { CRASHED, ON_STAGE, SCREEN_CHARACTERS, shortened } from './stage-rows.ts'
-import { endNoticeOf, lineOf, outputOf } from './work.ts'
+import { endNoticeOf, failuresOf, lineOf, outputOf } from './work.ts'
 
 const PROMPT = '$ _'
 
@@ -43,13 +43,7 @@ function resultOf(
   )
   if (status === 0) return `✓ ${leavesJob ? 'started' : roughLength(time - begunNs)}`
   if (status === INTERRUPTED) return '✗ stopped'
-  const [reason = 'failed'] =
-    /No quorum|Locked|Conflict/.exec(
-      outputOf(trace, command)
-        .map(({ output }) => output)
-        .join(),
-    ) ?? []
-  return `✗ ${reason.toLowerCase()}`
+  return `✗ ${failuresOf(trace).find((each) => each.command === command)?.word ?? 'failed'}`
 }
 
 /** The second line continues the command. When that ends, it shows the last output, or among other users the result. The end of a background job replaces either. */
@@ -78,7 +72,8 @@ export function describeScreens(lesson: Lesson): void {
     const { type, index, host } = record
     if (!workstations.includes(host)) continue
     if (type === 'textShown') {
-      if (endNoticeOf(record) && !busy.has(host)) show(index, host, 'Output', record.output.trim())
+      if (endNoticeOf(lesson.trace, record) && !busy.has(host))
+        show(index, host, 'Output', record.output.trim())
       continue
     }
     if (type === 'commandBegun') busy.add(host)

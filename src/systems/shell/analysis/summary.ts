@@ -3,10 +3,11 @@
 import type { Arrival, EntityId, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
 import { countWhile, hostName, pushTo } from '../../../analysis/api.ts'
 import { isInjected, toneOfPacket } from '../../../analysis/lesson/defaults.ts'
+import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
 import { labelWithAlias, toneOfReply } from './message-names.ts'
 import { type Named, type Round, roundsOf } from './rounds.ts'
 import { packetTopics, transactionFinder } from './transactions.ts'
-import { baseName, commandOf, lineOf } from './work.ts'
+import { baseName, commandOf } from './work.ts'
 
 /** Requests that are drawn only if something goes wrong. */
 const HOUSEKEEPING =
@@ -56,11 +57,9 @@ function installedVersion(lesson: Lesson, { sent, text }: Named): string {
 }
 
 function describeRound(lesson: Lesson, round: Round): void {
-  const { kind, first, process, exchanges } = round
-  const { trace } = lesson
+  const { kind, first, exchanges } = round
   // Other commands ask the managers only to find a process.
-  const isQuery =
-    kind === 'PS' && /^(kill|migrate)\b/.test(lineOf(trace, commandOf(trace, process, first.sent)))
+  const isQuery = kind === 'PS' && [SHELL_PROGRAM, 'sh-migrate'].includes(first.program)
   const isRoutine = isQuery || HOUSEKEEPING.test(kind)
   const isRefusal = ({ name }: Named): boolean =>
     !/^(v\d+|DATA|LOAD|NAMES)$/.test(name) && !ROUTINE_REPLY.test(name)

@@ -15,6 +15,8 @@ import {
   pushTo,
   recordsOf,
 } from '../../../analysis/api.ts'
+import { Field } from '../../../trace/fields.ts'
+import { FAILS, PICTURED_CAUSES } from '../records.ts'
 
 export const baseName = (path: string): string => /[^/]+\/?$/.exec(path)?.[0] ?? path
 
@@ -62,7 +64,7 @@ export function commandOf(trace: Trace, process: EntityId, at: RecordIndex): num
   if (program === 'sh-receiver')
     return (
       recordsOf(trace, ['taskBegun']).findLast(
-        ({ index, line }) => index < at && line.startsWith('migrate'),
+        ({ index, entity }) => index < at && programsOf(trace).get(entity) === 'sh-migrate',
       )?.command ?? 0
     )
   if (program !== 'command-shell' && program !== 'shell-transactions')
@@ -71,16 +73,50 @@ export function commandOf(trace: Trace, process: EntityId, at: RecordIndex): num
   return own[countWhile(own, ({ index }) => index < at) - 1]?.command ?? 0
 }
 
-const builds = cached(
-  (trace: Trace) =>
-    new Set(
-      recordsOf(trace, ['taskBegun'])
-        .filter(({ entity }) => programsOf(trace).get(entity) === 'sh-make')
-        .map(({ command }) => command),
-    ),
+const programsRun = cached((trace: Trace) => {
+  const tasks = recordsOf(trace, ['taskBegun'])
+  return new Set(tasks.map(({ command, entity }) => `${command} ${programsOf(trace).get(entity)}`))
+})
+
+/** Whether a command has started that program, whatever else its line says. */
+export const runsProgram = (trace: Trace, command: number, program: string): boolean =>
+  programsRun(trace).has(`${command} sh-${program}`)
+
+export const isBuild = (trace: Trace, command: number): boolean =>
+  runsProgram(trace, command, 'make')
+
+export interface Failure {
+  readonly command: number
+  readonly process: EntityId
+  readonly at: RecordIndex
+  readonly word: string
+}
+
+const FAILURE_WORDS: ReadonlyMap<string, string> = new Map([
+  [FAILS + PICTURED_CAUSES.noQuorum, 'no quorum'],
+  [FAILS + PICTURED_CAUSES.locked, 'locked'],
+  [FAILS + PICTURED_CAUSES.conflict, 'conflict'],
+])
+
+/** The failures that programs have stated and that the pictures name, in order. */
+export const failuresOf = cached((trace: Trace): Failure[] =>
+  (trace.notes?.work.decisions ?? []).flatMap(({ process = NONE, at, rule }) => {
+    const word = FAILURE_WORDS.get(rule)
+    return word ? { command: commandOf(trace, process, at), process, at, word } : []
+  }),
 )
 
-export const isBuild = (trace: Trace, command: number): boolean => builds(trace).has(command)
+/** The exchange that a server is serving when it makes a record. NONE if there is none. */
+export function servedAt(trace: Trace, at: RecordIndex): EntityId {
+  const exchange = trace.value(trace.entity(at), Field.serving, at) ?? -1
+  return exchange < 0 ? NONE : exchange
+}
+
+/** The process that has had the terminal show a text. Any program can print any words, so only this tells what they mean. */
+export function writerOf(trace: Trace, { index }: LessonRecord<'textShown'>): EntityId {
+  const exchange = servedAt(trace, index)
+  return exchange === NONE ? NONE : trace.parentOf(exchange)
+}
 
 export const commandTopic = (command: number): string => `command ${command}`
 
@@ -105,15 +141,22 @@ export const outputOf = (trace: Trace, command: number): readonly LessonRecord<'
   outputs(trace).get(command) ?? []
 
 /** What a terminal prints when a background job ends, such as `[1] Exit 2  make`. */
-export function endNoticeOf({
-  index,
-  output,
-}: LessonRecord<'textShown'>): { index: RecordIndex; number: number; status: number } | undefined {
+export function endNoticeOf(
+  trace: Trace,
+  shown: LessonRecord<'textShown'>,
+): { index: RecordIndex; number: number; status: number } | undefined {
+  const { index, output } = shown
   const [, number, status = 0] = /^\[(\d+)\] (?:Done|Exit (\d+)) {2}/.exec(output) ?? []
-  return number ? { index, number: Number(number), status: Number(status) } : undefined
+  const isNotice = number && programsOf(trace).get(writerOf(trace, shown)) === 'sh-job'
+  return isNotice ? { index, number: Number(number), status: Number(status) } : undefined
 }
 
-/** The last line that a failed command has printed before a record, if it has the form `program: error` and `line` names that program. */
+const successes = cached(
+  (trace: Trace) =>
+    new Set(recordsOf(trace, ['taskEnded']).flatMap((each) => (each.status ? [] : each.entity))),
+)
+
+/** The last line that a failed command has printed before a record, if it has the form `program: error` and `line` names that program, and its writer has not succeeded. */
 export function errorOf(
   trace: Trace,
   command: number,
@@ -121,9 +164,10 @@ export function errorOf(
   before = NONE,
 ): string | undefined {
   const shown = outputOf(trace, command).findLast(
-    (each) => each.index < before && !endNoticeOf(each),
+    (each) => each.index < before && !endNoticeOf(trace, each),
   )
-  const last = shown?.output.trimEnd().split('\n').at(-1) ?? ''
+  if (!shown || successes(trace).has(writerOf(trace, shown))) return undefined
+  const last = shown.output.trimEnd().split('\n').at(-1) ?? ''
   const [, program = '', error] = /^(\S+): (?:\*+ )?(.*?)\.?$/.exec(last) ?? []
   return line.split(/[\s;|&]+/).includes(program) ? error : undefined
 }

@@ -1,7 +1,7 @@
 /** The words for a file request that fails. */
 
 import type { FileErrorCode } from '../../files/model/file-client.ts'
-import { FAILS, UNREACHABLE } from '../records.ts'
+import { FAILS, PICTURED_CAUSES, UNREACHABLE } from '../records.ts'
 
 /** A program gets the error `unknown` for an abort that is not yet final. */
 type Cause = FileErrorCode | 'unconfirmed'
@@ -12,12 +12,10 @@ export interface Refusals {
 }
 
 const CAUSES: Partial<Record<Cause, string>> = {
-  noQuorum: 'no quorum',
+  ...PICTURED_CAUSES,
   recovering: 'a damaged log',
   missing: 'no such file',
   unreachable: UNREACHABLE,
-  locked: 'a file is locked',
-  conflict: 'a conflict',
   aborted: 'its commit aborts',
   unknown: 'its outcome is unknown',
   unconfirmed: 'its abort is unconfirmed',

@@ -105,9 +105,9 @@ function clausesOf(model: LessonModel, begun: Command, extent: Extent): Clause[]
       return { at: each.to, host: '', say: () => `${subject} ${verb}.` }
     })
   const ofGroups = groupCallsOfCommand(trace, command).flatMap((call): Clause[] => [
-    { at: call.begun.index, host: '', say: () => groupCallSentence(trace, call) },
+    { at: call.begun.index, host: '', say: () => groupCallSentence(model, call) },
     ...(call.ended
-      ? [{ at: call.ended.index, host: '', say: () => groupResultSentence(trace, call) }]
+      ? [{ at: call.ended.index, host: '', say: () => groupResultSentence(model, call) }]
       : []),
   ])
   const say = (who: string): string => `The shell on ${who} runs “${line}”.`

@@ -3,6 +3,7 @@ import type { LessonModel, LessonRecord } from '../../../../analysis/api.ts'
 import { NONE, recordsOf } from '../../../../analysis/api.ts'
 import type { Clause } from '../../../../analysis/inside/clauses.ts'
 import type { Item } from '../../../../analysis/lesson/model.ts'
+import { requestOf } from '../../../../analysis/lesson/packets.ts'
 import { decisionsAt } from '../../../../analysis/lesson/work.ts'
 import { Rule } from '../../records.ts'
 import {
@@ -12,7 +13,7 @@ import {
   stoppedInquiries,
   type Transaction,
 } from '../transactions.ts'
-import { baseName } from '../work.ts'
+import { baseName, servedAt } from '../work.ts'
 import type { Extent } from './shared.ts'
 
 type Say = Clause['say']
@@ -51,15 +52,14 @@ function ofDecision(
 /** The end of a transaction that no coordinator decides. */
 function ofUndecided(
   model: LessonModel,
-  { name, host, from, to, proposed, outcome }: Transaction,
+  { name, host, to, proposed, outcome }: Transaction,
 ): string {
   const { trace } = model
   const isDiscarded =
     outcome === 'aborted' && proposed === NONE && trace.read(to).type === 'workspaceClosed'
   if (!isDiscarded) return `${name} has ${outcome}.`
-  const typed = recordsOf(trace, ['commandBegun'], from, to).findLast((each) => each.host === host)
   const reason =
-    typed?.line.trim() === 'abort'
+    requestOf(model, servedAt(trace, to)).code === 'abort transaction'
       ? 'the user has typed “abort”'
       : decisionsAt(model, to).at(-1)?.reason
   return `${host} aborts ${name}${reason ? `, because ${reason}` : ''}. No change has been sent to the servers.`
