@@ -7,6 +7,7 @@ import { NS_PER_MS } from '../../base/time-units.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
+import { namedGroupsIn } from '../lesson/process-groups.ts'
 import { recordsOf } from '../lesson/records.ts'
 import { latest } from '../lesson/sorted.ts'
 import { endNsOf, LAST_REPLIES_NS, typedCommandsOf } from '../sandbox/typed-commands.ts'
@@ -18,6 +19,8 @@ import { spansIn, type TimeRange } from './track.ts'
 /** It is shown from `since` until the next one begins. */
 interface Frame extends TimeRange {
   readonly since: number
+  /** Its command sends nothing and is soon over. It only extends an elastic axis, and so displaces no earlier frame. */
+  readonly isBrief?: boolean
 }
 
 /** In events. */
@@ -32,6 +35,13 @@ const timesOf = cached(({ trace, unfolded }: LessonModel): number[] =>
     .flatMap(({ at, end }) => (end === NONE ? [at] : [at, end]))
     .map((record) => trace.time(record))
     .sort((a, b) => a - b),
+)
+
+/** When a member joins or leaves a named group. */
+const memberChangesOf = cached((model: LessonModel): number[] =>
+  namedGroupsIn(model)
+    .flatMap(({ members }) => members.flatMap(({ at, end }) => (end === NONE ? [at] : [at, end])))
+    .map((record) => model.trace.time(record)),
 )
 
 /** Commands that overlap count as one. */
@@ -49,8 +59,8 @@ function commandsOf({ trace }: LessonModel): TimeRange[] {
   return all
 }
 
-/** A command has a frame unless it is brief and local, and a second if its job goes on in the background. */
-function commandFrames(model: LessonModel): Frame[] {
+/** A command has a frame, and a second if its job goes on in the background. */
+const commandFramesOf = cached((model: LessonModel): Frame[] => {
   const { trace, unfolded } = model
   const times = timesOf(model)
   const startOfOpen = (time: number): number => {
@@ -66,14 +76,14 @@ function commandFrames(model: LessonModel): Frame[] {
     const from = startOfOpen(startOfOpen(since))
     const to = times[settled - 1] ?? 0
     const isLocal = spansIn(trace, messagesOf(model), { from: since, to }, 1).length === 0
+    const changesGroup = memberChangesOf(model).some((time) => since <= time && time <= to)
+    const isBrief = i > 0 && isLocal && !changesGroup && from === since && to - since < AFTERMATH_NS
     return [
-      ...(i > 0 && isLocal && from === since && to - since < AFTERMATH_NS
-        ? []
-        : [{ since, from, to }]),
+      { since, from, to: isBrief ? Math.max(to, ended) : to, isBrief },
       { since: ended + AFTERMATH_NS, from, to: times[countBelow(times, next) - 1] ?? 0 },
-    ].filter((frame) => frame.to > frame.since)
+    ].filter((frame) => frame.isBrief || frame.to > frame.since)
   })
-}
+})
 
 function pages({ trace, events }: LessonModel): Frame[] {
   const times = events.filter((at) => trace.kind(at) !== Kind.runEnd).map((at) => trace.time(at))
@@ -83,7 +93,7 @@ function pages({ trace, events }: LessonModel): Frame[] {
 }
 
 const framesOf = cached((model: LessonModel): Frame[] => {
-  const commands = commandFrames(model)
+  const commands = commandFramesOf(model).filter(({ isBrief }) => !isBrief)
   if (commands.length > 0) return commands
   // A session in which nothing has been sent yet has an empty axis, and not the start of its machines.
   const from = commandsOf(model).length > 0 ? model.trace.simulatedNs : undefined
@@ -108,7 +118,9 @@ export function framesWithRoom(
 ): TimeRange | undefined {
   const { overview, trace } = model
   if (!overview || model.setup.otherUsers) return undefined
-  const { from: start, to } = frameAt(model, time)
+  const { from: start, to: end } = frameAt(model, time)
+  const last = commandFramesOf(model).findLast(({ since }) => since <= time)
+  const to = Math.max(end, last?.to ?? 0)
   const fits = (from: number, each?: number): boolean =>
     !hasBuild(model, { from, to }) &&
     haveRoom(model, newsOf(model)(overview), { from, to }, width, each)

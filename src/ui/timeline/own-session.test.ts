@@ -1,6 +1,7 @@
 // What a lecturer must be able to read on the Timeline of their own scenario.
 import { describe, expect, test } from 'vitest'
 import { latest } from '../../analysis/lesson/sorted.ts'
+import { lastEventNs } from '../../analysis/sandbox/session-pace.ts'
 import { labelProblems } from '../../testing/audit/labels.ts'
 import {
   drawn,
@@ -160,4 +161,27 @@ test('a processor without a member is idle', async () => {
     })
   expect(textsAt(290)).toEqual(['no text', 'no text', 'no text', 'idle'])
   expect(textsAt(600)).toEqual(['idle', 'crashed', 'no text', 'idle'])
+})
+
+describe('an action that sends no packet', () => {
+  const JOINS = [
+    type(0, ''),
+    type(32, 'group join workers W1'),
+    type(200, 'group join workers P1'),
+    type(500, 'group join workers W2', 'W2'),
+  ]
+
+  test('changes the bar of its group, even before any message', async () => {
+    const model = await modelOf(JOINS, PARAMETERS)
+    expect(drawn(model, 600).text).toContain('W1, W2, P1')
+    expect(drawn(await modelOf(JOINS.slice(0, 2), PARAMETERS), 100).text).toContain('group join')
+  })
+
+  test.each(['echo hi', 'cd /', 'begin'])('“%s” keeps the cursor on the axis', async (line) => {
+    const model = await modelOf([...JOINS, type(900, line)], PARAMETERS)
+    const restNs = lastEventNs(model)
+    const chart = drawn(model, restNs / 1e6)
+    expect(chart.range.to).toBeGreaterThanOrEqual(restNs)
+    expect(chart.text).toContain('JOIN workers')
+  })
 })
