@@ -81,9 +81,16 @@ const chosenOf = (
   subject: Trial['subject'],
 ): TimedOperation | undefined => operations.find(({ index }) => index === subject) ?? operations[0]
 
-export const findingOf = (operation: TimedOperation): Finding => ({
+/** Why an operation fails or what it waits for, without its machines and values. */
+function causeOf({ model }: EndedRun, { state, result }: TimedOperation): string {
+  const others = ['and', ...model.setup.hosts.map(({ name }) => name)]
+  const words = state === 'done' ? [] : result.split(/[^\p{L}\p{N}]+/u)
+  return words.filter((word) => !others.includes(word) && !/\d/.test(word)).join(' ')
+}
+
+export const findingOf = (run: EndedRun, operation: TimedOperation): Finding => ({
   evidence: fateSentence(operation),
-  kind: `${operation.plural} ${operation.state} ${operation.isInterrupted}`,
+  kind: `${operation.plural} ${operation.state} ${operation.isInterrupted} ${causeOf(run, operation)}`,
 })
 
 function wrongOf(run: EndedRun, subject?: Trial['subject']): Finding | undefined {
@@ -91,7 +98,7 @@ function wrongOf(run: EndedRun, subject?: Trial['subject']): Finding | undefined
   const wrong = operationsOf(run).filter(({ isWrong }) => isWrong)
   const operation = chosenOf(wrong, subject)
   return (
-    (operation && findingOf(operation)) ??
+    (operation && findingOf(run, operation)) ??
     violationOf(run, 'safety') ??
     (error && {
       evidence: `The code has an error in line ${error.line}`,
@@ -104,12 +111,12 @@ function wrongOf(run: EndedRun, subject?: Trial['subject']): Finding | undefined
 /** Says what is wrong in a run: a safety violation, a wrong result or an error in its code. */
 export const wrongIn = (run: EndedRun): string | undefined => wrongOf(run)?.evidence
 
-function waitingEnding({ waiting }: JudgedWork): Ending | undefined {
+function waitingEnding(run: EndedRun, { waiting }: JudgedWork): Ending | undefined {
   const [operation] = waiting
   if (!operation) return undefined
   const others = waiting.filter(({ host, isShared }) => !isShared && host !== operation.host)
   const alsoWaiting = [...new Set(others.map(({ machine }) => machine))]
-  return { result: 'blocked', ...findingOf(operation), alsoWaiting }
+  return { result: 'blocked', ...findingOf(run, operation), alsoWaiting }
 }
 
 /** The sentence for the first of these operations that fails, or else for those that never begin. */
@@ -119,7 +126,7 @@ function lossOf(
 ): Finding | undefined {
   const ended = lost.flatMap(({ after }) => after ?? [])
   const operation = chosenOf(ended, subject)
-  if (operation) return findingOf(operation)
+  if (operation) return findingOf(run, operation)
   if (lost.length === 0) return undefined
   const changeNs = addedTo(baseline, run)[0]?.time ?? 0
   const begun = pairs.filter(({ after }) => after)
@@ -140,7 +147,7 @@ function goodEnding(trial: Trial, { done, ownLosses }: JudgedWork): Ending {
   }
   // A refusal decides the result only if there is no other work.
   const refused = trial.pairs.find(({ after }) => after?.isRefused)?.after
-  if (refused) return { result: 'failed', ...findingOf(refused) }
+  if (refused) return { result: 'failed', ...findingOf(trial.run, refused) }
   return goalsEnding(trial.run)
 }
 
@@ -193,9 +200,9 @@ export function endingOf(trial: Trial, effect?: WrittenCase['effect']): Ending {
   if (effect && effect !== 'harms') return { result: CASE_RESULTS[effect], evidence: '', kind: '' }
   // A crash excuses an operation, but not the machines that are left waiting for it.
   const abandoned = operationsOf(run).find(({ leavesWaiting }) => leavesWaiting)
-  if (abandoned) return { result: 'blocked', ...findingOf(abandoned) }
+  if (abandoned) return { result: 'blocked', ...findingOf(run, abandoned) }
   const work = judgedWork(run, baseline, pairs)
-  const waiting = waitingEnding(work)
+  const waiting = waitingEnding(run, work)
   const blocked = waiting ?? unmetEnding(trial)
   if (effect === 'harms') return { result: blocked ? 'blocked' : 'wrong', evidence: '', kind: '' }
   // A system's own liveness check is also violated by work that is given up cleanly, such as an open without a name server.

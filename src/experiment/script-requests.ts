@@ -74,5 +74,5 @@ export function endingOfScript(
     ending.result === 'ok' || ending.result === 'unknown' ? unservedRequest(requests) : undefined
   if (!request) return ending
   const result = request.state === 'waiting' ? 'blocked' : 'failed'
-  return { result, ...findingOf(request), message: ending.evidence }
+  return { result, ...findingOf(trial.run, request), message: ending.evidence }
 }

@@ -332,3 +332,24 @@ test.each(['crash', 'reboot', 'isolate', 'lose'])(
     expect(headings).toEqual([...new Set(headings)])
   },
 )
+
+test('failures share a line only if they have one cause', async () => {
+  const document = libraryDocument('whole-system')
+  const interventions = [
+    { time: 40e6, action: 'type', target: 'W1', text: 'group join g P1 P2' },
+    { time: 300e6, action: 'type', target: 'W2', text: 'echo 90 > s' },
+  ]
+  const parameters = { pool: 2, fileServers: 2 }
+  const inputs = { ...defaultInputs(document), parameters, interventions }
+  const map = await faultMapOf(document, inputs, 'crash')
+  const firsts = ['P1', 'P2', 'F1', 'F2'].map((name) =>
+    map.points.findIndex(({ machine }) => machine === name),
+  )
+  const outcomes = new Map()
+  for (const index of firsts) outcomes.set(index, await tryPoint(map, index))
+  const lines = linesOf([], { points: map.points, outcomes, expected: null, failure: null })
+  expect(lines.map(({ heading }) => heading).sort()).toEqual([
+    '“echo 90 > s” fails on W2: no quorum',
+    '“group join g P1 P2” fails on W1: P1 does not answer, or similar',
+  ])
+})
