@@ -5,6 +5,28 @@ export const GROUP_ACTIONS = ['join', 'leave', 'send', 'members', 'kill'] as con
 /** The name by which `group` knows the file servers. */
 export const FILE_SERVERS_GROUP = 'files'
 
+/** What a message of 32 bytes has room for. */
+const TEXT_CHARACTERS_MAX = 24
+
+export const NAME_OF_MACHINE = 'that is the name of a machine'
+
+/** Why no session can give a group this name, which is in lower case. Null if one can. */
+export function groupNameProblem(name: string): string | null {
+  if (name === FILE_SERVERS_GROUP)
+    return 'the file servers’ group can only be asked, with group members'
+  return /^[a-z][a-z0-9]{0,7}$/.test(name)
+    ? null
+    : 'a group’s name has up to 8 letters or digits, and a letter first'
+}
+
+/** Why this text cannot be sent to a group. Null if it can. */
+export function groupTextProblem(text: string): string | null {
+  if (/[^ -~]/.test(text)) return 'a message holds only printable ASCII characters'
+  return text.length > TEXT_CHARACTERS_MAX
+    ? `the text has ${text.length} characters, but a message holds only ${TEXT_CHARACTERS_MAX}`
+    : null
+}
+
 /** The usages of the shell's commands, in the groups in which `help` lists them. */
 export const USAGE_BY_PURPOSE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Files: {

@@ -3,11 +3,14 @@ import { type FormEvent, type ReactElement, type ReactNode, useState } from 'rea
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { groupsAt } from '../../analysis/sandbox/menu-state.ts'
 import { capital } from '../../analysis/wording/names.ts'
+import { NO_NAMES, namesIn, renaming } from '../../trace/machine-names.ts'
+import { groupNameProblem, groupTextProblem, NAME_OF_MACHINE } from '../../trace/shell-commands.ts'
 import { lineProblem } from '../../trace/terminal.ts'
 import type { Anchor } from '../controls/anchor.ts'
 import { Button } from '../controls/button.tsx'
 import { Popup } from '../controls/popup.tsx'
 import type { ActionMenu } from '../store/action-menu.ts'
+import type { AppState } from '../store/app-state.ts'
 import { commandsHere } from '../store/changes/offered-commands.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { keepArgument } from './asking.ts'
@@ -52,15 +55,15 @@ function TextField(props: { label: string; argument: Argument }): ReactElement {
 interface FormProps extends Props {
   readonly button: string
   readonly line: string
-  /** What is missing. */
-  readonly problem: string | false
+  /** What is missing, or what the shell would refuse. */
+  readonly problem: string | false | null
   readonly children: ReactNode
 }
 
 function Form({ menu, machine, button, line, problem, children }: FormProps): ReactElement {
   const store = useAppStore()
-  const refusal = lineProblem(line)
-  const obstacle = problem || (refusal && `${capital(refusal)}.`)
+  const refusal = problem || lineProblem(line)
+  const obstacle = refusal && `${capital(refusal)}.`
   const submit = (event: FormEvent): void => {
     event.preventDefault()
     if (!obstacle) typeFromMenu(store, menu, machine, { text: line })
@@ -92,7 +95,7 @@ function SendForm(props: Props): ReactElement {
       {...props}
       button="Send"
       line={sendLine(group, text[0], replies === 'all')}
-      problem={text[0].trim() === '' && 'Enter a text.'}
+      problem={text[0].trim() === '' ? 'enter a text' : groupTextProblem(text[0])}
     >
       <label>
         Group
@@ -114,13 +117,26 @@ function SendForm(props: Props): ReactElement {
   )
 }
 
+function nameProblem({ document, inputs, run }: AppState, name: string): string | null {
+  if (name === '') return 'enter the name of a group'
+  // A machine that has been given a name is also known by its standard one.
+  const standardName = renaming(
+    namesIn({ names: document?.names ?? '', ...inputs?.parameters }),
+    NO_NAMES,
+  )
+  const machines = (run?.setup.hosts ?? []).flatMap((host) => [host.name, standardName(host.name)])
+  const isMachine = machines.some((each) => each.toLowerCase() === name)
+  return groupNameProblem(name) ?? (isMachine ? NAME_OF_MACHINE : null)
+}
+
 function JoinForm(props: Props): ReactElement {
   const { menu, model, machine } = props
   const state = useAppStore().getState()
   const groups = groupsAt(model, menu.time)
   const [last, setGroup] = useArgument('group', [...groups.keys()].at(-1) ?? 'workers')
   const [ticked, setTicked] = useState([machine])
-  const members = groups.get(last.trim()) ?? []
+  const name = last.trim().toLowerCase()
+  const members = groups.get(name) ?? []
   const hosts = state.run ? possibleMembers(state, state.run, menu.time) : []
   const joining = hosts.filter((host) => ticked.includes(host) && !members.includes(host))
   const toggle = (host: string): void =>
@@ -131,9 +147,8 @@ function JoinForm(props: Props): ReactElement {
       button="Join"
       line={joinLine(last, joining)}
       problem={
-        last.trim() === ''
-          ? 'Enter the name of a group.'
-          : joining.length === 0 && 'Tick a machine that is not yet a member.'
+        nameProblem(state, name) ??
+        (joining.length === 0 && 'tick a machine that is not yet a member')
       }
     >
       <TextField label="Group" argument={[last, setGroup]} />
@@ -164,7 +179,7 @@ function FileForm(props: Props): ReactElement {
       {...props}
       button={writes ? 'Write' : 'Read'}
       line={writes ? writeLine(file[0], contents[0]) : readLine(file[0])}
-      problem={file[0].trim() === '' && 'Enter the name of a file.'}
+      problem={file[0].trim() === '' && 'enter the name of a file'}
     >
       <TextField label="File" argument={file} />
       {writes ? <TextField label="Contents" argument={contents} /> : null}

@@ -2,14 +2,17 @@
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { testPage } from '../../testing/page/page.ts'
+import { pageUser } from '../../testing/page/page-user.ts'
+import { lessonModelOf } from '../picture/load-model.ts'
 import { instantOnScreen } from '../store/action-menu.ts'
 import { clockOf } from '../store/playback/sandbox-clock.ts'
+import { keepArgument } from './asking.ts'
+import { CommandForm } from './command-form.tsx'
 import { joinLine, readLine, sendLine, writeLine } from './command-lines.ts'
 import { entriesOf, typeFromMenu } from './menu-lines.ts'
 
 async function session(id = 'whole-system') {
-  const { store, state, act, open } = testPage()
+  const { store, state, act, open, text } = pageUser()
   await open(libraryDocument(id), { entersSandbox: true })
   const now = () => instantOnScreen(state())
   const type = (machine, text, menu = { time: now() }) =>
@@ -17,6 +20,12 @@ async function session(id = 'whole-system') {
   const entries = (machine, time = now()) => entriesOf(state(), machine, time)
   return {
     ...{ state, act, now, type },
+    /** What a form of W1's menu says once this has been entered in a field. */
+    form(form, field, value) {
+      keepArgument(store, field, value)
+      const props = { model: lessonModelOf(state().run), machine: 'W1', anchor: { x: 0, y: 0 } }
+      return text(CommandForm, { ...props, menu: { form, time: now() } })
+    },
     labels: (machine, time) => entries(machine, time).map(({ label }) => label),
     choose: (machine, label) =>
       type(machine, entries(machine).find((each) => each.label === label).text),
@@ -102,4 +111,27 @@ test('a network operating system offers no transaction', async () => {
   expect(labels('W')).toContain('Begin a transaction')
   await act((s) => s.applySuggestion({ label: '', set: { regime: 'network' } }))
   expect(labels('W')).not.toContain('Begin a transaction')
+})
+
+test('the forms for groups refuse what the shell would, with its reason', async () => {
+  const { act, form, type, finish, output } = await session()
+  await act((s) => s.change({ parameters: { ...s.inputs.parameters, names: 'W2:bob' } }))
+  const cases = [
+    ...['Team', 'my team', 'overlong9', '1st', 'Files', 'p1', 'Bob', 'w2'].map((name) => [
+      form('join', 'group', name),
+      joinLine(name, ['W1']),
+    ]),
+    ...['x'.repeat(24), 'x'.repeat(25), 'grüß'].map((words) => [
+      form('send', 'text', words),
+      sendLine('team', words, true),
+    ]),
+  ]
+  for (const [shown, line] of cases) {
+    const before = output().length
+    await type('W1', line)
+    await finish()
+    const [, reason] = /^group: (?:.*: )?(.*)/.exec(output().slice(before)) ?? []
+    expect(shown.toLowerCase(), line).toContain(reason?.toLowerCase() ?? 'w1 $ group')
+  }
+  expect(cases.filter(([shown]) => shown.includes('W1 $')).length).toBe(2)
 })

@@ -12,7 +12,13 @@ import {
   NS_PER_MS,
   Send,
 } from '../../../../kernel/api.ts'
-import { FILE_SERVERS_GROUP, GROUP_ACTIONS } from '../../../../trace/shell-commands.ts'
+import {
+  FILE_SERVERS_GROUP,
+  GROUP_ACTIONS,
+  groupNameProblem,
+  groupTextProblem,
+  NAME_OF_MACHINE,
+} from '../../../../trace/shell-commands.ts'
 import { FAILS, FAULT, Rule } from '../../records.ts'
 import { announceEffect } from '../files/fences.ts'
 import { MEMBERS_PER_HOST_MAX, Membership } from '../jobs/member.ts'
@@ -24,16 +30,13 @@ import type { Command, Ending, Io } from './io.ts'
 
 type Action = (typeof GROUP_ACTIONS)[number]
 
-/** What a message of 32 bytes has room for. */
-const TEXT_CHARACTERS_MAX = 24
 const STOPPED_WAITING = 'Stopped waiting: nobody holds a member list.'
 
 const usage = (form: string): Refusal => new Refusal(`usage: group ${form}`)
 
 function* groupNamed(name: string): Step<Pid> {
-  if (!/^[A-Za-z][A-Za-z0-9]{0,7}$/.test(name))
-    throw new Refusal(`${name}: a group’s name has up to 8 letters or digits, and a letter first`)
-  if (yield* SiteHost(name)) throw new Refusal(`${name}: that is the name of a machine`)
+  const problem = groupNameProblem(name) ?? ((yield* SiteHost(name)) && NAME_OF_MACHINE)
+  if (problem) throw new Refusal(`${name}: ${problem}`)
   const group = yield* WellKnownGroup(name)
   if (group === NO_PROCESS)
     throw new Refusal(`${name}: a session can name at most ${GROUP_NAMES_MAX} groups`)
@@ -92,9 +95,7 @@ function* changeMembers(io: Io, action: 'join' | 'leave', args: readonly string[
 function* begin({ session }: Io, action: Action, typed: string): Step<Pid> {
   // As with a machine's name, the case does not matter.
   const name = typed.toLowerCase()
-  const isFileServers = name === FILE_SERVERS_GROUP
-  if (isFileServers && action !== 'members')
-    throw new Refusal(`${name}: the file servers’ group can only be asked, with group members`)
+  const isFileServers = name === FILE_SERVERS_GROUP && action === 'members'
   const group = (isFileServers && session.volumes[0]?.group) || (yield* groupNamed(name))
   if (action !== 'members') yield* announceEffect(session)
   yield* Emit('groupAddressed', { action, group: name })
@@ -122,11 +123,8 @@ function* send(io: Io, args: readonly string[]): Step {
   const text = words.join(' ')
   if (name === undefined || name.startsWith('-') || text.trim() === '')
     throw usage('send [-a] NAME TEXT')
-  if (/[^ -~]/.test(text)) throw new Refusal('a message holds only printable ASCII characters')
-  if (text.length > TEXT_CHARACTERS_MAX)
-    throw new Refusal(
-      `the text has ${text.length} characters, but a message holds only ${TEXT_CHARACTERS_MAX}`,
-    )
+  const problem = groupTextProblem(text)
+  if (problem) throw new Refusal(problem)
   const group = yield* begin(io, 'send', name)
   const sentMs = Math.floor((yield* GetTime()) / NS_PER_MS)
   const request = message(Request.groupText, sentMs, text)
