@@ -1,17 +1,15 @@
 /** Makes a page of each action of a typed session. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { decisionSentence } from '../../analysis/lesson/work.ts'
-import { actionWords } from '../../analysis/sandbox/event-lines.ts'
-import { literal, withoutMarks } from '../../analysis/wording/marks.ts'
-import { capital } from '../../analysis/wording/names.ts'
+import { literal } from '../../analysis/wording/marks.ts'
 import { type AnnotatedStep, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
 import { loadActionResults } from '../../registry/views.ts'
-import { type Intervention, isTyped } from '../../trace/run-inputs.ts'
+import { isTyped } from '../../trace/run-inputs.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState } from '../store/app-state.ts'
 import { actionsOf, restAfterNs, startOfReplay } from '../store/modes/replay.ts'
 import { shownTitle } from '../store/own-scenario.ts'
-import { captionOf } from './new-steps.ts'
+import { captionOf, headingOf } from './new-steps.ts'
 import { shortened } from './outline.ts'
 import { eventsOf } from './step-events.ts'
 
@@ -19,11 +17,6 @@ const CHART = { tab: 'timeline', figure: 'sequence' } as const
 const NO_EFFECT = 'No command has ended because of it so far.'
 /** More would not fit beside a projected picture. */
 const MOST_DECISIONS = 2
-
-const headingOf = (model: LessonModel, action: Intervention): string =>
-  isTyped(action)
-    ? `${action.target}: ${action.text}`
-    : capital(withoutMarks(actionWords(model, action)).replace(/^you /, ''))
 
 function decisionsBetween(model: LessonModel, from: number, to: number): string[] {
   const sentences = model

@@ -3,8 +3,10 @@
 import { BEGIN } from '../../analysis/cursors.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { decisionsBehind } from '../../analysis/lesson/slice.ts'
+import { actionWords } from '../../analysis/sandbox/event-lines.ts'
 import type { TimeRange } from '../../analysis/timeline/track.ts'
 import { literal, withoutMarks } from '../../analysis/wording/marks.ts'
+import { capital } from '../../analysis/wording/names.ts'
 import { annotatedRun, usualRun } from '../../document/annotation/annotated-runs.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { type AnnotatedStep, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
@@ -12,14 +14,17 @@ import type { Cause, ExplanationStep } from '../../experiment/explanation.ts'
 import { lecturePart } from '../../share/lecture.ts'
 import { encodeLink } from '../../share/link.ts'
 import { USUAL_VIEW } from '../../share/state.ts'
+import { Kind } from '../../trace/kinds.ts'
 import type { RecordIndex } from '../../trace/record.ts'
+import { type Intervention, isTyped } from '../../trace/run-inputs.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState } from '../store/app-state.ts'
 import { experimentIndex, explanationHere } from '../store/changes/experiment.ts'
 import { hasTyped } from '../store/changes/faults.ts'
 import { demonstrationHere, isOnPage, placeOf } from '../store/modes/mode.ts'
 import { isEmptySandbox } from '../store/modes/operations.ts'
-import { shownTitle } from '../store/own-scenario.ts'
+import { actionsOf } from '../store/modes/replay.ts'
+import { shownTitle, titleHere } from '../store/own-scenario.ts'
 import { chartHere, pictureOfNewStep } from '../store/pictures/chart.ts'
 import { listHere } from '../store/pictures/experiment-focus.ts'
 import { hasStory, isOnlyCode, isRound } from '../store/scenario.ts'
@@ -131,6 +136,22 @@ export function stepsOfExplanation(state: AppState): AnnotatedStep[] {
   return steps.map((_, i) => copyOf(state, steps, i))
 }
 
+export const headingOf = (model: LessonModel, action: Intervention): string =>
+  isTyped(action)
+    ? `${action.target}: ${action.text}`
+    : capital(withoutMarks(actionWords(model, action)).replace(/^you /, ''))
+
+/** Every command ends with a prompt, so that event says nothing of the picture, and the latest action is named instead. */
+function headingAt(state: AppState, model: LessonModel, time: number): string {
+  const { trace, events } = model
+  const event = events.findLast((at) => trace.time(at) <= time)
+  if (hasTyped(state) && event !== undefined && trace.kind(event) === Kind.promptShown) {
+    const action = actionsOf(state).findLast((each) => each.time <= time)
+    return action ? headingOf(model, action) : (titleHere(state) ?? '')
+  }
+  return eventAt(model, time)?.sentence.replace(/\.$/, '') ?? ''
+}
+
 /** It has the words of the explanation's page if that is on screen, and otherwise its event as a heading. */
 export function stepOnScreen(state: AppState, drawn?: TimeRange): AnnotatedStep {
   const model = lessonModelOf(state.run) as LessonModel
@@ -139,8 +160,7 @@ export function stepOnScreen(state: AppState, drawn?: TimeRange): AnnotatedStep 
   const copy = stepsOfExplanation(state)[experimentIndex(state)]
   const picture = pictureOfNewStep(state, drawn)
   if (copy?.time === time && state.inside === null) return { ...copy, ...picture }
-  const title = shortened(eventAt(model, time)?.sentence.replace(/\.$/, '') ?? '')
-  return { time, title, text: '', ...picture }
+  return { time, title: shortened(headingAt(state, model, time)), text: '', ...picture }
 }
 
 /** The steps as the rows of a new lesson about the run on screen. It has no takeaway. */

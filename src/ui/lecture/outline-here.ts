@@ -4,6 +4,7 @@ import { shallow } from 'zustand/vanilla/shallow'
 import { TAKEAWAY } from '../../document/story/pictures.ts'
 import { type LecturePart, lecturePart, type OwnLecture } from '../../share/lecture.ts'
 import { encodeLink } from '../../share/link.ts'
+import { withoutScenarioId } from '../../share/students-edition.ts'
 import { lessonsOf, placeInPath, usePath } from '../gallery/path.ts'
 import { cardsOf } from '../loading/library.ts'
 import { fromStart } from '../share/from-start.ts'
@@ -12,6 +13,7 @@ import { openingAtPage, turnToPage } from '../store/links/lecture.ts'
 import { linkStateOf } from '../store/links/link.ts'
 import { linkTo } from '../store/links/plain-links.ts'
 import { isAtTakeaway, isOnPage } from '../store/modes/mode.ts'
+import { shownTitle } from '../store/own-scenario.ts'
 import { mainInputs } from '../store/story/step-runs.ts'
 import { pageHere } from '../store/story/steps.ts'
 import type { Row } from './outline.ts'
@@ -25,6 +27,15 @@ export function lessonOnScreen(state: AppState): LecturePart | undefined {
   const { showsAccount, watch, isRevealed, ...link } = here
   const start = fromStart(link, document, mainInputs(state, document))
   return lecturePart(document.title, encodeLink(start))
+}
+
+/** The user's own scenario is one page, and has nothing of the lesson from which it is made. */
+function scenarioOutline(state: AppState): OwnLecture | undefined {
+  const { document, inputs, ownScenario } = state
+  if (!document || !inputs || !ownScenario) return undefined
+  const link = withoutScenarioId(linkStateOf({ ...state, document, inputs }))
+  const title = shownTitle(ownScenario)
+  return { title, lessons: [lecturePart(title, encodeLink(link))], index: 0 }
 }
 
 /** The library's lecture that is being followed, or else the lesson by itself. */
@@ -42,8 +53,17 @@ let last: { readonly from: readonly unknown[]; readonly lecture: OwnLecture } | 
 
 export function outlineHere(state: AppState): OwnLecture {
   if (state.lecture) return state.lecture
-  const from = [state.document, state.challenge, state.changes, usePath.getState()]
-  if (!last || !shallow(last.from, from)) last = { from, lecture: libraryOutline(state) }
+  const { document, challenge, changes, ownScenario, inputs } = state
+  const from = [
+    document,
+    challenge,
+    changes,
+    ownScenario,
+    ownScenario && inputs,
+    usePath.getState(),
+  ]
+  if (!last || !shallow(last.from, from))
+    last = { from, lecture: scenarioOutline(state) ?? libraryOutline(state) }
   return last.lecture
 }
 
@@ -81,6 +101,8 @@ export async function showRow(
   const state = store.getState()
   const { lecture, openRun } = state
   if (lecture) return openPageOf(store, { ...lecture, index }, page)
+  // Its only row is on screen, and that row's link would not edit the stored scenario.
+  if (state.ownScenario) return
   if (page !== null && index === outlineHere(state).index && isOnPage(state))
     turnToPage(store, page)
   else if (opening) openRun(page === null ? opening : openingAtPage(opening, page))

@@ -4,7 +4,9 @@ import { withoutMarks } from '../../analysis/wording/marks.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { decodeLink } from '../../share/link.ts'
 import { newStorage, scenarioTab } from '../../testing/page/scenario-author.ts'
-import { addAllPages } from '../lecture/adding.ts'
+import { addAllPages, addWhatIsOnScreen } from '../lecture/adding.ts'
+import { readRows } from '../lecture/outline.ts'
+import { outlineHere, showRow } from '../lecture/outline-here.ts'
 import { storedLectures } from '../lecture/stored-lecture.ts'
 import { openFile } from '../loading/open-file.ts'
 import { FILES, fileStem } from '../share/files.ts'
@@ -15,7 +17,7 @@ import { placeOf } from '../store/modes/mode.ts'
 import { actionsOf, progressWords } from '../store/modes/replay.ts'
 import { explainFaults } from '../store/modes/shell.ts'
 import { titleHere } from '../store/own-scenario.ts'
-import { advanceClock, canAdvance, isPaused } from '../store/playback/sandbox-clock.ts'
+import { advanceClock, canAdvance, clockOf, isPaused } from '../store/playback/sandbox-clock.ts'
 import { reword } from './keeping.ts'
 import { SCENARIOS } from './stored-scenarios.ts'
 
@@ -155,4 +157,18 @@ test('the pages of a fault’s explanation do not repeat their headings', async 
 test('Compare offers a scenario without its faults, and never with the lesson’s machines', async () => {
   expect(comparisonsHere((await author([])).state())).toEqual([])
   expect(comparisonsHere((await author()).state())).toEqual([{ kind: 'faults' }])
+})
+
+test('its outline has the scenario alone, and a figure is headed by the latest action', async () => {
+  const tab = await author(ACTIONS.slice(3))
+  const rows = () => readRows(outlineHere(tab.state()))
+  const titles = async () => (await rows()).map(({ title }) => title)
+  expect(await titles()).toEqual([WORDS.title])
+  const { id } = tab.state().ownScenario
+  await tab.finish(showRow(tab.store, (await rows())[0]))
+  expect(tab.state().ownScenario.id).toBe(id)
+  await tab.act((s) => s.seek({ time: clockOf(s).stopNs, ordinal: -1 }))
+  await tab.finish(addWhatIsOnScreen(tab.store))
+  expect(await titles()).toEqual([WORDS.title, 'W2: pwd'])
+  expect((await rows())[0].opening.ownScenario).toEqual(WORDS)
 })
