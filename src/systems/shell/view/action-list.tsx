@@ -28,7 +28,7 @@ import { whenReady } from '../../../ui/store/runs/when-ready.ts'
 import { ActionForm, draftOf } from './action-form.tsx'
 import { type ActionResult, resultsHere } from './action-results.ts'
 import { lineOf, terminalOf } from './action-text.ts'
-import { useDrafts } from './drafts.ts'
+import { useDrafts, useSessionKey } from './drafts.ts'
 import { TextForm } from './text-form.tsx'
 import './action-list.css'
 
@@ -168,13 +168,13 @@ function Rows({ actions }: { readonly actions: readonly Intervention[] }): React
 export function ActionList(): ReactElement {
   const all = useApp((s) => s.inputs?.interventions)
   const actions = useMemo(() => all?.filter((each) => !isOpeningLine(each)) ?? [], [all])
-  const lesson = useApp((s) => s.document?.id ?? '')
-  const isText = useDrafts((s) => s.textOpenIn === lesson)
+  const session = useSessionKey()
+  const isText = useDrafts((s) => s.textOpenIn === session)
   const [wasAsked, setAsked] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
   const showText = (isShown: boolean): void => {
     setAsked(isShown)
-    useDrafts.setState({ textOpenIn: isShown ? lesson : null })
+    useDrafts.setState({ textOpenIn: isShown ? session : null })
   }
   const closeText = (): void => {
     if (document.activeElement?.closest('.text-form')) button.current?.focus()

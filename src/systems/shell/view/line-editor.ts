@@ -9,13 +9,13 @@ import { characterOf } from '../../../ui/keyboard/key-character.ts'
 import type { AppState, RunView, Store } from '../../../ui/store/app-state.ts'
 import { isAtResult } from '../../../ui/store/changes/experiment.ts'
 import { hasTyped } from '../../../ui/store/changes/faults.ts'
-import { useApp, useAppStore } from '../../../ui/store/context.ts'
+import { useAppStore } from '../../../ui/store/context.ts'
 import { leaveTo } from '../../../ui/store/inside/entering.ts'
 import { experimentHere } from '../../../ui/store/modes/mode.ts'
 import { resumeSession, shellHosts } from '../../../ui/store/modes/shell.ts'
 import { hasBackgroundJob, skipToResult } from '../../../ui/store/playback/sandbox-clock.ts'
 import { complete, type TerminalState, terminalRecords } from '../analysis/screen.ts'
-import { useDrafts } from './drafts.ts'
+import { useDrafts, useSessionKey } from './drafts.ts'
 
 export interface PromptProps {
   readonly run: RunView
@@ -77,7 +77,7 @@ function send(
 
 /** The line at the prompt of the terminal in this place, and the note above it. */
 function useDraftLine(place: number): Pick<LineEditor, 'line' | 'note' | 'edit'> {
-  const key = `${useApp((s) => s.document?.id)} ${place}`
+  const key = `${useSessionKey()} ${place}`
   const line = useDrafts((s) => s.lines[key] ?? '')
   const [note, setNote] = useState('')
   const edit = (text: string, remark = ''): void => {

@@ -14,7 +14,7 @@ import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { applyText } from './action-edits.ts'
 import { CODE_FIELD } from './action-form.tsx'
 import { sessionText } from './action-text.ts'
-import { type TextDraft, useDrafts } from './drafts.ts'
+import { type TextDraft, useDrafts, useSessionKey } from './drafts.ts'
 
 const OUTDATED = 'The Sandbox has changed since you began. Apply replaces it with this text.'
 
@@ -38,12 +38,12 @@ export function TextForm({ takesFocus, onClose }: Props): ReactElement {
   const store = useAppStore()
   const [document, inputs] = [useApp((s) => s.document), useApp((s) => s.inputs)]
   const isBusy = useApp((s) => s.held !== null)
-  const lesson = document?.id ?? ''
+  const session = useSessionKey()
   const present = useMemo(
     () => (document && inputs ? sessionText(document, inputs) : ''),
     [document, inputs],
   )
-  const draft = useDrafts((s) => s.texts[lesson])
+  const draft = useDrafts((s) => s.texts[session])
   const { text, original } = draft ?? { text: present, original: present }
   const [problem, setProblem] = useState('')
   const field = useRef<HTMLTextAreaElement>(null)
@@ -53,7 +53,7 @@ export function TextForm({ takesFocus, onClose }: Props): ReactElement {
     field.current.focus()
   }, [takesFocus])
   const keep = (kept: TextDraft | undefined): void =>
-    useDrafts.setState(({ texts }) => ({ texts: { ...texts, [lesson]: kept } }))
+    useDrafts.setState(({ texts }) => ({ texts: { ...texts, [session]: kept } }))
   const close = (): void => {
     keep(undefined)
     onClose()
