@@ -3,6 +3,7 @@
 import { actsOn } from '../../trace/actions.ts'
 import { type Intervention, machinesIn } from '../../trace/run-inputs.ts'
 import { isNetworkName } from '../binding/topology.ts'
+import { runsShell } from '../by-hand.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { machinesOf } from '../machines.ts'
 import { standardIdentity } from '../names.ts'
@@ -35,7 +36,9 @@ export function targetProblem(
         : at > 0
           ? target.slice(at + 1)
           : null
+  // A shell starts a process for whatever is typed, so only the machine of a message's sender is known beforehand.
+  const rest = actsOn(action, 'message') && runsShell(document) ? /[.@].*/ : /[@,].*/
   return host === null || isHost(host) || (at > 0 && isNetworkName(document, host))
-    ? identityProblem(document, target.replace(/[@,].*/, ''))
+    ? identityProblem(document, target.replace(rest, ''))
     : `there is no machine ${quoteValue(host)} to ${action}`
 }

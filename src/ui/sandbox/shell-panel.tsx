@@ -36,6 +36,7 @@ import { LatestReason } from './latest-reason.tsx'
 import { OtherUsers } from './other-users.tsx'
 import { Answer, Questions } from './questions.tsx'
 import { SandboxButtons } from './sandbox-buttons.tsx'
+import { HeldMessages } from './your-operations.tsx'
 import './sandbox.css'
 
 const CommandCaption = part(async () => (await loadTerminal()).CommandCaption)
@@ -101,6 +102,7 @@ function Session(): ReactElement {
       <Answer />
       {isNarrow ? null : <Instructions />}
       <ActionList />
+      <HeldMessages />
       <FoldingColumn className="session-text">
         <CommandCaption />
         {isBrief && !hasOthers ? <LatestReason /> : null}

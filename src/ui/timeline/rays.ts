@@ -3,6 +3,7 @@
 import { fateOf, partitionsAt, sideOf } from '../../analysis/lesson/cable.ts'
 import type { Item, LessonNode } from '../../analysis/lesson/model.ts'
 import { clamp } from '../../base/arithmetic.ts'
+import { NONE } from '../../trace/record.ts'
 import { type Ray, SHORTEST_ARROW } from '../picture/sequence/arrows.ts'
 import { along, type Point } from '../picture/sketch.ts'
 import { SMALL_HEAD } from './arrows.ts'
@@ -97,6 +98,16 @@ export function raysOf(plot: Plot, item: Item, rows: readonly Row[], { prefix, t
     const lost = fate === 'cut off' ? fate : fate && arrival.lost
     return [{ line, tip: along(from, to, reach), at: arrival.at, fate, lost, wait: [] }]
   })
+  // A held message stops short of its receiver. A protocol's are under way whenever its run ends, which needs no arrow.
+  for (const node of model.setup.protocol ? [] : (item.underWayTo ?? [])) {
+    const [receiver, sent] = [rowOf(node, item.at), trace.time(item.at)]
+    if (!sender || !receiver || sender.y === receiver.y || sent < plot.range.from) continue
+    const side = Math.sign(receiver.y - sender.y)
+    const from: Point = [plot.x(sent), sender.y + side * edgeAt(sender, item.at, side)]
+    const tip: Point = [from[0], receiver.y - side * Math.min(SHORT, receiver.height * 0.4)]
+    const fate = { fate: undefined, lost: undefined, isInFlight: true }
+    rays.push({ line: [from, tip], tip, at: NONE, ...fate, wait: [] })
+  }
   // A multicast that is lost at its sender is one frame.
   if (item.arrivals[0]?.isLostAtSender) return rays.slice(0, 1)
   return model.overview && item.tone === 'group' ? stoppedOnce(rays) : rays

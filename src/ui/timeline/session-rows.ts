@@ -120,9 +120,10 @@ function idleIn(view: View): Set<LessonNode> {
     spansIn(whole.trace, each, commandRange(view), NONE),
   )
   const active = new Set(
-    items.flatMap(({ node, via = [], arrivals }) => [
+    items.flatMap(({ node, via = [], arrivals, underWayTo = [] }) => [
       node,
       ...via,
+      ...underWayTo,
       ...arrivals.map(({ to }) => to),
     ]),
   )

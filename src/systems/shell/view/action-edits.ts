@@ -12,6 +12,7 @@ import type { AppState, Store } from '../../../ui/store/app-state.ts'
 import { sortedByTime } from '../../../ui/store/changes/added.ts'
 import { watchTargets } from '../../../ui/store/changes/by-hand.ts'
 import { isAmongOtherUsers } from '../../../ui/store/changes/other-users.ts'
+import { followMessages } from '../../../ui/store/changes/session-faults.ts'
 import { differingValues } from '../../../ui/store/changes/values.ts'
 import { changeRun, undoBookmark } from '../../../ui/store/modes/change-run.ts'
 import { clockOf, goOnFrom, reachedNs } from '../../../ui/store/playback/sandbox-clock.ts'
@@ -41,17 +42,19 @@ function replaceSession(
   // An empty session has no instant worth keeping, and its machines may still be starting.
   const isEmpty = !!before.inputs?.interventions.every(isOpeningLine)
   const isAtEnd = (isEmpty || showsEnd(before)) && !isAmongOtherUsers(before)
-  const reportTargets = watchTargets(store)
+  const [follow, reportTargets] = [followMessages(store), watchTargets(store)]
   const along = { ...FORGOTTEN, named: null, announcement, cursor, back: undoBookmark(before) }
-  changeRun(store, inputs, along, () => {
-    const state = store.getState()
-    if (state.refused !== null) return
-    const stopNs = clockOf(state)?.stopNs ?? 0
-    const keepsInstant = !isAtEnd || isAmongOtherUsers(state)
-    goOnFrom(store, keepsInstant ? Math.min(cursor.time, stopNs) : stopNs)
-    reportTargets()
-    then?.()
-  })
+  changeRun(store, inputs, along, () =>
+    follow(() => {
+      const state = store.getState()
+      if (state.refused !== null) return
+      const stopNs = clockOf(state)?.stopNs ?? 0
+      const keepsInstant = !isAtEnd || isAmongOtherUsers(state)
+      goOnFrom(store, keepsInstant ? Math.min(cursor.time, stopNs) : stopNs)
+      reportTargets()
+      then?.()
+    }),
+  )
 }
 
 /** Without any line, the run would be the lesson's again. */

@@ -91,7 +91,7 @@ const withPlainSpaces = (text: string): string => text.replace(/[^\S\t]/g, ' ')
 
 function machinesNeededBy({ action, target }: Intervention): string[] {
   if (actsOn(action, 'machine', 'machines')) return machinesIn(target)
-  return actsOn(action, 'disk', 'process') ? target.split('.', 1) : []
+  return actsOn(action, 'disk', 'process') ? target.split(/[./]/, 1) : []
 }
 
 /** Reads `TIME:ACTION:TARGET`, as links and the command line have it. */

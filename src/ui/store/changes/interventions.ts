@@ -20,6 +20,7 @@ import { actionSentence, withAdded } from './added.ts'
 import { finishEntry, isByHandHere, watchTargets } from './by-hand.ts'
 import { hasTyped, userFaults } from './faults.ts'
 import { tryParameters } from './parameter-actions.ts'
+import { followMessages } from './session-faults.ts'
 import { typeAtCursor } from './typing.ts'
 import { withValues } from './values.ts'
 
@@ -39,7 +40,7 @@ export function injectFault(
   const byHand = isByHandHere(state)
   const shownNs = state.cursor.time
   const at = { time: byHand ? Math.max(shownNs, fault.time) : fault.time, ordinal: -1 }
-  const reportTargets = watchTargets(store)
+  const [follow, reportTargets] = [followMessages(store), watchTargets(store)]
   const along: Partial<AppState> = {
     cursor: at,
     ...stayingInside(state),
@@ -57,11 +58,13 @@ export function injectFault(
     ...(replaced && !byHand && state.mode.kind !== 'watch' && { back: state.back }),
   }
   const hasHorizon = showsOperations(state)
-  changeRun(store, hasHorizon ? withHorizonAt(state, inputs, at.time) : inputs, along, () => {
-    if (!hasTyped(store.getState())) reportTargets()
-    if (goOnInside(store, state, at.time)) return
-    behaviourOf(store.getState()).showAction(store, { at, shownNs })
-  })
+  changeRun(store, hasHorizon ? withHorizonAt(state, inputs, at.time) : inputs, along, () =>
+    follow(() => {
+      if (!hasTyped(store.getState())) reportTargets()
+      if (goOnInside(store, state, at.time)) return
+      behaviourOf(store.getState()).showAction(store, { at, shownNs })
+    }),
+  )
 }
 
 /** A challenge counts faults, so another delay of the same message replaces the first, and does not add to it. */

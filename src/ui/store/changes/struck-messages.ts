@@ -11,10 +11,10 @@ import { formatIntervention, type Intervention } from '../../../trace/run-inputs
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { Notice, RunView } from '../app-state.ts'
 
-const frameOf = ({ trace }: LessonModel, { type, entity }: Item): EntityId =>
+export const frameOf = ({ trace }: LessonModel, { type, entity }: Item): EntityId =>
   type === 'message' ? trace.within(entity, EntityType.frame) : NONE
 
-function struckItem(model: LessonModel, fault: Intervention): Item | undefined {
+export function struckItem(model: LessonModel, fault: Intervention): Item | undefined {
   const frame = targetEntity(model.trace, fault)
   return frame === NONE
     ? undefined
@@ -41,9 +41,19 @@ export function onSameMessage(
       (item) => frameOf(run, item) !== NONE && messageName(item) === messageName(struck),
     )
   const same = alikeIn(model)[alikeIn(old).indexOf(struck)]
-  if (!same) return undefined
+  return same && aimedAt(fault, old.trace.time(struck.at), model, same, ordered)
+}
+
+/** The fault on `same`, as long after that is sent as it was after `sentNs`. */
+export function aimedAt(
+  fault: Intervention,
+  sentNs: number,
+  model: LessonModel,
+  same: Item,
+  ordered = fault.time,
+): Intervention {
   const sent = model.trace.time(same.at)
-  const sinceSent = fault.time - old.trace.time(struck.at)
+  const sinceSent = fault.time - sentNs
   // A fault that was set before its message was sent only has to stay ahead of it.
   const time = sinceSent < 0 ? Math.min(ordered, sent) : sent + sinceSent
   const hasArrived = same.end !== NONE && model.trace.time(same.end) <= time

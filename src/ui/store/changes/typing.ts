@@ -16,7 +16,9 @@ import { beforeLine, sessionTab } from '../modes/shell.ts'
 import { endOf } from '../playback/lesson-playback.ts'
 import { showConsequences } from '../playback/sandbox-clock.ts'
 import { sortedByTime } from './added.ts'
+import { watchTargets } from './by-hand.ts'
 import { isGivenFault } from './faults.ts'
+import { followMessages } from './session-faults.ts'
 
 /** A new session takes the document's values for sessions, unless they would alter a running command or a fault. */
 function parametersOf({ document, inputs, run, cursor }: AppState): RunInputs['parameters'] {
@@ -56,6 +58,7 @@ export function typeAtCursor(
   const inputs = state.inputs && { ...state.inputs, parameters: parametersOf(state), interventions }
   const along = { named: null, selection: null, waiting: state.waiting }
   const cursor = { time, ordinal: -1 }
+  const [follow, reportTargets] = [followMessages(store), watchTargets(store)]
   if (inputs)
     changeRun(
       store,
@@ -67,8 +70,10 @@ export function typeAtCursor(
         tab: sessionTab(state),
         ...(fault && stayingInside(state)),
       },
-      () => {
-        if (!fault || !goOnInside(store, state, time)) showConsequences(store, target)
-      },
+      () =>
+        follow(() => {
+          reportTargets()
+          if (!fault || !goOnInside(store, state, time)) showConsequences(store, target)
+        }),
     )
 }
