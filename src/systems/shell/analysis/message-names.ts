@@ -3,45 +3,44 @@
 import type { LessonRun, MessageStyle, Packet } from '../../../analysis/api.ts'
 import { hostName, NONE, recordsOf } from '../../../analysis/api.ts'
 import { stagedBy } from './deletions.ts'
+import { Code } from './message-codes.ts'
 import { groupCallsOf } from './named-groups.ts'
 
 /** By request code: the request's name, and its reply's. */
 const NAMES: Readonly<Record<number, readonly [string, string?]>> = {
-  2: ['PS', 'LOAD'],
-  3: ['RUN', 'EXIT'],
-  65: ['WHO RUNS', 'OFFER'],
-  69: ['WHICH HOST', 'HOST'],
-  123: ['PREPARE'],
-  124: ['COMMIT', 'ACK'],
-  125: ['ABORT', 'ACK'],
-  126: ['DECISION?'],
-  203: ['PIPE WRITE', 'OK'],
-  204: ['PIPE READ', 'DATA'],
-  253: ['SEND PAGES', 'OK'],
-  254: ['TAKE OVER', 'OK'],
-  1003: ['OUTPUT', 'OK'],
-  1010: ['LOCATE', 'HERE'],
-  1011: ['READ'],
-  1012: ['LIST', 'NAMES'],
-  1013: ['WRITE', 'OK'],
-  1014: ['VALIDATE', 'OK'],
-  1016: ['FETCH', 'DATA'],
-  1017: ['INSTALL', 'OK'],
-  1025: ['STATE?'],
-  1030: ['FIND', 'HERE'],
-  1031: ['PRINT', 'DONE'],
-  1034: ['JOIN', 'OK'],
-  1035: ['LEAVE', 'OK'],
+  [Code.list]: ['PS', 'LOAD'],
+  [Code.run]: ['RUN', 'EXIT'],
+  [Code.whoIsWilling]: ['WHO RUNS', 'OFFER'],
+  [Code.whichHost]: ['WHICH HOST', 'HOST'],
+  [Code.prepare]: ['PREPARE'],
+  [Code.commitNow]: ['COMMIT', 'ACK'],
+  [Code.abortNow]: ['ABORT', 'ACK'],
+  [Code.inquire]: ['DECISION?'],
+  [Code.putRecords]: ['PIPE WRITE', 'OK'],
+  [Code.getRecords]: ['PIPE READ', 'DATA'],
+  [Code.readyForPages]: ['SEND PAGES', 'OK'],
+  [Code.takeOver]: ['TAKE OVER', 'OK'],
+  [Code.putText]: ['OUTPUT', 'OK'],
+  [Code.locateServer]: ['LOCATE', 'HERE'],
+  [Code.readEntry]: ['READ'],
+  [Code.listEntries]: ['LIST', 'NAMES'],
+  [Code.stageChange]: ['WRITE', 'OK'],
+  [Code.validateReads]: ['VALIDATE', 'OK'],
+  [Code.fetchEntry]: ['FETCH', 'DATA'],
+  [Code.installEntry]: ['INSTALL', 'OK'],
+  [Code.branchState]: ['STATE?'],
+  [Code.openPrintJob]: ['FIND', 'HERE'],
+  [Code.printFile]: ['PRINT', 'DONE'],
+  [Code.joinGroup]: ['JOIN', 'OK'],
+  [Code.leaveGroup]: ['LEAVE', 'OK'],
 }
 const GROUP_MULTICASTS: Readonly<Record<string, string>> = {
   send: 'SEND',
   members: 'MEMBERS?',
   kill: 'KILL',
 }
-const WHO_RUNS = 65
-const STAGE_CHANGE = 1013
-const FAILED = 309
-const MORE_SPACE = 1000
+/** A waiting client keeps repeating these requests, which matters only when one is lost. */
+const LONG_WAITS: readonly number[] = [Code.run, Code.getRecords, Code.printFile]
 const KERNEL_STATE = 'KERNEL STATE'
 
 /** A file server refuses a request because of another transaction: its lock, or the newer version that it has written. */
@@ -86,7 +85,7 @@ export function messageNamer(
   )
   const changes = new Map(
     packets
-      .filter((each) => each.type === 'SEND' && codeOf(each) === STAGE_CHANGE)
+      .filter((each) => each.type === 'SEND' && codeOf(each) === Code.stageChange)
       .map((each) => [each.exchange, stagedBy(run, each)]),
   )
   const answered = new Map(
@@ -108,7 +107,7 @@ export function messageNamer(
     const request = requests.get(exchange) ?? 0
     const multicast = multicasts.get(exchange)
     // Before a JOIN or a LEAVE, the search for the host's manager matters only if it fails.
-    const isSearch = request === WHO_RUNS && packet.program === 'sh-group'
+    const isSearch = request === Code.whoIsWilling && packet.program === 'sh-group'
     if (isSearch && answered.has(exchange)) return null
     const change = changes.get(exchange)
     const names = multicast
@@ -118,20 +117,19 @@ export function messageNamer(
         : NAMES[request]
     if (!names || packet.entity === exchange || trace.localName(packet.entity).includes('-via-'))
       return null
-    if (type === 'DATA') return request === 253 ? migrated(packet) : null
+    if (type === 'DATA') return request === Code.readyForPages ? migrated(packet) : null
     if (type === 'REPLY') {
       if (packet.sent > (answered.get(exchange) ?? NONE) && packet.isRetransmission) return null
-      if (codeOf(packet) === FAILED) return text === 'missing' ? 'NO FILE' : text.toUpperCase()
-      return codeOf(packet) === MORE_SPACE
+      if (codeOf(packet) === Code.failed) return text === 'missing' ? 'NO FILE' : text.toUpperCase()
+      return codeOf(packet) === Code.moreSpace
         ? 'TOO LARGE'
         : (names[1] ?? (text || packet.code.toUpperCase()))
     }
-    if (request === 126 && packet.isRetransmission) return null
-    // A waiting client keeps repeating its request; that matters only when it is lost.
+    if (request === Code.inquire && packet.isRetransmission) return null
     if (
       type !== 'SEND' ||
       (packet.isRetransmission &&
-        (request === 3 || request === 204 || request === 1031) &&
+        LONG_WAITS.includes(request) &&
         packet.arrivals.every(({ lost }) => !lost))
     )
       return null
