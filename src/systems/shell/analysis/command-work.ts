@@ -33,16 +33,20 @@ const LONGEST_ERROR = 44
 
 interface Command {
   readonly begun: LessonRecord<'commandBegun'>
-  /** A job that `kill` or `fg` has taken over reports no status. */
+  /** A job that ends under `fg` reports no status. */
   readonly end: { readonly index: RecordIndex; readonly status?: number } | undefined
   readonly decisions: readonly Decision[]
   readonly transactions: readonly Transaction[]
   readonly reads: readonly RecordIndex[]
 }
 
-/** A background job ends with its leader. */
-function endOfJob(trace: Trace, { notice, members: [{ to }] }: Job): Command['end'] {
-  return notice ?? (to === NONE || trace.read(to).type === 'crash' ? undefined : { index: to })
+/** A background job ends with its leader, which clears its own environment unless it is killed. */
+function endOfJob(trace: Trace, { notice, members: [{ process, to }] }: Job): Command['end'] {
+  if (notice || to === NONE || trace.read(to).type === 'crash') return notice
+  const isFinished = trace
+    .recordsOf(process)
+    .some((at) => trace.read(at).type === 'environmentCleared')
+  return isFinished ? { index: to } : { index: to, status: INTERRUPTED }
 }
 
 /** A line lasts until the jobs that it has left in the background have ended, and fails if one of them does. */
@@ -147,14 +151,15 @@ function describeReads(
 
 /**
  * Where a command's programs run from each record on. Its own workstation is named only until one has run elsewhere, or a
- * program that is lost would seem to have moved there.
+ * program that is lost would seem to have moved there. Nor is it named while a program is being placed elsewhere.
  */
 function placesOf(trace: Trace, { command, host, index }: Command['begun']): Wait[] {
   const members = membersOf(trace, command)
-  const leaves = Math.min(
-    NONE,
-    ...members.filter((each) => each.host !== host).map((each) => runsFrom(trace, each)),
-  )
+  const programs = members
+    .filter((each) => runsFrom(trace, each) !== NONE)
+    .sort((a, b) => runsFrom(trace, a) - runsFrom(trace, b))
+  const away = programs.find((each) => each.host !== host)
+  const leaves = away ? runsFrom(trace, away) : NONE
   return [index, ...members.flatMap((each) => [each.from, runsFrom(trace, each), each.to])]
     .filter((at) => at !== NONE)
     .sort((a, b) => a - b)
@@ -164,7 +169,10 @@ function placesOf(trace: Trace, { command, host, index }: Command['begun']): Wai
       const hosts = [...new Set(running.map((each) => each.host))]
         .filter((name) => name !== host)
         .sort(byMachine(trace))
-      const isAtHome = at === index || (present.length > 0 && at < leaves)
+      const current = programs.find(({ to }) => at < to) ?? programs.at(-1)
+      const isAtHome =
+        members.length === 0 ||
+        (current?.host === host && at < leaves && (at === index || present.length > 0))
       const place = listOrCount(hosts, 'machines') || (isAtHome && host)
       return { at, words: place ? `runs on ${place}` : 'in progress' }
     })

@@ -79,6 +79,19 @@ test('a program that is lost with its processor is not said to run on its workst
   expect([1.9, 2.1].map((time) => wordsAt(model, time))).toEqual(['runs on P1', 'in progress'])
 })
 
+test('a program is not said to run on its workstation while it is placed elsewhere', async () => {
+  const model = await modelOf([typed(1, 'sleep 1 @ P2')])
+  expect([1.01, 1.5].map((time) => wordsAt(model, time))).toEqual(['in progress', 'runs on P2'])
+})
+
+test.each([
+  ['kill %1', 'failed', /^stopped after/],
+  ['fg', 'done', /^ended after/],
+])('a background job’s row after “%s” is %s', async (line, state, words) => {
+  const model = await modelOf([typed(1, 'sleep 2 @ P2 &'), typed(2, line)])
+  expect(model.work().operations[0]).toMatchObject({ state, words: expect.stringMatching(words) })
+})
+
 test('a command is interrupted as soon as its workstation crashes', async () => {
   const model = await modelOf([SAVE, at(0.118, 'crash', 'W1')])
   expect([0.117, 0.119, 5].map((time) => wordsAt(model, time))).toEqual([
