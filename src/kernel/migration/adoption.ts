@@ -16,12 +16,12 @@ import type { GuestCall } from './migration-calls.ts'
 import { SENDER_MOVED } from './overdue.ts'
 import { replay } from './replay.ts'
 
-/** Returns false if the state is missing, the logical host is already here, or there are too few free aliens. */
+/** Returns false if the state or some of the memory is missing, the logical host is already here, or there are too few free aliens. */
 export function adopt(kernel: Kernel, { image, state: number }: GuestCall['args']): boolean {
   const state = stateNumber(kernel, number)
   const bytes = kernel.process(image.of)?.memory.view(image.start, image.count)
   if (!state || !bytes || kernel.environments.has(state.logicalHost)) return false
-  if (!makeRoom(kernel, aliensWanted(state))) return false
+  if (bytes.length < state.memoryBytes || !makeRoom(kernel, aliensWanted(state))) return false
   const memory = new Memory()
   const { logicalHost, freezes, station: cameFrom } = state
   const processes = new Set<Process>()

@@ -30,6 +30,18 @@ describe('more data than one request holds', () => {
   )
 })
 
+test('the limit counts a transaction’s bytes, and not their encoding', () => {
+  const write = (names) => `seq 1821 | tee ${names} > /dev/null`
+  expect(
+    outputs([
+      typed(1, write('a b c d e f g h')),
+      typed(1, `begin; ${write('a b c d e f g i')}; commit`),
+      typed(1, write('a b c d e f g h j')),
+      typed(1, 'diff a i; cat h i | wc -c'),
+    ]),
+  ).toEqual(['', 'committed', expect.stringContaining('Too much data'), '15996'])
+})
+
 describe('a full log', () => {
   test.each([
     [1, 30],

@@ -24,6 +24,13 @@ export function marshal(value: unknown): string {
   )
 }
 
+/** The length of all the strings in a value, before they are encoded. */
+export function textLength(value: unknown): number {
+  if (typeof value === 'string') return value.length
+  const parts = typeof value === 'object' ? Object.values(value ?? {}) : []
+  return parts.reduce((sum: number, part) => sum + textLength(part), 0)
+}
+
 /** Null if the text is incomplete. */
 export function unmarshal<T>(text: string): T | null {
   try {

@@ -24,10 +24,11 @@ import {
   Send,
 } from '../../../kernel/api.ts'
 import type { FileError, FileErrorCode } from '../../files/model/file-client.ts'
-import { marshal, unmarshal } from './encoding.ts'
+import { marshal, textLength, unmarshal } from './encoding.ts'
 import { Request } from './protocol.ts'
 import { LoadText, StoreText } from './system-calls.ts'
 
+/** The size of a full buffer, and the most text that a request may hold. */
 export const BUFFER_BYTES = 64 * 1024
 
 export interface Incoming extends Received {
@@ -47,14 +48,23 @@ export type CallResult<T> =
   | { readonly ok: false; readonly error: FileErrorCode; readonly detail?: string }
 
 export class Rpc {
-  readonly buffer: Segment
+  buffer: Segment
+  private readonly limit: number
 
   private constructor(buffer: Segment) {
     this.buffer = buffer
+    this.limit = buffer.length
   }
 
   static *open(bytes: number = BUFFER_BYTES): Step<Rpc> {
     return new Rpc(yield* Allocate(bytes))
+  }
+
+  /** The encoding's escapes and punctuation do not count towards the limit, so a full buffer grows to hold them. */
+  private *makeRoom(bytes: number): Step<boolean> {
+    if (bytes > this.buffer.length && this.limit === BUFFER_BYTES)
+      this.buffer = yield* Allocate(Math.max(bytes, 2 * this.buffer.length))
+    return bytes <= this.buffer.length
   }
 
   *call<T>(
@@ -63,9 +73,12 @@ export class Rpc {
     body: unknown,
     { label = '', replyBytes = 64 }: CallOptions = {},
   ): Step<CallResult<T>> {
-    const { start } = this.buffer
     const text = marshal(body)
-    for (let length = Math.max(text.length, replyBytes); length <= this.buffer.length;) {
+    const fits =
+      text.length <= this.limit ||
+      (textLength(body) <= this.limit && (yield* this.makeRoom(text.length)))
+    const { start } = this.buffer
+    for (let length = Math.max(text.length, replyBytes); fits && length <= this.buffer.length;) {
       yield* StoreText(start, text)
       const { message: reply } = yield* Send(
         to,
@@ -83,20 +96,25 @@ export class Rpc {
     return {
       ok: false,
       error: 'requestTooLarge',
-      detail: `the limit is ${this.buffer.length / 1024} KB`,
+      detail: `the limit is ${this.limit / 1024} KB`,
     }
   }
 
   /** A message without a segment has the body null. A request whose body does not arrive whole is refused here. */
   *receive(): Step<Incoming> {
-    const { start, length } = this.buffer
     for (;;) {
-      const { from, message: request, count } = yield* ReceiveWithSegment(start, length)
+      const inbox = this.buffer
+      const received = yield* ReceiveWithSegment(inbox.start, inbox.length)
+      const { from, message: request } = received
       const { grant, value: size } = request
       if (!grant) return { from, message: request, body: null }
+      const fits = yield* this.makeRoom(size)
+      const { start } = this.buffer
+      // The first part is in the old buffer, if that has been replaced.
+      const count = this.buffer === inbox ? received.count : 0
       const isWhole =
         count >= size ||
-        (size <= length &&
+        (fits &&
           (yield* MoveFrom(from, start + count, grant.start + count, size - count)) === 'done')
       const body = isWhole ? unmarshal(yield* LoadText(start, size)) : null
       if (body !== null) return { from, message: request, body }
