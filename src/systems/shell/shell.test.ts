@@ -192,6 +192,18 @@ describe('transactions and replicas', () => {
       ['begin; echo 1 > a; begin; echo 2 >> a @ P1; abort; commit; cat a', 'aborted\ncommitted\n1'],
       ['begin; begin; rm a; commit; abort; cat a', /aborted\n1$/],
     ]))
+  test.each([
+    ['cat a', /^committed$/],
+    ['cat a main.c', /Conflict/],
+  ])('after “%s” and another’s write of a, commit answers %s', (reads, answer) =>
+    expect(
+      outputs([
+        typed(1, `echo 1 > a; begin; ${reads}`),
+        typed(2, 'echo 2 > a', 'W2'),
+        typed(3, 'commit'),
+      ]).at(-1),
+    ).toMatch(answer),
+  )
   test('uncommitted writes are invisible, and a conflict aborts all of them', () => {
     const shown = outputs([
       typed(1, 'begin; echo 1 >> a; echo 1 > b'),

@@ -119,12 +119,12 @@ function SendForm(props: Props): ReactElement {
 
 function nameProblem({ document, inputs, run }: AppState, name: string): string | null {
   if (name === '') return 'enter the name of a group'
-  // A machine that has been given a name is also known by its standard one.
+  // Only a machine's standard name is taken, even if it has been given another.
   const standardName = renaming(
     namesIn({ names: document?.names ?? '', ...inputs?.parameters }),
     NO_NAMES,
   )
-  const machines = (run?.setup.hosts ?? []).flatMap((host) => [host.name, standardName(host.name)])
+  const machines = (run?.setup.hosts ?? []).map((host) => standardName(host.name))
   const isMachine = machines.some((each) => each.toLowerCase() === name)
   return groupNameProblem(name) ?? (isMachine ? NAME_OF_MACHINE : null)
 }

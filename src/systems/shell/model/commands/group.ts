@@ -11,6 +11,7 @@ import {
   NO_PROCESS,
   NS_PER_MS,
   Send,
+  withStandardNames,
 } from '../../../../kernel/api.ts'
 import {
   FILE_SERVERS_GROUP,
@@ -35,7 +36,10 @@ const STOPPED_WAITING = 'Stopped waiting: nobody holds a member list.'
 const usage = (form: string): Refusal => new Refusal(`usage: group ${form}`)
 
 function* groupNamed(name: string): Step<Pid> {
-  const problem = groupNameProblem(name) ?? ((yield* SiteHost(name)) && NAME_OF_MACHINE)
+  // A rename must change no outcome, so only a standard name is taken.
+  const host = yield* SiteHost(name)
+  const isTaken = host && withStandardNames(host.name).toLowerCase() === name
+  const problem = groupNameProblem(name) ?? (isTaken && NAME_OF_MACHINE)
   if (problem) throw new Refusal(`${name}: ${problem}`)
   const group = yield* WellKnownGroup(name)
   if (group === NO_PROCESS)
