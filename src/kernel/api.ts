@@ -115,6 +115,7 @@ export {
   Random,
   Receive,
   type Received,
+  ReceiveWithin,
   ReceiveWithSegment,
   Reply,
   ReplyWithSegment,

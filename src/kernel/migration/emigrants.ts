@@ -17,13 +17,16 @@ import { FIRST_OF_GUESTS, sendHere } from './rebinding.ts'
 export const GUESTS_EACH = 32
 
 /** Each machine allocates from its own range. On the 3 Mb Ethernet, the upper byte must be the station's address. */
-export function firstGuestOf({ logicalHost, network }: Kernel): number {
+export function firstGuestOf({
+  logicalHost,
+  network,
+}: Pick<Kernel, 'logicalHost' | 'network'>): number {
   return network.preset.addressBytes === 1
     ? logicalHost + 1
     : FIRST_OF_GUESTS + logicalHost * GUESTS_EACH
 }
 
-const isInRange = (first: number, logicalHost: number): boolean =>
+export const isInRange = (first: number, logicalHost: number): boolean =>
   logicalHost >= first && logicalHost < first + GUESTS_EACH
 
 /** Reserves a guest's number at the machine where it began, as soon as a copy may exist elsewhere. */

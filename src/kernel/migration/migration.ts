@@ -75,8 +75,9 @@ function isSettled({
   suspended,
   awaiting,
   takesDatagram,
+  receivesUntil,
 }: Process) {
-  if (inHand || move || suspended || takesDatagram) return false
+  if (inHand || move || suspended || takesDatagram || receivesUntil !== null) return false
   if (computing || state === 'receiving' || state === 'delaying') return true
   if (state !== 'awaiting-reply' || awaiting?.kind !== 'send') return false
   return !awaiting.control && !isGroup(awaiting.to) && !awaiting.train?.running

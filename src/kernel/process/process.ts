@@ -135,6 +135,8 @@ export class Process {
   kept: KeptAnswer | null = null
   /** When its Delay ends, ns. */
   wakesAt = 0
+  /** When its ReceiveWithin gives up, ns. Null in any other call. */
+  receivesUntil: number | null = null
   /** The remaining time of its Compute or Delay while it is frozen. */
   leftNs = 0
   /** For a guest, the log of system call results that migration replays. */

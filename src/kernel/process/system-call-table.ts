@@ -19,7 +19,7 @@ import { log, receiveDatagram, transmitDatagram } from '../v/datagrams.ts'
 import { forward } from '../v/forward.ts'
 import { move } from '../v/moves.ts'
 import { getPid, setPid } from '../v/naming.ts'
-import { receive } from '../v/receive.ts'
+import { receive, receiveWithin } from '../v/receive.ts'
 import { reply } from '../v/reply.ts'
 import { trapSend } from '../v/send.ts'
 import { control, destroyGroup } from './control.ts'
@@ -56,6 +56,7 @@ import {
   QueryGroupCall,
   RandomCall,
   ReceiveCall,
+  ReceiveWithinCall,
   ReceiveWithSegmentCall,
   ReplyCall,
   ReplyWithSegmentCall,
@@ -76,6 +77,7 @@ import {
 export const CORE_CALLS: readonly SystemCallEntry[] = [
   handle(SendCall, trapSend),
   handle(ReceiveCall, (kernel, process) => receive(kernel, process)),
+  handle(ReceiveWithinCall, receiveWithin),
   handle(ReceiveWithSegmentCall, receive),
   handle(ReplyCall, reply),
   handle(ReplyWithSegmentCall, reply),

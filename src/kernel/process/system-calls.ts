@@ -46,6 +46,7 @@ export type JoinResult =
   'joined' | 'anotherUser' | 'noSuchGroup' | 'alreadyMember' | 'noSuchProcess'
 
 export class ReceiveCall extends SystemCall<Received> {}
+export class ReceiveWithinCall extends SystemCall<Received | null, { timeoutNs: number }> {}
 export class ReplyCall extends SystemCall<boolean, { to: Pid; message: Message }> {}
 export class AllocateCall extends SystemCall<Segment, { bytes: number }> {}
 export class ReceiveWithSegmentCall extends SystemCall<
@@ -96,6 +97,10 @@ export function Send(to: Pid, message: Message): SendCall {
 /** Blocks until a message arrives. Messages are received in order of arrival. */
 export function Receive(): ReceiveCall {
   return new ReceiveCall()
+}
+/** Like Receive, but returns null if no message arrives in time. V has no such call; it serves guests, which cannot start a thread to remind them. */
+export function ReceiveWithin(timeoutNs: number): ReceiveWithinCall {
+  return new ReceiveWithinCall({ timeoutNs })
 }
 /** Replies to a process that is blocked on the caller. Returns false if there is none. */
 export function Reply(message: Message, to: Pid): ReplyCall {

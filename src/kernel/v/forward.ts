@@ -55,6 +55,7 @@ function trapped({ kernel, process, pending, call }: Forwarding): void {
   if (!sender) forwardRemote(kernel, pending, redirection)
   else if (sender.awaiting?.exchange === exchange)
     redirect(kernel, sender, sender.awaiting, redirection)
+  else return resume(kernel, process, false)
   resume(kernel, process, true)
 }
 

@@ -1,11 +1,12 @@
 /** Receive takes the oldest queued message, or blocks until one arrives. */
 import { ContentSide, Kind } from '../../trace/kinds.ts'
+import type { RecordIndex } from '../../trace/record.ts'
 import { costOf } from '../costs/costs.ts'
 import type { Kernel } from '../kernel.ts'
 import type { Message } from '../message.ts'
 import type { Awaiting, Pending, Process } from '../process/process.ts'
-import { resume, switchTo } from '../process/run-process.ts'
-import type { Received, ReceivedWithSegment } from '../process/system-calls.ts'
+import { resume, switchTo, wake } from '../process/run-process.ts'
+import type { Received, ReceivedWithSegment, ReceiveWithinCall } from '../process/system-calls.ts'
 import { type Alien, alienOf } from './aliens.ts'
 import { finishSend } from './awaiting.ts'
 import { emitContent, firstPart } from './grants.ts'
@@ -21,12 +22,38 @@ export function receive(
   const owner = process.queue.length > 0 ? process : (process.leader ?? process)
   const first = owner.queue.shift()
   if (!first) {
-    process.become('receiving')
+    const began = process.become('receiving')
+    if (process.receivesUntil !== null) {
+      const leftNs = Math.max(0, process.receivesUntil - kernel.sim.now)
+      process.wakeUp = kernel.sim.after(leftNs, timedOut, { kernel, process, began })
+    }
     return
   }
   owner.queueChanged(owner.queue.length + 1)
   process.become('ready')
   copyIn(kernel, process, first)
+}
+
+export function receiveWithin(
+  kernel: Kernel,
+  process: Process,
+  { timeoutNs }: ReceiveWithinCall['args'],
+): undefined {
+  process.receivesUntil = kernel.sim.now + timeoutNs
+  return receive(kernel, process)
+}
+
+interface Waiting {
+  readonly kernel: Kernel
+  readonly process: Process
+  /** The record of the state change that began the wait. */
+  readonly began: RecordIndex
+}
+
+function timedOut({ kernel, process, began }: Waiting): void {
+  process.receivesUntil = null
+  kernel.sim.follow(process.become('ready', began))
+  wake(kernel, process, null)
 }
 
 /** Hands a message to the process or one of its threads if one is blocked in Receive, and otherwise queues it. */
@@ -39,6 +66,7 @@ export function deliver(kernel: Kernel, process: Process, pending: Pending): voi
     process.queueChanged(process.queue.length - 1)
     return
   }
+  if (receiver.receivesUntil !== null) kernel.sim.cancel(receiver.wakeUp)
   receiver.become('ready')
   copyIn(kernel, receiver, pending)
 }
@@ -171,6 +199,7 @@ function received(kernel: Kernel, process: Process, pending: Pending): void {
     ? { from, message, count: takeFirstPart(kernel, process, pending) }
     : { from, message }
   process.inbox = null
+  process.receivesUntil = null
   resume(kernel, process, Object.freeze(result))
 }
 

@@ -48,6 +48,32 @@ test('members join, reply, leave and are killed', () =>
     'group: workers: no reply; it has no members, or the messages were lost',
   ]))
 
+test('a join that Ctrl-C interrupts either has happened or can be repeated', () => {
+  const answers = [0.11, 0.125, 0.135, 0.2].map((time) => {
+    const { commands, problems } = session([
+      typed(0.1, 'group join x'),
+      typed(time, '^C'),
+      typed(time, 'group join x; group send x hi'),
+    ])
+    expect(problems).toEqual([])
+    return commands.at(-1).output
+  })
+  expect([...new Set(answers)]).toEqual([
+    'W1 has joined x\nW1 has received “hi”\n',
+    'W1 is already a member of x\nW1 has received “hi”\n',
+  ])
+})
+
+test('a group may have the name that a user has given to a machine', () =>
+  expect(
+    outputs([typed(1, 'group join team P1 team'), typed(2, 'group members team; group join p2')], {
+      names: 'P2:team',
+    }),
+  ).toEqual([
+    'P1 has joined team\nteam has joined team',
+    'P1 team\ngroup: p2: that is the name of a machine',
+  ]))
+
 test.each([
   [`group send workers ${'x'.repeat(25)}`, 'has 25 characters, but a message holds only 24'],
   ['group send workers café', 'only printable ASCII'],

@@ -25,6 +25,7 @@ import {
   NO_PROCESS,
   NS_PER_MS,
   Receive,
+  ReceiveWithin,
   Reply,
   Result,
   Send,
@@ -52,8 +53,11 @@ export interface Moving extends Handing {
   /** Processor time for the kernel's state, and for each process and address space of it. */
   readonly stateNs: number
   readonly eachNs: number
-  /** With its own identifier here, it stops waiting for a memory grant that does not come. */
-  readonly impatient?: Pid | undefined
+  /**
+   * What ends its wait for a memory grant that does not come: a thread's reminder to this identifier, which is its own,
+   * or a timeout, for a guest, which cannot start threads.
+   */
+  readonly impatient?: Pid | 'timeout' | undefined
 }
 
 /** Bytes per transfer, and between pauses. */
@@ -124,8 +128,7 @@ export function* moveTo(moving: Moving, guest: Pid, state: number): Step<Migrati
   const ticket = yield* ticketOf(moving.taker)
   const made =
     ticket === 0 ? null : yield* Send(moving.room, message(Request.makeRoom, moving.kilobytes))
-  const into =
-    made?.message?.code === Result.ok ? yield* placeGranted(guest, ticket, moving.impatient) : null
+  const into = made?.message?.code === Result.ok ? yield* placeGranted(guest, ticket, moving) : null
   if (!made?.message || !into) {
     yield* Emit('migrationEnded', { outcome: 'stayed' })
     yield* Because('keeps the program', 'the destination has not reserved memory for the program')
@@ -169,10 +172,12 @@ function* remind(mover: Pid, ticket: number): Program {
 }
 
 /** Waits for the destination's memory grant, answering lookups meanwhile. Null if it stops waiting. */
-function* placeGranted(guest: Pid, ticket: number, impatient?: Pid): Step<Into | null> {
-  if (impatient) yield* Fork('reminder', () => remind(impatient, ticket))
+function* placeGranted(guest: Pid, ticket: number, { impatient }: Moving): Step<Into | null> {
+  if (typeof impatient === 'number') yield* Fork('reminder', () => remind(impatient, ticket))
   for (;;) {
-    const { from, message: request } = yield* Receive()
+    const received = yield* impatient === 'timeout' ? ReceiveWithin(GRANT_WAIT_NS) : Receive()
+    if (!received) return null
+    const { from, message: request } = received
     if (request.grant) return { room: from, start: request.grant.start }
     yield* Reply(message(Result.ok, guest), from)
     if (request.code === Request.other && request.value === ticket) return null

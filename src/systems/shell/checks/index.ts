@@ -3,7 +3,7 @@ import { commandsEnd, noAddressInProgram, printedOnce } from './commands.ts'
 import { commitsAreSerial, readsSeeCommits } from './files.ts'
 import { inputOutlivesReader, linesAreRead, oneReader } from './input.ts'
 import { killedJobsEnd } from './killed-jobs.ts'
-import { membersAnswer, textsTakenOnce } from './members.ts'
+import { membersAnswer, membersJoin, textsTakenOnce } from './members.ts'
 import { serversAgree, votersAreCurrent } from './recovery.ts'
 
 export const checkers: readonly Checker[] = [
@@ -15,6 +15,7 @@ export const checkers: readonly Checker[] = [
   killedJobsEnd,
   textsTakenOnce,
   membersAnswer,
+  membersJoin,
   noAddressInProgram,
   printedOnce,
   oneReader,

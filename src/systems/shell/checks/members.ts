@@ -1,4 +1,4 @@
-/** What the members of named groups do with the multicasts that reach them. */
+/** The members of named groups: that they join, and what they do with the multicasts that reach them. */
 
 import {
   type Checker,
@@ -62,6 +62,27 @@ export const membersAnswer: Checker = {
       context.on('replied', ({ entity, replier }) => {
         if (members.has(replier)) operations.finish([replier, entity])
       })
+    },
+  }),
+  added: true,
+}
+
+export const membersJoin: Checker = {
+  ...livenessCheck({
+    id: 'members-join',
+    label: 'every member joins its group',
+    says: 'A process that is started as a member of a named group joins that group, or is ended.',
+    deadlineMs: 5000,
+    track(context, operations) {
+      const members = membersIn(context)
+      context.on('processCreated', (at) => {
+        if (members.has(at.entity))
+          operations.begin([at.entity], at, {
+            what: 'joining',
+            unfinished: `${context.nameOf(at.entity)} counts as a member, but is in no group.`,
+          })
+      })
+      context.on('joined', ({ member }) => operations.finish([member]))
     },
   }),
   added: true,

@@ -1,6 +1,6 @@
 /** Commands that change the shell's own state, and so run in its process. */
 
-import type { Step } from '../../../kernel/api.ts'
+import { message, Send, type Step } from '../../../kernel/api.ts'
 import { resolvePath } from '../../../trace/terminal.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import { INTERRUPTED } from '../records.ts'
@@ -22,7 +22,7 @@ import {
   type SimpleCommand,
   unsupportedSyntax,
 } from './syntax.ts'
-import { RunsHere } from './system-calls.ts'
+import { BeganAt, RunsHere } from './system-calls.ts'
 
 /** Returns its command line. */
 function* killJob(shell: Shell, job: ShellJob): Step<string> {
@@ -51,6 +51,9 @@ function* killListed(shell: Shell, word: string): Step<string> {
   if (!program && own) return yield* killJob(shell, own)
   const tasks = program ? [program] : found
   for (const task of tasks) {
+    // The parent will ask the host on which it started the program, so that must know first.
+    if (!(yield* BeganAt(task.pid, task.manager)))
+      yield* Send(session.managers, message(Request.noteKilled, task.pid))
     const silent = yield* killAt(rpc, [task], task.pid)
     if (silent.length > 0) throw new CommandError(`${silent.join(', ')} did not answer`)
     if (/^make\b/.test(task.text)) yield* killPrograms(rpc, session.managers, task.job)

@@ -47,6 +47,8 @@ export const protocol = {
   /** To a manager. The value is the group, and the text its name. */
   joinGroup: [1034, 'join group'],
   leaveGroup: [1035, 'leave group'],
+  /** To the managers. The value is a program that has migrated, and only the one that started it replies. */
+  noteKilled: [1036, 'note killed'],
 } as const satisfies Protocol
 
 export const Request = codesOf({

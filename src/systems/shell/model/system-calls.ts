@@ -2,9 +2,10 @@
 
 import { cached } from '../../../base/cached.ts'
 import { SystemCall } from '../../../engine/program.ts'
-import { groupOf, NO_PROCESS, type Pid } from '../../../kernel/api.ts'
+import { groupOf, logicalHostOf, NO_PROCESS, type Pid } from '../../../kernel/api.ts'
 import { handle, type KernelExtension } from '../../../kernel/extension.ts'
 import type { Kernel, KernelConfig } from '../../../kernel/kernel.ts'
+import { firstGuestOf, isInRange } from '../../../kernel/migration/emigrants.ts'
 import type { Process } from '../../../kernel/process/process.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { byteString, bytesOf } from '../../files/model/byte-string.ts'
@@ -100,4 +101,19 @@ export function WellKnownGroup(name: string): SystemCall<Pid> {
 
 export function RunsHere(pid: Pid): SystemCall<boolean> {
   return new LocalCall({ run: (kernel) => kernel.process(pid) !== undefined })
+}
+
+export function IsFrozenHere(pid: Pid): SystemCall<boolean> {
+  return new LocalCall({ run: (kernel) => kernel.process(pid)?.frozen === true })
+}
+
+/** Whether a program began on a manager's host. Each host gives out its own range of identifiers, which a migration keeps. */
+export function BeganAt(program: Pid, manager: Pid): SystemCall<boolean> {
+  return new LocalCall({
+    run: ({ network }) =>
+      isInRange(
+        firstGuestOf({ logicalHost: logicalHostOf(manager), network }),
+        logicalHostOf(program),
+      ),
+  })
 }

@@ -53,8 +53,9 @@ interface Created {
 export const LOCAL_MANAGER = 1000
 const PLACEMENT_ATTEMPTS = 6
 
-/** A manager's reply to a question about a program that it has killed. */
+/** A manager's replies to a question about a program that it has killed, or that was killed after it had migrated. */
 export const KILLED = 'killed'
+export const KILLED_ELSEWHERE = 'killed elsewhere'
 
 /** The program stopped answering. It has had no effect and is fenced, so it can be repeated. */
 export class HostLost extends SystemFault {
@@ -169,12 +170,15 @@ export function* runTask(rpc: Rpc, task: Task): Step<number> {
   if (!alive && task.host === '*' && session.runServer !== NO_PROCESS)
     yield* reportLoad(session.runServer, manager, -1)
   const name = task.words[0]
-  const loss =
+  const killed =
     alive?.text === KILLED
-      ? `that program was killed on ${host}`
-      : alive
-        ? `it has lost contact with that program, although ${host} answers`
-        : `${host} does not answer, and has either crashed or been cut off`
+      ? `killed on ${host}`
+      : alive?.text === KILLED_ELSEWHERE && `killed after it had left ${host}`
+  const loss = killed
+    ? `that program was ${killed}`
+    : alive
+      ? `it has lost contact with that program, although ${host} answers`
+      : `${host} does not answer, and has either crashed or been cut off`
   if (effect >= 0) {
     yield* Because(
       `counts ${name} as finished`,
@@ -184,9 +188,6 @@ export function* runTask(rpc: Rpc, task: Task): Step<number> {
     return effect
   }
   yield* Because(`gives up on ${name}`, loss, Rule.lost)
-  const what =
-    alive?.text === KILLED
-      ? `killed on ${host}`
-      : `lost contact with the program started on ${host}`
+  const what = killed || `lost contact with the program started on ${host}`
   throw effect === NO_EFFECT ? new HostLost(what) : unknownOutcome(what)
 }

@@ -20,8 +20,15 @@ import {
 } from '../../../../kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { type Incoming, Rpc, replyError, replyOk } from '../rpc.ts'
-import { HostName, RunsHere } from '../system-calls.ts'
-import { KILLED, LOCAL_MANAGER, type Placement, reportLoad, type Task } from './launch.ts'
+import { BeganAt, HostName, IsFrozenHere, RunsHere } from '../system-calls.ts'
+import {
+  KILLED,
+  KILLED_ELSEWHERE,
+  LOCAL_MANAGER,
+  type Placement,
+  reportLoad,
+  type Task,
+} from './launch.ts'
 import {
   DUPLICATES,
   type Duplicates,
@@ -58,6 +65,8 @@ interface ManagerOptions {
   readonly startNs: number
   /** Mutant: without this it resumes a program that was killed on its way here. */
   readonly refusesKilled: boolean
+  /** Mutant: without this it keeps a member that was never told to join. */
+  readonly checksForward: boolean
   readonly duplicates: Duplicates
 }
 
@@ -70,7 +79,8 @@ const ABANDONED_NS = 30_000 * NS_PER_MS
 
 class Manager {
   private readonly residents = new Map<Pid, Resident>()
-  private readonly killed = new Set<number>()
+  /** What it tells the parent of each killed program. */
+  private readonly killed = new Map<number, string>()
   private readonly placements: Placement[] = []
   private readonly rpc: Rpc
   private readonly host: string
@@ -116,8 +126,9 @@ class Manager {
     if (code === Request.kill) return yield* this.kill(request)
     if (code === Request.notePlacement || code === Request.listPlacements)
       return yield* this.track(request)
-    if (code === Request.status && this.killed.has(value >>> 0))
-      return yield* replyOk(request, this.load, KILLED)
+    if (code === Request.noteKilled) return yield* this.noteKilled(request)
+    if (code === Request.status)
+      return yield* replyOk(request, this.load, this.killed.get(value >>> 0))
     const sender = this.residents.get(request.from)
     if (sender && code === Request.start) sender.state = 'running'
     if (sender && code === Request.exited) yield* this.set(sender, 'ended', LINGER_NS)
@@ -146,7 +157,9 @@ class Manager {
     const pid = yield* MakeEnvironment([memberProcess(job, this.options.duplicates)])
     if (pid === NO_PROCESS) return yield* replyOk(request, Membership.full)
     yield* this.set({ pid, job, text: MEMBER, group }, 'member')
-    yield* Forward(request.message, request.from, pid)
+    // The member joins when it gets the request, which is gone if its sender has been killed meanwhile.
+    const isForwarded = yield* Forward(request.message, request.from, pid)
+    if (!isForwarded && this.options.checksForward) yield* this.clear(pid)
   }
 
   /** The value is a job or a process. The reply counts those of its programs that this host has sent elsewhere. */
@@ -158,10 +171,20 @@ class Manager {
       // Unless its migration has failed, the destination may have the program, or be about to resume it.
       const hasStayed = state === 'ended' && isHere
       if (destination && job === target && !hasStayed) this.placements.push({ ...destination, job })
-      this.killed.add(pid)
+      if (destination && !isHere) this.killed.set(target, KILLED_ELSEWHERE)
+      // A mover outlives its program, so that it can tell `migrate` the outcome.
+      if (destination && (yield* RunsHere(pid))) continue
+      this.killed.set(pid, KILLED)
       yield* this.clear(pid)
     }
     yield* replyOk(request, this.placements.filter(({ job }) => job === target).length)
+  }
+
+  private *noteKilled(request: Incoming): Step {
+    const program = (request.message.value >>> 0) as Pid
+    if (!(yield* BeganAt(program, this.options.self))) return
+    this.killed.set(program, KILLED_ELSEWHERE)
+    yield* replyOk(request)
   }
 
   private *track(request: Incoming): Step {
@@ -197,6 +220,8 @@ class Manager {
     for (const resident of [...this.residents.values()]) {
       const isHere = yield* RunsHere(resident.pid)
       if (resident.state === 'expected' && isHere) resident.state = 'running'
+      // However long a migration takes, only its mover can unfreeze the program.
+      if (resident.state === 'helper' && (yield* IsFrozenHere(resident.job))) continue
       const mayStay = resident.state === 'running' || resident.state === 'member'
       if (mayStay ? !isHere : resident.expiresNs < now) yield* this.clear(resident.pid)
     }
@@ -271,6 +296,7 @@ export const managerProgram = defineProgram({
     pool: arg.flag('whether it takes programs started with @ *', 'yes'),
     dirtyKBps: arg.number('how fast a program that computes changes its memory, KB/s', 0),
     killCheck: arg.flag('whether it refuses a program that was killed during its migration', 'on'),
+    forwardCheck: arg.flag('whether it ends a new member whose JOIN has been interrupted', 'on'),
     duplicates: arg.oneOf(
       DUPLICATES,
       'what a group’s member does with a late duplicate',
@@ -286,6 +312,7 @@ export const managerProgram = defineProgram({
       dirtyKBps: args.dirtyKBps,
       startNs: yield* GetTime(),
       refusesKilled: args.killCheck,
+      checksForward: args.forwardCheck,
       duplicates: args.duplicates,
     })
   },

@@ -55,6 +55,7 @@ export function senderProcesses(guest: Pid, receiver: Pid, command: number): Gue
     oldCopy: 'deleted',
     // Destroying a program whose hand-over is in doubt lets its command end with an error.
     inDoubt: 'gives-up',
+    impatient: 'timeout',
     rest: true,
     answers: true,
     stateNs: 14 * NS_PER_MS,

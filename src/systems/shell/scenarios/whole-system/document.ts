@@ -153,6 +153,7 @@ export const wholeSystem = scenarioDocument({
     'killed-jobs-end',
     'texts-taken-once',
     'members-answer',
+    'members-join',
   ],
   tolerates: SHELL_TOLERATES,
   phases: [

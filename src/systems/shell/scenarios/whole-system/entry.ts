@@ -86,6 +86,11 @@ export const entry: LibraryEntry = {
       args: { 'task-manager': { duplicates: 'dropped' } },
       faults: LATE_DUPLICATE,
     }),
+    mutant('ending a member whose JOIN is interrupted', 'members-join', {
+      parameters: { tour: 'off' },
+      args: { 'task-manager': { forwardCheck: 'off' } },
+      faults: ['100ms:type:W1:group join x', '135ms:type:W1:^C'],
+    }),
     mutant('reporting errors', 'commands-end', {
       parameters: { tour: 'off' },
       args: { 'command-shell': { onError: 'retry' } },
