@@ -94,7 +94,7 @@ test('during a build, other work goes to the free workstation, and a second buil
 
 test.each([
   ['Run the build', /stopped after 5\d\d ms/],
-  ['Start a background job', /ended after 5\d\d ms/],
+  ['Start a background job', /stopped after 5\d\d ms/],
 ])('Stop ends the job of “%s”', async (label, result) => {
   const { store, state, act, press, after, finish, rows } = await session()
   await press(label)
