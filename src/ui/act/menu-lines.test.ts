@@ -133,5 +133,5 @@ test('the forms for groups refuse what the shell would, with its reason', async 
     const [, reason] = /^group: (?:.*: )?(.*)/.exec(output().slice(before)) ?? []
     expect(shown.toLowerCase(), line).toContain(reason?.toLowerCase() ?? 'w1 $ group')
   }
-  expect(cases.filter(([shown]) => shown.includes('W1 $')).length).toBe(2)
+  expect(cases.filter(([shown]) => shown.includes('W1 $')).length).toBe(3)
 })
