@@ -87,7 +87,7 @@ function challengeLabel(state: Store): string {
   return isAuthorsChallenge(state) ? 'Edit your challenge' : 'Edit this challenge'
 }
 
-function teachingItems(store: StoreApi<Store>): Item[] {
+export function teachingItems(store: StoreApi<Store>): Item[] {
   const state = store.getState()
   if (state.embed) return []
   if (state.presenting) return [['Share, with a QR code', () => state.show('share')]]
