@@ -7,6 +7,7 @@ import type { Challenge } from '../document/schema/challenge-schema.ts'
 import { BadInput } from '../engine/assert.ts'
 import { type Attempt, figuresOfAttempt, judge, type Verdict } from '../search/results/challenge.ts'
 import { checksum } from '../share/encoding.ts'
+import { documentForStudents } from '../share/students-challenge.ts'
 
 export function challengeNamed({ id, challenges = [] }: ScenarioDocument, name: string): Challenge {
   const found = challenges.find((each) => each.id === name)
@@ -33,7 +34,7 @@ export function challengeReport(
   return {
     id: challenge.id,
     goal: challenge.goal,
-    definition: checksum(JSON.stringify(document)),
+    definition: checksum(JSON.stringify(documentForStudents(document))),
     ...verdict,
     ...(verdict.met && challenge.explanation && { explanation }),
   }

@@ -21,6 +21,7 @@ import { faultsNotTriedSentence } from '../search/results/faults-not-tried.ts'
 import { formatIntervention } from '../share/interventions.ts'
 import { offerLink } from '../share/link.ts'
 import { USUAL_VIEW } from '../share/state.ts'
+import { documentForStudents } from '../share/students-challenge.ts'
 import { isCall } from '../trace/calls.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
 import { parseArguments, wholeNumber } from './arguments.ts'
@@ -100,7 +101,7 @@ export async function check(argv: readonly string[]): Promise<Printed> {
       cursor: last ?? { time: failure?.time ?? 0, ordinal: -1 },
       selection: null,
       view: { ...USUAL_VIEW, ...(document.protocol !== undefined && { code: true }) },
-      ...(libraryDocument(document.id) === document ? {} : { document }),
+      ...(libraryDocument(document.id) !== document && { document: documentForStudents(document) }),
     })
   if (found?.error) process.stderr.write(`${errorSentence(found.error)}\n`)
   if (offer?.problem)

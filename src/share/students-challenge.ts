@@ -3,6 +3,7 @@
 import type { ScenarioDocument } from '../document/document.ts'
 import { horizonOf } from '../document/horizon.ts'
 import type { AnnotatedChallenge, AnnotatedRun } from '../document/schema/annotation-schema.ts'
+import type { Challenge } from '../document/schema/challenge-schema.ts'
 import { type Intervention, isOpeningLine, isTyped } from '../trace/run-inputs.ts'
 import { type LinkState, USUAL_VIEW } from './state.ts'
 
@@ -72,23 +73,26 @@ function withoutPrivateFields(written: AnnotatedChallenge): AnnotatedChallenge {
   return fields as AnnotatedChallenge
 }
 
+const taskOf = ({ solution, explanation, ...task }: Challenge): Challenge => task
+
 /** A teacher's challenge takes the place of its scenario's own, whose answers may also be its answer. */
 function withoutAnswers(link: LinkState): LinkState {
   const { document } = link
   if (!document?.challenges) return link
-  const challenges = document.challenges.map(({ solution, explanation, ...task }) => task)
+  const challenges = document.challenges.map(taskOf)
   return { ...link, document: { ...document, challenges } }
 }
 
-/** Only “Show me” reads the `solution` of a challenge in a scenario file, so it is left out where that is hidden. */
-function withoutHiddenSolutions(link: LinkState): LinkState {
-  const { document } = link
-  if (!document?.challenges?.some((each) => each.showMe === false && each.solution)) return link
-  const challenges: ScenarioDocument['challenges'] = document.challenges.map((each) => {
-    const { solution, ...task } = each
-    return each.showMe === false ? task : each
-  })
-  return { ...link, document: { ...document, challenges } }
+const hasHiddenAnswer = ({ showMe, solution, explanation }: Challenge): boolean =>
+  showMe === false && (solution ?? explanation) !== undefined
+
+/** A challenge of a scenario file is for credit if it hides “Show me”. Returns `document` itself if there is nothing to leave out. */
+export function documentForStudents(document: ScenarioDocument): ScenarioDocument {
+  if (!document.challenges?.some(hasHiddenAnswer)) return document
+  const challenges = document.challenges.map((each) =>
+    hasHiddenAnswer(each) ? taskOf(each) : each,
+  )
+  return { ...document, challenges }
 }
 
 /**
@@ -96,7 +100,8 @@ function withoutHiddenSolutions(link: LinkState): LinkState {
  * Any other link keeps its attempt. Returns `link` itself if there is nothing to leave out.
  */
 export function challengeForStudents(given: LinkState): LinkState {
-  const link = withoutHiddenSolutions(given)
+  const document = given.document && documentForStudents(given.document)
+  const link = document && document !== given.document ? { ...given, document } : given
   const written = link.annotation
   if (!written?.challenge) return link
   const { switches, seed, interventions, ...rest } =
