@@ -8,7 +8,7 @@ import type { AppState } from '../store/app-state.ts'
 import { partHere } from '../store/story/lecture-part.ts'
 import { editedLessonHere } from './deck/deck-contents.ts'
 import { LARGE_QR_MAX_LENGTH } from './qr-code.tsx'
-import { forStudents, linkOnScreen, withoutLecture } from './students-work.ts'
+import { forStudents, isPrivatePage, linkOnScreen, withoutLecture } from './students-work.ts'
 
 /** An export turns the pages of the students' edition, so it has only those notes that the teacher has chosen to give. */
 const AS_WALKED: Edition = { hasNotes: true }
@@ -28,12 +28,13 @@ export function addressInLesson(site: string, state: AppState, edition = AS_WALK
   return site + linkWith(state, index < 0 ? null : { title: '', lessons, index }, edition)
 }
 
-/** The same, unless that is too long for a QR code. It then opens a lecture of this one page, with the lecturer's words. */
+/** The same, unless that is too long for a QR code. It then opens a lecture of this one page, with the lecturer's words, if students get that page. */
 export function addressOfPage(site: string, state: AppState, edition = AS_WALKED): string {
   const whole = addressInLesson(site, state, edition)
   const [part, from] = [partHere(state), pageOnScreen(state)]
   if (whole.length <= LARGE_QR_MAX_LENGTH || !part || !from || !editedLessonHere(state))
     return whole
+  if (isPrivatePage(state)) return whole
   const pages = [...(state.document?.story ?? []).map(({ id }) => id), TAKEAWAY]
   const before = pages[pages.indexOf(from) + 1]
   const words = (part.words ?? []).filter(({ page }) => page === from)
