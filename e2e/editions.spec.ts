@@ -4,6 +4,7 @@ import { linkOf } from './address.ts'
 import { exportDeck, partsOf, tick } from './decks/powerpoint.ts'
 import { expect, test } from './page.ts'
 import { decodeLink, encodeLink, marksIn, NOTES, PRIVATE_LECTURE } from './product.ts'
+import { code, codeText } from './protocol-page.ts'
 
 test.use({ reducedMotion: 'reduce' })
 
@@ -66,4 +67,21 @@ test('on a borrowed computer, every way out gives the students’ edition, and a
   await app.settled()
   expect(marksIn(await linkOf(page))).toEqual([])
   expect(marksIn(await page.evaluate('history.state.teachersLink'))).toEqual(marksIn(own))
+})
+
+test('no key changes the code of a challenge for credit', async ({ app, page }) => {
+  await app.openLesson('leader-election')
+  await app.more('Make a challenge')
+  await page.getByLabel('Goal, as students read it').fill('Silence them.')
+  await page.getByLabel('Value', { exact: true }).fill('77')
+  await page.getByRole('button', { name: 'Share', exact: true }).click()
+  await app.receive(await page.getByLabel('The link', { exact: true }).inputValue())
+  await page.getByRole('button', { name: 'Code', exact: true }).click()
+  await expect(page.getByText('its code cannot be changed')).toBeVisible()
+  const before = await codeText(page)
+  await code(page).click()
+  for (const key of ['x', 'Enter', 'Backspace', 'ControlOrMeta+a', 'y', '(', 'Tab'])
+    await page.keyboard.press(key)
+  expect(await codeText(page)).toBe(before)
+  await expect(page.getByRole('button', { name: /^(Check|Set as exercise)$/ })).toHaveCount(0)
 })

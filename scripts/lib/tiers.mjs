@@ -30,6 +30,8 @@ export const SLOW = [
   'marking/long-outage.',
   'protocol/faults.',
   'ui/parameters/',
+  'ui/protocol/session.',
+  'ui/share/leaks.',
   'ui/store/story/shared-work.',
   'protocol/invariants.',
   'protocol/linearizability/',

@@ -11,6 +11,8 @@ export interface Edition {
   readonly hasNotes: boolean
 }
 
+export const WITHOUT_NOTES: Edition = { hasNotes: false }
+
 /** The ids of an annotation's pages, which follow from their places. */
 export const pagesOfSteps = ({ steps }: Annotation): string[] => [
   ...steps.map((_, i) => `step-${i + 1}`),

@@ -70,8 +70,8 @@ export function pageUser(options = {}) {
     /** The buttons of a machine's or a process's menu, or of its page “More faults…”. */
     menu: (entity: string, isMore = false): string[] =>
       buttonsIn(markup(Choices, { ...menuProps(entity), isMore })),
-    async follow(link: string): Promise<void> {
-      const { opening } = await readLink(link, libraryDocument)
+    async follow(link: string, author?): Promise<void> {
+      const { opening } = await readLink(link, libraryDocument, author)
       await act((s) => s.openRun(opening))
     },
     /** Presses one of the Sandbox's buttons. */

@@ -10,6 +10,7 @@ import { offersOutline } from '../../ui/lecture/outline-form.ts'
 import { changeStep } from '../../ui/lecture/own-steps.ts'
 import { describeOwnPage, rewordRow } from '../../ui/lecture/rewording.ts'
 import { moveRow, skipRow } from '../../ui/lecture/row-edits.ts'
+import { useLecture } from '../../ui/lecture/stored-lecture.ts'
 import { teachingItems } from '../../ui/more/items.tsx'
 import { keepScenarios } from '../../ui/own-scenario/keeping.ts'
 import { editCode, loadCode, openCode, useCode } from '../../ui/protocol/session.ts'
@@ -38,6 +39,7 @@ export function emptyBrowser(install): void {
   install('localStorage', fakeStorage())
   install('sessionStorage', fakeStorage())
   install('matchMedia', () => ({ matches: false }))
+  useLecture.setState(useLecture.getInitialState())
 }
 
 /** A page that stores its user's work, as the real one does. */
@@ -121,6 +123,7 @@ export const TEACHERS_ACTIONS: Record<string, Action> = {
   },
   'Add all pages': {
     isEdit: true,
+    weight: 12,
     offer: (walk) => {
       const { store, state, finish } = walk.tab
       return hasOutline(walk) && canAddAllPages(state()) && (() => finish(addAllPages(store)))
@@ -202,7 +205,7 @@ export const TEACHERS_ACTIONS: Record<string, Action> = {
   'leave the editor': {
     offer: ({ tab }) => {
       const { screen, origin } = tab.state()
-      return screen === 'editor' && origin && (() => tab.follow(origin.link))
+      return screen === 'editor' && origin && (() => tab.follow(origin.link, 'ourselves'))
     },
   },
   'open the challenge’s form': { isEdit: true, offer: inMore(/ challenge$/) },

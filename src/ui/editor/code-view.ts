@@ -64,6 +64,7 @@ export const insertTypedText = EditorView.domEventHandlers({
   beforeinput({ inputType, data, cancelable }, view) {
     const { state } = view
     const { from, to } = state.selection.main
+    if (state.readOnly) return true
     if (inputType !== 'insertText' || !data || !cancelable) return false
     if (from === to && !data.includes('\n')) return false
     const insert = (): Transaction =>

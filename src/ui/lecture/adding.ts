@@ -1,5 +1,6 @@
 /** Adds lessons, links, files and what is on screen to a lecture. */
 
+import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import type { AnnotatedStep } from '../../document/schema/annotation-schema.ts'
 import { type LectureContents, lecturePart, PARTS_MAX } from '../../share/lecture.ts'
@@ -31,7 +32,15 @@ import {
   stepOnScreen,
   stepsOfExplanation,
 } from './new-steps.ts'
-import { challengeTitle, partOfRun, type Row, readRows, runsOfRows, shortened } from './outline.ts'
+import {
+  challengeTitle,
+  partOfRun,
+  type Row,
+  readRows,
+  runsOfRows,
+  shortened,
+  shownRows,
+} from './outline.ts'
 import { lessonOnScreen, outlineHere, pageOnScreen, rowHere } from './outline-here.ts'
 import { insertSteps } from './own-steps.ts'
 import { insertRows, type RowEdit, removeRow } from './row-edits.ts'
@@ -120,8 +129,23 @@ export const addsAllPages = (state: Store): boolean =>
 const allSteps = async (state: Store): Promise<AnnotatedStep[]> =>
   canCopyExplanation(state) ? stepsOfExplanation(state) : stepsOfActions(state)
 
+/** The link on screen as parts. It has all the own steps of its lesson, so those that the lecture hides stay skipped. */
+async function partsOfScreensLink(state: Store): Promise<LectureContents | string> {
+  const { lecture, annotation } = state
+  const added = await lectureOfLinks([linkOf({ ...state, lecture: null })])
+  if (typeof added === 'string' || !lecture || !annotation?.steps[0]) return added
+  const shown = shownRows(await readRows(lecture)).filter(({ opening }) =>
+    dequal(opening?.annotation, annotation),
+  )
+  const rows = (await readRows(added)).map((row) => ({
+    ...row,
+    isSkipped: row.page !== null && !shown.some(({ page }) => page === row.page),
+  }))
+  return { ...added, lessons: runsOfRows(rows).map(partOfRun) }
+}
+
 async function partsOnScreen(state: Store): Promise<LectureContents | string> {
-  if (!addsAllPages(state)) return lectureOfLinks([linkOf({ ...state, lecture: null })])
+  if (!addsAllPages(state)) return partsOfScreensLink(state)
   const rows = await rowsOfSteps(state, await allSteps(state))
   if (!rows[0]?.step) return `Nothing was added. ${rows[0]?.problem}`
   return { title: '', lessons: runsOfRows(rows).map(partOfRun) }
@@ -136,15 +160,18 @@ export async function addToCurrentLecture(store: StoreApi<Store>): Promise<void>
   if (sentence !== null) state.notify({ sentence })
 }
 
+const hasCodeOf = ({ document }: Store, { opening }: Row): boolean =>
+  document?.protocol === opening?.document.protocol
+
 async function rowsOnScreen(state: Store, here: Row | undefined): Promise<Row[] | string> {
   const [lesson, page] = [lessonOnScreen(state), pageOnScreen(state)]
   if (lesson && isOnPage(state) && !state.comparison) {
-    if (here && here.page === page && Object.keys(state.changes).length === 0)
-      return [{ ...here, isSkipped: false }]
+    const isUnchanged = Object.keys(state.changes).length === 0 && here && hasCodeOf(state, here)
+    if (isUnchanged && here.page === page) return [{ ...here, isSkipped: false }]
     const rows = await readRows({ lessons: [lesson] })
     return [rows.find((row) => row.page === page) ?? rows.slice(0, 1)].flat()
   }
-  const added = await lectureOfLinks([linkOf({ ...state, lecture: null })])
+  const added = await partsOfScreensLink(state)
   return typeof added === 'string' ? added : readRows(added)
 }
 
@@ -177,7 +204,7 @@ export async function addAllPages(store: StoreApi<Store>): Promise<void> {
   const rows = await (state.lecture ? readRows(state.lecture) : rowsOfSteps(state, steps))
   const here = rowHere(state, rows)
   if (state.lecture || !rows[0]?.step)
-    return addSteps(store, steps, here, here && isLinkToRun(state, here))
+    return addSteps(store, steps, here, here && hasCodeOf(state, here) && isLinkToRun(state, here))
   const title = rows[0].part.title
   await openOwnLecture(store, { title, lessons: runsOfRows(rows).map(partOfRun) })
   if (useLecture.getState().isSaved)

@@ -3,9 +3,12 @@
 import type { Store } from '../store/app-state.ts'
 import { loadFailure } from '../store/load-failure.ts'
 
-export function editText(state: Store, name: string, text: string): void {
+export function editText(state: Store, name: string, text: string, sentence?: string): void {
   import('../editor/drafts.ts').then(
-    ({ editFile }) => editFile(state, name, text),
+    ({ editFile }) => {
+      editFile(state, name, text)
+      if (sentence) state.notify({ sentence })
+    },
     () => state.notify(loadFailure('The editor')),
   )
 }

@@ -1,8 +1,8 @@
 /** The entries of the More menu, in groups. */
 import type { ReactElement } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
-import { encodeWith } from '../../share/link-text.ts'
-import { challengeForStudents } from '../../share/students-challenge.ts'
+import { encodeLink } from '../../share/link.ts'
+import { WITHOUT_NOTES } from '../../share/students-steps.ts'
 import { newChallenge } from '../annotate/new-challenge.ts'
 import { Button } from '../controls/button.tsx'
 import { isNarrowWindow } from '../controls/use-narrow.ts'
@@ -11,17 +11,24 @@ import { editingLabel, editLecture } from '../lecture/editing.ts'
 import { hasRoomForOutline, offersOutline } from '../lecture/outline-form.ts'
 import { useLecture } from '../lecture/stored-lecture.ts'
 import { editText } from '../loading/edit-text.ts'
-import { FILES, fileStem } from '../share/files.ts'
+import { fileStem, textForEditor } from '../share/files.ts'
+import { forStudents, linkOnScreen, withoutLecture } from '../share/students-work.ts'
 import type { Store } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { onlyTab } from '../store/inside/level-here.ts'
-import { loadedCarrier } from '../store/links/carrier.ts'
-import { linkOf, linkStateOf } from '../store/links/link.ts'
+import { linkOf } from '../store/links/link.ts'
 import { placeOf } from '../store/modes/mode.ts'
 import { useWordsOpen } from '../store/pictures/words-open.ts'
 import { hasWire, hasWireTab } from '../store/runs/on-screen.ts'
 import { whenReady } from '../store/runs/when-ready.ts'
-import { draftOf, isAssessed, isAuthorsChallenge, isRound, showsCode } from '../store/scenario.ts'
+import {
+  apartFromLecture,
+  draftOf,
+  isAssessed,
+  isAuthorsChallenge,
+  isRound,
+  showsCode,
+} from '../store/scenario.ts'
 import { draftChallenge, finishDraft } from '../store/story/annotating.ts'
 import { hasSuggestionsButton, hasUnseenSuggestions } from '../story/suggestions.tsx'
 
@@ -73,10 +80,20 @@ function runItems(state: Store): Item[] {
 
 /** The marking page has this link in its address, so it is the students' edition. */
 function linkToMark(state: Store): string {
-  const { document, inputs } = state
-  if (!document || !inputs) return ''
-  const link = linkStateOf({ ...state, document, inputs, lecture: null })
-  return encodeWith(loadedCarrier(), challengeForStudents(link))
+  const link = linkOnScreen(apartFromLecture(state))
+  return link ? encodeLink(withoutLecture(forStudents(link, WITHOUT_NOTES))) : ''
+}
+
+const COPY_OF_STEPS =
+  'This copy has your pages as students get them. Your notes and skipped pages stay in your lecture.'
+
+function openInEditor(state: Store): void {
+  const sentence = state.lecture?.id && state.annotation?.steps[0] && COPY_OF_STEPS
+  try {
+    editText(state, `${fileStem(state)}.json`, textForEditor(state), sentence)
+  } catch (error) {
+    state.notify({ sentence: (error as Error).message })
+  }
 }
 
 const COPY_OF_CHALLENGE =
@@ -99,8 +116,6 @@ export function teachingItems(store: StoreApi<Store>): Item[] {
   const isOwnLecture = useLecture
     .getState()
     .lectures.some(({ id }) => id !== undefined && id === state.lecture?.id)
-  const edit = async (): Promise<void> =>
-    editText(state, `${fileStem(state)}.json`, await (await FILES.json(state)).text())
   const isAssignment = state.challenge !== null || state.document?.exercise !== undefined
   const openForm = (): void => {
     draftChallenge(store, newChallenge(store.getState()))
@@ -120,7 +135,7 @@ export function teachingItems(store: StoreApi<Store>): Item[] {
         addsAllPages(state) ? 'Add all pages to your lecture' : 'Add to your lecture',
         () => addToCurrentLecture(store),
       ],
-    isFinished && !isAssessed(state) && ['Open in the editor', edit],
+    isFinished && !isAssessed(state) && ['Open in the editor', () => openInEditor(state)],
     (isAssignment || isAuthorsChallenge(state)) && ['Mark a class', mark],
   ]
 }

@@ -29,6 +29,7 @@ import { experimentStep, explanationHere } from '../store/changes/experiment.ts'
 import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
 import { runOf } from '../store/pictures/selected-run.ts'
 import { endOf } from '../store/playback/lesson-playback.ts'
+import { whyCodeIsFixed } from '../store/scenario.ts'
 import { markLines } from './line-marks.ts'
 import { nearestEditableStep, revealLines, withLockedFolded } from './locked-folds.ts'
 import { pythonState } from './python-view.ts'
@@ -129,7 +130,7 @@ export function CodeEditor({ ref }: { readonly ref: Ref<CodeHandle> }): ReactEle
       left?.opened === opened
         ? left.state
         : withLockedFolded(
-            pythonState(useCode.getState().text),
+            pythonState(useCode.getState().text, whyCodeIsFixed(store.getState()) !== null),
             store.getState().document?.exercise,
           )
     const its = mountCode(host.current, state, (changed, isReplaced) =>

@@ -32,7 +32,7 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { closeAccount } from '../store/modes/account.ts'
 import { runOf } from '../store/pictures/selected-run.ts'
 import { isReady } from '../store/runs/when-ready.ts'
-import { maySearch } from '../store/scenario.ts'
+import { maySearch, whyCodeIsFixed } from '../store/scenario.ts'
 import { OtherPane } from '../story/other-pane.tsx'
 import { MapPane } from '../story/panels.tsx'
 import { PlaceSwitch } from '../story/place-switch.tsx'
@@ -57,8 +57,9 @@ export function CodePanel(): ReactElement {
   const document = useApp((s) => s.document)
   const isPresented = useApp((s) => s.presenting)
   const opened = useDrafts((s) => s.opened)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another document or draft is the trigger
-  useLayoutEffect(() => openCode(store), [store, document, opened])
+  const whyFixed = useApp(whyCodeIsFixed)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another document, draft or challenge is the trigger
+  useLayoutEffect(() => openCode(store), [store, document, opened, whyFixed])
   useEffect(() => closeCode, [])
   const goTo: CodeHandle['goTo'] = (place) => code.current?.goTo(place)
   const check = (): void => {
@@ -74,7 +75,7 @@ export function CodePanel(): ReactElement {
       {isPresented ? null : <PlaceSwitch />}
       <Tools find={() => code.current?.find()} />
       <StorageAlert />
-      <DraftNote />
+      {whyFixed ? <p className="draft-note">{whyFixed}</p> : <DraftNote />}
       <ExercisePane />
       <CaseStudyPane />
       <CodeEditor ref={code} />
@@ -102,7 +103,7 @@ function Tools({ find }: Pick<CodeHandle, 'find'>): ReactElement {
   const [dialog, setDialog] = useState<'new' | 'drafts' | 'exercise' | null>(null)
   const isBare = useApp((s) => s.presenting || s.embed)
   const hasParameters = useApp((s) => (s.document?.switches.length ?? 0) > 0)
-  const isExercise = useApp((s) => s.document?.exercise !== undefined)
+  const mayBecomeExercise = useApp((s) => !s.document?.exercise && maySearch(s))
   const isOpen = useApp((s) => s.pane === 'parameters')
   const save = useCallback((): void => {
     const name =
@@ -121,9 +122,9 @@ function Tools({ find }: Pick<CodeHandle, 'find'>): ReactElement {
           <OpenFile look="quiet" />
           <Button onClick={save}>Download .py</Button>
           <Button onClick={find}>Find</Button>
-          {isExercise ? null : (
+          {mayBecomeExercise ? (
             <Button onClick={() => setDialog('exercise')}>Set as exercise</Button>
-          )}
+          ) : null}
           {IS_FULL_SITE ? (
             <a className="btn" href="manual/docs/protocols.html" target="_blank" rel="noopener">
               Guide

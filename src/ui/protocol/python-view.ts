@@ -132,10 +132,11 @@ const leaveAfterEscape = EditorView.domEventObservers({
   },
 })
 
-export function pythonState(text: string): EditorState {
+export function pythonState(text: string, isReadOnly = false): EditorState {
   return EditorState.create({
     doc: text,
     extensions: [
+      EditorState.readOnly.of(isReadOnly),
       lineNumbers(),
       highlightActiveLineGutter(),
       highlightSpecialChars(),
@@ -173,7 +174,9 @@ export function pythonState(text: string): EditorState {
       lineMarks,
       EditorView.contentAttributes.of({
         'aria-label': 'Protocol code',
-        'aria-description': 'Tab indents. Press Escape and then Tab to leave.',
+        ...(!isReadOnly && {
+          'aria-description': 'Tab indents. Press Escape and then Tab to leave.',
+        }),
         tabindex: '0',
       }),
       theme,

@@ -22,17 +22,23 @@ import {
   useDrafts,
 } from '../editor/drafts.ts'
 import { findScenario } from '../loading/library.ts'
-import type { AppState, Store } from '../store/app-state.ts'
+import type { AppState, Opening, Store } from '../store/app-state.ts'
 import { isAtResult } from '../store/changes/experiment.ts'
 import { appliedChanges } from '../store/changes/values.ts'
+import { withAnnotation } from '../store/links/link.ts'
 import { loadFailure } from '../store/load-failure.ts'
 import { endOf } from '../store/playback/lesson-playback.ts'
 import { afterRun } from '../store/runs/when-ready.ts'
+import { sourceOf, whyCodeIsFixed } from '../store/scenario.ts'
 import { pageHere } from '../store/story/steps.ts'
 import { keepCounterexample, showOutcome } from './use-check.ts'
 import '../store/links/own-document.ts'
 
 const PAUSE_MS = 500
+const STEPS_LEFT_OUT = 'The teacher’s pages do not fit this code, and are left out until they do.'
+const CHALLENGE_LEFT_OUT = 'The challenge does not fit this code, and is left out until it does.'
+
+type Teaching = Pick<AppState, 'annotation' | 'challenge'>
 
 interface Code {
   readonly text: string
@@ -59,6 +65,10 @@ let shown: ScenarioDocument | null | undefined
 /** Every edit starts from this, so a step that one edit drops can return with the next. */
 let original: Original = { id: 'protocol' }
 let isLibrary = false
+/** The text was opened where it cannot be changed. */
+let isFixed = false
+/** The steps or the challenge that did not fit the last edit, and may fit the next. */
+let leftOut: Teaching | null = null
 /** The document on screen has an earlier release's exercise, and `original` the current one. */
 let isOutdated = false
 let draftId: string | undefined
@@ -102,6 +112,18 @@ function followOutcome(store: StoreApi<Store>): void {
   })
 }
 
+/** The edited code with the teacher's steps or the challenge on top, as before the edit. Null if they do not fit it. */
+function withTeaching(
+  edited: ScenarioDocument,
+  { annotation, challenge }: Teaching,
+): Omit<Opening, 'inputs'> | null {
+  const result = withAnnotation({ document: edited, authored: true }, annotation)
+  if (!result.ok) return null
+  const fits =
+    challenge === null || result.source.document.challenges?.some(({ id }) => id === challenge)
+  return fits ? { ...result.source, challenge } : null
+}
+
 /** Runs the text now, unless it runs already. False if it has an error. */
 export function loadCode(store: StoreApi<Store>): boolean {
   clearTimeout(timer)
@@ -109,6 +131,7 @@ export function loadCode(store: StoreApi<Store>): boolean {
   const state = store.getState()
   if (state.document !== shown || !(state.screen === 'scenario' || state.screen === 'protocol'))
     return false
+  if (whyCodeIsFixed(state) !== null) return true
   const copy =
     text === shown?.protocol && !isOutdated ? null : editedCopy(original, text, isLibrary)
   if (copy && !copy.ok) {
@@ -118,9 +141,15 @@ export function loadCode(store: StoreApi<Store>): boolean {
   }
   useCode.setState({ problem: null })
   if (!copy) return true
-  const { document } = copy
-  const { cursor, lecture, pane, dialog } = state
-  const notice = state.refused === null ? state.notice : null
+  const { annotation, challenge, cursor, lecture, pane, dialog } = state
+  const teaching = (!annotation && challenge === null && leftOut) || { annotation, challenge }
+  const taught = withTeaching(copy.document, teaching)
+  const source = taught ?? { document: copy.document, authored: true }
+  const { document } = source
+  const earlier = state.refused === null && !leftOut ? state.notice : null
+  const sentence = teaching.challenge === null ? STEPS_LEFT_OUT : CHALLENGE_LEFT_OUT
+  const notice = taught ? earlier : { sentence }
+  leftOut = taught ? null : teaching
   const follows = isAtOutcome(state)
   shown = document
   isOutdated = false
@@ -130,13 +159,12 @@ export function loadCode(store: StoreApi<Store>): boolean {
   const inputs = inputsFor(document, state)
   const step = follows ? undefined : pageHere(state)
   state.openRun({
-    document,
+    ...source,
     inputs,
     cursor,
     step,
     changes: follows ? {} : appliedChanges({ ...state, document, inputs }),
     lecture,
-    authored: true,
     code: true,
     isEdit: true,
     showsAccount: state.mode.kind === 'account',
@@ -160,17 +188,21 @@ async function renewExercise(store: StoreApi<Store>, opened: Original): Promise<
 
 /** Takes the text of the document on screen, or of the draft that continues it. */
 export function openCode(store: StoreApi<Store>): void {
-  const { document, cursor, authored } = store.getState()
-  const draft = protocolDraftFrom(document?.protocol ?? null)
-  if (document === shown && (document || (draft && draft.id === draftId))) return
+  const state = store.getState()
+  const [{ document, cursor }, source, wasFixed] = [state, sourceOf(state), isFixed]
+  isFixed = whyCodeIsFixed(state) !== null
+  const draft = isFixed ? undefined : protocolDraftFrom(document?.protocol ?? null)
+  const isOpen = document === shown && isFixed === wasFixed
+  if (isOpen && (document || (draft && draft.id === draftId))) return
   const { display, exercise } = draft?.protocol ?? {}
   shown = document
-  original = document ?? {
+  original = source?.document ?? {
     id: 'protocol',
     ...(display !== undefined && { protocolDisplay: display }),
     ...(exercise && { exercise }),
   }
-  isLibrary = document !== null && !authored
+  isLibrary = source?.authored === false
+  leftOut = null
   draftId = draft?.id
   followsOutcome = isOutdated = false
   if (draft) openDraft(draft)
@@ -197,6 +229,7 @@ export function protocolOfCode(): NonNullable<Draft['protocol']> {
 
 /** A text that is replaced stays under Drafts, and `text` starts another draft. */
 export function editCode(store: StoreApi<Store>, text: string, isReplaced: boolean): void {
+  if (whyCodeIsFixed(store.getState()) !== null) return
   const { document, notify } = store.getState()
   useCode.setState({ text, isEdited: true })
   if (isReplaced || draftId === undefined || useDrafts.getState().current?.id !== draftId)

@@ -26,7 +26,7 @@ import { pageText } from '../store/story/page-text.ts'
 import { FILES } from './files.ts'
 import { addressOfPage } from './page-link.ts'
 import { linkContents, sharedLink } from './share-dialog.tsx'
-import { studentsLecture, studentsScenario } from './students-work.ts'
+import { studentsLecture } from './students-work.ts'
 
 const PLAIN = { hasNotes: false }
 const NOTED = { hasNotes: true }
@@ -59,9 +59,7 @@ test('on every page, each link holds no marked word, and with the tick only the 
     expect(marksIn(linkOf(state))).toHaveLength(18)
     const link = sharedLink(state, false, PLAIN)
     expect(entryLinksOf(state)).toEqual({ address: link, teachersLink: linkOf(state) })
-    const file = row.isSkipped
-      ? ''
-      : await (await FILES.json(studentsScenario(state, PLAIN))).text()
+    const file = row.isSkipped ? '' : await (await FILES.json(state)).text()
     const outputs = [link, sharedLink(state, true, PLAIN), addressOfPage('', state, PLAIN), file]
     expect(outputs.map(marksIn), row.title).toEqual([[], [], [], []])
     expect(marksIn(sharedLink(state, false, NOTED))).toEqual(NOTES)

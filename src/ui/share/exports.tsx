@@ -14,7 +14,6 @@ import { CopyField } from './copy-field.tsx'
 import { FILES, failedToLoad, fileStem } from './files.ts'
 import { omittedFromFile, omittedFromPages } from './omitted-work.ts'
 import { PagesRow } from './pages-row.tsx'
-import { studentsScenario } from './students-work.ts'
 import { type Task, useTask } from './use-task.ts'
 
 const saveDissector: Task = async () => {
@@ -49,8 +48,7 @@ export function Exports({ page, url, edition, isOpen }: Props): ReactElement {
     (extension: keyof typeof FILES): Task =>
     async () => {
       const name = `${fileStem(getState())}.${extension}`
-      const state = extension === 'json' ? studentsScenario(getState(), edition) : getState()
-      download(name, await FILES[extension](state))
+      download(name, await FILES[extension](getState(), edition))
       return `${name} was sent to your downloads.`
     }
   const subject =

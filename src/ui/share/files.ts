@@ -3,11 +3,13 @@
 import { fileStemOf, slugOf } from '../../document/file-names.ts'
 import { DOCUMENT_BYTES_MAX } from '../../document/loading/load.ts'
 import { withSession } from '../../document/with-session.ts'
+import { type Edition, WITHOUT_NOTES } from '../../share/students-steps.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
 import { scenarioFile } from '../own-scenario/scenario-file.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 import { loadFailure } from '../store/load-failure.ts'
 import { placeOfValues, workOnScreen } from './omitted-work.ts'
+import { studentsScenario } from './students-work.ts'
 
 export function failedToLoad(): never {
   throw new Error(`${loadFailure('The exporter').sentence} Reload the page.`)
@@ -43,6 +45,17 @@ function savedScenario(state: AppState): AppState['document'] {
   return hasWork ? withSession(document, inputs) : document
 }
 
+function scenarioText(state: AppState): string {
+  const saved = savedScenario(state)
+  const indented = JSON.stringify(saved, null, 2)
+  // Indentation must not push the file over the loader's limit.
+  return indented.length > DOCUMENT_BYTES_MAX / 2 ? JSON.stringify(saved) : indented
+}
+
+/** A teacher's steps or challenge become ordinary fields there, so they go as students get them. An author's own file goes whole. */
+export const textForEditor = (state: AppState): string =>
+  scenarioText(state.annotation ? studentsScenario(state, WITHOUT_NOTES) : state)
+
 /** By file extension. */
 export const FILES = {
   async svg(state) {
@@ -65,14 +78,10 @@ export const FILES = {
     const { traceEvents } = await import('../../export/trace-events.ts').catch(failedToLoad)
     return collect(traceEvents(trace, setup), 'application/json')
   },
-  json(state) {
-    const saved = savedScenario(state)
-    const indented = JSON.stringify(saved, null, 2)
-    // Indentation must not push the file over the loader's limit.
-    const text = indented.length > DOCUMENT_BYTES_MAX / 2 ? JSON.stringify(saved) : indented
-    return collect([text], 'application/json')
+  async json(state, edition = WITHOUT_NOTES) {
+    return collect([scenarioText(studentsScenario(state, edition))], 'application/json')
   },
-} satisfies Record<string, (state: AppState) => Promise<Blob>>
+} satisfies Record<string, (state: AppState, edition: Edition) => Promise<Blob>>
 
 export const fileStem = ({ document, ownScenario }: AppState): string =>
   ownScenario || !document ? slugOf(ownScenario?.title ?? '') : fileStemOf(document)

@@ -4,7 +4,7 @@ import { type ReactElement, useId, useMemo, useState } from 'react'
 import { fitsLink, tooManyFaults } from '../../share/interventions.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
 import { withoutScenarioId } from '../../share/students-edition.ts'
-import type { Edition } from '../../share/students-steps.ts'
+import { type Edition, WITHOUT_NOTES } from '../../share/students-steps.ts'
 import { Dialog } from '../dialogs/dialog.tsx'
 import { saveStudentsLecture } from '../lecture/lecture-file.ts'
 import { ShareNote } from '../protocol/share-note.tsx'
@@ -70,7 +70,7 @@ export function sharedLink(state: AppState, isFromStart: boolean, edition: Editi
 
 export function linkToReplay(state: AppState): string {
   const here = linkOnScreen(state)
-  return here ? encodeLink(forStudents(replayLink(state, here), { hasNotes: false })) : ''
+  return here ? encodeLink(forStudents(replayLink(state, here), WITHOUT_NOTES)) : ''
 }
 
 const LATER_EDITS = 'A later edit needs a new link.'
@@ -144,7 +144,7 @@ export function ShareDialog(): ReactElement {
   // biome-ignore lint/correctness/useExhaustiveDependencies: an edit may load after the dialog has opened
   const state = useMemo(() => sharedState(getState()), [getState, document, ownScenario])
   const [start, setStart] = useState(() => usualStart(state))
-  const [edition, setEdition] = useState<Edition>({ hasNotes: false })
+  const [edition, setEdition] = useState<Edition>(WITHOUT_NOTES)
   const link = useMemo(
     () =>
       start === 'replay' ? linkToReplay(state) : sharedLink(state, start === 'start', edition),

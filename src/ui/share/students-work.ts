@@ -33,7 +33,7 @@ export const studentsLecture = <Lecture extends LectureContents>(
 ): Omit<Lecture, 'id'> => ({ ...lecture, ...lectureForStudents(CARRIER, lecture, edition) })
 
 const PRIVATE_PAGE =
-  'Students do not get this page, so it is not exported. Go to another page first.'
+  'Students do not get this page, so it cannot be copied or exported. Go to another page first.'
 
 /** The state with the students' edition of its scenario, for an export that begins the scenario again. */
 export function studentsScenario(state: AppState, edition: Edition): AppState {

@@ -4,7 +4,7 @@ import type { Annotation } from '../../document/schema/annotation-schema.ts'
 import type { Challenge } from '../../document/schema/challenge-schema.ts'
 import { allows } from '../../search/results/challenge.ts'
 import type { ActionName } from '../../trace/kinds.ts'
-import type { AppState } from './app-state.ts'
+import type { AppState, Source } from './app-state.ts'
 import { isOnPage } from './modes/mode.ts'
 
 export const draftOf = ({
@@ -21,6 +21,20 @@ export const hasStory = (
 export const isRound = ({ base, annotation }: Pick<AppState, 'base' | 'annotation'>): boolean =>
   base !== null && annotation === null
 
+/**
+ * The scenario under a teacher's steps or challenge. A changed copy starts from this, because the document on screen has the
+ * notes and the skipped pages too, and nothing could tell them from public words in the copy.
+ */
+export function sourceOf({ document, authored, annotation, base }: AppState): Source | null {
+  return (annotation && base) || (document && { document, authored })
+}
+
+/** Only a lecture knows which own steps are skipped, so it stays with those. */
+export function apartFromLecture<T extends AppState>(state: T): T {
+  const hasOwnSteps = state.annotation !== null && !state.annotation.challenge
+  return hasOwnSteps ? state : { ...state, lecture: null }
+}
+
 export const challengeHere = ({ document, challenge }: AppState): Challenge | undefined =>
   document?.challenges?.find(({ id }) => id === challenge)
 
@@ -34,6 +48,16 @@ export const isAssessed = (state: AppState): boolean =>
 
 /** Whether the page may search for faults, as “Show me” and Check do. */
 export const maySearch = (state: AppState): boolean => challengeHere(state)?.showMe !== false
+
+/** Why the code cannot be changed, or null if it can. */
+export function whyCodeIsFixed(state: AppState): string | null {
+  const draft = draftOf(state)
+  if (draft && !draft.challenge) return 'A correction changes faults and values, and not the code.'
+  const isForCredit = draft?.challenge?.purpose === 'credit' || !maySearch(state)
+  return isForCredit && !state.document?.exercise
+    ? 'This challenge is for credit, so its code cannot be changed.'
+    : null
+}
 
 /** A protocol without a story shows only its code. */
 export const isOnlyCode = (state: AppState): boolean =>

@@ -6,6 +6,7 @@ import { Button } from '../../../ui/controls/button.tsx'
 import { Dialog } from '../../../ui/dialogs/dialog.tsx'
 import { type Input, readChosen, readDropped } from '../../../ui/loading/read-files.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
+import { sourceOf } from '../../../ui/store/scenario.ts'
 import { hasMaster, makefileOf, withMakefile } from '../intake/own-makefile.ts'
 import { draftOf, forgetDraft, keepDraft } from './makefile-draft.ts'
 import { MakefileNotes } from './makefile-notes.tsx'
@@ -22,7 +23,7 @@ parse.o: MS = 9000
 
 export function MakefileDialog(): ReactElement | null {
   const store = useAppStore()
-  const document = useApp((s) => s.document)
+  const document = useApp((s) => sourceOf(s)?.document)
   const dropped = useApp((s) => s.makefile)
   const original = (document && makefileOf(document)) || EXAMPLE
   const [text, setText] = useState(() => dropped ?? draftOf(original))

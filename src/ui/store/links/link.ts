@@ -28,7 +28,7 @@ import { isSameRun } from '../changes/values.ts'
 import { loadFailure, notLoaded } from '../load-failure.ts'
 import { questionBookmark } from '../modes/bookmark.ts'
 import { demonstrationBehind, experimentHere, runModeOf, STORY } from '../modes/mode.ts'
-import { isOnlyCode, isRound } from '../scenario.ts'
+import { apartFromLecture, isOnlyCode, isRound } from '../scenario.ts'
 import { restingPage } from '../story/pages.ts'
 import { isVariationRefused } from '../story/step-runs.ts'
 import { currentStep, outside, storyOf } from '../story/steps.ts'
@@ -63,7 +63,7 @@ export function forHandingIn<T extends AppState>(state: T): T {
   const isAnswer = document?.exercise
     ? document.protocol !== document.exercise.starter
     : challenge !== null && inputs !== null && inputs.interventions.length > 0
-  return isAnswer ? { ...state, lecture: null } : state
+  return isAnswer ? apartFromLecture(state) : state
 }
 
 type ScenarioState = AppState & { readonly document: ScenarioDocument; readonly inputs: RunInputs }
