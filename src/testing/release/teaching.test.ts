@@ -68,7 +68,7 @@ describe.for(corpus('lectures'))('the lecture of $release', (entry) => {
   test('it is read from the storage beside the other lectures, and opens every part', async () => {
     vi.stubGlobal('localStorage', { getItem: (key) => entry.localStorage[key] ?? null })
     listeners.get('storage')({ key: 'lectures' })
-    const { lectures, contents } = useLecture.getState()
+    const { entries: lectures, contents } = useLecture.getState()
     expect(lectures.map(({ title }) => title)).toEqual(entry.titles)
     await expectParts(contents)
   })

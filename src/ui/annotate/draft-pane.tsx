@@ -9,11 +9,17 @@ import { Button } from '../controls/button.tsx'
 import { TextField } from '../controls/fields.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { linkOf, readLink } from '../store/links/link.ts'
+import { useKeepingSentence } from '../store/own-work/sentences.ts'
 import { draftOf } from '../store/scenario.ts'
 import { finishDraft } from '../store/story/annotating.ts'
 import { Done } from '../story/done.tsx'
 import { ChallengeForm } from './challenge-form.tsx'
-import { deleteChallenge, editChallenge, storeChangedRuns } from './stored-challenges.ts'
+import {
+  CHALLENGES,
+  deleteChallenge,
+  editChallenge,
+  storeChangedRuns,
+} from './stored-challenges.ts'
 
 /** A draft of steps opens as its lesson, unless that is invalid. Its words can then still be read and copied. */
 function RefusedDraft({ draft }: { readonly draft: Annotation }): ReactElement | null {
@@ -40,6 +46,10 @@ export function DraftPane(): ReactElement | null {
   const draft = useApp(draftOf)
   const title = useApp((s) => s.document?.title)
   useEffect(() => storeChangedRuns(store), [store])
+  const keeping = useKeepingSentence(CHALLENGES)
+  const isStored = CHALLENGES.useContents(({ entries }) =>
+    entries.some(({ id }) => id === draft?.challenge?.id),
+  )
   if (!draft) return null
   if (!draft.challenge) return <RefusedDraft draft={draft} />
   const { challenge, ...lesson } = draft
@@ -80,6 +90,7 @@ export function DraftPane(): ReactElement | null {
           Delete the challenge
         </Button>
       </div>
+      {isStored ? <small>{keeping}</small> : null}
       {lesson.steps.length > 0 ? (
         <Button look="line" onClick={() => discard(lesson)}>
           Open its steps instead

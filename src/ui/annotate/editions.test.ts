@@ -7,6 +7,7 @@ import { libraryDocument } from '../../registry/catalogue.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
 import { challengeForStudents } from '../../share/students-challenge.ts'
 import { pageUser, userOf } from '../../testing/page/page-user.ts'
+import { newStorage } from '../../testing/page/scenario-author.ts'
 import { simulator } from '../../testing/samples/class-lists.ts'
 import { ChallengePane } from '../challenge/challenge-pane.tsx'
 import { addToCurrentLecture } from '../lecture/adding.ts'
@@ -22,7 +23,6 @@ import {
   BOTH_KEPT,
   deleteChallenge,
   editChallenge,
-  NOT_STORED,
   storeChangedRuns,
   storedChallenges,
 } from './stored-challenges.ts'
@@ -41,6 +41,7 @@ let isFull = false
 beforeEach(() => {
   items.clear()
   isFull = false
+  vi.stubGlobal('sessionStorage', newStorage())
   vi.stubGlobal('matchMedia', () => ({ matches: false }))
   vi.stubGlobal('localStorage', {
     getItem: (key) => items.get(key) ?? null,
@@ -239,7 +240,7 @@ test('a full storage gets a sentence, and a later edit is stored in the same pla
   const teacher = await author()
   isFull = true
   teacher.type({ hint: 'first' })
-  expect(teacher.state().notice.sentence).toBe(NOT_STORED)
+  expect(teacher.state().notice.sentence).toContain('storage is full')
   isFull = false
   teacher.type({ hint: 'second' })
   expect(storedHints()).toEqual(['second'])
@@ -279,7 +280,8 @@ test('a lecture keeps a version of its challenge that was edited elsewhere, and 
   const teacher = await author({ hint: 'home' })
   await teacher.finish()
   await teacher.act(() => addToCurrentLecture(teacher.store))
-  const [[key, atHome]] = [...items].filter(([name]) => name.includes('challenge.'))
+  const key = 'one-machine.challenges'
+  const atHome = items.get(key)
   await teacher.edit()
   teacher.type({ hint: 'away' })
   items.set(key, atHome)

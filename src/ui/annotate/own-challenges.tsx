@@ -2,42 +2,35 @@
 import type { ReactElement } from 'react'
 import { decodeLink } from '../../share/link.ts'
 import { Button } from '../controls/button.tsx'
-import { findScenario } from '../loading/library.ts'
 import { useAppStore } from '../store/context.ts'
-import { readLink } from '../store/links/link.ts'
-import { storedChallenges } from './stored-challenges.ts'
-
-/** The time tells two versions of a challenge apart. */
-const EDITED = { dateStyle: 'medium', timeStyle: 'short' } as const
+import { editedWords, notListed, useKeepingSentence } from '../store/own-work/sentences.ts'
+import { CHALLENGES, openChallenge, storedChallenges } from './stored-challenges.ts'
 
 function nameOf(link: string): string {
   const decoded = decodeLink(link, 'ourselves')
-  const { title, challenge } = (decoded.ok && decoded.state.annotation) || {}
+  if (!decoded.ok) return 'A damaged challenge'
+  const { title, challenge } = decoded.state.annotation ?? {}
   return [title?.trim(), challenge?.goal.trim()].filter(Boolean).join(': ') || 'Untitled'
 }
 
 export function OwnChallenges(): ReactElement | null {
-  const { getState } = useAppStore()
-  const challenges = storedChallenges()
-  if (challenges.length === 0) return null
-  const open = async (link: string): Promise<void> => {
-    const read = await readLink(link, findScenario, 'ourselves')
-    if (read.ok) getState().openRun(read.opening)
-    else getState().notify(read)
-  }
+  const store = useAppStore()
+  const keeping = useKeepingSentence(CHALLENGES)
+  CHALLENGES.useContents()
+  const [challenges, { editedAt, unread }] = [storedChallenges(), CHALLENGES.latest()]
+  if (challenges.length + unread.length === 0) return null
   return (
     <section className="shelf">
       <header>
         <h2>Your challenges</h2>
-        <p>Stored in this browser</p>
+        <p>{unread.length > 0 ? notListed(CHALLENGES) : keeping}</p>
       </header>
       <ul className="lectures">
-        {challenges.map(({ key, link, editedAt }) => (
-          <li key={key}>
-            <Button look="line" onClick={() => open(link)}>
+        {challenges.map(({ id, link }) => (
+          <li key={id}>
+            <Button look="line" onClick={() => openChallenge(store, id)}>
               <span>
-                <bdi>{nameOf(link)}</bdi>{' '}
-                <small>Edited {new Date(editedAt).toLocaleString('en-GB', EDITED)}</small>
+                <bdi>{nameOf(link)}</bdi> <small>{editedWords(editedAt[id])}</small>
               </span>
             </Button>
           </li>

@@ -9,49 +9,78 @@ import type { Annotation } from '../../document/schema/annotation-schema.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
 import { USUAL_VIEW } from '../../share/state.ts'
 import { withPurpose } from '../../share/students-challenge.ts'
+import { CHALLENGE_PREFIX, separateChallenges } from '../../upgrade/former-storage.ts'
+import { findScenario } from '../loading/library.ts'
 import type { AppState, Store } from '../store/app-state.ts'
+import { readLink } from '../store/links/link.ts'
 import '../store/links/own-document.ts'
-import {
-  preferenceKeys,
-  readPreference,
-  removePreference,
-  writePreference,
-} from '../store/memory.ts'
-import { askForPersistentStorage } from '../store/persistent-storage.ts'
+import { preferenceKeys, readPreference } from '../store/memory.ts'
+import { newId } from '../store/new-id.ts'
+import { BrowserStore } from '../store/own-work/browser-store.ts'
+import { notStored } from '../store/own-work/sentences.ts'
+import { versionOfLink } from '../store/own-work/versions.ts'
 import { draftOf } from '../store/scenario.ts'
-import { newChallengeId } from '../store/story/annotating.ts'
 import { updateLectures } from './challenge-in-lectures.ts'
 
-const PREFIX = 'challenge.'
-
-export const NOT_STORED =
-  'This browser’s storage is full or turned off, so the challenge is not saved. Keep your own copy of its link, from Share.'
 export const BOTH_KEPT =
   'This browser has another version of this challenge. Both are kept, under Challenges in the gallery.'
 
 export interface StoredChallenge {
-  readonly key: string
-  /** Milliseconds since 1970. */
-  readonly editedAt: number
+  readonly id: string
   readonly link: string
 }
 
-/** A stored value is the time of the last edit, followed by the link. */
-function entryAt(key: string): StoredChallenge | null {
-  const text = readPreference(key)
-  if (text === null) return null
-  return { key, editedAt: Number.parseInt(text, 10) || 0, link: text.replace(/^\d+/, '') }
-}
+const withId = (draft: Annotation, id: string): Annotation =>
+  draft.challenge ? { ...draft, challenge: { ...withPurpose(draft.challenge), id } } : draft
+
+export const CHALLENGES = new BrowserStore<StoredChallenge>({
+  noun: 'challenge',
+  advice: 'To be safe, keep your own link, from Share.',
+  key: 'challenges',
+  unsavedKey: 'unsaved-challenges',
+  read(stored) {
+    const { id, link } = Object(stored)
+    return typeof id === 'string' && typeof link === 'string' ? { id, link } : null
+  },
+  versionOf: ({ link }) => versionOfLink(link),
+  // Students see the title, so a copy keeps it. The gallery tells the two apart by their times.
+  copyOf({ link }, id) {
+    const decoded = decodeLink(link, 'ourselves')
+    if (!decoded.ok || !decoded.state.annotation) return { id, link }
+    const annotation = withId(decoded.state.annotation, id)
+    return { id, link: encodeLink({ ...decoded.state, annotation }) }
+  },
+  former: {
+    prefix: CHALLENGE_PREFIX,
+    entries: () => separateChallenges(preferenceKeys(CHALLENGE_PREFIX), readPreference),
+  },
+})
 
 /** The latest comes first. */
-export const storedChallenges = (): StoredChallenge[] =>
-  preferenceKeys(PREFIX)
-    .flatMap((key) => entryAt(key) ?? [])
-    .sort((a, b) => b.editedAt - a.editedAt)
+export function storedChallenges(): StoredChallenge[] {
+  const { entries, editedAt } = CHALLENGES.latest()
+  return entries.toReversed().sort((a, b) => (editedAt[b.id] ?? 0) - (editedAt[a.id] ?? 0))
+}
 
-function linkOfDraft({ document, authored, inputs, annotation }: AppState): string {
-  if (!document || !inputs || !annotation) return ''
-  return encodeLink({
+export async function openChallenge(store: StoreApi<Store>, id: string): Promise<void> {
+  const { openRun, notify } = store.getState()
+  const stored = CHALLENGES.find(id)
+  if (!stored) return notify({ sentence: 'This challenge has been deleted.' })
+  const read = await readLink(stored.link, findScenario, 'ourselves')
+  if (read.ok) openRun(read.opening)
+  else notify(read)
+}
+
+/** The draft on screen as it would be stored. */
+function entryOf({
+  document,
+  authored,
+  inputs,
+  annotation,
+}: AppState): StoredChallenge | undefined {
+  const id = annotation?.challenge?.id
+  if (!document || !inputs || !annotation || id === undefined) return undefined
+  const link = encodeLink({
     inputs: { ...inputs, parameters: changedParameters(document, inputs.parameters) },
     ...(authored && { document }),
     annotation,
@@ -59,46 +88,23 @@ function linkOfDraft({ document, authored, inputs, annotation }: AppState): stri
     selection: null,
     view: USUAL_VIEW,
   })
-}
-
-/** What an author edits. The scenario's revision and the run's length can change without them. */
-function editsIn(link: string): unknown {
-  const decoded = decodeLink(link, 'ourselves')
-  if (!decoded.ok) return link
-  const { revision, horizonNs, ...run } = decoded.state.inputs
-  return [decoded.state.annotation, run]
-}
-
-/** For each draft that this tab has edited, the link that was stored afterwards. That is an earlier one if the storage is full. */
-const storedAfter = new WeakMap<Annotation, string | undefined>()
-
-/** Whether the storage has a version that the draft on screen does not come from, such as another tab's or another computer's. */
-function isOtherVersion(state: AppState, { link }: StoredChallenge): boolean {
-  if (state.annotation && storedAfter.get(state.annotation) === link) return false
-  return !dequal(editsIn(link), editsIn(linkOfDraft(state)))
-}
-
-function entryOf({ annotation }: AppState): StoredChallenge | null {
-  const id = annotation?.challenge?.id
-  return id === undefined ? null : entryAt(PREFIX + id)
+  return { id, link }
 }
 
 /** Shows and stores `draft`, which an edit has made of the draft in `before`. It gets a new id rather than overwrite another version. */
 function keep(store: StoreApi<Store>, before: AppState, draft: Annotation): void {
-  if (!draft.challenge) return
-  const stored = entryOf(before)
-  const isCopy = stored !== null && isOtherVersion(before, stored)
-  const id = (!isCopy && draft.challenge.id) || newChallengeId()
-  const named = { ...draft, challenge: { ...withPurpose(draft.challenge), id } }
-  const annotation = dequal(named, draft) ? draft : named
+  const named = withId(draft, draft.challenge?.id ?? newId())
+  const [edited, base] = [entryOf({ ...store.getState(), annotation: named }), entryOf(before)]
+  // A run also changes when it is merely made longer.
+  if (!edited || CHALLENGES.isSame(edited, base)) return
+  const { id } = CHALLENGES.keepEdit(edited, base)
+  const kept = withId(draft, id)
+  const annotation = dequal(kept, draft) ? draft : kept
   if (annotation !== store.getState().annotation) store.setState({ annotation })
   const { notice, notify } = store.getState()
-  const link = linkOfDraft(store.getState())
-  writePreference(PREFIX + id, `${Date.now()}${link}`)
-  const written = entryAt(PREFIX + id)?.link
-  storedAfter.set(annotation, written)
-  if (written === link) askForPersistentStorage()
-  const sentence = written !== link ? NOT_STORED : isCopy && BOTH_KEPT
+  const sentence = CHALLENGES.latest().isSaved
+    ? id !== edited.id && BOTH_KEPT
+    : notStored(CHALLENGES)
   if (sentence && sentence !== notice?.sentence) notify({ sentence })
   updateLectures(store, before)
 }
@@ -125,8 +131,8 @@ export function storeChangedRuns(store: StoreApi<Store>): void {
 
 /** Deletes the draft on screen from the storage, unless that has another version. Returns a function that stores it again. */
 export function deleteChallenge(state: AppState): () => void {
-  const stored = entryOf(state)
-  if (!stored || isOtherVersion(state, stored)) return () => undefined
-  removePreference(stored.key)
-  return () => writePreference(stored.key, `${stored.editedAt}${stored.link}`)
+  const shown = entryOf(state)
+  return !shown || CHALLENGES.hasOtherThan(shown.id, shown)
+    ? () => undefined
+    : CHALLENGES.delete(shown.id)
 }

@@ -1,7 +1,20 @@
 /** A dialog of the browser's own: it traps focus, closes on Esc, and gives focus back. */
-import { type ReactElement, type ReactNode, useId, useLayoutEffect, useRef } from 'react'
+import {
+  type MouseEvent,
+  type ReactElement,
+  type ReactNode,
+  useId,
+  useLayoutEffect,
+  useRef,
+} from 'react'
 import { Button } from '../controls/button.tsx'
 import { useAppStore } from '../store/context.ts'
+
+/** The dialog is also the target of a click on its own padding or scroll bar. */
+function isOnBackdrop({ target, currentTarget, clientX: x, clientY: y }: MouseEvent): boolean {
+  const { left, right, top, bottom } = currentTarget.getBoundingClientRect()
+  return target === currentTarget && (x < left || x > right || y < top || y > bottom)
+}
 
 export function Dialog({
   title,
@@ -21,6 +34,7 @@ export function Dialog({
 }): ReactElement {
   const store = useAppStore()
   const dialog = useRef<HTMLDialogElement>(null)
+  const [beganOutside, hasTyped] = [useRef(false), useRef(false)]
   const id = useId()
   // However it ends: an element that is taken away while it is open keeps the focus from going back.
   useLayoutEffect(() => {
@@ -38,8 +52,15 @@ export function Dialog({
       // The event `close` comes later, and keys pressed before it would be lost. Where only that comes, it must do.
       onCancel={close}
       onClose={() => dialog.current && close()}
+      onInput={({ nativeEvent }) => {
+        if (nativeEvent instanceof InputEvent) hasTyped.current = true
+      }}
+      onPointerDown={(event) => {
+        beganOutside.current = isOnBackdrop(event)
+      }}
+      // A drag that selects text may end anywhere, and a stray click must not discard what has been typed.
       onClick={(event) => {
-        if (event.target === dialog.current) close()
+        if (beganOutside.current && isOnBackdrop(event) && !hasTyped.current) close()
       }}
       onKeyDown={(event) => event.stopPropagation()}
     >

@@ -4,7 +4,7 @@ import { create } from 'zustand'
 import type { Exercise } from '../../document/document.ts'
 import { isProtocol, protocolFile } from '../../document/loading/input-file.ts'
 import type { Store } from '../store/app-state.ts'
-import { askForPersistentStorage } from '../store/persistent-storage.ts'
+import { askForPersistentStorage } from '../store/own-work/persistent-storage.ts'
 import { protocolOfFile } from './answer-file.ts'
 
 export interface Draft {

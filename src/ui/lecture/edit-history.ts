@@ -3,7 +3,7 @@
 import { create } from 'zustand'
 import type { LectureContents } from '../../share/lecture.ts'
 import { recallOfLecture, rememberOfLecture } from '../store/memory.ts'
-import { isLecture, versionOf } from './browser-store.ts'
+import { isLecture, versionOf } from './stored-lecture.ts'
 
 export type Direction = 'undo' | 'redo'
 

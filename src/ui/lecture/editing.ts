@@ -10,9 +10,7 @@ import { leaveAnswer } from '../store/modes/answer.ts'
 import { isLeftPage } from '../store/modes/bookmark.ts'
 import { isKeptWork, moveWork } from '../store/modes/kept-work.ts'
 import { newId } from '../store/new-id.ts'
-import { askForPersistentStorage } from '../store/persistent-storage.ts'
 import { syncQuestion } from '../store/story/questions.ts'
-import { type KeptLecture, versionOf } from './browser-store.ts'
 import { type Direction, forgetEdits, recordEdit, takeVersion } from './edit-history.ts'
 import { partOfRun, type Row, readRows, runsOfRows, shownRows } from './outline.ts'
 import { openPageOf, outlineHere, rowHere, showRow } from './outline-here.ts'
@@ -22,12 +20,14 @@ import type { RowEdit } from './row-edits.ts'
 import {
   deleteLecture,
   freeTitle,
+  type KeptLecture,
   keepLecture,
+  LECTURES,
   NOT_STORED,
   storedLecture,
   storedLectures,
-  storedVersionOf,
   useLecture,
+  versionOf,
 } from './stored-lecture.ts'
 
 export const TOO_MANY_PARTS = `A lecture has at most ${PARTS_MAX} parts. Each lesson is one, and moving or inserting a page divides it.`
@@ -55,17 +55,19 @@ function inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
   return result
 }
 
+function afterKeeping(store: StoreApi<Store>, kept: KeptLecture): KeptLecture {
+  shownVersions.add(versionOf(kept))
+  if (!useLecture.getState().isSaved) store.getState().notify({ sentence: NOT_STORED })
+  return kept
+}
+
 /** Stores a lecture, and tells the user if the browser refuses. */
 export function save(
   store: StoreApi<Store>,
   lecture: LectureContents,
   former?: LectureContents,
 ): KeptLecture {
-  const kept = keepLecture(lecture, former)
-  shownVersions.add(versionOf(kept))
-  if (useLecture.getState().isSaved) askForPersistentStorage()
-  else store.getState().notify({ sentence: NOT_STORED })
-  return kept
+  return afterKeeping(store, keepLecture(lecture, former))
 }
 
 /** Puts another version of the lecture on screen. `rows` are its own. If the page on screen has gone, the nearest opens. */
@@ -122,16 +124,17 @@ async function apply(store: StoreApi<Store>, edit: Edit): Promise<string | null>
   const reread = await readRows(edited)
   const broken = reread.find((row) => !row.opening && runs[row.index]?.[0]?.opening)
   if (broken) return `The edit cannot be stored. ${broken.problem.replace(MAY_BE_NEWER, '').trim()}`
-  const kept = save(store, edited)
+  // Another tab may have stored an edit while the lessons were loading.
+  const kept = afterKeeping(store, LECTURES.keepEdit(edited, stored))
   const rows = runs.flatMap((run, index) => {
     const { opening = null } = reread.find((row) => row.index === index) ?? {}
     return run.map((row) => ({ ...row, index, opening }))
   })
-  recordEdit({ lecture: before, row: here?.key }, kept, edit.field)
+  recordEdit({ lecture: { ...before, id: kept.id }, row: here?.key }, kept, edit.field)
   if (!stored) moveWork(store, shown, before)
   await follow(store, kept, rows, edit.shows)
   store.setState({ announcement: edit.says })
-  if (!stored && useLecture.getState().isSaved)
+  if (kept.id !== stored?.id && useLecture.getState().isSaved)
     store.getState().notify({
       sentence: 'This is now your own copy. You will find it under Lectures in the gallery.',
     })
@@ -192,7 +195,7 @@ export async function receiveLecture(
       sentence: useLecture.getState().isSaved ? sentence : `${sentence} ${NOT_STORED}`,
       action: { label, run },
     })
-  const [latest, known] = [storedVersionOf(lecture), storedLecture(lecture.id)]
+  const [latest, known] = [LECTURES.latestOf(lecture), storedLecture(lecture.id)]
   if (latest) {
     const isFamiliar = source === 'link' && shownVersions.has(versionOf(lecture))
     await show(latest)

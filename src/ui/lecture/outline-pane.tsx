@@ -7,6 +7,7 @@ import { Button } from '../controls/button.tsx'
 import { useKeptFocus } from '../controls/focus.ts'
 import { Dialog } from '../dialogs/dialog.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
+import { useKeepingSentence } from '../store/own-work/sentences.ts'
 import { addAllPages, addWhatIsOnScreen } from './adding.ts'
 import { type Direction, historyOf, useEdits } from './edit-history.ts'
 import {
@@ -14,15 +15,17 @@ import {
   editingLabel,
   editLecture,
   followStorage,
+  openOwnLecture,
   undoOrRedo,
 } from './editing.ts'
 import { saveLecture } from './lecture-file.ts'
 import { canAddAllPages } from './new-steps.ts'
+import { OPEN_ORIGINAL, originalLecture } from './original.ts'
 import { minutesOf, type Row, shownRows } from './outline.ts'
 import { type OutlineForm, useShowsFields } from './outline-form.ts'
 import { outlineHere } from './outline-here.ts'
 import { PageList } from './page-list.tsx'
-import { NOT_STORED, useLecture } from './stored-lecture.ts'
+import { LECTURES, useLecture } from './stored-lecture.ts'
 import { TypedField } from './typed-field.tsx'
 import { useUndoKeys } from './undo-keys.ts'
 import { useIsOwnLecture, useRows } from './use-rows.ts'
@@ -34,7 +37,7 @@ const lengthOf = (rows: readonly Row[]): string =>
 export function OutlinePane({ form }: { readonly form: OutlineForm }): ReactElement | null {
   const store = useAppStore()
   const lecture = useApp((s) => s.lecture)
-  const lectures = useLecture((state) => state.lectures)
+  const lectures = useLecture((state) => state.entries)
   useEffect(() => {
     if (lecture && lectures.length > 0) followStorage(store)
   }, [store, lecture, lectures])
@@ -103,15 +106,29 @@ function Outline({
             </Button>
           </>
         ) : (
-          <Button look="line" onClick={() => editLecture(store, { says: '' })}>
-            {label}
-          </Button>
+          <>
+            <OpenOriginal />
+            <Button look="line" onClick={() => editLecture(store, { says: '' })}>
+              {label}
+            </Button>
+          </>
         )}
         {isEditable || !isShared ? <AddAllPages /> : null}
         {isOwn ? <Keeping /> : null}
       </div>
     </nav>
   )
+}
+
+function OpenOriginal(): ReactElement | null {
+  const store = useAppStore()
+  useLecture((state) => state.entries)
+  const original = originalLecture({ lecture: useApp((s) => s.lecture) })
+  return original ? (
+    <Button look="solid" onClick={() => openOwnLecture(store, original)}>
+      {OPEN_ORIGINAL}
+    </Button>
+  ) : null
 }
 
 function AddAllPages(): ReactElement | null {
@@ -144,7 +161,7 @@ const HISTORY_BUTTONS = {
 function HistoryButton({ direction }: { readonly direction: Direction }): ReactElement {
   const store = useAppStore()
   const id = useApp((s) => s.lecture?.id)
-  const stored = useLecture(({ lectures }) => lectures.find((each) => each.id === id))
+  const stored = useLecture(({ entries }) => entries.find((each) => each.id === id))
   const versions = historyOf(stored, useEdits())[direction]
   const { text, label, keys } = HISTORY_BUTTONS[direction]
   return (
@@ -168,9 +185,7 @@ function Keeping(): ReactElement {
   }
   return (
     <>
-      <p className={isSaved ? undefined : 'outline-problem'}>
-        {isSaved ? 'Saved in this browser. Save your own copy to be safe.' : NOT_STORED}
-      </p>
+      <p className={isSaved ? undefined : 'outline-problem'}>{useKeepingSentence(LECTURES)}</p>
       <Button onClick={saveFile}>Save your own copy</Button>
       <Button onClick={() => deleteLectureHere(store)}>Delete the lecture</Button>
     </>

@@ -3,12 +3,13 @@ import type { ReactElement } from 'react'
 import type { LectureContents } from '../../share/lecture.ts'
 import { Button } from '../controls/button.tsx'
 import { useAppStore } from '../store/context.ts'
+import { notListed } from '../store/own-work/sentences.ts'
 import { openOwnLecture, save } from './editing.ts'
-import { useLecture } from './stored-lecture.ts'
+import { LECTURES, useLecture } from './stored-lecture.ts'
 
 export function OwnLectures({ onChoose }: { readonly onChoose: () => void }): ReactElement {
   const store = useAppStore()
-  const lectures = useLecture((state) => state.lectures)
+  const lectures = useLecture((state) => state.entries)
   const hasUnread = useLecture((state) => state.unread.length > 0)
   const open = (lecture: LectureContents): void => {
     onChoose()
@@ -25,12 +26,7 @@ export function OwnLectures({ onChoose }: { readonly onChoose: () => void }): Re
           </Button>
         ) : null,
       )}
-      {hasUnread ? (
-        <small>
-          A stored lecture is damaged or needs a newer version, so it is kept but not listed. Open
-          its file or link instead.
-        </small>
-      ) : null}
+      {hasUnread ? <small>{notListed(LECTURES)}</small> : null}
     </>
   )
 }

@@ -1,16 +1,45 @@
 /** The lectures that a teacher keeps in this browser. */
 
-import type { LectureContents as Contents } from '../../share/lecture.ts'
-import { BrowserStore, type KeptLecture, titleAmong, versionOf } from './browser-store.ts'
+import { orRefused } from '../../document/refusal.ts'
+import { objectOf } from '../../document/schema/base-schemas.ts'
+import { parseWithSchema } from '../../document/schema/parse-with-schema.ts'
+import { type LectureContents as Contents, lectureContents } from '../../share/lecture.ts'
+import { withCurrentOrder } from '../../upgrade/former-order.ts'
+import { SINGLE_KEY, singleLecture } from '../../upgrade/former-storage.ts'
+import { readPreference } from '../store/memory.ts'
+import { BrowserStore, type Kept } from '../store/own-work/browser-store.ts'
+import { notStored } from '../store/own-work/sentences.ts'
+import { titleAmong, versionOfData } from '../store/own-work/versions.ts'
 
-export const NOT_STORED =
-  'This browser’s storage is full or turned off, so the lecture lasts only as long as this tab. Save it as a file.'
+export type KeptLecture = Kept<Contents>
 
-const LECTURES = new BrowserStore('lectures', 'unsaved', true)
+export const isLecture = (entry: unknown): entry is Contents =>
+  orRefused(
+    () => ({ ok: true, lecture: parseWithSchema(objectOf(lectureContents), entry) }) as const,
+  ).ok
+
+export const versionOf = ({ title, lessons }: Contents): string => versionOfData([title, lessons])
+
+export const LECTURES = new BrowserStore<Contents>({
+  noun: 'lecture',
+  advice: 'Save your own copy to be safe.',
+  key: 'lectures',
+  unsavedKey: 'unsaved',
+  read: (stored) => (isLecture(stored) ? withCurrentOrder(stored) : null),
+  versionOf,
+  copyOf: (lecture, id, remark, others) => ({
+    ...lecture,
+    id,
+    title: titleAmong(lecture.title, remark, others),
+  }),
+  former: { prefix: SINGLE_KEY, entries: () => singleLecture(readPreference) },
+})
+
+export const NOT_STORED = notStored(LECTURES)
 
 export const useLecture = LECTURES.useContents
 
-export const storedLectures = (): readonly Contents[] => LECTURES.latest().lectures
+export const storedLectures = (): readonly Contents[] => LECTURES.latest().entries
 
 export const currentLecture = (): Contents | undefined => LECTURES.latest().contents
 
@@ -19,17 +48,9 @@ export const storedLecture = (id: string | undefined): KeptLecture | undefined =
 export const freeTitle = (title: string, remark = ''): string =>
   titleAmong(title, remark, storedLectures())
 
-/** The stored lecture that this one is a version of, whether the latest or an earlier one. It may have been kept as a copy. */
-export function storedVersionOf(lecture: Contents): Contents | undefined {
-  const [{ lectures, versions }, version] = [LECTURES.latest(), versionOf(lecture)]
-  const found = lectures.filter(
-    (each) => versionOf(each) === version || String(versions[each.id ?? '']).includes(version),
-  )
-  return found.find(({ id }) => id === lecture.id) ?? found[0]
-}
-
-export const keepLecture = (lecture: Contents, former?: Contents): KeptLecture =>
-  LECTURES.keep(lecture, former)
+/** A lecture on screen also has an index, which is not stored. */
+export const keepLecture = ({ id, title, lessons }: Contents, former?: Contents): KeptLecture =>
+  LECTURES.keep({ ...(id !== undefined && { id }), title, lessons }, former)
 
 /** Returns the function that brings the lecture back. */
 export const deleteLecture = (id: string): (() => void) => LECTURES.delete(id)

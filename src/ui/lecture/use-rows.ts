@@ -34,5 +34,5 @@ export function useRows(): { readonly rows: readonly Row[]; readonly here: Row |
 
 export function useIsOwnLecture(): boolean {
   const id = useApp((s) => s.lecture?.id)
-  return useLecture(({ lectures }) => id !== undefined && lectures.some((each) => each.id === id))
+  return useLecture(({ entries }) => id !== undefined && entries.some((each) => each.id === id))
 }

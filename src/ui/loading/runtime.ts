@@ -12,6 +12,7 @@ import { addActions } from '../store/store.ts'
 import { keepRounds } from '../store/story/kept-rounds.ts'
 import { recordProgress } from '../store/story/progress.ts'
 import { findScenario } from './library.ts'
+import { recogniseOwnWork } from './recognise-own-work.ts'
 
 export { Spoken } from '../chrome/spoken.tsx'
 export { openFile } from './open-file.ts'
@@ -19,10 +20,10 @@ export { openFile } from './open-file.ts'
 /** A worker's first run in Python also compiles the interpreter, so the gallery makes a short one while it is being read. */
 const WARM_UP = { lesson: 'paxos', afterMs: 600 }
 
-/** The storage is loaded with the first scenario of the user's. It is told how that was opened, in case an edit comes first. */
+/** The storage is loaded with the first scenario. It is told how that was opened, in case an edit comes first. */
 function keepOwnScenarios(store: StoreApi<Store>): void {
   const stop = store.subscribe((opened) => {
-    if (!opened.ownScenario?.id) return
+    if (!opened.ownScenario) return
     stop()
     import('../own-scenario/keeping.ts').then(
       ({ keepScenarios }) => keepScenarios(store, opened),
@@ -43,6 +44,7 @@ export function start(store: StoreApi<Store>, pressed: readonly KeyboardEvent[])
   recordProgress(store)
   keepRounds(store)
   keepOwnScenarios(store)
+  recogniseOwnWork(store)
   addEventListener('pagehide', keepSandboxes(store))
   for (const event of pressed) press(store, event)
   new Address(store, findScenario).start()

@@ -7,7 +7,8 @@ import { newChallenge } from '../annotate/new-challenge.ts'
 import { Button } from '../controls/button.tsx'
 import { isNarrowWindow } from '../controls/use-narrow.ts'
 import { addsAllPages, addToCurrentLecture } from '../lecture/adding.ts'
-import { editingLabel, editLecture } from '../lecture/editing.ts'
+import { editingLabel, editLecture, openOwnLecture } from '../lecture/editing.ts'
+import { OPEN_ORIGINAL, originalLecture } from '../lecture/original.ts'
 import { hasRoomForOutline, offersOutline } from '../lecture/outline-form.ts'
 import { useLecture } from '../lecture/stored-lecture.ts'
 import { editText } from '../loading/edit-text.ts'
@@ -115,7 +116,7 @@ export function teachingItems(store: StoreApi<Store>): Item[] {
   const editCopy = (): Promise<void> => editLecture(store, { says: '' }).then(showOutline)
   const isOwnLecture = useLecture
     .getState()
-    .lectures.some(({ id }) => id !== undefined && id === state.lecture?.id)
+    .entries.some(({ id }) => id !== undefined && id === state.lecture?.id)
   const isAssignment = state.challenge !== null || state.document?.exercise !== undefined
   const openForm = (): void => {
     draftChallenge(store, newChallenge(store.getState()))
@@ -123,9 +124,11 @@ export function teachingItems(store: StoreApi<Store>): Item[] {
       state.notify({ sentence: COPY_OF_CHALLENGE })
   }
   const isFinished = !draftOf(state)
+  const original = originalLecture(state)
   const hasAuthor = state.lecture !== null || (state.annotation !== null && !isAssignment)
   return [
     offersOutline(state) && !hasRoomForOutline() && ['Outline', showOutline],
+    original !== undefined && [OPEN_ORIGINAL, () => openOwnLecture(store, original)],
     isFinished && hasAuthor && !isOwnLecture && [editingLabel(state), editCopy],
     isFinished &&
       !isRound(state) &&

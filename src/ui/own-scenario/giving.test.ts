@@ -73,7 +73,7 @@ test('a student goes through the actions with Next and Back, and can then act', 
   expect([lines().at(-1), state().playing]).toEqual(['ls', true])
   await act((s) => s.visit('map'))
   expect([placeOf(state()), titleHere(state())]).toEqual(['map', WORDS.title])
-  expect(SCENARIOS.latest().lectures).toEqual([])
+  expect(SCENARIOS.latest().entries).toEqual([])
 })
 
 test('without its actions, the link opens the author’s machines in an empty Sandbox', async () => {
@@ -108,7 +108,7 @@ test('the file opens as the same scenario, and an edited one as a saved session 
   for (let i = 0; i < 2; i++) await open(text)
   expect(reader.state().ownScenario).toMatchObject(WORDS)
   expect(actionsOf(reader.state())).toEqual(named)
-  expect(SCENARIOS.latest().lectures.map(({ title }) => title)).toEqual([WORDS.title])
+  expect(SCENARIOS.latest().entries.map(({ title }) => title)).toEqual([WORDS.title])
   const records = ({ run }) => [run.trace.length, run.summary.metrics]
   expect(records(reader.state())).toEqual(records(state()))
   await open(JSON.stringify({ ...JSON.parse(text), subtitle: 'Edited' }))

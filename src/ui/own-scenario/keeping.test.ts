@@ -25,7 +25,7 @@ const SYSTEM = libraryDocument('whole-system')
 
 /** Each stored scenario as its title and its lines. */
 const kept = () =>
-  SCENARIOS.latest().lectures.map((each) => [
+  SCENARIOS.latest().entries.map((each) => [
     each.title,
     ...decodeLink(storedLink(each)).state.inputs.interventions.flatMap(({ text }) => text || []),
   ])

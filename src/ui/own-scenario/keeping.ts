@@ -3,41 +3,31 @@
  * was made to. An edit of any other, to which Back or a second tab has led, is kept as a copy.
  */
 import type { StoreApi } from 'zustand/vanilla'
-import { lecturePart } from '../../share/lecture.ts'
 import { decodeLink } from '../../share/link.ts'
 import type { OwnScenario } from '../../share/state.ts'
-import { titleAmong } from '../lecture/browser-store.ts'
 import type { AppState, Store } from '../store/app-state.ts'
 import { isEmptySandbox } from '../store/modes/operations.ts'
-import { newId } from '../store/new-id.ts'
 import { newScenario, shownTitle } from '../store/own-scenario.ts'
-import { askForPersistentStorage } from '../store/persistent-storage.ts'
+import { notStored } from '../store/own-work/sentences.ts'
+import { offerStored } from './bookmarked.ts'
+import { keepUndo } from './kept-undo.ts'
 import { openStored } from './opening.ts'
 import { replaceScenario } from './renaming.ts'
-import { linkToStore, SCENARIOS, storedLink } from './stored-scenarios.ts'
+import { linkToStore, SCENARIOS, storedScenario } from './stored-scenarios.ts'
 import { versions } from './versions.ts'
 
-const NOT_STORED =
-  'This browser’s storage is full or turned off, so the scenario lasts only as long as this tab. Save it as a file, under Share.'
 const TOO_LARGE =
   'This edit is not kept in the browser, because no link can hold it. Save the scenario as a file, under Share.'
 
 function noteOpening(store: StoreApi<Store>, own: OwnScenario, link: string): void {
-  versions.set(own, { shown: link, stored: link })
+  const shown = storedScenario(own, link)
+  versions.set(own, { shown: link, stored: shown })
   const stored = SCENARIOS.find(own.id)
-  if (!stored || storedLink(stored) === link) return
+  if (!stored || SCENARIOS.isSame(stored, shown)) return
   store.getState().notify({
     sentence: `This is an earlier version of “${shownTitle(stored)}”. If you edit it, both are kept.`,
     action: { label: 'Open the latest', run: () => openStored(store, stored.id) },
   })
-}
-
-function keepAsCopy(store: StoreApi<Store>, own: OwnScenario): void {
-  const title = titleAmong(own.title, 'copy', SCENARIOS.latest().lectures)
-  store.getState().notify({
-    sentence: `This browser has another version of this scenario, so your edit is kept as “${title}”.`,
-  })
-  replaceScenario(store, { ...own, id: newId(), title })
 }
 
 function keepEdit(
@@ -49,14 +39,22 @@ function keepEdit(
 ): void {
   const { notify } = store.getState()
   if (!decodeLink(link).ok) return notify({ sentence: TOO_LARGE })
-  const stored = storedLink(SCENARIOS.find(id))
-  if (stored !== undefined && stored !== versions.get(own)?.stored) return keepAsCopy(store, own)
-  versions.set(own, { shown: link, stored: link })
+  const base = versions.get(own)?.stored
+  if (isEmptySandbox(state) && own.title === '' && own.instructions === '') {
+    versions.set(own, { shown: link, stored: base })
+    if (!SCENARIOS.hasOtherThan(id, base)) SCENARIOS.delete(id)
+    return
+  }
   const wasSaved = SCENARIOS.latest().isSaved
-  if (isEmptySandbox(state) && own.title === '' && own.instructions === '') SCENARIOS.delete(id)
-  else SCENARIOS.keep({ id, title: own.title, lessons: [lecturePart(shownTitle(own), link)] })
-  if (SCENARIOS.latest().isSaved) askForPersistentStorage()
-  else if (wasSaved) notify({ sentence: NOT_STORED })
+  const kept = SCENARIOS.keepEdit(storedScenario(own, link), base)
+  if (kept.id === id) versions.set(own, { shown: link, stored: kept })
+  else {
+    notify({
+      sentence: `This browser has another version of this scenario, so your edit is kept as “${kept.title}”.`,
+    })
+    replaceScenario(store, { ...own, id: kept.id, title: kept.title }, kept)
+  }
+  if (wasSaved && !SCENARIOS.latest().isSaved) notify({ sentence: notStored(SCENARIOS) })
 }
 
 const followed = new WeakSet<StoreApi<Store>>()
@@ -69,21 +67,27 @@ export function keepScenarios(store: StoreApi<Store>, opened = store.getState())
   function follow(state: AppState): void {
     const { ownScenario: own, inputs, mode, refused } = state
     // The fault that “What if?” adds is no edit.
-    if (!own?.id || mode.kind !== 'shell' || refused !== null) return
+    if (!own || mode.kind !== 'shell' || refused !== null) return
     if (own === last.ownScenario && inputs === last.inputs) return
     last = { ownScenario: own, inputs }
     const [link, known] = [linkToStore(state), versions.get(own)]
-    if (!known) noteOpening(store, own, link)
+    if (!own.id) {
+      versions.set(own, known ?? { shown: link })
+      offerStored(store, own, known?.shown ?? link, link)
+    } else if (!known) noteOpening(store, own, link)
     else if (known.shown === undefined) versions.set(own, { ...known, shown: link })
     else if (known.shown !== link) keepEdit(store, state, own.id, own, link)
   }
   follow(opened)
   follow(store.getState())
   store.subscribe(() => follow(store.getState()))
+  keepUndo(store)
 }
 
 /** A scenario from somebody's link becomes the user's own copy. */
 export function reword(store: StoreApi<Store>, words: Partial<Omit<OwnScenario, 'id'>>): void {
   keepScenarios(store)
-  replaceScenario(store, { ...newScenario(), ...store.getState().ownScenario, ...words })
+  const own = store.getState().ownScenario
+  const stored = own ? versions.get(own)?.stored : undefined
+  replaceScenario(store, { ...newScenario(), ...own, ...words }, stored)
 }

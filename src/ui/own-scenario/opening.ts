@@ -2,16 +2,16 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { titleAmong } from '../lecture/browser-store.ts'
 import { findScenario } from '../loading/library.ts'
 import type { Opening, Store } from '../store/app-state.ts'
 import { readLink } from '../store/links/link.ts'
 import { notLoaded } from '../store/load-failure.ts'
 import { newScenario, shownTitle } from '../store/own-scenario.ts'
+import { titleAmong } from '../store/own-work/versions.ts'
 import { endOf } from '../store/playback/lesson-playback.ts'
 import { afterRun } from '../store/runs/when-ready.ts'
 import { scenarioOfFile } from './scenario-file.ts'
-import { linkToStore, SCENARIOS, storedLink } from './stored-scenarios.ts'
+import { linkToStore, SCENARIOS, storedLink, storedScenario } from './stored-scenarios.ts'
 import { versions } from './versions.ts'
 
 const SYSTEM = 'whole-system'
@@ -36,12 +36,12 @@ export async function beginScenario(store: StoreApi<Store>): Promise<void> {
 
 export async function openStored(store: StoreApi<Store>, id: string): Promise<void> {
   const { notify } = store.getState()
-  const link = storedLink(SCENARIOS.find(id))
-  if (link === undefined) return notify({ sentence: 'This scenario has been deleted.' })
-  const read = await readLink(link, findScenario, 'ourselves')
+  const stored = SCENARIOS.find(id)
+  if (!stored) return notify({ sentence: 'This scenario has been deleted.' })
+  const read = await readLink(storedLink(stored), findScenario, 'ourselves')
   if (!read.ok) return notify(read)
   const ownScenario = { ...newScenario(), ...read.opening.ownScenario, id }
-  versions.set(ownScenario, { stored: link })
+  versions.set(ownScenario, { stored })
   openAtEnd(store, { ...read.opening, ownScenario })
   const sentence = `${read.note ?? ''} ${read.ignored}`.trim()
   if (sentence) notify({ sentence })
@@ -56,9 +56,9 @@ export async function openScenarioFile(
   const saved = document && scenarioOfFile(file, document)
   if (!saved) return false
   const opening = { document, authored: false, inputs: saved.inputs }
-  const { lectures: all } = SCENARIOS.latest()
+  const { entries: all } = SCENARIOS.latest()
   const link = linkToStore({ ...opening, ownScenario: saved.ownScenario })
-  const known = all.find((each) => storedLink(each) === link)
+  const known = all.find((each) => SCENARIOS.isSame(each, storedScenario(saved.ownScenario, link)))
   if (known?.id) return openStored(store, known.id).then(() => true)
   const { title } = saved.ownScenario
   const isTaken = title !== '' && all.some((each) => each.title === title)

@@ -4,10 +4,15 @@ import type { OwnScenario } from '../../share/state.ts'
 import { isOpeningLine } from '../../trace/run-inputs.ts'
 import type { AppState, Store } from '../store/app-state.ts'
 import type { Bookmark } from '../store/modes/bookmark.ts'
+import type { StoredScenario } from './stored-scenarios.ts'
 import { versions } from './versions.ts'
 
-/** Undo takes back actions and not words, so the scenario's bookmarks change with it. */
-export function replaceScenario(store: StoreApi<Store>, ownScenario: OwnScenario): void {
+/** Undo takes back actions and not words, so the scenario's bookmarks change with it. `stored` is the version that it may replace. */
+export function replaceScenario(
+  store: StoreApi<Store>,
+  ownScenario: OwnScenario,
+  stored: StoredScenario | undefined,
+): void {
   const state = store.getState()
   const former = state.ownScenario
   // Without a title, only an empty Sandbox marks where this session began.
@@ -19,7 +24,6 @@ export function replaceScenario(store: StoreApi<Store>, ownScenario: OwnScenario
     bookmark.ownScenario === former
       ? { ...bookmark, ownScenario, back: earlier(bookmark) }
       : bookmark
-  const stored = former && former.id === ownScenario.id ? versions.get(former)?.stored : undefined
   versions.set(ownScenario, { shown: '', stored })
   store.setState({
     ownScenario,

@@ -1,19 +1,50 @@
-/** The scenarios that this browser keeps. Each is stored as a lecture of one part, which is its link. */
+/** The scenarios that this browser keeps. Each is stored in the form of a lecture, whose only part is its link. */
 import { BEGIN } from '../../analysis/cursors.ts'
 import { changedParameters } from '../../document/parameters.ts'
-import type { LectureContents } from '../../share/lecture.ts'
+import { type LectureContents, lecturePart } from '../../share/lecture.ts'
 import { linkOfPart } from '../../share/lecture-pages.ts'
-import { encodeLink } from '../../share/link.ts'
-import { USUAL_VIEW } from '../../share/state.ts'
-import { BrowserStore } from '../lecture/browser-store.ts'
+import { decodeLink, encodeLink } from '../../share/link.ts'
+import { type OwnScenario, USUAL_VIEW } from '../../share/state.ts'
+import { isLecture } from '../lecture/stored-lecture.ts'
 import type { AppState } from '../store/app-state.ts'
-import { SCENARIO_KEYS } from '../store/own-scenario.ts'
+import { SCENARIO_KEYS, shownTitle } from '../store/own-scenario.ts'
+import { BrowserStore } from '../store/own-work/browser-store.ts'
+import { titleAmong, versionOfLink } from '../store/own-work/versions.ts'
 import '../store/links/own-document.ts'
 
-export const SCENARIOS = new BrowserStore(SCENARIO_KEYS.stored, SCENARIO_KEYS.unsaved)
+export type StoredScenario = LectureContents
 
-export const storedLink = (stored: LectureContents | undefined): string | undefined =>
-  stored?.lessons.map(linkOfPart)[0]
+export const storedLink = (stored: StoredScenario): string =>
+  stored.lessons.map(linkOfPart)[0] ?? ''
+
+export const storedScenario = (
+  { id, title }: Pick<OwnScenario, 'id' | 'title'>,
+  link: string,
+): StoredScenario => ({
+  ...(id !== undefined && { id }),
+  title,
+  lessons: [lecturePart(shownTitle({ title }), link)],
+})
+
+function withTitle(link: string, title: string): string {
+  const decoded = decodeLink(link, 'ourselves')
+  if (!decoded.ok) return link
+  const { instructions = '' } = decoded.state.ownScenario ?? {}
+  return encodeLink({ ...decoded.state, ownScenario: { title, instructions } })
+}
+
+export const SCENARIOS = new BrowserStore<StoredScenario>({
+  noun: 'scenario',
+  advice: 'To be safe, save it as a file, under Share.',
+  key: SCENARIO_KEYS.stored,
+  unsavedKey: SCENARIO_KEYS.unsaved,
+  read: (stored) => (isLecture(stored) ? stored : null),
+  versionOf: (scenario) => versionOfLink(storedLink(scenario)),
+  copyOf(scenario, id, remark, others) {
+    const title = titleAmong(scenario.title, remark, others)
+    return { ...storedScenario({ title }, withTitle(storedLink(scenario), title)), id }
+  },
+})
 
 /** It has neither an id nor an instant, so two versions of a scenario are equal if their links are. */
 export function linkToStore({

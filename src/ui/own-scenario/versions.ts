@@ -1,10 +1,11 @@
 import type { OwnScenario } from '../../share/state.ts'
+import type { StoredScenario } from './stored-scenarios.ts'
 
 interface Version {
-  /** The link of what was last on screen. It is absent until a stored scenario has opened, and empty if none of it is stored yet. */
+  /** The link of what was last on screen. It is absent until a stored scenario has opened, and empty if none of it is stored yet. Without an id, it stays the first. */
   readonly shown?: string
-  /** The stored link that an edit may replace. It differs from `shown` if the library's lesson has been revised since. */
-  readonly stored?: string | undefined
+  /** The stored version that an edit may replace. It differs from `shown` if its link had to be converted. */
+  readonly stored?: StoredScenario | undefined
 }
 
 /** Each opening of a scenario makes a new key, whereas its actions and bookmarks keep the one that they have. */

@@ -231,6 +231,11 @@ export function protocolOfCode(): NonNullable<Draft['protocol']> {
 export function editCode(store: StoreApi<Store>, text: string, isReplaced: boolean): void {
   if (whyCodeIsFixed(store.getState()) !== null) return
   const { document, notify } = store.getState()
+  const replaced = useCode.getState().text
+  // Code that a link has brought has no draft until it is edited.
+  if (isReplaced && draftId === undefined && document && !isLibrary)
+    if (replaced !== original.exercise?.starter)
+      startDraft(document.title, replaced, protocolOfCode())
   useCode.setState({ text, isEdited: true })
   if (isReplaced || draftId === undefined || useDrafts.getState().current?.id !== draftId)
     startDraft(document?.title ?? 'Protocol', text, protocolOfCode())

@@ -4,8 +4,8 @@ import type { PropsWithChildren, ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
 import { isAmongOtherUsers } from '../store/changes/other-users.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { isEmptySandbox } from '../store/modes/operations.ts'
-import { startAgain } from '../store/modes/places.ts'
+import { canUndo, isEmptySandbox } from '../store/modes/operations.ts'
+import { givenScenario, startAgain } from '../store/modes/places.ts'
 import { whenReady } from '../store/runs/when-ready.ts'
 
 interface Props {
@@ -16,13 +16,11 @@ interface Props {
 export function SandboxButtons({ children, last }: PropsWithChildren<Props>): ReactElement {
   const store = useAppStore()
   const { undo, setPane } = store.getState()
-  const isEmpty = useApp(isEmptySandbox)
-  const canUndo = useApp((s) => s.back !== null) || !isEmpty
   // Other users have worked in it, even if the real one has not.
-  const isNew = !useApp(isAmongOtherUsers) && isEmpty
+  const isNew = useApp((s) => !isAmongOtherUsers(s) && isEmptySandbox(s) && !givenScenario(s))
   return (
     <div className="pane-buttons sandbox-buttons">
-      <Button look="line" aria-disabled={!canUndo} onClick={undo}>
+      <Button look="line" aria-disabled={!useApp(canUndo)} onClick={undo}>
         Undo
       </Button>
       <Button

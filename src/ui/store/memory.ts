@@ -129,14 +129,6 @@ export function writePreference(key: string, value: string): void {
   }
 }
 
-export function removePreference(key: string): void {
-  try {
-    localStorage.removeItem(`one-machine.${key}`)
-  } catch {
-    // Nothing was stored.
-  }
-}
-
 /** The keys of the stored preferences that begin with `prefix`. */
 export function preferenceKeys(prefix: string): string[] {
   try {

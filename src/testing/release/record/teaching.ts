@@ -189,7 +189,7 @@ export async function recordLectures(): Promise<object[]> {
   const words = [{ page: TAKEAWAY, title: 'In short', passages: ['Ask <b>again</b>.'] }]
   const reworded = { ...added.lessons[0], from: TAKEAWAY, words }
   keepLecture({ id: 'every-kind', title, lessons: [...added.lessons, reworded] })
-  const { contents, lectures } = useLecture.getState()
+  const { contents, entries: lectures } = useLecture.getState()
   const stored = structuredClone({ localStorage, sessionStorage })
   const parts = []
   for (const index of contents.lessons.keys()) {

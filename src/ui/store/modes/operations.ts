@@ -72,6 +72,10 @@ export function removeLastEntry(store: StoreApi<Store>): void {
 export const isEmptySandbox = ({ inputs }: AppState): boolean =>
   inputs?.interventions.every(isOpeningLine) ?? true
 
+/** A scenario's last action need not be its last edit, so Undo never guesses there. */
+export const canUndo = (state: AppState): boolean =>
+  state.back !== null || (!state.ownScenario && !isEmptySandbox(state))
+
 /** A program that pages back takes the user's actions back, and then reaches the lesson. False unless it has done that. */
 export function leavesEmptySandbox(store: StoreApi<Store>, { direction, isDirect }: Turn): boolean {
   const state = store.getState()

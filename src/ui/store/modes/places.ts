@@ -7,15 +7,16 @@ import { offersMap } from '../changes/what-if.ts'
 import { resetFor } from '../fields.ts'
 import { newScenario } from '../own-scenario.ts'
 import { finishApproach } from '../playback/lesson-playback.ts'
-import { whenReady } from '../runs/when-ready.ts'
+import { afterRun, whenReady } from '../runs/when-ready.ts'
 import { hasStory, isRound } from '../scenario.ts'
 import { behaviourOf } from './behaviours.ts'
-import { bookmarkOf, lastBookmark } from './bookmark.ts'
+import { type Bookmark, bookmarkOf, lastBookmark } from './bookmark.ts'
 import { undoBookmark } from './change-run.ts'
 import { returnTo } from './go.ts'
 import { openMap } from './map.ts'
-import { type Place, placeOf, sandboxAnswerHere } from './mode.ts'
+import { type Place, placeOf, sandboxAnswerHere, shellMode } from './mode.ts'
 import { beginOperations, isEmptySandbox } from './operations.ts'
+import { actionsOf, replay } from './replay.ts'
 import { beginShell, offersShell } from './shell.ts'
 
 const ARRIVAL = resetFor('place')
@@ -51,11 +52,29 @@ export function isOpeningSandbox(state: AppState): boolean {
   return awaitsSandbox || (isOtherRun && held !== null && placeOf(held) === 'lesson')
 }
 
-/** Empties the sandbox. Undo brings its contents back. */
+/** Somebody else's scenario as its link has brought it. Null if that has no actions. */
+export function givenScenario(state: AppState): Bookmark | null {
+  const { ownScenario, back } = state
+  if (!ownScenario || ownScenario.id) return null
+  let first = back?.ownScenario === ownScenario ? back : bookmarkOf(state)
+  while (first.back?.ownScenario === ownScenario) first = first.back
+  return actionsOf(first).length > 0 ? first : null
+}
+
+function replayGiven(store: StoreApi<Store>, given: Bookmark): void {
+  const state = store.getState()
+  const back = given.inputs === state.inputs ? state.back : undoBookmark(state)
+  returnTo(store, given, { ...ARRIVAL, ...resetFor('sandbox'), mode: shellMode(null), back })
+  afterRun(store, () => replay(store))
+}
+
+/** Empties the sandbox, but leaves a student the actions that they were given. Undo brings its contents back. */
 export function startAgain(store: StoreApi<Store>): void {
   // An answer's values are not the user's, so it is their own session that starts again.
   const { back } = store.getState()
   if (back && sandboxAnswerHere(store.getState())) returnTo(store, back)
+  const given = givenScenario(store.getState())
+  if (given) return replayGiven(store, given)
   const isKept = store.getState().ownScenario?.id !== undefined
   beginSandbox(store, undoBookmark(store.getState()))
   const sentence = 'This is a new scenario. The last one is in the gallery, and Undo returns to it.'

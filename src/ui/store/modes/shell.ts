@@ -36,7 +36,7 @@ import { reachEdge } from './edge.ts'
 import { EXPERIMENT } from './experiment.ts'
 import { go, returnTo } from './go.ts'
 import { placeOf, sandboxAnswerHere, shellMode, withPauseOf } from './mode.ts'
-import { isEmptySandbox, leavesEmptySandbox, removeLastEntry } from './operations.ts'
+import { canUndo, leavesEmptySandbox, removeLastEntry } from './operations.ts'
 import { modeWith, sessionExperiment } from './recognise.ts'
 import { isReplayed, replayTargetNs, stepReplay } from './replay.ts'
 import { showText } from './story.ts'
@@ -206,7 +206,7 @@ export function undoInSession(store: StoreApi<Store>): void {
     const mode = sandboxAnswerHere(state) ? back.mode : withPauseOf(state.mode, back.mode)
     returnTo(store, back, { mode, notice: null, waiting: [], ...(leaves && { bookmarks }) })
   } else if (sceneHere(state)) resumeTour(store)
-  else if (!isEmptySandbox(state)) removeLastEntry(store)
+  else if (canUndo(state)) removeLastEntry(store)
 }
 
 export const SHELL: Behaviour = {

@@ -14,9 +14,8 @@ import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { withAnnotation } from '../links/link.ts'
 import { inStory } from '../modes/bookmark.ts'
+import { newId } from '../new-id.ts'
 import { draftOf } from '../scenario.ts'
-
-export const newChallengeId = (): string => Math.random().toString(36).slice(2, 10) || 'challenge'
 
 /** The run on screen, as inputs of the scenario that a teacher's lesson or challenge builds on. */
 export function inputsOfBase(state: AppState, inputs: RunInputs): RunInputs {
@@ -43,7 +42,7 @@ export function draftChallenge(store: StoreApi<Store>, blank: AnnotatedChallenge
   if (!document || !inputs) return
   const own = state.annotation?.challenge ? state.annotation : null
   const { run, ...annotation }: Annotation = own ?? { title: '', steps: [], takeaway: '' }
-  const { trial, id = newChallengeId(), ...challenge } = withPurpose(own?.challenge ?? blank)
+  const { trial, id = newId(), ...challenge } = withPurpose(own?.challenge ?? blank)
   state.openRun({
     document,
     authored,

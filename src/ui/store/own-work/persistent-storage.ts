@@ -1,4 +1,8 @@
 /** Asks the browser not to delete the site's storage when it needs room, or when the site has not been used for a while. */
+import { create } from 'zustand'
+
+/** Whether the browser has agreed. */
+export const useIsPersistent = create<boolean>(() => false)
 
 let hasAsked = false
 
@@ -9,5 +13,8 @@ let hasAsked = false
 export function askForPersistentStorage(): void {
   if (hasAsked) return
   hasAsked = true
-  globalThis.navigator?.storage?.persist?.().catch(() => undefined)
+  globalThis.navigator?.storage?.persist?.().then(
+    (isGranted) => useIsPersistent.setState(isGranted),
+    () => undefined,
+  )
 }
