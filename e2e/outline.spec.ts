@@ -209,3 +209,23 @@ test('on a phone, the outline is a list for jumping', async ({ app, page }) => {
   await expect(outlineIn(page)).toBeHidden()
   await expect(app.story).toContainText(titles[3])
 })
+
+test('only a click outside a dialog closes it, and none after typing', async ({ app, page }) => {
+  const [dialog, field] = [page.getByRole('dialog'), page.getByLabel('Links to add')]
+  await app.openLesson('two-phase-commit')
+  await button(page, 'Outline').click()
+  await button(page, 'Add a lesson').click()
+  const [box, start] = [await dialog.boundingBox(), await field.boundingBox()]
+  await page.mouse.click(box.x + 5, box.y + 50)
+  await page.mouse.move(start.x + 20, start.y + 10)
+  await page.mouse.down()
+  await page.mouse.move(box.x - 20, start.y + 10)
+  await page.mouse.up()
+  await expect(dialog).toBeVisible()
+  await page.mouse.click(box.x - 20, box.y)
+  await expect(dialog).toBeHidden()
+  await button(page, 'Add a lesson').click()
+  await field.pressSequentially('half')
+  await page.mouse.click(box.x - 20, box.y)
+  await expect(field).toHaveValue('half')
+})

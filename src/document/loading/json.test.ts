@@ -15,6 +15,8 @@ test.each<[string, string]>([
   ['{"a": 1, // one', 'line 1, column 10: JSON has no comments'],
   ['{“a”: 1}', 'line 1, column 2: quotes must be straight and double, as in "name"'],
   ["{'a': 1}", 'line 1, column 2: quotes must be straight and double, as in "name"'],
+  ['{"a": 1,', 'line 1, column 9: the text ends too early'],
+  ['{"a": "cu', 'line 1, column 10: the text ends too early'],
   ['{"a": 1', 'line 1, column 8: the text ends too early'],
   ['{"a": nope}', 'line 1, column 7: "n" cannot begin a value'],
   ['{"a": 1, "a": 2}', 'line 1, column 10: "a" is given twice'],

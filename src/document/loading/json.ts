@@ -20,6 +20,7 @@ const COMMON_MISTAKES: readonly (readonly [letters: string, problem: string])[] 
   ['/#', 'JSON has no comments'],
   ["“”„«»‘’'", 'quotes must be straight and double, as in "name"'],
 ]
+const CUT_SHORT = 'the text ends too early'
 
 export function parseJson(text: string): unknown {
   const scan = new Scan(text)
@@ -51,7 +52,7 @@ class Scan {
   private value(depth: number): void {
     this.take(SPACE)
     const first = this.text[this.at]
-    if (first === undefined) this.fail('the text ends too early')
+    if (first === undefined) this.fail(CUT_SHORT)
     if (depth > DEPTH_MAX) this.fail(`it is nested deeper than ${DEPTH_MAX} levels`)
     if (first === '{') this.object(depth)
     else if (first === '[') this.items(']', () => this.value(depth + 1))
@@ -92,7 +93,6 @@ class Scan {
       item()
       this.take(SPACE)
       const next = this.text[this.at]
-      if (next === undefined) this.fail('the text ends too early')
       if (next !== ',' && next !== close) this.fail(`expected a comma or ${close}`)
       this.at++
       if (next === close) return
@@ -111,7 +111,8 @@ class Scan {
     // After a curly closing quote, the string runs on to the next straight one or to the end of the line.
     const curly = written.search(/[”“»]\s*(?:[,:\]}]|$)/)
     if (curly < 0 && isClosed) return written
-    this.at = start + Math.max(0, curly)
+    const isCutShort = curly < 0 && !/[\n"}]/.test(this.text.slice(start + 1))
+    this.at = isCutShort ? this.text.length : start + Math.max(0, curly)
     return this.fail('this string has no closing quote, or a character that needs \\')
   }
 
@@ -130,6 +131,9 @@ class Scan {
     const slip = COMMON_MISTAKES.find(
       ([letters]) => letter !== undefined && letters.includes(letter),
     )
-    throw new Refusal(`line ${before.length}, column ${column}`, slip?.[1] ?? problem)
+    throw new Refusal(
+      `line ${before.length}, column ${column}`,
+      letter === undefined ? CUT_SHORT : (slip?.[1] ?? problem),
+    )
   }
 }

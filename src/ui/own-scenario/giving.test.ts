@@ -13,7 +13,9 @@ import { FILES, fileStem } from '../share/files.ts'
 import { linkToReplay, sharedLink } from '../share/share-dialog.tsx'
 import { studentsLesson } from '../share/students-lesson.ts'
 import { comparisonsHere } from '../store/changes/before.ts'
+import { linkOf } from '../store/links/link.ts'
 import { placeOf } from '../store/modes/mode.ts'
+import { startAgain } from '../store/modes/places.ts'
 import { actionsOf, progressWords } from '../store/modes/replay.ts'
 import { explainFaults } from '../store/modes/shell.ts'
 import { titleHere } from '../store/own-scenario.ts'
@@ -74,6 +76,19 @@ test('a student goes through the actions with Next and Back, and can then act', 
   await act((s) => s.visit('map'))
   expect([placeOf(state()), titleHere(state())]).toEqual(['map', WORDS.title])
   expect(SCENARIOS.latest().entries).toEqual([])
+})
+
+test('a student’s Start again keeps the author’s actions, also after a reload', async () => {
+  const tab = await student(linkToReplay((await author()).state()))
+  await tab.type('ls')
+  const reloaded = scenarioTab({ plays: false })
+  await reloaded.follow(linkOf(tab.state()))
+  for (const { store, state, act, lines } of [tab, reloaded]) {
+    await act(() => startAgain(store))
+    expect([actionsOf(state()), progressWords(state())]).toEqual([ACTIONS, '0 of 4'])
+    await act((s) => s.undo())
+    expect(lines()).toContain('ls')
+  }
 })
 
 test('without its actions, the link opens the author’s machines in an empty Sandbox', async () => {

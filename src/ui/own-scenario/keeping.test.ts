@@ -3,6 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { scenesOf } from '../../document/story/scenes.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { decodeLink } from '../../share/link.ts'
+import { pageUser } from '../../testing/page/page-user.ts'
 import { newStorage, scenarioTab } from '../../testing/page/scenario-author.ts'
 import { storedLectures } from '../lecture/stored-lecture.ts'
 import { entryLinksOf } from '../store/links/entry-links.ts'
@@ -13,6 +14,7 @@ import { playScene, shellHosts } from '../store/modes/shell.ts'
 import { titleHere } from '../store/own-scenario.ts'
 import { reword } from './keeping.ts'
 import { deleteStored, openStored } from './opening.ts'
+import { ScenarioList } from './scenario-list.tsx'
 import { SCENARIOS, storedLink } from './stored-scenarios.ts'
 
 beforeEach(() => {
@@ -102,6 +104,20 @@ test('Undo takes back an action, and not a title that was typed after it', async
   expect(kept()).toEqual([['Mine', 'ls']])
 })
 
+test('after a reload Undo brings a removed action back, and in a new tab it does nothing', async () => {
+  const tab = await author('ls', 'ps', 'pwd')
+  await tab.act((s) => s.removeIntervention(2))
+  const reloaded = scenarioTab()
+  await reloaded.follow(linkOf(tab.state()))
+  await reloaded.act((s) => s.undo())
+  expect(kept()).toEqual([['Mine', 'ls', 'ps', 'pwd']])
+  vi.stubGlobal('sessionStorage', newStorage())
+  const other = scenarioTab()
+  await other.finish(openStored(other.store, tab.id))
+  await other.act((s) => s.undo())
+  expect(kept()).toEqual([['Mine', 'ls', 'ps', 'pwd']])
+})
+
 test('an earlier version says so, and its edit is kept as a copy', async () => {
   const tab = await author('ls')
   const earlier = linkOf(tab.state())
@@ -139,6 +155,21 @@ test('the students’ link stores nothing, even in its author’s tab, until it 
     ['Mine', 'ls'],
     ['Theirs', 'ls', 'ps'],
   ])
+})
+
+test('an edit from a bookmark says that it is not stored, and offers to store it', async () => {
+  const tab = await author('ls')
+  await tab.follow(entryLinksOf(tab.state()).address)
+  await tab.type('ps')
+  expect(tab.state().notice.sentence).toContain('changes here are not stored')
+  await tab.act((s) => s.notice.action.run())
+  expect(kept()).toEqual([['Mine', 'ls', 'ps']])
+})
+
+test('the gallery tells untitled scenarios apart', async () => {
+  const tab = scenarioTab()
+  for (const line of ['ls', 'ps']) await tab.make('', line)
+  expect(pageUser().text(ScenarioList)).toMatch(/ps · 1 action · Edited.* ls · 1 action · Edited/s)
 })
 
 test('a deleted scenario can be brought back', async () => {

@@ -1,0 +1,50 @@
+// Whatever an author does, with reloads and a second tab, stored work changes only by an edit, and Undo takes one back.
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { libraryDocument } from '../../../registry/catalogue.ts'
+import { spreadSeeds } from '../../../testing/harness/sweep-size.ts'
+import {
+  nothingIsLost,
+  SCENARIO_ACTIONS,
+  storedVersions,
+  TEACHING_ACTIONS,
+} from '../../../testing/page/author-walk.ts'
+import { emptyBrowser, teacherTab, walkAsTeacher } from '../../../testing/page/teacher-walk.ts'
+import { newChallenge } from '../../annotate/new-challenge.ts'
+import { editChallenge } from '../../annotate/stored-challenges.ts'
+import { addAllPages } from '../../lecture/adding.ts'
+import { beginScenario } from '../../own-scenario/opening.ts'
+import { draftChallenge } from '../story/annotating.ts'
+
+beforeEach(() => emptyBrowser(vi.stubGlobal))
+afterEach(() => vi.unstubAllGlobals())
+
+const STARTS = {
+  async scenario({ store, act, finish }) {
+    await finish(beginScenario(store))
+    for (const line of ['pwd', 'ls']) await act((s) => s.typeLine('W1', line))
+  },
+  async lecture({ store, open, fault, finish }) {
+    await open(libraryDocument('leader-election'))
+    await fault('crash', 'P4')
+    await finish(addAllPages(store))
+  },
+  async challenge({ store, open, act }) {
+    await open(libraryDocument('leader-election'))
+    await act((s) => draftChallenge(store, newChallenge(s)))
+    await act(() => editChallenge(store, { title: 'Mine' }))
+  },
+}
+
+const SEEDS = spreadSeeds({ tiers: 2, full: 10 })
+
+test.each(Object.keys(STARTS).flatMap((kind) => SEEDS.map((seed) => [kind, seed])))(
+  'the walk from a %s with seed %i loses nothing',
+  async (kind, seed) => {
+    const tab = teacherTab()
+    await STARTS[kind](tab)
+    expect(Object.keys(storedVersions())).toHaveLength(1)
+    const actions = kind === 'scenario' ? SCENARIO_ACTIONS : TEACHING_ACTIONS
+    const done = await walkAsTeacher({ seed, length: 20, tab, actions, check: nothingIsLost() })
+    expect(new Set(done.map((name) => Boolean(actions[name].isEdit))).size).toBe(2)
+  },
+)
