@@ -95,8 +95,7 @@ function entryOf({
 function keep(store: StoreApi<Store>, before: AppState, draft: Annotation): void {
   const named = withId(draft, draft.challenge?.id ?? newId())
   const [edited, base] = [entryOf({ ...store.getState(), annotation: named }), entryOf(before)]
-  // A run also changes when it is merely made longer.
-  if (!edited || CHALLENGES.isSame(edited, base)) return
+  if (!edited) return
   const { id } = CHALLENGES.keepEdit(edited, base)
   const kept = withId(draft, id)
   const annotation = dequal(kept, draft) ? draft : kept
@@ -119,8 +118,10 @@ const followRuns = cached((store: StoreApi<Store>) =>
   store.subscribe((state, before) => {
     const draft = draftOf(state)
     // A link that is opened brings an annotation of its own, and so stores nothing.
-    if (draft && draft === before.annotation && state.inputs !== before.inputs)
-      keep(store, before, draft)
+    if (!draft || draft !== before.annotation || state.inputs === before.inputs) return
+    // A run that is merely made longer is no edit.
+    const shown = entryOf(state)
+    if (!shown || !CHALLENGES.isSame(shown, entryOf(before))) keep(store, before, draft)
   }),
 )
 

@@ -5,13 +5,15 @@ import { Button } from '../controls/button.tsx'
 import { useAppStore } from '../store/context.ts'
 import { notListed } from '../store/own-work/sentences.ts'
 import { openOwnLecture, save } from './editing.ts'
-import { LECTURES, useLecture } from './stored-lecture.ts'
+import { LECTURES, storedLecture, useLecture } from './stored-lecture.ts'
 
 export function OwnLectures({ onChoose }: { readonly onChoose: () => void }): ReactElement {
   const store = useAppStore()
   const lectures = useLecture((state) => state.entries)
   const hasUnread = useLecture((state) => state.unread.length > 0)
-  const open = (lecture: LectureContents): void => {
+  const open = (listed: LectureContents): void => {
+    // A page that Back has restored from the browser's cache has missed other tabs' edits.
+    const lecture = storedLecture(listed.id) ?? listed
     onChoose()
     if (lecture.lessons.length > 0) return void openOwnLecture(store, lecture)
     save(store, lecture)

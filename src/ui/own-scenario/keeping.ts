@@ -63,6 +63,7 @@ const followed = new WeakSet<StoreApi<Store>>()
 export function keepScenarios(store: StoreApi<Store>, opened = store.getState()): void {
   if (followed.has(store)) return
   followed.add(store)
+  keepUndo(store)
   let last: Partial<AppState> = {}
   function follow(state: AppState): void {
     const { ownScenario: own, inputs, mode, refused } = state
@@ -70,18 +71,15 @@ export function keepScenarios(store: StoreApi<Store>, opened = store.getState())
     if (!own || mode.kind !== 'shell' || refused !== null) return
     if (own === last.ownScenario && inputs === last.inputs) return
     last = { ownScenario: own, inputs }
+    if (!own.id) return offerStored(store)
     const [link, known] = [linkToStore(state), versions.get(own)]
-    if (!own.id) {
-      versions.set(own, known ?? { shown: link })
-      offerStored(store, own, known?.shown ?? link, link)
-    } else if (!known) noteOpening(store, own, link)
+    if (!known) noteOpening(store, own, link)
     else if (known.shown === undefined) versions.set(own, { ...known, shown: link })
     else if (known.shown !== link) keepEdit(store, state, own.id, own, link)
   }
   follow(opened)
   follow(store.getState())
   store.subscribe(() => follow(store.getState()))
-  keepUndo(store)
 }
 
 /** A scenario from somebody's link becomes the user's own copy. */

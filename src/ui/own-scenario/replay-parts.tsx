@@ -1,4 +1,4 @@
-/** What the Sandbox of a typed session has for a replay. Only a scenario or a replay loads its controls. */
+/** What the Sandbox of a typed session has for a scenario or a replay. Only those load its controls. */
 import type { ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
 import { part } from '../loading/part.tsx'
@@ -14,6 +14,11 @@ const InstructionText = part(() => import('./replay-controls.tsx').then((its) =>
 export const ReplayButtons = part(() =>
   import('./replay-controls.tsx').then((its) => its.ReplayButtons),
 )
+
+const KeepingNote = part(() => import('./keeping-note.tsx').then((its) => its.KeepingNote))
+
+export const Keeping = (): ReactElement | null =>
+  useApp((s) => s.ownScenario?.id !== undefined) ? <KeepingNote /> : null
 
 /** An author who is still adding actions has other buttons in their place. */
 export const hasReplayButtons = (state: AppState): boolean =>

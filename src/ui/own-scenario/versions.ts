@@ -2,7 +2,7 @@ import type { OwnScenario } from '../../share/state.ts'
 import type { StoredScenario } from './stored-scenarios.ts'
 
 interface Version {
-  /** The link of what was last on screen. It is absent until a stored scenario has opened, and empty if none of it is stored yet. Without an id, it stays the first. */
+  /** The link of what was last on screen. It is absent until a stored scenario has opened, and empty if none of it is stored yet. */
   readonly shown?: string
   /** The stored version that an edit may replace. It differs from `shown` if its link had to be converted. */
   readonly stored?: StoredScenario | undefined

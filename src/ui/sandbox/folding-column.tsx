@@ -5,7 +5,18 @@ import { keepInView } from '../controls/keep-in-view.ts'
 import { useAppStore } from '../store/context.ts'
 
 /** The values of `data-fold`, in the order in which they go. The number counts back from the newest, which stays. */
-const FOLDS = ['row 5', 'row 4', 'hint', 'event 3', 'event 2', 'row 3', 'event 1', 'row 2', 'row 1']
+const FOLDS = [
+  'keeping',
+  'row 5',
+  'row 4',
+  'hint',
+  'event 3',
+  'event 2',
+  'row 3',
+  'event 1',
+  'row 2',
+  'row 1',
+]
 
 function fold(column: HTMLElement): void {
   for (const each of column.querySelectorAll<HTMLElement>('[data-fold]')) each.hidden = false

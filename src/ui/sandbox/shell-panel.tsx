@@ -13,6 +13,7 @@ import { part } from '../loading/part.tsx'
 import {
   hasReplayButtons,
   Instructions,
+  Keeping,
   ReplayButton,
   ReplayButtons,
 } from '../own-scenario/replay-parts.tsx'
@@ -111,6 +112,7 @@ function Session(): ReactElement {
         {isPresented || hasOthers ? null : <LatestEvents most={isPhone ? 0 : 2} />}
         <OtherUsers />
         {isPresented ? null : <Questions areHidden={hasOneQuestion} />}
+        {isBrief ? null : <Keeping />}
       </FoldingColumn>
       <SessionButtons>
         {isPhone || hasOthers ? null : (

@@ -3,12 +3,11 @@ import { type ReactElement, useId } from 'react'
 import { TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
 import { TextField } from '../controls/fields.tsx'
 import { reword } from '../own-scenario/keeping.ts'
-import { SCENARIOS } from '../own-scenario/stored-scenarios.ts'
+import { KeepingNote } from '../own-scenario/keeping-note.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { offersTitle } from '../store/own-scenario.ts'
-import { useKeepingSentence } from '../store/own-work/sentences.ts'
 import { isSession } from './session-link.ts'
 
 /** `start` leaves out the user's actions, and `replay` has them still to come. */
@@ -23,7 +22,6 @@ const SESSION_STARTS: Readonly<Record<LinkStart, string>> = {
 function ScenarioWords(): ReactElement {
   const store = useAppStore()
   const own = useApp((s) => s.ownScenario)
-  const keeping = useKeepingSentence(SCENARIOS)
   return (
     <>
       <TextField
@@ -39,7 +37,7 @@ function ScenarioWords(): ReactElement {
         maxLength={TEXT_LIMITS.prose}
         onChange={(instructions) => reword(store, { instructions })}
       />
-      {own?.id ? <p>{keeping}</p> : null}
+      <KeepingNote />
     </>
   )
 }

@@ -52,13 +52,17 @@ export function isOpeningSandbox(state: AppState): boolean {
   return awaitsSandbox || (isOtherRun && held !== null && placeOf(held) === 'lesson')
 }
 
+/** The scenario on screen as it was opened, which is as far as Undo leads in it. */
+export function firstVersion(state: AppState): Bookmark {
+  let first = bookmarkOf(state)
+  while (first.back?.ownScenario === state.ownScenario) first = first.back
+  return first
+}
+
 /** Somebody else's scenario as its link has brought it. Null if that has no actions. */
 export function givenScenario(state: AppState): Bookmark | null {
-  const { ownScenario, back } = state
-  if (!ownScenario || ownScenario.id) return null
-  let first = back?.ownScenario === ownScenario ? back : bookmarkOf(state)
-  while (first.back?.ownScenario === ownScenario) first = first.back
-  return actionsOf(first).length > 0 ? first : null
+  const first = state.ownScenario && !state.ownScenario.id ? firstVersion(state) : null
+  return first && actionsOf(first).length > 0 ? first : null
 }
 
 function replayGiven(store: StoreApi<Store>, given: Bookmark): void {
