@@ -8,8 +8,8 @@ import { readLink } from '../../ui/store/links/link.ts'
 import { readPreference, wasPresenting } from '../../ui/store/memory.ts'
 import { readProgress } from '../../ui/store/progress.ts'
 import { createAppStore } from '../../ui/store/store.ts'
-import { corpus, findMissing } from './corpus.ts'
-import { drawnIn, factsOf, keptSandboxAfter } from './screen-facts.ts'
+import { corpus, findMissing, recordsHash } from './corpus.ts'
+import { drawnIn, factsOf, keptSandboxAfter, stateAt } from './screen-facts.ts'
 
 // The lectures are read when their module loads, and again when another tab has changed them.
 const listeners = new Map()
@@ -42,6 +42,10 @@ test.each(corpus('sandboxes'))(
     const state = await keptSandboxAfter(entry.link)
     expect(factsOf(state)).toMatchObject(entry.facts)
     expect(findMissing(entry.drawn, drawnIn(state))).toEqual([])
+    // Only the sessions of 1.10.0 and later have their own link and their run's hash.
+    for (const each of entry.address ? [state, await stateAt(entry.address)] : [])
+      if (each.document.revision === entry.revision)
+        expect(recordsHash(each.run.summary.fingerprint)).toBe(entry.records)
   },
 )
 
