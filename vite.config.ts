@@ -34,13 +34,13 @@ const contentPolicy: Plugin = {
 
 // Renders the icon sprite into index.html.
 function signs(): Plugin {
-  type Sprite = typeof import('./src/ui/theme/sprite.tsx')
+  type Sprite = typeof import('./src/ui/drawing/theme/sprite.tsx')
   return {
     name: 'one-machine:signs',
     transformIndexHtml: {
       order: 'pre',
       async handler(html) {
-        const { module } = await runnerImport<Sprite>('/src/ui/theme/sprite.tsx')
+        const { module } = await runnerImport<Sprite>('/src/ui/drawing/theme/sprite.tsx')
         const markup = renderToStaticMarkup(createElement(module.GlyphSprite))
         return html.replace('<!-- signs -->', markup)
       },

@@ -3,9 +3,9 @@
  * measured in processor time on one core.
  */
 import { readFileSync } from 'node:fs'
-import { defaultInputs } from '../src/runner/run.ts'
-import { ChallengeSearch } from '../src/search/challenge-search.ts'
-import { Check } from '../src/search/check.ts'
+import { ChallengeSearch } from '../src/many-runs/search/challenge-search.ts'
+import { Check } from '../src/many-runs/search/check.ts'
+import { defaultInputs } from '../src/scenario/runner/run.ts'
 import { documentFrom } from '../src/testing/protocols/planted.ts'
 import { cpuTime, goal, median, row, usedBytes } from './statistics.ts'
 

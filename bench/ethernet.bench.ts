@@ -2,8 +2,8 @@
  * Stations send 512-byte frames on a 10 Mb/s cable, and the run is not recorded. It reports simulated time per elapsed time, and
  * per processor time, which other load affects less.
  */
-import type { TrafficSpec } from '../src/document/document.ts'
-import { defaultInputs, runScenario } from '../src/runner/run.ts'
+import type { TrafficSpec } from '../src/scenario/document/document.ts'
+import { defaultInputs, runScenario } from '../src/scenario/runner/run.ts'
 import { room } from '../src/testing/runs/trial.ts'
 import { detail, median, row } from './statistics.ts'
 

@@ -5,8 +5,8 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import type { RecordingLevel } from '../src/simulation/trace/record.ts'
 import type * as Runs from '../src/testing/runs/trial.ts'
-import type { RecordingLevel } from '../src/trace/record.ts'
 import { checkout, RELEASE } from './released-site.ts'
 import { cpuTime, limitedRatio, median } from './statistics.ts'
 

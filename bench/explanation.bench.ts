@@ -5,8 +5,8 @@
 
 import { buildLessonModel } from '../src/analysis/lesson/build.ts'
 import type { LessonDescription } from '../src/analysis/lesson/description.ts'
-import { defaultInputs } from '../src/document/default-inputs.ts'
-import { explain } from '../src/experiment/explain.ts'
+import { explain } from '../src/explanation/explain.ts'
+import { defaultInputs } from '../src/scenario/document/default-inputs.ts'
 import { exchange, trial } from '../src/testing/runs/trial.ts'
 import { limitedRatio, median, row, time } from './statistics.ts'
 

@@ -4,7 +4,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { buildLessonModel } from '../src/analysis/lesson/build.ts'
 import { cursorAt } from '../src/analysis/lesson/position.ts'
 import { exchange, trial } from '../src/testing/runs/trial.ts'
-import { LessonSvg } from '../src/ui/picture/lesson-svg.tsx'
+import { LessonSvg } from '../src/ui/drawing/picture/lesson-svg.tsx'
 import { limitedRatio, median, row, time } from './statistics.ts'
 
 const LIMIT = 1.5

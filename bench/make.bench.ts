@@ -1,6 +1,6 @@
 /** The headless make of ten thousand objects on 256 machines, with a bare heap before and after each run. */
 
-import { defaultInputs, runScenario } from '../src/runner/run.ts'
+import { defaultInputs, runScenario } from '../src/scenario/runner/run.ts'
 import { largeMake } from '../src/testing/samples/large-make.ts'
 import { pholdBare } from './models/phold.ts'
 import { Workload } from './models/workload.ts'

@@ -3,7 +3,7 @@
  * JavaScript heap and the array buffers after a garbage collection. Needs dist/.
  */
 import type { Browser } from '@playwright/test'
-import { LIMITS } from '../src/document/limits.ts'
+import { LIMITS } from '../src/scenario/document/limits.ts'
 import { withBrowser } from './browser.ts'
 import { READING_MS } from './clicks.ts'
 import { linkAfter, memoryOf, open, write } from './raft-sandbox.ts'

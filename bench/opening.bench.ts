@@ -4,9 +4,9 @@
  * script can, unseen. `SCENARIOS=id,id` chooses other lessons, and `SCENARIOS=all` measures every one. Needs dist/.
  */
 import type { Browser, Page } from '@playwright/test'
-import { activeSteps } from '../src/document/story/active-steps.ts'
-import { namedInputs, runOfStep } from '../src/document/story/pictures.ts'
-import { library } from '../src/registry/catalogue.ts'
+import { activeSteps } from '../src/scenario/document/story/active-steps.ts'
+import { namedInputs, runOfStep } from '../src/scenario/document/story/pictures.ts'
+import { library } from '../src/scenario/registry/catalogue.ts'
 import { trial } from '../src/testing/runs/trial.ts'
 import { readyAt, withBrowser } from './browser.ts'
 import { cpuClock } from './clicks.ts'

@@ -1,9 +1,9 @@
 /** How soon a slider's new value reaches its picture, and its curve is whole. Needs dist/. */
 import type { Browser } from '@playwright/test'
-import type { NumberParameter } from '../src/document/document.ts'
-import { storyParameters } from '../src/document/story/story-parameters.ts'
-import { library } from '../src/registry/catalogue.ts'
-import { signLink } from '../src/share/signed.ts'
+import type { NumberParameter } from '../src/scenario/document/document.ts'
+import { storyParameters } from '../src/scenario/document/story/story-parameters.ts'
+import { library } from '../src/scenario/registry/catalogue.ts'
+import { signLink } from '../src/sharing/links/signed.ts'
 import { withBrowser } from './browser.ts'
 import { baseSite } from './released-site.ts'
 import { detail, limitedRatio, median, ratioRow } from './statistics.ts'

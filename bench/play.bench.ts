@@ -4,8 +4,8 @@
  * window. Needs dist/.
  */
 import type { Browser } from '@playwright/test'
-import { libraryDocument } from '../src/registry/catalogue.ts'
-import { signLink } from '../src/share/signed.ts'
+import { libraryDocument } from '../src/scenario/registry/catalogue.ts'
+import { signLink } from '../src/sharing/links/signed.ts'
 import { withBrowser } from './browser.ts'
 import { rewind } from './first-frame.ts'
 import { movingFrameMs, pageForFrames, pressPlay } from './frames.ts'

@@ -1,7 +1,7 @@
 /** Opens Raft's Sandbox in a browser, writes in it, and reads its memory. */
 import type { Browser, CDPSession, Page } from '@playwright/test'
-import { formatPreset } from '../src/share/preset.ts'
-import { signLink } from '../src/share/signed.ts'
+import { formatPreset } from '../src/sharing/links/preset.ts'
+import { signLink } from '../src/sharing/links/signed.ts'
 import { cpuClock, READING_MS } from './clicks.ts'
 
 /** The Sandbox as its lesson declares it. */

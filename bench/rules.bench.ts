@@ -3,9 +3,9 @@
  * Sandbox. It then compares that Sandbox's 200th write with its first. Needs dist/.
  */
 import type { Browser } from '@playwright/test'
-import { LIMITS } from '../src/document/limits.ts'
-import { libraryDocument } from '../src/registry/catalogue.ts'
-import { signLink } from '../src/share/signed.ts'
+import { LIMITS } from '../src/scenario/document/limits.ts'
+import { libraryDocument } from '../src/scenario/registry/catalogue.ts'
+import { signLink } from '../src/sharing/links/signed.ts'
 import { withBrowser } from './browser.ts'
 import { movingFrameMs, pageForFrames, pressPlay } from './frames.ts'
 import { linkAfter } from './raft-sandbox.ts'

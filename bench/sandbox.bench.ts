@@ -4,7 +4,7 @@
  * trails the cursor, so a second action that follows at once has to wait for the whole run. Needs dist/.
  */
 import type { Browser } from '@playwright/test'
-import { LIMITS } from '../src/document/limits.ts'
+import { LIMITS } from '../src/scenario/document/limits.ts'
 import { withBrowser } from './browser.ts'
 import { cpuClock } from './clicks.ts'
 import { linkAfter, memoryOf, open, write } from './raft-sandbox.ts'

@@ -5,11 +5,11 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { runnerImport } from 'vite'
-import type { ScenarioDocument } from '../src/document/document.ts'
-import { library } from '../src/registry/catalogue.ts'
+import type { ScenarioDocument } from '../src/scenario/document/document.ts'
+import { library } from '../src/scenario/registry/catalogue.ts'
+import { Kind } from '../src/simulation/trace/kinds.ts'
+import type { RunInputs } from '../src/simulation/trace/run-inputs.ts'
 import { trial } from '../src/testing/runs/trial.ts'
-import { Kind } from '../src/trace/kinds.ts'
-import type { RunInputs } from '../src/trace/run-inputs.ts'
 import { cpuTime, detail, limitedRatio, median, row } from './statistics.ts'
 
 const LIMIT = 1.5

@@ -1,5 +1,5 @@
 /** The whole system: a late command must cost no more than an early one, and a build on 80 processors no more per event than one on 8. */
-import { defaultInputs, runScenario } from '../src/runner/run.ts'
+import { defaultInputs, runScenario } from '../src/scenario/runner/run.ts'
 import { wholeSystem } from '../src/systems/shell/scenarios/whole-system/document.ts'
 import { continuedSession } from '../src/testing/shell/continued.ts'
 import { typed } from '../src/testing/shell/session.ts'

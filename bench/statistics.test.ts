@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { goal, limitedRatio } from '../bench/statistics.ts'
+import { goal, limitedRatio } from './statistics.ts'
 
 function printed(measure) {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined)

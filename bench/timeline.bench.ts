@@ -4,9 +4,9 @@
  * Needs dist/.
  */
 import type { Browser } from '@playwright/test'
-import { LIMITS } from '../src/document/limits.ts'
-import { formatPreset } from '../src/share/preset.ts'
-import { signLink } from '../src/share/signed.ts'
+import { LIMITS } from '../src/scenario/document/limits.ts'
+import { formatPreset } from '../src/sharing/links/preset.ts'
+import { signLink } from '../src/sharing/links/signed.ts'
 import { withBrowser } from './browser.ts'
 import { cpuClock } from './clicks.ts'
 import { movingFrameMs, pageForFrames, pressPlay } from './frames.ts'

@@ -1,7 +1,7 @@
 /** The processor time of a moving frame while three other users work, against one of a build in the last release. */
 import type { Browser } from '@playwright/test'
-import { libraryDocument } from '../src/registry/catalogue.ts'
-import { signLink } from '../src/share/signed.ts'
+import { libraryDocument } from '../src/scenario/registry/catalogue.ts'
+import { signLink } from '../src/sharing/links/signed.ts'
 import { withBrowser } from './browser.ts'
 import { movingFrameMs, pageForFrames, pressPlay } from './frames.ts'
 import { baseSite } from './released-site.ts'

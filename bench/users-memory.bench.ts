@@ -2,8 +2,8 @@
  * The memory of the page after several actions among other users: the JavaScript heap and the array buffers after a garbage
  * collection. The store keeps only the run before the last action, so further actions must add nothing. Needs dist/.
  */
-import { libraryDocument } from '../src/registry/catalogue.ts'
-import { signLink } from '../src/share/signed.ts'
+import { libraryDocument } from '../src/scenario/registry/catalogue.ts'
+import { signLink } from '../src/sharing/links/signed.ts'
 import { withBrowser } from './browser.ts'
 import { memoryOf, open, untilIdle } from './raft-sandbox.ts'
 import { goal, limitedRatio, row } from './statistics.ts'

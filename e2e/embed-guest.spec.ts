@@ -1,5 +1,5 @@
 // An embed far down a course page, whose reader is typing at the top.
-import { signLink } from '../src/share/signed.ts'
+import { signLink } from '../src/sharing/links/signed.ts'
 import { expect, test } from './page.ts'
 
 test.use({ reducedMotion: 'reduce' })

@@ -1,5 +1,5 @@
 // Links that open a state at once, which costs far less than clicking through to it.
-import { TAKEAWAY } from '../src/document/story/pictures.ts'
+import { TAKEAWAY } from '../src/scenario/document/story/pictures.ts'
 import { fixtureDocument } from '../src/testing/fixtures/scenarios.ts'
 import { linkTo } from '../src/ui/store/links/plain-links.ts'
 import { defaultInputs, encodeLink, libraryDocument, recordPages, USUAL_VIEW } from './product.ts'

@@ -1,5 +1,5 @@
 // On a phone, the main button leads a student to the things that they can do.
-import { signLink } from '../src/share/signed.ts'
+import { signLink } from '../src/sharing/links/signed.ts'
 import { linkToCalls, linkToPage } from './lesson-links.ts'
 import { hiddenParts, PHONE, readToEnd, SMALL_PHONE, TURNED_PHONE } from './lessons/phone.ts'
 import { expect, test } from './page.ts'

@@ -1,4 +1,4 @@
-import { signLink } from '../src/share/signed.ts'
+import { signLink } from '../src/sharing/links/signed.ts'
 import { linkToPage } from './lesson-links.ts'
 import { choose } from './menu.ts'
 import { expect, test } from './page.ts'

@@ -1,7 +1,7 @@
 // What a link shows before any bundle has arrived. Only a build with the pages of text has stills.
 import { readFileSync } from 'node:fs'
 import type { Locator, Page } from '@playwright/test'
-import { stillFile } from '../src/ui/still/still-file.ts'
+import { stillFile } from '../src/ui/site/still/still-file.ts'
 import { linkToCalls, linkToLecture, linkToLesson, linkToPage } from './lesson-links.ts'
 import { PHONE } from './lessons/phone.ts'
 import { expect, holdBack, test } from './page.ts'

@@ -17,6 +17,6 @@ if (process.argv.includes('--check')) {
 const changed = renewEditions()
 console.log(
   changed.length > 0
-    ? `Stored ${changed.join(', ')}. Commit src/upgrade/editions.json.`
+    ? `Stored ${changed.join(', ')}. Commit src/sharing/upgrade/editions.json.`
     : 'Every edition is stored already.',
 )

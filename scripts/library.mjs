@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { ensureInstalled, root, runTool } from './lib/project.mjs'
 
 const REFERENCE = 'src/testing/reference'
-const ACROSS_SYSTEMS = ['src/testing/release', 'src/lab/plot-plan']
+const ACROSS_SYSTEMS = ['src/testing/release', 'src/many-runs/lab/plot-plan']
 
 /** @param {string} path below src/systems */
 function foldersIn(path) {
@@ -40,7 +40,7 @@ const suites =
     : ['/library.test.ts']
 const filter =
   titles.length > 0 ? ['-t', `shared reference|(?<![\\w-])(${titles.join('|')})(?![\\w-])`] : []
-const manual = titles.length > 0 ? [] : ['src/docs.test.ts']
+const manual = titles.length > 0 ? [] : ['src/testing/manual/docs.test.ts']
 const files = [REFERENCE, ...(mode === 'docs' ? manual : [...suites, ...ACROSS_SYSTEMS])]
 const update = mode === 'docs' || args.includes('--update')
 const env = { ...process.env, ONE_MACHINE_NAMED: '1', ...(update && { UPDATE_GOLDEN: '1' }) }

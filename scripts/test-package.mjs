@@ -15,7 +15,7 @@ assert(ensureInstalled())
 const playwright = await import('@playwright/test')
 const expect = playwright.expect.configure({ timeout: 60_000 })
 const { checksum } = await import(
-  pathToFileURL(await bundle('src/share/encoding.ts', ['src/share'])).href
+  pathToFileURL(await bundle('src/sharing/links/encoding.ts', ['src/sharing/links'])).href
 )
 const { RELEASES, writtenBy } = await import(
   pathToFileURL(await bundle('src/testing/release/corpus.ts', ['src'])).href

@@ -1,7 +1,7 @@
 /** PHOLD: each of `entities` messages under way is passed on, by whoever gets it, to anyone after any delay. */
-import type { Program } from '../../src/engine/program.ts'
-import { DEFAULT_LIMITS, Simulation } from '../../src/engine/simulation.ts'
-import type { TraceWriter } from '../../src/trace/writer.ts'
+import type { Program } from '../../src/simulation/engine/program.ts'
+import { DEFAULT_LIMITS, Simulation } from '../../src/simulation/engine/simulation.ts'
+import type { TraceWriter } from '../../src/simulation/trace/writer.ts'
 import { BareHeap } from './bare-heap.ts'
 import { arrive, Process, Wait } from './processes.ts'
 import type { Workload } from './workload.ts'

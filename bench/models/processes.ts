@@ -5,11 +5,11 @@ import {
   type Program,
   type Runner,
   SystemCall,
-} from '../../src/engine/program.ts'
-import type { Simulation } from '../../src/engine/simulation.ts'
-import { EntityType } from '../../src/trace/entities.ts'
-import { Kind } from '../../src/trace/kinds.ts'
-import { type EntityId, NONE } from '../../src/trace/record.ts'
+} from '../../src/simulation/engine/program.ts'
+import type { Simulation } from '../../src/simulation/engine/simulation.ts'
+import { EntityType } from '../../src/simulation/trace/entities.ts'
+import { Kind } from '../../src/simulation/trace/kinds.ts'
+import { type EntityId, NONE } from '../../src/simulation/trace/record.ts'
 
 class WaitCall extends SystemCall<number> {}
 /** Blocks until something is sent to this process. */

@@ -1,6 +1,6 @@
 /** A token that goes round a ring of processes, one nanosecond a hop. */
-import type { Program } from '../../src/engine/program.ts'
-import { DEFAULT_LIMITS, Simulation } from '../../src/engine/simulation.ts'
+import type { Program } from '../../src/simulation/engine/program.ts'
+import { DEFAULT_LIMITS, Simulation } from '../../src/simulation/engine/simulation.ts'
 import { BareHeap } from './bare-heap.ts'
 import { arrive, Process, Wait } from './processes.ts'
 

@@ -1,5 +1,5 @@
 /** The draws of a model, made before anything is timed, so that every engine is given the same ones. */
-import { RandomStream } from '../../src/engine/random.ts'
+import { RandomStream } from '../../src/simulation/engine/random.ts'
 
 const SIZE = 1 << 16
 const MASK = SIZE - 1

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Browser } from '@playwright/test'
 import { withBrowser } from '../../bench/browser.ts'
-import { lectures, libraryDocument } from '../../src/registry/catalogue.ts'
+import { lectures, libraryDocument } from '../../src/scenario/registry/catalogue.ts'
 import { linkTo } from '../../src/ui/store/links/plain-links.ts'
 import { decodeEntities, exportDeck, partsOf, slidesOf } from './powerpoint.ts'
 

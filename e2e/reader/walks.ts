@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { type Browser, chromium, type Locator, type Page } from '@playwright/test'
 import { BROWSER_FLAGS, SANDBOX } from '../../scripts/lib/browser-flags.mjs'
-import { libraryDocument } from '../../src/registry/catalogue.ts'
+import { libraryDocument } from '../../src/scenario/registry/catalogue.ts'
 import { linkTo, linkToPractice, linkToSandbox } from '../../src/ui/store/links/plain-links.ts'
 import { Orca, until } from './orca.ts'
 

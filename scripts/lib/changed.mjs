@@ -5,19 +5,24 @@ import { join } from 'node:path'
 import { CODE, dependents, readersOf, readSources } from './file-graph.mjs'
 import { root } from './project.mjs'
 import { readSystems } from './systems.mjs'
+import { TESTED_FOLDERS } from './tiers.mjs'
 
 /** They read the sources, so no import leads to them. */
-const OVER_ALL_FILES = ['src/tidy.test.ts', 'src/circles.test.ts', 'src/docs.test.ts']
+const OVER_ALL_FILES = [
+  'src/testing/source/tidy.test.ts',
+  'src/testing/source/circles.test.ts',
+  'src/testing/manual/docs.test.ts',
+]
 /** Their tests are named after scenarios, so that a filter selects the affected ones. */
 const BY_SCENARIO = [
   'src/testing/reference/reference.test.ts',
-  'src/runner/lab.test.ts',
-  'src/lab/plot-plan.test.ts',
+  'src/many-runs/lab/lab.test.ts',
+  'src/many-runs/lab/plot-plan.test.ts',
   'e2e/lessons/library.spec.ts',
 ]
 /** These walk the library too, but they run whole if they use an affected scenario as an example. */
 const WALKS = [
-  'src/search/work.test.ts',
+  'src/many-runs/search/work.test.ts',
   'src/testing/release/default-runs.test.ts',
   'src/testing/release/step-ids.test.ts',
 ]
@@ -100,7 +105,7 @@ function affectedScenarios(files, importers) {
  */
 function testsOfSystems(sources, files) {
   if (files.length === 0) return { tests: [], filtered: [], pattern: '' }
-  const importers = dependents(sources, files, (file) => !file.startsWith('src/registry/'))
+  const importers = dependents(sources, files, (file) => !file.startsWith('src/scenario/registry/'))
   const ids = affectedScenarios(files, importers)
   const systems = affectedSystems(files)
   const folders = systems.map(({ name }) => `systems/${name}`)
@@ -110,7 +115,7 @@ function testsOfSystems(sources, files) {
     .map(({ name }) => `src/systems/${name}/library.test.ts`)
   const named = new RegExp(`['"\`.](${ids.join('|') || '(?!)'})['"\`@]`)
   const isBeside = (/** @type {string} */ file) =>
-    ['registry', ...folders].some((folder) => file.startsWith(`src/${folder}/`)) &&
+    ['scenario/registry', ...folders].some((folder) => file.startsWith(`src/${folder}/`)) &&
     !others.includes(lessonOf(file))
   const walks = [...sources].flatMap(([file, { text }]) =>
     WALKS.includes(file) || SAMPLES_LESSONS.test(text) ? [file] : [],
@@ -173,10 +178,12 @@ export function testsFor(files, sources = readSources()) {
     ...dependents(sources, [...shared, ...readers], (file) => file !== 'scripts/lib/project.mjs'),
     ...tests,
   ])
-  /** @type {(folder: string, takesAll: boolean, filter: string[]) => string[][]} */
-  const runsIn = (folder, takesAll, filter) => {
+  /** @type {(folders: string[], takesAll: boolean, filter: string[]) => string[][]} */
+  const runsIn = (folders, takesAll, filter) => {
     const isOwn = (/** @type {string} */ file) =>
-      file.startsWith(folder) && TEST.test(file) && sources.has(file)
+      folders.some((folder) => file.startsWith(`${folder}/`)) &&
+      TEST.test(file) &&
+      sources.has(file)
     const whole = [...affected].filter(isOwn).sort()
     // A file that runs whole takes only its sample of the lessons, so it runs with the filter too.
     const own = filtered.filter(isOwn)
@@ -187,7 +194,7 @@ export function testsFor(files, sources = readSources()) {
   }
   const affectsPage = affectsAll || shared.some((file) => IN_PAGE.test(file))
   return {
-    unit: runsIn('src/', affectsAll, ['-t', `shared reference|${pattern}`]),
-    browser: runsIn('e2e/', affectsPage, ['--pass-with-no-tests', '--grep', pattern]),
+    unit: runsIn(TESTED_FOLDERS, affectsAll, ['-t', `shared reference|${pattern}`]),
+    browser: runsIn(['e2e'], affectsPage, ['--pass-with-no-tests', '--grep', pattern]),
   }
 }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { testsFor } from '../scripts/lib/changed.mjs'
-import { readSources } from '../scripts/lib/file-graph.mjs'
+import { testsFor } from './changed.mjs'
+import { readSources } from './file-graph.mjs'
 
 const sources = readSources()
 // These paths are examples, so this file does not need them.
-sources.delete('src/changed.test.ts')
+sources.delete('scripts/lib/changed.test.ts')
 const selected = (...files) => testsFor(files, sources)
 const unitTests = (file) => selected(file).unit.flat()
 const isWalked = (id, file) => new RegExp(selected(file).browser.at(-1).at(-1)).test(`${id}: opens`)
@@ -46,7 +46,7 @@ test('a change in one lesson runs the suites and walks of that lesson alone', ()
 
 test.each([
   ['alone', []],
-  ['beside the page', ['src/ui/picture/scene.ts']],
+  ['beside the page', ['src/ui/drawing/picture/scene.ts']],
   ['beside the packages', ['package.json']],
 ])('a lesson that has changed %s is named to every file that samples the lessons', (_, others) => {
   const { unit, browser } = selected('src/systems/ipc/scenarios/page-read/notes.ts', ...others)
@@ -56,8 +56,8 @@ test.each([
       '-t',
       [
         'src/systems/ipc/library.test.ts',
-        'src/ui/share/handout.test.ts',
-        'src/ui/timeline/sandbox/scene.test.ts',
+        'src/ui/teaching/share/handout.test.ts',
+        'src/ui/views/timeline/sandbox/scene.test.ts',
       ],
     ],
     [browser.at(-1), '--grep', ['e2e/lessons/library.spec.ts']],
@@ -75,17 +75,17 @@ test('a scenario’s expected values select its system alone', () => {
 })
 
 test('shared code selects the tests that load it, also through the registry', () => {
-  const { unit, browser } = selected('src/kernel/v/send.ts')
+  const { unit, browser } = selected('src/simulation/kernel/v/send.ts')
   expect(unit[0]).toContain('src/systems/make/library.test.ts')
-  expect(unit[0]).not.toContain('src/python/interpreter.test.ts')
+  expect(unit[0]).not.toContain('src/simulation/python/interpreter.test.ts')
   expect(browser).toEqual([[]])
 })
 
 test.each([
-  ['src/testing/fixtures/paxos-bugs.py', 'src/search/check.test.ts'],
+  ['src/testing/fixtures/paxos-bugs.py', 'src/many-runs/search/check.test.ts'],
   ['src/testing/release/ec74083/runs.jsonl', 'src/testing/release/compatibility.test.ts'],
   ['src/systems/consensus/scenarios/paxos/protocol.py', 'src/systems/consensus/library.test.ts'],
-  ['docs/figures.md', 'src/runner/lab.test.ts'],
+  ['docs/figures.md', 'src/many-runs/lab/lab.test.ts'],
   ['src/cli/main.ts', 'src/cli/main.test.ts'],
 ])('%s selects %s', (file, its) => expect(unitTests(file)).toContain(its))
 
@@ -101,7 +101,13 @@ test.each(['package.json', 'vite.config.ts', 'scripts/lib/registry.mjs'])(
 )
 
 test('a changed test, manual page or benchmark needs no browser', () => {
-  const { unit, browser } = selected('src/setup.test.ts', 'docs/shell.md', 'bench/scale.bench.ts')
-  expect(unit[0]).toEqual(expect.arrayContaining(['src/setup.test.ts', 'src/docs.test.ts']))
+  const { unit, browser } = selected(
+    'scripts/lib/setup.test.ts',
+    'docs/shell.md',
+    'bench/scale.bench.ts',
+  )
+  expect(unit[0]).toEqual(
+    expect.arrayContaining(['scripts/lib/setup.test.ts', 'src/testing/manual/docs.test.ts']),
+  )
   expect(browser).toEqual([])
 })

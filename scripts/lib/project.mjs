@@ -162,7 +162,7 @@ export async function buildCommand(file) {
  * @returns {Promise<import('rolldown').Plugin>}
  */
 async function libraryAsData() {
-  const path = await bundle('src/registry/catalogue.ts', ['src'])
+  const path = await bundle('src/scenario/registry/catalogue.ts', ['src'])
   const { library, measured, exercises, caseStudies, practices } = await import(
     pathToFileURL(path).href
   )

@@ -1,4 +1,4 @@
-// Writes src/registry/generated/ from the folders in src/systems. There is one list for each layer, so that the page
+// Writes src/scenario/registry/generated/ from the folders in src/systems. There is one list for each layer, so that the page
 // loads no model. It runs before anything is installed: Node's own modules only.
 import {
   existsSync,
@@ -37,7 +37,7 @@ const HEADER =
 /** @param {string} path */
 const read = (path) => (existsSync(path) ? readFileSync(path, 'utf8') : '')
 /** @type {(system: System, file: string) => string} */
-const specifier = ({ name }, file) => JSON.stringify(`../../systems/${name}/${file}`)
+const specifier = ({ name }, file) => JSON.stringify(`../../../systems/${name}/${file}`)
 
 /** @type {(system: System, file: string, names: string[]) => string[]} */
 function exportsOf(system, file, names) {
@@ -132,7 +132,7 @@ export function generateRegistry(source = SOURCE) {
   ])
   for (const [file, names] of Object.entries(CONVENTIONS))
     lists.set(String(names[0]), conventionalList(systems, file, names))
-  const folder = join(source, 'registry/generated')
+  const folder = join(source, 'scenario/registry/generated')
   mkdirSync(folder, { recursive: true })
   for (const [name, lines] of lists) {
     const path = join(folder, `${name}.ts`)

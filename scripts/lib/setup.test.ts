@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 import semver from 'semver'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
-import { launchProblem } from '../scripts/lib/browser.mjs'
-import { buildCommand, bundle, cache } from '../scripts/lib/project.mjs'
-import { missingInstall, nodeProblem } from '../scripts/lib/requirements.mjs'
+import { launchProblem } from './browser.mjs'
+import { buildCommand, bundle, cache } from './project.mjs'
+import { missingInstall, nodeProblem } from './requirements.mjs'
 
 const { engines } = JSON.parse(readFileSync('package.json', 'utf8'))
 const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8'))

@@ -1,7 +1,7 @@
 // How a test command goes on after a failure.
 import { expect, test } from 'vitest'
-import { failureList } from '../scripts/lib/reports.mjs'
-import { GROUPS, runStages } from '../scripts/lib/stages.mjs'
+import { failureList } from './reports.mjs'
+import { GROUPS, runStages } from './stages.mjs'
 
 async function run(...failing) {
   const ran = []

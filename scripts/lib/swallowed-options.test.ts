@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { npmCommand } from '../scripts/lib/project.mjs'
-import { helpText } from './cli/usage.ts'
+import { helpText } from '../../src/cli/usage.ts'
+import { npmCommand } from './project.mjs'
 
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8'))
 const manual = ['.', 'docs', 'bench']

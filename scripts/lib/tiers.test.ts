@@ -1,15 +1,12 @@
-import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { QUICK, runsFile, SLOW } from '../scripts/lib/tiers.mjs'
+import { QUICK, runsFile, SLOW, unitTestFiles } from './tiers.mjs'
 
-const tests = readdirSync('src', { recursive: true, encoding: 'utf8' })
-  .map((file) => file.replaceAll('\\', '/'))
-  .filter((file) => /\.test\.tsx?$/.test(file))
+const tests = unitTestFiles()
 
 function filesOf(tier) {
   const { ONE_MACHINE_TIER = '' } = process.env
   process.env.ONE_MACHINE_TIER = tier
-  const files = tests.filter((file) => runsFile(`src/${file}`))
+  const files = tests.filter(runsFile)
   Object.assign(process.env, { ONE_MACHINE_TIER })
   return files
 }
@@ -24,6 +21,9 @@ test('every test is in exactly one tier', () => {
   expect([...filesOf('fast'), ...filesOf('slow')].sort()).toEqual(tests.toSorted())
 })
 
-test.each(['experiment/', 'search/', 'ui/store/'])('the fast tier has a test of %s', (folder) => {
-  expect(filesOf('fast').filter((file) => file.startsWith(folder))).not.toEqual([])
-})
+test.each(['src/explanation/', 'src/many-runs/search/', 'src/ui/store/'])(
+  'the fast tier has a test of %s',
+  (folder) => {
+    expect(filesOf('fast').filter((file) => file.startsWith(folder))).not.toEqual([])
+  },
+)

@@ -14,13 +14,13 @@ import { Script } from 'node:vm'
 import { rolldown } from 'rolldown'
 import { createServer, normalizePath } from 'vite'
 import { expect, onTestFinished, test } from 'vitest'
-import { bundledPage } from '../scripts/vite/bundled-page.ts'
-import { bundledWorkers } from '../scripts/vite/bundled-worker.ts'
-import { isSource } from '../scripts/vite/evaluated.ts'
-import { definition, generateChunks, LOADER, startCall } from '../scripts/vite/joined-chunks.ts'
-import { scenarioLibrary } from '../scripts/vite/library.ts'
-import { PAGE_PACKAGES } from '../scripts/vite/packages.ts'
-import { documents, gallery } from './registry/catalogue.ts'
+import { documents, gallery } from '../../src/scenario/registry/catalogue.ts'
+import { bundledPage } from './bundled-page.ts'
+import { bundledWorkers } from './bundled-worker.ts'
+import { isSource } from './evaluated.ts'
+import { definition, generateChunks, LOADER, startCall } from './joined-chunks.ts'
+import { scenarioLibrary } from './library.ts'
+import { PAGE_PACKAGES } from './packages.ts'
 
 async function serve() {
   const server = await createServer({
@@ -78,8 +78,8 @@ test('the server reloads the library after a change of a protocol', async () => 
 
 test.each([
   ['src/systems/consensus/scenarios/paxos/protocol.py', true],
-  ['src/kernel/kernel.ts', true],
-  ['src/kernel/kernel.test.ts', false],
+  ['src/simulation/kernel/kernel.ts', true],
+  ['src/simulation/kernel/kernel.test.ts', false],
   ['src/ui/store/store.ts', false],
   ['test-results/report.json', false],
 ])('in a checkout below a folder named src, the library depends on %s: %s', (file, expected) => {

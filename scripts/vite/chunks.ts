@@ -5,10 +5,10 @@ const LESSON_ENTRIES = [
   '/src/ui/screens/scenario.tsx',
   '/src/analysis/api.ts',
   '/src/analysis/lesson/build.ts',
-  '/src/registry/lessons.ts',
+  '/src/scenario/registry/lessons.ts',
 ]
 
-const POPUPS = ['/src/ui/act/open-menu.tsx', '/src/ui/glossary/definition.tsx']
+const POPUPS = ['/src/ui/experimenting/act/open-menu.tsx', '/src/ui/lesson/glossary/definition.tsx']
 
 /**
  * One file each for the gallery, the runtime, the lesson screen, the explanations, the panels and the popups, with all that it imports. Automatic splitting
@@ -17,14 +17,14 @@ const POPUPS = ['/src/ui/act/open-menu.tsx', '/src/ui/glossary/definition.tsx']
 export const codeSplitting: Rolldown.CodeSplittingOptions = {
   groups: [
     { name: 'gallery', tags: ['$initial'], priority: 3 },
-    { name: 'runtime', test: (id) => id.endsWith('/src/ui/loading/runtime.ts'), priority: 2 },
+    { name: 'runtime', test: (id) => id.endsWith('/src/ui/site/loading/runtime.ts'), priority: 2 },
     {
       name: 'scenario',
       test: (id) => LESSON_ENTRIES.some((entry) => id.endsWith(entry)),
       priority: 1,
     },
     { name: 'explaining', test: (id) => id.endsWith('/src/ui/store/explanations/explaining.ts') },
-    { name: 'action-panel', test: (id) => id.endsWith('/src/ui/story/action-panel.tsx') },
+    { name: 'action-panel', test: (id) => id.endsWith('/src/ui/lesson/story/action-panel.tsx') },
     { name: 'popups', test: (id) => POPUPS.some((entry) => id.endsWith(entry)) },
   ],
 }
@@ -33,7 +33,7 @@ export const codeSplitting: Rolldown.CodeSplittingOptions = {
 export const chunkFileNames = ({ name }: Rolldown.PreRenderedChunk): string =>
   `assets/${name.replace(/[^\w.-]/g, '_').replace(/^[_.]+/, '')}-[hash].js`
 
-/** If a preload of index.html failed, src/ui/loading/failed-preloads.ts could not run to repair it. A script loads just as early. */
+/** If a preload of index.html failed, src/ui/site/loading/failed-preloads.ts could not run to repair it. A script loads just as early. */
 export const scriptsForPreloads: Plugin = {
   name: 'one-machine:scripts-for-preloads',
   transformIndexHtml: (html) =>

@@ -1,7 +1,7 @@
 /** Makes the markup of a page of text, for the build and for the installed package. */
 import type { ReactElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
-import tokens from '../../src/ui/theme/tokens.css?raw'
+import tokens from '../../src/ui/drawing/theme/tokens.css?raw'
 import { compact } from './compact-svg.ts'
 
 // The store asks for these parts of a browser. Node has a navigator only from version 21.

@@ -4,24 +4,24 @@ import { BEGIN } from '../../src/analysis/cursors.ts'
 import type { LessonModel } from '../../src/analysis/lesson/model.ts'
 import { withSubject } from '../../src/analysis/lesson/subject.ts'
 import { stepCursors } from '../../src/analysis/story/story-steps.ts'
-import type { ScenarioDocument } from '../../src/document/document.ts'
-import type { KeyMoment } from '../../src/document/library-entry.ts'
-import { activeSteps, stepIndex } from '../../src/document/story/active-steps.ts'
+import type { ScenarioDocument } from '../../src/scenario/document/document.ts'
+import type { KeyMoment } from '../../src/scenario/document/library-entry.ts'
+import { activeSteps, stepIndex } from '../../src/scenario/document/story/active-steps.ts'
 import {
   namedInputs,
   stepPicture,
   TAKEAWAY,
   takeawayPicture,
-} from '../../src/document/story/pictures.ts'
-import { defaultInputs, runScenario } from '../../src/runner/run.ts'
-import type { RunInputs } from '../../src/trace/run-inputs.ts'
-import type { RunSetup } from '../../src/trace/setup.ts'
-import { Trace } from '../../src/trace/trace.ts'
-import { stepOfPicture } from '../../src/ui/picture/composition.ts'
-import { loadLessonModel } from '../../src/ui/picture/load-model.ts'
-import type { PictureRun, PictureStep } from '../../src/ui/picture/moment.ts'
-import { type Size, sceneOf } from '../../src/ui/picture/scene.ts'
-import { type Film, LEAD } from '../../src/ui/thumbs/film.ts'
+} from '../../src/scenario/document/story/pictures.ts'
+import { defaultInputs, runScenario } from '../../src/scenario/runner/run.ts'
+import type { RunInputs } from '../../src/simulation/trace/run-inputs.ts'
+import type { RunSetup } from '../../src/simulation/trace/setup.ts'
+import { Trace } from '../../src/simulation/trace/trace.ts'
+import { stepOfPicture } from '../../src/ui/drawing/picture/composition.ts'
+import { loadLessonModel } from '../../src/ui/drawing/picture/load-model.ts'
+import type { PictureRun, PictureStep } from '../../src/ui/drawing/picture/moment.ts'
+import { type Size, sceneOf } from '../../src/ui/drawing/picture/scene.ts'
+import { type Film, LEAD } from '../../src/ui/site/thumbs/film.ts'
 
 const THUMBNAIL = { width: 560, height: 340 }
 const LEAD_SIZE = { width: 820, height: 410 }

@@ -1,6 +1,6 @@
 /** The process that draws lessons for text-page-cache.ts. */
-import { simulatedPage } from '../../src/ui/text-page/simulated-page.tsx'
-import type { TextPageSource } from '../../src/ui/text-page/text-page.tsx'
+import { simulatedPage } from '../../src/ui/site/text-page/simulated-page.tsx'
+import type { TextPageSource } from '../../src/ui/site/text-page/text-page.tsx'
 import { articleOf } from './draw-article.ts'
 import { drawStills } from './draw-stills.ts'
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
-import type { Vocabulary } from '../../src/runner/vocabulary.ts'
+import type { Vocabulary } from '../../src/scenario/runner/vocabulary.ts'
 import { evaluateScript } from './evaluated.ts'
 
 const KNOWN = 'virtual:known'

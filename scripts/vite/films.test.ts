@@ -3,9 +3,9 @@ import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { Films } from '../scripts/vite/films.ts'
-import { TAKEAWAY } from './document/story/pictures.ts'
-import { entries } from './registry/catalogue.ts'
+import { TAKEAWAY } from '../../src/scenario/document/story/pictures.ts'
+import { entries } from '../../src/scenario/registry/catalogue.ts'
+import { Films } from './films.ts'
 
 const IDS = ['lost-reply', 'page-read', 'rpc-stubs', 'first-reply']
 const chosen = entries.filter(({ document }) => IDS.includes(document.id))

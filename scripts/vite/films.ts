@@ -5,7 +5,7 @@ import { once } from 'node:events'
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import { constants, setPriority } from 'node:os'
 import { join } from 'node:path'
-import { type Film, LEAD } from '../../src/ui/thumbs/film.ts'
+import { type Film, LEAD } from '../../src/ui/site/thumbs/film.ts'
 import { cache } from '../lib/project.mjs'
 import type { FilmReply, FilmRequest } from './draw-films.ts'
 import { NODE_FLAGS, writeAtomically } from './evaluated.ts'
@@ -14,7 +14,7 @@ import type { Library } from './print-library.ts'
 const SCRIPT = 'scripts/vite/draw-films.ts'
 /** The code that decides how a run is drawn. A change of the run itself raises its scenario's revision. */
 const RENDERER =
-  /^(ui\/picture|base|analysis|protocol|systems\/[^/]+\/analysis)\/.*(?<!\.test)\.ts$/
+  /^(ui\/drawing\/picture|base|analysis|simulation\/protocol|systems\/[^/]+\/analysis)\/.*(?<!\.test)\.ts$/
 
 interface Options {
   /** A change of the renderer affects all pictures, so they are drawn again for it only if this is set. */

@@ -23,14 +23,14 @@ const ENTRY_FILE = 'src/worker/lesson.worker.ts'
 const START = startCall(ENTRY)
 const generated = (list: string): string => `generated/${list}`
 
-/** Stands in for a list of src/registry/generated. */
+/** Stands in for a list of src/scenario/registry/generated. */
 const listDefinition = (list: string, items: readonly string[]): string =>
   definition({ fileName: list, code: `exports.${list}={lesson:[${items.join()}]}` })
 
 /** Modules that a Python protocol needs only a part of, and the modules that have that part. */
 const FOR_PYTHON: Readonly<Record<string, string>> = {
-  'src/registry/simulation.ts': 'src/registry/protocol-simulation.ts',
-  'src/registry/generated/records.ts': 'src/registry/protocol-records.ts',
+  'src/scenario/registry/simulation.ts': 'src/scenario/registry/protocol-simulation.ts',
+  'src/scenario/registry/generated/records.ts': 'src/scenario/registry/protocol-records.ts',
 }
 
 const pythonRegistry: RolldownPlugin = {
@@ -76,7 +76,7 @@ function bundled(
  * require that chunk, so it must hold nothing that imports their lists.
  */
 const KERNEL =
-  /\/src\/(runner\/run-in-parts|checks\/common-checkers|registry\/(protocols|generated\/extension))\.ts$/
+  /\/(scenario\/runner\/run-in-parts|simulation\/checks\/common-checkers|scenario\/registry\/(protocols|generated\/extension))\.ts$/
 
 async function machineChunks(
   entries: Readonly<Record<string, string>>,

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { normalizePath, type Plugin } from 'vite'
-import { relatedLessons } from '../../src/ui/syllabus/related.ts'
+import { relatedLessons } from '../../src/ui/teaching/syllabus/related.ts'
 import { root } from '../lib/project.mjs'
 import { evaluate, evaluateScript } from './evaluated.ts'
 import { Films } from './films.ts'
@@ -37,8 +37,8 @@ export const searchable = ${load('all/searchable')}`
 
 /** A module that simulates its pool when it is imported. */
 const simulatedPool = (id: string): string => `
-import { poolOf } from '${normalizePath(join(root, 'src/practice/pool.ts'))}'
-import { entries } from '${normalizePath(join(root, 'src/registry/catalogue.ts'))}'
+import { poolOf } from '${normalizePath(join(root, 'src/many-runs/practice/pool.ts'))}'
+import { entries } from '${normalizePath(join(root, 'src/scenario/registry/catalogue.ts'))}'
 const { document, practice } = entries.find((entry) => entry.document.id === '${id}')
 export default await poolOf(document, practice)`
 

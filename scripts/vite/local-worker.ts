@@ -1,7 +1,8 @@
 /** Takes the place of src/worker/start.ts while the pages of text are drawn, and makes the workers' runs in that process. */
-import { BadInput } from '../../src/engine/assert.ts'
-import { runScenario } from '../../src/runner/run.ts'
-import { derivedMetrics } from '../../src/search/derive.ts'
+
+import { derivedMetrics } from '../../src/many-runs/search/derive.ts'
+import { runScenario } from '../../src/scenario/runner/run.ts'
+import { BadInput } from '../../src/simulation/engine/assert.ts'
 import type { FromSimulator, ToWorker } from '../../src/worker/messages.ts'
 
 class LocalWorker extends EventTarget {

@@ -8,7 +8,7 @@ export const pageOf = (file: string): string => `manual/${file.replace(/\.md$/, 
 
 /** Each page has its own copy, so that a page that is stored for offline use is complete. */
 function styleSheet(): string {
-  const files = ['src/ui/theme/tokens.css', 'scripts/vite/manual.css']
+  const files = ['src/ui/drawing/theme/tokens.css', 'scripts/vite/manual.css']
   const code = Buffer.concat(files.map((file) => readFileSync(file)))
   return transform({ filename: 'manual.css', code, minify: true }).code.toString()
 }

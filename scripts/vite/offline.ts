@@ -1,10 +1,10 @@
 import type { Plugin } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
-import { previewFile } from '../../src/ui/loading/preview-address.ts'
+import { previewFile } from '../../src/ui/site/loading/preview-address.ts'
 import { OFFLINE_PAGE } from './offline-page.ts'
 import { SINGLE_FILE } from './single-file.ts'
 
-/** Writes sw.js, which stores the page at once and the manual and the pages of text on use. src/ui/loading/offline.ts registers it and offers updates. */
+/** Writes sw.js, which stores the page at once and the manual and the pages of text on use. src/ui/site/loading/offline.ts registers it and offers updates. */
 export function offline(): Plugin[] {
   return VitePWA({
     registerType: 'prompt',

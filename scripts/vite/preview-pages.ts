@@ -1,7 +1,7 @@
-/** Writes a copy of index.html for each lesson, with that lesson's preview. src/ui/loading/preview-address.ts leads links through them. */
+/** Writes a copy of index.html for each lesson, with that lesson's preview. src/ui/site/loading/preview-address.ts leads links through them. */
 import type { Plugin } from 'vite'
-import type { GalleryEntry } from '../../src/registry/catalogue.ts'
-import { previewFile } from '../../src/ui/loading/preview-address.ts'
+import type { GalleryEntry } from '../../src/scenario/registry/catalogue.ts'
+import { previewFile } from '../../src/ui/site/loading/preview-address.ts'
 import { FINAL_SLASH } from './content-policy.ts'
 import { escapeHtml, LIVE_PAGE, previewTags } from './previews.ts'
 import type { Library } from './print-library.ts'

@@ -1,11 +1,11 @@
 /** Prints as JSON which of the systems' programs, checks and metrics each lesson uses. */
-import type { ScenarioDocument } from '../../src/document/document.ts'
-import { namesUsedBy } from '../../src/document/used-names.ts'
-import { entries } from '../../src/registry/catalogue.ts'
-import { checkers } from '../../src/registry/generated/checkers.ts'
-import { metrics } from '../../src/registry/generated/metrics.ts'
-import { programs } from '../../src/registry/generated/programs.ts'
-import type { Metric } from '../../src/trace/fold.ts'
+import type { ScenarioDocument } from '../../src/scenario/document/document.ts'
+import { namesUsedBy } from '../../src/scenario/document/used-names.ts'
+import { entries } from '../../src/scenario/registry/catalogue.ts'
+import { checkers } from '../../src/scenario/registry/generated/checkers.ts'
+import { metrics } from '../../src/scenario/registry/generated/metrics.ts'
+import { programs } from '../../src/scenario/registry/generated/programs.ts'
+import type { Metric } from '../../src/simulation/trace/fold.ts'
 
 /** A program, a check or a metric, by its place in its system's list. */
 export interface Item {

@@ -1,5 +1,5 @@
 /** Prints what the page needs of the catalogue as JSON. */
-import * as catalogue from '../../src/registry/catalogue.ts'
+import * as catalogue from '../../src/scenario/registry/catalogue.ts'
 
 const { documents, entries, gallery, glossary, lectures, searchable, sources } = catalogue
 const data = {

@@ -1,7 +1,8 @@
 /** Prints each lesson's pool of practice questions as JSON. */
-import type { Pool } from '../../src/document/story/practice.ts'
-import { poolOf } from '../../src/practice/pool.ts'
-import { entries } from '../../src/registry/catalogue.ts'
+
+import { poolOf } from '../../src/many-runs/practice/pool.ts'
+import type { Pool } from '../../src/scenario/document/story/practice.ts'
+import { entries } from '../../src/scenario/registry/catalogue.ts'
 
 export type Pools = Record<string, Pool>
 

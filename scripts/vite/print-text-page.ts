@@ -1,7 +1,7 @@
 /** Prints a page of text for the installed package's server. Its argument names a file that packed-text-pages.ts has written. */
 import { readFileSync } from 'node:fs'
-import { simulatedPage } from '../../src/ui/text-page/simulated-page.tsx'
-import type { TextPageSource } from '../../src/ui/text-page/text-page.tsx'
+import { simulatedPage } from '../../src/ui/site/text-page/simulated-page.tsx'
+import type { TextPageSource } from '../../src/ui/site/text-page/text-page.tsx'
 import { articleOf } from './draw-article.ts'
 
 export interface PackedPage {

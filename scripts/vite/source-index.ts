@@ -1,6 +1,6 @@
 /** The page of text that follows the two source documents, and leads from each claim to its lesson. */
-import type { ScenarioDocument } from '../../src/document/document.ts'
-import type { ShownClaim } from '../../src/registry/sources.ts'
+import type { ScenarioDocument } from '../../src/scenario/document/document.ts'
+import type { ShownClaim } from '../../src/scenario/registry/sources.ts'
 import { linkToStep } from '../../src/ui/store/links/plain-links.ts'
 import { escapeHtml, type Preview } from './previews.ts'
 import type { Library } from './print-library.ts'

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { SourceMap } from 'node:module'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { libraryDocument } from './registry/catalogue.ts'
-import { trial } from './testing/runs/trial.ts'
+import { libraryDocument } from '../../src/scenario/registry/catalogue.ts'
+import { trial } from '../../src/testing/runs/trial.ts'
 
 /** The text of the source line behind a frame of a stack trace. */
 function sourceLineOf(frame) {

@@ -1,7 +1,7 @@
 /** Makes the script with which index.html shows a still that draw-stills.ts has drawn. */
 import { rolldown } from 'rolldown'
 import type { Rolldown } from 'vite'
-import { keyOfFile, type StillIndex } from '../../src/ui/still/still-file.ts'
+import { keyOfFile, type StillIndex } from '../../src/ui/site/still/still-file.ts'
 import { root } from '../lib/project.mjs'
 import { withAllowedScript } from './content-policy.ts'
 
@@ -30,7 +30,7 @@ export async function withStillScript(
 ): Promise<string> {
   const build = await rolldown({
     cwd: root,
-    input: 'src/ui/still/show-still.ts',
+    input: 'src/ui/site/still/show-still.ts',
     treeshake: { moduleSideEffects: false },
     transform: { target: 'es2022' },
   })

@@ -12,7 +12,7 @@ import { NODE_FLAGS, writeAtomically } from './evaluated.ts'
 
 /** Each process loads and compiles the whole simulator. */
 const MOST_PROCESSES = 4
-const PARTS = 'src/ui/loading/parts.ts'
+const PARTS = 'src/ui/site/loading/parts.ts'
 const UNUSED = '\0unused'
 
 /** The store runs without workers, style sheets or the library's chunks. */

@@ -7,12 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createServer } from 'vite'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { cache } from '../scripts/lib/project.mjs'
-import { packTextPages } from '../scripts/vite/packed-text-pages.ts'
-import { previewTags, siteAddress } from '../scripts/vite/previews.ts'
-import { drawnLessons } from '../scripts/vite/text-page-cache.ts'
-import { servedTextPages, textFiles } from '../scripts/vite/text-pages.ts'
-import { withTextPages } from './cli/text-pages.ts'
+import { withTextPages } from '../../src/cli/text-pages.ts'
 import {
   documents,
   gallery,
@@ -20,10 +15,15 @@ import {
   lectures,
   libraryDocument,
   sources,
-} from './registry/catalogue.ts'
-import { recordPages } from './testing/release/record/pages.ts'
-import { stillFile } from './ui/still/still-file.ts'
-import { linkTo } from './ui/store/links/plain-links.ts'
+} from '../../src/scenario/registry/catalogue.ts'
+import { recordPages } from '../../src/testing/release/record/pages.ts'
+import { stillFile } from '../../src/ui/site/still/still-file.ts'
+import { linkTo } from '../../src/ui/store/links/plain-links.ts'
+import { cache } from '../lib/project.mjs'
+import { packTextPages } from './packed-text-pages.ts'
+import { previewTags, siteAddress } from './previews.ts'
+import { drawnLessons } from './text-page-cache.ts'
+import { servedTextPages, textFiles } from './text-pages.ts'
 
 const library = { documents, gallery, glossary, lectures, sources }
 

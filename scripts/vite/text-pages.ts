@@ -1,8 +1,8 @@
 /** Publishes every lesson as a page of text under lessons/, with their contents, the index to the sources and a sitemap. */
 import { readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
-import { LECTURE_INTRODUCTIONS } from '../../src/registry/lectures.ts'
-import type { TextPageSource } from '../../src/ui/text-page/text-page.tsx'
+import { LECTURE_INTRODUCTIONS } from '../../src/scenario/registry/lectures.ts'
+import type { TextPageSource } from '../../src/ui/site/text-page/text-page.tsx'
 import { withContentPolicy } from './content-policy.ts'
 import { escapeHtml, iconTag, type Preview, previewTags, siteAddress, sitemap } from './previews.ts'
 import type { Library } from './print-library.ts'
@@ -12,7 +12,7 @@ import { drawnLessons } from './text-page-cache.ts'
 
 const CONTENTS = 'lessons/index.html'
 const STYLE = 'lessons/style.css'
-const TOKENS = 'src/ui/theme/tokens.css'
+const TOKENS = 'src/ui/drawing/theme/tokens.css'
 const fileOf = (id: string): string => `lessons/${id}/index.html`
 
 /** No script chooses a theme here, so the dark one follows the system. */
@@ -20,7 +20,7 @@ const styleSheet = (): string =>
   readFileSync(TOKENS, 'utf8').replace(
     /@media screen \{\s*\[data-theme="dark"\]/,
     '@media screen and (prefers-color-scheme: dark) {\n  :root',
-  ) + readFileSync('src/ui/text-page/text-page.css', 'utf8')
+  ) + readFileSync('src/ui/site/text-page/text-page.css', 'utf8')
 
 const framed = (root: string, preview: Preview, content: string): string =>
   withContentPolicy(`<!doctype html><html lang="en"><head><meta charset="utf-8">

@@ -1,9 +1,9 @@
 /** Vitest's settings, which divide the unit tests into three projects by what they need. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
 import type { TestProjectConfiguration } from 'vitest/config'
 import type { InlineConfig, ProjectConfig } from 'vitest/node'
-import { runsFile } from '../lib/tiers.mjs'
+import { runsFile, TESTED_FOLDERS, unitTestFiles } from '../lib/tiers.mjs'
 import { bundledTests, type PageModules } from './bundled-tests.ts'
 import { isSource, NODE_FLAGS } from './evaluated.ts'
 import { LibraryFirst } from './test-order.ts'
@@ -42,9 +42,7 @@ const renewedData: Plugin = {
 }
 
 function projects(modules: PageModules): TestProjectConfiguration[] {
-  const all = readdirSync('src', { recursive: true, encoding: 'utf8' })
-    .map((file) => `src/${file.replaceAll('\\', '/')}`)
-    .filter((file) => /\.test\.tsx?$/.test(file))
+  const all = unitTestFiles()
   const chosen = all.filter(runsFile)
   const mocking = matching(chosen, MOCKS_MODULES)
   const bundled = chosen.filter((file) => !mocking.includes(file))
@@ -60,7 +58,7 @@ function projects(modules: PageModules): TestProjectConfiguration[] {
     testTimeout: 120_000,
     hookTimeout: 120_000,
   }
-  const include = ['src/**/*.test.{ts,tsx}']
+  const include = TESTED_FOLDERS.map((folder) => `${folder}/**/*.test.{ts,tsx}`)
   // A project would otherwise inherit the plugins that build the site.
   return [
     {

@@ -7,12 +7,20 @@ export { cached } from '../base/cached.ts'
 export { groupBy } from '../base/group-by.ts'
 export { countWhile } from '../base/search.ts'
 export { fewOrCounted, joinWithAnd } from '../base/words.ts'
-export { servesCalls } from '../trace/calls.ts'
-export { EntityType } from '../trace/entities.ts'
-export { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
-export type { StagePlan } from '../trace/stage-plan.ts'
-export type { Trace } from '../trace/trace.ts'
-export { type Decision, done, type Fate, failed, type Wait, waiting, wrong } from '../trace/work.ts'
+export { servesCalls } from '../simulation/trace/calls.ts'
+export { EntityType } from '../simulation/trace/entities.ts'
+export { type EntityId, NONE, type RecordIndex } from '../simulation/trace/record.ts'
+export type { StagePlan } from '../simulation/trace/stage-plan.ts'
+export type { Trace } from '../simulation/trace/trace.ts'
+export {
+  type Decision,
+  done,
+  type Fate,
+  failed,
+  type Wait,
+  waiting,
+  wrong,
+} from '../simulation/trace/work.ts'
 export { linkLabel, linksAfter } from './faults/failed-links.ts'
 export { isRunByHand } from './lesson/by-hand.ts'
 export { type Call, callsOf, firstCutOff, servedExchanges, whyUnanswered } from './lesson/calls.ts'

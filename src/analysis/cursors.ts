@@ -1,5 +1,5 @@
 /** The beginning of a run, and the order of cursors. */
-import type { Cursor } from '../trace/cursor.ts'
+import type { Cursor } from '../simulation/trace/cursor.ts'
 
 /** The initial cursor, at which the machines are on and the programs have started. */
 export const BEGIN: Cursor = { time: 0, ordinal: -1 }

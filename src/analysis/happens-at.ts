@@ -1,9 +1,9 @@
 /**
  * Finds where a record happened. Messages and frames belong to their sender, but many of their events occur elsewhere.
  */
-import { Kind } from '../trace/kinds.ts'
-import type { EntityId, RecordIndex } from '../trace/record.ts'
-import type { Trace } from '../trace/trace.ts'
+import { Kind } from '../simulation/trace/kinds.ts'
+import type { EntityId, RecordIndex } from '../simulation/trace/record.ts'
+import type { Trace } from '../simulation/trace/trace.ts'
 
 /** The kinds of record that happen at their `receiver`, a host or a process. */
 const AT_RECEIVER = [

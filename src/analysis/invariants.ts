@@ -1,10 +1,10 @@
 /** The status of a run's invariants at the cursor. */
 
 import { countBelow } from '../base/search.ts'
-import { Kind } from '../trace/kinds.ts'
-import { NONE, type RecordIndex } from '../trace/record.ts'
-import type { CheckSetup, RunSetup } from '../trace/setup.ts'
-import type { Trace } from '../trace/trace.ts'
+import { Kind } from '../simulation/trace/kinds.ts'
+import { NONE, type RecordIndex } from '../simulation/trace/record.ts'
+import type { CheckSetup, RunSetup } from '../simulation/trace/setup.ts'
+import type { Trace } from '../simulation/trace/trace.ts'
 import { indexesOf } from './lesson/records.ts'
 import { replaceTransactionIds } from './wording/transaction-names.ts'
 

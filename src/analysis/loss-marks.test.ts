@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { DamageReason, Kind } from '../simulation/trace/kinds.ts'
 import { machinesInDetails } from '../testing/pictures/details-picture.ts'
 import { exchange, records, trial } from '../testing/runs/trial.ts'
-import { DamageReason, Kind } from '../trace/kinds.ts'
 import { tapEventsOf } from './wire/tap-events.ts'
 
 test('a frame under which the cable is cut is marked as lost, among the machines and on the wire', async () => {

@@ -1,7 +1,7 @@
-import { EntityType } from '../trace/entities.ts'
-import { Kind, PacketType } from '../trace/kinds.ts'
-import { type EntityId, NONE } from '../trace/record.ts'
-import type { Trace } from '../trace/trace.ts'
+import { EntityType } from '../simulation/trace/entities.ts'
+import { Kind, PacketType } from '../simulation/trace/kinds.ts'
+import { type EntityId, NONE } from '../simulation/trace/record.ts'
+import type { Trace } from '../simulation/trace/trace.ts'
 
 /** These packets go to a group if their exchange does. */
 const TO_A_GROUP: readonly number[] = [

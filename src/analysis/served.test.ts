@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { NONE } from '../simulation/trace/record.ts'
 import { nameLookup } from '../systems/naming/scenarios/name-lookup/document.ts'
 import { trial } from '../testing/runs/trial.ts'
-import { NONE } from '../trace/record.ts'
 import { servedBy } from './served.ts'
 
 test('a manager that does not know a name is not at work on the question', () => {

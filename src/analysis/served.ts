@@ -1,9 +1,9 @@
 /** Determines which message a process is serving. */
-import { EntityType } from '../trace/entities.ts'
-import { Field, PROCESS_STATES } from '../trace/fields.ts'
-import { Kind } from '../trace/kinds.ts'
-import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
-import type { Trace } from '../trace/trace.ts'
+import { EntityType } from '../simulation/trace/entities.ts'
+import { Field, PROCESS_STATES } from '../simulation/trace/fields.ts'
+import { Kind } from '../simulation/trace/kinds.ts'
+import { type EntityId, NONE, type RecordIndex } from '../simulation/trace/record.ts'
+import type { Trace } from '../simulation/trace/trace.ts'
 
 const RECEIVING = PROCESS_STATES.indexOf('receiving')
 

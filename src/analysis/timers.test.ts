@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
+import { Kind } from '../simulation/trace/kinds.ts'
+import { NONE } from '../simulation/trace/record.ts'
 import { programLoad } from '../systems/ipc/scenarios/program-load/document.ts'
 import { records, trial } from '../testing/runs/trial.ts'
-import { Kind } from '../trace/kinds.ts'
-import { NONE } from '../trace/record.ts'
 import { machineTracks } from './timeline/machine-tracks.ts'
 import { runsFrom } from './timers.ts'
 

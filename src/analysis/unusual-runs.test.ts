@@ -1,9 +1,9 @@
 // Runs as a teacher may write them and the library has none: what is said of them must be true, too.
 import { describe, expect, test } from 'vitest'
-import type { ScenarioDocument } from '../document/document.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import { Kind } from '../simulation/trace/kinds.ts'
+import { NONE } from '../simulation/trace/record.ts'
 import { exchange, records, type Trial, trial } from '../testing/runs/trial.ts'
-import { Kind } from '../trace/kinds.ts'
-import { NONE } from '../trace/record.ts'
 import { inspect } from './inspector/inspect.ts'
 import { askableRecord } from './inspector/why.ts'
 import { machineTracks } from './timeline/machine-tracks.ts'

@@ -1,7 +1,7 @@
 /** The displayed value of a program’s variable. It has a numeric and a text field; the later change wins. */
-import { Field } from '../trace/fields.ts'
-import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
-import type { Trace } from '../trace/trace.ts'
+import { Field } from '../simulation/trace/fields.ts'
+import { type EntityId, NONE, type RecordIndex } from '../simulation/trace/record.ts'
+import type { Trace } from '../simulation/trace/trace.ts'
 
 interface Held {
   readonly words: string

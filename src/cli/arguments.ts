@@ -1,6 +1,6 @@
 /** Command-line parsing shared by all commands: `parseArgs` with one-line errors that show the usage. */
 import { type ParseArgsConfig, parseArgs } from 'node:util'
-import { BadInput } from '../engine/assert.ts'
+import { BadInput } from '../simulation/engine/assert.ts'
 
 type Options = NonNullable<ParseArgsConfig['options']>
 export type Parsed<T extends Options> = ReturnType<

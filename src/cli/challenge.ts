@@ -1,13 +1,18 @@
 /** The `challenge` field of `sim run`, for marking. */
 
 import { filledText } from '../analysis/story/placeholders.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { either } from '../document/refusal.ts'
-import type { Challenge } from '../document/schema/challenge-schema.ts'
-import { BadInput } from '../engine/assert.ts'
-import { type Attempt, figuresOfAttempt, judge, type Verdict } from '../search/results/challenge.ts'
-import { checksum } from '../share/encoding.ts'
-import { documentForStudents } from '../share/students-challenge.ts'
+import {
+  type Attempt,
+  figuresOfAttempt,
+  judge,
+  type Verdict,
+} from '../many-runs/search/results/challenge.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import { either } from '../scenario/document/refusal.ts'
+import type { Challenge } from '../scenario/document/schema/challenge-schema.ts'
+import { checksum } from '../sharing/links/encoding.ts'
+import { documentForStudents } from '../sharing/links/students-challenge.ts'
+import { BadInput } from '../simulation/engine/assert.ts'
 
 export function challengeNamed({ id, challenges = [] }: ScenarioDocument, name: string): Challenge {
   const found = challenges.find((each) => each.id === name)

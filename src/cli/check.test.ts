@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
-import { LIMITS } from '../document/limits.ts'
+import { LIMITS } from '../scenario/document/limits.ts'
 import { command } from '../testing/runs/command.ts'
 
 const PAXOS = 'src/testing/fixtures/paxos-bugs.py'

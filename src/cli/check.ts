@@ -1,12 +1,7 @@
 /** `sim check`: searches for a run that violates an invariant. */
-import type { ScenarioDocument } from '../document/document.ts'
-import { BadInput } from '../engine/assert.ts'
-import type { Explanation } from '../experiment/explanation.ts'
-import { ACTS_ON_TRUE_TIME } from '../protocol/exercise.ts'
-import { libraryDocument } from '../registry/catalogue.ts'
-import { RunTooLong } from '../runner/record-limit.ts'
-import { runScenario } from '../runner/run.ts'
-import { Check } from '../search/check.ts'
+
+import type { Explanation } from '../explanation/explanation.ts'
+import { Check } from '../many-runs/search/check.ts'
 import {
   budgetOf,
   CHECK_RUNS,
@@ -16,14 +11,20 @@ import {
   noWorkSentence,
   tooSlowSentence,
   WORKLOAD,
-} from '../search/results/check.ts'
-import { faultsNotTriedSentence } from '../search/results/faults-not-tried.ts'
-import { formatIntervention } from '../share/interventions.ts'
-import { offerLink } from '../share/link.ts'
-import { USUAL_VIEW } from '../share/state.ts'
-import { documentForStudents } from '../share/students-challenge.ts'
-import { isCall } from '../trace/calls.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
+} from '../many-runs/search/results/check.ts'
+import { faultsNotTriedSentence } from '../many-runs/search/results/faults-not-tried.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import { libraryDocument } from '../scenario/registry/catalogue.ts'
+import { RunTooLong } from '../scenario/runner/record-limit.ts'
+import { runScenario } from '../scenario/runner/run.ts'
+import { formatIntervention } from '../sharing/links/interventions.ts'
+import { offerLink } from '../sharing/links/link.ts'
+import { USUAL_VIEW } from '../sharing/links/state.ts'
+import { documentForStudents } from '../sharing/links/students-challenge.ts'
+import { BadInput } from '../simulation/engine/assert.ts'
+import { ACTS_ON_TRUE_TIME } from '../simulation/protocol/exercise.ts'
+import { isCall } from '../simulation/trace/calls.ts'
+import type { RunInputs } from '../simulation/trace/run-inputs.ts'
 import { parseArguments, wholeNumber } from './arguments.ts'
 import { runAndExplain, toPrintedExplanation } from './explain.ts'
 import type { Printed } from './lab.ts'

@@ -1,18 +1,18 @@
 /** The files and folders that `sim mark` is given. */
 import { readdirSync, statSync } from 'node:fs'
 import { join, resolve, sep } from 'node:path'
-import { Refusal } from '../document/refusal.ts'
-import { BadInput } from '../engine/assert.ts'
-import { isLitter } from '../marking/intake/contents.ts'
+import { isLitter } from '../many-runs/marking/intake/contents.ts'
 import {
   FILE_BYTES_MAX,
   FILES_MAX,
   OverLimit,
   TOO_LARGE,
   TOO_MANY_FILES,
-} from '../marking/intake/limits.ts'
-import { distinctiveOwner } from '../marking/intake/platforms.ts'
-import type { ListFile } from '../marking/intake/zip.ts'
+} from '../many-runs/marking/intake/limits.ts'
+import { distinctiveOwner } from '../many-runs/marking/intake/platforms.ts'
+import type { ListFile } from '../many-runs/marking/intake/zip.ts'
+import { Refusal } from '../scenario/document/refusal.ts'
+import { BadInput } from '../simulation/engine/assert.ts'
 import { accessFile, readBytes } from './files.ts'
 
 function refuseToRead(): never {

@@ -1,19 +1,19 @@
 /** `sim cuts`: the crash-point enumerator without the page. */
 
-import { crashPointInputs } from '../document/binding/crash-points.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { valuesOf } from '../document/parameters.ts'
-import { enumerate, tryCrashPoints } from '../search/crash-points.ts'
+import { enumerate, tryCrashPoints } from '../many-runs/search/crash-points.ts'
 import {
   type CrashPointOutcome,
   columnsOf,
   countsOf,
   crashPointOf,
   type Enumeration,
-} from '../search/results/crash-points.ts'
-import { formatIntervention, formatTime } from '../share/interventions.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
-import { NOT_EVALUABLE } from '../trace/script.ts'
+} from '../many-runs/search/results/crash-points.ts'
+import { crashPointInputs } from '../scenario/document/binding/crash-points.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import { valuesOf } from '../scenario/document/parameters.ts'
+import { formatIntervention, formatTime } from '../sharing/links/interventions.ts'
+import type { RunInputs } from '../simulation/trace/run-inputs.ts'
+import { NOT_EVALUABLE } from '../simulation/trace/script.ts'
 import type { Printed } from './lab.ts'
 
 interface Wanted {

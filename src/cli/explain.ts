@@ -4,20 +4,20 @@ import { literal, withoutMarks } from '../analysis/wording/marks.ts'
 import { count } from '../analysis/wording/numbers.ts'
 import { groupBy } from '../base/group-by.ts'
 import { NS_PER_MS } from '../base/time-units.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { roundOf } from '../document/story/case-rounds.ts'
-import { askedPairs } from '../experiment/context.ts'
-import { explain } from '../experiment/explain.ts'
+import { askedPairs } from '../explanation/context.ts'
+import { explain } from '../explanation/explain.ts'
 import type {
   Cause,
   ExplainedRun,
   Explanation,
   ExplanationStep,
-} from '../experiment/explanation.ts'
-import { faultsOf } from '../experiment/faults.ts'
-import { operationsOf, type TimedOperation } from '../experiment/operations.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
-import { recordRun, withOmissions } from '../what-if/recorded-run.ts'
+} from '../explanation/explanation.ts'
+import { faultsOf } from '../explanation/faults.ts'
+import { operationsOf, type TimedOperation } from '../explanation/operations.ts'
+import { recordRun, withOmissions } from '../many-runs/what-if/recorded-run.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import { roundOf } from '../scenario/document/story/case-rounds.ts'
+import type { RunInputs } from '../simulation/trace/run-inputs.ts'
 
 export interface PrintedExplanation extends Pick<Explanation, 'title' | 'verdict' | 'subject'> {
   /** The id of the written case that is true of the run. */

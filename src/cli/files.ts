@@ -10,7 +10,7 @@ import {
 } from 'node:fs'
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path'
 import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js'
-import type { ScenarioDocument } from '../document/document.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
 import {
   formatProblem,
   isLecture,
@@ -18,16 +18,16 @@ import {
   isProtocol,
   makefileAmong,
   protocolFile,
-} from '../document/loading/input-file.ts'
+} from '../scenario/document/loading/input-file.ts'
 import {
   DOCUMENT_BYTES_MAX,
   HOST_LIMITS,
   type Load,
   loadDocument,
-} from '../document/loading/load.ts'
-import { BadInput } from '../engine/assert.ts'
-import { libraryDocument } from '../registry/catalogue.ts'
-import { knownNames } from '../runner/known.ts'
+} from '../scenario/document/loading/load.ts'
+import { libraryDocument } from '../scenario/registry/catalogue.ts'
+import { knownNames } from '../scenario/runner/known.ts'
+import { BadInput } from '../simulation/engine/assert.ts'
 import { withMakefile } from '../systems/make/intake/own-makefile.ts'
 import { neededVariables, packMakefile } from '../systems/make/intake/pack.ts'
 import { type Folder, folderPath } from '../systems/make/makefile/folder.ts'

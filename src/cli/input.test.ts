@@ -4,9 +4,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { FORMAT } from '../document/format.ts'
-import { checksum } from '../share/encoding.ts'
-import { decodeLink } from '../share/link.ts'
+import { FORMAT } from '../scenario/document/format.ts'
+import { checksum } from '../sharing/links/encoding.ts'
+import { decodeLink } from '../sharing/links/link.ts'
 import { command } from '../testing/runs/command.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'one-machine-'))

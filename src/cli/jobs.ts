@@ -1,11 +1,11 @@
 /** What a thread of the pool can do. Inputs and results are plain data. */
 
 import { LruCache } from '../base/lru-cache.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { judgeAttempt } from '../search/attempt.ts'
-import { Check } from '../search/check.ts'
-import type { Counterexample } from '../search/results/check.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
+import { judgeAttempt } from '../many-runs/search/attempt.ts'
+import { Check } from '../many-runs/search/check.ts'
+import type { Counterexample } from '../many-runs/search/results/check.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import type { RunInputs } from '../simulation/trace/run-inputs.ts'
 
 export interface Search {
   /** Differs for each search of a command. */

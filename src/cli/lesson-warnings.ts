@@ -1,14 +1,14 @@
 /** Simulates the runs that a scenario's stage, ties, cases, rules and challenges refer to, for the `warnings` of `sim run`. */
 
 import type { LessonModel } from '../analysis/lesson/model.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { BadInput } from '../engine/assert.ts'
-import { hasEndedNormally } from '../experiment/warnings/lesson.ts'
-import { runsForWarnings, scenarioWarnings } from '../experiment/warnings/scenario.ts'
-import { solutionWarnings } from '../marking/solution-warnings.ts'
-import { judgeAttempt } from '../search/attempt.ts'
-import type { Warning } from '../trace/setup.ts'
-import { recordRun } from '../what-if/recorded-run.ts'
+import { hasEndedNormally } from '../explanation/warnings/lesson.ts'
+import { runsForWarnings, scenarioWarnings } from '../explanation/warnings/scenario.ts'
+import { solutionWarnings } from '../many-runs/marking/solution-warnings.ts'
+import { judgeAttempt } from '../many-runs/search/attempt.ts'
+import { recordRun } from '../many-runs/what-if/recorded-run.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import { BadInput } from '../simulation/engine/assert.ts'
+import type { Warning } from '../simulation/trace/setup.ts'
 
 const EVENTS_MAX = 1_000_000
 

@@ -1,8 +1,8 @@
 /** The headless commands: the simulation without the page. */
-import type { Parameter } from '../document/document.ts'
-import { BadInput } from '../engine/assert.ts'
-import { COMMON_METRICS } from '../metrics/common-metrics.ts'
-import { library } from '../registry/catalogue.ts'
+import type { Parameter } from '../scenario/document/document.ts'
+import { library } from '../scenario/registry/catalogue.ts'
+import { BadInput } from '../simulation/engine/assert.ts'
+import { COMMON_METRICS } from '../simulation/metrics/common-metrics.ts'
 import { parseArguments } from './arguments.ts'
 import { check } from './check.ts'
 import { crashPoints } from './crash-points.ts'

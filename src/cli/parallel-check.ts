@@ -1,8 +1,14 @@
 /** Check on a pool of threads. Its parts are added up in their order, so the result is that of a single thread. */
-import type { ScenarioDocument } from '../document/document.ts'
-import type { Scan } from '../search/check.ts'
-import { budgetOf, type CheckResult, EMPTY_TALLY, sumOfTallies } from '../search/results/check.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
+
+import type { Scan } from '../many-runs/search/check.ts'
+import {
+  budgetOf,
+  type CheckResult,
+  EMPTY_TALLY,
+  sumOfTallies,
+} from '../many-runs/search/results/check.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import type { RunInputs } from '../simulation/trace/run-inputs.ts'
 import type { Pool } from './pool.ts'
 
 /** The runs of one job. The first jobs are smaller, because most bugs show early. */

@@ -2,7 +2,7 @@
 import { availableParallelism, freemem, totalmem } from 'node:os'
 import { setImmediate } from 'node:timers/promises'
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads'
-import { BadInput } from '../engine/assert.ts'
+import { BadInput } from '../simulation/engine/assert.ts'
 import { wholeNumber } from './arguments.ts'
 import { JOBS } from './jobs.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
+import { HOST_LIMITS, loadDocument } from '../scenario/document/loading/load.ts'
 import bank from '../testing/fixtures/deposit-rules.json'
-import { locate } from '../ui/editor/locate.ts'
+import { locate } from '../ui/authoring/editor/locate.ts'
 import { simulatedWarnings } from './lesson-warnings.ts'
 
 const [CLIENT, BANK] = ['rules.roles.0', 'rules.roles.1']

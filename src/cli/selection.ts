@@ -2,12 +2,15 @@
 
 import { existsSync } from 'node:fs'
 import { nearest } from '../base/nearest.ts'
-import { applyFinishedParts } from '../document/annotation/unfinished-steps.ts'
-import { bindDocument } from '../document/binding/bind.ts'
-import { defaultInputs } from '../document/default-inputs.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { inputsOf } from '../document/rules/rule-runs.ts'
-import type { Challenge } from '../document/schema/challenge-schema.ts'
+import { questionId } from '../many-runs/practice/pool.ts'
+import { addContinuation } from '../many-runs/practice/state.ts'
+import { derivedMetrics } from '../many-runs/search/derive.ts'
+import { applyFinishedParts } from '../scenario/document/annotation/unfinished-steps.ts'
+import { bindDocument } from '../scenario/document/binding/bind.ts'
+import { defaultInputs } from '../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import { inputsOf } from '../scenario/document/rules/rule-runs.ts'
+import type { Challenge } from '../scenario/document/schema/challenge-schema.ts'
 import {
   answeredOn,
   answeringInputs,
@@ -15,28 +18,30 @@ import {
   lessonInputs,
   pageIndex,
   runOfPage,
-} from '../document/story/pages.ts'
-import { BadInput } from '../engine/assert.ts'
-import { questionId } from '../practice/pool.ts'
-import { addContinuation } from '../practice/state.ts'
-import { library, libraryDocument, practices } from '../registry/catalogue.ts'
-import { runScenario } from '../runner/run.ts'
-import { derivedMetrics } from '../search/derive.ts'
-import { readAssignment, readPair } from '../share/assignments.ts'
-import { withLesson } from '../share/edited-lesson.ts'
+} from '../scenario/document/story/pages.ts'
+import { library, libraryDocument, practices } from '../scenario/registry/catalogue.ts'
+import { runScenario } from '../scenario/runner/run.ts'
+import { readAssignment, readPair } from '../sharing/links/assignments.ts'
+import { withLesson } from '../sharing/links/edited-lesson.ts'
 import {
   type ParsedIntervention,
   parseIntervention,
   parseTypedLine,
-} from '../share/interventions.ts'
-import { decodeLink } from '../share/link.ts'
-import { resolveRevision } from '../share/revision.ts'
-import { linkFingerprint, RUN_DIFFERS, RUN_MAY_DIFFER, runsDiffer } from '../share/same-run.ts'
-import type { Intervention, ParameterValue, RunInputs } from '../trace/run-inputs.ts'
-import { isFromTerminal, withFault } from '../trace/run-inputs.ts'
-import { typedFault } from '../trace/typed-faults.ts'
-import { editionsOf } from '../upgrade/editions.ts'
-import { formerRunOf } from '../upgrade/former-run.ts'
+} from '../sharing/links/interventions.ts'
+import { decodeLink } from '../sharing/links/link.ts'
+import { resolveRevision } from '../sharing/links/revision.ts'
+import {
+  linkFingerprint,
+  RUN_DIFFERS,
+  RUN_MAY_DIFFER,
+  runsDiffer,
+} from '../sharing/links/same-run.ts'
+import { editionsOf } from '../sharing/upgrade/editions.ts'
+import { formerRunOf } from '../sharing/upgrade/former-run.ts'
+import { BadInput } from '../simulation/engine/assert.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../simulation/trace/run-inputs.ts'
+import { isFromTerminal, withFault } from '../simulation/trace/run-inputs.ts'
+import { typedFault } from '../simulation/trace/typed-faults.ts'
 import { type Parsed, wholeNumber } from './arguments.ts'
 import { challengeNamed } from './challenge.ts'
 import { loadFile } from './files.ts'

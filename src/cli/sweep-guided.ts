@@ -1,13 +1,14 @@
 /** `npm run sweep -- --guided`: the options, the cap on CPU time and the text report for one scenario. */
-import type { ScenarioDocument } from '../document/document.ts'
+
 import {
   type GuidedReport,
   type GuidedRequest,
   limitName,
   searchGuided,
-} from '../search/guided-search.ts'
-import { parseFault } from '../search/mutants.ts'
-import type { ParameterValue } from '../trace/run-inputs.ts'
+} from '../many-runs/search/guided-search.ts'
+import { parseFault } from '../many-runs/search/mutants.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import type { ParameterValue } from '../simulation/trace/run-inputs.ts'
 import { type Parsed, wholeNumber } from './arguments.ts'
 import { setParameter } from './selection.ts'
 

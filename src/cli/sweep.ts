@@ -3,12 +3,8 @@ import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads'
-import type { ScenarioDocument } from '../document/document.ts'
-import { BadInput } from '../engine/assert.ts'
-import { library, libraryDocument } from '../registry/catalogue.ts'
-import { MUTANTS, type Mutant, SEEDS_TO_CATCH } from '../registry/mutants.ts'
-import { catchMutant } from '../search/mutants.ts'
-import { BEFORE, DEFAULT_PHASES } from '../search/random/phases.ts'
+import { catchMutant } from '../many-runs/search/mutants.ts'
+import { BEFORE, DEFAULT_PHASES } from '../many-runs/search/random/phases.ts'
 import {
   alignColumns,
   emptyCells,
@@ -16,10 +12,14 @@ import {
   hitLines,
   merge,
   type Tally,
-} from '../search/random/tally.ts'
-import { runSeed } from '../search/swarm.ts'
-import { type Slice, sweepSeeds } from '../search/sweep-seeds.ts'
-import { decodeLink } from '../share/link.ts'
+} from '../many-runs/search/random/tally.ts'
+import { runSeed } from '../many-runs/search/swarm.ts'
+import { type Slice, sweepSeeds } from '../many-runs/search/sweep-seeds.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import { library, libraryDocument } from '../scenario/registry/catalogue.ts'
+import { MUTANTS, type Mutant, SEEDS_TO_CATCH } from '../scenario/registry/mutants.ts'
+import { decodeLink } from '../sharing/links/link.ts'
+import { BadInput } from '../simulation/engine/assert.ts'
 import { parseArguments, wholeNumber } from './arguments.ts'
 import {
   GUIDED_OPTIONS,
@@ -288,7 +288,7 @@ function parseOptions(argv: readonly string[], root: string): Options {
       from: { type: 'string', default: '1' },
       workers: { type: 'string', default: String(availableParallelism()) },
       trials: { type: 'string', default: '9' },
-      failed: { type: 'string', default: `${root}/src/search/random/failed.txt` },
+      failed: { type: 'string', default: `${root}/src/many-runs/search/random/failed.txt` },
       json: { type: 'boolean', default: false },
     },
     USAGE,

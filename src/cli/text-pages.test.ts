@@ -1,4 +1,4 @@
-// A script that counts its runs stands in for the drawing here. src/text-pages.test.ts uses the real one.
+// A script that counts its runs stands in for the drawing here. scripts/vite/text-pages.test.ts uses the real one.
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'

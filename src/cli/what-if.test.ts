@@ -2,7 +2,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
-import { parseTime } from '../share/interventions.ts'
+import { parseTime } from '../sharing/links/interventions.ts'
 import { run } from './run.ts'
 import { whatIf } from './what-if.ts'
 

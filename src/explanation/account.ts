@@ -2,9 +2,9 @@
 
 import { decisionSentence, decisionsAt } from '../analysis/lesson/work.ts'
 import { literal } from '../analysis/wording/marks.ts'
-import { isCall } from '../trace/calls.ts'
-import { NONE, type RecordIndex } from '../trace/record.ts'
-import type { Decision, Operation } from '../trace/work.ts'
+import { isCall } from '../simulation/trace/calls.ts'
+import { NONE, type RecordIndex } from '../simulation/trace/record.ts'
+import type { Decision, Operation } from '../simulation/trace/work.ts'
 import { restsAt } from './by-hand.ts'
 import type { Context } from './context.ts'
 import { byEntryAndWords, byMachineAndRule, decisionsIn, isStatedIn } from './decisions.ts'

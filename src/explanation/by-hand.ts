@@ -2,9 +2,9 @@
 
 import { BEGIN } from '../analysis/cursors.ts'
 import { NS_PER_US } from '../base/time-units.ts'
-import { valuesOf } from '../document/parameters.ts'
-import { HELD_US, isByHand, isCall } from '../trace/calls.ts'
-import { NONE, type RecordIndex } from '../trace/record.ts'
+import { valuesOf } from '../scenario/document/parameters.ts'
+import { HELD_US, isByHand, isCall } from '../simulation/trace/calls.ts'
+import { NONE, type RecordIndex } from '../simulation/trace/record.ts'
 import { type Context, cursorAfter } from './context.ts'
 import type { PictureEvent } from './events.ts'
 import { type Experiment, type Explanation, fromSteps } from './explanation.ts'

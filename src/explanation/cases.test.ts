@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { runAndExplain } from '../cli/explain.ts'
-import { defaultInputs } from '../document/default-inputs.ts'
-import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
-import { libraryDocument } from '../registry/catalogue.ts'
-import { parseIntervention } from '../share/interventions.ts'
-import { ownCopy } from '../share/own-copy.ts'
+import { defaultInputs } from '../scenario/document/default-inputs.ts'
+import { HOST_LIMITS, loadDocument } from '../scenario/document/loading/load.ts'
+import { libraryDocument } from '../scenario/registry/catalogue.ts'
+import { parseIntervention } from '../sharing/links/interventions.ts'
+import { ownCopy } from '../sharing/links/own-copy.ts'
 
 const commit = libraryDocument('two-phase-commit')
 const paxos = libraryDocument('paxos')

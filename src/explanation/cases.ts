@@ -6,22 +6,22 @@
 import { Highlights } from '../analysis/lesson/highlights.ts'
 import type { LessonModel } from '../analysis/lesson/model.ts'
 import { decisionSentence, machineName } from '../analysis/lesson/work.ts'
-import { findRecord, identityMatcher } from '../analysis/matching.ts'
 import { isTrue } from '../analysis/story/facts.ts'
 import { withoutMarks } from '../analysis/wording/marks.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { valuesOf } from '../document/parameters.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import { valuesOf } from '../scenario/document/parameters.ts'
 import type {
   CaseCondition,
   Domain,
   LaneEventName,
   WrittenCase,
-} from '../document/schema/case-schema.ts'
-import { roundOf } from '../document/story/case-rounds.ts'
-import { EntityType } from '../trace/entities.ts'
-import { withNames } from '../trace/placeholder.ts'
-import { NONE, type RecordIndex } from '../trace/record.ts'
-import type { Decision, Operation } from '../trace/work.ts'
+} from '../scenario/document/schema/case-schema.ts'
+import { roundOf } from '../scenario/document/story/case-rounds.ts'
+import { EntityType } from '../simulation/trace/entities.ts'
+import { findRecord, identityMatcher } from '../simulation/trace/matching.ts'
+import { withNames } from '../simulation/trace/placeholder.ts'
+import { NONE, type RecordIndex } from '../simulation/trace/record.ts'
+import type { Decision, Operation } from '../simulation/trace/work.ts'
 import type { Context } from './context.ts'
 import { newFailures } from './failures.ts'
 import {

@@ -1,8 +1,8 @@
 /** Finds the decisions that a run makes and its baseline does not. */
 import type { LessonModel } from '../analysis/lesson/model.ts'
 import { groupBy } from '../base/group-by.ts'
-import { Kind } from '../trace/kinds.ts'
-import type { Decision } from '../trace/work.ts'
+import { Kind } from '../simulation/trace/kinds.ts'
+import type { Decision } from '../simulation/trace/work.ts'
 
 export const inWords = ({ act, reason }: Decision): string => `${act}\n${reason}`
 export const byMachineAndRule = ({ host, rule }: Decision): string => `${host} ${rule}`

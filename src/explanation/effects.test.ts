@@ -13,11 +13,11 @@ import {
   whenLowered,
   whenRaised,
   whenSet,
-} from '../document/authoring/effect-parts.ts'
-import { is, metricIs } from '../document/authoring/shorthand.ts'
-import { loadDocument } from '../document/loading/load.ts'
-import { libraryDocument } from '../registry/catalogue.ts'
-import { ownCopy } from '../share/own-copy.ts'
+} from '../scenario/document/authoring/effect-parts.ts'
+import { is, metricIs } from '../scenario/document/authoring/shorthand.ts'
+import { loadDocument } from '../scenario/document/loading/load.ts'
+import { libraryDocument } from '../scenario/registry/catalogue.ts'
+import { ownCopy } from '../sharing/links/own-copy.ts'
 import { faultsIn, readExperiment } from '../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../testing/experiments/experiments.ts'
 import { trial } from '../testing/runs/trial.ts'

@@ -2,11 +2,17 @@
 import { isNotable } from '../analysis/metrics-view.ts'
 import { isTrue } from '../analysis/story/facts.ts'
 import { fillKnownSentences } from '../analysis/story/placeholders.ts'
-import type { Comparison, Effect, Fact, Movement, ScenarioDocument } from '../document/document.ts'
-import { valuesOf } from '../document/parameters.ts'
-import { formatIntervention, type RunInputs } from '../trace/run-inputs.ts'
-import type { RunSummary } from '../trace/setup.ts'
-import type { Trace } from '../trace/trace.ts'
+import type {
+  Comparison,
+  Effect,
+  Fact,
+  Movement,
+  ScenarioDocument,
+} from '../scenario/document/document.ts'
+import { valuesOf } from '../scenario/document/parameters.ts'
+import { formatIntervention, type RunInputs } from '../simulation/trace/run-inputs.ts'
+import type { RunSummary } from '../simulation/trace/setup.ts'
+import type { Trace } from '../simulation/trace/trace.ts'
 import type { Context } from './context.ts'
 import type { ExplainedRun } from './explanation.ts'
 import { figuresOf } from './outcomes.ts'

@@ -2,7 +2,7 @@
 import { type InvariantStatus, invariantsAt } from '../analysis/invariants.ts'
 import { inPictureWords } from '../analysis/lesson/picture-words.ts'
 import { capital } from '../analysis/wording/names.ts'
-import type { WrittenCase } from '../document/schema/case-schema.ts'
+import type { WrittenCase } from '../scenario/document/schema/case-schema.ts'
 import type { ExplainedRun } from './explanation.ts'
 import { addedTo } from './faults.ts'
 import { missingWork } from './missing-work.ts'

@@ -8,11 +8,11 @@ import { indexesOf } from '../analysis/lesson/records.ts'
 import { workBehind } from '../analysis/lesson/slice.ts'
 import { cached } from '../base/cached.ts'
 import { countWhile } from '../base/search.ts'
-import { isCallHandler } from '../trace/calls.ts'
-import { EntityType } from '../trace/entities.ts'
-import { Kind } from '../trace/kinds.ts'
-import { NONE, type RecordIndex } from '../trace/record.ts'
-import type { Trace } from '../trace/trace.ts'
+import { isCallHandler } from '../simulation/trace/calls.ts'
+import { EntityType } from '../simulation/trace/entities.ts'
+import { Kind } from '../simulation/trace/kinds.ts'
+import { NONE, type RecordIndex } from '../simulation/trace/record.ts'
+import type { Trace } from '../simulation/trace/trace.ts'
 
 /** In the order in which events that share a record take place. */
 const TYPES = ['fault', 'loss', 'arrival', 'timeout', 'mark', 'span', 'state', 'send'] as const

@@ -7,7 +7,7 @@
  */
 
 import { applySummaries, withDecidedMessages } from '../analysis/lesson/subject.ts'
-import { isFromTerminal } from '../trace/run-inputs.ts'
+import { isFromTerminal } from '../simulation/trace/run-inputs.ts'
 import { accountByHand, faultAccount, valueAccount } from './account.ts'
 import { explainIdle, isMadeByHand, withoutStory } from './by-hand.ts'
 import { type Context, contextOf } from './context.ts'

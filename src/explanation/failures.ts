@@ -1,7 +1,7 @@
 /** Finds the invariants that fail in a run but not in its baseline, the most serious first. */
 import { hasFailed, type InvariantStatus, invariantsAt } from '../analysis/invariants.ts'
 import { indexesOf } from '../analysis/lesson/records.ts'
-import { NONE, type RecordIndex } from '../trace/record.ts'
+import { NONE, type RecordIndex } from '../simulation/trace/record.ts'
 import type { Context } from './context.ts'
 import type { Experiment, ExplainedRun } from './explanation.ts'
 

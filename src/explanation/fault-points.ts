@@ -14,12 +14,12 @@ import { rangeStart } from '../analysis/story/story-steps.ts'
 import { cached } from '../base/cached.ts'
 import { groupBy } from '../base/group-by.ts'
 import { countWhile } from '../base/search.ts'
-import type { FaultKind } from '../document/fault-kinds.ts'
-import type { CaseRound } from '../document/schema/case-schema.ts'
-import { EntityType } from '../trace/entities.ts'
-import { Kind } from '../trace/kinds.ts'
-import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
-import type { Intervention } from '../trace/run-inputs.ts'
+import type { FaultKind } from '../scenario/document/fault-kinds.ts'
+import type { CaseRound } from '../scenario/document/schema/case-schema.ts'
+import { EntityType } from '../simulation/trace/entities.ts'
+import { Kind } from '../simulation/trace/kinds.ts'
+import { type EntityId, NONE, type RecordIndex } from '../simulation/trace/record.ts'
+import type { Intervention } from '../simulation/trace/run-inputs.ts'
 
 export interface FaultPoint {
   readonly fault: Intervention

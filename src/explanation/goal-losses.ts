@@ -1,8 +1,8 @@
 /** The lost messages that are told when a protocol or script misses its goal, both in the list and on the “What if?” map. */
 import { recordsOf } from '../analysis/lesson/records.ts'
 import { withoutMarks } from '../analysis/wording/marks.ts'
-import { EntityType } from '../trace/entities.ts'
-import type { Trace } from '../trace/trace.ts'
+import { EntityType } from '../simulation/trace/entities.ts'
+import type { Trace } from '../simulation/trace/trace.ts'
 import type { Context } from './context.ts'
 import { failureFrom } from './counterexample/roots.ts'
 import { stoppedMessages } from './counterexample/stopped.ts'

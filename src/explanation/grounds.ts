@@ -1,8 +1,8 @@
 /** Finds the lines that give the reason for a headline, which stay in view when a long list is folded. */
 import type { LessonModel } from '../analysis/lesson/model.ts'
 import { decisionsAt } from '../analysis/lesson/work.ts'
-import type { RecordIndex } from '../trace/record.ts'
-import type { Operation } from '../trace/work.ts'
+import type { RecordIndex } from '../simulation/trace/record.ts'
+import type { Operation } from '../simulation/trace/work.ts'
 import type { Cause, Explanation } from './explanation.ts'
 
 /** The records on which an operation rests, and those on which their decisions rest in turn. */

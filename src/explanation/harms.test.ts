@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { namedInputs } from '../document/story/pictures.ts'
-import { libraryDocument } from '../registry/catalogue.ts'
+import { namedInputs } from '../scenario/document/story/pictures.ts'
+import { libraryDocument } from '../scenario/registry/catalogue.ts'
 import { faultsIn } from '../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../testing/experiments/experiments.ts'
 import { explain } from './explain.ts'

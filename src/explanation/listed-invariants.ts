@@ -1,8 +1,8 @@
 /** Chooses the invariants that stand beside a picture: those that it teaches, and those that the user's change violates. */
 
 import { type ComparedInvariant, hasFailed, isNotJudged } from '../analysis/invariants.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { isComposed, type Picture } from '../document/story/pictures.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import { isComposed, type Picture } from '../scenario/document/story/pictures.ts'
 
 export interface Occasion {
   readonly document: ScenarioDocument

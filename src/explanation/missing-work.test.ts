@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../registry/catalogue.ts'
+import { libraryDocument } from '../scenario/registry/catalogue.ts'
 import { faultsIn } from '../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../testing/experiments/experiments.ts'
 import { explain } from './explain.ts'

@@ -1,9 +1,9 @@
 /** Finds the faults that a counterexample needs, from further runs that each omit one. */
 import type { InvariantStatus } from '../analysis/invariants.ts'
-import { isCall } from '../trace/calls.ts'
-import { NONE } from '../trace/record.ts'
-import { isTyped, type RunInputs } from '../trace/run-inputs.ts'
-import type { RunSummary } from '../trace/setup.ts'
+import { isCall } from '../simulation/trace/calls.ts'
+import { NONE } from '../simulation/trace/record.ts'
+import { isTyped, type RunInputs } from '../simulation/trace/run-inputs.ts'
+import type { RunSummary } from '../simulation/trace/setup.ts'
 import { withoutStory } from './by-hand.ts'
 import type { Context } from './context.ts'
 import type { Experiment } from './explanation.ts'

@@ -1,9 +1,9 @@
 /** Pairs a run's operations with its baseline's by machine, label and ordinal, and says how each pair differs. */
 import { pushTo } from '../analysis/lesson/sorted.ts'
 import { machineName } from '../analysis/lesson/work.ts'
-import { Kind } from '../trace/kinds.ts'
-import { NONE } from '../trace/record.ts'
-import type { Operation } from '../trace/work.ts'
+import { Kind } from '../simulation/trace/kinds.ts'
+import { NONE } from '../simulation/trace/record.ts'
+import type { Operation } from '../simulation/trace/work.ts'
 import type { Experiment, ExplainedRun } from './explanation.ts'
 
 export interface TimedOperation extends Operation {

@@ -2,8 +2,8 @@
 import { nowAt } from '../analysis/lesson/figure.ts'
 import type { LessonModel } from '../analysis/lesson/model.ts'
 import type { Subject } from '../analysis/lesson/subject.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { figuresOf, takeawayPicture } from '../document/story/pictures.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import { figuresOf, takeawayPicture } from '../scenario/document/story/pictures.ts'
 
 const MOST_LANES = 7
 

@@ -6,7 +6,7 @@
 import { handlerAt } from '../analysis/protocol/handlers.ts'
 import { literal } from '../analysis/wording/marks.ts'
 import { distinctTimes } from '../analysis/wording/numbers.ts'
-import { NONE, type RecordIndex } from '../trace/record.ts'
+import { NONE, type RecordIndex } from '../simulation/trace/record.ts'
 import type { Context } from './context.ts'
 import { chainOf, nearestLinks } from './counterexample/chain.ts'
 import { failureWords } from './counterexample/failure-words.ts'

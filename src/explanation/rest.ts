@@ -1,9 +1,9 @@
 /** Finds where the picture of a result comes to rest: on a violation, or after the machines have caught up. */
 import { writeEndOf } from '../analysis/lesson/lane-events.ts'
 import { originOf } from '../analysis/lesson/slice.ts'
-import { findRecord } from '../analysis/matching.ts'
-import { NONE, type RecordIndex } from '../trace/record.ts'
-import type { Operation } from '../trace/work.ts'
+import { findRecord } from '../simulation/trace/matching.ts'
+import { NONE, type RecordIndex } from '../simulation/trace/record.ts'
+import type { Operation } from '../simulation/trace/work.ts'
 import type { Context } from './context.ts'
 import { newFailures } from './failures.ts'
 import { inheritedIn } from './harms.ts'

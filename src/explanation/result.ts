@@ -1,7 +1,7 @@
 /** Turns an account into the steps of an explanation. A written outcome, or else a case, that is true of the run replaces the headline. */
 import { decisionSentence, decisionsAt } from '../analysis/lesson/work.ts'
-import type { WrittenCase } from '../document/schema/case-schema.ts'
-import { NONE, type RecordIndex } from '../trace/record.ts'
+import type { WrittenCase } from '../scenario/document/schema/case-schema.ts'
+import { NONE, type RecordIndex } from '../simulation/trace/record.ts'
 import { isMadeByHand } from './by-hand.ts'
 import { caseOf, lastEventOf } from './cases.ts'
 import { type Context, cursorAfter } from './context.ts'

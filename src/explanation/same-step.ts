@@ -8,8 +8,8 @@ import {
   type Picture,
   stepPicture,
   takeawayPicture,
-} from '../document/story/pictures.ts'
-import type { Cursor } from '../trace/cursor.ts'
+} from '../scenario/document/story/pictures.ts'
+import type { Cursor } from '../simulation/trace/cursor.ts'
 import { type Context, cursorAfter } from './context.ts'
 import { type PictureEvent, pictureEventsOf } from './events.ts'
 import type { ExplainedRun, ExplanationPicture } from './explanation.ts'

@@ -1,8 +1,8 @@
 // What stands under a headline, and where its picture rests. Each screen also passes the audit.
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../registry/catalogue.ts'
-import { formatIntervention } from '../share/interventions.ts'
-import { decodeLink } from '../share/link.ts'
+import { libraryDocument } from '../scenario/registry/catalogue.ts'
+import { formatIntervention } from '../sharing/links/interventions.ts'
+import { decodeLink } from '../sharing/links/link.ts'
 import { drawingOf } from '../testing/experiment-sweep/drawing.ts'
 import { examine } from '../testing/experiment-sweep/examine.ts'
 import { linkedPlan, withFaults } from '../testing/experiment-sweep/plans.ts'

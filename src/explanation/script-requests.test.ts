@@ -1,11 +1,11 @@
 // The map and Watch it on a script that has both a goal and requests.
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../document/default-inputs.ts'
-import { parseFault } from '../search/mutants.ts'
+import { parseFault } from '../many-runs/search/mutants.ts'
+import { faultMapOf, outcomeOf, runWith } from '../many-runs/what-if/fault-map.ts'
+import { linesOf, lineText } from '../many-runs/what-if/results/window-list.ts'
+import { defaultInputs } from '../scenario/document/default-inputs.ts'
 import { usersDocument } from '../testing/users-work/users-work.ts'
-import { textOf } from '../ui/what-if/case-words.ts'
-import { faultMapOf, outcomeOf, runWith } from '../what-if/fault-map.ts'
-import { linesOf, lineText } from '../what-if/results/window-list.ts'
+import { textOf } from '../ui/experimenting/what-if/case-words.ts'
 import { explain } from './explain.ts'
 
 const document = usersDocument('tickets.scenario.json')

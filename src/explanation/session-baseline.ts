@@ -1,6 +1,11 @@
 /** What a typed session is compared with. */
-import { struckName } from '../trace/actions.ts'
-import { type Intervention, isFromTerminal, isTyped, type RunInputs } from '../trace/run-inputs.ts'
+import { struckName } from '../simulation/trace/actions.ts'
+import {
+  type Intervention,
+  isFromTerminal,
+  isTyped,
+  type RunInputs,
+} from '../simulation/trace/run-inputs.ts'
 
 /** The faults since the system was last whole, with their repairs. */
 function latestOutage(interventions: readonly Intervention[]): Intervention[] {

@@ -1,7 +1,7 @@
 /** The stops on the way to a result: each of the user's entries, and the point that follows it. */
 import { BEGIN } from '../analysis/cursors.ts'
-import type { Cursor } from '../trace/cursor.ts'
-import type { RecordIndex } from '../trace/record.ts'
+import type { Cursor } from '../simulation/trace/cursor.ts'
+import type { RecordIndex } from '../simulation/trace/record.ts'
 import { type Context, cursorAfter } from './context.ts'
 import type { ExplanationPicture, ExplanationStep } from './explanation.ts'
 import { hasAddedFaults } from './faults.ts'

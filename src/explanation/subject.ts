@@ -1,7 +1,7 @@
 /** Finds the operation whose sentence is the headline. Each function tries a few rules in a fixed order. */
 import { originOf } from '../analysis/lesson/slice.ts'
-import { actsOn } from '../trace/actions.ts'
-import { isCall } from '../trace/calls.ts'
+import { actsOn } from '../simulation/trace/actions.ts'
+import { isCall } from '../simulation/trace/calls.ts'
 import type { Context } from './context.ts'
 import type { Fault } from './faults.ts'
 import { stoppedBy } from './list.ts'

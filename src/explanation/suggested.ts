@@ -1,8 +1,8 @@
 /** Keeps an outcome that was written for a suggestion away from other experiments, of which it may be false. */
 import { stepCursors } from '../analysis/story/story-steps.ts'
-import type { StoryStep, Suggestion } from '../document/document.ts'
-import { valuesOf } from '../document/parameters.ts'
-import { namedInputs, runKey, runOfStep } from '../document/story/pictures.ts'
+import type { StoryStep, Suggestion } from '../scenario/document/document.ts'
+import { valuesOf } from '../scenario/document/parameters.ts'
+import { namedInputs, runKey, runOfStep } from '../scenario/document/story/pictures.ts'
 import type { Experiment, ExplainedRun } from './explanation.ts'
 import { addedTo } from './faults.ts'
 

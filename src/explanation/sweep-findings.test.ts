@@ -1,7 +1,7 @@
 // Experiments in which `npm run sweep:experiments` has found a fault. Each must pass the whole audit.
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../registry/catalogue.ts'
-import { decodeLink } from '../share/link.ts'
+import { libraryDocument } from '../scenario/registry/catalogue.ts'
+import { decodeLink } from '../sharing/links/link.ts'
 import { examine } from '../testing/experiment-sweep/examine.ts'
 import { linkedPlan } from '../testing/experiment-sweep/plans.ts'
 import { problemsOf } from '../testing/experiment-sweep/problems.ts'

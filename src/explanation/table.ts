@@ -1,10 +1,10 @@
 /** The figures under a headline: the metrics that a value moves, a delay, or the results of the user's calls. */
 import { isNotable, metricRows } from '../analysis/metrics-view.ts'
 import { brief, length, moment } from '../analysis/wording/numbers.ts'
-import type { Parameter } from '../document/document.ts'
-import { valuesOf } from '../document/parameters.ts'
-import { namedMetrics } from '../document/story/story-parameters.ts'
-import type { RunSummary } from '../trace/setup.ts'
+import type { Parameter } from '../scenario/document/document.ts'
+import { valuesOf } from '../scenario/document/parameters.ts'
+import { namedMetrics } from '../scenario/document/story/story-parameters.ts'
+import type { RunSummary } from '../simulation/trace/setup.ts'
 import type { ComparisonRow, Experiment } from './explanation.ts'
 import {
   delayOf,

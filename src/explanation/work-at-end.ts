@@ -1,5 +1,5 @@
 /** Sorts a run's work by what has become of it. Intended refusals, and work that the run's end cuts short, are left out. */
-import { type EntityId, NONE } from '../trace/record.ts'
+import { type EntityId, NONE } from '../simulation/trace/record.ts'
 import type { ExplainedRun } from './explanation.ts'
 import { differs, durationOf, eitherOf, type Pair, type TimedOperation } from './operations.ts'
 

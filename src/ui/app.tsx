@@ -1,13 +1,13 @@
 /** Chooses the screen, and holds what lies over all of them. */
 import { type ReactElement, useEffect } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
-import { Home } from './chrome/home.tsx'
-import { NoticeBar, notifiesPresenter } from './chrome/notice.tsx'
-import { Gallery } from './gallery/gallery.tsx'
-import { DialogFailure, LoadFailure } from './loading/boundary.tsx'
-import { OpeningFrame } from './loading/opening-frame.tsx'
-import { part } from './loading/part.tsx'
-import { loadDialogs, loadLab, loadRuntime, loadScenario } from './loading/parts.ts'
+import { Home } from './site/chrome/home.tsx'
+import { NoticeBar, notifiesPresenter } from './site/chrome/notice.tsx'
+import { Gallery } from './site/gallery/gallery.tsx'
+import { DialogFailure, LoadFailure } from './site/loading/boundary.tsx'
+import { OpeningFrame } from './site/loading/opening-frame.tsx'
+import { part } from './site/loading/part.tsx'
+import { loadDialogs, loadLab, loadRuntime, loadScenario } from './site/loading/parts.ts'
 import type { Store } from './store/app-state.ts'
 import { StoreContext, useApp } from './store/context.ts'
 import { titleHere } from './store/own-scenario.ts'
@@ -24,28 +24,30 @@ const failed = (
 const Scenario = part(() => loadScenario().then((its) => its.Scenario), opening, failed)
 const Lab = part(() => loadLab().then((its) => its.Lab), <OpeningFrame name="the lab" />, failed)
 const Editor = part(
-  () => import('./editor/editor.tsx').then((its) => its.Editor),
+  () => import('./authoring/editor/editor.tsx').then((its) => its.Editor),
   <OpeningFrame name="the editor" />,
   failed,
 )
 const Marking = part(
-  () => import('./marking/marking.tsx').then((its) => its.Marking),
+  () => import('./teaching/marking/marking.tsx').then((its) => its.Marking),
   <OpeningFrame name="the marking page" />,
   failed,
 )
 const Syllabus = part(
-  () => import('./syllabus/syllabus.tsx').then((its) => its.Syllabus),
+  () => import('./teaching/syllabus/syllabus.tsx').then((its) => its.Syllabus),
   <OpeningFrame name="the syllabus topics" />,
   failed,
 )
 const Course = part(
-  () => import('./course/course.tsx').then((its) => its.Course),
+  () => import('./lesson/course/course.tsx').then((its) => its.Course),
   <OpeningFrame name="the course" />,
   failed,
 )
 const Spoken = part(() => loadRuntime().then((its) => its.Spoken), null, null)
 const Dialogs = part(() => loadDialogs().then((its) => its.Dialogs), null, <DialogFailure />)
-const Presenter = part(() => import('./presenter/presenter.tsx').then((its) => its.Presenter))
+const Presenter = part(() =>
+  import('./teaching/presenter/presenter.tsx').then((its) => its.Presenter),
+)
 
 /** A failure is reported when the screen is shown. */
 export function preloadScenarioScreen(): void {

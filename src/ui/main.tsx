@@ -1,25 +1,25 @@
 /** Entry point of the page. */
 import { createRoot } from 'react-dom/client'
-import { guardTouchedSliders } from './controls/touched-sliders.ts'
-import './loading/encoded-hash.ts'
-import './chrome/chrome.css'
+import { guardTouchedSliders } from './drawing/controls/touched-sliders.ts'
+import './site/loading/encoded-hash.ts'
+import './site/chrome/chrome.css'
 import { preloadWorker } from '../worker/start.ts'
 import { App, preloadScenarioScreen } from './app.tsx'
-import { tolerateTranslation } from './chrome/translation.ts'
-import { Boundary } from './loading/boundary.tsx'
-import { isSupported, OLD_BROWSER } from './loading/browser-support.ts'
-import { requestLesson } from './loading/early-requests.ts'
-import { forgetFailedPreloads } from './loading/failed-preloads.ts'
-import { enableOfflineLater } from './loading/offline.ts'
-import { createPageStore, withRuntime } from './loading/page-store.ts'
-import { loadLab } from './loading/parts.ts'
-import { leavePreviewAddress } from './loading/preview-address.ts'
-import { listenToClassFiles } from './marking/drop.ts'
+import { tolerateTranslation } from './site/chrome/translation.ts'
+import { Boundary } from './site/loading/boundary.tsx'
+import { isSupported, OLD_BROWSER } from './site/loading/browser-support.ts'
+import { requestLesson } from './site/loading/early-requests.ts'
+import { forgetFailedPreloads } from './site/loading/failed-preloads.ts'
+import { enableOfflineLater } from './site/loading/offline.ts'
+import { createPageStore, withRuntime } from './site/loading/page-store.ts'
+import { loadLab } from './site/loading/parts.ts'
+import { leavePreviewAddress } from './site/loading/preview-address.ts'
+import { takeMarker } from './site/text-page/passage.ts'
 import { labQueryIn, scenarioIn } from './store/links/plain-links.ts'
 import { loadFailure } from './store/load-failure.ts'
 import { wasPresenting } from './store/memory.ts'
 import { browserZoom, watchBrowserZoom } from './store/pictures/browser-zoom.ts'
-import { takeMarker } from './text-page/passage.ts'
+import { listenToClassFiles } from './teaching/marking/drop.ts'
 
 forgetFailedPreloads()
 leavePreviewAddress()
@@ -34,7 +34,7 @@ const store = createPageStore({
 document.documentElement.dataset.theme = store.getState().theme
 withRuntime(store, () => {
   if (embed && parent !== window)
-    import('./embed/embed.ts').then(
+    import('./teaching/embed/embed.ts').then(
       ({ connectToHost }) => connectToHost(store),
       () => store.getState().notify(loadFailure('The slide deck controls')),
     )

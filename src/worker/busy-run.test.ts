@@ -1,11 +1,11 @@
 // A run with other users is continued in several ways. Each must give the page exactly the run from the start.
 import { beforeAll, expect, test, vi } from 'vitest'
 import { recordsOf } from '../analysis/lesson/records.ts'
-import { defaultInputs, runScenario } from '../runner/run.ts'
-import { TrailingRun } from '../runner/trailing-run.ts'
+import { defaultInputs, runScenario } from '../scenario/runner/run.ts'
+import { TrailingRun } from '../scenario/runner/trailing-run.ts'
+import { Trace } from '../simulation/trace/trace.ts'
 import { wholeSystem as document } from '../systems/shell/scenarios/whole-system/document.ts'
 import { at, typed } from '../testing/shell/session.ts'
-import { Trace } from '../trace/trace.ts'
 import { SimulationClient } from './client.ts'
 
 const level = 'everything'

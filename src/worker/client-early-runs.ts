@@ -1,7 +1,7 @@
 /** Simulates runs before they are requested, while the worker has nothing else to do. */
 
 import { LruCache } from '../base/lru-cache.ts'
-import type { ScenarioDocument } from '../document/document.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
 import type { RunJob, RunListener, SimulationClient } from './client.ts'
 
 /** This is about a screen of cards. A long run takes several megabytes. */

@@ -1,6 +1,6 @@
 /** The small simulator of the lesson that a link opens. It gives the same runs as the whole one, and loads in half the time. */
-import type { ScenarioDocument } from '../document/document.ts'
-import { namesUsedBy } from '../document/used-names.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import { namesUsedBy } from '../scenario/document/used-names.ts'
 
 /** The files of a lesson's simulator, and those that the map's worker adds, in the order in which they are joined. */
 export type LessonFiles = Readonly<Record<'simulator' | 'map', readonly string[]>>

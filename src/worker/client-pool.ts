@@ -3,21 +3,21 @@
  * terminated when no task is left.
  */
 
-import { defaultInputs } from '../document/default-inputs.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import type { FaultPoint } from '../experiment/fault-points.ts'
-import { keyOf, type RunRequest, runInputsOf } from '../lab/run-request.ts'
-import { failedResult, type RunResult, resultOfRun } from '../lab/run-result.ts'
+import type { FaultPoint } from '../explanation/fault-points.ts'
+import { keyOf, type RunRequest, runInputsOf } from '../many-runs/lab/run-request.ts'
+import { failedResult, type RunResult, resultOfRun } from '../many-runs/lab/run-result.ts'
 import {
   type CheckResult,
   type Counterexample,
   EMPTY_TALLY,
   sumOfTallies,
   type Tally,
-} from '../search/results/check.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
-import type { CheckSetup } from '../trace/setup.ts'
-import type { FaultOutcome } from '../what-if/results/windows.ts'
+} from '../many-runs/search/results/check.ts'
+import type { FaultOutcome } from '../many-runs/what-if/results/windows.ts'
+import { defaultInputs } from '../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import type { RunInputs } from '../simulation/trace/run-inputs.ts'
+import type { CheckSetup } from '../simulation/trace/setup.ts'
 import { mapWorkerFor } from './client-lesson.ts'
 import type {
   CheckRequest,

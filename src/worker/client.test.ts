@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { defaultInputs } from '../document/default-inputs.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { libraryDocument } from '../registry/catalogue.ts'
-import type { RunSummary } from '../trace/setup.ts'
+import { defaultInputs } from '../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import { libraryDocument } from '../scenario/registry/catalogue.ts'
+import type { RunSummary } from '../simulation/trace/setup.ts'
 import { type RunListener, SimulationClient } from './client.ts'
 import type { FromWorker } from './messages.ts'
 

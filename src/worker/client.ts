@@ -2,10 +2,10 @@
  * The page's client of a worker: starts it, requests one run at a time, and restarts it if it fails. Messages carry a
  * run id, so those of a cancelled run are dropped.
  */
-import type { ScenarioDocument } from '../document/document.ts'
-import type { Chunk, RecordingLevel } from '../trace/record.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
-import type { RunSetup, RunSummary } from '../trace/setup.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import type { Chunk, RecordingLevel } from '../simulation/trace/record.ts'
+import type { RunInputs } from '../simulation/trace/run-inputs.ts'
+import type { RunSetup, RunSummary } from '../simulation/trace/setup.ts'
 import { lessonWorkerRuns } from './client-lesson.ts'
 import type { FromWorker, ToWorker, TrailRequest } from './messages.ts'
 import { startWorker } from './start.ts'

@@ -1,14 +1,14 @@
 /** The messages between the page and a worker. */
 
-import type { ScenarioDocument } from '../document/document.ts'
-import type { Challenge } from '../document/schema/challenge-schema.ts'
-import type { FaultPoint } from '../experiment/fault-points.ts'
-import type { AttemptQuestion, Verdict } from '../search/results/challenge.ts'
-import type { Counterexample, Tally } from '../search/results/check.ts'
-import type { Chunk, RecordingLevel } from '../trace/record.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
-import type { RunSetup, RunSummary } from '../trace/setup.ts'
-import type { FaultOutcome, MapJob } from '../what-if/results/windows.ts'
+import type { FaultPoint } from '../explanation/fault-points.ts'
+import type { AttemptQuestion, Verdict } from '../many-runs/search/results/challenge.ts'
+import type { Counterexample, Tally } from '../many-runs/search/results/check.ts'
+import type { FaultOutcome, MapJob } from '../many-runs/what-if/results/windows.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import type { Challenge } from '../scenario/document/schema/challenge-schema.ts'
+import type { Chunk, RecordingLevel } from '../simulation/trace/record.ts'
+import type { RunInputs } from '../simulation/trace/run-inputs.ts'
+import type { RunSetup, RunSummary } from '../simulation/trace/setup.ts'
 
 export type ToWorker =
   | {

@@ -3,18 +3,18 @@
  * and transfers their chunks to the page.
  */
 
-import type { ScenarioDocument } from '../document/document.ts'
-import { LIMITS } from '../document/limits.ts'
-import { BadInput } from '../engine/assert.ts'
-import { requireWithinLimit } from '../runner/record-limit.ts'
-import type { Registry } from '../runner/registry.ts'
-import { type Resume, type RunSink, runInParts } from '../runner/run-in-parts.ts'
-import { TrailingRun } from '../runner/trailing-run.ts'
-import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
-import type { AttemptQuestion } from '../search/results/challenge.ts'
-import type { Chunk } from '../trace/record.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
-import type { RunSummary } from '../trace/setup.ts'
+import { RECORDED_EVENTS_MAX } from '../many-runs/search/attempt.ts'
+import type { AttemptQuestion } from '../many-runs/search/results/challenge.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import { LIMITS } from '../scenario/document/limits.ts'
+import { requireWithinLimit } from '../scenario/runner/record-limit.ts'
+import type { Registry } from '../scenario/runner/registry.ts'
+import { type Resume, type RunSink, runInParts } from '../scenario/runner/run-in-parts.ts'
+import { TrailingRun } from '../scenario/runner/trailing-run.ts'
+import { BadInput } from '../simulation/engine/assert.ts'
+import type { Chunk } from '../simulation/trace/record.ts'
+import type { RunInputs } from '../simulation/trace/run-inputs.ts'
+import type { RunSummary } from '../simulation/trace/setup.ts'
 import type {
   CheckRequest,
   FromSimulator,

@@ -1,12 +1,12 @@
 import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
-import { defaultInputs } from '../document/default-inputs.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { libraryDocument } from '../registry/catalogue.ts'
-import { runScenario } from '../runner/run.ts'
-import { TrailingRun } from '../runner/trailing-run.ts'
+import { defaultInputs } from '../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../scenario/document/document.ts'
+import { libraryDocument } from '../scenario/registry/catalogue.ts'
+import { runScenario } from '../scenario/runner/run.ts'
+import { TrailingRun } from '../scenario/runner/trailing-run.ts'
+import { CHUNK_RECORDS } from '../simulation/trace/record.ts'
 import { limitRecordsTo } from '../testing/harness/record-limit.ts'
 import { exchange, trial } from '../testing/runs/trial.ts'
-import { CHUNK_RECORDS } from '../trace/record.ts'
 import type { FromWorker, ToWorker } from './messages.ts'
 
 interface Self {

@@ -1,11 +1,11 @@
 /** The entry point of the simulation worker. */
 
-import { WHOLE } from '../registry/simulation.ts'
-import { judgeAttempt } from '../search/attempt.ts'
-import { ChallengeSearch } from '../search/challenge-search.ts'
-import { Check } from '../search/check.ts'
-import { derivedMetrics } from '../search/derive.ts'
-import type { AttemptQuestion } from '../search/results/challenge.ts'
+import { judgeAttempt } from '../many-runs/search/attempt.ts'
+import { ChallengeSearch } from '../many-runs/search/challenge-search.ts'
+import { Check } from '../many-runs/search/check.ts'
+import { derivedMetrics } from '../many-runs/search/derive.ts'
+import type { AttemptQuestion } from '../many-runs/search/results/challenge.ts'
+import { WHOLE } from '../scenario/registry/simulation.ts'
 import type { CheckRequest, SearchRequest } from './messages.ts'
 import { post, serve } from './serve.ts'
 

@@ -1,10 +1,10 @@
 /** The entry point of a worker for the “What if?” map. It also builds and explains runs, which would slow the simulator's start. */
 
-import { isInRound } from '../experiment/cases.ts'
-import type { FaultPoint } from '../experiment/fault-points.ts'
-import { triesAsShown } from '../what-if/as-shown.ts'
-import { faultMapOf } from '../what-if/fault-map.ts'
-import { nextPoints } from '../what-if/results/windows.ts'
+import { isInRound } from '../explanation/cases.ts'
+import type { FaultPoint } from '../explanation/fault-points.ts'
+import { triesAsShown } from '../many-runs/what-if/as-shown.ts'
+import { faultMapOf } from '../many-runs/what-if/fault-map.ts'
+import { nextPoints } from '../many-runs/what-if/results/windows.ts'
 import type { FromMap, MapRequest } from './messages.ts'
 
 const post = (message: FromMap): void => self.postMessage(message)

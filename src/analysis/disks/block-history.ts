@@ -1,7 +1,7 @@
 /** Logs the events of each block of one disk in order, so that the state at any instant takes few steps to reach. */
 
 import { countBelow } from '../../base/search.ts'
-import type { RecordIndex } from '../../trace/record.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
 
 /** When several blocks share one cell of a map, the mark latest in this list is shown. */
 export const BLOCK_MARKS = ['untouched', 'read', 'written', 'blank', 'decayed', 'torn'] as const

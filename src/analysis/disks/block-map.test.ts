@@ -1,11 +1,11 @@
 // A whole disk, block by block: at any instant, asked in any order, what has been done to each.
 import { describe, expect, test } from 'vitest'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import type { Intervention, ParameterValue } from '../../simulation/trace/run-inputs.ts'
+import type { DiskSetup, HostSetup } from '../../simulation/trace/setup.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { halfDoneWork } from '../../systems/transactions/scenarios/half-done-work/document.ts'
 import { records, trial } from '../../testing/runs/trial.ts'
-import { Kind } from '../../trace/kinds.ts'
-import type { Intervention, ParameterValue } from '../../trace/run-inputs.ts'
-import type { DiskSetup, HostSetup } from '../../trace/setup.ts'
-import type { Trace } from '../../trace/trace.ts'
 import { BLOCK_MARKS } from './block-history.ts'
 import { blockMapAt, nextOtherPlace, PLACES_MAX, placeSays } from './block-map.ts'
 

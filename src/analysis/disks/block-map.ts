@@ -1,8 +1,8 @@
 /** Describes a whole disk at one instant: what has happened to each block, and what the head is doing. */
-import { DISK_STATES, Field } from '../../trace/fields.ts'
-import type { EntityId } from '../../trace/record.ts'
-import type { DiskSetup } from '../../trace/setup.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { DISK_STATES, Field } from '../../simulation/trace/fields.ts'
+import type { EntityId } from '../../simulation/trace/record.ts'
+import type { DiskSetup } from '../../simulation/trace/setup.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { moment } from '../wording/numbers.ts'
 import { BLOCK_MARKS, type BlockMark } from './block-history.ts'
 import { diskIndexOf, labelAt } from './disk-index.ts'

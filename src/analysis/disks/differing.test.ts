@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import type { ParameterValue } from '../../simulation/trace/run-inputs.ts'
 import { intentionsList } from '../../systems/transactions/scenarios/intentions-list/document.ts'
 import { trial } from '../../testing/runs/trial.ts'
-import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { blockRows, type ComparedRun } from './differing.ts'
 
 const at = (ms: number, parameters: Readonly<Record<string, ParameterValue>>): ComparedRun => {

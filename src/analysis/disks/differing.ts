@@ -1,6 +1,6 @@
 /** Compares the disk contents of two runs at one instant. */
-import type { RunSetup } from '../../trace/setup.ts'
-import type { Trace } from '../../trace/trace.ts'
+import type { RunSetup } from '../../simulation/trace/setup.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { rackAt } from './rack.ts'
 
 export interface ComparedRun {

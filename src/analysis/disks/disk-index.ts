@@ -5,10 +5,10 @@
 
 import { cached } from '../../base/cached.ts'
 import { countBelow, countWhile } from '../../base/search.ts'
-import { CHANGE, Field } from '../../trace/fields.ts'
-import { Kind } from '../../trace/kinds.ts'
-import type { EntityId, RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { CHANGE, Field } from '../../simulation/trace/fields.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import type { EntityId, RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { BlockHistory } from './block-history.ts'
 
 interface Label {

@@ -1,10 +1,10 @@
 // A disk of ten thousand named blocks: what a seek looks at does not grow with them.
 import { expect, test } from 'vitest'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { BLOCK_STATES, Field } from '../../simulation/trace/fields.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { Fixture } from '../../testing/runs/handwritten-trace.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { BLOCK_STATES, Field } from '../../trace/fields.ts'
-import { Kind } from '../../trace/kinds.ts'
-import type { Trace } from '../../trace/trace.ts'
 import { BLOCKS_MAX, rackAt } from './rack.ts'
 
 const BLOCKS = 10_000

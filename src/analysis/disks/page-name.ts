@@ -1,6 +1,6 @@
-import { EntityType } from '../../trace/entities.ts'
-import type { EntityId } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import type { EntityId } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { blockName } from '../wording/describe-disk.ts'
 
 /** Returns the name of a page on the machine's first disk. */

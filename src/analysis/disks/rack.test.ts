@@ -1,8 +1,8 @@
 // Memory and disks at any instant of a run, and after every kind of fault.
 import { describe, expect, test } from 'vitest'
+import type { Intervention, ParameterValue } from '../../simulation/trace/run-inputs.ts'
 import { stableStorage } from '../../systems/storage/scenarios/stable-storage/document.ts'
 import { trial } from '../../testing/runs/trial.ts'
-import type { Intervention, ParameterValue } from '../../trace/run-inputs.ts'
 import { faultMenu } from '../faults/fault-menu.ts'
 import { inspect } from '../inspector/inspect.ts'
 import { memoryOf, rackAt } from './rack.ts'

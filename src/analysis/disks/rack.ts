@@ -1,5 +1,5 @@
 /** Describes a machine's memory and disks at one instant, to show what a crash destroys and what survives. */
-import { EntityType } from '../../trace/entities.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
 import {
   BLOCK_ROLES,
   BLOCK_STATES,
@@ -8,10 +8,10 @@ import {
   DISK_STATES,
   Field,
   PROCESS_STATES,
-} from '../../trace/fields.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { HostSetup } from '../../trace/setup.ts'
-import type { Trace } from '../../trace/trace.ts'
+} from '../../simulation/trace/fields.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { HostSetup } from '../../simulation/trace/setup.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { heldBy } from '../variables.ts'
 import { diskIndexOf, labelAt } from './disk-index.ts'
 

@@ -1,6 +1,6 @@
 /** The links of a protocol that are down, written as the targets of `disconnect`. */
-import { linkOf } from '../../trace/run-inputs.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { linkOf } from '../../simulation/trace/run-inputs.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { indexesOf } from '../lesson/records.ts'
 
 /** `A,B` is `A@B` and `B@A`. */

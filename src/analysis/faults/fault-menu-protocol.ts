@@ -1,8 +1,8 @@
 /** The faults that only a Python protocol has: of links, of clocks, and between a decision and its message. */
 
-import type { ActionName } from '../../trace/kinds.ts'
-import type { EntityId } from '../../trace/record.ts'
-import { linkOf, PPM } from '../../trace/run-inputs.ts'
+import type { ActionName } from '../../simulation/trace/kinds.ts'
+import type { EntityId } from '../../simulation/trace/record.ts'
+import { linkOf, PPM } from '../../simulation/trace/run-inputs.ts'
 import { linkWords } from '../wording/describe-intervention.ts'
 import { directionsOf, failedLinksAt } from './failed-links.ts'
 import type { ChosenAmount, FaultChoice, Place } from './fault-menu.ts'

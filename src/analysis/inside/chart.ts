@@ -1,6 +1,6 @@
 /** The parts from which a level builds its chart. */
 import { distinctAscending } from '../../base/arithmetic.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import type { Tone } from '../lesson/figure.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { Intervals } from '../lesson/sorted.ts'

@@ -1,7 +1,7 @@
 /** Tells a level's events briefly: machines that do the same thing share a sentence. */
 
 import { joinWithAnd } from '../../base/words.ts'
-import type { Trace } from '../../trace/trace.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { byRecord } from '../lesson/sorted.ts'
 import type { LevelEvent } from './level.ts'
 

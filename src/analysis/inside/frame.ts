@@ -1,11 +1,11 @@
 /** Inside a frame: from its arrival at the sender's interface until its last bit has left the cable. */
 
-import { EntityType } from '../../trace/entities.ts'
-import { Kind } from '../../trace/kinds.ts'
-import type { RecordOf } from '../../trace/named-record.ts'
-import { networkOfFrame } from '../../trace/networks.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import type { RecordOf } from '../../simulation/trace/named-record.ts'
+import { networkOfFrame } from '../../simulation/trace/networks.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { stripOf } from '../inspector/frame-contents.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { machineName } from '../lesson/work.ts'

@@ -1,6 +1,6 @@
 /** The instants of a level at which the arrow keys stop. */
 import { distinctAscending } from '../../base/arithmetic.ts'
-import type { EntityId, RecordIndex } from '../../trace/record.ts'
+import type { EntityId, RecordIndex } from '../../simulation/trace/record.ts'
 import type { Item } from '../lesson/model.ts'
 import type { Level } from './level.ts'
 

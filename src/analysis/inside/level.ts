@@ -1,5 +1,5 @@
 /** A level is one thing of a run that the user can look inside: a command, a transaction, a message or a frame. */
-import type { EntityId } from '../../trace/record.ts'
+import type { EntityId } from '../../simulation/trace/record.ts'
 import type { Table, Tone } from '../lesson/figure.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import type { Timed } from '../lesson/sorted.ts'

@@ -1,11 +1,11 @@
 /** A message's journey as lanes, bars and arrows for the Timeline: the processes, their kernels and the cable. */
 
 import { groupBy } from '../../base/group-by.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { Field } from '../../trace/fields.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Field } from '../../simulation/trace/fields.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { processStatus } from '../lesson/chips.ts'
 import type { Arrival } from '../lesson/description.ts'
 import type { Tone } from '../lesson/figure.ts'

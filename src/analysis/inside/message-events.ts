@@ -1,8 +1,8 @@
 /** A few sentences on what happens to a message. None tells anything that follows its record. */
-import { EntityType } from '../../trace/entities.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import { resultWords } from '../../trace/send-results.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import { resultWords } from '../../simulation/trace/send-results.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { PacketFields } from '../lesson/packet-fields.ts'
 import { firstOf, hostOf, ofKind, transmissionsOf } from '../lesson/packets.ts'

@@ -1,7 +1,7 @@
 /** Follows one message from its call to its delivery, and says what is done for it at each instant. */
-import { Kind } from '../../trace/kinds.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { causeAmong, firstOf, hostOf } from '../lesson/packets.ts'
 import { byRecord } from '../lesson/sorted.ts'

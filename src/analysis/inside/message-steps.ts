@@ -1,9 +1,9 @@
 /** The work that processors and networks do for a message. The kernel's bursts have no owner, so their causes tell. */
 import { distinctAscending } from '../../base/arithmetic.ts'
-import { budgetPartOf, type KernelPart } from '../../trace/budget.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { budgetPartOf, type KernelPart } from '../../simulation/trace/budget.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { causeAmong, hostOf, ofKind } from '../lesson/packets.ts'
 import { recordsOf } from '../lesson/records.ts'
 import type { Span } from '../timeline/track.ts'

@@ -1,9 +1,9 @@
 /** The level of one message: a Send's request or its reply, from one process to another. */
 
-import { EntityType } from '../../trace/entities.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { PacketFields } from '../lesson/packet-fields.ts'
 import { firstOf, hostOf, transmissionsOf } from '../lesson/packets.ts'

@@ -1,6 +1,6 @@
 /** The level that a drawn arrow or signal opens. */
-import { EntityType } from '../../trace/entities.ts'
-import { NONE } from '../../trace/record.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { NONE } from '../../simulation/trace/record.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { type Level, levelName } from './level.ts'
 import { levelNamed, pathTo } from './levels.ts'

@@ -1,5 +1,5 @@
 /** Decodes a frame's bytes into sized parts and field values. */
-import type { ByteField, ByteFormat } from '../../trace/setup.ts'
+import type { ByteField, ByteFormat } from '../../simulation/trace/setup.ts'
 
 export interface StripPart {
   readonly part: string

@@ -1,8 +1,8 @@
 /** A frame's bits and bytes at an instant, for the inspector and for looking inside. */
-import { EntityType } from '../../trace/entities.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { networkOfFrame } from '../../trace/networks.ts'
-import type { EntityId } from '../../trace/record.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { networkOfFrame } from '../../simulation/trace/networks.ts'
+import type { EntityId } from '../../simulation/trace/record.ts'
 import { readStrip, type Strip } from './byte-strip.ts'
 import type { Looked } from './inspection.ts'
 

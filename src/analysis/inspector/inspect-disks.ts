@@ -1,7 +1,7 @@
 /** Inspector content for disks and for blocks that a program has named. */
 
-import { BLOCK_STATES, Field } from '../../trace/fields.ts'
-import { Kind } from '../../trace/kinds.ts'
+import { BLOCK_STATES, Field } from '../../simulation/trace/fields.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
 import { BLOCK_WORDS } from '../wording/describe-change.ts'
 import { blockLabel, contentWords } from '../wording/describe-disk.ts'
 import { capital, entityTitle } from '../wording/names.ts'

@@ -1,10 +1,10 @@
 /** Inspector content for frames and message exchanges. */
 
-import { ANALYSES } from '../../registry/analysis.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { CHANGE, Field } from '../../trace/fields.ts'
-import { Kind, type Outcome, outcomeOf } from '../../trace/kinds.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
+import { ANALYSES } from '../../scenario/registry/analysis.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { CHANGE, Field } from '../../simulation/trace/fields.ts'
+import { Kind, type Outcome, outcomeOf } from '../../simulation/trace/kinds.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import { groupAskedBy, groupOf } from '../sent-to.ts'
 import {
   capital,

@@ -1,8 +1,8 @@
 /** The types of inspector content, and helpers that read an entity's state. */
-import { fieldInfo } from '../../trace/fields.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { CostRow, RunSetup } from '../../trace/setup.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { fieldInfo } from '../../simulation/trace/fields.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { CostRow, RunSetup } from '../../simulation/trace/setup.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import type { Strip } from './byte-strip.ts'
 
 export interface Badge {

@@ -1,11 +1,12 @@
 /** What the stage or a card shows of a machine, in words. */
-import type { StagePlan, Thing } from '../../trace/stage-plan.ts'
-import { pendingTimers } from '../../trace/timers.ts'
+
+import { identityMatcher } from '../../simulation/trace/matching.ts'
+import type { StagePlan, Thing } from '../../simulation/trace/stage-plan.ts'
+import { pendingTimers } from '../../simulation/trace/timers.ts'
 import { chipText } from '../lesson/chip.ts'
 import type { LessonNode, Row } from '../lesson/model.ts'
 import { rowOf } from '../lesson/row-of.ts'
 import { latest } from '../lesson/sorted.ts'
-import { identityMatcher } from '../matching.ts'
 import { length } from '../wording/numbers.ts'
 import type { Fact, Looked } from './inspection.ts'
 

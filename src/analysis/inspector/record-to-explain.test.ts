@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { CHANGE, Field } from '../../simulation/trace/fields.ts'
 import { records, trial } from '../../testing/runs/trial.ts'
-import { CHANGE, Field } from '../../trace/fields.ts'
 import { recordToExplain } from './record-to-explain.ts'
 
 test('of a process one asks about the variable that has just changed, and then about its state again', () => {

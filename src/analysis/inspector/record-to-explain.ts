@@ -1,9 +1,9 @@
 /** Chooses the record that "Why?" explains. */
-import { EntityType } from '../../trace/entities.ts'
-import { Field } from '../../trace/fields.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Field } from '../../simulation/trace/fields.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { askableRecord } from './why.ts'
 
 /** The cursor in a run: records before `prefix` have happened. */

@@ -1,8 +1,8 @@
 /** The Details of a selection. They begin with what the picture shows, and the hardware and the kernel follow. */
 import { groupBy } from '../../base/group-by.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import { messageName, withDiagramNames } from '../lesson/diagram-names.ts'
 import { isDrawnAtArrival } from '../lesson/events.ts'
 import { withMessageLabels } from '../lesson/message-labels.ts'

@@ -1,5 +1,5 @@
-import type { EntityType } from '../../trace/entities.ts'
-import type { EntityId } from '../../trace/record.ts'
+import type { EntityType } from '../../simulation/trace/entities.ts'
+import type { EntityId } from '../../simulation/trace/record.ts'
 import type { Fact, Look, Looked } from './inspection.ts'
 
 /** What a system adds to the inspector. */

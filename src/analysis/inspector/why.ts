@@ -1,11 +1,11 @@
 /** Finds a record's deciding cause, and the record that a question about an entity refers to. */
 
-import { EntityType } from '../../trace/entities.ts'
-import { CHANGE, Field } from '../../trace/fields.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { MAIN_NETWORK } from '../../trace/networks.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { CHANGE, Field } from '../../simulation/trace/fields.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { MAIN_NETWORK } from '../../simulation/trace/networks.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { happensAt } from '../happens-at.ts'
 import { indexesOf } from '../lesson/records.ts'
 

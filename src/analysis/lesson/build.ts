@@ -1,10 +1,10 @@
 /** Builds the Lesson view's model from a finished run and the descriptions that apply to it. */
 
 import { atOnce, type Parts } from '../../base/parts.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import { RULES_FIGURE } from '../../trace/run-rules.ts'
-import type { Work } from '../../trace/work.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import { RULES_FIGURE } from '../../simulation/trace/run-rules.ts'
+import type { Work } from '../../simulation/trace/work.ts'
 import { rulesAt } from '../rules/figure.ts'
 import { hasNumbers, replaceTransactionIds } from '../wording/transaction-names.ts'
 import { bySending } from './by-sending.ts'

@@ -1,6 +1,6 @@
 /** Divides the summary of a round, so that only the requests that are sent together form a fan. */
 import { groupBy } from '../../base/group-by.ts'
-import type { Trace } from '../../trace/trace.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import type { Item } from './model.ts'
 import { byRecord } from './sorted.ts'
 

@@ -1,11 +1,11 @@
 /** What a shared network carries at one instant, and where the other messages wait. */
 
 import { countBelow } from '../../base/search.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { Kind } from '../../trace/kinds.ts'
-import type { NetworkSetup } from '../../trace/networks.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import type { NetworkSetup } from '../../simulation/trace/networks.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { heldNs, lineOf } from '../wire/signal.ts'
 import { isOnCable, onNetwork, transmissionsSince } from '../wire/signals.ts'
 import { stretchAt, stripsOf } from '../wire/strips.ts'

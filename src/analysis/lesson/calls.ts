@@ -1,7 +1,7 @@
 /** Each Send with its outcome, for reasons that say who answered and who did not. */
 import { groupBy } from '../../base/group-by.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { SendResultName } from '../../trace/send-results.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { SendResultName } from '../../simulation/trace/send-results.ts'
 import { hostName } from '../wording/names.ts'
 import type { Lesson, LessonRecord, Packet } from './description.ts'
 import { lastBefore } from './sorted.ts'

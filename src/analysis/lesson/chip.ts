@@ -1,6 +1,6 @@
 /** A short text in a figure or on a machine, with its colour. */
-import type { RecordIndex } from '../../trace/record.ts'
-import type { Tone } from '../../trace/tones.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
+import type { Tone } from '../../simulation/trace/tones.ts'
 
 export type Chip =
   | string

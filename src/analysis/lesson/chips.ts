@@ -1,9 +1,9 @@
 /** Processes and transactions as chips in their machines, and the marks of their groups. */
 
-import { EntityType } from '../../trace/entities.ts'
-import { Field, PROCESS_STATES } from '../../trace/fields.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Field, PROCESS_STATES } from '../../simulation/trace/fields.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { groupName } from '../wording/names.ts'
 import { replaceTransactionIds } from '../wording/transaction-names.ts'
 import type { ChipLayer, Where } from './description.ts'

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { NONE } from '../../simulation/trace/record.ts'
 import { panelsOf } from '../../testing/library/lesson-pages.ts'
 import { trial } from '../../testing/runs/trial.ts'
-import { NONE } from '../../trace/record.ts'
-import { stepOfPicture } from '../../ui/picture/composition.ts'
-import { loadLessonModel } from '../../ui/picture/load-model.ts'
-import { plainWords } from '../../ui/picture/words/words.ts'
-import { withChart } from '../../ui/timeline/still-chart.ts'
+import { stepOfPicture } from '../../ui/drawing/picture/composition.ts'
+import { loadLessonModel } from '../../ui/drawing/picture/load-model.ts'
+import { plainWords } from '../../ui/drawing/picture/words/words.ts'
+import { withChart } from '../../ui/views/timeline/still-chart.ts'
 import { sandboxModel } from '../sandbox/drawn-model.ts'
 
 /** A run in which the sender of the first message with this label crashes a nanosecond after sending it. */

@@ -1,9 +1,9 @@
 /** The trace records no loss at the receiver for a frame that a crash destroys inside a machine, at either end of its way. */
 
-import { Kind } from '../../trace/kinds.ts'
-import { networkOfFrame } from '../../trace/networks.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { networkOfFrame } from '../../simulation/trace/networks.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { groupOf } from '../sent-to.ts'
 import type { Arrival, LessonRun } from './description.ts'
 import { kernelMembers, membersAt } from './process-groups.ts'

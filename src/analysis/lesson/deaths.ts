@@ -1,6 +1,6 @@
 /** Finds the crashes that end processes and their operations. */
 
-import { NONE, type RecordIndex } from '../../trace/record.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import type { Lesson, LessonRecord } from './description.ts'
 
 /** The crash that has destroyed a process, so that a decision there is told with that fault. Otherwise the record itself. */

@@ -1,6 +1,6 @@
 /** How a system declares its transactions and groups for the Timeline. */
 
-import type { EntityId, RecordIndex } from '../../trace/record.ts'
+import type { EntityId, RecordIndex } from '../../simulation/trace/record.ts'
 import type { Tone } from './figure.ts'
 
 /** How far a transaction has come. */

@@ -1,10 +1,10 @@
 /** What every run shows, with or without a description. */
 
-import { EntityType } from '../../trace/entities.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { networksOf } from '../../trace/networks.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import { machinesIn } from '../../trace/run-inputs.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { networksOf } from '../../simulation/trace/networks.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import { machinesIn } from '../../simulation/trace/run-inputs.ts'
 import { isolationWords } from '../wording/describe-intervention.ts'
 import { capital, drawnNetworkName, groupName } from '../wording/names.ts'
 import { processStatus } from './chips.ts'

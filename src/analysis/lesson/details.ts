@@ -1,11 +1,11 @@
 /** The machines in detail: one card for each host in cable order, with all its processes and their groups. */
 
 import { cached } from '../../base/cached.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { CPU_OWNERS, Field, NIC_STATES } from '../../trace/fields.ts'
-import { type EntityId, NONE } from '../../trace/record.ts'
-import type { HostSetup } from '../../trace/setup.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { CPU_OWNERS, Field, NIC_STATES } from '../../simulation/trace/fields.ts'
+import { type EntityId, NONE } from '../../simulation/trace/record.ts'
+import type { HostSetup } from '../../simulation/trace/setup.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { count } from '../wording/numbers.ts'
 import { ChipDraft, fillChips, isProcessStatus } from './chips.ts'
 import type { Tone } from './figure.ts'

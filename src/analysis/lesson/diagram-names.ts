@@ -1,6 +1,6 @@
 /** Generated sentences name packets ("REPLY 2 to C’s coordinator"); the diagram names messages ("YES"). */
-import { EntityType } from '../../trace/entities.ts'
-import { type EntityId, NONE } from '../../trace/record.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { type EntityId, NONE } from '../../simulation/trace/record.ts'
 import { drawnNetworkName, exchangeName, frameName, networkName } from '../wording/names.ts'
 import { replaceTransactionIds } from '../wording/transaction-names.ts'
 import type { Item, LessonModel } from './model.ts'

@@ -1,7 +1,7 @@
 /** Collects the calls of lesson descriptions. Locations are resolved later, once all nodes are known. */
 
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { StagePlan } from '../../trace/stage-plan.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { StagePlan } from '../../simulation/trace/stage-plan.ts'
 import type { SystemLevels } from '../inside/level.ts'
 import { ChipDraft } from './chips.ts'
 import type { DeclaredBar } from './declared-bar.ts'

@@ -1,8 +1,8 @@
 /** The stops for stepping and playback, each with a sentence for screen readers. */
 
 import { groupBy } from '../../base/group-by.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { chipText } from './figure.ts'
 import type { Item, LessonModel, LessonNode, Row } from './model.ts'
 import { labelAt } from './repeats.ts'

@@ -4,7 +4,7 @@
  */
 
 import { NS_PER_MS } from '../../base/time-units.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import type {
   Edge,
   Events,

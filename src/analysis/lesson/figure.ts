@@ -1,7 +1,7 @@
 /** Figures that can replace the sequence diagram. They hold data; the renderer lays them out. */
 
-import type { RecordIndex } from '../../trace/record.ts'
-import type { Tone } from '../../trace/tones.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
+import type { Tone } from '../../simulation/trace/tones.ts'
 import type { Rules } from '../rules/figure.ts'
 import type { Chip } from './chip.ts'
 import type { LiveMachine, LiveMessage } from './live.ts'

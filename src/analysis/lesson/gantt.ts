@@ -1,8 +1,8 @@
 /** The built-in Gantt chart: the lanes' spans, to scale. */
 
 import { countWhile } from '../../base/search.ts'
-import { NONE } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import type { FigureSource } from './figure.ts'
 import type { Item, LessonNode } from './model.ts'
 import { Intervals } from './sorted.ts'

@@ -4,7 +4,7 @@ import { cached } from '../../base/cached.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { countWhile } from '../../base/search.ts'
 import { withoutIsolates } from '../../base/text-direction.ts'
-import { identityMatcher } from '../matching.ts'
+import { identityMatcher } from '../../simulation/trace/matching.ts'
 import { mentionsId, withIds, withoutName, withoutRetry } from '../wording/transaction-names.ts'
 import type { Item, LessonModel } from './model.ts'
 

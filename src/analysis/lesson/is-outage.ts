@@ -1,5 +1,5 @@
-import { Kind } from '../../trace/kinds.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import type { Item } from './model.ts'
 
 /** Whether an item draws a crash, a restart or a pause. */

@@ -1,7 +1,7 @@
 /** Makes the kernels' groups into declared ones: under a lesson's name, or one for each founding. */
 
 import { groupBy } from '../../base/group-by.ts'
-import type { EntityId, RecordIndex } from '../../trace/record.ts'
+import type { EntityId, RecordIndex } from '../../simulation/trace/record.ts'
 import { groupName } from '../wording/names.ts'
 import type { Lesson } from './description.ts'
 import { type KernelMember, kernelMembers, membersAt, type ProcessGroup } from './process-groups.ts'

@@ -1,6 +1,6 @@
 /** Finds the tone in which the run draws the thing that a caption's keyword names. */
-import type { Cursor } from '../../trace/cursor.ts'
-import { identityMatcher } from '../matching.ts'
+import type { Cursor } from '../../simulation/trace/cursor.ts'
+import { identityMatcher } from '../../simulation/trace/matching.ts'
 import { fateOf } from './cable.ts'
 import { chipText, chipTone, nowAt, type Tone } from './figure.ts'
 import { Highlights } from './highlights.ts'

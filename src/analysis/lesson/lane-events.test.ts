@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { recordRun } from '../../what-if/recorded-run.ts'
+import { recordRun } from '../../many-runs/what-if/recorded-run.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { instantWords, laneEventsOf } from './lane-events.ts'
 
 async function modelOf(id) {

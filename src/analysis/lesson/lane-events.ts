@@ -1,11 +1,11 @@
 /** The events on each machine's lane. They divide the map into stretches, and name an instant, as in “after sending YES”. */
 
 import { cached } from '../../base/cached.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { DISK_STATES, Field } from '../../trace/fields.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { DISK_STATES, Field } from '../../simulation/trace/fields.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { shortTime } from '../wording/numbers.ts'
 import type { Item, LessonModel, LessonNode } from './model.ts'
 import { indexesOf } from './records.ts'

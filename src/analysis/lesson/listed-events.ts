@@ -1,6 +1,6 @@
 /** The picture's events as a list of sentences. */
 import { cached } from '../../base/cached.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import { describeEnd, describeItem, describeRow, isDrawnAtArrival, outcome } from './events.ts'
 import type { Item, LessonModel, Phrases } from './model.ts'
 import { labelAt } from './repeats.ts'

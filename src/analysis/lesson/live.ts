@@ -1,7 +1,7 @@
 /** Finds the machine that a figure's text names and the message that its arrow stands for, and says how they are now. */
 
 import { countWhile } from '../../base/search.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import { type Fate, fateOf, isCutOff } from './cable.ts'
 import type { Arrival } from './description.ts'
 import type { Edge, Now } from './figure.ts'

@@ -1,10 +1,10 @@
 /** A step's `look` names entities, whereas the picture highlights labels. */
 
 import { countWhile } from '../../base/search.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { NONE } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
-import { findRecord } from '../matching.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { findRecord } from '../../simulation/trace/matching.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import type { StepPlace } from '../story/story-steps.ts'
 import type { LessonModel } from './model.ts'
 

@@ -1,9 +1,9 @@
 /** The diagram's labels for the sentences of the inspector and the list of events. */
 
 import { cached } from '../../base/cached.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { type EntityId, NONE } from '../../trace/record.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { type EntityId, NONE } from '../../simulation/trace/record.ts'
 import { setMessageLabels } from '../wording/message-labels.ts'
 import type { LessonModel } from './model.ts'
 import { PacketFields } from './packet-fields.ts'

@@ -1,8 +1,8 @@
 /** A whole run as the Lesson view draws it, without any geometry. */
 
-import type { EntityId, RecordIndex } from '../../trace/record.ts'
-import type { StagePlan } from '../../trace/stage-plan.ts'
-import type { Work } from '../../trace/work.ts'
+import type { EntityId, RecordIndex } from '../../simulation/trace/record.ts'
+import type { StagePlan } from '../../simulation/trace/stage-plan.ts'
+import type { Work } from '../../simulation/trace/work.ts'
 import type { SystemLevels } from '../inside/level.ts'
 import type { DeclaredBar } from './declared-bar.ts'
 import type { Arrival, GroupOptions, LessonRun, MessageStyle, Stage } from './description.ts'

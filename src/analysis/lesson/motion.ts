@@ -2,7 +2,7 @@
 
 import { distinctAscending, sum } from '../../base/arithmetic.ts'
 import { countBelow } from '../../base/search.ts'
-import type { Cursor } from '../../trace/cursor.ts'
+import type { Cursor } from '../../simulation/trace/cursor.ts'
 import { levelNamed } from '../inside/levels.ts'
 import { labelledRounds, ROUND_SECONDS, stretchesOf } from '../sandbox/labelled-rounds.ts'
 import { type TimeMap, timeMapOf } from '../sandbox/time-map.ts'

@@ -1,7 +1,7 @@
 /** Decides on which card and which lane an entity is drawn. */
-import { EntityType } from '../../trace/entities.ts'
-import { NONE } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import type { LessonRun, NodeOptions, Where } from './description.ts'
 import type { Draft } from './draft.ts'
 import type { LessonNode } from './model.ts'

@@ -1,5 +1,5 @@
 /** Pairs the records that begin and end operations, for descriptions that read a run in one pass. */
-import type { Fate } from '../../trace/work.ts'
+import type { Fate } from '../../simulation/trace/work.ts'
 import type { LessonRecord } from './description.ts'
 import type { WorkDraft } from './work.ts'
 

@@ -1,9 +1,9 @@
 /** Finds the reasons that belong to an event's own operation. */
 import { cached } from '../../base/cached.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Decision, Operation } from '../../trace/work.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Decision, Operation } from '../../simulation/trace/work.ts'
 import { servedBy } from '../served.ts'
 import type { LessonModel } from './model.ts'
 import { firstOf } from './packets.ts'

@@ -1,7 +1,7 @@
 /** The colours by which a picture tells the work of one workstation from that of another. */
 
-import type { RunSetup } from '../../trace/setup.ts'
-import { OWNER_TONES, type Tone } from '../../trace/tones.ts'
+import type { RunSetup } from '../../simulation/trace/setup.ts'
+import { OWNER_TONES, type Tone } from '../../simulation/trace/tones.ts'
 import type { LessonModel } from './model.ts'
 
 /** The first workstation's work is dark, as all work is when nobody shares the system. */

@@ -1,6 +1,6 @@
 /** Reads named fields from the recorded bytes of a packet or message. */
-import type { BytesId } from '../../trace/record.ts'
-import type { ByteField } from '../../trace/setup.ts'
+import type { BytesId } from '../../simulation/trace/record.ts'
+import type { ByteField } from '../../simulation/trace/setup.ts'
 import type { CodeLabel, LessonRun } from './description.ts'
 
 export class PacketFields {

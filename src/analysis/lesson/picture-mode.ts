@@ -1,7 +1,7 @@
 /** The four modes in which a run is drawn, and what each needs besides the author's `show`. */
 
-import type { Cursor } from '../../trace/cursor.ts'
-import type { MachineSet, StagePlan } from '../../trace/stage-plan.ts'
+import type { Cursor } from '../../simulation/trace/cursor.ts'
+import type { MachineSet, StagePlan } from '../../simulation/trace/stage-plan.ts'
 import type { Item, LessonModel } from './model.ts'
 
 /** What a counterexample draws of its range. Items are given by their first records. */

@@ -1,7 +1,7 @@
 /** Rewrites a check's sentence in the names that the picture uses. */
-import { EntityType } from '../../trace/entities.ts'
-import { type EntityId, NONE } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { type EntityId, NONE } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { entityTitle, hostName } from '../wording/names.ts'
 import { replaceTransactionIds } from '../wording/transaction-names.ts'
 import type { LessonModel } from './model.ts'

@@ -1,7 +1,7 @@
 /** Pacing by order: at position n, the first n events of the model have happened. */
 
 import { countWhile } from '../../base/search.ts'
-import type { Cursor } from '../../trace/cursor.ts'
+import type { Cursor } from '../../simulation/trace/cursor.ts'
 import type { LessonModel } from './model.ts'
 
 function timesAround({ trace, events }: LessonModel, passed: number): [number, number] {

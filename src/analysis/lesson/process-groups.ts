@@ -1,8 +1,8 @@
 /** How a system declares a group, and the kernels' memberships from which most do so. */
 
 import { cached } from '../../base/cached.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { hostName } from '../wording/names.ts'
 import type { DeclaredBar, Stretch } from './declared-bar.ts'
 import type { Tone } from './figure.ts'

@@ -2,10 +2,10 @@
 
 import { cached } from '../../base/cached.ts'
 import { countBelow, countWhile } from '../../base/search.ts'
-import { kindNumber, type RecordName } from '../../trace/named-record.ts'
-import type { Columns, EntityId, RecordIndex } from '../../trace/record.ts'
-import { type Intervention, interventionIndex } from '../../trace/run-inputs.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { kindNumber, type RecordName } from '../../simulation/trace/named-record.ts'
+import type { Columns, EntityId, RecordIndex } from '../../simulation/trace/record.ts'
+import { type Intervention, interventionIndex } from '../../simulation/trace/run-inputs.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { hostName } from '../wording/names.ts'
 import type { LessonRecord, LessonRun } from './description.ts'
 

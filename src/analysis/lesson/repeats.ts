@@ -1,7 +1,7 @@
 /** Folds a burst into its first item, and a cycle into its first round. */
 
 import { countWhile } from '../../base/search.ts'
-import { NONE } from '../../trace/record.ts'
+import { NONE } from '../../simulation/trace/record.ts'
 import type { Cycle, Item } from './model.ts'
 
 export interface Folding {

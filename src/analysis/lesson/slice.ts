@@ -9,12 +9,12 @@
  */
 
 import { cached } from '../../base/cached.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { CHANGE } from '../../trace/fields.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
-import { type Decision, turnOf } from '../../trace/work.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { CHANGE } from '../../simulation/trace/fields.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
+import { type Decision, turnOf } from '../../simulation/trace/work.ts'
 import { causeOf, isWakeUp } from '../inspector/why.ts'
 import { writesReadAt } from '../protocol/dependencies.ts'
 import type { LessonModel } from './model.ts'

@@ -1,7 +1,7 @@
 /** Lookups whose cost hardly grows with the length of a run. */
 
 import { countWhile } from '../../base/search.ts'
-import type { RecordIndex } from '../../trace/record.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
 
 export interface Timed {
   readonly at: RecordIndex

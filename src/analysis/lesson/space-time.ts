@@ -1,7 +1,7 @@
 /** The built-in space-time diagram: the last few transmissions as they spread along the cable. */
 
 import { countWhile } from '../../base/search.ts'
-import type { RecordIndex } from '../../trace/record.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
 import { acrossNs } from '../wire/signal.ts'
 import {
   cableOf,

@@ -1,9 +1,9 @@
 /** Reduces a run's model to the machines and messages that a step is about. */
 
 import { cached } from '../../base/cached.ts'
-import type { RulePart } from '../../trace/run-rules.ts'
-import type { StagePlan } from '../../trace/stage-plan.ts'
-import { identityMatcher } from '../matching.ts'
+import { identityMatcher } from '../../simulation/trace/matching.ts'
+import type { RulePart } from '../../simulation/trace/run-rules.ts'
+import type { StagePlan } from '../../simulation/trace/stage-plan.ts'
 import { sandboxModel } from '../sandbox/drawn-model.ts'
 import { idleBackgroundOf } from '../sandbox/routine.ts'
 import { Highlights } from './highlights.ts'
@@ -12,7 +12,7 @@ import type { Addition, PictureMode } from './picture-mode.ts'
 import { foldRepeats } from './repeats.ts'
 import { byRecord, Intervals } from './sorted.ts'
 
-/** What an author chooses in a step's `show` field; see src/document/schema/story-schema.ts. */
+/** What an author chooses in a step's `show` field; see src/scenario/document/schema/story-schema.ts. */
 export interface Show {
   readonly machines?: readonly string[]
   readonly lanes?: readonly string[]

@@ -1,6 +1,6 @@
 /** The states that the transactions of all systems share. */
 
-import type { RecordIndex } from '../../trace/record.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
 import type { BarState, Stretch } from './declared-bar.ts'
 import type { Tone } from './figure.ts'
 import { overWholeBar } from './whole-bar.ts'

@@ -1,6 +1,6 @@
 /** Two Ethernets with one gateway are divided by any cut, as a single cable is. */
-import { networkOf } from '../../trace/networks.ts'
-import type { RunSetup } from '../../trace/setup.ts'
+import { networkOf } from '../../simulation/trace/networks.ts'
+import type { RunSetup } from '../../simulation/trace/setup.ts'
 import type { Partition } from './model.ts'
 
 /** Gives each cut its sides, and lists an isolation once even if it divides both cables. */

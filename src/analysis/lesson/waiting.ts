@@ -1,7 +1,7 @@
 /** Finds where a run by hand has nothing to do but wait, so that the user can act before a timeout does. */
-import { isCall } from '../../trace/calls.ts'
-import { NONE } from '../../trace/record.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
+import { isCall } from '../../simulation/trace/calls.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import type { LessonModel } from './model.ts'
 
 /** Rounds of messages and their retransmissions are shorter. */

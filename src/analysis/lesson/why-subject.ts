@@ -1,9 +1,9 @@
 /** What "Why?" starts from in the Lesson view: the selection, else the failed invariant, else the step's event. */
 
 import { countWhile } from '../../base/search.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import { recordToExplain } from '../inspector/record-to-explain.ts'
 import { firstFailure } from '../invariants.ts'
 import type { BarGrounds } from './declared-bar.ts'

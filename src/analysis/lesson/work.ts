@@ -2,9 +2,9 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import { countWhile } from '../../base/search.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Decision, Operation, Work } from '../../trace/work.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Decision, Operation, Work } from '../../simulation/trace/work.ts'
 import { literal } from '../wording/marks.ts'
 import type { When, Where } from './description.ts'
 import type { LessonModel } from './model.ts'

@@ -1,5 +1,5 @@
 /** Lines up the lists of several nodes by index, around their first difference. */
-import { withoutNames } from '../../trace/value-text.ts'
+import { withoutNames } from '../../simulation/trace/value-text.ts'
 import type { Cell } from './variable-table.ts'
 
 export interface Element {

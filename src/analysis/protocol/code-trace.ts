@@ -1,9 +1,9 @@
 /** Connects a protocol's trace with its code. */
 
 import { countBelow } from '../../base/search.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { indexesOf } from '../lesson/records.ts'
 import { hostName } from '../wording/names.ts'
 import { type Handler, handlerAt } from './handlers.ts'

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
-import { knownNames } from '../../runner/known.ts'
-import { parseFault } from '../../search/mutants.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { knownNames } from '../../scenario/runner/known.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
 import kafka from '../../testing/fixtures/kafka-high-watermark.py?raw'
 import { exchange, records, trial } from '../../testing/runs/trial.ts'
-import { Kind } from '../../trace/kinds.ts'
 import { writesReadAt } from './dependencies.ts'
 
 function run(protocol, faults = [], inputs = {}, level = 'everything') {

@@ -1,6 +1,6 @@
 /** The writes on which an event of a Python protocol depends. */
-import type { Write } from '../../trace/dependencies.ts'
-import type { RecordIndex } from '../../trace/record.ts'
+import type { Write } from '../../simulation/trace/dependencies.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
 import type { LessonRun } from '../lesson/description.ts'
 
 export type { Write }

@@ -1,7 +1,7 @@
 /** The violation or error in which a protocol's run ends. */
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import type { RunSetup } from '../../trace/setup.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { RunSetup } from '../../simulation/trace/setup.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { firstFailure, type InvariantStatus } from '../invariants.ts'
 import { indexesOf } from '../lesson/records.ts'
 

@@ -2,10 +2,10 @@
 
 import { cached } from '../../base/cached.ts'
 import { countWhile } from '../../base/search.ts'
-import { isCallHandler } from '../../trace/calls.ts'
-import type { Write } from '../../trace/dependencies.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { isCallHandler } from '../../simulation/trace/calls.ts'
+import type { Write } from '../../simulation/trace/dependencies.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { indexesOf } from '../lesson/records.ts'
 
 export interface Handler {

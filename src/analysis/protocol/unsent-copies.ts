@@ -2,8 +2,8 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import { joinWithAnd } from '../../base/words.ts'
-import type { RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { indexesOf } from '../lesson/records.ts'
 
 export interface Copies {

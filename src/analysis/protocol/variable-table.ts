@@ -1,7 +1,7 @@
 /** The variables of a protocol's nodes at one instant, as tables in which equal names and indexes line up. */
-import type { EntityId } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
-import { fitValueText, withoutNames } from '../../trace/value-text.ts'
+import type { EntityId } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
+import { fitValueText, withoutNames } from '../../simulation/trace/value-text.ts'
 import { type AlignedLists, alignLists, widthOfLists } from './aligned-lists.ts'
 import { changesOf, type Handler, valueAt } from './handlers.ts'
 

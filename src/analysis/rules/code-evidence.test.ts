@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { ruleTextWarnings } from '../../explanation/warnings/rule-texts.ts'
 import {
   decision,
   executing,
@@ -6,13 +7,12 @@ import {
   inARow,
   rule,
   sending,
-} from '../../document/authoring/rule-parts.ts'
-import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
-import { exampleOf } from '../../document/rules/rule-runs.ts'
-import { ruleTextWarnings } from '../../experiment/warnings/rule-texts.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
+} from '../../scenario/document/authoring/rule-parts.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { exampleOf } from '../../scenario/document/rules/rule-runs.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { trial } from '../../testing/runs/trial.ts'
-import { loadLessonModel } from '../../ui/picture/load-model.ts'
+import { loadLessonModel } from '../../ui/drawing/picture/load-model.ts'
 import { followingsOf } from './followings.ts'
 
 const protocol = `class Server(Node):

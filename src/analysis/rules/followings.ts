@@ -2,24 +2,24 @@
 
 import { cached } from '../../base/cached.ts'
 import { countWhile } from '../../base/search.ts'
-import { fieldOrColumn } from '../../trace/columns.ts'
-import type { Cursor } from '../../trace/cursor.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { kindNumber, type RecordName, storedValue } from '../../trace/named-record.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
+import { fieldOrColumn } from '../../simulation/trace/columns.ts'
+import type { Cursor } from '../../simulation/trace/cursor.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { identityMatcher, recordMatcher } from '../../simulation/trace/matching.ts'
+import { kindNumber, type RecordName, storedValue } from '../../simulation/trace/named-record.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import type {
   LineEvidence,
   RecordPattern,
   RunEvidence,
   RunRecordEvidence,
   RunRole,
-} from '../../trace/run-rules.ts'
-import type { Trace } from '../../trace/trace.ts'
+} from '../../simulation/trace/run-rules.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { Highlights } from '../lesson/highlights.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { indexesOf } from '../lesson/records.ts'
-import { identityMatcher, recordMatcher } from '../matching.ts'
 import { handlerAt } from '../protocol/handlers.ts'
 import { effectsOf } from '../story/story-steps.ts'
 

@@ -1,7 +1,12 @@
 /** Chooses the part of the rules that is shown. The cursor has no say in it, so no text moves while a run plays. */
 
 import { cached } from '../../base/cached.ts'
-import { RULE_PARTS, type RulePart, ruleHighlight, ruleLabel } from '../../trace/run-rules.ts'
+import {
+  RULE_PARTS,
+  type RulePart,
+  ruleHighlight,
+  ruleLabel,
+} from '../../simulation/trace/run-rules.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import type { Subject } from '../lesson/subject.ts'
 import { type PlacedRule, type Rules, rulesAt } from './figure.ts'

@@ -7,7 +7,7 @@ import {
   type RunRules,
   rulesIn,
   ruleText,
-} from '../../trace/run-rules.ts'
+} from '../../simulation/trace/run-rules.ts'
 
 const lineOf = (rule: RunRule): string =>
   `${String(rule.number).padStart(3)}  ${ruleText(rule)}${rule.isChanged ? ' [changed]' : ''}`

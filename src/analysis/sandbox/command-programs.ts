@@ -1,7 +1,7 @@
 /** The programs that the commands of a session start, on whichever machine. */
 import { cached } from '../../base/cached.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { recordsOf } from '../lesson/records.ts'
 
 export interface CommandProgram {

@@ -2,8 +2,8 @@
  * Gives each of the decisions that a sandbox's author has named to the operation that it is about. Mere order decides nothing,
  * so a decision about no operation of the user's is only an event.
  */
-import type { RecordIndex } from '../../trace/record.ts'
-import { type Decision, type Operation, turnOf } from '../../trace/work.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
+import { type Decision, type Operation, turnOf } from '../../simulation/trace/work.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { originOf } from '../lesson/slice.ts'
 import { decisionSentence } from '../lesson/work.ts'

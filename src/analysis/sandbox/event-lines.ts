@@ -2,11 +2,15 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import { countWhile } from '../../base/search.ts'
-import { actsOn } from '../../trace/actions.ts'
-import { isCall, offersOf } from '../../trace/calls.ts'
-import type { Cursor } from '../../trace/cursor.ts'
-import { NONE } from '../../trace/record.ts'
-import { formatIntervention, type Intervention, isTyped } from '../../trace/run-inputs.ts'
+import { actsOn } from '../../simulation/trace/actions.ts'
+import { isCall, offersOf } from '../../simulation/trace/calls.ts'
+import type { Cursor } from '../../simulation/trace/cursor.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import {
+  formatIntervention,
+  type Intervention,
+  isTyped,
+} from '../../simulation/trace/run-inputs.ts'
 import { withDiagramNames } from '../lesson/diagram-names.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { injectedIn } from '../lesson/records.ts'

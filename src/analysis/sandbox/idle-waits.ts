@@ -1,5 +1,5 @@
 /** Finds where a sandbox's clock waits, so that no timer expires merely because the user is reading. */
-import { NONE } from '../../trace/record.ts'
+import { NONE } from '../../simulation/trace/record.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { LONG_WAIT_NS } from '../lesson/waiting.ts'
 import { machineName } from '../lesson/work.ts'

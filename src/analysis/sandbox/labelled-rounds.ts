@@ -2,7 +2,7 @@
 
 import { cached } from '../../base/cached.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { indexesOf } from '../lesson/records.ts'
 import { Intervals } from '../lesson/sorted.ts'

@@ -1,8 +1,8 @@
 /** The state of a typed session on which the entries of a machine's menu depend. */
 
 import { groupBy } from '../../base/group-by.ts'
+import { INTERRUPT } from '../../simulation/trace/terminal.ts'
 import { GROUP_ENTITY_PREFIX } from '../../systems/shell/records.ts'
-import { INTERRUPT } from '../../trace/terminal.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { kernelMembers, membersAt } from '../lesson/process-groups.ts'
 import { recordsOf } from '../lesson/records.ts'

@@ -2,7 +2,7 @@
 
 import { cached } from '../../base/cached.ts'
 import { matcher } from '../../base/name-pattern.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import { laneEventsOf } from '../lesson/lane-events.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { byRecord } from '../lesson/sorted.ts'

@@ -1,8 +1,8 @@
 /** The user's operations as a sandbox lists them at one instant: each with its result, or with what it waits for. */
-import { isCall } from '../../trace/calls.ts'
-import { NONE } from '../../trace/record.ts'
-import { formatIntervention, type Intervention } from '../../trace/run-inputs.ts'
-import { type Operation, QUEUED } from '../../trace/work.ts'
+import { isCall } from '../../simulation/trace/calls.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import { formatIntervention, type Intervention } from '../../simulation/trace/run-inputs.ts'
+import { type Operation, QUEUED } from '../../simulation/trace/work.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { LONG_WAIT_NS } from '../lesson/waiting.ts'
 import { machineName, machineNamer } from '../lesson/work.ts'

@@ -2,8 +2,8 @@
 
 import { countBelow } from '../../base/search.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
-import { EntityType } from '../../trace/entities.ts'
-import type { RecordIndex } from '../../trace/record.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { indexesOf } from '../lesson/records.ts'
 import { machineNamer } from '../lesson/work.ts'

@@ -2,8 +2,8 @@
 
 import { distinctAscending } from '../../base/arithmetic.ts'
 import { NS_PER_MS, NS_PER_US } from '../../base/time-units.ts'
-import { HELD_US } from '../../trace/calls.ts'
-import { NONE } from '../../trace/record.ts'
+import { HELD_US } from '../../simulation/trace/calls.ts'
+import { NONE } from '../../simulation/trace/record.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { indexesOf } from '../lesson/records.ts'
 import { LONG_WAIT_NS } from '../lesson/waiting.ts'

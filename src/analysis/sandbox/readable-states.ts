@@ -3,7 +3,7 @@
 import { distinctAscending } from '../../base/arithmetic.ts'
 import { cached } from '../../base/cached.ts'
 import { countBelow } from '../../base/search.ts'
-import type { RecordIndex } from '../../trace/record.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
 import { chipText } from '../lesson/chip.ts'
 import type { LessonModel, LessonNode, Row, RowState } from '../lesson/model.ts'
 import { sessionPaceOf } from './session-pace.ts'

@@ -1,9 +1,9 @@
 /** How busy the pool, the file servers' disks and the cable have been. */
 import { sum } from '../../base/arithmetic.ts'
 import { NS_PER_SECOND } from '../../base/time-units.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { type EntityId, NONE } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { type EntityId, NONE } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { RECENT_NS } from '../timeline/frames.ts'
 import { runTracks } from '../timeline/run-tracks.ts'

@@ -1,9 +1,9 @@
 /** What a typed session leaves the user to do at one instant: the jobs that can be stopped, and the servers that need repair. */
 
 import { cached } from '../../base/cached.ts'
-import { NONE } from '../../trace/record.ts'
-import { INTERRUPT } from '../../trace/terminal.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import { INTERRUPT } from '../../simulation/trace/terminal.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { partitionsAt } from '../lesson/cable.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { jobsAt } from '../lesson/process-groups.ts'

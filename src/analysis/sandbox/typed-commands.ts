@@ -1,10 +1,10 @@
 /** The commands of a session, of the real user and of the simulated ones. */
 import { cached } from '../../base/cached.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
-import { isSimulatedCommand } from '../../trace/other-users.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Intervention } from '../../trace/run-inputs.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { isSimulatedCommand } from '../../simulation/trace/other-users.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Intervention } from '../../simulation/trace/run-inputs.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { recordsOf } from '../lesson/records.ts'
 
 /** The last replies of a commit arrive this soon after its prompt. */

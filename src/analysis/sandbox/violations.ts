@@ -1,7 +1,7 @@
 /** The safety properties that a sandbox has violated by one instant. Waiting is not a violation. */
 
 import { countBelow } from '../../base/search.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import { hasFailed, type InvariantStatus, invariantsAt } from '../invariants.ts'
 import type { LessonModel } from '../lesson/model.ts'
 

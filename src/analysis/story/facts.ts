@@ -1,9 +1,10 @@
 /** Evaluates the facts that a lesson states about a finished run: premises of questions, conditions of outcomes. */
-import type { RecordPredicate } from '../../trace/predicate.ts'
-import { NONE } from '../../trace/record.ts'
-import type { ParameterValue } from '../../trace/run-inputs.ts'
-import type { Trace } from '../../trace/trace.ts'
-import { findRecord } from '../matching.ts'
+
+import { findRecord } from '../../simulation/trace/matching.ts'
+import type { RecordPredicate } from '../../simulation/trace/predicate.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import type { ParameterValue } from '../../simulation/trace/run-inputs.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { type Metrics, passes } from './predictions.ts'
 
 /** As in a scenario document, which analysis may not import. */

@@ -1,11 +1,11 @@
 /** The value of the variable or invariant that a question is about. */
 
 import { cached } from '../../base/cached.ts'
-import { EntityType } from '../../trace/entities.ts'
-import type { EntityId } from '../../trace/record.ts'
-import { ValueWriter } from '../../trace/script-display.ts'
-import type { RunSetup } from '../../trace/setup.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import type { EntityId } from '../../simulation/trace/record.ts'
+import { ValueWriter } from '../../simulation/trace/script-display.ts'
+import type { RunSetup } from '../../simulation/trace/setup.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { invariantsAt } from '../invariants.ts'
 import { heldBy } from '../variables.ts'
 import { type Metrics, OBSERVED, type Question } from './predictions.ts'

@@ -1,9 +1,9 @@
 /** Fills the placeholders in a story's text with the values of this run. */
 import { paragraphsOf } from '../../base/marked-text.ts'
 import { sentencesOf } from '../../base/sentences.ts'
-import { placeholderParts } from '../../trace/placeholder.ts'
-import { citedRules, withRuleNumbers } from '../../trace/rule-citations.ts'
-import { type RunRules, rulesIn } from '../../trace/run-rules.ts'
+import { placeholderParts } from '../../simulation/trace/placeholder.ts'
+import { citedRules, withRuleNumbers } from '../../simulation/trace/rule-citations.ts'
+import { type RunRules, rulesIn } from '../../simulation/trace/run-rules.ts'
 import type { NamedMetric } from '../metrics-view.ts'
 import { brief, unitOf, valueWords } from '../wording/numbers.ts'
 import type { Metrics } from './predictions.ts'

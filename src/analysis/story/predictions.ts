@@ -1,5 +1,5 @@
 /** Evaluates questions. The correct choice is computed from the run, unless the author has marked one. */
-import { isMetricError } from '../../trace/script.ts'
+import { isMetricError } from '../../simulation/trace/script.ts'
 
 type Value = number | string | null | undefined
 export type Metrics = Readonly<Record<string, number | string | null>>

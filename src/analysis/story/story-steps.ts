@@ -1,11 +1,11 @@
 /** Locates the steps of a story in a run. */
-import type { Cursor } from '../../trace/cursor.ts'
-import { Kind } from '../../trace/kinds.ts'
-import type { RecordPredicate } from '../../trace/predicate.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import type { Cursor } from '../../simulation/trace/cursor.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { findRecord, RecordSearch } from '../../simulation/trace/matching.ts'
+import type { RecordPredicate } from '../../simulation/trace/predicate.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { BEGIN, compareCursors } from '../cursors.ts'
-import { findRecord, RecordSearch } from '../matching.ts'
 
 export interface StepPlace {
   /** Null for a step that stands over another run. */

@@ -1,8 +1,8 @@
 /** Locates the events to which a caption's sentences are tied. */
 
 import { cached } from '../../base/cached.ts'
-import type { Cursor } from '../../trace/cursor.ts'
-import type { Trace } from '../../trace/trace.ts'
+import type { Cursor } from '../../simulation/trace/cursor.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { compareCursors } from '../cursors.ts'
 import { type StepPlace, stepCursors } from './story-steps.ts'
 

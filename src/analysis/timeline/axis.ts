@@ -1,5 +1,5 @@
 /** The one mapping from time to width. A step, a level and a Sandbox each make an axis, and the view is a window on it. */
-import type { RecordIndex } from '../../trace/record.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
 import type { TimeRange } from './track.ts'
 
 /** It gives every instant a place, and never a later one a smaller place. */

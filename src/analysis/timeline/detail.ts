@@ -2,8 +2,8 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { NONE } from '../../trace/record.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { NONE } from '../../simulation/trace/record.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { hasAllUsers } from '../lesson/owners.ts'
 import { Intervals, latest } from '../lesson/sorted.ts'

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { EntityType } from '../../trace/entities.ts'
-import { Kind, type KindName } from '../../trace/kinds.ts'
-import { NONE } from '../../trace/record.ts'
-import { Trace } from '../../trace/trace.ts'
-import { TraceWriter } from '../../trace/writer.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Kind, type KindName } from '../../simulation/trace/kinds.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import { Trace } from '../../simulation/trace/trace.ts'
+import { TraceWriter } from '../../simulation/trace/writer.ts'
 import { firstDifference } from './first-difference.ts'
 
 /** One record about a program; `order` is that in which this run came to know them. */

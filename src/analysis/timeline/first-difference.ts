@@ -4,11 +4,11 @@
  * `exercised` record.
  */
 
-import { columnField } from '../../trace/columns.ts'
-import type { RecordField } from '../../trace/declaration.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { columnField } from '../../simulation/trace/columns.ts'
+import type { RecordField } from '../../simulation/trace/declaration.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 
 export interface FirstDifference {
   readonly time: number

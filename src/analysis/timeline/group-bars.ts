@@ -2,9 +2,9 @@
 
 import { cached } from '../../base/cached.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import type { DeclaredBar, Stretch } from '../lesson/declared-bar.ts'
 import {
   type GroupMember,

@@ -1,7 +1,7 @@
 /** The rows of the declared groups, and whom each multicast reaches. */
 
 import { cached } from '../../base/cached.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import type { Highlights } from '../lesson/highlights.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { kernelMembers, membersAt, type ProcessGroup } from '../lesson/process-groups.ts'

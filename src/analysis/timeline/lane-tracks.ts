@@ -2,9 +2,9 @@
 
 import { cached } from '../../base/cached.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { type EntityId, NONE } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { type EntityId, NONE } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { happensAt } from '../happens-at.ts'
 import { chipText, chipTone } from '../lesson/figure.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'

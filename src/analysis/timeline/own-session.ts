@@ -1,7 +1,7 @@
 /** What the Timeline tells of a user's own commands besides their messages. A lesson has a caption for that. */
 
 import { cached } from '../../base/cached.ts'
-import { NONE } from '../../trace/record.ts'
+import { NONE } from '../../simulation/trace/record.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { Intervals } from '../lesson/sorted.ts'
 import { typedCommandsOf } from '../sandbox/typed-commands.ts'

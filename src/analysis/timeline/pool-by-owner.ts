@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import { joinWithAnd } from '../../base/words.ts'
-import type { RecordIndex } from '../../trace/record.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
 import type { Item } from '../lesson/model.ts'
 
 interface Stretch {

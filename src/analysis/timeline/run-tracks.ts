@@ -2,9 +2,9 @@
 
 import { cached } from '../../base/cached.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { networkOfFrame, networksOf } from '../../trace/networks.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { networkOfFrame, networksOf } from '../../simulation/trace/networks.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import { levelName } from '../inside/level.ts'
 import { isCutOff, ONLY_FRAMES_BLOCKED, passesSignals } from '../lesson/cable.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'

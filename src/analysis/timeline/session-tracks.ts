@@ -1,9 +1,9 @@
 /** The tracks of a shell session: its jobs, the programs of each machine, and the collisions on its cables. */
 
 import { cached } from '../../base/cached.ts'
-import { NONE } from '../../trace/record.ts'
-import type { RunSetup } from '../../trace/setup.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import type { RunSetup } from '../../simulation/trace/setup.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import type { LessonModel, LessonNode } from '../lesson/model.ts'
 import { hasAllUsers } from '../lesson/owners.ts'
 import { namedGroupsIn, type ProcessGroup } from '../lesson/process-groups.ts'

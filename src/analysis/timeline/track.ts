@@ -2,8 +2,8 @@
 
 import { cached } from '../../base/cached.ts'
 import { countBelow, countWhile } from '../../base/search.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import type { DeclaredBar } from '../lesson/declared-bar.ts'
 import type { Tone } from '../lesson/figure.ts'
 import { Intervals } from '../lesson/sorted.ts'

@@ -1,5 +1,5 @@
 /** The spans of the declared transactions. In a shell session, each also has labels for when it is too short to divide. */
-import type { RecordIndex } from '../../trace/record.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
 import {
   type DeclaredBar,
   duringQuestion,

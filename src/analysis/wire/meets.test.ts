@@ -1,8 +1,8 @@
 // Signals of whole runs: where the simulator has them, there the views have them, and both views alike.
 import { describe, expect, test } from 'vitest'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
 import { records, room, type Trial, trial } from '../../testing/runs/trial.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { Kind } from '../../trace/kinds.ts'
 import { buildLessonModel } from '../lesson/build.ts'
 import { signalsAt } from '../lesson/cable.ts'
 import { meetOf } from './meets.ts'

@@ -1,5 +1,5 @@
 /** The physical model of a signal: its front and then its tail travel from the tap in both directions at one speed. */
-import type { CableSetup } from '../../trace/setup.ts'
+import type { CableSetup } from '../../simulation/trace/setup.ts'
 
 export interface Signal {
   /** The position of its tap, in metres. */

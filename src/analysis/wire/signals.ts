@@ -1,12 +1,12 @@
 /** The signals on a single cable during a range of time, as polygons in time and position. */
 
 import { countBelow } from '../../base/search.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { type NetworkSetup, networkOfFrame } from '../../trace/networks.ts'
-import { partitionMetre } from '../../trace/partition-place.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { CableSetup, HostSetup, RunSetup } from '../../trace/setup.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { type NetworkSetup, networkOfFrame } from '../../simulation/trace/networks.ts'
+import { partitionMetre } from '../../simulation/trace/partition-place.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { CableSetup, HostSetup, RunSetup } from '../../simulation/trace/setup.ts'
 import type { LessonRun } from '../lesson/description.ts'
 import { indexesOf } from '../lesson/records.ts'
 import { meetsOf } from './meets.ts'

@@ -1,4 +1,4 @@
-import { taskKindOf } from '../../trace/other-users.ts'
+import { taskKindOf } from '../../simulation/trace/other-users.ts'
 
 const LONGEST_NAME = 12
 

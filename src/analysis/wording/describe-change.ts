@@ -1,9 +1,9 @@
 /** Describes a state change in one sentence. */
 
-import { CHANGE, Field, type FieldName, fieldInfo } from '../../trace/fields.ts'
-import { recordName } from '../../trace/named-record.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { CHANGE, Field, type FieldName, fieldInfo } from '../../simulation/trace/fields.ts'
+import { recordName } from '../../simulation/trace/named-record.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { isWakeUp } from '../inspector/why.ts'
 import { capital, entityTitle, exchangeName, hostName, processName } from './names.ts'
 import { count, length } from './numbers.ts'

@@ -1,9 +1,9 @@
 /** Sentences for disk and block records, using the labels that programs give to blocks. */
 
-import { Field } from '../../trace/fields.ts'
-import type { DiskEnd } from '../../trace/kinds.ts'
-import { type EntityId, NONE } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { Field } from '../../simulation/trace/fields.ts'
+import type { DiskEnd } from '../../simulation/trace/kinds.ts'
+import { type EntityId, NONE } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { diskIndexOf, labelAt } from '../disks/disk-index.ts'
 import type { Described, Descriptions, Wording } from './descriptions.ts'
 import { entityTitle } from './names.ts'

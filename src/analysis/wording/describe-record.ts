@@ -3,9 +3,9 @@
  * `recordText` returns plain text.
  */
 
-import { DESCRIPTIONS } from '../../registry/generated/descriptions.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { CHANGE } from '../../trace/fields.ts'
+import { DESCRIPTIONS } from '../../scenario/registry/generated/descriptions.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { CHANGE } from '../../simulation/trace/fields.ts'
 import {
   type DestroyReason,
   type EndReason,
@@ -13,14 +13,14 @@ import {
   Kind,
   type KindName,
   type SendResult,
-} from '../../trace/kinds.ts'
-import { recordName } from '../../trace/named-record.ts'
-import type { JoinRefusal, LeaveReason } from '../../trace/outcomes.ts'
-import { partitionMetre } from '../../trace/partition-place.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import { formatIntervention, type Intervention } from '../../trace/run-inputs.ts'
-import type { RunSetup } from '../../trace/setup.ts'
-import type { Trace } from '../../trace/trace.ts'
+} from '../../simulation/trace/kinds.ts'
+import { recordName } from '../../simulation/trace/named-record.ts'
+import type { JoinRefusal, LeaveReason } from '../../simulation/trace/outcomes.ts'
+import { partitionMetre } from '../../simulation/trace/partition-place.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import { formatIntervention, type Intervention } from '../../simulation/trace/run-inputs.ts'
+import type { RunSetup } from '../../simulation/trace/setup.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { groupOf } from '../sent-to.ts'
 import { changeWords } from './describe-change.ts'
 import { DISK_SENTENCES } from './describe-disk.ts'

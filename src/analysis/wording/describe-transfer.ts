@@ -1,8 +1,8 @@
 /** Sentences for data transfer records: MoveTo, MoveFrom, segments and Forward. */
 
-import { EntityType } from '../../trace/entities.ts'
-import type { ContentSide, MoveRefusal, MoveResult } from '../../trace/kinds.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import type { ContentSide, MoveRefusal, MoveResult } from '../../simulation/trace/kinds.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import type { Descriptions, Wording } from './descriptions.ts'
 import { exchangeName, frameName, processName, timerName } from './names.ts'
 import { count, length } from './numbers.ts'

@@ -1,7 +1,7 @@
-import type { KindName } from '../../trace/kinds.ts'
-import type { RecordName, RecordOf } from '../../trace/named-record.ts'
-import type { RecordHead } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import type { KindName } from '../../simulation/trace/kinds.ts'
+import type { RecordName, RecordOf } from '../../simulation/trace/named-record.ts'
+import type { RecordHead } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 
 interface Setting {
   readonly trace: Trace

@@ -1,5 +1,5 @@
 /** Why a frame is ignored, damaged or lost. A lesson's first load has these words, but not the descriptions of all records. */
-import type { DamageReason, IgnoreReason, LossReason } from '../../trace/kinds.ts'
+import type { DamageReason, IgnoreReason, LossReason } from '../../simulation/trace/kinds.ts'
 import type { Wording } from './descriptions.ts'
 
 export const IGNORED: Wording<typeof IgnoreReason> = {

@@ -1,6 +1,6 @@
 /** Lets the inspector name messages by their labels ("PREPARE") instead of their numbers ("Send 3"). */
-import type { EntityId } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import type { EntityId } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 
 type LabelOf = (frameOrExchange: EntityId) => string | undefined
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
+import { Kind } from '../../simulation/trace/kinds.ts'
 import { ethernetCollision } from '../../systems/ethernet/scenarios/ethernet-collision/document.ts'
 import { replyImplosion } from '../../systems/groups/scenarios/reply-implosion/document.ts'
 import { records, trial } from '../../testing/runs/trial.ts'
-import { Kind } from '../../trace/kinds.ts'
 import { recordText } from './describe-record.ts'
 import { frameName } from './names.ts'
 

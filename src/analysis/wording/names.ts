@@ -1,12 +1,12 @@
 /** Entity names for use in sentences: `A’s client`, `Send 3 of A’s client`, `REPLY 3 to A’s client`. */
 
 import { cached } from '../../base/cached.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { DATAGRAM_TYPES, Kind, PACKET_NAMES, PacketType } from '../../trace/kinds.ts'
-import { MAIN_NETWORK, networkOf } from '../../trace/networks.ts'
-import { type EntityId, NONE } from '../../trace/record.ts'
-import type { RunSetup } from '../../trace/setup.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { DATAGRAM_TYPES, Kind, PACKET_NAMES, PacketType } from '../../simulation/trace/kinds.ts'
+import { MAIN_NETWORK, networkOf } from '../../simulation/trace/networks.ts'
+import { type EntityId, NONE } from '../../simulation/trace/record.ts'
+import type { RunSetup } from '../../simulation/trace/setup.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { groupOf } from '../sent-to.ts'
 import { messageLabel } from './message-labels.ts'
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { SLIDE_SIZES, slidesOf } from '../../testing/library/slides.ts'
 import { TeacherPictures } from '../../testing/release/step-effects.ts'
-import { sceneOf } from '../../ui/picture/scene.ts'
-import { timelineScenes } from '../../ui/timeline/scene.ts'
+import { sceneOf } from '../../ui/drawing/picture/scene.ts'
+import { timelineScenes } from '../../ui/views/timeline/scene.ts'
 import { withDiagramNames } from '../lesson/diagram-names.ts'
 import { mentionsId, withIds } from './transaction-names.ts'
 

@@ -4,9 +4,9 @@
  */
 
 import { cached } from '../../base/cached.ts'
+import type { EntityId } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { isWholeTransaction } from '../../systems/transactions/records.ts'
-import type { EntityId } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
 import { indexesOf, recordsOf } from '../lesson/records.ts'
 
 const idsOf = cached(

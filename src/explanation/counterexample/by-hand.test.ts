@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { explanationOf } from '../../cli/explain.ts'
-import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { knownNames } from '../../runner/known.ts'
-import { defaultInputs } from '../../runner/run.ts'
-import { parseFault } from '../../search/mutants.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { knownNames } from '../../scenario/runner/known.ts'
+import { defaultInputs } from '../../scenario/runner/run.ts'
 
 const load = (protocol) =>
   loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, knownNames()).document

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
 import { handlersOf } from '../../analysis/protocol/handlers.ts'
 import { explainRun, toPrintedExplanation } from '../../cli/explain.ts'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import { exercises } from '../../registry/catalogue.ts'
-import { Check } from '../../search/check.ts'
+import { Check } from '../../many-runs/search/check.ts'
+import { recordRun } from '../../many-runs/what-if/recorded-run.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import { exercises } from '../../scenario/registry/catalogue.ts'
 import doubleCount from '../../testing/fixtures/double-count.py?raw'
 import halfRelayed from '../../testing/fixtures/half-relayed.py?raw'
 import informedEarly from '../../testing/fixtures/informed-early.py?raw'
@@ -12,7 +13,6 @@ import slowLease from '../../testing/fixtures/slow-lease.py?raw'
 import staleRelease from '../../testing/fixtures/stale-release.py?raw'
 import { problemsIn, untoldFaults } from '../../testing/protocols/counterexample-problems.ts'
 import { documentFrom } from '../../testing/protocols/planted.ts'
-import { recordRun } from '../../what-if/recorded-run.ts'
 
 /** Explains the first failure that Check finds, and requires that its counterexample is complete. */
 async function explained(document) {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { explanationOf } from '../../cli/explain.ts'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import { parseFault } from '../../search/mutants.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { recordRun } from '../../many-runs/what-if/recorded-run.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { documentFrom } from '../../testing/protocols/planted.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
-import { recordRun } from '../../what-if/recorded-run.ts'
 
 const inputsOf = (protocol: string, faults: readonly string[]): RunInputs => ({
   ...defaultInputs(documentFrom(protocol)),

@@ -1,7 +1,7 @@
 /** What a handler does that a later one can depend on, and what that was computed from. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { type Write, writesReadAt } from '../../analysis/protocol/dependencies.ts'
-import type { RecordIndex } from '../../trace/record.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
 
 /** A write, or the record at which a message is sent. */
 export type Effect = Write | RecordIndex

@@ -1,6 +1,6 @@
 /** Finds the writes that an assignment or a restart replaces. A chain misses them, because nothing reads them. */
 import type { Write } from '../../analysis/protocol/dependencies.ts'
-import type { Trace } from '../../trace/trace.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import type { Fault } from '../faults.ts'
 
 export const lossesAt = (trace: Trace, { at }: Fault): Write[] =>

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { explanationOf } from '../../cli/explain.ts'
-import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
-import { knownNames } from '../../runner/known.ts'
-import { defaultInputs } from '../../runner/run.ts'
-import { parseFault } from '../../search/mutants.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { knownNames } from '../../scenario/runner/known.ts'
+import { defaultInputs } from '../../scenario/runner/run.ts'
 import kafka from '../../testing/fixtures/kafka-high-watermark.py?raw'
 
 async function told(protocol, faults = [], inputs = {}) {

@@ -6,8 +6,8 @@ import {
   handlersOf,
   lastChange,
 } from '../../analysis/protocol/handlers.ts'
-import type { Evidence } from '../../trace/dependencies.ts'
-import { NONE } from '../../trace/record.ts'
+import type { Evidence } from '../../simulation/trace/dependencies.ts'
+import { NONE } from '../../simulation/trace/record.ts'
 import type { Context } from '../context.ts'
 import type { Root } from './chain.ts'
 import { type Effect, isWrite, readsOf } from './effects.ts'

@@ -3,8 +3,8 @@ import { type Handler, timerOf } from '../../analysis/protocol/handlers.ts'
 import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
 import { cached } from '../../base/cached.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { pendingTimers, type TimerSpan } from '../../trace/timers.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { pendingTimers, type TimerSpan } from '../../simulation/trace/timers.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 
 /** The timer that has set a handler off. */
 export const timerBehind = (trace: Trace, handler: Handler): TimerSpan | undefined =>

@@ -2,10 +2,14 @@
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { machineName } from '../../analysis/lesson/work.ts'
 import { rangeStart } from '../../analysis/story/story-steps.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { quoteValue } from '../../document/refusal.ts'
-import type { CaseRound, Domain, LaneEventName } from '../../document/schema/case-schema.ts'
-import type { Warning } from '../../trace/setup.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { quoteValue } from '../../scenario/document/refusal.ts'
+import type {
+  CaseRound,
+  Domain,
+  LaneEventName,
+} from '../../scenario/document/schema/case-schema.ts'
+import type { Warning } from '../../simulation/trace/setup.ts'
 import { hasLabel } from '../cases.ts'
 import { mappedEventsOf, stretchOf } from '../fault-points.ts'
 import { describeUnmatched, matchesAny } from './unmatched.ts'

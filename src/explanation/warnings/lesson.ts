@@ -1,9 +1,9 @@
 /** The likely mistakes in a scenario's stage, states, ties and cases. Only its runs show them, so they are no reason to refuse it. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { inputsOfRound } from '../../document/story/case-rounds.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
-import type { RunSummary, Warning } from '../../trace/setup.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { inputsOfRound } from '../../scenario/document/story/case-rounds.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
+import type { RunSummary, Warning } from '../../simulation/trace/setup.ts'
 import { caseWarnings, roundWarnings } from './cases.ts'
 import { stageWarnings } from './stage.ts'
 import { tiedPictures, tieWarnings } from './ties.ts'

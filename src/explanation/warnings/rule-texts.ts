@@ -1,14 +1,14 @@
 /** The likely mistakes in a scenario's rules and challenges that show without a run. The texts stay as they were typed. */
 
 import { boldParts } from '../../base/marked-text.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { describePath } from '../../document/loading/plain.ts'
-import { quoteValue } from '../../document/refusal.ts'
-import { numberedLines } from '../../document/rules/code-evidence.ts'
-import { placedRules, type RuleInFile } from '../../document/rules/rule-places.ts'
-import { declaredRules } from '../../document/rules/rule-runs.ts'
-import { citedRules } from '../../trace/rule-citations.ts'
-import type { Warning } from '../../trace/setup.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { describePath } from '../../scenario/document/loading/plain.ts'
+import { quoteValue } from '../../scenario/document/refusal.ts'
+import { numberedLines } from '../../scenario/document/rules/code-evidence.ts'
+import { placedRules, type RuleInFile } from '../../scenario/document/rules/rule-places.ts'
+import { declaredRules } from '../../scenario/document/rules/rule-runs.ts'
+import { citedRules } from '../../simulation/trace/rule-citations.ts'
+import type { Warning } from '../../simulation/trace/setup.ts'
 import { describeUnmatched } from './unmatched.ts'
 
 interface PlacedText {

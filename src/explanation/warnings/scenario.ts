@@ -1,9 +1,9 @@
 /** Lists the runs that a scenario's parts refer to, and collects the warnings. The editor and the command line share it. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { runKey } from '../../document/story/pictures.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
-import type { Warning } from '../../trace/setup.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { runKey } from '../../scenario/document/story/pictures.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
+import type { Warning } from '../../simulation/trace/setup.ts'
 import { inputsToInspect, lessonWarnings, type RunName, runsToInspect } from './lesson.ts'
 import { challengeTextWarnings, ruleTextWarnings } from './rule-texts.ts'
 import { type ModelOf, ruleWarnings, runsOfRules } from './rules.ts'

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import { withSession } from '../../document/with-session.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
+import { recordRun } from '../../many-runs/what-if/recorded-run.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import { withSession } from '../../scenario/document/with-session.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { linkTo } from '../../testing/release/record/links.ts'
 import { command } from '../../testing/runs/command.ts'
-import { recordRun } from '../../what-if/recorded-run.ts'
 import { lessonWarnings } from './lesson.ts'
 
 test('an annotated run by hand gets no warning about the stage of its lesson', async () => {

@@ -1,11 +1,11 @@
 /** The names in a declared stage that match nothing in any of the scenario's runs. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { identityMatcher } from '../../analysis/matching.ts'
 import { nearest } from '../../base/nearest.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { identityProblem } from '../../document/validate/identities.ts'
-import type { Warning } from '../../trace/setup.ts'
-import type { MachineSet } from '../../trace/stage-plan.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { identityProblem } from '../../scenario/document/validate/identities.ts'
+import { identityMatcher } from '../../simulation/trace/matching.ts'
+import type { Warning } from '../../simulation/trace/setup.ts'
+import type { MachineSet } from '../../simulation/trace/stage-plan.ts'
 import { describeUnmatched, matchesAny } from './unmatched.ts'
 
 const COMMON_STATES = ['status', 'role', 'processes']

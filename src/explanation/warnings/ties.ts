@@ -6,17 +6,17 @@ import { Highlights } from '../../analysis/lesson/highlights.ts'
 import { labelledThings, textsOfFigure } from '../../analysis/lesson/keyword-tone.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { stepCursors } from '../../analysis/story/story-steps.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { quoteValue } from '../../document/refusal.ts'
-import { activeSteps } from '../../document/story/active-steps.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { quoteValue } from '../../scenario/document/refusal.ts'
+import { activeSteps } from '../../scenario/document/story/active-steps.ts'
 import {
   answerPicture,
   figuresOf,
   type Picture,
   stepPicture,
-} from '../../document/story/pictures.ts'
-import type { Cursor } from '../../trace/cursor.ts'
-import type { Warning } from '../../trace/setup.ts'
+} from '../../scenario/document/story/pictures.ts'
+import type { Cursor } from '../../simulation/trace/cursor.ts'
+import type { Warning } from '../../simulation/trace/setup.ts'
 import { describeUnmatched } from './unmatched.ts'
 
 interface TiedPicture {

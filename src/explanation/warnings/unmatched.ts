@@ -1,8 +1,9 @@
 /** The wording that the warnings about stages, ties, cases and rules share. */
-import { identityMatcher } from '../../analysis/matching.ts'
+
 import { nearest } from '../../base/nearest.ts'
-import { either, quoteValue } from '../../document/refusal.ts'
-import type { Warning } from '../../trace/setup.ts'
+import { either, quoteValue } from '../../scenario/document/refusal.ts'
+import { identityMatcher } from '../../simulation/trace/matching.ts'
+import type { Warning } from '../../simulation/trace/setup.ts'
 
 const CHOICES_MAX = 6
 

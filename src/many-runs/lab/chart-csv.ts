@@ -1,5 +1,5 @@
 /** A chart's data as CSV. Released columns keep their places, so a new column goes at the end. */
-import type { ScenarioDocument } from '../document/document.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { type Chart, type ChartLine, documentOf, fixedValues, plotCharts } from './chart.ts'
 import { lineFaults, seedWords, shortfallWords } from './chart-words.ts'
 import { type Cell, csv } from './csv.ts'

@@ -1,12 +1,16 @@
 /** What a chart says about its runs: their values, faults and seeds, and which of them failed. */
-import { actWords } from '../analysis/wording/describe-intervention.ts'
-import { withoutMarks } from '../analysis/wording/marks.ts'
-import { moment, valueWords } from '../analysis/wording/numbers.ts'
-import { count, joinWithAnd } from '../base/words.ts'
-import { ownInterventions } from '../document/binding/placed-faults.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { changedParameters, type Values } from '../document/parameters.ts'
-import { type Intervention, isTyped, type ParameterValue } from '../trace/run-inputs.ts'
+import { actWords } from '../../analysis/wording/describe-intervention.ts'
+import { withoutMarks } from '../../analysis/wording/marks.ts'
+import { moment, valueWords } from '../../analysis/wording/numbers.ts'
+import { count, joinWithAnd } from '../../base/words.ts'
+import { ownInterventions } from '../../scenario/document/binding/placed-faults.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { changedParameters, type Values } from '../../scenario/document/parameters.ts'
+import {
+  type Intervention,
+  isTyped,
+  type ParameterValue,
+} from '../../simulation/trace/run-inputs.ts'
 import {
   type Chart,
   type ChartAxis,

@@ -1,7 +1,7 @@
 /** One metric against one parameter. The lab's sweep, its published plots and a scenario's own plots are all charts. */
-import type { MetricSpec, Parameter, ScenarioDocument } from '../document/document.ts'
-import { fileStemOf } from '../document/file-names.ts'
-import { type Values, valuesOf } from '../document/parameters.ts'
+import type { MetricSpec, Parameter, ScenarioDocument } from '../../scenario/document/document.ts'
+import { fileStemOf } from '../../scenario/document/file-names.ts'
+import { type Values, valuesOf } from '../../scenario/document/parameters.ts'
 import { boundPoints, type PlotPlan } from './plot-plan.ts'
 import type { RunConfig, RunResults } from './run-request.ts'
 import { type SeriesPlan, type SweepPlan, type SweepPoint, seriesOf } from './sweep.ts'

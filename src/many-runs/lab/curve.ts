@@ -1,7 +1,7 @@
 /** A published plot: simulated lines beside the values of a paper. */
-import { type Category, provenanceLabel } from '../analysis/wording/provenance.ts'
-import type { MetricSpec, ScenarioDocument } from '../document/document.ts'
-import type { Values } from '../document/parameters.ts'
+import { type Category, provenanceLabel } from '../../analysis/wording/provenance.ts'
+import type { MetricSpec, ScenarioDocument } from '../../scenario/document/document.ts'
+import type { Values } from '../../scenario/document/parameters.ts'
 import { type Chart, type ChartAxis, documentOf, type Reference } from './chart.ts'
 import { plainRun, seedsUpTo } from './run-request.ts'
 

@@ -1,8 +1,8 @@
 /** Turns the figures of scenario documents into lab rows. */
-import { categoryOf, isCalibrated } from '../analysis/wording/provenance.ts'
-import { bindDocument } from '../document/binding/bind.ts'
-import type { Figure, ScenarioDocument } from '../document/document.ts'
-import type { Values } from '../document/parameters.ts'
+import { categoryOf, isCalibrated } from '../../analysis/wording/provenance.ts'
+import { bindDocument } from '../../scenario/document/binding/bind.ts'
+import type { Figure, ScenarioDocument } from '../../scenario/document/document.ts'
+import type { Values } from '../../scenario/document/parameters.ts'
 import type { Expected } from './expected.ts'
 import { paperOf } from './papers.ts'
 import { settingWords } from './parameter-curve.ts'

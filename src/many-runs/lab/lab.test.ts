@@ -1,30 +1,30 @@
 /** Every enforced row is within its tolerance and depends on the presets. */
 import { beforeAll, describe, expect, test } from 'vitest'
-import { cell, tableOf, updateGeneratedList } from '../../scripts/lib/pages.mjs'
-import { brief, figure } from '../analysis/wording/numbers.ts'
+import { cell, tableOf, updateGeneratedList } from '../../../scripts/lib/pages.mjs'
+import { brief, figure } from '../../analysis/wording/numbers.ts'
 import {
   CATEGORIES,
   CATEGORY_IDS,
   isRecalled,
   provenanceLabel,
-} from '../analysis/wording/provenance.ts'
-import { groupBy } from '../base/group-by.ts'
-import { bindDocument } from '../document/binding/bind.ts'
-import { NETWORK_PRESETS } from '../hardware/ethernet/network-presets.ts'
-import { SUN_PRESETS } from '../kernel/costs/costs.ts'
-import { figureRows, knownMiss } from '../lab/figure-rows.ts'
-import { isExact, runsOf } from '../lab/measure.ts'
-import { hasTolerance, isEnforced, type LabRow, resultOf, rowRequests } from '../lab/row.ts'
-import { labRows } from '../lab/rows.ts'
-import { keyOf } from '../lab/run-request.ts'
-import { tableRow } from '../lab/table.ts'
-import { canEnforce } from '../lab/tags.ts'
-import { library, libraryDocument, measured } from '../registry/catalogue.ts'
+} from '../../analysis/wording/provenance.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { bindDocument } from '../../scenario/document/binding/bind.ts'
+import { library, libraryDocument, measured } from '../../scenario/registry/catalogue.ts'
+import { NETWORK_PRESETS } from '../../simulation/hardware/ethernet/network-presets.ts'
+import { SUN_PRESETS } from '../../simulation/kernel/costs/costs.ts'
 import {
   independentPredictions,
   isPublishedPrediction,
-} from '../testing/reference/independent-predictions.ts'
+} from '../../testing/reference/independent-predictions.ts'
+import { figureRows, knownMiss } from './figure-rows.ts'
+import { isExact, runsOf } from './measure.ts'
+import { hasTolerance, isEnforced, type LabRow, resultOf, rowRequests } from './row.ts'
+import { labRows } from './rows.ts'
+import { keyOf } from './run-request.ts'
 import { runRequests } from './run-requests.ts'
+import { tableRow } from './table.ts'
+import { canEnforce } from './tags.ts'
 
 /** Hours of simulated time: the scenario's own test covers these. */
 const isLong = ({ measure: { run } }) =>

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../document/default-inputs.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { parameterOf, valuesOf } from '../document/parameters.ts'
-import { library } from '../registry/catalogue.ts'
-import { simulateCurve } from '../testing/runs/curve-points.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { parameterOf, valuesOf } from '../../scenario/document/parameters.ts'
+import { library } from '../../scenario/registry/catalogue.ts'
+import { simulateCurve } from '../../testing/runs/curve-points.ts'
 import { curveValues, quantityOf } from './parameter-curve.ts'
 
 const lesson = (id: string) => library.find((each) => each.id === id) as ScenarioDocument

@@ -1,18 +1,18 @@
 /** The curve under a parameter: the quantity that it shows, the values that it tries, and what each run contributes. */
-import { isNotable } from '../analysis/metrics-view.ts'
-import { brief, significant, unitFor } from '../analysis/wording/numbers.ts'
+import { isNotable } from '../../analysis/metrics-view.ts'
+import { brief, significant, unitFor } from '../../analysis/wording/numbers.ts'
 import type {
   Effect,
   MetricSpec,
   NumberParameter,
   Parameter,
   ScenarioDocument,
-} from '../document/document.ts'
-import { withHorizonOf } from '../document/horizon.ts'
-import { namedMetrics } from '../document/story/story-parameters.ts'
-import { hasOtherUsers } from '../trace/other-users.ts'
-import type { ParameterValue, RunInputs } from '../trace/run-inputs.ts'
-import type { RunSummary } from '../trace/setup.ts'
+} from '../../scenario/document/document.ts'
+import { withHorizonOf } from '../../scenario/document/horizon.ts'
+import { namedMetrics } from '../../scenario/document/story/story-parameters.ts'
+import { hasOtherUsers } from '../../simulation/trace/other-users.ts'
+import type { ParameterValue, RunInputs } from '../../simulation/trace/run-inputs.ts'
+import type { RunSummary } from '../../simulation/trace/setup.ts'
 import { failedResult, type RunResult, resultOfRun } from './run-result.ts'
 import { metricsOf } from './sweep.ts'
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { library } from '../registry/catalogue.ts'
-import { runRequests } from '../runner/run-requests.ts'
-import { replyImplosion } from '../systems/groups/scenarios/reply-implosion/document.ts'
+import { library } from '../../scenario/registry/catalogue.ts'
+import { replyImplosion } from '../../systems/groups/scenarios/reply-implosion/document.ts'
 import { plotCsv } from './chart-csv.ts'
 import { planPlot, plotRequests, plotSeries } from './plot-plan.ts'
+import { runRequests } from './run-requests.ts'
 
 const own = library.flatMap((document) =>
   (document.sweeps ?? []).map(({ id }) => [document.id, id, document] as const),

@@ -1,5 +1,5 @@
 /** A sweep defined by a scenario: metrics against one parameter, with a line per combination of others. */
-import { unitOf } from '../analysis/wording/numbers.ts'
+import { unitOf } from '../../analysis/wording/numbers.ts'
 import type {
   MetricSpec,
   Parameter,
@@ -7,10 +7,10 @@ import type {
   SweepAxis,
   SweepBound,
   SweepSpec,
-} from '../document/document.ts'
-import { valuesOf } from '../document/parameters.ts'
-import { either, Refusal } from '../document/refusal.ts'
-import type { ParameterValue } from '../trace/run-inputs.ts'
+} from '../../scenario/document/document.ts'
+import { valuesOf } from '../../scenario/document/parameters.ts'
+import { either, Refusal } from '../../scenario/document/refusal.ts'
+import type { ParameterValue } from '../../simulation/trace/run-inputs.ts'
 import {
   distinct,
   keyOf,

@@ -1,5 +1,5 @@
 /** A reference value, the runs that reproduce it, and their result. */
-import type { Category } from '../analysis/wording/provenance.ts'
+import type { Category } from '../../analysis/wording/provenance.ts'
 import { type Expected, type Judgement, judge } from './expected.ts'
 import { evaluateMeasure, isExact, type Measure, requestsOf } from './measure.ts'
 import type { RunRequest, RunResults } from './run-request.ts'

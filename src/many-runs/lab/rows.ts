@@ -1,5 +1,5 @@
 /** All lab rows: the scenarios' figures and the additional rows in sets/. */
-import type { ScenarioDocument } from '../document/document.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { figureRows } from './figure-rows.ts'
 import { PAPERS } from './papers.ts'
 import type { LabRow } from './row.ts'

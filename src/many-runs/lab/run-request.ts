@@ -1,7 +1,7 @@
 /** A request for one run, and the key under which its result is cached. */
-import type { ScenarioDocument } from '../document/document.ts'
-import { changedParameters, type Values, valuesOf } from '../document/parameters.ts'
-import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { changedParameters, type Values, valuesOf } from '../../scenario/document/parameters.ts'
+import type { Intervention, RunInputs } from '../../simulation/trace/run-inputs.ts'
 import type { RunResult } from './run-result.ts'
 
 export interface RunConfig {

@@ -1,11 +1,11 @@
 /** Executes lab requests, collecting metrics without a trace. */
 
-import type { ScenarioDocument } from '../document/document.ts'
-import { BadInput } from '../engine/assert.ts'
-import type { RunRequest, RunResults } from '../lab/run-request.ts'
-import { distinct, keyOf, runInputsOf } from '../lab/run-request.ts'
-import { failedResult, type RunResult, resultOfRun } from '../lab/run-result.ts'
-import { runScenario } from './run.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { runScenario } from '../../scenario/runner/run.ts'
+import { BadInput } from '../../simulation/engine/assert.ts'
+import type { RunRequest, RunResults } from './run-request.ts'
+import { distinct, keyOf, runInputsOf } from './run-request.ts'
+import { failedResult, type RunResult, resultOfRun } from './run-result.ts'
 
 export function runRequest(request: RunRequest, document: ScenarioDocument): RunResult {
   const { checks = false } = request

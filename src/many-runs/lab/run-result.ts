@@ -1,5 +1,5 @@
 /** What one run contributes to a curve, on a parameter's card and in the lab alike. */
-import type { CheckSetup, RunSummary } from '../trace/setup.ts'
+import type { CheckSetup, RunSummary } from '../../simulation/trace/setup.ts'
 
 export type Metrics = Readonly<Record<string, number | string | null>>
 

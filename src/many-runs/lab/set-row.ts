@@ -1,7 +1,7 @@
 /** Rows that a scenario's figure cannot express, such as a ratio of two runs. */
-import { type Category, categoryOf } from '../analysis/wording/provenance.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import type { Values } from '../document/parameters.ts'
+import { type Category, categoryOf } from '../../analysis/wording/provenance.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { Values } from '../../scenario/document/parameters.ts'
 import type { Expected } from './expected.ts'
 import { hardwareOf } from './figure-rows.ts'
 import { isExact, type Measure } from './measure.ts'

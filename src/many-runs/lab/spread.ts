@@ -1,4 +1,4 @@
-import { sum } from '../base/arithmetic.ts'
+import { sum } from '../../base/arithmetic.ts'
 
 /** Summary statistics over seeds. */
 export interface Spread {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { runRequests } from '../runner/run-requests.ts'
-import { messageExchange } from '../systems/ipc/scenarios/message-exchange/document.ts'
-import { programLoad } from '../systems/ipc/scenarios/program-load/document.ts'
+import { messageExchange } from '../../systems/ipc/scenarios/message-exchange/document.ts'
+import { programLoad } from '../../systems/ipc/scenarios/program-load/document.ts'
 import { sweepChart } from './chart.ts'
 import { chartCsv } from './chart-csv.ts'
+import { runRequests } from './run-requests.ts'
 import { planSweep, type SweepOptions, seriesOf, sweepRequests, sweepValues } from './sweep.ts'
 
 const asked = (change: Partial<SweepOptions> = {}): SweepOptions => ({

@@ -1,11 +1,11 @@
 /** Parameter sweeps: one metric at each value of one parameter, over several seeds. */
-import type { PointDetails } from '../analysis/lesson/figure.ts'
-import { COMMON_METRICS } from '../document/common-metrics.ts'
-import type { MetricSpec, Parameter, ScenarioDocument } from '../document/document.ts'
-import { type Values, valuesOf } from '../document/parameters.ts'
-import { either, Refusal } from '../document/refusal.ts'
-import { SWEEP_RUNS_MAX } from '../document/validate/validate-sweeps.ts'
-import type { Intervention, ParameterValue } from '../trace/run-inputs.ts'
+import type { PointDetails } from '../../analysis/lesson/figure.ts'
+import { COMMON_METRICS } from '../../scenario/document/common-metrics.ts'
+import type { MetricSpec, Parameter, ScenarioDocument } from '../../scenario/document/document.ts'
+import { type Values, valuesOf } from '../../scenario/document/parameters.ts'
+import { either, Refusal } from '../../scenario/document/refusal.ts'
+import { SWEEP_RUNS_MAX } from '../../scenario/document/validate/validate-sweeps.ts'
+import type { Intervention, ParameterValue } from '../../simulation/trace/run-inputs.ts'
 import {
   keyOf,
   plainRun,

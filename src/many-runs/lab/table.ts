@@ -1,5 +1,5 @@
 /** The lab's table as data: what the headless command prints and the page downloads. */
-import { type Category, isRecalled } from '../analysis/wording/provenance.ts'
+import { type Category, isRecalled } from '../../analysis/wording/provenance.ts'
 import type { Expected } from './expected.ts'
 import { runsOf } from './measure.ts'
 import { PAPERS } from './papers.ts'

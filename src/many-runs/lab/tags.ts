@@ -1,5 +1,5 @@
 /** Which reference values are reliable enough to fail `sim lab`. */
-import { type Certainty, certaintyOf, codeOf } from '../analysis/wording/provenance.ts'
+import { type Certainty, certaintyOf, codeOf } from '../../analysis/wording/provenance.ts'
 
 /** Values of the `certainty` field in JSON and CSV output. */
 const CERTAINTY_TEXT: Readonly<Record<Certainty, string>> = {

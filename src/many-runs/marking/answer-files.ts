@@ -1,12 +1,12 @@
 /** Reads a file that was handed in as the link that would hold the same work. */
 
-import { ownInterventions } from '../document/binding/placed-faults.ts'
-import { defaultInputs } from '../document/default-inputs.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { protocolFile } from '../document/loading/input-file.ts'
-import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
-import { formatIntervention } from '../share/interventions.ts'
-import type { LinkState } from '../share/state.ts'
+import { ownInterventions } from '../../scenario/document/binding/placed-faults.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { protocolFile } from '../../scenario/document/loading/input-file.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { formatIntervention } from '../../sharing/links/interventions.ts'
+import type { LinkState } from '../../sharing/links/state.ts'
 import type { OpenedLink } from './assignment.ts'
 import { type AnswerFile, quoteEntry } from './intake/entry.ts'
 

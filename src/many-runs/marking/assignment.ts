@@ -1,8 +1,8 @@
 /** What every kind of assignment provides, and what it may use. */
-import type { ScenarioDocument } from '../document/document.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { LinkState } from '../../sharing/links/state.ts'
 import type { AttemptQuestion, Verdict } from '../search/results/challenge.ts'
 import type { CheckResult } from '../search/results/check.ts'
-import type { LinkState } from '../share/state.ts'
 
 /** The page does this work in a worker, and the command line directly. */
 export interface Simulator {

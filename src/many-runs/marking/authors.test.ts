@@ -8,7 +8,7 @@ import {
   read,
   WRONG,
   zip,
-} from '../testing/samples/class-lists.ts'
+} from '../../testing/samples/class-lists.ts'
 
 const people = ({ submissions }) => submissions.map(({ name, id }) => `${name} #${id}`)
 const withAnswers = (...paths) =>

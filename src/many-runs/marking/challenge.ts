@@ -1,12 +1,12 @@
 /** A challenge as an assignment. The student's work is the faults and the seed; changed parameters break its rules. */
-import { boldParts } from '../base/marked-text.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { valuesOf } from '../document/parameters.ts'
+import { boldParts } from '../../base/marked-text.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { valuesOf } from '../../scenario/document/parameters.ts'
+import { formatIntervention } from '../../sharing/links/interventions.ts'
+import { USUAL_VIEW } from '../../sharing/links/state.ts'
+import { findFormerRun } from '../../sharing/upgrade/former-opening.ts'
+import { withFormerVerdict } from '../../sharing/upgrade/former-verdict.ts'
 import { startOf, type Verdict } from '../search/results/challenge.ts'
-import { formatIntervention } from '../share/interventions.ts'
-import { USUAL_VIEW } from '../share/state.ts'
-import { findFormerRun } from '../upgrade/former-opening.ts'
-import { withFormerVerdict } from '../upgrade/former-verdict.ts'
 import { type AssignmentKind, type Judgement, sentenceOf } from './assignment.ts'
 
 export function reasonOf({ met, goalReached, problems, conditions }: Verdict): string {

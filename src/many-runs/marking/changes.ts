@@ -1,10 +1,10 @@
 /** What a student has changed in the teacher's task, as text. */
 import { structuredPatch } from 'diff'
-import type { ScenarioDocument } from '../document/document.ts'
-import { valuesOf } from '../document/parameters.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { valuesOf } from '../../scenario/document/parameters.ts'
+import { formatIntervention } from '../../sharing/links/interventions.ts'
+import type { LinkState } from '../../sharing/links/state.ts'
 import { startOf } from '../search/results/challenge.ts'
-import { formatIntervention } from '../share/interventions.ts'
-import type { LinkState } from '../share/state.ts'
 
 const EDITS_MAX = 1000
 /** A spreadsheet's cell holds 32,767 characters. */

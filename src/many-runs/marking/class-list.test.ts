@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { signLink } from '../share/signed.ts'
+import { signLink } from '../../sharing/links/signed.ts'
 import { readClassList } from './class-list.ts'
 import { decodeText } from './intake/encodings.ts'
 

@@ -1,8 +1,8 @@
 /** Reads what a teacher has collected: tables with a row for each student, or files for each student. */
-import { Refusal } from '../document/refusal.ts'
-import { decodeLink, encodeLink } from '../share/link.ts'
-import { intactLink } from '../share/link-text.ts'
-import { challengeForStudents } from '../share/students-challenge.ts'
+import { Refusal } from '../../scenario/document/refusal.ts'
+import { decodeLink, encodeLink } from '../../sharing/links/link.ts'
+import { intactLink } from '../../sharing/links/link-text.ts'
+import { challengeForStudents } from '../../sharing/links/students-challenge.ts'
 import { type ColumnChoice, type Columns, columnsSentence, type Task } from './intake/columns.ts'
 import {
   baseName,

@@ -1,7 +1,12 @@
 /** Answers that repair nothing, with which a new exercise is tried. */
-import { loadProtocol } from '../protocol/load.ts'
-import type { Locks } from '../protocol/model.ts'
-import { type FunctionDefinition, type Module, type Node, walk } from '../python/syntax.ts'
+import { loadProtocol } from '../../simulation/protocol/load.ts'
+import type { Locks } from '../../simulation/protocol/model.ts'
+import {
+  type FunctionDefinition,
+  type Module,
+  type Node,
+  walk,
+} from '../../simulation/python/syntax.ts'
 
 export interface EmptyAnswer {
   /** Completes “An answer that …”. */

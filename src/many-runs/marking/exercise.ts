@@ -1,10 +1,14 @@
 /** A repair exercise as an assignment. The student's work is the code; the locks are the teacher's. */
 
-import { groupDigits } from '../analysis/wording/numbers.ts'
-import { LruCache } from '../base/lru-cache.ts'
-import { defaultInputs } from '../document/default-inputs.ts'
-import type { Exercise, ScenarioDocument } from '../document/document.ts'
-import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
+import { groupDigits } from '../../analysis/wording/numbers.ts'
+import { LruCache } from '../../base/lru-cache.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import type { Exercise, ScenarioDocument } from '../../scenario/document/document.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { formatIntervention } from '../../sharing/links/interventions.ts'
+import { keptDefaults } from '../../sharing/links/own-copy.ts'
+import { USUAL_VIEW } from '../../sharing/links/state.ts'
+import { currentExercise, taskOf } from '../../sharing/upgrade/current-exercise.ts'
 import {
   isStarter,
   lockProblem,
@@ -12,20 +16,16 @@ import {
   shapeOf,
   shortfallOf,
   withoutOwnChecks,
-} from '../protocol/exercise.ts'
-import { describeError } from '../protocol/load.ts'
-import { PythonError } from '../python/errors.ts'
-import { parse } from '../python/parse.ts'
+} from '../../simulation/protocol/exercise.ts'
+import { describeError } from '../../simulation/protocol/load.ts'
+import { PythonError } from '../../simulation/python/errors.ts'
+import { parse } from '../../simulation/python/parse.ts'
 import {
   budgetOf,
   type CheckResult,
   errorSentence,
   tooSlowSentence,
 } from '../search/results/check.ts'
-import { formatIntervention } from '../share/interventions.ts'
-import { keptDefaults } from '../share/own-copy.ts'
-import { USUAL_VIEW } from '../share/state.ts'
-import { currentExercise, taskOf } from '../upgrade/current-exercise.ts'
 import type { AssignmentKind, Judgement } from './assignment.ts'
 
 const FAULTS_NAMED = 8

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { markSampleList, RIGHT, read, WRONG, zip } from '../testing/samples/class-lists.ts'
+import { markSampleList, RIGHT, read, WRONG, zip } from '../../testing/samples/class-lists.ts'
 import { Decoder, ENCODINGS } from './intake/encodings.ts'
 
 const verdicts = async (input) =>

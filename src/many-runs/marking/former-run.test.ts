@@ -1,14 +1,14 @@
 // Before 1.7.0, students saw a Python challenge without the teacher's parameters.
 import { describe, expect, test } from 'vitest'
-import { libraryDocument } from '../registry/catalogue.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { decodeLink, encodeLink } from '../../sharing/links/link.ts'
+import released from '../../testing/fixtures/released-answers.json'
+import { pageUser } from '../../testing/page/page-user.ts'
+import { command } from '../../testing/runs/command.ts'
+import { answerTask, TASKS } from '../../testing/samples/challenge-answers.ts'
+import { ChallengePane } from '../../ui/lesson/challenge/challenge-pane.tsx'
+import { linkOf, readLink } from '../../ui/store/links/link.ts'
 import { judgeAttempt } from '../search/attempt.ts'
-import { decodeLink, encodeLink } from '../share/link.ts'
-import released from '../testing/fixtures/released-answers.json'
-import { pageUser } from '../testing/page/page-user.ts'
-import { command } from '../testing/runs/command.ts'
-import { answerTask, TASKS } from '../testing/samples/challenge-answers.ts'
-import { ChallengePane } from '../ui/challenge/challenge-pane.tsx'
-import { linkOf, readLink } from '../ui/store/links/link.ts'
 import { markClass, openAssignment } from './mark.ts'
 
 const simulator = {

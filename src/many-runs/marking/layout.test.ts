@@ -8,7 +8,7 @@ import {
   read,
   WRONG,
   zip,
-} from '../testing/samples/class-lists.ts'
+} from '../../testing/samples/class-lists.ts'
 
 const archive = (...paths) => ({
   'all.zip': zip(

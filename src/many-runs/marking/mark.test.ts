@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../registry/catalogue.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import {
   assignment,
   brief,
@@ -12,7 +12,7 @@ import {
   TASK,
   WRONG,
   zip,
-} from '../testing/samples/class-lists.ts'
+} from '../../testing/samples/class-lists.ts'
 import { readOwnAnswers } from './class-list.ts'
 import { markClass } from './mark.ts'
 import { gradescopeResults, summaryOf } from './reports.ts'

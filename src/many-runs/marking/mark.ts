@@ -1,10 +1,10 @@
 /** Marks a class's links against the teacher's. The page and `sim mark` share it. */
-import { applyAnnotation } from '../document/annotation/annotation.ts'
-import { Refusal } from '../document/refusal.ts'
-import { withLesson } from '../share/edited-lesson.ts'
-import { decodeLink, offerLink } from '../share/link.ts'
-import { resolveRevision } from '../share/revision.ts'
-import { challengeForStudents } from '../share/students-challenge.ts'
+import { applyAnnotation } from '../../scenario/document/annotation/annotation.ts'
+import { Refusal } from '../../scenario/document/refusal.ts'
+import { withLesson } from '../../sharing/links/edited-lesson.ts'
+import { decodeLink, offerLink } from '../../sharing/links/link.ts'
+import { resolveRevision } from '../../sharing/links/revision.ts'
+import { challengeForStudents } from '../../sharing/links/students-challenge.ts'
 import { openAnswerFile, type TeacherLink } from './answer-files.ts'
 import {
   type Assignment,
@@ -71,7 +71,7 @@ async function open(link: string, simulator: Simulator): Promise<OpenedLink | st
   if (!decoded.ok) return decoded.sentence
   let { state } = decoded
   if (state.edit) {
-    const { editionsOf } = await import('../upgrade/editions.ts')
+    const { editionsOf } = await import('../../sharing/upgrade/editions.ts')
     const edited = withLesson(state, null, editionsOf(state.inputs.scenario))
     if (!edited.ok) return edited.sentence
     state = { ...state, document: edited.document }

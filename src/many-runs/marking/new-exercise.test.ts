@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../document/default-inputs.ts'
-import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
 import { Check } from '../search/check.ts'
 import { tryExercise } from './new-exercise.ts'
 

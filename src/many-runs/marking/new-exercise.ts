@@ -1,7 +1,7 @@
 /** Tries an exercise before it is handed out: its starter must fail, its solution must pass, and empty answers should fail. */
-import type { Exercise, ScenarioDocument } from '../document/document.ts'
-import { lockProblem } from '../protocol/exercise.ts'
-import { PROTOCOL_LIMITS } from '../protocol/model.ts'
+import type { Exercise, ScenarioDocument } from '../../scenario/document/document.ts'
+import { lockProblem } from '../../simulation/protocol/exercise.ts'
+import { PROTOCOL_LIMITS } from '../../simulation/protocol/model.ts'
 import { CHECK_RUNS, type CheckResult, DEFAULT_BUDGET } from '../search/results/check.ts'
 import { emptyAnswers } from './empty-answers.ts'
 import { answerDocument, failureOf } from './exercise.ts'

@@ -10,7 +10,7 @@ import {
   TASK,
   WRONG,
   zip,
-} from '../testing/samples/class-lists.ts'
+} from '../../testing/samples/class-lists.ts'
 
 /** Ada's answer is right and Bo's wrong. */
 const both = (row) => [row('Ada Quill', 41, RIGHT, 'ada'), row('Bo Marsh', 42, WRONG, 'bo')]

@@ -1,6 +1,6 @@
 /** Marks as a spreadsheet, and as the results of a Gradescope autograder. */
 
-import { count } from '../analysis/wording/numbers.ts'
+import { count } from '../../analysis/wording/numbers.ts'
 import { csv } from '../lab/csv.ts'
 import type { AttemptPolicy } from './attempts.ts'
 import type { Mark } from './mark.ts'

@@ -1,18 +1,23 @@
 /** “What does it do?”: the run pauses before a machine handles an event, and the trace says how the machine responds. */
 
-import { sentAt } from '../analysis/lesson/highlights.ts'
-import type { LessonModel } from '../analysis/lesson/model.ts'
-import { decisionSentence, machineName } from '../analysis/lesson/work.ts'
-import { findRecord } from '../analysis/matching.ts'
-import { followingsOf, matchesOf } from '../analysis/rules/followings.ts'
-import { NS_PER_MS } from '../base/time-units.ts'
-import type { Action, ActionQuestion, ActionSituation, Choice } from '../document/story/practice.ts'
-import { hasLabel } from '../experiment/cases.ts'
-import type { ExplainedRun } from '../experiment/explanation.ts'
-import type { CaseNames } from '../trace/placeholder.ts'
-import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
-import { type RunRule, rulesIn } from '../trace/run-rules.ts'
-import type { Decision } from '../trace/work.ts'
+import { sentAt } from '../../analysis/lesson/highlights.ts'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { decisionSentence, machineName } from '../../analysis/lesson/work.ts'
+import { followingsOf, matchesOf } from '../../analysis/rules/followings.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
+import { hasLabel } from '../../explanation/cases.ts'
+import type { ExplainedRun } from '../../explanation/explanation.ts'
+import type {
+  Action,
+  ActionQuestion,
+  ActionSituation,
+  Choice,
+} from '../../scenario/document/story/practice.ts'
+import { findRecord } from '../../simulation/trace/matching.ts'
+import type { CaseNames } from '../../simulation/trace/placeholder.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import { type RunRule, rulesIn } from '../../simulation/trace/run-rules.ts'
+import type { Decision } from '../../simulation/trace/work.ts'
 import { type Instance, rightChoice } from './instance.ts'
 
 interface Event extends Pick<CaseNames, 'message' | 'sender'> {

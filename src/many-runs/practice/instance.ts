@@ -1,8 +1,8 @@
 /** What a run supplies to a practice question. */
-import type { Choice, PracticePicture } from '../document/story/practice.ts'
-import type { CaseNames } from '../trace/placeholder.ts'
-import type { Intervention } from '../trace/run-inputs.ts'
-import type { RunRule } from '../trace/run-rules.ts'
+import type { Choice, PracticePicture } from '../../scenario/document/story/practice.ts'
+import type { CaseNames } from '../../simulation/trace/placeholder.ts'
+import type { Intervention } from '../../simulation/trace/run-inputs.ts'
+import type { RunRule } from '../../simulation/trace/run-rules.ts'
 
 export interface Instance {
   readonly title: string

@@ -1,13 +1,13 @@
 /** The mistakes that an author can make in a lesson's practice are found. */
 import { expect, test } from 'vitest'
-import { fault } from '../document/authoring/shorthand.ts'
-import { entries } from '../registry/catalogue.ts'
+import { fault } from '../../scenario/document/authoring/shorthand.ts'
+import { entries } from '../../scenario/registry/catalogue.ts'
 import {
   choiceProblems,
   faultProblems,
   runProblems,
   wordingProblems,
-} from '../testing/library/practice-problems.ts'
+} from '../../testing/library/practice-problems.ts'
 import { poolOf } from './pool.ts'
 
 const [PAXOS, COMMIT] = ['paxos', 'two-phase-commit'].map((id) =>

@@ -1,16 +1,21 @@
 /** Makes a lesson's pool of practice questions from its runs. The build does this, so that the page only draws a round. */
 
-import { NS_PER_MS } from '../base/time-units.ts'
-import type { Prediction, ScenarioDocument } from '../document/document.ts'
-import { valuesOf } from '../document/parameters.ts'
-import { inputsOf } from '../document/rules/rule-runs.ts'
-import { rulesOfRun } from '../document/rules/rule-wording.ts'
-import type { Citation, Pool, PoolQuestion, Practice } from '../document/story/practice.ts'
-import { checksum } from '../share/encoding.ts'
-import { withNames } from '../trace/placeholder.ts'
-import { withRuleNumbers } from '../trace/rule-citations.ts'
-import { withFault } from '../trace/run-inputs.ts'
-import { type RunRule, ruleLabel, rulesIn, ruleText } from '../trace/run-rules.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
+import type { Prediction, ScenarioDocument } from '../../scenario/document/document.ts'
+import { valuesOf } from '../../scenario/document/parameters.ts'
+import { inputsOf } from '../../scenario/document/rules/rule-runs.ts'
+import { rulesOfRun } from '../../scenario/document/rules/rule-wording.ts'
+import type {
+  Citation,
+  Pool,
+  PoolQuestion,
+  Practice,
+} from '../../scenario/document/story/practice.ts'
+import { checksum } from '../../sharing/links/encoding.ts'
+import { withNames } from '../../simulation/trace/placeholder.ts'
+import { withRuleNumbers } from '../../simulation/trace/rule-citations.ts'
+import { withFault } from '../../simulation/trace/run-inputs.ts'
+import { type RunRule, ruleLabel, rulesIn, ruleText } from '../../simulation/trace/run-rules.ts'
 import { recordRun } from '../what-if/recorded-run.ts'
 import { actionInstance } from './action.ts'
 import { endingInstance, pointOf } from './ending.ts'

@@ -1,8 +1,8 @@
 /** The answers about a state are worked out again as a student would, from what the question shows. */
 import { expect, test } from 'vitest'
-import { chipText } from '../analysis/api.ts'
-import { inputsOf } from '../document/rules/rule-runs.ts'
-import { entries } from '../registry/catalogue.ts'
+import { chipText } from '../../analysis/api.ts'
+import { inputsOf } from '../../scenario/document/rules/rule-runs.ts'
+import { entries } from '../../scenario/registry/catalogue.ts'
 import { recordRun } from '../what-if/recorded-run.ts'
 import { stateInstance } from './state.ts'
 

@@ -1,14 +1,18 @@
 /** “What holds now, and what can still happen?”: the run pauses, and each of the question's continuations is tried from there. */
 
-import { matchesOf } from '../analysis/rules/followings.ts'
-import { isTrue } from '../analysis/story/facts.ts'
-import { NS_PER_MS } from '../base/time-units.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { valuesOf } from '../document/parameters.ts'
-import { inputsOf } from '../document/rules/rule-runs.ts'
-import type { Possibility, StateQuestion, StateSituation } from '../document/story/practice.ts'
-import type { ExplainedRun } from '../experiment/explanation.ts'
-import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
+import { matchesOf } from '../../analysis/rules/followings.ts'
+import { isTrue } from '../../analysis/story/facts.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
+import type { ExplainedRun } from '../../explanation/explanation.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { valuesOf } from '../../scenario/document/parameters.ts'
+import { inputsOf } from '../../scenario/document/rules/rule-runs.ts'
+import type {
+  Possibility,
+  StateQuestion,
+  StateSituation,
+} from '../../scenario/document/story/practice.ts'
+import type { Intervention, RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { recordRun } from '../what-if/recorded-run.ts'
 import { type Instance, rightChoice } from './instance.ts'
 

@@ -1,8 +1,8 @@
 /** Runs an attempt at a challenge and judges it. */
 
-import { runScenario } from '../runner/run.ts'
-import type { RunSetup } from '../trace/setup.ts'
-import { Trace } from '../trace/trace.ts'
+import { runScenario } from '../../scenario/runner/run.ts'
+import type { RunSetup } from '../../simulation/trace/setup.ts'
+import { Trace } from '../../simulation/trace/trace.ts'
 import { type AttemptQuestion, judge, needsTrace, type Verdict } from './results/challenge.ts'
 
 /** Each event leaves some five records in the page’s memory: a run that nobody ends would fill it. */

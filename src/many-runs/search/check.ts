@@ -1,14 +1,18 @@
 /** Check: runs a scenario many times under the faults that it tolerates, and shrinks a run that fails. */
-import { bindDocument } from '../document/binding/bind.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { BadInput } from '../engine/assert.ts'
-import { claimedEpisodes } from '../protocol/claimed-faults.ts'
-import { scheduledOutageNs, scheduledWorkload, shortestOutage } from '../protocol/long-outage.ts'
-import { PROTOCOL_LIMITS } from '../protocol/model.ts'
-import { runScenario } from '../runner/run.ts'
-import { fitsLink } from '../share/interventions.ts'
-import { isCall } from '../trace/calls.ts'
-import type { Episode, Intervention, RunInputs } from '../trace/run-inputs.ts'
+import { bindDocument } from '../../scenario/document/binding/bind.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { runScenario } from '../../scenario/runner/run.ts'
+import { fitsLink } from '../../sharing/links/interventions.ts'
+import { BadInput } from '../../simulation/engine/assert.ts'
+import { claimedEpisodes } from '../../simulation/protocol/claimed-faults.ts'
+import {
+  scheduledOutageNs,
+  scheduledWorkload,
+  shortestOutage,
+} from '../../simulation/protocol/long-outage.ts'
+import { PROTOCOL_LIMITS } from '../../simulation/protocol/model.ts'
+import { isCall } from '../../simulation/trace/calls.ts'
+import type { Episode, Intervention, RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { MachineTrials } from './machine-trials.ts'
 import { entriesOf, failingNearby, shorterAfresh, shorterNearby } from './nearby.ts'
 import { ProtocolTrials } from './protocol-trials.ts'

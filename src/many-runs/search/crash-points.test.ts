@@ -4,14 +4,14 @@ import {
   crashPointInputs,
   crashPointPlan,
   withoutCrashPoint,
-} from '../document/binding/crash-points.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { loadDocument } from '../document/loading/load.ts'
-import { knownNames } from '../runner/known.ts'
-import { defaultInputs, runScenario } from '../runner/run.ts'
-import { lostReply } from '../systems/ipc/scenarios/lost-reply/document.ts'
-import { slowOrDead } from '../systems/ipc/scenarios/slow-or-dead/document.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
+} from '../../scenario/document/binding/crash-points.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { loadDocument } from '../../scenario/document/loading/load.ts'
+import { knownNames } from '../../scenario/runner/known.ts'
+import { defaultInputs, runScenario } from '../../scenario/runner/run.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
+import { lostReply } from '../../systems/ipc/scenarios/lost-reply/document.ts'
+import { slowOrDead } from '../../systems/ipc/scenarios/slow-or-dead/document.ts'
 import { enumerate, tryCrashPoints } from './crash-points.ts'
 import { derivedMetrics } from './derive.ts'
 import { columnsOf, type Enumeration } from './results/crash-points.ts'

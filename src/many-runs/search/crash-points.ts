@@ -6,12 +6,12 @@ import {
   crashPointPlan,
   type Instant,
   withoutCrashPoint,
-} from '../document/binding/crash-points.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { BadInput } from '../engine/assert.ts'
+} from '../../scenario/document/binding/crash-points.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { runScenario } from '../../scenario/runner/run.ts'
+import { BadInput } from '../../simulation/engine/assert.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { errorOf, resultOfRun } from '../lab/run-result.ts'
-import { runScenario } from '../runner/run.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
 import {
   type CrashPointOutcome,
   type CrashPointRow,

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
-import { libraryDocument } from '../registry/catalogue.ts'
-import { defaultInputs, runScenario } from '../runner/run.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { defaultInputs, runScenario } from '../../scenario/runner/run.ts'
 import { derivedMetrics } from './derive.ts'
 
 test('a search over a parameter sends a heartbeat for each of its runs', () => {

@@ -3,9 +3,13 @@
  * is counted over every cut.
  */
 
-import type { CrashPointCount, MetricSpec, ScenarioDocument } from '../document/document.ts'
-import { runScenario } from '../runner/run.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
+import type {
+  CrashPointCount,
+  MetricSpec,
+  ScenarioDocument,
+} from '../../scenario/document/document.ts'
+import { runScenario } from '../../scenario/runner/run.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { enumerate, tryCrashPoints } from './crash-points.ts'
 import { countsOf } from './results/crash-points.ts'
 

@@ -1,13 +1,13 @@
 /** Names the kinds of fault that Check injects into a Python protocol. */
 
-import { count } from '../analysis/wording/numbers.ts'
-import { NS_PER_MS } from '../base/time-units.ts'
-import { joinWithAnd } from '../base/words.ts'
-import { outageText } from '../protocol/long-outage.ts'
-import type { NodeClass, Protocol } from '../protocol/model.ts'
-import type { Powers } from '../protocol/powers.ts'
-import { canCrashBetweenSends } from '../protocol/send-crash-adversary.ts'
-import { PPM } from '../trace/run-inputs.ts'
+import { count } from '../../analysis/wording/numbers.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
+import { joinWithAnd } from '../../base/words.ts'
+import { outageText } from '../../simulation/protocol/long-outage.ts'
+import type { NodeClass, Protocol } from '../../simulation/protocol/model.ts'
+import type { Powers } from '../../simulation/protocol/powers.ts'
+import { canCrashBetweenSends } from '../../simulation/protocol/send-crash-adversary.ts'
+import { PPM } from '../../simulation/trace/run-inputs.ts'
 
 export function faultsTried(
   protocol: Protocol,

@@ -1,7 +1,7 @@
 /** The guided search's faults for a Python protocol, which promises its invariants only under those that it claims. */
-import type { BoundScenario } from '../document/binding/bound.ts'
-import { claimedEpisodes } from '../protocol/claimed-faults.ts'
-import type { Episode } from '../trace/run-inputs.ts'
+import type { BoundScenario } from '../../scenario/document/binding/bound.ts'
+import { claimedEpisodes } from '../../simulation/protocol/claimed-faults.ts'
+import type { Episode } from '../../simulation/trace/run-inputs.ts'
 import { ProtocolTrials } from './protocol-trials.ts'
 import { type FaultKind, KINDS } from './random/draw-wide.ts'
 import type { FaultKinds } from './random/extend.ts'

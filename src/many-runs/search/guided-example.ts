@@ -1,6 +1,6 @@
 /** Shrinks a run of the guided search, and writes the command that reproduces it. */
-import { changedParameters } from '../document/parameters.ts'
-import { formatIntervention } from '../share/interventions.ts'
+import { changedParameters } from '../../scenario/document/parameters.ts'
+import { formatIntervention } from '../../sharing/links/interventions.ts'
 import type { Schedule, Setting } from './guided-setting.ts'
 import { fixesOn } from './random/parameters.ts'
 import { fewestFaults, roundFaults, shrink } from './shrink.ts'

@@ -1,7 +1,7 @@
 // Each of these faults needs a further failure in the middle of a recovery. The seeds are ones that find them early.
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../registry/catalogue.ts'
-import { defaultInputs } from '../runner/run.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { defaultInputs } from '../../scenario/runner/run.ts'
 import { searchGuided } from './guided-search.ts'
 import { applyMutation, parseFault } from './mutants.ts'
 import { runSeed } from './swarm.ts'

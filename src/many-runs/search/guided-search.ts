@@ -2,12 +2,12 @@
  * The guided search tries what a user can do to a scenario, and reports the violations that no known limit explains.
  * It extends the schedules that reach something new, and so gets deep into a protocol's recovery.
  */
-import type { ScenarioDocument } from '../document/document.ts'
-import { BadInput } from '../engine/assert.ts'
-import { RandomStream } from '../engine/random.ts'
-import type { RunOptions } from '../runner/run.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
-import type { LimitReached } from '../trace/setup.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { RunOptions } from '../../scenario/runner/run.ts'
+import { BadInput } from '../../simulation/engine/assert.ts'
+import { RandomStream } from '../../simulation/engine/random.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
+import type { LimitReached } from '../../simulation/trace/setup.ts'
 import { commandOf, type Example, shrunk } from './guided-example.ts'
 import { type Schedule, Setting } from './guided-setting.ts'
 import { drawWideParameters, fixesOn } from './random/parameters.ts'

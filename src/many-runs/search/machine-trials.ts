@@ -1,8 +1,8 @@
 /** Check's runs of a scenario with kernels: ordinary runs under the faults that it tolerates. */
-import type { ScenarioDocument } from '../document/document.ts'
-import type { RunOptions } from '../runner/run.ts'
-import { episodesOf } from '../trace/actions.ts'
-import type { Episode, Intervention, RunInputs } from '../trace/run-inputs.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { RunOptions } from '../../scenario/runner/run.ts'
+import { episodesOf } from '../../simulation/trace/actions.ts'
+import type { Episode, Intervention, RunInputs } from '../../simulation/trace/run-inputs.ts'
 import type { Failing, Trials } from './check.ts'
 import { drawTolerated } from './random/draw.ts'
 import { type Messages, watchMessages, whenSent } from './random/draw-per-message.ts'

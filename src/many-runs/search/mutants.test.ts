@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { bindDocument } from '../document/binding/bind.ts'
-import { exchange } from '../testing/runs/trial.ts'
+import { bindDocument } from '../../scenario/document/binding/bind.ts'
+import { exchange } from '../../testing/runs/trial.ts'
 import { applyMutation, catchMutant } from './mutants.ts'
 
 const check = 'executed-at-most-once'

@@ -3,9 +3,9 @@
  * timers and message numbers (Scott and others, “Minimizing Faulty Executions of Distributed Systems”, NSDI 2016).
  */
 
-import { NS_PER_MS } from '../base/time-units.ts'
-import { armFromStart } from '../protocol/rebinder.ts'
-import type { Episode } from '../trace/run-inputs.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
+import { armFromStart } from '../../simulation/protocol/rebinder.ts'
+import type { Episode } from '../../simulation/trace/run-inputs.ts'
 import type { Found } from './check.ts'
 import type { ProtocolTrials } from './protocol-trials.ts'
 import { Variations } from './variations.ts'

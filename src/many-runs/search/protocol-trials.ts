@@ -1,15 +1,16 @@
 /** Check's runs of a Python protocol: the same cluster as in an ordinary run, without a recorder. */
 
-import type { BoundScenario } from '../document/binding/bound.ts'
-import { AssertionFailure, BudgetExceeded } from '../engine/assert.ts'
-import { DEFAULT_LIMITS, Simulation } from '../engine/simulation.ts'
-import { Adversary } from '../protocol/adversary.ts'
-import { lengthNs } from '../protocol/by-hand.ts'
-import { Cluster } from '../protocol/cluster.ts'
-import { Faults } from '../protocol/faults.ts'
-import { ForgottenTimeout } from '../protocol/forgotten-timeout.ts'
-import { FurtherFaults } from '../protocol/further-faults.ts'
-import { LateCopies } from '../protocol/late-copies.ts'
+import type { BoundScenario } from '../../scenario/document/binding/bound.ts'
+import { protocolOf } from '../../scenario/runner/protocol-run.ts'
+import { AssertionFailure, BudgetExceeded } from '../../simulation/engine/assert.ts'
+import { DEFAULT_LIMITS, Simulation } from '../../simulation/engine/simulation.ts'
+import { Adversary } from '../../simulation/protocol/adversary.ts'
+import { lengthNs } from '../../simulation/protocol/by-hand.ts'
+import { Cluster } from '../../simulation/protocol/cluster.ts'
+import { Faults } from '../../simulation/protocol/faults.ts'
+import { ForgottenTimeout } from '../../simulation/protocol/forgotten-timeout.ts'
+import { FurtherFaults } from '../../simulation/protocol/further-faults.ts'
+import { LateCopies } from '../../simulation/protocol/late-copies.ts'
 import {
   inGrains,
   LONG_RUN_EVENTS,
@@ -17,20 +18,22 @@ import {
   outageEndNs,
   runLengthNs,
   SURE_OUTAGE_NS,
-} from '../protocol/long-outage.ts'
-import { PROTOCOL_LIMITS, type Protocol } from '../protocol/model.ts'
-import { HORIZON_NS, Overtime } from '../protocol/overtime.ts'
-import { claimedPowers, type Powers } from '../protocol/powers.ts'
-import { isOnMessage, Rebinder } from '../protocol/rebinder.ts'
-import { canCrashBetweenSends, SendCrashAdversary } from '../protocol/send-crash-adversary.ts'
-import { evaluateAside } from '../protocol/side-evaluation.ts'
-import { canBurst, StaleBurst } from '../protocol/stale-burst.ts'
-import { TrueTimeRule } from '../protocol/true-time.ts'
-import { notClaimed } from '../protocol/unclaimed-faults.ts'
-import { protocolOf } from '../runner/protocol-run.ts'
-import { isCall } from '../trace/calls.ts'
-import { EndReason } from '../trace/kinds.ts'
-import type { Episode, Intervention } from '../trace/run-inputs.ts'
+} from '../../simulation/protocol/long-outage.ts'
+import { PROTOCOL_LIMITS, type Protocol } from '../../simulation/protocol/model.ts'
+import { HORIZON_NS, Overtime } from '../../simulation/protocol/overtime.ts'
+import { claimedPowers, type Powers } from '../../simulation/protocol/powers.ts'
+import { isOnMessage, Rebinder } from '../../simulation/protocol/rebinder.ts'
+import {
+  canCrashBetweenSends,
+  SendCrashAdversary,
+} from '../../simulation/protocol/send-crash-adversary.ts'
+import { evaluateAside } from '../../simulation/protocol/side-evaluation.ts'
+import { canBurst, StaleBurst } from '../../simulation/protocol/stale-burst.ts'
+import { TrueTimeRule } from '../../simulation/protocol/true-time.ts'
+import { notClaimed } from '../../simulation/protocol/unclaimed-faults.ts'
+import { isCall } from '../../simulation/trace/calls.ts'
+import { EndReason } from '../../simulation/trace/kinds.ts'
+import type { Episode, Intervention } from '../../simulation/trace/run-inputs.ts'
 import type { Failing, Trials } from './check.ts'
 import { faultsTried } from './faults-tried.ts'
 import { EMPTY_TALLY, type Tally, WORKLOAD } from './results/check.ts'

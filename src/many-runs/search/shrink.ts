@@ -1,8 +1,8 @@
 /** Makes the faults of a failing run few and easy to read. Check, Show me and the sweeps share it. */
 
-import { NS_PER_US } from '../base/time-units.ts'
-import { struckName } from '../trace/actions.ts'
-import { type Episode, type Intervention, machinesIn } from '../trace/run-inputs.ts'
+import { NS_PER_US } from '../../base/time-units.ts'
+import { struckName } from '../../simulation/trace/actions.ts'
+import { type Episode, type Intervention, machinesIn } from '../../simulation/trace/run-inputs.ts'
 
 /** Removes items while `fails` stays true: first large blocks, then single ones, until none can be left out. */
 export function shrink<T>(

@@ -1,11 +1,15 @@
 /** Runs one seed of a sweep and classifies its violations. */
 
-import { cached } from '../base/cached.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { defaultInputs, type RunOptions, runScenario } from '../runner/run.ts'
-import type { FoldContext } from '../trace/fold.ts'
-import { formatIntervention, type ParameterValue, type RunInputs } from '../trace/run-inputs.ts'
-import type { LimitReached, RunSummary } from '../trace/setup.ts'
+import { cached } from '../../base/cached.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { defaultInputs, type RunOptions, runScenario } from '../../scenario/runner/run.ts'
+import type { FoldContext } from '../../simulation/trace/fold.ts'
+import {
+  formatIntervention,
+  type ParameterValue,
+  type RunInputs,
+} from '../../simulation/trace/run-inputs.ts'
+import type { LimitReached, RunSummary } from '../../simulation/trace/setup.ts'
 import { type Baseline, watchBaseline } from './random/baseline.ts'
 import { drawSwarm } from './random/draw.ts'
 import { type Hit, watchPhases } from './random/phases.ts'

@@ -1,9 +1,9 @@
 /** Runs a range of seeds into a tally and minimises those that fail. */
-import type { ScenarioDocument } from '../document/document.ts'
-import { changedParameters } from '../document/parameters.ts'
-import { encodeLink } from '../share/link.ts'
-import { USUAL_VIEW } from '../share/state.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { changedParameters } from '../../scenario/document/parameters.ts'
+import { encodeLink } from '../../sharing/links/link.ts'
+import { USUAL_VIEW } from '../../sharing/links/state.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { drawParameters } from './random/parameters.ts'
 import {
   countExercised,

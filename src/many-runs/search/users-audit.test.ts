@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { wholeSystem } from '../systems/shell/scenarios/whole-system/document.ts'
-import { at, typed } from '../testing/shell/session.ts'
+import { wholeSystem } from '../../systems/shell/scenarios/whole-system/document.ts'
+import { at, typed } from '../../testing/shell/session.ts'
 import { Setting } from './guided-setting.ts'
 
 const start = { parameters: { otherUsers: 'brief', workstations: 2 }, work: [], episodes: [] }

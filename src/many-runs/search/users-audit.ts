@@ -2,14 +2,14 @@
  * The end of a guided run with other users. Every fault is repaired, and then the first workstation reads their files and
  * builds their programs. Only the terminals are compared, so the verdict does not rest on the file service's own records.
  */
-import { NS_PER_SECOND, NS_PER_US } from '../base/time-units.ts'
-import type { BoundScenario } from '../document/binding/bound.ts'
-import { machineOf } from '../document/binding/crash-points.ts'
-import { ACTION_TABLE, actsOn, repairOf } from '../trace/actions.ts'
-import type { FoldContext } from '../trace/fold.ts'
-import { homeOf, SHARED_FILE, taskKindOf, workingNs } from '../trace/other-users.ts'
-import type { Episode, Intervention } from '../trace/run-inputs.ts'
-import { SHELL_PROGRAM } from '../trace/terminal.ts'
+import { NS_PER_SECOND, NS_PER_US } from '../../base/time-units.ts'
+import type { BoundScenario } from '../../scenario/document/binding/bound.ts'
+import { machineOf } from '../../scenario/document/binding/crash-points.ts'
+import { ACTION_TABLE, actsOn, repairOf } from '../../simulation/trace/actions.ts'
+import type { FoldContext } from '../../simulation/trace/fold.ts'
+import { homeOf, SHARED_FILE, taskKindOf, workingNs } from '../../simulation/trace/other-users.ts'
+import type { Episode, Intervention } from '../../simulation/trace/run-inputs.ts'
+import { SHELL_PROGRAM } from '../../simulation/trace/terminal.ts'
 import type { Failure, SeedResult } from './swarm.ts'
 
 /** Longer than any timeout, so that the system has settled before each stage. */

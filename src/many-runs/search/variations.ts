@@ -1,11 +1,11 @@
 /** Random small changes to the faults of a protocol's run. None needs a power that the adversary lacks. */
 
-import { NS_PER_MS, NS_PER_US } from '../base/time-units.ts'
-import { RandomStream } from '../engine/random.ts'
-import type { Powers } from '../protocol/powers.ts'
-import { byKind, isOnMessage, messageOf } from '../protocol/rebinder.ts'
-import { repairOf } from '../trace/actions.ts'
-import type { Episode, Intervention } from '../trace/run-inputs.ts'
+import { NS_PER_MS, NS_PER_US } from '../../base/time-units.ts'
+import { RandomStream } from '../../simulation/engine/random.ts'
+import type { Powers } from '../../simulation/protocol/powers.ts'
+import { byKind, isOnMessage, messageOf } from '../../simulation/protocol/rebinder.ts'
+import { repairOf } from '../../simulation/trace/actions.ts'
+import type { Episode, Intervention } from '../../simulation/trace/run-inputs.ts'
 
 const faultOf = (episode: Episode): Intervention => episode[0] as Intervention
 const startOf = (episode: Episode): number => faultOf(episode).time

@@ -1,12 +1,12 @@
 /** Tells whether a run of a protocol has done any work. Invariants hold in an idle run, whatever the code says. */
-import type { BoundScenario } from '../document/binding/bound.ts'
-import { DEFAULT_LIMITS, Simulation } from '../engine/simulation.ts'
-import { Cluster } from '../protocol/cluster.ts'
-import { Coverage } from '../protocol/coverage.ts'
-import { safeRepr } from '../protocol/drawing.ts'
-import type { Protocol } from '../protocol/model.ts'
-import { protocolOf } from '../runner/protocol-run.ts'
-import { isCall } from '../trace/calls.ts'
+import type { BoundScenario } from '../../scenario/document/binding/bound.ts'
+import { protocolOf } from '../../scenario/runner/protocol-run.ts'
+import { DEFAULT_LIMITS, Simulation } from '../../simulation/engine/simulation.ts'
+import { Cluster } from '../../simulation/protocol/cluster.ts'
+import { Coverage } from '../../simulation/protocol/coverage.ts'
+import { safeRepr } from '../../simulation/protocol/drawing.ts'
+import type { Protocol } from '../../simulation/protocol/model.ts'
+import { isCall } from '../../simulation/trace/calls.ts'
 
 function ranUntil(protocol: Protocol, untilNs: number): Cluster {
   const cluster = new Cluster(new Simulation(1, 'nothing', null, false), protocol, 1)

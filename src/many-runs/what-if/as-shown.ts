@@ -2,13 +2,14 @@
  * Tries a map's faults in the words of the page's experiment. That compares a run with one that lacks all of the user's
  * changes, while the map tells its windows apart by what the one added fault changes.
  */
-import { runKey } from '../document/story/pictures.ts'
-import { explain } from '../experiment/explain.ts'
-import type { ExplainedRun } from '../experiment/explanation.ts'
-import type { FaultPoint } from '../experiment/fault-points.ts'
-import { sessionBaseline } from '../experiment/session-baseline.ts'
+
+import { explain } from '../../explanation/explain.ts'
+import type { ExplainedRun } from '../../explanation/explanation.ts'
+import type { FaultPoint } from '../../explanation/fault-points.ts'
+import { sessionBaseline } from '../../explanation/session-baseline.ts'
+import { runKey } from '../../scenario/document/story/pictures.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
 import { type FaultMap, outcomeOf, runWith, tooLongOutcome, withWords } from './fault-map.ts'
 import { recordRun, withOmissions } from './recorded-run.ts'
 import type { FaultOutcome, MapJob } from './results/windows.ts'

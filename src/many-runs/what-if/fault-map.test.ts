@@ -1,12 +1,12 @@
 // The result of each window, which gives its band a colour.
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../document/default-inputs.ts'
-import { inputsOfRound } from '../document/story/case-rounds.ts'
-import { namedInputs, runOfStep } from '../document/story/pictures.ts'
-import { wrongIn } from '../experiment/ending.ts'
-import { libraryDocument } from '../registry/catalogue.ts'
-import { sweepResults } from '../testing/case-sweep/results.ts'
-import { textOf } from '../ui/what-if/case-words.ts'
+import { wrongIn } from '../../explanation/ending.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import { inputsOfRound } from '../../scenario/document/story/case-rounds.ts'
+import { namedInputs, runOfStep } from '../../scenario/document/story/pictures.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { sweepResults } from '../../testing/case-sweep/results.ts'
+import { textOf } from '../../ui/experimenting/what-if/case-words.ts'
 import { faultMapOf, outcomeOf, runWith, tryPoint } from './fault-map.ts'
 import {
   instantsNote,

@@ -1,23 +1,23 @@
 /** Tries the faults of a “What if?” map. Each is a whole run, which is explained as the user's own experiment would be. */
 
-import type { ScenarioDocument } from '../document/document.ts'
-import type { FaultKind } from '../document/fault-kinds.ts'
-import { roundOf } from '../document/story/case-rounds.ts'
-import { BadInput } from '../engine/assert.ts'
-import { endingOf } from '../experiment/ending.ts'
-import { explain } from '../experiment/explain.ts'
-import type { ExplainedRun, Explanation, ExplanationStep } from '../experiment/explanation.ts'
+import { endingOf } from '../../explanation/ending.ts'
+import { explain } from '../../explanation/explain.ts'
+import type { ExplainedRun, Explanation, ExplanationStep } from '../../explanation/explanation.ts'
 import {
   type FaultPoint,
   faultPointsOf,
   type Stretch,
   stretchOf,
-} from '../experiment/fault-points.ts'
-import { differs, operationsOf, pairsOf } from '../experiment/operations.ts'
-import { endingOfScript, trialOfRequests } from '../experiment/script-requests.ts'
-import { RunTooLong } from '../runner/record-limit.ts'
+} from '../../explanation/fault-points.ts'
+import { differs, operationsOf, pairsOf } from '../../explanation/operations.ts'
+import { endingOfScript, trialOfRequests } from '../../explanation/script-requests.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { FaultKind } from '../../scenario/document/fault-kinds.ts'
+import { roundOf } from '../../scenario/document/story/case-rounds.ts'
+import { RunTooLong } from '../../scenario/runner/record-limit.ts'
+import { BadInput } from '../../simulation/engine/assert.ts'
+import { type Intervention, type RunInputs, withFault } from '../../simulation/trace/run-inputs.ts'
 import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
-import { type Intervention, type RunInputs, withFault } from '../trace/run-inputs.ts'
 import { headed } from './heading.ts'
 import { recordRun } from './recorded-run.ts'
 import type { FaultOutcome } from './results/windows.ts'

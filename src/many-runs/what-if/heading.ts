@@ -1,9 +1,9 @@
 /** A line's heading, where the evidence of its result would describe only one of a window's runs, or only half of the outcome. */
 
-import { fewOrCounted } from '../base/words.ts'
-import { type Ending, OWN_LOSS } from '../experiment/ending.ts'
-import type { Verdict } from '../experiment/explanation.ts'
-import { NO_CHANGE } from '../experiment/headline.ts'
+import { fewOrCounted } from '../../base/words.ts'
+import { type Ending, OWN_LOSS } from '../../explanation/ending.ts'
+import type { Verdict } from '../../explanation/explanation.ts'
+import { NO_CHANGE } from '../../explanation/headline.ts'
 import type { FaultOutcome } from './results/windows.ts'
 
 type Told = Pick<FaultOutcome, 'title'> & { readonly verdict: Verdict }

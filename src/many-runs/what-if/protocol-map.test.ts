@@ -1,11 +1,11 @@
 // The map of a protocol that has only goals by which to judge it.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../document/default-inputs.ts'
-import { explain } from '../experiment/explain.ts'
+import { explain } from '../../explanation/explain.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import { documentFrom } from '../../testing/protocols/planted.ts'
+import { usersDocument } from '../../testing/users-work/users-work.ts'
 import { parseFault } from '../search/mutants.ts'
-import { documentFrom } from '../testing/protocols/planted.ts'
-import { usersDocument } from '../testing/users-work/users-work.ts'
 import { faultMapOf, outcomeOf, runWith, tryPoint } from './fault-map.ts'
 import { linesOf } from './results/window-list.ts'
 

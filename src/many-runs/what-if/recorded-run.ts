@@ -1,16 +1,16 @@
 /** Simulates the runs that the explainer takes. */
-import { buildLessonModel } from '../analysis/lesson/build.ts'
-import { ownInterventions } from '../document/binding/placed-faults.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { LIMITS } from '../document/limits.ts'
-import type { Experiment, ExplainedRun } from '../experiment/explanation.ts'
-import { omissionsOf } from '../experiment/omissions.ts'
-import { lessonsFor } from '../registry/lessons.ts'
-import { requireWithinLimit } from '../runner/record-limit.ts'
-import { runScenario } from '../runner/run.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
-import type { RunSetup } from '../trace/setup.ts'
-import { Trace } from '../trace/trace.ts'
+import { buildLessonModel } from '../../analysis/lesson/build.ts'
+import type { Experiment, ExplainedRun } from '../../explanation/explanation.ts'
+import { omissionsOf } from '../../explanation/omissions.ts'
+import { ownInterventions } from '../../scenario/document/binding/placed-faults.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { LIMITS } from '../../scenario/document/limits.ts'
+import { lessonsFor } from '../../scenario/registry/lessons.ts'
+import { requireWithinLimit } from '../../scenario/runner/record-limit.ts'
+import { runScenario } from '../../scenario/runner/run.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
+import type { RunSetup } from '../../simulation/trace/setup.ts'
+import { Trace } from '../../simulation/trace/trace.ts'
 
 /** Refuses a run that passes the limit of records. */
 export async function recordRun(

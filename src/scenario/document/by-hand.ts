@@ -1,9 +1,9 @@
 /** What a lesson offers by hand: the instant from which it is ready, and the parameters that still apply. */
 
-import { NS_PER_MS } from '../base/time-units.ts'
-import { isByHand } from '../trace/calls.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
-import { SHELL_PROGRAM } from '../trace/terminal.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
+import { isByHand } from '../../simulation/trace/calls.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
+import { SHELL_PROGRAM } from '../../simulation/trace/terminal.ts'
 import type { Parameter, ScenarioDocument } from './document.ts'
 
 /** Where the user's part of a run begins: when the system is ready, or at an entry that is earlier still. */

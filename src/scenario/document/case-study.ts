@@ -1,6 +1,6 @@
 /** A case study of the library: a protocol, a paragraph, and a run in which it fails. */
-import { loadProtocol } from '../protocol/load.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
+import { loadProtocol } from '../../simulation/protocol/load.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import type { ScenarioDocument } from './document.ts'
 import { protocolDocument } from './protocol.ts'
 

@@ -1,4 +1,4 @@
-import type { RunInputs } from '../trace/run-inputs.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import type { ScenarioDocument } from './document.ts'
 import { horizonOf } from './horizon.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { trial } from '../../testing/runs/trial.ts'
 import { TEMPLATES } from '../registry/templates.ts'
-import { trial } from '../testing/runs/trial.ts'
 import { bindDocument } from './binding/bind.ts'
 import type { ScenarioDocument } from './document.ts'
 import { FORMAT } from './format.ts'

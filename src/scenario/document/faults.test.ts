@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sample } from '../testing/samples/sample.ts'
+import { sample } from '../../testing/samples/sample.ts'
 import { HOST_LIMITS, loadDocument } from './loading/load.ts'
 
 const limits = { hosts: HOST_LIMITS.file }

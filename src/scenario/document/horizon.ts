@@ -1,8 +1,8 @@
 /** The horizon: the instant up to which a sandbox's run is simulated, although its scenario would end it earlier. */
 
-import { NS_PER_MS } from '../base/time-units.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
-import type { RunSetup } from '../trace/setup.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
+import type { RunSetup } from '../../simulation/trace/setup.ts'
 import type { ScenarioDocument } from './document.ts'
 import { LIMITS } from './limits.ts'
 

@@ -1,6 +1,6 @@
 /** When a run ends that ends when nothing is left to happen, although something is. */
-import { isCall } from '../trace/calls.ts'
-import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
+import { isCall } from '../../simulation/trace/calls.ts'
+import type { Intervention, RunInputs } from '../../simulation/trace/run-inputs.ts'
 import type { BoundScenario } from './binding/bound.ts'
 
 /**

@@ -1,4 +1,4 @@
-import type { Intervention, ParameterValue } from '../trace/run-inputs.ts'
+import type { Intervention, ParameterValue } from '../../simulation/trace/run-inputs.ts'
 import type { ScenarioDocument } from './document.ts'
 import type { Practice } from './story/practice.ts'
 
@@ -6,7 +6,7 @@ import type { Practice } from './story/practice.ts'
 export interface LibraryEntry {
   /** Sort key in the command line's list and the generated documentation. */
   readonly position: number
-  /** Its place in the course. The ids are in src/registry/lectures.ts; `position` is the sort key in the lecture. */
+  /** Its place in the course. The ids are in src/scenario/registry/lectures.ts; `position` is the sort key in the lecture. */
   readonly lecture: { readonly id: string; readonly position: number; readonly afterClass?: true }
   readonly document: ScenarioDocument
   /** Search terms: textbook names, synonyms and abbreviations. Earlier ones rank higher. */
@@ -24,7 +24,7 @@ export interface LibraryEntry {
 
 /** Something that one of the two source documents says, and that the lesson shows. The index to the sources lists these. */
 export interface Claim {
-  /** The ids are in src/registry/sources.ts. */
+  /** The ids are in src/scenario/registry/sources.ts. */
   readonly section: string
   /** The sort key in the section. */
   readonly position: number
@@ -34,7 +34,7 @@ export interface Claim {
   readonly step: string
   /** The key of a parameter, whose card the link opens at that step. */
   readonly parameter?: string
-  /** Where the simulation says otherwise. src/registry/sources.test.ts compares it with the run. */
+  /** Where the simulation says otherwise. src/scenario/registry/sources.test.ts compares it with the run. */
   readonly disagreement?: string
   /** The invented, fitted or borrowed inputs on which the result rests. */
   readonly basis?: string

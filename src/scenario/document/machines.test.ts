@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sample } from '../testing/samples/sample.ts'
+import { sample } from '../../testing/samples/sample.ts'
 import type { ScenarioDocument } from './document.ts'
 import { loadDocument } from './loading/load.ts'
 

@@ -7,7 +7,7 @@ import {
   parseNames,
   renameInIdentity,
   renaming,
-} from '../trace/machine-names.ts'
+} from '../../simulation/trace/machine-names.ts'
 import type { ScenarioDocument } from './document.ts'
 import { either, quoteValue, Refusal } from './refusal.ts'
 

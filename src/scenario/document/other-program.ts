@@ -1,6 +1,6 @@
 /** The other program that a make scenario can build: the value that its parameter does not have. */
 
-import type { ParameterValue } from '../trace/run-inputs.ts'
+import type { ParameterValue } from '../../simulation/trace/run-inputs.ts'
 import type { ScenarioDocument } from './document.ts'
 
 const KEY = 'program'

@@ -1,7 +1,7 @@
 /** Resolves parameter values, and the bindings, terms and conditions that depend only on them. */
 
-import type { NumberRule } from '../base/typed-number.ts'
-import type { ParameterValue } from '../trace/run-inputs.ts'
+import type { NumberRule } from '../../base/typed-number.ts'
+import type { ParameterValue } from '../../simulation/trace/run-inputs.ts'
 import type {
   Bound,
   Comparator,

@@ -1,9 +1,9 @@
 /** A document with a Python protocol takes its machines, parameters, checks and metrics from that protocol. */
 
-import { NS_PER_MS } from '../base/time-units.ts'
-import { describeError, loadProtocol } from '../protocol/load.ts'
-import type { Locks, Protocol, ProtocolParameter } from '../protocol/model.ts'
-import { PythonError } from '../python/errors.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
+import { describeError, loadProtocol } from '../../simulation/protocol/load.ts'
+import type { Locks, Protocol, ProtocolParameter } from '../../simulation/protocol/model.ts'
+import { PythonError } from '../../simulation/python/errors.ts'
 import { byHandParameter } from './authoring/shorthand.ts'
 import type { Exercise, HostSpec, MetricSpec, Parameter, ScenarioDocument } from './document.ts'
 import { FORMAT } from './format.ts'

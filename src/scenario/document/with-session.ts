@@ -1,6 +1,6 @@
 /** Turns a run into a scenario of its own, with the user's values, faults, operations and typed commands. */
 
-import { isTyped, type RunInputs, scriptEnd } from '../trace/run-inputs.ts'
+import { isTyped, type RunInputs, scriptEnd } from '../../simulation/trace/run-inputs.ts'
 import { ownInterventions } from './binding/placed-faults.ts'
 import type { ScenarioDocument } from './document.ts'
 import { horizonOf } from './horizon.ts'

@@ -4,9 +4,11 @@
  * (vite.config.ts), so that the first load stays the same however long the library grows.
  */
 
-import { labelOf, rangeWords } from '../analysis/wording/numbers.ts'
-import { categoryOf, isCalibrated, isRecalled } from '../analysis/wording/provenance.ts'
-import { boldParts, paragraphsOf } from '../base/marked-text.ts'
+import { labelOf, rangeWords } from '../../analysis/wording/numbers.ts'
+import { categoryOf, isCalibrated, isRecalled } from '../../analysis/wording/provenance.ts'
+import { boldParts, paragraphsOf } from '../../base/marked-text.ts'
+import { RETIRED_EXERCISES } from '../../sharing/upgrade/exercises/index.ts'
+import { withFormerPlaces } from '../../sharing/upgrade/former-places.ts'
 import { hasSandbox } from '../document/by-hand.ts'
 import type { Figure, ScenarioDocument } from '../document/document.ts'
 import type { GlossaryEntry, LibraryEntry } from '../document/library-entry.ts'
@@ -14,8 +16,6 @@ import { otherProgram } from '../document/other-program.ts'
 import type { Challenge } from '../document/schema/challenge-schema.ts'
 import { anchoredProse, type Prose } from '../document/story/lesson-prose.ts'
 import type { Practice } from '../document/story/practice.ts'
-import { RETIRED_EXERCISES } from '../upgrade/exercises/index.ts'
-import { withFormerPlaces } from '../upgrade/former-places.ts'
 import { rejectDuplicates } from './duplicates.ts'
 import { caseStudies as studies } from './generated/caseStudies.ts'
 import { glossary as glossaries } from './generated/glossary.ts'

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { Kind } from '../trace/kinds.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
 import { rejectDuplicateDeclarations } from './declarations.ts'
 import { rejectDuplicates } from './duplicates.ts'
 import { checkers } from './generated/checkers.ts'

@@ -1,7 +1,7 @@
 /** Guesses from a document which descriptions its run will need, so that they can load meanwhile. It is part of the first load. */
-import type { Trigger } from '../analysis/lesson/records.ts'
+import type { Trigger } from '../../analysis/lesson/records.ts'
+import type { RecordName } from '../../simulation/trace/named-record.ts'
 import type { ScenarioDocument } from '../document/document.ts'
-import type { RecordName } from '../trace/named-record.ts'
 import { LESSONS } from './generated/lessons.ts'
 
 /** Only the run's records decide. */

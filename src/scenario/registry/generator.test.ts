@@ -11,7 +11,7 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { generateRegistry } from '../../scripts/lib/registry.mjs'
+import { generateRegistry } from '../../../scripts/lib/registry.mjs'
 
 function generated(files) {
   const source = mkdtempSync(join(tmpdir(), 'registry-'))
@@ -22,7 +22,7 @@ function generated(files) {
     writeFileSync(path, typeof content === 'string' ? content : JSON.stringify(content))
   }
   generateRegistry(source)
-  const path = (list) => join(source, `registry/generated/${list}.ts`)
+  const path = (list) => join(source, `scenario/registry/generated/${list}.ts`)
   const imports = (list) => readFileSync(path(list), 'utf8').match(/(?<=\.\.\/systems\/)[^"]+/g)
   return { source, path, imports }
 }

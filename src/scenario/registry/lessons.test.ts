@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { trial } from '../testing/runs/trial.ts'
+import { trial } from '../../testing/runs/trial.ts'
 import { libraryDocument } from './catalogue.ts'
 import { lessonsExpectedFor } from './expected-lessons.ts'
 import { lessonsFor } from './lessons.ts'

@@ -1,7 +1,7 @@
 /** The systems' descriptions for the Lesson view, each loaded for the runs that need it. */
 
-import type { LessonRun } from '../analysis/lesson/description.ts'
-import { isTriggered } from '../analysis/lesson/records.ts'
+import type { LessonRun } from '../../analysis/lesson/description.ts'
+import { isTriggered } from '../../analysis/lesson/records.ts'
 import { LESSONS } from './generated/lessons.ts'
 
 /** If several apply, later ones take precedence. */

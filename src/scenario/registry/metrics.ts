@@ -1,11 +1,11 @@
 /** Every metric that one run gives, by name. The runner adds `invariantViolations`, which is the checkers'. */
 
-import { bufferPeak } from '../metrics/buffer-peak.ts'
-import { COMMON_METRICS } from '../metrics/common-metrics.ts'
-import { frameMicros } from '../metrics/machines.ts'
-import { defineMetrics } from '../metrics/reducers.ts'
-import { staleReads } from '../metrics/stale-reads.ts'
-import type { Metric } from '../trace/fold.ts'
+import { bufferPeak } from '../../simulation/metrics/buffer-peak.ts'
+import { COMMON_METRICS } from '../../simulation/metrics/common-metrics.ts'
+import { frameMicros } from '../../simulation/metrics/machines.ts'
+import { defineMetrics } from '../../simulation/metrics/reducers.ts'
+import { staleReads } from '../../simulation/metrics/stale-reads.ts'
+import type { Metric } from '../../simulation/trace/fold.ts'
 import { metrics } from './generated/metrics.ts'
 
 export const SHARED_METRICS: readonly Metric[] = [

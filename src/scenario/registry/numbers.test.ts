@@ -1,7 +1,7 @@
 // Tables are joined by spreading, which would hide a name or a number that two systems both use.
 import { expect, test } from 'vitest'
-import { CHANGE, Field } from '../trace/fields.ts'
-import { DATAGRAM_TYPES, Kind, PacketType } from '../trace/kinds.ts'
+import { CHANGE, Field } from '../../simulation/trace/fields.ts'
+import { DATAGRAM_TYPES, Kind, PacketType } from '../../simulation/trace/kinds.ts'
 import { PROTOCOLS } from './protocols.ts'
 
 const messages = PROTOCOLS.flatMap((protocol) => Object.values(protocol))
@@ -20,7 +20,7 @@ test.each([
   ['datagrams', DATAGRAM_TYPES],
 ])('all %s are registered, under unique names', (table, registered) => {
   const files = import.meta.glob<Record<string, object>>(
-    ['../trace/core-records.ts', '../systems/*/records.ts'],
+    ['../../simulation/trace/core-records.ts', '../../systems/*/records.ts'],
     { eager: true },
   )
   const declared = Object.values(files).flatMap((file) => Object.keys(file[table] ?? {}))
@@ -28,7 +28,7 @@ test.each([
 })
 
 test('every protocol is registered and labels its codes', () => {
-  const files = import.meta.glob('../systems/*/model/protocol.ts', {
+  const files = import.meta.glob('../../systems/*/model/protocol.ts', {
     eager: true,
     import: 'protocol',
   })

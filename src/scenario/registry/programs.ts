@@ -1,6 +1,6 @@
 /** Every program that a document may cast, by name. */
 
-import type { ProgramDefinition } from '../kernel/process/program-definition.ts'
+import type { ProgramDefinition } from '../../simulation/kernel/process/program-definition.ts'
 import { programs } from './generated/programs.ts'
 
 const all: readonly ProgramDefinition[] = Object.values(programs).flat()

@@ -1,6 +1,11 @@
 /** Every message code. */
 
-import { COMMON_REQUESTS, type CodeLabels, type Protocol, RESULTS } from '../kernel/message.ts'
+import {
+  COMMON_REQUESTS,
+  type CodeLabels,
+  type Protocol,
+  RESULTS,
+} from '../../simulation/kernel/message.ts'
 import { protocol } from './generated/protocol.ts'
 
 export const PROTOCOLS: readonly Protocol[] = [COMMON_REQUESTS, RESULTS, ...Object.values(protocol)]

@@ -1,9 +1,9 @@
 /** Everything that this build has. */
 
-import { COMMON_CHECKERS } from '../checks/common-checkers.ts'
-import { COMMON_METRICS } from '../metrics/common-metrics.ts'
+import { COMMON_CHECKERS } from '../../simulation/checks/common-checkers.ts'
+import { COMMON_METRICS } from '../../simulation/metrics/common-metrics.ts'
+import { diskImage } from '../../systems/files/model/file-server/image.ts'
 import type { Registry } from '../runner/registry.ts'
-import { diskImage } from '../systems/files/model/file-server/image.ts'
 import { CHECKERS } from './checkers.ts'
 import { rejectDuplicateDeclarations } from './declarations.ts'
 import { extension } from './generated/extension.ts'

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { linkOfClaim } from '../../scripts/vite/source-index.ts'
+import { linkOfClaim } from '../../../scripts/vite/source-index.ts'
+import { decodeLink } from '../../sharing/links/link.ts'
+import { trial } from '../../testing/runs/trial.ts'
 import { activeSteps } from '../document/story/active-steps.ts'
 import { namedInputs } from '../document/story/pictures.ts'
-import { decodeLink } from '../share/link.ts'
-import { trial } from '../testing/runs/trial.ts'
 import { entries, libraryDocument, sources } from './catalogue.ts'
 
 const sections = sources.flatMap((source) => source.sections)

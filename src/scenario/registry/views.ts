@@ -1,15 +1,16 @@
 /** The systems' own components, which load on demand. */
 
-export const loadTerminal = (): Promise<typeof import('../systems/shell/view/terminal.tsx')> =>
-  import('../systems/shell/view/terminal.tsx')
+export const loadTerminal = (): Promise<typeof import('../../systems/shell/view/terminal.tsx')> =>
+  import('../../systems/shell/view/terminal.tsx')
 
-export const loadActionList = (): Promise<typeof import('../systems/shell/view/action-list.tsx')> =>
-  import('../systems/shell/view/action-list.tsx')
+export const loadActionList = (): Promise<
+  typeof import('../../systems/shell/view/action-list.tsx')
+> => import('../../systems/shell/view/action-list.tsx')
 
 export const loadMakefile = (): Promise<
-  typeof import('../systems/make/view/makefile-dialog.tsx')
-> => import('../systems/make/view/makefile-dialog.tsx')
+  typeof import('../../systems/make/view/makefile-dialog.tsx')
+> => import('../../systems/make/view/makefile-dialog.tsx')
 
 export const loadActionResults = (): Promise<
-  typeof import('../systems/shell/view/action-results.ts')
-> => import('../systems/shell/view/action-results.ts')
+  typeof import('../../systems/shell/view/action-results.ts')
+> => import('../../systems/shell/view/action-results.ts')

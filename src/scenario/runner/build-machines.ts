@@ -1,37 +1,44 @@
 /** Builds the hosts, groups and processes of a bound scenario. */
 
-import type { BoundHost, BoundProcess, BoundScenario } from '../document/binding/bound.ts'
-import { BadInput } from '../engine/assert.ts'
-import type { Simulation } from '../engine/simulation.ts'
-import { Disk } from '../hardware/disk/disk.ts'
-import { DISK_PRESETS, type DiskPreset } from '../hardware/disk/disk-presets.ts'
-import { frameBits, type NetworkPreset } from '../hardware/ethernet/network-presets.ts'
-import type { Station } from '../hardware/ethernet/station.ts'
-import type { Host } from '../hardware/host.ts'
-import type { Channel } from '../hardware/network/channel.ts'
-import { AMOEBA } from '../kernel/costs/amoeba-costs.ts'
-import { CAMELOT } from '../kernel/costs/camelot-costs.ts'
+import { BadInput } from '../../simulation/engine/assert.ts'
+import type { Simulation } from '../../simulation/engine/simulation.ts'
+import { Disk } from '../../simulation/hardware/disk/disk.ts'
+import { DISK_PRESETS, type DiskPreset } from '../../simulation/hardware/disk/disk-presets.ts'
+import {
+  frameBits,
+  type NetworkPreset,
+} from '../../simulation/hardware/ethernet/network-presets.ts'
+import type { Station } from '../../simulation/hardware/ethernet/station.ts'
+import type { Host } from '../../simulation/hardware/host.ts'
+import type { Channel } from '../../simulation/hardware/network/channel.ts'
+import { AMOEBA } from '../../simulation/kernel/costs/amoeba-costs.ts'
+import { CAMELOT } from '../../simulation/kernel/costs/camelot-costs.ts'
 import {
   atBitTime,
   PROCESSOR_NAMES,
   type ProcessorPreset,
   SUN_PRESETS,
   withIpHeaders,
-} from '../kernel/costs/costs.ts'
-import { SURVEY_BUDGET, SURVEY_PACKET_BYTES, survey } from '../kernel/costs/survey-costs.ts'
-import { ENTRIES } from '../kernel/entries.ts'
-import { multicastOf } from '../kernel/groups/groups.ts'
-import { Kernel } from '../kernel/kernel.ts'
-import type { KernelOptions } from '../kernel/options.ts'
-import { groupOf, type Pid, pidOf } from '../kernel/process/pid.ts'
+} from '../../simulation/kernel/costs/costs.ts'
+import {
+  SURVEY_BUDGET,
+  SURVEY_PACKET_BYTES,
+  survey,
+} from '../../simulation/kernel/costs/survey-costs.ts'
+import { ENTRIES } from '../../simulation/kernel/entries.ts'
+import { multicastOf } from '../../simulation/kernel/groups/groups.ts'
+import { Kernel } from '../../simulation/kernel/kernel.ts'
+import type { KernelOptions } from '../../simulation/kernel/options.ts'
+import { groupOf, type Pid, pidOf } from '../../simulation/kernel/process/pid.ts'
 import {
   bindArguments,
   type ProcessLookup,
   type ProgramDefinition,
-} from '../kernel/process/program-definition.ts'
-import { EntityType } from '../trace/entities.ts'
-import { MAIN_NETWORK } from '../trace/networks.ts'
-import type { EntityId } from '../trace/record.ts'
+} from '../../simulation/kernel/process/program-definition.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { MAIN_NETWORK } from '../../simulation/trace/networks.ts'
+import type { EntityId } from '../../simulation/trace/record.ts'
+import type { BoundHost, BoundProcess, BoundScenario } from '../document/binding/bound.ts'
 import { type Extensions, mergeExtensions } from './extensions.ts'
 import { kernelOptions } from './kernel-options.ts'
 import { buildNetworks, checkTopology, type Networks, tapsOf } from './networks.ts'

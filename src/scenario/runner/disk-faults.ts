@@ -1,11 +1,11 @@
 /** What a student does to a disk: a block decays, a write is spoiled or interrupted, the whole is lost, a new one takes its place. */
-import { BadInput } from '../engine/assert.ts'
-import type { Simulation } from '../engine/simulation.ts'
-import type { Disk } from '../hardware/disk/disk.ts'
-import type { Kernel } from '../kernel/kernel.ts'
-import type { ActionWith } from '../trace/actions.ts'
-import type { RecordIndex } from '../trace/record.ts'
-import type { Intervention } from '../trace/run-inputs.ts'
+import { BadInput } from '../../simulation/engine/assert.ts'
+import type { Simulation } from '../../simulation/engine/simulation.ts'
+import type { Disk } from '../../simulation/hardware/disk/disk.ts'
+import type { Kernel } from '../../simulation/kernel/kernel.ts'
+import type { ActionWith } from '../../simulation/trace/actions.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
+import type { Intervention } from '../../simulation/trace/run-inputs.ts'
 import type { Machines } from './build-machines.ts'
 
 /** `missing`: marks the intervention as one that found nothing to act on, or takes that back. */

@@ -1,11 +1,11 @@
 /** Merges the core with the systems' kernel extensions. */
-import type { ProcessorPreset } from '../kernel/costs/costs.ts'
-import type { KernelExtension } from '../kernel/extension.ts'
-import type { KernelConfig } from '../kernel/kernel.ts'
-import { CORE_CALLS } from '../kernel/process/system-call-table.ts'
-import { Format } from '../kernel/v/packets.ts'
-import { V_TRANSPORT } from '../kernel/v/transport.ts'
-import type { ByteFormat } from '../trace/setup.ts'
+import type { ProcessorPreset } from '../../simulation/kernel/costs/costs.ts'
+import type { KernelExtension } from '../../simulation/kernel/extension.ts'
+import type { KernelConfig } from '../../simulation/kernel/kernel.ts'
+import { CORE_CALLS } from '../../simulation/kernel/process/system-call-table.ts'
+import { Format } from '../../simulation/kernel/v/packets.ts'
+import { V_TRANSPORT } from '../../simulation/kernel/v/transport.ts'
+import type { ByteFormat } from '../../simulation/trace/setup.ts'
 
 export interface Extensions {
   readonly dialects: ReadonlyMap<string, Pick<KernelConfig, 'transport' | 'systemCalls'>>

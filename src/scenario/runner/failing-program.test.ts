@@ -1,10 +1,10 @@
 // A program of its own stands among the others here: no other test may see it.
 import { expect, test } from 'vitest'
-import type { ProgramDefinition } from '../kernel/process/program-definition.ts'
-import { Delay } from '../kernel/process/system-calls.ts'
+import { runSeed } from '../../many-runs/search/swarm.ts'
+import type { ProgramDefinition } from '../../simulation/kernel/process/program-definition.ts'
+import { Delay } from '../../simulation/kernel/process/system-calls.ts'
+import { room } from '../../testing/runs/trial.ts'
 import { PROGRAMS } from '../registry/programs.ts'
-import { runSeed } from '../search/swarm.ts'
-import { room } from '../testing/runs/trial.ts'
 import { defaultInputs } from './run.ts'
 
 const careless: ProgramDefinition = {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { invariantsAt } from '../analysis/invariants.ts'
+import { invariantsAt } from '../../analysis/invariants.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { Trace } from '../../simulation/trace/trace.ts'
+import { exchange, trial } from '../../testing/runs/trial.ts'
 import { WHOLE } from '../registry/simulation.ts'
-import { exchange, trial } from '../testing/runs/trial.ts'
-import { Kind } from '../trace/kinds.ts'
-import { Trace } from '../trace/trace.ts'
 import { defaultInputs } from './run.ts'
 import { runToEnd } from './run-in-parts.ts'
 

@@ -1,13 +1,19 @@
 /** Attaches metrics and checkers to a run as read-only observers. */
 
-import type { Simulation } from '../engine/simulation.ts'
-import type { CheckNotes } from '../trace/check-notes.ts'
-import { EntityType } from '../trace/entities.ts'
-import { type Checker, type FoldContext, type Metric, on, type Verdict } from '../trace/fold.ts'
-import { Kind } from '../trace/kinds.ts'
-import { type EntityId, NONE } from '../trace/record.ts'
-import type { ParameterValue } from '../trace/run-inputs.ts'
-import type { LimitReached, RunSetup, RunSummary } from '../trace/setup.ts'
+import type { Simulation } from '../../simulation/engine/simulation.ts'
+import type { CheckNotes } from '../../simulation/trace/check-notes.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import {
+  type Checker,
+  type FoldContext,
+  type Metric,
+  on,
+  type Verdict,
+} from '../../simulation/trace/fold.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { type EntityId, NONE } from '../../simulation/trace/record.ts'
+import type { ParameterValue } from '../../simulation/trace/run-inputs.ts'
+import type { LimitReached, RunSetup, RunSummary } from '../../simulation/trace/setup.ts'
 import { startCheck } from './held-frames.ts'
 
 type Violation = RunSummary['violations'][number]

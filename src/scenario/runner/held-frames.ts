@@ -1,5 +1,5 @@
 /** Work that is unfinished at the end of a run may only be waiting for a frame that the user holds. */
-import { type Checker, MESSAGE_HELD } from '../trace/fold.ts'
+import { type Checker, MESSAGE_HELD } from '../../simulation/trace/fold.ts'
 
 /** Starts a check. While a frame is held, a liveness check that would fail at the end is not judged. */
 export function startCheck(

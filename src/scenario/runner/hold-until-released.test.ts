@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { formatIntervention } from '../../sharing/links/interventions.ts'
+import { isHeldAt, releasedAt } from '../../simulation/trace/calls.ts'
+import { sandboxRun } from '../../testing/sandbox/sandbox-run.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { parseFault } from '../search/mutants.ts'
-import { formatIntervention } from '../share/interventions.ts'
-import { sandboxRun } from '../testing/sandbox/sandbox-run.ts'
-import { isHeldAt, releasedAt } from '../trace/calls.ts'
 
 const HOLD = '0ns:hold:A.*/SEND.1'
 const deposit = (hold) => sandboxRun(libraryDocument('lost-reply'), ['0ns:call:A:add 5', hold])

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { trial } from '../../testing/runs/trial.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { trial } from '../testing/runs/trial.ts'
 
 const runUntil = (horizonNs) =>
   trial(libraryDocument('primary-backup'), { parameters: { byHand: 'on' }, horizonNs }, 'nothing')

@@ -1,7 +1,7 @@
 /** Refuses a horizon that a protocol could never reach, before its run has used up the limit of handlers. */
-import { BadInput } from '../engine/assert.ts'
-import type { Simulation } from '../engine/simulation.ts'
-import { PROTOCOL_LIMITS } from '../protocol/model.ts'
+import { BadInput } from '../../simulation/engine/assert.ts'
+import type { Simulation } from '../../simulation/engine/simulation.ts'
+import { PROTOCOL_LIMITS } from '../../simulation/protocol/model.ts'
 
 /** So many events after the work has settled show the rate of the heartbeats. */
 const SAMPLE_EVENTS = 2000

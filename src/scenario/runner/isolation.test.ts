@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { faultMenu } from '../analysis/faults/fault-menu.ts'
-import { actWords } from '../analysis/wording/describe-intervention.ts'
+import { faultMenu } from '../../analysis/faults/fault-menu.ts'
+import { actWords } from '../../analysis/wording/describe-intervention.ts'
+import { budgetProblems, faultsUsed } from '../../many-runs/search/results/challenge.ts'
+import { formatIntervention, parseIntervention } from '../../sharing/links/interventions.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { trial } from '../../testing/runs/trial.ts'
 import { loadDocument } from '../document/loading/load.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { budgetProblems, faultsUsed } from '../search/results/challenge.ts'
-import { formatIntervention, parseIntervention } from '../share/interventions.ts'
-import { trial } from '../testing/runs/trial.ts'
-import { EntityType } from '../trace/entities.ts'
 
 const faults = (...texts) => texts.map((text) => parseIntervention(text).intervention)
 const run = (id, texts) => trial(libraryDocument(id), { interventions: faults(...texts) })

@@ -1,8 +1,8 @@
 /** How a scenario's kernels behave: V's own defaults where the document does not say otherwise. */
 
+import { BadInput } from '../../simulation/engine/assert.ts'
+import { DEFAULT_OPTIONS, type KernelOptions } from '../../simulation/kernel/options.ts'
 import type { BoundOptions } from '../document/binding/bound.ts'
-import { BadInput } from '../engine/assert.ts'
-import { DEFAULT_OPTIONS, type KernelOptions } from '../kernel/options.ts'
 import { numberOr, wordOr } from './options.ts'
 
 const SURVEY_OPTIONS = ['hardwareMicros', 'schedulingMicros', 'protocolMicros', 'mips']

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { permits } from '../../many-runs/search/results/challenge.ts'
+import { readExperiment } from '../../testing/experiments/experiment-text.ts'
+import { trial } from '../../testing/runs/trial.ts'
 import { entries } from '../registry/catalogue.ts'
-import { parseFault } from '../search/mutants.ts'
-import { permits } from '../search/results/challenge.ts'
-import { readExperiment } from '../testing/experiments/experiment-text.ts'
-import { trial } from '../testing/runs/trial.ts'
 
 const lessons = entries.map(({ document }) => document)
 const lesson = (id) => lessons.find((each) => each.id === id)

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { stepCursors } from '../analysis/story/story-steps.ts'
+import { stepCursors } from '../../analysis/story/story-steps.ts'
+import { trial } from '../../testing/runs/trial.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { activeSteps } from '../document/story/active-steps.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { trial } from '../testing/runs/trial.ts'
 import { watchSteps } from './missing-steps.ts'
 
 test.each([

@@ -1,9 +1,9 @@
 /** The steps of a story that a run does not bring, found without its trace. */
-import { observeMeant } from '../analysis/emitted.ts'
-import { identityMatcher } from '../analysis/matching.ts'
+import { observeMeant } from '../../simulation/trace/emitted.ts'
+import type { FoldContext } from '../../simulation/trace/fold.ts'
+import { identityMatcher } from '../../simulation/trace/matching.ts'
+import type { RunSummary } from '../../simulation/trace/setup.ts'
 import type { StoryStep } from '../document/document.ts'
-import type { FoldContext } from '../trace/fold.ts'
-import type { RunSummary } from '../trace/setup.ts'
 
 /** Asked at the end of the run, it gives their ids. */
 export function watchSteps(

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
-import { Faults } from '../checks/faults.ts'
-import { loadDocument } from '../document/loading/load.ts'
+import { Faults } from '../../simulation/checks/faults.ts'
 import {
   Interfaces,
   Listen,
   ReceiveFrame,
   RelayFrame,
   SendFrame,
-} from '../kernel/network/frame-calls.ts'
-import { Delay, Note } from '../kernel/process/system-calls.ts'
-import { runPrograms } from '../testing/runs/programs.ts'
-import { exchange, records, room, type Trial, trial } from '../testing/runs/trial.ts'
-import { Kind, SendResult } from '../trace/kinds.ts'
-import type { Intervention } from '../trace/run-inputs.ts'
+} from '../../simulation/kernel/network/frame-calls.ts'
+import { Delay, Note } from '../../simulation/kernel/process/system-calls.ts'
+import { Kind, SendResult } from '../../simulation/trace/kinds.ts'
+import type { Intervention } from '../../simulation/trace/run-inputs.ts'
+import { runPrograms } from '../../testing/runs/programs.ts'
+import { exchange, records, room, type Trial, trial } from '../../testing/runs/trial.ts'
+import { loadDocument } from '../document/loading/load.ts'
 
 const attach = (...hosts: string[]) => hosts.map((host) => ({ host }))
 const times = ({ trace }: Trial, kind: number, name?: RegExp) =>

@@ -1,20 +1,21 @@
 /** Builds the networks of a bound scenario. */
-import type { BoundHost, BoundNetwork, BoundScenario } from '../document/binding/bound.ts'
-import { BadInput } from '../engine/assert.ts'
-import type { Simulation } from '../engine/simulation.ts'
-import { Cable } from '../hardware/ethernet/cable.ts'
+
+import { BadInput } from '../../simulation/engine/assert.ts'
+import type { Simulation } from '../../simulation/engine/simulation.ts'
+import { Cable } from '../../simulation/hardware/ethernet/cable.ts'
 import {
   frameBits,
   NETWORK_PRESETS,
   type NetworkPreset,
-} from '../hardware/ethernet/network-presets.ts'
-import type { Channel, ChannelOptions } from '../hardware/network/channel.ts'
-import { Line } from '../hardware/network/line.ts'
-import { LINK_PRESETS, type LinkPreset } from '../hardware/network/presets.ts'
-import { TokenRing } from '../hardware/network/token-ring.ts'
-import { SURVEY_PACKET_BYTES } from '../kernel/costs/survey-costs.ts'
-import { MAIN_NETWORK } from '../trace/networks.ts'
-import type { EntityId } from '../trace/record.ts'
+} from '../../simulation/hardware/ethernet/network-presets.ts'
+import type { Channel, ChannelOptions } from '../../simulation/hardware/network/channel.ts'
+import { Line } from '../../simulation/hardware/network/line.ts'
+import { LINK_PRESETS, type LinkPreset } from '../../simulation/hardware/network/presets.ts'
+import { TokenRing } from '../../simulation/hardware/network/token-ring.ts'
+import { SURVEY_PACKET_BYTES } from '../../simulation/kernel/costs/survey-costs.ts'
+import { MAIN_NETWORK } from '../../simulation/trace/networks.ts'
+import type { EntityId } from '../../simulation/trace/record.ts'
+import type { BoundHost, BoundNetwork, BoundScenario } from '../document/binding/bound.ts'
 import { type Given, numberOr, wordOr } from './options.ts'
 
 /** Only lines and rings may be longer. */

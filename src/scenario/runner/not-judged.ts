@@ -1,7 +1,7 @@
 /** Finds the checks on which the end of a run allows no verdict. */
-import type { KnownLimit } from '../trace/fold.ts'
-import { EndReason } from '../trace/kinds.ts'
-import type { CheckSetup, LimitReached } from '../trace/setup.ts'
+import type { KnownLimit } from '../../simulation/trace/fold.ts'
+import { EndReason } from '../../simulation/trace/kinds.ts'
+import type { CheckSetup, LimitReached } from '../../simulation/trace/setup.ts'
 import type { Watching } from './folding.ts'
 
 const BROKEN_OFF: KnownLimit = {

@@ -1,5 +1,5 @@
 /** What programs have written into a run. What one of them lacks, such as a disk, it says there and nowhere else. */
-import type { FoldContext } from '../trace/fold.ts'
+import type { FoldContext } from '../../simulation/trace/fold.ts'
 
 const MOST = 50
 

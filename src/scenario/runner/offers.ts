@@ -1,7 +1,7 @@
 /** What the machines of a run can be asked to do. */
-import { Station } from '../hardware/ethernet/station.ts'
-import { ask } from '../kernel/process/user-calls.ts'
-import type { Call, Offer, Offers } from '../trace/calls.ts'
+import { Station } from '../../simulation/hardware/ethernet/station.ts'
+import { ask } from '../../simulation/kernel/process/user-calls.ts'
+import type { Call, Offer, Offers } from '../../simulation/trace/calls.ts'
 import type { Machine, Machines } from './build-machines.ts'
 
 interface Service {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Room, room, trial } from '../testing/runs/trial.ts'
+import { type Room, room, trial } from '../../testing/runs/trial.ts'
 
 test.each<[Partial<Room>, string]>([
   [{ options: { retransmitMS: 5 } }, 'The kernel has no option “retransmitMS”: retransmitMs, '],

@@ -1,7 +1,7 @@
 /** Reads options, which a document may leave out; what cannot be is refused with its place. */
 
+import { BadInput } from '../../simulation/engine/assert.ts'
 import type { BoundOptions } from '../document/binding/bound.ts'
-import { BadInput } from '../engine/assert.ts'
 
 /** The options that a document gives, and where they stand in it. */
 export interface Given {

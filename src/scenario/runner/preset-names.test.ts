@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
+import { DISK_PRESETS } from '../../simulation/hardware/disk/disk-presets.ts'
+import { NETWORK_PRESETS } from '../../simulation/hardware/ethernet/network-presets.ts'
+import { LINK_PRESETS } from '../../simulation/hardware/network/presets.ts'
 import { loadDocument } from '../document/loading/load.ts'
-import { DISK_PRESETS } from '../hardware/disk/disk-presets.ts'
-import { NETWORK_PRESETS } from '../hardware/ethernet/network-presets.ts'
-import { LINK_PRESETS } from '../hardware/network/presets.ts'
 
 test.each([
   ['disk', { hosts: [{ name: 'F', disk: {} }] }, DISK_PRESETS],

@@ -1,8 +1,8 @@
 /** Refuses a run that is too long to draw or explain. Several such runs are in memory at once, at up to 200 bytes a record. */
-import { NS_PER_SECOND } from '../base/time-units.ts'
+import { NS_PER_SECOND } from '../../base/time-units.ts'
+import { BadInput } from '../../simulation/engine/assert.ts'
+import type { RunSummary } from '../../simulation/trace/setup.ts'
 import { LIMITS } from '../document/limits.ts'
-import { BadInput } from '../engine/assert.ts'
-import type { RunSummary } from '../trace/setup.ts'
 
 export class RunTooLong extends BadInput {}
 

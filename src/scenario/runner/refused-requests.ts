@@ -1,11 +1,12 @@
 /** Warns of the requests of scripts that their receiver's program always refuses. */
+
+import type { ProcessSpec } from '../../simulation/kernel/process/process.ts'
+import { SCRIPT_REQUESTS, type ScriptRequest, type Target } from '../../simulation/trace/script.ts'
+import type { Warning } from '../../simulation/trace/setup.ts'
 import type { BoundScenario } from '../document/binding/bound.ts'
 import { describePath } from '../document/loading/plain.ts'
 import { either } from '../document/refusal.ts'
 import { type Operation, operationsOf } from '../document/script/script-operations.ts'
-import type { ProcessSpec } from '../kernel/process/process.ts'
-import { SCRIPT_REQUESTS, type ScriptRequest, type Target } from '../trace/script.ts'
-import type { Warning } from '../trace/setup.ts'
 import type { Machines } from './build-machines.ts'
 
 interface RequestFields {

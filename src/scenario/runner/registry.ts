@@ -1,8 +1,8 @@
 /** What a simulator can do beside running kernels: the programs that it can cast, and the checks and metrics it knows. */
 
-import type { KernelExtension } from '../kernel/extension.ts'
-import type { CodeLabels } from '../kernel/message.ts'
-import type { Checker, Metric } from '../trace/fold.ts'
+import type { KernelExtension } from '../../simulation/kernel/extension.ts'
+import type { CodeLabels } from '../../simulation/kernel/message.ts'
+import type { Checker, Metric } from '../../simulation/trace/fold.ts'
 import type { DiskImage, Programs } from './build-machines.ts'
 
 export interface Registry {

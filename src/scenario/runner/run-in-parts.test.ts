@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { exchange } from '../../testing/runs/trial.ts'
 import { WHOLE } from '../registry/simulation.ts'
-import { exchange } from '../testing/runs/trial.ts'
 import { defaultInputs } from './run.ts'
 import { runInParts } from './run-in-parts.ts'
 

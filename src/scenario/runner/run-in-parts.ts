@@ -3,8 +3,29 @@
  * (run.ts), or the small one that a link begins with. What it finds out leaves through the sink as it goes.
  */
 
-import { LruCache } from '../base/lru-cache.ts'
-import { atOnce } from '../base/parts.ts'
+import { LruCache } from '../../base/lru-cache.ts'
+import { atOnce } from '../../base/parts.ts'
+import { BadInput } from '../../simulation/engine/assert.ts'
+import { DEFAULT_LIMITS, type Limits, Simulation } from '../../simulation/engine/simulation.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import type { FoldContext } from '../../simulation/trace/fold.ts'
+import { EndReason, Kind } from '../../simulation/trace/kinds.ts'
+import {
+  type Chunk,
+  type EntityId,
+  NONE,
+  type RecordingLevel,
+} from '../../simulation/trace/record.ts'
+import {
+  formatIntervention,
+  type Intervention,
+  type ParameterValue,
+  type RunInputs,
+  scriptEnd,
+} from '../../simulation/trace/run-inputs.ts'
+import type { RunSetup, RunSummary } from '../../simulation/trace/setup.ts'
+import { SHELL_PROGRAM } from '../../simulation/trace/terminal.ts'
+import { TraceWriter } from '../../simulation/trace/writer.ts'
 import { bindDocument } from '../document/binding/bind.ts'
 import type { BoundScenario } from '../document/binding/bound.ts'
 import { earliestEndNs } from '../document/by-hand.ts'
@@ -13,22 +34,6 @@ import { cutOffNs, horizonProblem, withHorizonOf } from '../document/horizon.ts'
 import { latestEnd } from '../document/latest-end.ts'
 import { valuesOf } from '../document/parameters.ts'
 import { rulesOfRun } from '../document/rules/rule-wording.ts'
-import { BadInput } from '../engine/assert.ts'
-import { DEFAULT_LIMITS, type Limits, Simulation } from '../engine/simulation.ts'
-import { EntityType } from '../trace/entities.ts'
-import type { FoldContext } from '../trace/fold.ts'
-import { EndReason, Kind } from '../trace/kinds.ts'
-import { type Chunk, type EntityId, NONE, type RecordingLevel } from '../trace/record.ts'
-import {
-  formatIntervention,
-  type Intervention,
-  type ParameterValue,
-  type RunInputs,
-  scriptEnd,
-} from '../trace/run-inputs.ts'
-import type { RunSetup, RunSummary } from '../trace/setup.ts'
-import { SHELL_PROGRAM } from '../trace/terminal.ts'
-import { TraceWriter } from '../trace/writer.ts'
 import { contextOf, type Watching, watch } from './folding.ts'
 import { horizonGuard } from './horizon-guard.ts'
 import { machineSystem } from './machine-run.ts'

@@ -1,11 +1,11 @@
 /** What a run of scripts shows to be a likely mistake: posts lost without a fault, and expressions without a value. */
 
-import { sum } from '../base/arithmetic.ts'
-import { EntityType } from '../trace/entities.ts'
-import type { FoldContext } from '../trace/fold.ts'
-import { type EntityId, NONE } from '../trace/record.ts'
-import { isMetricError, NOT_EVALUABLE } from '../trace/script.ts'
-import type { RunSummary, Warning } from '../trace/setup.ts'
+import { sum } from '../../base/arithmetic.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import type { FoldContext } from '../../simulation/trace/fold.ts'
+import { type EntityId, NONE } from '../../simulation/trace/record.ts'
+import { isMetricError, NOT_EVALUABLE } from '../../simulation/trace/script.ts'
+import type { RunSummary, Warning } from '../../simulation/trace/setup.ts'
 import type { Machines } from './build-machines.ts'
 
 type Counts = Map<string, number>

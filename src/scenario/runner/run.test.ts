@@ -1,15 +1,15 @@
 /** What every run promises, whatever it is a run of. */
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { CHANGE } from '../../simulation/trace/fields.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import type { Intervention } from '../../simulation/trace/run-inputs.ts'
+import type { RunSummary } from '../../simulation/trace/setup.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
+import { exchange, records, room, trial } from '../../testing/runs/trial.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { exchange, records, room, trial } from '../testing/runs/trial.ts'
-import { CHANGE } from '../trace/fields.ts'
-import { Kind } from '../trace/kinds.ts'
-import { NONE } from '../trace/record.ts'
-import type { Intervention } from '../trace/run-inputs.ts'
-import type { RunSummary } from '../trace/setup.ts'
-import type { Trace } from '../trace/trace.ts'
 import { defaultInputs, runScenario } from './run.ts'
 
 /** Three clients, loss on the cable, a server that restarts: enough for everything to happen. */

@@ -1,20 +1,26 @@
 /** What stands still during a run, for the views: read off the machines as they were built. */
 
+import type { Disk } from '../../simulation/hardware/disk/disk.ts'
+import { Cable } from '../../simulation/hardware/ethernet/cable.ts'
+import { Station } from '../../simulation/hardware/ethernet/station.ts'
+import type { Channel } from '../../simulation/hardware/network/channel.ts'
+import { Line } from '../../simulation/hardware/network/line.ts'
+import { TokenRing } from '../../simulation/hardware/network/token-ring.ts'
+import { costRows } from '../../simulation/kernel/costs/costs.ts'
+import type { Kernel } from '../../simulation/kernel/kernel.ts'
+import type { CodeLabels } from '../../simulation/kernel/message.ts'
+import { byteFormats } from '../../simulation/kernel/v/packets.ts'
+import { V_TRANSPORT } from '../../simulation/kernel/v/transport.ts'
+import type { NetworkSetup } from '../../simulation/trace/networks.ts'
+import type {
+  CableSetup,
+  CostRow,
+  DiskSetup,
+  ProgramSetup,
+  RunSetup,
+} from '../../simulation/trace/setup.ts'
 import type { BoundHost, BoundProcess, BoundScenario } from '../document/binding/bound.ts'
 import { setupFingerprint } from '../document/binding/setup-fingerprint.ts'
-import type { Disk } from '../hardware/disk/disk.ts'
-import { Cable } from '../hardware/ethernet/cable.ts'
-import { Station } from '../hardware/ethernet/station.ts'
-import type { Channel } from '../hardware/network/channel.ts'
-import { Line } from '../hardware/network/line.ts'
-import { TokenRing } from '../hardware/network/token-ring.ts'
-import { costRows } from '../kernel/costs/costs.ts'
-import type { Kernel } from '../kernel/kernel.ts'
-import type { CodeLabels } from '../kernel/message.ts'
-import { byteFormats } from '../kernel/v/packets.ts'
-import { V_TRANSPORT } from '../kernel/v/transport.ts'
-import type { NetworkSetup } from '../trace/networks.ts'
-import type { CableSetup, CostRow, DiskSetup, ProgramSetup, RunSetup } from '../trace/setup.ts'
 import type { Machine, Machines } from './build-machines.ts'
 
 const ROLE_LABELS: Readonly<Record<string, string>> = {

@@ -1,12 +1,12 @@
 /** The machines of one run, as the runner needs them: kernels on a network, or the nodes of a Python protocol. */
 
-import type { DeliveryNote } from '../trace/deliveries.ts'
-import type { Dependencies } from '../trace/dependencies.ts'
-import type { Checker, FoldContext, Metric } from '../trace/fold.ts'
-import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
-import type { RunSetup, RunSummary } from '../trace/setup.ts'
-import type { StageState } from '../trace/stage-plan.ts'
-import type { TimerSpan } from '../trace/timers.ts'
+import type { DeliveryNote } from '../../simulation/trace/deliveries.ts'
+import type { Dependencies } from '../../simulation/trace/dependencies.ts'
+import type { Checker, FoldContext, Metric } from '../../simulation/trace/fold.ts'
+import type { Intervention, RunInputs } from '../../simulation/trace/run-inputs.ts'
+import type { RunSetup, RunSummary } from '../../simulation/trace/setup.ts'
+import type { StageState } from '../../simulation/trace/stage-plan.ts'
+import type { TimerSpan } from '../../simulation/trace/timers.ts'
 import type { CheckEntities } from './folding.ts'
 
 export interface SimulatedSystem {

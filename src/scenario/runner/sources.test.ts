@@ -1,9 +1,9 @@
 /** What the page says of a cost or of a disk's time: its own source, and nobody else's. */
 import { expect, test } from 'vitest'
+import type { ParameterValue } from '../../simulation/trace/run-inputs.ts'
+import { trial } from '../../testing/runs/trial.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { trial } from '../testing/runs/trial.ts'
-import type { ParameterValue } from '../trace/run-inputs.ts'
 
 const setupOf = (id: string, parameters: Readonly<Record<string, ParameterValue>> = {}) =>
   trial(libraryDocument(id) as ScenarioDocument, { parameters }, 'nothing').setup

@@ -1,10 +1,10 @@
 // The pictures and results of questions that students stage by hand.
 import { expect, test } from 'vitest'
-import { nowAt } from '../analysis/lesson/figure.ts'
+import { nowAt } from '../../analysis/lesson/figure.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { explainedOnce } from '../../testing/experiments/experiments.ts'
 import { readyNs } from '../document/by-hand.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { parseFault } from '../search/mutants.ts'
-import { explainedOnce } from '../testing/experiments/experiments.ts'
 
 const inputsOf = (entries: string, values = {}) => ({
   parameters: { byHand: 'on', ...values },

@@ -1,19 +1,19 @@
 /** Builds load generators: stations without a kernel. */
 
-import { NS_PER_US } from '../base/time-units.ts'
-import type { BoundHost, BoundTraffic } from '../document/binding/bound.ts'
-import { BadInput } from '../engine/assert.ts'
-import { exponential } from '../engine/logarithm.ts'
-import { Cable } from '../hardware/ethernet/cable.ts'
+import { NS_PER_US } from '../../base/time-units.ts'
+import { BadInput } from '../../simulation/engine/assert.ts'
+import { exponential } from '../../simulation/engine/logarithm.ts'
+import { Cable } from '../../simulation/hardware/ethernet/cable.ts'
 import {
   INTERFACE_PROFILES,
   type InterfaceProfile,
-} from '../hardware/ethernet/interface-profiles.ts'
-import { overheadBytes, wireBits } from '../hardware/ethernet/network-presets.ts'
-import { type Load, Station } from '../hardware/ethernet/station.ts'
-import { travelNs } from '../hardware/ethernet/wave.ts'
-import type { Channel } from '../hardware/network/channel.ts'
-import { isByHand } from '../trace/calls.ts'
+} from '../../simulation/hardware/ethernet/interface-profiles.ts'
+import { overheadBytes, wireBits } from '../../simulation/hardware/ethernet/network-presets.ts'
+import { type Load, Station } from '../../simulation/hardware/ethernet/station.ts'
+import { travelNs } from '../../simulation/hardware/ethernet/wave.ts'
+import type { Channel } from '../../simulation/hardware/network/channel.ts'
+import { isByHand } from '../../simulation/trace/calls.ts'
+import type { BoundHost, BoundTraffic } from '../document/binding/bound.ts'
 import type { Building, Machine } from './build-machines.ts'
 import { tapsOf } from './networks.ts'
 

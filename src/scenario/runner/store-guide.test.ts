@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { Check } from '../search/check.ts'
-import { sweepSize } from '../testing/harness/sweep-size.ts'
-import { documentFrom } from '../testing/protocols/planted.ts'
+import { Check } from '../../many-runs/search/check.ts'
+import { sweepSize } from '../../testing/harness/sweep-size.ts'
+import { documentFrom } from '../../testing/protocols/planted.ts'
 import { defaultInputs } from './run.ts'
 
 const guide = readFileSync('docs/linearizability.md', 'utf8')

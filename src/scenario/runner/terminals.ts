@@ -1,7 +1,7 @@
 /** Collects the text on each shell's terminal. */
-import type { FoldContext } from '../trace/fold.ts'
-import type { EntityId } from '../trace/record.ts'
-import { SCREEN_KINDS, SHELL_PROGRAM, screenText } from '../trace/terminal.ts'
+import type { FoldContext } from '../../simulation/trace/fold.ts'
+import type { EntityId } from '../../simulation/trace/record.ts'
+import { SCREEN_KINDS, SHELL_PROGRAM, screenText } from '../../simulation/trace/terminal.ts'
 
 export function watchTerminals(context: FoldContext): () => Record<string, string> | undefined {
   const screens = new Map<string, string>()

@@ -1,11 +1,11 @@
 /** The instants of one run at which something of one machine changes: where a fault of it can matter. */
-import type { Simulation } from '../engine/simulation.ts'
-import { EntityType } from '../trace/entities.ts'
-import { CHANGE, Field } from '../trace/fields.ts'
-import type { FoldContext } from '../trace/fold.ts'
-import { Kind } from '../trace/kinds.ts'
-import { type EntityId, NONE, type TraceRecord } from '../trace/record.ts'
-import type { Touch } from '../trace/touch.ts'
+import type { Simulation } from '../../simulation/engine/simulation.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { CHANGE, Field } from '../../simulation/trace/fields.ts'
+import type { FoldContext } from '../../simulation/trace/fold.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { type EntityId, NONE, type TraceRecord } from '../../simulation/trace/record.ts'
+import type { Touch } from '../../simulation/trace/touch.ts'
 
 /** Records about a frame whose `a` says at which machine it happened. */
 const AT_A_HOST: ReadonlySet<number> = new Set([

@@ -1,9 +1,9 @@
 // A run that has waited at an instant must give exactly the chunks and the summary of a run from the start.
 import { expect, test } from 'vitest'
+import { HELD_US } from '../../simulation/trace/calls.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { scenarios } from '../registry/generated/scenarios.ts'
 import { WHOLE } from '../registry/simulation.ts'
-import { HELD_US } from '../trace/calls.ts'
 import { defaultInputs } from './run.ts'
 import { runInParts } from './run-in-parts.ts'
 import { TrailingRun } from './trailing-run.ts'

@@ -3,14 +3,14 @@
  * finished once, with any inputs that have the same past, and the result is the same as that of a run from the start.
  */
 
+import { LATEST_NS } from '../../simulation/protocol/model.ts'
+import { EndReason } from '../../simulation/trace/kinds.ts'
+import type { Chunk } from '../../simulation/trace/record.ts'
+import { type Intervention, type RunInputs, scriptEnd } from '../../simulation/trace/run-inputs.ts'
+import type { RunSetup, RunSummary } from '../../simulation/trace/setup.ts'
 import { ownInterventions } from '../document/binding/placed-faults.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { cutOffNs, horizonProblem } from '../document/horizon.ts'
-import { LATEST_NS } from '../protocol/model.ts'
-import { EndReason } from '../trace/kinds.ts'
-import type { Chunk } from '../trace/record.ts'
-import { type Intervention, type RunInputs, scriptEnd } from '../trace/run-inputs.ts'
-import type { RunSetup, RunSummary } from '../trace/setup.ts'
 import type { Registry } from './registry.ts'
 import { begin, finish, type Running, type RunOptions, type RunSink, upTo } from './run-in-parts.ts'
 

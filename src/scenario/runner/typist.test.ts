@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { indexesOf } from '../analysis/lesson/records.ts'
-import { wholeSystem } from '../systems/shell/scenarios/whole-system/document.ts'
-import { trial } from '../testing/runs/trial.ts'
-import { at, session, typed } from '../testing/shell/session.ts'
-import { SOURCE_FILES, TASKS, taskKindOf } from '../trace/other-users.ts'
+import { indexesOf } from '../../analysis/lesson/records.ts'
+import { SOURCE_FILES, TASKS, taskKindOf } from '../../simulation/trace/other-users.ts'
+import { wholeSystem } from '../../systems/shell/scenarios/whole-system/document.ts'
+import { trial } from '../../testing/runs/trial.ts'
+import { at, session, typed } from '../../testing/shell/session.ts'
 
 const BUSY = { otherUsers: 'brief', workstations: 4, fanOut: 'parallel' }
 const SECOND = 1e9

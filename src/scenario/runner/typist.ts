@@ -3,13 +3,13 @@
  * machines, so it outlives a crash of its workstation.
  */
 
-import { NS_PER_MS } from '../base/time-units.ts'
-import { exponential } from '../engine/logarithm.ts'
-import type { RandomStream } from '../engine/random.ts'
-import { NO_EVENT, type Simulation } from '../engine/simulation.ts'
-import type { Kernel } from '../kernel/kernel.ts'
-import { typeLine } from '../kernel/process/keyboard.ts'
-import type { FoldContext } from '../trace/fold.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
+import { exponential } from '../../simulation/engine/logarithm.ts'
+import type { RandomStream } from '../../simulation/engine/random.ts'
+import { NO_EVENT, type Simulation } from '../../simulation/engine/simulation.ts'
+import type { Kernel } from '../../simulation/kernel/kernel.ts'
+import { typeLine } from '../../simulation/kernel/process/keyboard.ts'
+import type { FoldContext } from '../../simulation/trace/fold.ts'
 import {
   copyingLine,
   FIRST_SIMULATED_COMMAND,
@@ -17,11 +17,11 @@ import {
   SOURCE_FILES,
   TASKS,
   workingNs,
-} from '../trace/other-users.ts'
-import type { RecordIndex } from '../trace/record.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
-import type { OtherUsers } from '../trace/setup.ts'
-import { SHELL_PROGRAM } from '../trace/terminal.ts'
+} from '../../simulation/trace/other-users.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
+import type { OtherUsers } from '../../simulation/trace/setup.ts'
+import { SHELL_PROGRAM } from '../../simulation/trace/terminal.ts'
 import type { Machines } from './build-machines.ts'
 
 const SHORTEST_PAUSE_MS = 500

@@ -1,9 +1,9 @@
 /** Reports the user's operations and faults that lie beyond the end of a run. */
 
-import { NS_PER_MS } from '../base/time-units.ts'
-import { isCall } from '../trace/calls.ts'
-import { formatIntervention, type Intervention } from '../trace/run-inputs.ts'
-import type { RunSummary } from '../trace/setup.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
+import { isCall } from '../../simulation/trace/calls.ts'
+import { formatIntervention, type Intervention } from '../../simulation/trace/run-inputs.ts'
+import type { RunSummary } from '../../simulation/trace/setup.ts'
 
 const inMs = (ns: number): string => `${Math.round(ns / 1000) / (NS_PER_MS / 1000)} ms`
 

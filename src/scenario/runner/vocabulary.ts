@@ -1,6 +1,7 @@
 /** What the editor needs to know about this build. The page gets it as data, because it loads no model. */
+
+import type { ArgumentSpec } from '../../simulation/kernel/process/argument-specs.ts'
 import type { Known } from '../document/validate/validate.ts'
-import type { ArgumentSpec } from '../kernel/process/argument-specs.ts'
 import { WHOLE } from '../registry/simulation.ts'
 import { knownNames } from './known.ts'
 

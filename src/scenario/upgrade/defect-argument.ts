@@ -2,8 +2,9 @@
  * The programs of circuits and gateways took `defect: "no-release"` for what is now `omit: "release"`.
  * If a process had both arguments, `omit` counted only while `defect` was "none".
  */
+
+import type { ParameterValue } from '../../simulation/trace/run-inputs.ts'
 import type { Argument, ProcessSpec, ScenarioDocument } from '../document/document.ts'
-import type { ParameterValue } from '../trace/run-inputs.ts'
 
 const PROGRAMS = ['link-writer', 'link-reader', 'gateway-proxy', 'gateway-agent']
 

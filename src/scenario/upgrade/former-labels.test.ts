@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
+import { upgradeAnnotation } from '../../sharing/upgrade/annotation.ts'
+import { openFile } from '../../testing/release/sections.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
 import { FORMAT } from '../document/format.ts'
 import { documents, libraryDocument } from '../registry/catalogue.ts'
-import { openFile } from '../testing/release/sections.ts'
-import { upgradeAnnotation } from './annotation.ts'
 import { REWORDINGS } from './former-labels.ts'
 
 function upgraded(scenario, fields, format = undefined) {

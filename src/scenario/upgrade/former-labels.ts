@@ -1,5 +1,5 @@
 /** Rewrites the patterns with which stored steps name a label that has since been reworded. */
-import { identityMatcher } from '../analysis/matching.ts'
+import { identityMatcher } from '../../simulation/trace/matching.ts'
 import { labelsOf } from '../document/annotation/labels.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { LIMITS } from '../document/limits.ts'

@@ -1,8 +1,9 @@
 /** Files of the two Raft lessons that 1.6.0 saved have line numbers as their rules' evidence. Today's quote the code. */
+
+import type { RecordPattern } from '../../simulation/trace/run-rules.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { linesWith, numberedLines } from '../document/rules/code-evidence.ts'
 import type { CodeEvidence, DeclaredEvidence, Rule } from '../document/schema/rule-schema.ts'
-import type { RecordPattern } from '../trace/run-rules.ts'
 
 /** A piece of the code that stood at each line number in 1.6.0. The first entry is for raft-election, and the second for raft-log. */
 const RELEASED_LINES: readonly Readonly<Record<string, string>>[] = [

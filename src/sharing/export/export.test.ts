@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../registry/catalogue.ts'
-import { trial } from '../testing/runs/trial.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { trial } from '../../testing/runs/trial.ts'
 import { fieldsComment } from './dissector.ts'
 import { pcapng } from './pcapng.ts'
 import { traceEvents } from './trace-events.ts'

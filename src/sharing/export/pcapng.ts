@@ -1,14 +1,14 @@
 /** A run's frames as pcapng: one packet for each transmission that its sender completed. */
 
 import { strToU8 } from 'fflate'
-import { readStrip } from '../analysis/inspector/byte-strip.ts'
-import { concatenate } from '../base/concatenate.ts'
-import { columnWord } from '../trace/columns.ts'
-import { Kind } from '../trace/kinds.ts'
-import { networkOfFrame, networksOf } from '../trace/networks.ts'
-import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
-import type { RunSetup } from '../trace/setup.ts'
-import type { Trace } from '../trace/trace.ts'
+import { readStrip } from '../../analysis/inspector/byte-strip.ts'
+import { concatenate } from '../../base/concatenate.ts'
+import { columnWord } from '../../simulation/trace/columns.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { networkOfFrame, networksOf } from '../../simulation/trace/networks.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { RunSetup } from '../../simulation/trace/setup.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { fieldsComment } from './dissector.ts'
 
 const Block = { section: 0x0a0d0d0a, interface: 1, packet: 6 } as const

@@ -1,10 +1,10 @@
 /** A run in the Trace Event Format, for Perfetto: a process per machine, with spans as slices and packets as flows. */
-import { columnField, columnWord } from '../trace/columns.ts'
-import { EntityType } from '../trace/entities.ts'
-import { Kind, type KindInfo, kindInfo } from '../trace/kinds.ts'
-import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
-import type { RunSetup } from '../trace/setup.ts'
-import type { Trace } from '../trace/trace.ts'
+import { columnField, columnWord } from '../../simulation/trace/columns.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Kind, type KindInfo, kindInfo } from '../../simulation/trace/kinds.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { RunSetup } from '../../simulation/trace/setup.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 
 interface Track {
   readonly pid: number

@@ -1,6 +1,6 @@
 /** The list of steps that an annotation stores, and the runs to which they refer. */
 
-import type { AnnotatedStep, Annotation } from '../document/schema/annotation-schema.ts'
+import type { AnnotatedStep, Annotation } from '../../scenario/document/schema/annotation-schema.ts'
 
 export type OwnStep = AnnotatedStep & { readonly id: number }
 

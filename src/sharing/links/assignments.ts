@@ -1,7 +1,7 @@
 /** The text form of a parameter's value, as in `--set pool=4`. */
 
-import type { ScenarioDocument } from '../document/document.ts'
-import type { ParameterValue } from '../trace/run-inputs.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { ParameterValue } from '../../simulation/trace/run-inputs.ts'
 
 /** Splits `key=value`. A string says what is wrong. */
 export function readPair(option: string, text: string): [string, string] | string {

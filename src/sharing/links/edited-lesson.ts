@@ -2,11 +2,11 @@
  * A library lesson with the user's code. Its link holds the changes to the code, and names the edition of the lesson
  * that supplies the rest. An edition is a lesson with one text of its code and display code.
  */
-import type { ScenarioDocument } from '../document/document.ts'
-import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
-import { NEWER_VERSION } from '../document/refusal.ts'
-import { loadProtocol } from '../protocol/load.ts'
-import { RULES_FIGURE } from '../trace/run-rules.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { NEWER_VERSION } from '../../scenario/document/refusal.ts'
+import { loadProtocol } from '../../simulation/protocol/load.ts'
+import { RULES_FIGURE } from '../../simulation/trace/run-rules.ts'
 import { nearestEdition } from '../upgrade/unnamed-edition.ts'
 import { checksum } from './encoding.ts'
 import { type Copy, type Original, ownCopy } from './own-copy.ts'

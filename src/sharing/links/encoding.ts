@@ -1,5 +1,5 @@
 /** Encodings for links, which use only characters that mail programs, chat programs and browsers leave unchanged. */
-import { Refusal } from '../document/refusal.ts'
+import { Refusal } from '../../scenario/document/refusal.ts'
 
 /** Escapes a byte as `$hh`. A link thus contains no `%`, so any `%` in one was added in transit. */
 export function escapeText(text: string): string {

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { ACTIONS } from '../document/schema/base-schemas.ts'
-import { ACTION_TABLE } from '../trace/actions.ts'
-import type { Intervention } from '../trace/run-inputs.ts'
+import { ACTIONS } from '../../scenario/document/schema/base-schemas.ts'
+import { ACTION_TABLE } from '../../simulation/trace/actions.ts'
+import type { Intervention } from '../../simulation/trace/run-inputs.ts'
 import { formatIntervention, formatTime, parseIntervention, parseTime } from './interventions.ts'
 
 test.each<[number, string]>([

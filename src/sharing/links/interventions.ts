@@ -1,12 +1,17 @@
 /** The text form of an intervention in links and on the command line: `TIME:ACTION:TARGET=AMOUNT`. */
 
-import { LIMITS } from '../document/limits.ts'
-import { either, quoteValue } from '../document/refusal.ts'
-import { ACTIONS, amountProblem, IDENTITY, targetProblem } from '../document/schema/base-schemas.ts'
-import { ACTION_TABLE } from '../trace/actions.ts'
-import type { ActionName } from '../trace/kinds.ts'
-import { type Intervention, isTyped, PPM } from '../trace/run-inputs.ts'
-import { lineProblem } from '../trace/terminal.ts'
+import { LIMITS } from '../../scenario/document/limits.ts'
+import { either, quoteValue } from '../../scenario/document/refusal.ts'
+import {
+  ACTIONS,
+  amountProblem,
+  IDENTITY,
+  targetProblem,
+} from '../../scenario/document/schema/base-schemas.ts'
+import { ACTION_TABLE } from '../../simulation/trace/actions.ts'
+import type { ActionName } from '../../simulation/trace/kinds.ts'
+import { type Intervention, isTyped, PPM } from '../../simulation/trace/run-inputs.ts'
+import { lineProblem } from '../../simulation/trace/terminal.ts'
 
 export type ParsedIntervention =
   | { readonly ok: true; readonly intervention: Intervention }

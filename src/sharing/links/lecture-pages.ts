@@ -1,7 +1,7 @@
 /** Which pages the parts of a lecture show, and in which order. */
-import type { ScenarioDocument } from '../document/document.ts'
-import { TAKEAWAY } from '../document/story/pictures.ts'
-import { isByHand } from '../trace/calls.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { TAKEAWAY } from '../../scenario/document/story/pictures.ts'
+import { isByHand } from '../../simulation/trace/calls.ts'
 import type { LectureContents, LecturePart, OwnLecture } from './lecture.ts'
 import type { LinkState } from './state.ts'
 

@@ -1,7 +1,7 @@
 /** Puts a lecturer's words and questions into the steps of a lesson. The document and its runs stay as they are. */
-import type { Prediction, ScenarioDocument, StoryStep } from '../document/document.ts'
-import { runOfStep, TAKEAWAY } from '../document/story/pictures.ts'
-import { passagesOf, sentencesIn } from '../document/story/ties.ts'
+import type { Prediction, ScenarioDocument, StoryStep } from '../../scenario/document/document.ts'
+import { runOfStep, TAKEAWAY } from '../../scenario/document/story/pictures.ts'
+import { passagesOf, sentencesIn } from '../../scenario/document/story/ties.ts'
 import { checksum } from './encoding.ts'
 import type { LecturePart, PageWords } from './lecture.ts'
 import { pagesOfPart, positionOfPage } from './lecture-pages.ts'

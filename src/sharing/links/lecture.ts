@@ -4,11 +4,17 @@
  */
 
 import * as v from 'valibot'
-import { FORMAT } from '../document/format.ts'
-import { LIMITS } from '../document/limits.ts'
-import { TEXT_MAX } from '../document/loading/plain.ts'
-import { CHOICES_MAX, TEXT_LIMITS } from '../document/schema/annotation-schema.ts'
-import { kebab, list, objectOf, text, wholeNumber } from '../document/schema/base-schemas.ts'
+import { FORMAT } from '../../scenario/document/format.ts'
+import { LIMITS } from '../../scenario/document/limits.ts'
+import { TEXT_MAX } from '../../scenario/document/loading/plain.ts'
+import { CHOICES_MAX, TEXT_LIMITS } from '../../scenario/document/schema/annotation-schema.ts'
+import {
+  kebab,
+  list,
+  objectOf,
+  text,
+  wholeNumber,
+} from '../../scenario/document/schema/base-schemas.ts'
 
 export const PARTS_MAX = 60
 /** An upgrade may divide a lecture that was full already, which must still open. */
@@ -56,7 +62,7 @@ export const partFields = {
   /** All its pages are skipped, so Next passes it without loading its lesson. */
   isSkipped: v.exactOptional(v.literal(true, 'must be true')),
   words: v.exactOptional(list(pageWords, 2 * LIMITS.storySteps)),
-  /** The `FORMAT` in whose order the part names its pages, if the library has reordered its lesson. See upgrade/former-order.ts. */
+  /** The `FORMAT` in whose order the part names its pages, if the library has reordered its lesson. See sharing/upgrade/former-order.ts. */
   format: v.exactOptional(wholeNumber(2, FORMAT)),
   /** The note of a part that is one page, such as a Sandbox. */
   note: v.exactOptional(text(TEXT_LIMITS.note)),

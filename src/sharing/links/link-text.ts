@@ -2,15 +2,15 @@
  * The link format: `#s=<version><codec>.<payload>.<checksum>`. Links are untrusted input. Damage by a mail program is
  * repaired only if the checksum confirms the repair.
  */
-import { cached } from '../base/cached.ts'
-import { type Plain, toPlain } from '../document/loading/plain.ts'
+import { cached } from '../../base/cached.ts'
+import { type Plain, toPlain } from '../../scenario/document/loading/plain.ts'
 import {
   MAY_BE_NEWER,
   NEWER_VERSION,
   orRefused,
   Refusal,
   UNKNOWN_FIELD,
-} from '../document/refusal.ts'
+} from '../../scenario/document/refusal.ts'
 import { upgradeFields, VERSION, versionFor } from '../upgrade/link-fields.ts'
 import { CHECKSUM, checksum } from './encoding.ts'
 import type { LecturePart } from './lecture.ts'

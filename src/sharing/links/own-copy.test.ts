@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { newProtocol } from '../document/templates/new-protocol.ts'
+import { newProtocol } from '../../scenario/document/templates/new-protocol.ts'
 import { ownCopy } from './own-copy.ts'
 
 const step = (id, more = {}) => ({ id, at: { ms: 1 }, title: id, text: 'Text.', ...more })

@@ -1,8 +1,8 @@
 /** Turns edited code into a document: the user's own copy of the one that was on screen. */
-import type { ScenarioDocument } from '../document/document.ts'
-import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
-import { loadProtocol } from '../protocol/load.ts'
-import { PythonError } from '../python/errors.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { loadProtocol } from '../../simulation/protocol/load.ts'
+import { PythonError } from '../../simulation/python/errors.ts'
 
 export interface CodeProblem {
   readonly line: number

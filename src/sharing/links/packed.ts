@@ -1,8 +1,8 @@
 /** Codec `d`: JSON, deflated, in base64url; for a link that carries a whole document. */
 import { base64urlnopad } from '@scure/base'
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'
-import { parseJson } from '../document/loading/json.ts'
-import { Refusal } from '../document/refusal.ts'
+import { parseJson } from '../../scenario/document/loading/json.ts'
+import { Refusal } from '../../scenario/document/refusal.ts'
 
 export const INFLATED_MAX = 256 * 1024
 /** The limit for a link that this page wrote from a file, whose size was checked when it was opened. */

@@ -1,6 +1,6 @@
 /** Links that name a page of a library lesson, in place of a run and an instant. */
-import { withHorizonOf } from '../document/horizon.ts'
-import type { LessonPage } from '../document/story/pages.ts'
+import { withHorizonOf } from '../../scenario/document/horizon.ts'
+import type { LessonPage } from '../../scenario/document/story/pages.ts'
 import { type LinkState, USUAL_VIEW } from './state.ts'
 
 /** False if the link holds work of the user's, or points at something in its run. */

@@ -3,8 +3,8 @@
  * `message-exchange@1~clock:8~clients=3!seed=7!do=1.5ms:lose:A.client/send1!t=1234567.2!layer=frame` Parameters follow
  * `~` and other fields follow `!`, so their names cannot collide.
  */
-import { quoteValue, Refusal } from '../document/refusal.ts'
-import type { ParameterValue } from '../trace/run-inputs.ts'
+import { quoteValue, Refusal } from '../../scenario/document/refusal.ts'
+import type { ParameterValue } from '../../simulation/trace/run-inputs.ts'
 import { escapeText, unescapeText } from './encoding.ts'
 import type { Raw } from './raw.ts'
 

@@ -4,11 +4,11 @@
  */
 
 import * as v from 'valibot'
-import { FAULT_KINDS } from '../document/fault-kinds.ts'
-import { FORMAT } from '../document/format.ts'
-import { LIMITS } from '../document/limits.ts'
-import { type Plain, toPlain } from '../document/loading/plain.ts'
-import { Refusal } from '../document/refusal.ts'
+import { FAULT_KINDS } from '../../scenario/document/fault-kinds.ts'
+import { FORMAT } from '../../scenario/document/format.ts'
+import { LIMITS } from '../../scenario/document/limits.ts'
+import { type Plain, toPlain } from '../../scenario/document/loading/plain.ts'
+import { Refusal } from '../../scenario/document/refusal.ts'
 import {
   identity,
   kebab,
@@ -20,13 +20,13 @@ import {
   table,
   text,
   wholeNumber,
-} from '../document/schema/base-schemas.ts'
-import { parseWithSchema } from '../document/schema/parse-with-schema.ts'
-import type { Cursor } from '../trace/cursor.ts'
-import { LAYERS } from '../trace/record.ts'
-import type { Intervention, ParameterValue } from '../trace/run-inputs.ts'
-import { RULE_PARTS } from '../trace/run-rules.ts'
-import { TYPED_LINES_MAX } from '../trace/terminal.ts'
+} from '../../scenario/document/schema/base-schemas.ts'
+import { parseWithSchema } from '../../scenario/document/schema/parse-with-schema.ts'
+import type { Cursor } from '../../simulation/trace/cursor.ts'
+import { LAYERS } from '../../simulation/trace/record.ts'
+import type { Intervention, ParameterValue } from '../../simulation/trace/run-inputs.ts'
+import { RULE_PARTS } from '../../simulation/trace/run-rules.ts'
+import { TYPED_LINES_MAX } from '../../simulation/trace/terminal.ts'
 import { formatIntervention, parseIntervention } from './interventions.ts'
 import {
   type Demonstration,

@@ -1,4 +1,4 @@
-import { NEWER_VERSION } from '../document/refusal.ts'
+import { NEWER_VERSION } from '../../scenario/document/refusal.ts'
 
 /** Whether a link to a revision opens in this build, and whether the scenario has been revised since. */
 export type ResolvedRevision =

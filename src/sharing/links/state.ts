@@ -1,13 +1,13 @@
 /** The contents of a link: the arguments of the run and of the picture. */
 
-import type { ScenarioDocument } from '../document/document.ts'
-import type { FaultKind } from '../document/fault-kinds.ts'
-import type { Annotation } from '../document/schema/annotation-schema.ts'
-import type { LessonPage } from '../document/story/pages.ts'
-import type { Cursor } from '../trace/cursor.ts'
-import type { Layer } from '../trace/record.ts'
-import type { Intervention, ParameterValue, RunInputs } from '../trace/run-inputs.ts'
-import type { RulePart } from '../trace/run-rules.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { FaultKind } from '../../scenario/document/fault-kinds.ts'
+import type { Annotation } from '../../scenario/document/schema/annotation-schema.ts'
+import type { LessonPage } from '../../scenario/document/story/pages.ts'
+import type { Cursor } from '../../simulation/trace/cursor.ts'
+import type { Layer } from '../../simulation/trace/record.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../../simulation/trace/run-inputs.ts'
+import type { RulePart } from '../../simulation/trace/run-rules.ts'
 import type { ChosenRange } from './chosen-range.ts'
 import type { OwnLecture } from './lecture.ts'
 import type { TextChanges } from './text-changes.ts'
@@ -33,7 +33,7 @@ export interface LinkState {
   readonly challenge?: string
   /** A page of the library's lesson, as it is now. It stands for the run and the cursor, which are left at their defaults. */
   readonly page?: LessonPage
-  /** The cursor is at no page's resting place, so src/upgrade must not take it for one. */
+  /** The cursor is at no page's resting place, so src/sharing/upgrade must not take it for one. */
   readonly isExact?: true
   /** The scenario opens in its Sandbox, with any work that this tab has done there. */
   readonly entersSandbox?: boolean
@@ -50,7 +50,7 @@ export interface LinkState {
   readonly experiment?: number
   /** The experiment's result stays on screen, although the cursor has gone back to one of its events. */
   readonly isRevealed?: true
-  /** Whether a sandbox of operations shows its numbered account. upgrade/account-links.ts decides for a link that does not say. */
+  /** Whether a sandbox of operations shows its numbered account. sharing/upgrade/account-links.ts decides for a link that does not say. */
   readonly showsAccount?: boolean
   /** The fault that “Watch it” has added to the run of a “What if?” map, as `--at` takes it. */
   readonly watch?: string

@@ -1,10 +1,13 @@
 /** The students' edition of a teacher's challenge, which holds nothing that gives its solution away. */
 
-import type { ScenarioDocument } from '../document/document.ts'
-import { horizonOf } from '../document/horizon.ts'
-import type { AnnotatedChallenge, AnnotatedRun } from '../document/schema/annotation-schema.ts'
-import type { Challenge } from '../document/schema/challenge-schema.ts'
-import { type Intervention, isOpeningLine, isTyped } from '../trace/run-inputs.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { horizonOf } from '../../scenario/document/horizon.ts'
+import type {
+  AnnotatedChallenge,
+  AnnotatedRun,
+} from '../../scenario/document/schema/annotation-schema.ts'
+import type { Challenge } from '../../scenario/document/schema/challenge-schema.ts'
+import { type Intervention, isOpeningLine, isTyped } from '../../simulation/trace/run-inputs.ts'
 import { type LinkState, USUAL_VIEW } from './state.ts'
 
 /**

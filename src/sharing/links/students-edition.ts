@@ -3,7 +3,7 @@
  * the teacher's own and nothing that gives a challenge away, and is what every link and export holds by default.
  */
 
-import { cached } from '../base/cached.ts'
+import { cached } from '../../base/cached.ts'
 import type { LectureContents, LecturePart } from './lecture.ts'
 import { atFirstPart, isOwnPageLink, isSkippedIn } from './lecture-pages.ts'
 import { decodePart, isSameText } from './link-text.ts'

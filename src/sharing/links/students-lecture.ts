@@ -1,6 +1,6 @@
 /** The students' edition of each part of a lecture. */
 
-import type { Annotation } from '../document/schema/annotation-schema.ts'
+import type { Annotation } from '../../scenario/document/schema/annotation-schema.ts'
 import { type LecturePart, lecturePart, type PageWords } from './lecture.ts'
 import { isOwnPageLink, isSkippedIn, linkOfPart } from './lecture-pages.ts'
 import { lackOf } from './lecture-words.ts'

@@ -1,7 +1,10 @@
 /** The students' edition of a teacher's own steps: those that are shown, with only their runs. */
 
-import type { AnnotatedQuestion, Annotation } from '../document/schema/annotation-schema.ts'
-import { TAKEAWAY } from '../document/story/pictures.ts'
+import type {
+  AnnotatedQuestion,
+  Annotation,
+} from '../../scenario/document/schema/annotation-schema.ts'
+import { TAKEAWAY } from '../../scenario/document/story/pictures.ts'
 import { type OwnStep, ownStepsOf, withSteps } from './annotated-steps.ts'
 import { lackOf } from './lecture-words.ts'
 import { isSameText } from './link-text.ts'

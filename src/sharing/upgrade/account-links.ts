@@ -3,9 +3,9 @@
  * This file decides which, for a link that does not say.
  */
 
-import type { LinkState } from '../share/state.ts'
-import { isByHand, isCall } from '../trace/calls.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
+import { isByHand, isCall } from '../../simulation/trace/calls.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
+import type { LinkState } from '../links/state.ts'
 
 /** Up to 1.3.0, operations were always shown with their account. Since then, each action in a Sandbox sets a horizon. */
 export const mayPredateSandbox = ({ parameters, interventions, horizonNs }: RunInputs): boolean =>

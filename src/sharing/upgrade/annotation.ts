@@ -1,11 +1,11 @@
 /** Reads a teacher's steps or challenge of any format, and returns them in today's. Only the stored form has a `format`. */
-import type { ScenarioDocument } from '../document/document.ts'
-import { type Annotation, annotation } from '../document/schema/annotation-schema.ts'
-import { parseWithSchema } from '../document/schema/parse-with-schema.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
-import { annotationWithCurrentLabels } from './former-labels.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { type Annotation, annotation } from '../../scenario/document/schema/annotation-schema.ts'
+import { parseWithSchema } from '../../scenario/document/schema/parse-with-schema.ts'
+import { annotationWithCurrentLabels } from '../../scenario/upgrade/former-labels.ts'
+import { storedFormat } from '../../scenario/upgrade/stored-format.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { withReleasedRules } from './released-rules.ts'
-import { storedFormat } from './stored-format.ts'
 
 /** `inputs` is the link's run, and `own` the scenario in the link, if it is not to one of the library's. */
 export function upgradeAnnotation(

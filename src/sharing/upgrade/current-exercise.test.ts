@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../document/default-inputs.ts'
-import { exerciseAssignment } from '../marking/exercise.ts'
-import { exercises, libraryDocument } from '../registry/catalogue.ts'
-import { Check } from '../search/check.ts'
-import { first } from '../testing/fixtures/answers/counter.ts'
-import { applyEdits } from '../testing/fixtures/answers/edits.ts'
+import { exerciseAssignment } from '../../many-runs/marking/exercise.ts'
+import { Check } from '../../many-runs/search/check.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import { exercises, libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { first } from '../../testing/fixtures/answers/counter.ts'
+import { applyEdits } from '../../testing/fixtures/answers/edits.ts'
 import { currentExercise } from './current-exercise.ts'
 
 const released = ({ goal, hint, starter }) => ({ goal, hint, starter })

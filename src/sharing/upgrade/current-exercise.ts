@@ -1,5 +1,5 @@
 /** A link, file or draft may hold an earlier release's copy of a library exercise. The page and marking both renew it. */
-import type { Exercise, ScenarioDocument } from '../document/document.ts'
+import type { Exercise, ScenarioDocument } from '../../scenario/document/document.ts'
 
 /** The exercises that were released without `marking`, by their tasks, because a draft keeps no id. */
 const RELEASED = new Map([

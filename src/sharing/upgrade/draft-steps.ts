@@ -1,14 +1,18 @@
 /** Up to 1.8.0, a teacher wrote steps as a draft, which describes its link's run. Today it opens as a lesson. */
-import { annotatedInputs, annotatedRun, usualRun } from '../document/annotation/annotated-runs.ts'
-import { applyFinishedParts } from '../document/annotation/unfinished-steps.ts'
-import { defaultInputs } from '../document/default-inputs.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { orRefused } from '../document/refusal.ts'
-import type { Annotation } from '../document/schema/annotation-schema.ts'
-import { runKey } from '../document/story/pictures.ts'
-import { type LinkState, USUAL_VIEW } from '../share/state.ts'
-import { isByHand } from '../trace/calls.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
+import {
+  annotatedInputs,
+  annotatedRun,
+  usualRun,
+} from '../../scenario/document/annotation/annotated-runs.ts'
+import { applyFinishedParts } from '../../scenario/document/annotation/unfinished-steps.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { orRefused } from '../../scenario/document/refusal.ts'
+import type { Annotation } from '../../scenario/document/schema/annotation-schema.ts'
+import { runKey } from '../../scenario/document/story/pictures.ts'
+import { isByHand } from '../../simulation/trace/calls.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
+import { type LinkState, USUAL_VIEW } from '../links/state.ts'
 
 /** `inputs` is the run in the draft's link. A step that names no run of its own was written about that one. */
 export function lessonOfDraft(

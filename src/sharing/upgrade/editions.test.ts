@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../registry/catalogue.ts'
-import { changesBetween, withChanges } from '../share/text-changes.ts'
-import { unstoredEditions } from '../testing/release/record/editions.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { unstoredEditions } from '../../testing/release/record/editions.ts'
+import { changesBetween, withChanges } from '../links/text-changes.ts'
 
 test('the code and display of every protocol in the library are stored', () => {
   const changed = { ...libraryDocument('paxos'), protocolDisplay: '' }

@@ -1,6 +1,6 @@
 /** Opens an answer from before 1.7.0 on the run that its student saw. */
-import type { ScenarioDocument } from '../document/document.ts'
-import type { LinkState } from '../share/state.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { LinkState } from '../links/state.ts'
 import { type FormerRun, formerRunOf } from './former-run.ts'
 
 /** `document` is the teacher's challenge. The editions are large, and today's code decides most links, so few need a promise. */

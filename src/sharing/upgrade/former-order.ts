@@ -2,10 +2,10 @@
  * A lecture's part names only the pages at which it begins and ends, so its pages depend on the order of its lesson.
  * This divides a part that was stored before the library reordered that lesson, so that it keeps its pages and their order.
  */
-import { FORMAT } from '../document/format.ts'
-import { TAKEAWAY } from '../document/story/pictures.ts'
-import type { LectureContents, LecturePart, OwnLecture } from '../share/lecture.ts'
-import { linkOfPart } from '../share/lecture-pages.ts'
+import { FORMAT } from '../../scenario/document/format.ts'
+import { TAKEAWAY } from '../../scenario/document/story/pictures.ts'
+import type { LectureContents, LecturePart, OwnLecture } from '../links/lecture.ts'
+import { linkOfPart } from '../links/lecture-pages.ts'
 
 const ENDING = ['inside-transaction', 'inside-message', 'inside-frame', 'other-users', TAKEAWAY]
 const CRASH = ['make', 'crash', 'behind', 'caught-up']

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { declaredRules } from '../document/rules/rule-runs.ts'
-import { library } from '../registry/catalogue.ts'
+import { declaredRules } from '../../scenario/document/rules/rule-runs.ts'
+import { library } from '../../scenario/registry/catalogue.ts'
 import { ENDING_INSTANTS, NEEDS, STEP_INSTANTS } from './former-places.ts'
 
 test('every row reaches its step or rule in the library, also after that has been renamed', () => {

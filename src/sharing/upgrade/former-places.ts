@@ -4,9 +4,9 @@
  * Moving that crash would change the link's run, so the link stays as it is, and the lesson must recognise the old instant.
  * The catalogue therefore adds these entries to the lessons, in fields such as `formerlyAt`, which a user's file can have too.
  */
-import type { ScenarioDocument, StoryStep } from '../document/document.ts'
-import type { Rule, RuleNeed } from '../document/schema/rule-schema.ts'
-import type { RecordPredicate } from '../trace/predicate.ts'
+import type { ScenarioDocument, StoryStep } from '../../scenario/document/document.ts'
+import type { Rule, RuleNeed } from '../../scenario/document/schema/rule-schema.ts'
+import type { RecordPredicate } from '../../simulation/trace/predicate.ts'
 
 type Instant = StoryStep['at']
 

@@ -3,14 +3,14 @@
  * If the teacher chose three servers and the code's default was five, students saw five. That is the *former run*.
  * This file recognises the answers that were made on it.
  */
-import { bindDocument } from '../document/binding/bind.ts'
-import { setupFingerprint } from '../document/binding/setup-fingerprint.ts'
-import { defaultInputs } from '../document/default-inputs.ts'
-import type { ScenarioDocument } from '../document/document.ts'
-import { type Values, valuesOf, withDefaults } from '../document/parameters.ts'
-import { withMachinesOf } from '../document/protocol.ts'
-import { orRefused } from '../document/refusal.ts'
-import type { LinkState } from '../share/state.ts'
+import { bindDocument } from '../../scenario/document/binding/bind.ts'
+import { setupFingerprint } from '../../scenario/document/binding/setup-fingerprint.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { type Values, valuesOf, withDefaults } from '../../scenario/document/parameters.ts'
+import { withMachinesOf } from '../../scenario/document/protocol.ts'
+import { orRefused } from '../../scenario/document/refusal.ts'
+import type { LinkState } from '../links/state.ts'
 
 export interface FormerRun {
   readonly document: ScenarioDocument

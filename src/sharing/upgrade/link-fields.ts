@@ -3,8 +3,8 @@
  * Stored links rely on the existing `upgraders`, so do not edit one. To change a key, add another and raise `VERSION`.
  * The tests open links of every version from share/corpus.txt.
  */
-import { Refusal } from '../document/refusal.ts'
-import type { Raw } from '../share/raw.ts'
+import { Refusal } from '../../scenario/document/refusal.ts'
+import type { Raw } from '../links/raw.ts'
 
 export const VERSION = 2
 

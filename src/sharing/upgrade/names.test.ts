@@ -1,4 +1,4 @@
-// A name that src/upgrade converts must not appear in any other source. The few old forms that it cannot convert, such as
+// A name that an `upgrade` folder converts must not appear in any other source. The few old forms that it cannot convert, such as
 // a label's `alias`, are not listed here. ARCHITECTURE.md names them under “Change a stored form”.
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
@@ -28,9 +28,9 @@ const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })
   .filter((name) => /\.tsx?$/.test(name) && !/\.test\.|^testing\//.test(name))
   .map((name) => ({ name, text: readFileSync(`src/${name}`, 'utf8') }))
 
-test.each(MIGRATED)('only src/upgrade has %s', (pattern) => {
+test.each(MIGRATED)('only the upgrade folders have %s', (pattern) => {
   const names = sources.filter(({ text }) => pattern.test(text)).map(({ name }) => name)
-  expect(names.filter((name) => !name.startsWith('upgrade/'))).toEqual([])
+  expect(names.filter((name) => !name.includes('/upgrade/'))).toEqual([])
   // A pattern that matches nothing would guard nothing.
   expect(names).not.toEqual([])
 })

@@ -2,10 +2,10 @@
  * Finds the page that a link of a release up to 1.3.0 was made on. Those links hold a run and an instant, which the page
  * may have left since. The table is frozen, because later links name their page. Only such a link loads this module.
  */
-import type { LessonPage } from '../document/story/pages.ts'
-import { formatPreset } from '../share/preset.ts'
-import { toRaw } from '../share/raw.ts'
-import type { LinkState } from '../share/state.ts'
+import type { LessonPage } from '../../scenario/document/story/pages.ts'
+import { formatPreset } from '../links/preset.ts'
+import { toRaw } from '../links/raw.ts'
+import type { LinkState } from '../links/state.ts'
 import TABLE from './released-pages.json'
 
 /** By run, and then by instant and step: the page's step, its question if it has one, and `answer` for the answer. */

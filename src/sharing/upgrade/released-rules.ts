@@ -1,7 +1,7 @@
 /** Teachers' steps of 1.6.0 highlight a library lesson's rules by the numbers that they had then. */
-import { withRuleIds } from '../document/rules/rule-highlights.ts'
-import type { AnnotatedStep, Annotation } from '../document/schema/annotation-schema.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
+import { withRuleIds } from '../../scenario/document/rules/rule-highlights.ts'
+import type { AnnotatedStep, Annotation } from '../../scenario/document/schema/annotation-schema.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 
 type Parameters = RunInputs['parameters']
 

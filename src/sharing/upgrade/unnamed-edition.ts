@@ -1,5 +1,5 @@
 /** The links of 1.0.0 and 1.1.0 to an edited lesson hold the whole code, and do not say which edition it came from. */
-import type { ScenarioDocument } from '../document/document.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
 
 /** Releases 1.0.0 and 1.1.0 each published one edition of a lesson, so the code came from one of the first two. */
 const UNNAMED_EDITIONS = 2

@@ -1,6 +1,6 @@
 /** Converts what an old link says of its lesson. The page loads this, with its tables, only if `mayBeReleasedPage` holds. */
-import { linkToPage } from '../share/page-links.ts'
-import type { LinkState } from '../share/state.ts'
+import { linkToPage } from '../links/page-links.ts'
+import type { LinkState } from '../links/state.ts'
 import { mayBeReleasedPage } from './old-links.ts'
 import { releasedPage } from './released-pages.ts'
 

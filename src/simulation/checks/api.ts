@@ -1,7 +1,7 @@
 /** Everything that a system's checks need from the trace and from the shared checks. */
 
-export { bisect } from '../base/search.ts'
-export { NS_PER_MS, NS_PER_SECOND, NS_PER_US } from '../base/time-units.ts'
+export { bisect } from '../../base/search.ts'
+export { NS_PER_MS, NS_PER_SECOND, NS_PER_US } from '../../base/time-units.ts'
 export { servesCalls } from '../trace/calls.ts'
 export { EntityType } from '../trace/entities.ts'
 export type { BlockState, BranchState } from '../trace/fields.ts'

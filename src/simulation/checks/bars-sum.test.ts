@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { FakeRun } from '../testing/runs/fake-run.ts'
+import { FakeRun } from '../../testing/runs/fake-run.ts'
 import { CHANGE, Field } from '../trace/fields.ts'
 import { Kind, PacketType, SendResult } from '../trace/kinds.ts'
 import { barsSum } from './bars-sum.ts'

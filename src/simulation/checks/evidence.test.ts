@@ -1,6 +1,6 @@
 /** The shared sources of evidence report a fault only to those whom it concerns. */
 import { expect, test } from 'vitest'
-import { FakeRun } from '../testing/runs/fake-run.ts'
+import { FakeRun } from '../../testing/runs/fake-run.ts'
 import { Action, DestroyReason, DiskEnd, Kind } from '../trace/kinds.ts'
 import { NONE } from '../trace/record.ts'
 import { DiskDamage } from './disk-damage.ts'

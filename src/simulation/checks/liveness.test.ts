@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { FakeRun } from '../testing/runs/fake-run.ts'
+import { FakeRun } from '../../testing/runs/fake-run.ts'
 import { Action, DestroyReason, EndReason, Kind } from '../trace/kinds.ts'
 import { livenessCheck } from './liveness.ts'
 

@@ -6,7 +6,7 @@
  * what follows. A record that the level omits does not, so its effects link to the nearest recorded ancestor.
  */
 
-import { countBelow } from '../base/search.ts'
+import { countBelow } from '../../base/search.ts'
 import type { EntityType } from '../trace/entities.ts'
 import { CHANGE, fieldInfo } from '../trace/fields.ts'
 import type { Fold } from '../trace/fold.ts'

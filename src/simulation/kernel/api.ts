@@ -1,7 +1,7 @@
 /** Everything that a program needs from the machine it runs on. Only kernel extensions import more. */
 
-export { fromMs, NS_PER_MS, NS_PER_US } from '../base/time-units.ts'
-export { count, joinWithAnd } from '../base/words.ts'
+export { fromMs, NS_PER_MS, NS_PER_US } from '../../base/time-units.ts'
+export { count, joinWithAnd } from '../../base/words.ts'
 export { BadInput } from '../engine/assert.ts'
 export { contentHash } from '../engine/content-hash.ts'
 export { bytesToMarks, markToByte, withStandardNames } from '../engine/host-symbols.ts'

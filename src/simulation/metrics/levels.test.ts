@@ -1,10 +1,10 @@
 // Metrics and the fingerprint are the same whatever is recorded: they see emissions, not the trace.
 import { expect, test } from 'vitest'
-import type { ScenarioDocument } from '../document/document.ts'
-import { METRICS } from '../registry/metrics.ts'
-import { defaultInputs, runScenario } from '../runner/run.ts'
-import { lostReply } from '../systems/ipc/scenarios/lost-reply/document.ts'
-import { messageExchange } from '../systems/ipc/scenarios/message-exchange/document.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { METRICS } from '../../scenario/registry/metrics.ts'
+import { defaultInputs, runScenario } from '../../scenario/runner/run.ts'
+import { lostReply } from '../../systems/ipc/scenarios/lost-reply/document.ts'
+import { messageExchange } from '../../systems/ipc/scenarios/message-exchange/document.ts'
 import type { RecordingLevel } from '../trace/record.ts'
 import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
 

@@ -1,6 +1,6 @@
 /** Metrics of every run: time, processors, and what passed on the cable. */
 
-import { NS_PER_MS, NS_PER_US } from '../base/time-units.ts'
+import { NS_PER_MS, NS_PER_US } from '../../base/time-units.ts'
 import type { Measure } from '../trace/fold.ts'
 import { frameNetworks } from '../trace/networks.ts'
 import type { EntityId } from '../trace/record.ts'

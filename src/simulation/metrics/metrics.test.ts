@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { ALL_METRICS, METRICS } from '../registry/metrics.ts'
-import { FakeRun } from '../testing/runs/fake-run.ts'
+import { ALL_METRICS, METRICS } from '../../scenario/registry/metrics.ts'
+import { FakeRun } from '../../testing/runs/fake-run.ts'
 import { Kind, PacketType, SendResult } from '../trace/kinds.ts'
 
 const SEND1 = 'A.client/send1'

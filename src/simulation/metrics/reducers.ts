@@ -1,6 +1,6 @@
 /** Tables of metrics, and measures that reduce the records of one kind. */
-import { sum } from '../base/arithmetic.ts'
-import { NS_PER_MS } from '../base/time-units.ts'
+import { sum } from '../../base/arithmetic.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
 import type { FoldContext, Measure, Metric } from '../trace/fold.ts'
 import type { RecordName, RecordOf } from '../trace/named-record.ts'
 

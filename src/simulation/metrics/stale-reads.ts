@@ -1,6 +1,6 @@
 /** Stale reads from a client's cache or from a replica. */
 
-import { BY_FILE } from '../systems/replication/records.ts'
+import { BY_FILE } from '../../systems/replication/records.ts'
 import { metricPerInstance } from '../trace/per-instance.ts'
 import type { EntityId } from '../trace/record.ts'
 

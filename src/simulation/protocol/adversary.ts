@@ -1,6 +1,6 @@
 /** Chooses the faults of one run as the run goes: it decides for every message and after every handler. */
 
-import { NS_PER_MS, NS_PER_US } from '../base/time-units.ts'
+import { NS_PER_MS, NS_PER_US } from '../../base/time-units.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import type { Listener, Machine } from './cluster.ts'
 import { FaultChooser, type Struck } from './fault-chooser.ts'

@@ -1,6 +1,6 @@
 /** The actions with which a user steers a protocol: `call` asks for an operation, and `fire` ends a timer early. */
 
-import { NS_PER_US } from '../base/time-units.ts'
+import { NS_PER_US } from '../../base/time-units.ts'
 import {
   downSentence,
   either,

@@ -1,6 +1,6 @@
 /** Picks, from any list of faults, those that the adversary could have injected itself. */
 
-import { NS_PER_US } from '../base/time-units.ts'
+import { NS_PER_US } from '../../base/time-units.ts'
 import { episodesOf, repairOf, struckName } from '../trace/actions.ts'
 import type { ActionName } from '../trace/kinds.ts'
 import { type Episode, type Intervention, linkOf } from '../trace/run-inputs.ts'

@@ -3,7 +3,7 @@
  * protocol's meaning is here, for both.
  */
 
-import { NS_PER_MS } from '../base/time-units.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
 import { AssertionFailure } from '../engine/assert.ts'
 import { RandomStream } from '../engine/random.ts'
 import type { Simulation } from '../engine/simulation.ts'

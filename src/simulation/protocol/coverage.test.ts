@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
-import { knownNames } from '../runner/known.ts'
-import { defaultInputs } from '../runner/run.ts'
-import { Check } from '../search/check.ts'
-import { sumOfTallies } from '../search/results/check.ts'
-import { trial } from '../testing/runs/trial.ts'
+import { Check } from '../../many-runs/search/check.ts'
+import { sumOfTallies } from '../../many-runs/search/results/check.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { knownNames } from '../../scenario/runner/known.ts'
+import { defaultInputs } from '../../scenario/runner/run.ts'
+import { trial } from '../../testing/runs/trial.ts'
 
 const protocol = `class Client(Node):
     def start(self):

@@ -1,6 +1,6 @@
 /** The functions with which a file declares its parameters, invariants, faults and network. */
 
-import { NS_PER_MS } from '../base/time-units.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
 import { PythonError } from '../python/errors.ts'
 import { iterate, repr, str, truthy } from '../python/operations.ts'
 import { type Builtin, Dict, List, PyClass, PyFunction, type Value } from '../python/values.ts'

@@ -1,6 +1,6 @@
 /** The functions with which a file says what is drawn and measured. */
 
-import { joinWithAnd } from '../base/words.ts'
+import { joinWithAnd } from '../../base/words.ts'
 import { PythonError } from '../python/errors.ts'
 import type { Interpreter } from '../python/interpreter.ts'
 import { toPlain } from '../python/operations.ts'

@@ -1,6 +1,6 @@
 /** Says what the crash of a node erases, or else what its disk keeps. */
 
-import { joinWithAnd } from '../base/words.ts'
+import { joinWithAnd } from '../../base/words.ts'
 import type { Decision } from '../trace/work.ts'
 import { nounOf } from './dependencies/sentences.ts'
 import type { Display, NodeClass } from './model.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
 import { lockProblem } from './exercise.ts'
 
 const starter = `

@@ -1,6 +1,6 @@
 /** What the ways to choose the faults of one of Check's runs have in common. */
 
-import { NS_PER_US } from '../base/time-units.ts'
+import { NS_PER_US } from '../../base/time-units.ts'
 import type { ActionName } from '../trace/kinds.ts'
 import type { Episode } from '../trace/run-inputs.ts'
 import type { Cluster } from './cluster.ts'

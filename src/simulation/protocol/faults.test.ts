@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { bindDocument } from '../document/binding/bind.ts'
-import { defaultInputs, runScenario } from '../runner/run.ts'
-import { Check } from '../search/check.ts'
-import { parseFault } from '../search/mutants.ts'
-import { ProtocolTrials } from '../search/protocol-trials.ts'
-import { sweepSize } from '../testing/harness/sweep-size.ts'
-import { documentFrom } from '../testing/protocols/planted.ts'
+import { Check } from '../../many-runs/search/check.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { ProtocolTrials } from '../../many-runs/search/protocol-trials.ts'
+import { bindDocument } from '../../scenario/document/binding/bind.ts'
+import { defaultInputs, runScenario } from '../../scenario/runner/run.ts'
+import { sweepSize } from '../../testing/harness/sweep-size.ts'
+import { documentFrom } from '../../testing/protocols/planted.ts'
 
 const SOURCE = `
 class Peer(Node):

@@ -1,7 +1,7 @@
 /** Injects faults into a protocol's run. They wait outside the event queue, as all interventions do. */
 
-import { matcher } from '../base/name-pattern.ts'
-import { NS_PER_MS, NS_PER_US } from '../base/time-units.ts'
+import { matcher } from '../../base/name-pattern.ts'
+import { NS_PER_MS, NS_PER_US } from '../../base/time-units.ts'
 import { BadInput } from '../engine/assert.ts'
 import type { Standstill } from '../trace/deliveries.ts'
 import type { ActionName } from '../trace/kinds.ts'

@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
-import { libraryDocument } from '../registry/catalogue.ts'
-import { knownNames } from '../runner/known.ts'
-import { parseFault } from '../search/mutants.ts'
-import { trial } from '../testing/runs/trial.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { knownNames } from '../../scenario/runner/known.ts'
+import { trial } from '../../testing/runs/trial.ts'
 import { FigureReads } from './figure-reads.ts'
 
 const PROTOCOL = `

@@ -3,7 +3,7 @@
  * a node of another class is down. Then it reboots, and what it waited for arrives. It must still know what it did at the timeout.
  */
 
-import { NS_PER_MS, NS_PER_US } from '../base/time-units.ts'
+import { NS_PER_MS, NS_PER_US } from '../../base/time-units.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import type { Listener, Machine } from './cluster.ts'
 import { FaultChooser } from './fault-chooser.ts'

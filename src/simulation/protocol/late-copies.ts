@@ -2,7 +2,7 @@
  * A third way to choose a run's faults. A duplicate arrives right behind its original, so a delay that strikes between the
  * two holds back only the copy. It then reaches a node that has long since moved on.
  */
-import { NS_PER_US } from '../base/time-units.ts'
+import { NS_PER_US } from '../../base/time-units.ts'
 import type { Listener } from './cluster.ts'
 import { FaultChooser } from './fault-chooser.ts'
 import { deliveryId, GAP_NS, type Message, strike } from './network.ts'

@@ -1,6 +1,6 @@
 /** Chooses the faults of links and clocks for one run of the search. */
 
-import { NS_PER_US } from '../base/time-units.ts'
+import { NS_PER_US } from '../../base/time-units.ts'
 import type { Episode } from '../trace/run-inputs.ts'
 import type { Cluster, Machine } from './cluster.ts'
 import type { NodeId } from './model.ts'

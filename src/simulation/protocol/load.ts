@@ -1,6 +1,6 @@
 /** Loads a protocol file: runs its top level once, with the given parameters. */
 
-import { LruCache } from '../base/lru-cache.ts'
+import { LruCache } from '../../base/lru-cache.ts'
 import { PythonError } from '../python/errors.ts'
 import { compile, Interpreter, problems } from '../python/interpreter.ts'
 import { parse } from '../python/parse.ts'

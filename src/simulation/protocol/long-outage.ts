@@ -3,8 +3,8 @@
  * one far longer outage. Such a run's length follows from its faults, and its link is therefore an ordinary one.
  */
 
-import { groupBy } from '../base/group-by.ts'
-import { NS_PER_MS, NS_PER_US } from '../base/time-units.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { NS_PER_MS, NS_PER_US } from '../../base/time-units.ts'
 import { isRepair, repairOf } from '../trace/actions.ts'
 import type { ActionName } from '../trace/kinds.ts'
 import type { Episode, Intervention } from '../trace/run-inputs.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
-import { knownNames } from '../runner/known.ts'
-import { trial } from '../testing/runs/trial.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { knownNames } from '../../scenario/runner/known.ts'
+import { trial } from '../../testing/runs/trial.ts'
 
 function errorOf(statement, parameters) {
   const protocol = `class Peer(Node):

@@ -1,6 +1,6 @@
 /** A node during a run, with its timers. */
 
-import { nearest } from '../base/nearest.ts'
+import { nearest } from '../../base/nearest.ts'
 import type { RandomStream } from '../engine/random.ts'
 import type { EventHandle } from '../engine/simulation.ts'
 import { canonical } from '../python/canonical.ts'

@@ -1,6 +1,6 @@
 /** What a loaded protocol file declares. It is the same for every run with the same parameters. */
 
-import { NS_PER_MS } from '../base/time-units.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
 import type { Interpreter } from '../python/interpreter.ts'
 import type { Module } from '../python/syntax.ts'
 import {

@@ -1,6 +1,6 @@
 /** The network of a protocol: reliable and FIFO between any two nodes, until a fault says otherwise. */
 
-import { NS_PER_MS, NS_PER_US } from '../base/time-units.ts'
+import { NS_PER_MS, NS_PER_US } from '../../base/time-units.ts'
 import { hashText } from '../engine/random.ts'
 import { type EventHandle, NO_EVENT, type Simulation } from '../engine/simulation.ts'
 import type { Keywords } from '../python/values.ts'

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { explainedFields } from '../cli/explain.ts'
-import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
-import { knownNames } from '../runner/known.ts'
-import { parseFault } from '../search/mutants.ts'
-import { readExperiment } from '../testing/experiments/experiment-text.ts'
-import { trial } from '../testing/runs/trial.ts'
+import { explainedFields } from '../../cli/explain.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { knownNames } from '../../scenario/runner/known.ts'
+import { readExperiment } from '../../testing/experiments/experiment-text.ts'
+import { trial } from '../../testing/runs/trial.ts'
 
 const guide = readFileSync('docs/protocols.md', 'utf8').split('## Operations and reasons')[1]
 const [STORE, OBSERVER] = [...guide.matchAll(/```python\n(.*?)```/gs)].map(([, code]) => code)

@@ -3,7 +3,7 @@
  * done when its method returns. If it has returned None and started a timer, the explanation goes on to follow that timer.
  */
 
-import { joinWithAnd } from '../base/words.ts'
+import { joinWithAnd } from '../../base/words.ts'
 import { PythonError } from '../python/errors.ts'
 import type { Call } from '../trace/calls.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'

@@ -1,6 +1,6 @@
 /** The faults that an adversary may inject: those that a protocol claims to tolerate, or a challenge allows. */
 
-import { NS_PER_US } from '../base/time-units.ts'
+import { NS_PER_US } from '../../base/time-units.ts'
 import { struckName } from '../trace/actions.ts'
 import { isCall } from '../trace/calls.ts'
 import type { ActionName } from '../trace/kinds.ts'

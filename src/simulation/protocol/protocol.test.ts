@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { faultMenu } from '../analysis/faults/fault-menu.ts'
-import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
-import { pcapng } from '../export/pcapng.ts'
-import { traceEvents } from '../export/trace-events.ts'
-import { knownNames } from '../runner/known.ts'
-import { parseFault } from '../search/mutants.ts'
-import paxos from '../testing/fixtures/paxos.py?raw'
-import { trial } from '../testing/runs/trial.ts'
-import { loadLessonModel } from '../ui/picture/load-model.ts'
+import { faultMenu } from '../../analysis/faults/fault-menu.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { knownNames } from '../../scenario/runner/known.ts'
+import { pcapng } from '../../sharing/export/pcapng.ts'
+import { traceEvents } from '../../sharing/export/trace-events.ts'
+import paxos from '../../testing/fixtures/paxos.py?raw'
+import { trial } from '../../testing/runs/trial.ts'
+import { loadLessonModel } from '../../ui/drawing/picture/load-model.ts'
 
 const load = (input) => loadDocument(input, { hosts: HOST_LIMITS.file }, knownNames())
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
-import { knownNames } from '../runner/known.ts'
-import { parseFault } from '../search/mutants.ts'
-import { trial } from '../testing/runs/trial.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { knownNames } from '../../scenario/runner/known.ts'
+import { trial } from '../../testing/runs/trial.ts'
 
 function run(protocol, faults = [], level = 'everything') {
   const loaded = loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, knownNames())

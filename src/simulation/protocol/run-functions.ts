@@ -1,7 +1,7 @@
 /** What handlers and invariants call during a run: the methods of Node, and the functions that read the run. */
 
-import { NS_PER_MS } from '../base/time-units.ts'
-import { joinWithAnd } from '../base/words.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
+import { joinWithAnd } from '../../base/words.ts'
 import { LimitError, PythonError } from '../python/errors.ts'
 import { state as execution } from '../python/limits.ts'
 import type { LazyMethod } from '../python/objects.ts'

@@ -1,6 +1,6 @@
 /** An adversary that also crashes machines between the sends of one handler. */
 
-import { NS_PER_US } from '../base/time-units.ts'
+import { NS_PER_US } from '../../base/time-units.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import { Adversary } from './adversary.ts'
 import type { NodeId } from './model.ts'

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { explanationOf } from '../cli/explain.ts'
-import { bindDocument } from '../document/binding/bind.ts'
-import { defaultInputs, runScenario } from '../runner/run.ts'
-import { Check } from '../search/check.ts'
-import { parseFault } from '../search/mutants.ts'
-import { ProtocolTrials } from '../search/protocol-trials.ts'
-import { formatIntervention, parseIntervention } from '../share/interventions.ts'
-import { documentFrom } from '../testing/protocols/planted.ts'
+import { explanationOf } from '../../cli/explain.ts'
+import { Check } from '../../many-runs/search/check.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { ProtocolTrials } from '../../many-runs/search/protocol-trials.ts'
+import { bindDocument } from '../../scenario/document/binding/bind.ts'
+import { defaultInputs, runScenario } from '../../scenario/runner/run.ts'
+import { formatIntervention, parseIntervention } from '../../sharing/links/interventions.ts'
+import { documentFrom } from '../../testing/protocols/planted.ts'
 
 const BROADCAST = `
 class Sender(Node):

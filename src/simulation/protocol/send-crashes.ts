@@ -3,7 +3,7 @@
  * any message leaves. Only the first of its messages then leave, and its machine crashes before anything else happens.
  */
 
-import { NS_PER_US } from '../base/time-units.ts'
+import { NS_PER_US } from '../../base/time-units.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Cluster, Machine } from './cluster.ts'
 import type { NodeId } from './model.ts'

@@ -1,6 +1,6 @@
 /** Builds the functions that a protocol file can call, and checks their arguments. */
 
-import { nearest } from '../base/nearest.ts'
+import { nearest } from '../../base/nearest.ts'
 import { PythonError } from '../python/errors.ts'
 import { repr, toNumber } from '../python/operations.ts'
 import { Builtin, type Keywords, type Value } from '../python/values.ts'

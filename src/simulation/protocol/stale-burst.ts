@@ -4,7 +4,7 @@
  * Independent delays would hardly ever line up like this.
  */
 
-import { NS_PER_US } from '../base/time-units.ts'
+import { NS_PER_US } from '../../base/time-units.ts'
 import type { Episode } from '../trace/run-inputs.ts'
 import type { Listener } from './cluster.ts'
 import { FaultChooser } from './fault-chooser.ts'

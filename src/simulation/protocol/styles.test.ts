@@ -1,9 +1,9 @@
 // Valid protocols in styles that the library's own do not use.
 import { expect, test } from 'vitest'
-import { setParameter } from '../cli/selection.ts'
-import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
-import { parseFault } from '../search/mutants.ts'
-import { trial } from '../testing/runs/trial.ts'
+import { setParameter } from '../../cli/selection.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { trial } from '../../testing/runs/trial.ts'
 
 const load = (protocol) => loadDocument({ protocol }, { hosts: HOST_LIMITS.file })
 

@@ -1,5 +1,5 @@
 /** The kinds of fault that a protocol does not claim to survive, or cannot claim to. Check tries none of them. */
-import { joinWithAnd } from '../base/words.ts'
+import { joinWithAnd } from '../../base/words.ts'
 import type { NodeClass, Protocol } from './model.ts'
 
 export function notClaimed({ claims, classes }: Protocol): string[] {

@@ -1,6 +1,6 @@
 /** Calling functions: binding arguments, and running their code. */
 
-import { nearest } from '../base/nearest.ts'
+import { nearest } from '../../base/nearest.ts'
 import { fail, PythonError, raise } from './errors.ts'
 import { charge, enter, state } from './limits.ts'
 import { noteCall } from './traceback.ts'

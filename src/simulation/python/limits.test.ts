@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from 'vitest'
-import { bundle } from '../../scripts/lib/project.mjs'
-import { runPython } from '../testing/python/run.ts'
+import { bundle } from '../../../scripts/lib/project.mjs'
+import { runPython } from '../../testing/python/run.ts'
 
 const shared = 'a = b = (1,)\nfor i in range(60):\n  a = (a, a)\n  b = (b, b)\n'
 const STEPS = /more than 200,000 steps/

@@ -1,7 +1,7 @@
 // Each output was recorded from CPython 3.11.7. Where the manual lists a difference, CPython's is under `cpython`.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { interpreterOf, runPython } from '../testing/python/run.ts'
+import { interpreterOf, runPython } from '../../testing/python/run.ts'
 import { deepCopy, repr } from './operations.ts'
 
 const snippets = readFileSync('src/testing/python/snippets.jsonl', 'utf8')

@@ -1,6 +1,6 @@
 /** The operations that a user can ask a machine for, and the text of such a call, as in `send P2`. */
-import { clamp } from '../base/arithmetic.ts'
-import { NS_PER_US } from '../base/time-units.ts'
+import { clamp } from '../../base/arithmetic.ts'
+import { NS_PER_US } from '../../base/time-units.ts'
 import { DURATION } from './actions.ts'
 import type { Intervention, ParameterValue } from './run-inputs.ts'
 

@@ -1,8 +1,8 @@
 /** Matches a predicate against records as a run emits them, for callers that keep no trace. */
-import type { FoldContext } from '../trace/fold.ts'
-import { kindNumber } from '../trace/named-record.ts'
-import type { RecordPredicate } from '../trace/predicate.ts'
+import type { FoldContext } from './fold.ts'
 import { fieldMatcher, identityMatcher } from './matching.ts'
+import { kindNumber } from './named-record.ts'
+import type { RecordPredicate } from './predicate.ts'
 
 /** Ignores the predicate’s `nth`. The findings of checks are not emitted, so they never match. */
 export function observeMeant(

@@ -1,7 +1,7 @@
 /** Finds the records of one kind. Runs that share their past also share its index. */
 
-import { cached } from '../base/cached.ts'
-import { countBelow } from '../base/search.ts'
+import { cached } from '../../base/cached.ts'
+import { countBelow } from '../../base/search.ts'
 import { CHUNK_RECORDS, type Columns, type RecordIndex } from './record.ts'
 
 /** A chain through each kind's rows: the first of them, and after each row the next, or else the number of rows. */

@@ -1,6 +1,6 @@
 /** Every record kind, joined from core-records.ts and each system’s records.ts. State changes are in fields.ts. */
 
-import { RECORDS } from '../registry/generated/records.ts'
+import { RECORDS } from '../../scenario/registry/generated/records.ts'
 import { records as core } from './core-records.ts'
 import { type NamedField, namedFields, type RecordDeclaration } from './declaration.ts'
 import { CHANGE, CHANGES } from './fields.ts'

@@ -3,7 +3,7 @@
  * record is kept, and for each record the one before it about the same entity.
  */
 
-import { Growing } from '../base/growing.ts'
+import { Growing } from '../../base/growing.ts'
 import { CHANGE } from './fields.ts'
 import { type EntityId, NONE, type RecordIndex } from './record.ts'
 

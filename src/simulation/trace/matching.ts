@@ -1,10 +1,10 @@
 /** Finds the record that matches a predicate, for steps, targets and search. */
 
-import { fieldOrColumn, fieldWord, type Names, namesOf } from '../trace/columns.ts'
-import { kindNumber, storedValue } from '../trace/named-record.ts'
-import type { RecordPredicate } from '../trace/predicate.ts'
-import { NONE, type RecordIndex } from '../trace/record.ts'
-import type { Trace } from '../trace/trace.ts'
+import { fieldOrColumn, fieldWord, type Names, namesOf } from './columns.ts'
+import { kindNumber, storedValue } from './named-record.ts'
+import type { RecordPredicate } from './predicate.ts'
+import { NONE, type RecordIndex } from './record.ts'
+import type { Trace } from './trace.ts'
 
 /** `*` matches any sequence of characters. All other characters match literally. */
 export function identityMatcher(pattern: string): (name: string) => boolean {

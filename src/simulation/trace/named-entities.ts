@@ -1,6 +1,6 @@
 /** The entities of a trace: what they are, what they hang on, what they are called. Columns, as the records are. */
 
-import { Growing } from '../base/growing.ts'
+import { Growing } from '../../base/growing.ts'
 import { EntityType, joinName } from './entities.ts'
 import { type EntityId, type EntityRows, NONE } from './record.ts'
 import { rowsWith } from './rows.ts'

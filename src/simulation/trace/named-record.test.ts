@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { expectCompileErrors } from '../../testing/source/compile.ts'
 import { Emissions } from '../engine/emissions.ts'
-import { expectCompileErrors } from '../testing/source/compile.ts'
 import { namedFields, number, stored } from './declaration.ts'
 import { kindNumber } from './named-record.ts'
 

@@ -1,6 +1,6 @@
 /** The simulated users of a shell: where they sit, which commands are theirs, and their invented workload. */
 
-import { NS_PER_SECOND } from '../base/time-units.ts'
+import { NS_PER_SECOND } from '../../base/time-units.ts'
 import type { RunInputs } from './run-inputs.ts'
 import { TYPED_LINES_MAX } from './terminal.ts'
 

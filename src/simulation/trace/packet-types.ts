@@ -1,4 +1,4 @@
-import { DATAGRAMS } from '../registry/generated/records.ts'
+import { DATAGRAMS } from '../../scenario/registry/generated/records.ts'
 
 /** The packets of the interkernel protocol. */
 export const KERNEL_PACKETS = {

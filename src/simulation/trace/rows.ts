@@ -1,4 +1,4 @@
-import { bisect } from '../base/search.ts'
+import { bisect } from '../../base/search.ts'
 
 /** Rows that came chunk by chunk: those of one chunk begin at `first`. */
 interface Rows {

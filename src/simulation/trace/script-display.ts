@@ -1,6 +1,6 @@
 /** Writes the values of scripts for a reader. Records hold a process as its number; here it gets its name. */
 
-import { isolateDirection } from '../base/text-direction.ts'
+import { isolateDirection } from '../../base/text-direction.ts'
 import { readValue, type Value } from './expression/syntax.ts'
 
 /** Which numbers in a value are processes. */

@@ -1,4 +1,4 @@
-/** How an author arranges the machines on the stage. src/document/schema/stage-schema.ts describes each field. */
+/** How an author arranges the machines on the stage. src/scenario/document/schema/stage-schema.ts describes each field. */
 
 export const LAYOUTS = ['cable', 'ring', 'tiers', 'graph'] as const
 export const MACHINE_SHAPES = [

@@ -2,8 +2,8 @@
  * The trace as its readers see it: grows by whole chunks, answers by binary search, is never changed by a view.
  */
 
-import { Growing } from '../base/growing.ts'
-import { bisect } from '../base/search.ts'
+import { Growing } from '../../base/growing.ts'
+import { bisect } from '../../base/search.ts'
 import type { Cursor } from './cursor.ts'
 import type { NamedField } from './declaration.ts'
 import type { EntityType } from './entities.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { nowAt } from '../../analysis/lesson/now.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { slidesOf } from '../../testing/library/slides.ts'
 
 test('the elapsed time grows between calls, and stops when the benchmark ends', async () => {

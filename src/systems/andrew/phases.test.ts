@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { tableOf, updateGeneratedList } from '../../../scripts/lib/pages.mjs'
 import { recordsOf } from '../../analysis/lesson/records.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { trial } from '../../testing/runs/trial.ts'
 
 /** Table XI, in seconds with one workstation: AFS-2 with a cold cache, and NFS. */

@@ -1,5 +1,14 @@
 /** Record kinds of systems/andrew. */
-import { entity, flag, hash, number, oneOf, point, stored, text } from '../../trace/declaration.ts'
+import {
+  entity,
+  flag,
+  hash,
+  number,
+  oneOf,
+  point,
+  stored,
+  text,
+} from '../../simulation/trace/declaration.ts'
 
 /** The unit of an NFS READ or WRITE. */
 export const BLOCK_BYTES = 4096

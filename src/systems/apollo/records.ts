@@ -1,4 +1,4 @@
-import { entity, number, point, stored, text } from '../../trace/declaration.ts'
+import { entity, number, point, stored, text } from '../../simulation/trace/declaration.ts'
 
 /** A page-out's value is `version * PAGES_MAX + page`. */
 export const PAGES_MAX = 4096

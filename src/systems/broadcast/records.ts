@@ -1,5 +1,5 @@
 /** Record kinds of systems/broadcast. */
-import { entity, number, oneOf, point, text } from '../../trace/declaration.ts'
+import { entity, number, oneOf, point, text } from '../../simulation/trace/declaration.ts'
 
 const LEAVE_REASONS = ['noMajority', 'diverged', 'tooFarBehind', 'unstable'] as const
 export type LeaveReason = (typeof LEAVE_REASONS)[number]

@@ -1,5 +1,5 @@
 /** Record kinds of systems/bullet. */
-import { flag, hash, number, oneOf, point, stored } from '../../trace/declaration.ts'
+import { flag, hash, number, oneOf, point, stored } from '../../simulation/trace/declaration.ts'
 
 /** Why a version was removed. */
 export const VersionEnd = { destroyed: 0, collected: 1, neverCommitted: 2 } as const

@@ -1,5 +1,5 @@
 /** Record kinds of systems/byzantine. */
-import { number, oneOf, point, text } from '../../trace/declaration.ts'
+import { number, oneOf, point, text } from '../../simulation/trace/declaration.ts'
 
 /** In the order of their values in a packet. */
 export const ORDERS = ['retreat', 'attack'] as const

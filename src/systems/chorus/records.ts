@@ -1,5 +1,5 @@
 /** Record kinds of systems/chorus. */
-import { entity, number, oneOf, point, text } from '../../trace/declaration.ts'
+import { entity, number, oneOf, point, text } from '../../simulation/trace/declaration.ts'
 
 export const records = {
   portAttached: point(2450, 'transaction', 'process, a nucleus', {

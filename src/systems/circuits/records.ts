@@ -1,4 +1,4 @@
-import { hash, number, point, text } from '../../trace/declaration.ts'
+import { hash, number, point, text } from '../../simulation/trace/declaration.ts'
 
 /** The test data of the circuit workloads: the byte at each offset of a stream. */
 export const streamByte = (offset: number): number => Math.imul(offset + 1, 0x9e3779b1) >>> 24

@@ -1,7 +1,7 @@
 /** An invariant blames an assumption only if what happened to the request concerned explains the outcome. */
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { parseFault } from '../../search/mutants.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { trial } from '../../testing/runs/trial.ts'
 
 /** `edit` puts a mistake into the protocol. */

@@ -1,5 +1,5 @@
 /** Record kinds of systems/eden. */
-import { entity, number, point, stored, text } from '../../trace/declaration.ts'
+import { entity, number, point, stored, text } from '../../simulation/trace/declaration.ts'
 
 export const records = {
   ejectInvoked: point(2500, 'transaction', 'process, a client', {

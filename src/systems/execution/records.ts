@@ -1,5 +1,5 @@
 /** Record kinds of systems/execution. */
-import { entity, number, oneOf, point, stored, text } from '../../trace/declaration.ts'
+import { entity, number, oneOf, point, stored, text } from '../../simulation/trace/declaration.ts'
 
 /** Why no host accepted a job. */
 export const JobRefusal = {

@@ -1,5 +1,5 @@
 /** Record kinds of systems/file-server-capacity. */
-import { entity, flag, number, point } from '../../trace/declaration.ts'
+import { entity, flag, number, point } from '../../simulation/trace/declaration.ts'
 
 export const records = {
   thinkBegun: point(1700, 'message', 'process', { durationUs: number() }),

@@ -1,5 +1,13 @@
 /** Record kinds of systems/files. */
-import { entity, flag, hash, number, oneOf, point, stored } from '../../trace/declaration.ts'
+import {
+  entity,
+  flag,
+  hash,
+  number,
+  oneOf,
+  point,
+  stored,
+} from '../../simulation/trace/declaration.ts'
 
 export const records = {
   // Pages of files

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { pcapng } from '../../export/pcapng.ts'
+import { pcapng } from '../../sharing/export/pcapng.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
 import { failingExtremes } from '../../testing/runs/extremes.ts'
 import { records, trial } from '../../testing/runs/trial.ts'
-import { Kind } from '../../trace/kinds.ts'
 import { gatewayFirewall } from './scenarios/gateway-firewall/document.ts'
 import { protocolConversion } from './scenarios/protocol-conversion/document.ts'
 

@@ -1,4 +1,4 @@
-import { entity, hash, number, point, text } from '../../trace/declaration.ts'
+import { entity, hash, number, point, text } from '../../simulation/trace/declaration.ts'
 
 export const records = {
   siteCallBegan: point(3100, 'message', 'exchange', {

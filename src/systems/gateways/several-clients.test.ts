@@ -1,10 +1,10 @@
 /** Each client reads a file of another size, so a reply that reaches the wrong one has the wrong bytes. */
 import { expect, test } from 'vitest'
-import { RandomStream } from '../../engine/random.ts'
-import { parseFault } from '../../search/mutants.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { RandomStream } from '../../simulation/engine/random.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
 import { spreadSeeds } from '../../testing/harness/sweep-size.ts'
 import { records, trial } from '../../testing/runs/trial.ts'
-import { Kind } from '../../trace/kinds.ts'
 import { protocolConversion } from './scenarios/protocol-conversion/document.ts'
 
 const [workstation, ...far] = protocolConversion.hosts

@@ -1,5 +1,5 @@
 /** Record kinds of systems/ipc. */
-import { hash, number, point, stored } from '../../trace/declaration.ts'
+import { hash, number, point, stored } from '../../simulation/trace/declaration.ts'
 
 export const records = {
   // Pages of files

@@ -1,5 +1,5 @@
 /** Record kinds of systems/kernel-structure. */
-import { number, point, text } from '../../trace/declaration.ts'
+import { number, point, text } from '../../simulation/trace/declaration.ts'
 
 export const records = {
   layerCrossed: point(2400, 'message', 'process', {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { namedInputs } from '../../document/story/pictures.ts'
+import { namedInputs } from '../../scenario/document/story/pictures.ts'
 import { finalFigure } from '../../testing/pictures/lesson-labels.ts'
 import { metricsOf, testExtremes } from '../../testing/runs/scenario-tests.ts'
 import { trial } from '../../testing/runs/trial.ts'

@@ -9,7 +9,7 @@ import {
   open,
   point,
   text,
-} from '../../trace/declaration.ts'
+} from '../../simulation/trace/declaration.ts'
 
 /** Why a virtual processor has no machine for its job. */
 export const NoMachine = { serverSilent: 0, noneKnown: 1, noRoom: 2 } as const

@@ -1,5 +1,5 @@
 /** Record kinds of systems/migration. */
-import { entity, flag, hash, number, oneOf, point } from '../../trace/declaration.ts'
+import { entity, flag, hash, number, oneOf, point } from '../../simulation/trace/declaration.ts'
 
 /** The outcome of a migration: completed, resumed at the source, or abandoned in doubt. */
 export const MigrationEnd = { moved: 0, stayed: 1, lost: 2 } as const

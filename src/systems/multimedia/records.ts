@@ -1,4 +1,4 @@
-import { entity, flag, number, point, stored, text } from '../../trace/declaration.ts'
+import { entity, flag, number, point, stored, text } from '../../simulation/trace/declaration.ts'
 
 export const records = {
   videoCaptured: point(3500, 'message', 'camera', { frame: number(), isKeyFrame: flag() }),

@@ -1,4 +1,4 @@
-import { number, point, text } from '../../trace/declaration.ts'
+import { number, point, text } from '../../simulation/trace/declaration.ts'
 
 export const records = {
   cpuStarted: point(3400, 'transaction', 'thread', {

@@ -1,5 +1,5 @@
 /** Record kinds of systems/naming. */
-import { flag, number, oneOf, point } from '../../trace/declaration.ts'
+import { flag, number, oneOf, point } from '../../simulation/trace/declaration.ts'
 
 export const records = {
   // Names

@@ -1,4 +1,4 @@
-import { entity, number, oneOf, point } from '../../trace/declaration.ts'
+import { entity, number, oneOf, point } from '../../simulation/trace/declaration.ts'
 
 export const records = {
   occamWaits: point(3350, 'message', 'process', {

@@ -1,5 +1,5 @@
 /** Record kinds of systems/optimistic. */
-import { entity, number, oneOf, point, text } from '../../trace/declaration.ts'
+import { entity, number, oneOf, point, text } from '../../simulation/trace/declaration.ts'
 
 export const ATTEMPT_ENDS = [
   'committed',

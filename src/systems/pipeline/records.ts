@@ -1,5 +1,5 @@
 /** Record kinds of systems/pipeline. */
-import { entity, hash, number, oneOf, point } from '../../trace/declaration.ts'
+import { entity, hash, number, oneOf, point } from '../../simulation/trace/declaration.ts'
 
 export const records = {
   // A pipeline

@@ -1,5 +1,5 @@
 /** Record kinds of protocols that are written in Python. */
-import { entity, flag, number, point, stored, text } from '../../trace/declaration.ts'
+import { entity, flag, number, point, stored, text } from '../../simulation/trace/declaration.ts'
 
 export const records = {
   handlerRan: point(4000, 'message', 'host', {

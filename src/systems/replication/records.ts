@@ -1,5 +1,5 @@
 /** Record kinds of systems/replication. */
-import { entity, number, oneOf, point } from '../../trace/declaration.ts'
+import { entity, number, oneOf, point } from '../../simulation/trace/declaration.ts'
 
 /** A copy is `forgotten` if its disk is new or has a bad block, so that a stored version may be missing. */
 export const CopyFound = { whole: 0, forgotten: 1 } as const

@@ -1,4 +1,4 @@
-import { entity, number, point, text } from '../../trace/declaration.ts'
+import { entity, number, point, text } from '../../simulation/trace/declaration.ts'
 
 export const records = {
   pupSent: point(3000, 'message', 'exchange', { recipient: entity(), bytes: number('of data') }),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { Kind } from '../../simulation/trace/kinds.ts'
 import { failingExtremes } from '../../testing/runs/extremes.ts'
 import { records, trial } from '../../testing/runs/trial.ts'
-import { Kind } from '../../trace/kinds.ts'
 import { decodePup, encodePup } from './model/pup.ts'
 import { reversePath } from './scenarios/reverse-path/document.ts'
 import { storeAndForward } from './scenarios/store-and-forward/document.ts'

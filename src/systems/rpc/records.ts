@@ -1,4 +1,4 @@
-import { entity, number, oneOf, point, stored, text } from '../../trace/declaration.ts'
+import { entity, number, oneOf, point, stored, text } from '../../simulation/trace/declaration.ts'
 
 export const hexOf = (bytes: Uint8Array): string =>
   Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { message, Result } from '../../kernel/message.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { message, Result } from '../../simulation/kernel/message.ts'
 import {
   Allocate,
   MoveFrom,
@@ -8,13 +9,12 @@ import {
   Receive,
   Reply,
   Send,
-} from '../../kernel/process/system-calls.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
+} from '../../simulation/kernel/process/system-calls.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
 import { failingExtremes } from '../../testing/runs/extremes.ts'
 import { runPrograms } from '../../testing/runs/programs.ts'
 import { exchange, records, trial } from '../../testing/runs/trial.ts'
 import { trialDoubled } from '../../testing/runs/two-instances.ts'
-import { Kind } from '../../trace/kinds.ts'
 import { marshal, unmarshal } from './model/stubs/marshal.ts'
 import { parseSignature } from './model/stubs/signature.ts'
 

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest'
 import { buildLessonModel } from '../../analysis/lesson/build.ts'
 import { directionOf, isolateDirection } from '../../base/text-direction.ts'
-import { labelsOf } from '../../document/annotation/labels.ts'
-import { loadDocument } from '../../document/loading/load.ts'
+import { labelsOf } from '../../scenario/document/annotation/labels.ts'
+import { loadDocument } from '../../scenario/document/loading/load.ts'
 import { trial } from '../../testing/runs/trial.ts'
-import { highlightProblem } from '../../ui/timeline/unmatched-highlights.ts'
+import { highlightProblem } from '../../ui/views/timeline/unmatched-highlights.ts'
 import { describeLesson } from './analysis/diagram.ts'
 
 /** The client is script 1, so S1 is 2 and S2 is 3. */

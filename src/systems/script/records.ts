@@ -1,5 +1,5 @@
 /** Record kinds of systems/script. */
-import { entity, oneOf, point, stored, text } from '../../trace/declaration.ts'
+import { entity, oneOf, point, stored, text } from '../../simulation/trace/declaration.ts'
 
 export const SHOWN_AS = ['row', 'status', 'bar'] as const
 

@@ -1,11 +1,11 @@
 // What programs declare that they serve, compared with their replies, and the warnings that follow from it.
 import { describe, expect, test } from 'vitest'
-import { loadDocument } from '../../document/loading/load.ts'
-import { Result } from '../../kernel/api.ts'
-import { WHOLE } from '../../registry/simulation.ts'
+import { loadDocument } from '../../scenario/document/loading/load.ts'
+import { WHOLE } from '../../scenario/registry/simulation.ts'
+import { Result } from '../../simulation/kernel/api.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { SCRIPT_REQUESTS, type ScriptRequest } from '../../simulation/trace/script.ts'
 import { records, type Trial, trial } from '../../testing/runs/trial.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { SCRIPT_REQUESTS, type ScriptRequest } from '../../trace/script.ts'
 
 const BEGIN = { begin: { at: 'server', as: 't' } }
 const OPEN = { at: 'server', transaction: { variable: 't' } }

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { buildLessonModel } from '../../analysis/lesson/build.ts'
-import { loadDocument } from '../../document/loading/load.ts'
-import { knownNames } from '../../runner/known.ts'
+import { loadDocument } from '../../scenario/document/loading/load.ts'
+import { knownNames } from '../../scenario/runner/known.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
 import { records, trial } from '../../testing/runs/trial.ts'
-import { Kind } from '../../trace/kinds.ts'
 import { describeLesson } from './analysis/diagram.ts'
 
 /** `a` runs on A and `b` on B. */

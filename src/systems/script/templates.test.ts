@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
-import { activeSteps } from '../../document/story/active-steps.ts'
-import { knownNames } from '../../runner/known.ts'
-import { watchSteps } from '../../runner/missing-steps.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { activeSteps } from '../../scenario/document/story/active-steps.ts'
+import { knownNames } from '../../scenario/runner/known.ts'
+import { watchSteps } from '../../scenario/runner/missing-steps.ts'
+import type { Intervention, RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { TEMPLATES } from '../../testing/fixtures/templates.ts'
 import { trial } from '../../testing/runs/trial.ts'
-import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
 
 const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1)
 

@@ -1,4 +1,4 @@
-import { entity, number, point, stored, text } from '../../trace/declaration.ts'
+import { entity, number, point, stored, text } from '../../simulation/trace/declaration.ts'
 
 export const records = {
   conversationKey: point(2100, 'message', 'process that creates or learns the key', {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { Kind } from '../../simulation/trace/kinds.ts'
 import { records, trial } from '../../testing/runs/trial.ts'
-import { Kind } from '../../trace/kinds.ts'
 import { decode, encode } from './model/capabilities/capability.ts'
 import { seal, unseal } from './model/toy-cipher.ts'
 import { forgedCapability } from './scenarios/forged-capability/document.ts'

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { parseFault } from '../../search/mutants.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { spreadSeeds } from '../../testing/harness/sweep-size.ts'
 import { trial } from '../../testing/runs/trial.ts'
 import { judgeGroups } from '../../testing/shell/group-oracle.ts'
 import { at, session, typed } from '../../testing/shell/session.ts'
-import { loadLessonModel } from '../../ui/picture/load-model.ts'
-import { sceneOf } from '../../ui/picture/scene.ts'
+import { loadLessonModel } from '../../ui/drawing/picture/load-model.ts'
+import { sceneOf } from '../../ui/drawing/picture/scene.ts'
 import { captionAt } from './analysis/captions.ts'
 
 const JOIN = typed(0.1, 'group join workers P1 P2 P3')

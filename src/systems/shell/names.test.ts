@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
-import { bindDocument } from '../../document/binding/bind.ts'
-import { trial } from '../../testing/runs/trial.ts'
-import { drawSession } from '../../testing/shell/oracle.ts'
-import { at, session, typed } from '../../testing/shell/session.ts'
+import { bindDocument } from '../../scenario/document/binding/bind.ts'
 import {
   NO_NAMES,
   parseNames,
   renameInAction,
   renameInLine,
   renaming,
-} from '../../trace/machine-names.ts'
-import { USAGE } from '../../trace/shell-commands.ts'
+} from '../../simulation/trace/machine-names.ts'
+import { USAGE } from '../../simulation/trace/shell-commands.ts'
+import { trial } from '../../testing/runs/trial.ts'
+import { drawSession } from '../../testing/shell/oracle.ts'
+import { at, session, typed } from '../../testing/shell/session.ts'
 import { wholeSystem } from './scenarios/whole-system/document.ts'
 
 /** Of many lengths, and in another alphabetical order than the standard names. */

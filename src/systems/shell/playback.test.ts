@@ -1,9 +1,9 @@
 // A session as the user watches it: the clock is stepped by frames, and the stage is drawn in each.
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { testPage } from '../../testing/page/page.ts'
-import { sceneOf } from '../../ui/picture/scene.ts'
+import { sceneOf } from '../../ui/drawing/picture/scene.ts'
 import { linkOf, readLink } from '../../ui/store/links/link.ts'
 import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { playLesson } from '../../ui/store/playback/lesson-playback.ts'

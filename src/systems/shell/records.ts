@@ -1,6 +1,15 @@
 /** Record kinds of systems/shell. A command's number is that of its typed line. */
-import { entity, flag, hash, number, oneOf, point, stored, text } from '../../trace/declaration.ts'
-import { GROUP_ACTIONS } from '../../trace/shell-commands.ts'
+import {
+  entity,
+  flag,
+  hash,
+  number,
+  oneOf,
+  point,
+  stored,
+  text,
+} from '../../simulation/trace/declaration.ts'
+import { GROUP_ACTIONS } from '../../simulation/trace/shell-commands.ts'
 
 /** The exit status after a failure of the system: Unix's EX_TEMPFAIL. */
 export const FAULT = 75

@@ -1,8 +1,8 @@
 // A typed session as the page plays it.
 import { expect, test } from 'vitest'
-import { sessionBaseline } from '../../experiment/session-baseline.ts'
+import { sessionBaseline } from '../../explanation/session-baseline.ts'
+import { typedFault } from '../../simulation/trace/typed-faults.ts'
 import { trial } from '../../testing/runs/trial.ts'
-import { typedFault } from '../../trace/typed-faults.ts'
 import { terminalRecords, terminalState } from './analysis/screen.ts'
 import { wholeSystem } from './scenarios/whole-system/document.ts'
 

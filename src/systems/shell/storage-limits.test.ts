@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { applyMutation } from '../../search/mutants.ts'
+import { applyMutation } from '../../many-runs/search/mutants.ts'
 import { at, session, typed } from '../../testing/shell/session.ts'
 
 /** What each line printed. The run must report no violation. */

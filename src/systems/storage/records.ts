@@ -1,5 +1,13 @@
 /** Record kinds of systems/storage. */
-import { close, hash, number, oneOf, open, point, text } from '../../trace/declaration.ts'
+import {
+  close,
+  hash,
+  number,
+  oneOf,
+  open,
+  point,
+  text,
+} from '../../simulation/trace/declaration.ts'
 
 export const StableResult = { done: 0, lost: 1 } as const
 /** What Cleanup does about a page: nothing, overwrite one copy with the other, or report both lost. */

@@ -1,5 +1,5 @@
 /** Record kinds of systems/threads. */
-import { entity, number, oneOf, point, text } from '../../trace/declaration.ts'
+import { entity, number, oneOf, point, text } from '../../simulation/trace/declaration.ts'
 
 export const records = {
   sectionEntered: point(2350, 'message', 'thread', {

@@ -1,4 +1,4 @@
-import { entity, flag, number, point, text } from '../../trace/declaration.ts'
+import { entity, flag, number, point, text } from '../../simulation/trace/declaration.ts'
 
 export const records = {
   bulkStarted: point(3300, 'transaction', 'sender', { recipient: entity(), bytes: number() }),

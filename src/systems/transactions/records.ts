@@ -11,8 +11,8 @@ import {
   point,
   stored,
   text,
-} from '../../trace/declaration.ts'
-import { BRANCH_STATES } from '../../trace/fields.ts'
+} from '../../simulation/trace/declaration.ts'
+import { BRANCH_STATES } from '../../simulation/trace/fields.ts'
 
 /** A participant's answer to PREPARE. */
 export const Vote = { no: 0, yes: 1, readOnly: 2 } as const

@@ -1,5 +1,5 @@
 /** Record kinds of systems/whole-file-transfer. A path starts with its service, as in `pages:/f1`. */
-import { flag, hash, number, oneOf, point, text } from '../../trace/declaration.ts'
+import { flag, hash, number, oneOf, point, text } from '../../simulation/trace/declaration.ts'
 
 export const SERVICES = ['pages', 'whole-file', 'immutable'] as const
 

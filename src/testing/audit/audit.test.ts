@@ -1,7 +1,7 @@
 // Each requirement accepts a real screen, and rejects the same screen with one flaw.
 import { beforeAll, expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { NONE } from '../../trace/record.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { NONE } from '../../simulation/trace/record.ts'
 import { examine } from '../experiment-sweep/examine.ts'
 import { faultsIn } from '../experiments/experiment-text.ts'
 import { explainedRun } from '../experiments/experiments.ts'

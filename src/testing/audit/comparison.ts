@@ -3,13 +3,17 @@
 import type { Item } from '../../analysis/lesson/model.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { ExplainedRun } from '../../experiment/explanation.ts'
-import { isByHand } from '../../trace/calls.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { NONE } from '../../trace/record.ts'
-import { formatIntervention, type Intervention, isFromTerminal } from '../../trace/run-inputs.ts'
-import type { Decision, Operation } from '../../trace/work.ts'
+import type { ExplainedRun } from '../../explanation/explanation.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { isByHand } from '../../simulation/trace/calls.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import {
+  formatIntervention,
+  type Intervention,
+  isFromTerminal,
+} from '../../simulation/trace/run-inputs.ts'
+import type { Decision, Operation } from '../../simulation/trace/work.ts'
 
 export interface Runs {
   readonly document: ScenarioDocument

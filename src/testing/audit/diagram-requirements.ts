@@ -2,12 +2,12 @@
 
 import type { Item, LessonModel, LessonNode } from '../../analysis/lesson/model.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { networkOfFrame } from '../../trace/networks.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
-import type { Box, Point } from '../../ui/picture/sketch.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { networkOfFrame } from '../../simulation/trace/networks.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
+import type { Box, Point } from '../../ui/drawing/picture/sketch.ts'
 import type { Diagram, Drawn, Given, Requirement } from './evidence.ts'
 import { withoutIdleHeartbeats } from './heartbeats.ts'
 

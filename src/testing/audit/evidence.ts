@@ -1,10 +1,10 @@
 /** What the audit is given, and the form of its requirements. */
 import type { Figure } from '../../analysis/lesson/figure.ts'
 import type { Item, LessonNode } from '../../analysis/lesson/model.ts'
-import type { ExplainedRun } from '../../experiment/explanation.ts'
-import type { RecordIndex } from '../../trace/record.ts'
-import type { Panel } from '../../ui/picture/scene.ts'
-import type { Box, Point, Sketch } from '../../ui/picture/sketch.ts'
+import type { ExplainedRun } from '../../explanation/explanation.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
+import type { Panel } from '../../ui/drawing/picture/scene.ts'
+import type { Box, Point, Sketch } from '../../ui/drawing/picture/sketch.ts'
 import type { Comparison, Runs } from './comparison.ts'
 import type { Screen } from './screen.ts'
 

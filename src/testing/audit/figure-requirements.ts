@@ -1,6 +1,6 @@
 /** The requirements of figures and cards, and of the legibility of the whole picture. */
 import type { Chip, Edge, Figure } from '../../analysis/lesson/figure.ts'
-import type { Point, Sketch } from '../../ui/picture/sketch.ts'
+import type { Point, Sketch } from '../../ui/drawing/picture/sketch.ts'
 import type { Requirement } from './evidence.ts'
 import { labelProblems, overlap, pointsOf } from './labels.ts'
 

@@ -1,7 +1,7 @@
 /** The requirements of the verdict, the headline and the figures under it. */
-import type { ExplainedRun, Verdict } from '../../experiment/explanation.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { NONE } from '../../trace/record.ts'
+import type { ExplainedRun, Verdict } from '../../explanation/explanation.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { NONE } from '../../simulation/trace/record.ts'
 import { hasSameFate, isGood, type Pair, type Timed } from './comparison.ts'
 import { type Given, NS_PER_UNIT, type Requirement } from './evidence.ts'
 

@@ -1,9 +1,9 @@
 /** Finds a protocol's idle heartbeats, which are the only messages that a Sandbox's account may leave out. */
 import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 
 /** The handler that began the chain of messages which leads to a record. */
 function firstHandlerOf(trace: Trace, record: RecordIndex): RecordIndex {

@@ -1,6 +1,6 @@
 /** Finds the labels of a panel that cannot be read, or that seem to name another message. */
-import type { Panel } from '../../ui/picture/scene.ts'
-import type { Box, Point } from '../../ui/picture/sketch.ts'
+import type { Panel } from '../../ui/drawing/picture/scene.ts'
+import type { Box, Point } from '../../ui/drawing/picture/sketch.ts'
 
 /** Whether two boxes share more than `slack` px in both directions. */
 export const overlap = (a: Box, b: Box, slack = 0): boolean =>

@@ -1,9 +1,9 @@
 /** The requirements of the list: it has every entry and every new decision, nothing else, and in the trace's order. */
 import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import { formatIntervention } from '../../trace/run-inputs.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import { formatIntervention } from '../../simulation/trace/run-inputs.ts'
 import { isGood } from './comparison.ts'
 import type { Given, Requirement } from './evidence.ts'
 

@@ -5,7 +5,7 @@ import type {
   ExplainedRun,
   Explanation,
   ExplanationStep,
-} from '../../experiment/explanation.ts'
+} from '../../explanation/explanation.ts'
 
 export interface Screen extends Pick<Explanation, 'verdict' | 'subject' | 'label' | 'harms'> {
   /** Whether a written case stands above the headline, and may have chosen where the picture rests. */

@@ -1,24 +1,28 @@
 /** Tries the faults that a lesson's cases must cover, and says what is wrong with each. */
 
 import { decisionSentence } from '../../analysis/lesson/work.ts'
-import { identityMatcher } from '../../analysis/matching.ts'
 import { withoutMarks } from '../../analysis/wording/marks.ts'
 import { groupBy } from '../../base/group-by.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { FAULT_KINDS } from '../../document/fault-kinds.ts'
-import type { CaseCondition, CaseRound, WrittenCase } from '../../document/schema/case-schema.ts'
-import { inputsOfRound } from '../../document/story/case-rounds.ts'
-import { type Candidate, candidatesOf, isInRound } from '../../experiment/cases.ts'
-import { contextOf } from '../../experiment/context.ts'
-import { explain } from '../../experiment/explain.ts'
-import type { ExplainedRun, Explanation, ExplanationStep } from '../../experiment/explanation.ts'
-import type { FaultPoint } from '../../experiment/fault-points.ts'
-import { operationsOf } from '../../experiment/operations.ts'
-import { formatIntervention } from '../../share/interventions.ts'
-import { NONE } from '../../trace/record.ts'
-import { highlightProblem } from '../../ui/timeline/unmatched-highlights.ts'
-import { type FaultMap, faultMapOf, runWith } from '../../what-if/fault-map.ts'
-import { RUNS_MAX } from '../../what-if/results/windows.ts'
+import { type Candidate, candidatesOf, isInRound } from '../../explanation/cases.ts'
+import { contextOf } from '../../explanation/context.ts'
+import { explain } from '../../explanation/explain.ts'
+import type { ExplainedRun, Explanation, ExplanationStep } from '../../explanation/explanation.ts'
+import type { FaultPoint } from '../../explanation/fault-points.ts'
+import { operationsOf } from '../../explanation/operations.ts'
+import { type FaultMap, faultMapOf, runWith } from '../../many-runs/what-if/fault-map.ts'
+import { RUNS_MAX } from '../../many-runs/what-if/results/windows.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { FAULT_KINDS } from '../../scenario/document/fault-kinds.ts'
+import type {
+  CaseCondition,
+  CaseRound,
+  WrittenCase,
+} from '../../scenario/document/schema/case-schema.ts'
+import { inputsOfRound } from '../../scenario/document/story/case-rounds.ts'
+import { formatIntervention } from '../../sharing/links/interventions.ts'
+import { identityMatcher } from '../../simulation/trace/matching.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import { highlightProblem } from '../../ui/views/timeline/unmatched-highlights.ts'
 
 /** One fault of a round. */
 export interface Member {

@@ -1,13 +1,13 @@
 /** Looks for green windows whose runs violate safety. It judges by the run's summary, which the map's own code does not read for that. */
 
-import { defaultInputs } from '../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { FAULT_KINDS } from '../../document/fault-kinds.ts'
-import { namedInputs, runKey, runOfStep } from '../../document/story/pictures.ts'
-import type { ExplainedRun } from '../../experiment/explanation.ts'
-import { formatIntervention } from '../../share/interventions.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
-import { faultMapOf, outcomeOf, runWith } from '../../what-if/fault-map.ts'
+import type { ExplainedRun } from '../../explanation/explanation.ts'
+import { faultMapOf, outcomeOf, runWith } from '../../many-runs/what-if/fault-map.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { FAULT_KINDS } from '../../scenario/document/fault-kinds.ts'
+import { namedInputs, runKey, runOfStep } from '../../scenario/document/story/pictures.ts'
+import { formatIntervention } from '../../sharing/links/interventions.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 
 /** The different runs that a lesson's steps show, by name. */
 function stepRuns(document: ScenarioDocument): [string, RunInputs][] {

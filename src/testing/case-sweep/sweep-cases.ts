@@ -3,11 +3,11 @@
 import { parseArgs } from 'node:util'
 import { sum } from '../../base/arithmetic.ts'
 import { groupBy } from '../../base/group-by.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
-import type { CaseRound } from '../../document/schema/case-schema.ts'
-import { library, libraryDocument } from '../../registry/catalogue.ts'
-import { RUNS_MAX } from '../../what-if/results/windows.ts'
+import { RUNS_MAX } from '../../many-runs/what-if/results/windows.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import type { CaseRound } from '../../scenario/document/schema/case-schema.ts'
+import { library, libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { caseText, faultsText, roundText } from './listing.ts'
 import {
   caseProblem,

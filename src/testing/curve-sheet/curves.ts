@@ -1,9 +1,20 @@
 /** The curves of a lesson's unfolded parameters, with the sentence that the card gives at each point. */
-import type { MetricSpec, Parameter, ScenarioDocument, StoryStep } from '../../document/document.ts'
-import { namedInputs, runOfStep } from '../../document/story/pictures.ts'
-import { type ComparedRun, effectOf } from '../../experiment/effects.ts'
-import { type CurvePoint, moves, pointInputs, quantityOf } from '../../lab/parameter-curve.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
+
+import { type ComparedRun, effectOf } from '../../explanation/effects.ts'
+import {
+  type CurvePoint,
+  moves,
+  pointInputs,
+  quantityOf,
+} from '../../many-runs/lab/parameter-curve.ts'
+import type {
+  MetricSpec,
+  Parameter,
+  ScenarioDocument,
+  StoryStep,
+} from '../../scenario/document/document.ts'
+import { namedInputs, runOfStep } from '../../scenario/document/story/pictures.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { cachedSummary } from '../library/cached-runs.ts'
 import { readsTrace } from '../library/effect-examples.ts'
 import { simulateCurve } from '../runs/curve-points.ts'

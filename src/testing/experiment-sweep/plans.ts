@@ -2,9 +2,10 @@
 import { isTrue } from '../../analysis/story/facts.ts'
 import { stepCursors } from '../../analysis/story/story-steps.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
-import type { ScenarioDocument, StoryStep, Suggestion } from '../../document/document.ts'
-import { valuesOf } from '../../document/parameters.ts'
-import { activeSteps } from '../../document/story/active-steps.ts'
+import type { ExplainedRun, ExplanationPicture } from '../../explanation/explanation.ts'
+import type { ScenarioDocument, StoryStep, Suggestion } from '../../scenario/document/document.ts'
+import { valuesOf } from '../../scenario/document/parameters.ts'
+import { activeSteps } from '../../scenario/document/story/active-steps.ts'
 import {
   namedInputs,
   runKey,
@@ -12,13 +13,12 @@ import {
   stepPicture,
   TAKEAWAY,
   takeawayPicture,
-} from '../../document/story/pictures.ts'
-import type { ExplainedRun, ExplanationPicture } from '../../experiment/explanation.ts'
-import { encodeLink } from '../../share/link.ts'
-import { type LinkState, USUAL_VIEW } from '../../share/state.ts'
-import type { Cursor } from '../../trace/cursor.ts'
-import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
-import { stepOfPicture } from '../../ui/picture/composition.ts'
+} from '../../scenario/document/story/pictures.ts'
+import { encodeLink } from '../../sharing/links/link.ts'
+import { type LinkState, USUAL_VIEW } from '../../sharing/links/state.ts'
+import type { Cursor } from '../../simulation/trace/cursor.ts'
+import type { Intervention, RunInputs } from '../../simulation/trace/run-inputs.ts'
+import { stepOfPicture } from '../../ui/drawing/picture/composition.ts'
 import { explainedRun } from '../experiments/experiments.ts'
 
 export interface Place {

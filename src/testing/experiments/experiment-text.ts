@@ -2,13 +2,13 @@
 
 import { expect, test } from 'vitest'
 import { decisionSentence } from '../../analysis/lesson/work.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { explain } from '../../experiment/explain.ts'
-import type { Explanation } from '../../experiment/explanation.ts'
-import { operationsOf } from '../../experiment/operations.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { parseFault } from '../../search/mutants.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
+import { explain } from '../../explanation/explain.ts'
+import type { Explanation } from '../../explanation/explanation.ts'
+import { operationsOf } from '../../explanation/operations.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { explainedRun } from './experiments.ts'
 
 interface Told {

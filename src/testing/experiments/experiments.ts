@@ -1,11 +1,11 @@
 /** Runs with their models, as the explainer takes them. */
 
-import { ownInterventions } from '../../document/binding/placed-faults.ts'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { ExplainedRun } from '../../experiment/explanation.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
-import { loadLessonModel } from '../../ui/picture/load-model.ts'
+import type { ExplainedRun } from '../../explanation/explanation.ts'
+import { ownInterventions } from '../../scenario/document/binding/placed-faults.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
+import { loadLessonModel } from '../../ui/drawing/picture/load-model.ts'
 import { cachedTrial } from '../library/cached-runs.ts'
 import { type Trial, trial } from '../runs/trial.ts'
 

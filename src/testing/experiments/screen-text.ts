@@ -3,9 +3,9 @@ import { hasFailed, invariantsAt } from '../../analysis/invariants.ts'
 import { chipText, type Figure } from '../../analysis/lesson/figure.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { inPictureWords } from '../../analysis/lesson/picture-words.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { parseFault } from '../../search/mutants.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { explainedRun } from './experiments.ts'
 
 interface Shown {

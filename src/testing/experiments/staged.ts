@@ -1,8 +1,8 @@
 /** Questions that are staged by hand, with their screens and the audit's findings. */
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { parseFault } from '../../search/mutants.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { auditedByHand, screenText } from '../experiment-sweep/examine.ts'
 import { callProblems } from '../library/random-calls.ts'
 

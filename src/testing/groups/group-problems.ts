@@ -4,8 +4,8 @@ import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { recordsOf } from '../../analysis/lesson/records.ts'
 import { groupOf } from '../../analysis/sent-to.ts'
 import { multicastTrack } from '../../analysis/timeline/group-tracks.ts'
-import { NONE } from '../../trace/record.ts'
-import { timelineScenes } from '../../ui/timeline/scene.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import { timelineScenes } from '../../ui/views/timeline/scene.ts'
 import { changesOf, isDown, type TrueGroup, type Truth, tablesAt } from './true-groups.ts'
 
 interface DrawnStretch {

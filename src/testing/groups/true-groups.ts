@@ -7,8 +7,8 @@ import { argumentsOf, programsOf, recordsOf } from '../../analysis/lesson/record
 import { hostName } from '../../analysis/wording/names.ts'
 import { cached } from '../../base/cached.ts'
 import { groupBy } from '../../base/group-by.ts'
+import type { EntityId } from '../../simulation/trace/record.ts'
 import { GROUP_ENTITY_PREFIX } from '../../systems/shell/records.ts'
-import type { EntityId } from '../../trace/record.ts'
 
 export interface TrueGroup {
   readonly name: string

@@ -1,5 +1,5 @@
 import { onTestFinished } from 'vitest'
-import { LIMITS } from '../../document/limits.ts'
+import { LIMITS } from '../../scenario/document/limits.ts'
 
 /** Lowers the limit until the test ends, because a run needs several seconds to reach the real one. */
 export function limitRecordsTo(records: number): void {

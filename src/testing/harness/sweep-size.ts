@@ -1,6 +1,6 @@
 /** Chooses how much of a sweep runs in the two tiers, and which part. `npm run test:full` runs all of it. */
 import { TURN } from '../../../scripts/lib/turn.mjs'
-import { hashText } from '../../engine/random.ts'
+import { hashText } from '../../simulation/engine/random.ts'
 
 const isFull = (): boolean => Boolean(process.env.ONE_MACHINE_FULL)
 /** Tests that are chosen by name take no sample, because the named one may lie outside it. */

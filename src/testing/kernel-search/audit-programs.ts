@@ -13,7 +13,7 @@ import {
   Result,
   Send,
   type Step,
-} from '../../kernel/api.ts'
+} from '../../simulation/kernel/api.ts'
 import { type Cast, note, waitUntil } from './programs.ts'
 
 /** The first Send may fail, because this kernel has overheard the other machine before its reboot. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { fromMs } from '../../base/time-units.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
 import { wholeSystem } from '../../systems/shell/scenarios/whole-system/document.ts'
-import { Kind } from '../../trace/kinds.ts'
 import { runPrograms } from '../runs/programs.ts'
 import { records } from '../runs/trial.ts'
 import { at, typed } from '../shell/session.ts'

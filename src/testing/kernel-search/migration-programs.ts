@@ -1,6 +1,12 @@
 /** Starts the plan's guests, and has the programs of the lesson on migration move them from machine to machine. */
-import type { GuestProcess, Pid, ProcessLookup, Program } from '../../kernel/api.ts'
-import { fromMs, MakeEnvironment, message, Send, SharedMemory } from '../../kernel/api.ts'
+import type { GuestProcess, Pid, ProcessLookup, Program } from '../../simulation/kernel/api.ts'
+import {
+  fromMs,
+  MakeEnvironment,
+  message,
+  Send,
+  SharedMemory,
+} from '../../simulation/kernel/api.ts'
 import { Request } from '../../systems/migration/model/protocol.ts'
 import { moverState } from '../../systems/migration/model/user-calls.ts'
 import { HOSTS, type Party } from './plan.ts'

@@ -1,8 +1,8 @@
 /** Judges a run of the search from its programs' notes and its records. It imports nothing from the kernel. */
 import { NS_PER_MS, NS_PER_US } from '../../base/time-units.ts'
-import { Faults } from '../../checks/faults.ts'
-import type { FoldContext } from '../../trace/fold.ts'
-import type { EntityId } from '../../trace/record.ts'
+import { Faults } from '../../simulation/checks/faults.ts'
+import type { FoldContext } from '../../simulation/trace/fold.ts'
+import type { EntityId } from '../../simulation/trace/record.ts'
 import { type Entry, numberIn } from './journal.ts'
 import { GROUP, HOSTS, type Plan, type Request } from './plan.ts'
 

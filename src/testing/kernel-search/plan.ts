@@ -1,7 +1,7 @@
 /** What one run of the kernel's search does: its machines, its requests and its faults, as plain data drawn from a seed. */
 import { NS_PER_MS } from '../../base/time-units.ts'
-import { RandomStream } from '../../engine/random.ts'
-import type { Intervention } from '../../trace/run-inputs.ts'
+import { RandomStream } from '../../simulation/engine/random.ts'
+import type { Intervention } from '../../simulation/trace/run-inputs.ts'
 
 export const HOSTS = ['A', 'B', 'C', 'D'] as const
 export const GROUP = 'team'

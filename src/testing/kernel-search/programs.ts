@@ -33,7 +33,7 @@ import {
   StableMemory,
   type Step,
   Store,
-} from '../../kernel/api.ts'
+} from '../../simulation/kernel/api.ts'
 import { BY_SENDER, type Entry, tagOf } from './journal.ts'
 import { BUSY_MS, GROUP, type Hop, type Party, type Plan } from './plan.ts'
 

@@ -1,5 +1,5 @@
 /** Runs and judges one plan of the kernel's search, and shrinks a plan that fails. */
-import type { RunOptions } from '../../runner/run.ts'
+import type { RunOptions } from '../../scenario/runner/run.ts'
 import { Oracle, type Problem } from './oracle.ts'
 import type { Hop, Plan, Request } from './plan.ts'
 import { runPlan } from './scenario.ts'

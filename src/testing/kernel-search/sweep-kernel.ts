@@ -1,8 +1,8 @@
 /** `npm run sweep:kernel`: the kernel's search over many seeds. */
 import { NS_PER_MS } from '../../base/time-units.ts'
 import { parseArguments, wholeNumber } from '../../cli/arguments.ts'
-import type { FoldContext } from '../../trace/fold.ts'
-import type { RecordName, RecordOf } from '../../trace/named-record.ts'
+import type { FoldContext } from '../../simulation/trace/fold.ts'
+import type { RecordName, RecordOf } from '../../simulation/trace/named-record.ts'
 import { drawPlan, type Plan } from './plan.ts'
 import { judge, shrink } from './search.ts'
 

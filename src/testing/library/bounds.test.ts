@@ -1,8 +1,8 @@
 // Any numbers in a document give a run that keeps the simulator's own invariants, or one clear sentence.
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
-import { library } from '../../registry/catalogue.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { library } from '../../scenario/registry/catalogue.ts'
 import { sweepSize } from '../harness/sweep-size.ts'
 import { SENTENCE, tryParameters } from './parameter-tests.ts'
 

@@ -1,13 +1,14 @@
 /** Runs that several tests of one scenario read. Only the latest scenario's are kept, because traces are large. */
-import type { ScenarioDocument } from '../../document/document.ts'
-import { planPlot, plotRequests } from '../../lab/plot-plan.ts'
-import { plainRun } from '../../lab/run-request.ts'
-import { runRequests } from '../../runner/run-requests.ts'
-import { derivedMetrics } from '../../search/derive.ts'
-import type { RecordingLevel } from '../../trace/record.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
-import type { RunSummary } from '../../trace/setup.ts'
-import { sweepFigure } from '../../ui/picture/figures/sweep-figure.ts'
+
+import { planPlot, plotRequests } from '../../many-runs/lab/plot-plan.ts'
+import { plainRun } from '../../many-runs/lab/run-request.ts'
+import { runRequests } from '../../many-runs/lab/run-requests.ts'
+import { derivedMetrics } from '../../many-runs/search/derive.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { RecordingLevel } from '../../simulation/trace/record.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
+import type { RunSummary } from '../../simulation/trace/setup.ts'
+import { sweepFigure } from '../../ui/drawing/picture/figures/sweep-figure.ts'
 import { fileCleanups } from '../harness/file-cleanups.ts'
 import { type Recording, recordRun, type Trial, trial, trialOf } from '../runs/trial.ts'
 

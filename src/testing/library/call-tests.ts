@@ -1,6 +1,6 @@
 /** Random operations of the user's, with tolerated faults, violate no promised invariant and are stated truly. */
 import { expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../document/document.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { REQUIREMENT_GROUPS } from '../audit/audit.ts'
 import { sweepSize } from '../harness/sweep-size.ts'
 import { callProblems } from './random-calls.ts'

@@ -1,7 +1,7 @@
 /** A lesson's written cases. `npm run sweep:cases` tries every fault, and these tests only the ends of each case. */
 import { expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { casesAround } from '../../experiment/cases.ts'
+import { casesAround } from '../../explanation/cases.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import {
   caseProblem,
   type Member,

@@ -1,9 +1,9 @@
 /** What each closing explanation of the course asserts about a solution, as facts that its goal does not require. */
 import { expect, test } from 'vitest'
 import { isTrue } from '../../analysis/story/facts.ts'
-import { metricIs } from '../../document/authoring/shorthand.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { budgetProblems, judge, startOf } from '../../search/results/challenge.ts'
+import { budgetProblems, judge, startOf } from '../../many-runs/search/results/challenge.ts'
+import { metricIs } from '../../scenario/document/authoring/shorthand.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { sweepSize } from '../harness/sweep-size.ts'
 import { trial } from '../runs/trial.ts'
 import { offeredFaults } from './challenge-tests.ts'

@@ -1,9 +1,14 @@
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
-import { gallery, lectures, libraryDocument } from '../../registry/catalogue.ts'
-import { ChallengeSearch } from '../../search/challenge-search.ts'
-import { budgetProblems, faultsUsed, judge, startOf } from '../../search/results/challenge.ts'
-import { parseIntervention } from '../../share/interventions.ts'
+import { ChallengeSearch } from '../../many-runs/search/challenge-search.ts'
+import {
+  budgetProblems,
+  faultsUsed,
+  judge,
+  startOf,
+} from '../../many-runs/search/results/challenge.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { gallery, lectures, libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { parseIntervention } from '../../sharing/links/interventions.ts'
 import { command } from '../runs/command.ts'
 import { trial } from '../runs/trial.ts'
 import { linkOf, solve, verdictOf } from './challenge-tests.ts'

@@ -1,5 +1,6 @@
 /** A damaged block excuses only the loss of what it held. */
 import { expect, test } from 'vitest'
+import { DiskEnd, Kind } from '../../simulation/trace/kinds.ts'
 import { noLostUpdate } from '../../systems/bullet/checks/no-lost-update.ts'
 import { savedSurvives } from '../../systems/bullet/checks/saved-survives.ts'
 import { checkers as eden } from '../../systems/eden/checks/index.ts'
@@ -7,7 +8,6 @@ import { answeredSurvives } from '../../systems/files/checks/answered-survives.t
 import { currentAtOpen } from '../../systems/files/checks/current-at-open.ts'
 import { checkers as optimistic } from '../../systems/optimistic/checks/index.ts'
 import { votersAreCurrent } from '../../systems/shell/checks/recovery.ts'
-import { DiskEnd, Kind } from '../../trace/kinds.ts'
 import { FakeRun } from '../runs/fake-run.ts'
 import { runVariant } from './variant.ts'
 

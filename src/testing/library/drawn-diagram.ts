@@ -1,12 +1,17 @@
 /** Reads the sequence diagrams of a picture, for the requirements that judge them. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { applySummaries, withSubject } from '../../analysis/lesson/subject.ts'
-import { forLayout, type Moment, momentOf, type PictureRun } from '../../ui/picture/moment.ts'
-import type { Panel } from '../../ui/picture/scene.ts'
-import { withFixedRows } from '../../ui/picture/sequence/fixed-rows.ts'
-import type { Slot } from '../../ui/picture/sequence/grid.ts'
-import { type Layout, layoutOf } from '../../ui/picture/sequence/layout.ts'
-import type { Point, Sketch, Target } from '../../ui/picture/sketch.ts'
+import {
+  forLayout,
+  type Moment,
+  momentOf,
+  type PictureRun,
+} from '../../ui/drawing/picture/moment.ts'
+import type { Panel } from '../../ui/drawing/picture/scene.ts'
+import { withFixedRows } from '../../ui/drawing/picture/sequence/fixed-rows.ts'
+import type { Slot } from '../../ui/drawing/picture/sequence/grid.ts'
+import { type Layout, layoutOf } from '../../ui/drawing/picture/sequence/layout.ts'
+import type { Point, Sketch, Target } from '../../ui/drawing/picture/sketch.ts'
 import { pointsOf } from '../audit/labels.ts'
 
 export interface Drawn extends Slot {

@@ -1,6 +1,6 @@
 /** The requirements by which a sequence diagram is true at its edges, and about the time that it folds away. */
 import { shortTime } from '../../analysis/wording/numbers.ts'
-import { ribbonsOf } from '../../ui/picture/sequence/transfers.ts'
+import { ribbonsOf } from '../../ui/drawing/picture/sequence/transfers.ts'
 import type { Diagram, Drawn } from './drawn-diagram.ts'
 
 /** A bar that began before all else in a range starts at the left edge and is open there, unless a band gives the time since. */

@@ -1,11 +1,12 @@
 /** Searches a lesson's runs for a change of one parameter that gets a given effect. */
-import { defaultInputs } from '../../document/default-inputs.ts'
-import type { Condition, Effect, ScenarioDocument } from '../../document/document.ts'
-import { holds, parameterOf, valuesOf } from '../../document/parameters.ts'
-import { namedInputs } from '../../document/story/pictures.ts'
-import { BadInput } from '../../engine/assert.ts'
-import { type ComparedRun, effectOf } from '../../experiment/effects.ts'
-import type { ParameterValue, RunInputs } from '../../trace/run-inputs.ts'
+
+import { type ComparedRun, effectOf } from '../../explanation/effects.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import type { Condition, Effect, ScenarioDocument } from '../../scenario/document/document.ts'
+import { holds, parameterOf, valuesOf } from '../../scenario/document/parameters.ts'
+import { namedInputs } from '../../scenario/document/story/pictures.ts'
+import { BadInput } from '../../simulation/engine/assert.ts'
+import type { ParameterValue, RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { cachedSummary, cachedTrial } from './cached-runs.ts'
 
 interface Change {

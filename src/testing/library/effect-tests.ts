@@ -1,6 +1,6 @@
 // Each parameter that the page lists first says why the result moves, and no such sentence is out of reach.
 import { expect, test } from 'vitest'
-import { storyParameters } from '../../document/story/story-parameters.ts'
+import { storyParameters } from '../../scenario/document/story/story-parameters.ts'
 import { exampleOf } from './effect-examples.ts'
 
 const MOST_WORDS = 40

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { subjectOf } from '../../analysis/lesson/why-subject.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { causesOf, runOf } from './explanation-tests.ts'
 
 test('a fault is named as the cause of what it brings about by silence', async () => {

@@ -1,7 +1,7 @@
 // A check must not stay green merely because nothing looked at the damage, nor excuse a run without evidence.
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { parseFault } from '../../search/mutants.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { trial } from '../runs/trial.ts'
 import { runVariant } from './variant.ts'
 

@@ -1,8 +1,8 @@
 // Faults that meet one another, or a collision, or a kernel that has forgotten.
 import { expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { Kind, SendResult } from '../../trace/kinds.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { Kind, SendResult } from '../../simulation/trace/kinds.ts'
 import { exchange, records, trial } from '../runs/trial.ts'
 
 const of = (id: string) => libraryDocument(id) as ScenarioDocument

@@ -4,11 +4,11 @@ import type { Level } from '../../analysis/inside/level.ts'
 import { levelNamed } from '../../analysis/inside/levels.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { indexesOf } from '../../analysis/lesson/records.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { networkOfFrame } from '../../trace/networks.ts'
-import type { Settings } from '../../ui/timeline/arrange.ts'
-import { type TimelineScene, timelineScenes } from '../../ui/timeline/scene.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import { networkOfFrame } from '../../simulation/trace/networks.ts'
+import type { Settings } from '../../ui/views/timeline/arrange.ts'
+import { type TimelineScene, timelineScenes } from '../../ui/views/timeline/scene.ts'
 
 export function drawnLevel(
   model: LessonModel,

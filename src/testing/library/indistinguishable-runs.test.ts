@@ -1,11 +1,11 @@
 /** Where a step says that a machine cannot tell two runs apart, their traces must agree. */
 import { describe, expect, test } from 'vitest'
 import { recordsOf } from '../../analysis/lesson/records.ts'
-import { findRecord } from '../../analysis/matching.ts'
 import { stepCursors } from '../../analysis/story/story-steps.ts'
-import { comparedPicture, stepPicture } from '../../document/story/pictures.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { NONE } from '../../trace/record.ts'
+import { comparedPicture, stepPicture } from '../../scenario/document/story/pictures.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { findRecord } from '../../simulation/trace/matching.ts'
+import { NONE } from '../../simulation/trace/record.ts'
 import { cachedTrial } from './cached-runs.ts'
 import { inputsOf } from './slides.ts'
 

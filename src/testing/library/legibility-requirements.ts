@@ -1,8 +1,8 @@
 /** On every slide, marks keep clear of one another, and a diagram's type is as large as its room allows. */
-import type { Panel } from '../../ui/picture/scene.ts'
-import { type Box, boxAround, growBox, RING, type Shape } from '../../ui/picture/sketch.ts'
-import { stretchesIn } from '../../ui/picture/stage/routes.ts'
-import { union } from '../../ui/picture/stage/slots.ts'
+import type { Panel } from '../../ui/drawing/picture/scene.ts'
+import { type Box, boxAround, growBox, RING, type Shape } from '../../ui/drawing/picture/sketch.ts'
+import { stretchesIn } from '../../ui/drawing/picture/stage/routes.ts'
+import { union } from '../../ui/drawing/picture/stage/slots.ts'
 import { overlap, pointsOf } from '../audit/labels.ts'
 import type { Diagram } from './drawn-diagram.ts'
 

@@ -1,6 +1,6 @@
 /** The words, runs and pictures of one lesson of the library, for tests of what it states. */
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { type Panel, sceneOf } from '../../ui/picture/scene.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { type Panel, sceneOf } from '../../ui/drawing/picture/scene.ts'
 import { type Trial, trial } from '../runs/trial.ts'
 import { inputsOf, SLIDE_SIZES, type Slide, slidesOf } from './slides.ts'
 

@@ -1,5 +1,5 @@
 /** Presses Next from a lesson's start to its takeaway, in the page's store. */
-import type { ScenarioDocument } from '../../document/document.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import type { Approach, Store } from '../../ui/store/app-state.ts'
 import { isAtTakeaway } from '../../ui/store/modes/mode.ts'
 import { testPage } from '../page/page.ts'

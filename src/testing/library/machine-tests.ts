@@ -3,9 +3,9 @@ import { expect, test } from 'vitest'
 import { partitionsAt } from '../../analysis/lesson/cable.ts'
 import { detailsOf } from '../../analysis/lesson/details.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
-import { loadLessonModel } from '../../ui/picture/load-model.ts'
-import { sceneOf } from '../../ui/picture/scene.ts'
-import { centreOf } from '../../ui/picture/sketch.ts'
+import { loadLessonModel } from '../../ui/drawing/picture/load-model.ts'
+import { sceneOf } from '../../ui/drawing/picture/scene.ts'
+import { centreOf } from '../../ui/drawing/picture/sketch.ts'
 import { cachedTrial } from './cached-runs.ts'
 
 /** Longer runs are not simulated again with faults. */

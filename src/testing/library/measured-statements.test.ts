@@ -1,8 +1,8 @@
 /** Numbers and events that the lessons state in words, compared with their runs and pictures. */
 import { describe, expect, test } from 'vitest'
 import { recordsOf } from '../../analysis/lesson/records.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { loadLessonModel } from '../../ui/picture/load-model.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { loadLessonModel } from '../../ui/drawing/picture/load-model.ts'
 import { figureOf } from '../pictures/lesson-run.ts'
 import { panelsOf, runOf, slideOf, slidesOfStep, textOf } from './lesson-pages.ts'
 import { slideProblems } from './slides.ts'

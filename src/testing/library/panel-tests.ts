@@ -4,7 +4,7 @@ import { selectionDetails } from '../../analysis/inspector/selection-details.ts'
 import { reasonsOf } from '../../analysis/lesson/own-reasons.ts'
 import { subjectOf } from '../../analysis/lesson/why-subject.ts'
 import { moment } from '../../analysis/wording/numbers.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { sweepSize } from '../harness/sweep-size.ts'
 import { causesOf, runOf } from './explanation-tests.ts'
 

@@ -1,9 +1,9 @@
 // Any parameters give a run that keeps the simulator's own invariants, or one clear sentence.
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { Parameter, ScenarioDocument } from '../../document/document.ts'
-import { BadInput } from '../../engine/assert.ts'
-import type { ParameterValue } from '../../trace/run-inputs.ts'
+import type { Parameter, ScenarioDocument } from '../../scenario/document/document.ts'
+import { BadInput } from '../../simulation/engine/assert.ts'
+import type { ParameterValue } from '../../simulation/trace/run-inputs.ts'
 import { sweepSize } from '../harness/sweep-size.ts'
 import { trial } from '../runs/trial.ts'
 

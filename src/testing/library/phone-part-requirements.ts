@@ -1,17 +1,17 @@
 /** Compares the part of a picture that its author chooses for a phone with what the page's text points at. */
 
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { PicturePart } from '../../document/story/pictures.ts'
-import type { Cursor } from '../../trace/cursor.ts'
-import { panelsOfPart } from '../../ui/picture/picture-part.ts'
-import type { Panel } from '../../ui/picture/scene.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { PicturePart } from '../../scenario/document/story/pictures.ts'
+import type { Cursor } from '../../simulation/trace/cursor.ts'
+import { panelsOfPart } from '../../ui/drawing/picture/picture-part.ts'
+import type { Panel } from '../../ui/drawing/picture/scene.ts'
 import type { AppState } from '../../ui/store/app-state.ts'
 import { answerHere } from '../../ui/store/modes/mode.ts'
 import { phonePartHere } from '../../ui/store/pictures/phone-part.ts'
 import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { pageHere } from '../../ui/store/story/steps.ts'
 import { tiedEventsHere } from '../../ui/store/story/voice.ts'
-import { withChart } from '../../ui/timeline/still-chart.ts'
+import { withChart } from '../../ui/views/timeline/still-chart.ts'
 import { cachedWalk } from './lesson-walk.ts'
 import { phonePanels } from './slides.ts'
 

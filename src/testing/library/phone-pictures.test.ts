@@ -1,6 +1,6 @@
 // A narrow picture must not say something else than a wide one.
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { slideOf } from './lesson-pages.ts'
 import { problemsOfPhoneChoices } from './phone-part-requirements.ts'
 import { phonePanels } from './slides.ts'

@@ -1,9 +1,9 @@
 /** A lesson has its own place in the library and in its lecture. One that is copied from another does not. */
 import { expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { LibraryEntry } from '../../document/library-entry.ts'
-import { entries } from '../../registry/catalogue.ts'
-import { LECTURE_TITLES } from '../../registry/lectures.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { LibraryEntry } from '../../scenario/document/library-entry.ts'
+import { entries } from '../../scenario/registry/catalogue.ts'
+import { LECTURE_TITLES } from '../../scenario/registry/lectures.ts'
 
 export function testPlaceInCourse({ id }: ScenarioDocument, entry: LibraryEntry): void {
   const others = entries.filter((each) => each !== entry)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { RULES_FIGURE } from '../../trace/run-rules.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { RULES_FIGURE } from '../../simulation/trace/run-rules.ts'
 import { placeProblems } from './place-requirements.ts'
 import { slidesOf } from './slides.ts'
 

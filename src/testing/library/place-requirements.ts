@@ -1,13 +1,13 @@
 /** What must keep its place, its order and its size through a lesson's slides, in Present at 1280×720. */
-import { RULES_FIGURE } from '../../trace/run-rules.ts'
-import { withoutExtraFigure } from '../../ui/picture/composition.ts'
-import { legibleRulesHeight } from '../../ui/picture/figures/rules.ts'
-import { sizeBeforeZoom } from '../../ui/picture/legible-height.ts'
-import { momentOf } from '../../ui/picture/moment.ts'
-import { type Panel, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
-import { overlap } from '../../ui/picture/sketch.ts'
-import type { Settings } from '../../ui/timeline/arrange.ts'
-import { timelineScale, timelineScenes } from '../../ui/timeline/scene.ts'
+import { RULES_FIGURE } from '../../simulation/trace/run-rules.ts'
+import { withoutExtraFigure } from '../../ui/drawing/picture/composition.ts'
+import { legibleRulesHeight } from '../../ui/drawing/picture/figures/rules.ts'
+import { sizeBeforeZoom } from '../../ui/drawing/picture/legible-height.ts'
+import { momentOf } from '../../ui/drawing/picture/moment.ts'
+import { type Panel, scaleFor, sceneOf } from '../../ui/drawing/picture/scene.ts'
+import { overlap } from '../../ui/drawing/picture/sketch.ts'
+import type { Settings } from '../../ui/views/timeline/arrange.ts'
+import { timelineScale, timelineScenes } from '../../ui/views/timeline/scene.ts'
 import { SLIDE_SIZES, type Slide } from './slides.ts'
 
 const TIMELINE = { width: 860, height: 399 }

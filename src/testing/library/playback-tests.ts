@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../document/document.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { playbackProblems } from './playback-requirements.ts'
 
 export function testPlayback(document: ScenarioDocument): void {

@@ -1,8 +1,8 @@
 /** Every question of a lesson's practice has one answer, and asks something of its own. */
 import { expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { LibraryEntry } from '../../document/library-entry.ts'
-import { drawRound, ROUND_LENGTH } from '../../document/story/practice-round.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { LibraryEntry } from '../../scenario/document/library-entry.ts'
+import { drawRound, ROUND_LENGTH } from '../../scenario/document/story/practice-round.ts'
 import {
   cachedPool,
   choiceProblems,

@@ -1,9 +1,9 @@
 // The requirements on pictures hold in every lesson, also after random faults. A run is shared by all requirements.
 import { expect, test } from 'vitest'
-import { drawFailure } from '../../ui/picture/failures.ts'
-import { scaleFor, sceneOf } from '../../ui/picture/scene.ts'
-import { distanceTo, Sketch } from '../../ui/picture/sketch.ts'
-import { routeUpTo } from '../../ui/picture/stage/routes.ts'
+import { drawFailure } from '../../ui/drawing/picture/failures.ts'
+import { scaleFor, sceneOf } from '../../ui/drawing/picture/scene.ts'
+import { distanceTo, Sketch } from '../../ui/drawing/picture/sketch.ts'
+import { routeUpTo } from '../../ui/drawing/picture/stage/routes.ts'
 import { pointsOf } from '../audit/labels.ts'
 import { appliedFaults } from '../runs/applied-faults.ts'
 import { diagramsOf } from './drawn-diagram.ts'

@@ -1,8 +1,8 @@
 // Each comparison of rules and runs finds a mistake that is planted in a lesson's rules.
 import { expect, test } from 'vitest'
-import { fault, isNot } from '../../document/authoring/shorthand.ts'
-import { mutant } from '../../document/library-entry.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
+import { fault, isNot } from '../../scenario/document/authoring/shorthand.ts'
+import { mutant } from '../../scenario/document/library-entry.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { demonstrationProblems } from './demonstration-problems.ts'
 import {
   labelProblems,

@@ -3,23 +3,23 @@ import { isDeepStrictEqual } from 'node:util'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { followingsOf, sendingsOf } from '../../analysis/rules/followings.ts'
 import { stepCursors } from '../../analysis/story/story-steps.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { Mutation } from '../../document/library-entry.ts'
-import { valuesOf } from '../../document/parameters.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { Mutation } from '../../scenario/document/library-entry.ts'
+import { valuesOf } from '../../scenario/document/parameters.ts'
 import {
   declaredRules,
   exampleOf,
   type Need,
   type NeedRun,
   needsOf,
-} from '../../document/rules/rule-runs.ts'
-import { rulesOfRun } from '../../document/rules/rule-wording.ts'
-import { namedInputs } from '../../document/story/pictures.ts'
-import { RandomStream } from '../../engine/random.ts'
-import { formatIntervention } from '../../share/interventions.ts'
-import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
-import { type RunRule, rulesIn } from '../../trace/run-rules.ts'
-import { loadLessonModel } from '../../ui/picture/load-model.ts'
+} from '../../scenario/document/rules/rule-runs.ts'
+import { rulesOfRun } from '../../scenario/document/rules/rule-wording.ts'
+import { namedInputs } from '../../scenario/document/story/pictures.ts'
+import { formatIntervention } from '../../sharing/links/interventions.ts'
+import { RandomStream } from '../../simulation/engine/random.ts'
+import type { Intervention, RunInputs } from '../../simulation/trace/run-inputs.ts'
+import { type RunRule, rulesIn } from '../../simulation/trace/run-rules.ts'
+import { loadLessonModel } from '../../ui/drawing/picture/load-model.ts'
 import { cachedTrial } from './cached-runs.ts'
 
 /** A need may have more faults only if the lesson has shown that run. */

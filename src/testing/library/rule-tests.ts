@@ -1,11 +1,11 @@
 /** A lesson's rules agree with its runs. */
 import { expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { LibraryEntry } from '../../document/library-entry.ts'
-import { declaredRules, needsOf } from '../../document/rules/rule-runs.ts'
-import { sentencesIn } from '../../document/story/ties.ts'
-import { citedRules } from '../../trace/rule-citations.ts'
-import { RULES_FIGURE } from '../../trace/run-rules.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { LibraryEntry } from '../../scenario/document/library-entry.ts'
+import { declaredRules, needsOf } from '../../scenario/document/rules/rule-runs.ts'
+import { sentencesIn } from '../../scenario/document/story/ties.ts'
+import { citedRules } from '../../simulation/trace/rule-citations.ts'
+import { RULES_FIGURE } from '../../simulation/trace/run-rules.ts'
 import { sweepSize } from '../harness/sweep-size.ts'
 import { demonstrationProblems } from './demonstration-problems.ts'
 import {

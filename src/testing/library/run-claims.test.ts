@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest'
 import { EVERYONE, nowAt } from '../../analysis/lesson/figure.ts'
 import { recordsOf } from '../../analysis/lesson/records.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { sceneOf } from '../../ui/picture/scene.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { sceneOf } from '../../ui/drawing/picture/scene.ts'
 import { cachedTrial } from './cached-runs.ts'
 import { inputsOf, SLIDE_SIZES, slidesOf } from './slides.ts'
 

@@ -1,20 +1,20 @@
 /** The runs in which a view is compared with the trace: a lesson's own, and each of those with a fault of its “What if?” map. */
 
 import { NS_PER_MS } from '../../base/time-units.ts'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { FAULT_KINDS } from '../../document/fault-kinds.ts'
-import { roundOf } from '../../document/story/case-rounds.ts'
-import { namedInputs, runKey } from '../../document/story/pictures.ts'
-import type { ExplainedRun } from '../../experiment/explanation.ts'
-import { faultPointsOf, stretchOf } from '../../experiment/fault-points.ts'
+import type { ExplainedRun } from '../../explanation/explanation.ts'
+import { faultPointsOf, stretchOf } from '../../explanation/fault-points.ts'
+import { recordRun } from '../../many-runs/what-if/recorded-run.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { FAULT_KINDS } from '../../scenario/document/fault-kinds.ts'
+import { roundOf } from '../../scenario/document/story/case-rounds.ts'
+import { namedInputs, runKey } from '../../scenario/document/story/pictures.ts'
 import {
   type Episode,
   formatIntervention,
   type RunInputs,
   withFault,
-} from '../../trace/run-inputs.ts'
-import { recordRun } from '../../what-if/recorded-run.ts'
+} from '../../simulation/trace/run-inputs.ts'
 import { spreadCases } from '../harness/sweep-size.ts'
 
 export interface TriedRun extends ExplainedRun {

@@ -1,6 +1,6 @@
 /** The rules of legibility hold in a sandbox as it is played. */
 import { expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../document/document.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { clockOf } from '../../ui/store/playback/sandbox-clock.ts'
 import { labelProblems } from '../audit/labels.ts'
 import { coveredTexts, legibilityProblems } from './legibility-requirements.ts'

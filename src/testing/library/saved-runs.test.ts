@@ -1,11 +1,11 @@
 // Whichever run is on screen, the scenario that Share saves of it must open again.
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
-import { namedInputs } from '../../document/story/pictures.ts'
-import { withSession } from '../../document/with-session.ts'
-import { documents } from '../../registry/catalogue.ts'
-import { startOf } from '../../search/results/challenge.ts'
+import { startOf } from '../../many-runs/search/results/challenge.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { namedInputs } from '../../scenario/document/story/pictures.ts'
+import { withSession } from '../../scenario/document/with-session.ts'
+import { documents } from '../../scenario/registry/catalogue.ts'
 
 test('every run of the library can be saved as a scenario that loads', () => {
   const refusals = documents.flatMap((document) => {

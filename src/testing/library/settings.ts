@@ -1,6 +1,6 @@
 /** What a scenario's test-settings.ts declares. */
-import type { Mutation } from '../../document/library-entry.ts'
-import type { ParameterValue } from '../../trace/run-inputs.ts'
+import type { Mutation } from '../../scenario/document/library-entry.ts'
+import type { ParameterValue } from '../../simulation/trace/run-inputs.ts'
 
 /** A run of the scenario. Faults are written as on the command line: `2s:crash:S`. */
 export interface RunVariant {

@@ -3,8 +3,8 @@ import { resultsFor } from '../../analysis/story/observed.ts'
 import { fillKnownSentences } from '../../analysis/story/placeholders.ts'
 import { answerOf } from '../../analysis/story/predictions.ts'
 import { stepCursors } from '../../analysis/story/story-steps.ts'
-import type { Prediction, ScenarioDocument } from '../../document/document.ts'
-import { activeSteps } from '../../document/story/active-steps.ts'
+import type { Prediction, ScenarioDocument } from '../../scenario/document/document.ts'
+import { activeSteps } from '../../scenario/document/story/active-steps.ts'
 import {
   answerPicture,
   comparedPicture,
@@ -13,15 +13,15 @@ import {
   placesIn,
   stepPicture,
   takeawayPicture,
-} from '../../document/story/pictures.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
-import { stepOfPicture, withSecondRun } from '../../ui/picture/composition.ts'
-import { keptSize } from '../../ui/picture/kept-size.ts'
-import { sizeBeforeZoom } from '../../ui/picture/legible-height.ts'
-import { loadLessonModel } from '../../ui/picture/load-model.ts'
-import type { PictureRun } from '../../ui/picture/moment.ts'
-import { type Panel, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
-import { withChart } from '../../ui/timeline/still-chart.ts'
+} from '../../scenario/document/story/pictures.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
+import { stepOfPicture, withSecondRun } from '../../ui/drawing/picture/composition.ts'
+import { keptSize } from '../../ui/drawing/picture/kept-size.ts'
+import { sizeBeforeZoom } from '../../ui/drawing/picture/legible-height.ts'
+import { loadLessonModel } from '../../ui/drawing/picture/load-model.ts'
+import type { PictureRun } from '../../ui/drawing/picture/moment.ts'
+import { type Panel, scaleFor, sceneOf } from '../../ui/drawing/picture/scene.ts'
+import { withChart } from '../../ui/views/timeline/still-chart.ts'
 import { labelProblems } from '../audit/labels.ts'
 import type { Trial } from '../runs/trial.ts'
 import { cachedPlots, cachedTrial } from './cached-runs.ts'

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { chipText } from '../../analysis/lesson/figure.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { slidesOf } from './slides.ts'
 
 const STATED = {

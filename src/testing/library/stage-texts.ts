@@ -1,6 +1,6 @@
 /** What a lesson's slides draw, for tests of a stage's state. */
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { sceneOf } from '../../ui/picture/scene.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { sceneOf } from '../../ui/drawing/picture/scene.ts'
 import { SLIDE_SIZES, slidesOf } from './slides.ts'
 
 /** The texts of a slide at rest, in the order of their drawing. */

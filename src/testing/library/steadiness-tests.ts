@@ -1,6 +1,6 @@
 // An action does not move or resize the machines, so a second click in the same place hits the same machine.
 import { expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../document/document.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { machinePictures, movesFromSteps, movesInSandbox } from './machine-moves.ts'
 
 export function testSteadySteps(document: ScenarioDocument): void {

@@ -1,10 +1,10 @@
 // A step's slider moves its result, keeps its step on screen, and answers no later question.
 import { expect, test } from 'vitest'
 import { stepCursors } from '../../analysis/story/story-steps.ts'
-import { isBinding, parameterOf, valuesOf } from '../../document/parameters.ts'
-import { lessonInputs } from '../../document/story/pages.ts'
-import { runOfStep } from '../../document/story/pictures.ts'
-import { library, libraryDocument } from '../../registry/catalogue.ts'
+import { isBinding, parameterOf, valuesOf } from '../../scenario/document/parameters.ts'
+import { lessonInputs } from '../../scenario/document/story/pages.ts'
+import { runOfStep } from '../../scenario/document/story/pictures.ts'
+import { library, libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { withValues } from '../../ui/store/changes/values.ts'
 import { cachedTrial } from './cached-runs.ts'
 

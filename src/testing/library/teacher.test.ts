@@ -1,11 +1,11 @@
 /** A scenario as a teacher writes it, in a file and without code: e2e/fixtures/teacher.scenario.json. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
-import { knownNames } from '../../runner/known.ts'
-import { Field } from '../../trace/fields.ts'
-import { Kind, MoveResult } from '../../trace/kinds.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { knownNames } from '../../scenario/runner/known.ts'
+import { Field } from '../../simulation/trace/fields.ts'
+import { Kind, MoveResult } from '../../simulation/trace/kinds.ts'
 import { records, room, trial } from '../runs/trial.ts'
 
 function loaded(name: string): ScenarioDocument {

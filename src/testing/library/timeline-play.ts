@@ -3,10 +3,10 @@ import { cursorAt, positionAt } from '../../analysis/lesson/position.ts'
 import { withSubject } from '../../analysis/lesson/subject.ts'
 import { roundsOf } from '../../analysis/timeline/frames.ts'
 import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
-import type { PictureRun } from '../../ui/picture/moment.ts'
-import { centreOf } from '../../ui/picture/sketch.ts'
-import { LABEL_HEIGHT } from '../../ui/timeline/plot.ts'
-import { type TimelinePanel, timelineScenes } from '../../ui/timeline/scene.ts'
+import type { PictureRun } from '../../ui/drawing/picture/moment.ts'
+import { centreOf } from '../../ui/drawing/picture/sketch.ts'
+import { LABEL_HEIGHT } from '../../ui/views/timeline/plot.ts'
+import { type TimelinePanel, timelineScenes } from '../../ui/views/timeline/scene.ts'
 
 const SIZE = { width: 995, height: 440 }
 const SETTINGS = { tab: 'timeline', timeRange: null, unfolded: [] } as const

@@ -1,8 +1,8 @@
 /** Zooms the Timeline of a step without a browser, as a pinch does. */
 import { createStore } from 'zustand/vanilla'
-import type { PictureRun } from '../../ui/picture/moment.ts'
+import type { PictureRun } from '../../ui/drawing/picture/moment.ts'
 import { drawnTimeline, moveTimeline } from '../../ui/store/pictures/timeline-zoom.ts'
-import { timelineScenes } from '../../ui/timeline/scene.ts'
+import { timelineScenes } from '../../ui/views/timeline/scene.ts'
 
 const SIZE = { width: 995, height: 440 }
 const FACTOR = 1.1

@@ -1,9 +1,9 @@
 // A step that is drawn with another value keeps the messages that explain its result.
 import { expect, test } from 'vitest'
-import { namedInputs, stepPicture } from '../../document/story/pictures.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
-import { type Panel, sceneOf } from '../../ui/picture/scene.ts'
+import { namedInputs, stepPicture } from '../../scenario/document/story/pictures.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
+import { type Panel, sceneOf } from '../../ui/drawing/picture/scene.ts'
 import { SLIDE_SIZES, slideOf } from './slides.ts'
 
 async function sceneWith(

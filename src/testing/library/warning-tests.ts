@@ -1,8 +1,8 @@
 /** The command line does not look for these warnings in the library's scenarios, and relies on this test. */
 import { expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { runsForWarnings, scenarioWarnings } from '../../experiment/warnings/scenario.ts'
-import { loadLessonModel } from '../../ui/picture/load-model.ts'
+import { runsForWarnings, scenarioWarnings } from '../../explanation/warnings/scenario.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { loadLessonModel } from '../../ui/drawing/picture/load-model.ts'
 import { cachedTrial } from './cached-runs.ts'
 
 export function testWarnings(document: ScenarioDocument): void {

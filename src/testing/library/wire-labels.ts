@@ -1,9 +1,9 @@
 /** Reads the Wire's labels as a viewer does: each belongs to the row that is nearest to it. */
-import { Kind } from '../../trace/kinds.ts'
-import type { PictureRun } from '../../ui/picture/moment.ts'
-import { centreOf, overlap } from '../../ui/picture/sketch.ts'
-import { LABEL_HEIGHT } from '../../ui/timeline/plot.ts'
-import { timelineScenes } from '../../ui/timeline/scene.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import type { PictureRun } from '../../ui/drawing/picture/moment.ts'
+import { centreOf, overlap } from '../../ui/drawing/picture/sketch.ts'
+import { LABEL_HEIGHT } from '../../ui/views/timeline/plot.ts'
+import { timelineScenes } from '../../ui/views/timeline/scene.ts'
 
 interface WireLabel {
   readonly text: string

@@ -1,7 +1,7 @@
 // The lessons' test of the words rejects a picture whose sentences have gone, although its labels are still listed.
 import { expect, test } from 'vitest'
-import { plainWords } from '../../ui/picture/words/words.ts'
-import { withChart } from '../../ui/timeline/still-chart.ts'
+import { plainWords } from '../../ui/drawing/picture/words/words.ts'
+import { withChart } from '../../ui/views/timeline/still-chart.ts'
 import { panelsOf, slideOf } from './lesson-pages.ts'
 import { wordProblems } from './word-problems.ts'
 

@@ -1,10 +1,16 @@
 /** Compares a panel's words with its labels, its buttons and the run's records. Each function returns what is wrong. */
 import type { Item } from '../../analysis/lesson/model.ts'
-import { SIGN_LAYER } from '../../ui/picture/footnote.ts'
-import type { PictureRun } from '../../ui/picture/moment.ts'
-import type { Panel } from '../../ui/picture/scene.ts'
-import { type Block, plainText, tokensOf } from '../../ui/picture/words/blocks.ts'
-import { hasAxis, piecesOf, plainWords, TICK, wordsOf } from '../../ui/picture/words/words.ts'
+import { SIGN_LAYER } from '../../ui/drawing/picture/footnote.ts'
+import type { PictureRun } from '../../ui/drawing/picture/moment.ts'
+import type { Panel } from '../../ui/drawing/picture/scene.ts'
+import { type Block, plainText, tokensOf } from '../../ui/drawing/picture/words/blocks.ts'
+import {
+  hasAxis,
+  piecesOf,
+  plainWords,
+  TICK,
+  wordsOf,
+} from '../../ui/drawing/picture/words/words.ts'
 
 /** These closing lists only quote labels, and the first takes whatever the sentences lack. They would hide any omission. */
 const QUOTED_LABELS = /^(Also written|Highlighted): /

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { read } from '../scripts/lib/pages.mjs'
-import { findRecord } from './analysis/matching.ts'
-import { HOST_LIMITS, loadDocument } from './document/loading/load.ts'
-import { exchange, trial } from './testing/runs/trial.ts'
-import type { RecordPredicate } from './trace/predicate.ts'
-import { NONE } from './trace/record.ts'
+import { read } from '../../../scripts/lib/pages.mjs'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { findRecord } from '../../simulation/trace/matching.ts'
+import type { RecordPredicate } from '../../simulation/trace/predicate.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import { exchange, trial } from '../runs/trial.ts'
 
 test('each example of a record is one that a run has', () => {
   const [, section = ''] = read('docs/scenario-format.md').split('### Finding a record')

@@ -1,18 +1,18 @@
 /** What an author does besides the teacher's walk: scenarios, reloads, a second tab and bookmarks, and a check that nothing is lost. */
 import { expect } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { CHALLENGES, openChallenge } from '../../ui/annotate/stored-challenges.ts'
-import { recalledHistory, useEdits } from '../../ui/lecture/edit-history.ts'
-import { followStorage, openOwnLecture, undoOrRedo } from '../../ui/lecture/editing.ts'
-import { LECTURES } from '../../ui/lecture/stored-lecture.ts'
-import { reword } from '../../ui/own-scenario/keeping.ts'
-import { openStored } from '../../ui/own-scenario/opening.ts'
-import { SCENARIOS } from '../../ui/own-scenario/stored-scenarios.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { reword } from '../../ui/authoring/own-scenario/keeping.ts'
+import { openStored } from '../../ui/authoring/own-scenario/opening.ts'
+import { SCENARIOS } from '../../ui/authoring/own-scenario/stored-scenarios.ts'
 import { entryLinksOf } from '../../ui/store/links/entry-links.ts'
 import { readLink } from '../../ui/store/links/link.ts'
 import { revisit } from '../../ui/store/links/revisiting.ts'
 import { startAgain } from '../../ui/store/modes/places.ts'
 import { actionsOf } from '../../ui/store/modes/replay.ts'
+import { CHALLENGES, openChallenge } from '../../ui/teaching/annotate/stored-challenges.ts'
+import { recalledHistory, useEdits } from '../../ui/teaching/lecture/edit-history.ts'
+import { followStorage, openOwnLecture, undoOrRedo } from '../../ui/teaching/lecture/editing.ts'
+import { LECTURES } from '../../ui/teaching/lecture/stored-lecture.ts'
 import {
   type Action,
   fakeStorage,

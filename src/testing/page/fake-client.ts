@@ -2,9 +2,10 @@
  * Simulates the workers' runs in this process. The methods are replaced on the class, because the exports create their own
  * clients. They are no spies, because a spy would keep every listener, and with it the store and all its runs.
  */
-import { BadInput } from '../../engine/assert.ts'
-import { requireWithinLimit } from '../../runner/record-limit.ts'
-import { runScenario } from '../../runner/run.ts'
+
+import { requireWithinLimit } from '../../scenario/runner/record-limit.ts'
+import { runScenario } from '../../scenario/runner/run.ts'
+import { BadInput } from '../../simulation/engine/assert.ts'
 import { type RunJob, type RunListener, SimulationClient } from '../../worker/client.ts'
 import { fileCleanups } from '../harness/file-cleanups.ts'
 import { cachedDerivedMetrics, pageRecording } from '../library/cached-runs.ts'

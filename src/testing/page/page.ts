@@ -1,8 +1,8 @@
 /** The page's store without a browser: runs are simulated in this process. */
 
-import { defaultInputs } from '../../document/default-inputs.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { loadLessonModel } from '../../ui/picture/load-model.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { loadLessonModel } from '../../ui/drawing/picture/load-model.ts'
 import { secondRunOf } from '../../ui/store/pictures/step-focus.ts'
 import { playLesson } from '../../ui/store/playback/lesson-playback.ts'
 import {

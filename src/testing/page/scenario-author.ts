@@ -1,7 +1,7 @@
 /** A tab in which somebody makes or opens a scenario of their own. */
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { keepScenarios, reword } from '../../ui/own-scenario/keeping.ts'
-import { beginScenario } from '../../ui/own-scenario/opening.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { keepScenarios, reword } from '../../ui/authoring/own-scenario/keeping.ts'
+import { beginScenario } from '../../ui/authoring/own-scenario/opening.ts'
 import { keepSandboxes } from '../../ui/store/links/kept-sandboxes.ts'
 import { readLink } from '../../ui/store/links/link.ts'
 import { revisit } from '../../ui/store/links/revisiting.ts'

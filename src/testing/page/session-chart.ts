@@ -1,9 +1,9 @@
 /** Runs a session of the whole system, and draws its Timeline as the page does. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
-import { loadLessonModel } from '../../ui/picture/load-model.ts'
-import { timelineScale, timelineScenes } from '../../ui/timeline/scene.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
+import { loadLessonModel } from '../../ui/drawing/picture/load-model.ts'
+import { timelineScale, timelineScenes } from '../../ui/views/timeline/scene.ts'
 import { trial } from '../runs/trial.ts'
 
 export const document = libraryDocument('whole-system')

@@ -1,9 +1,9 @@
 /** What the detailed machines show at an instant, without a page. */
 import type { LessonRun } from '../../analysis/lesson/description.ts'
 import { detailsOf } from '../../analysis/lesson/details.ts'
-import type { Cursor } from '../../trace/cursor.ts'
-import { loadLessonModel } from '../../ui/picture/load-model.ts'
-import { sceneOf } from '../../ui/picture/scene.ts'
+import type { Cursor } from '../../simulation/trace/cursor.ts'
+import { loadLessonModel } from '../../ui/drawing/picture/load-model.ts'
+import { sceneOf } from '../../ui/drawing/picture/scene.ts'
 
 export async function machinesInDetails(run: LessonRun, cursor: Cursor) {
   const model = detailsOf(await loadLessonModel(run))

@@ -3,11 +3,11 @@
 import { buildLessonModel } from '../../analysis/lesson/build.ts'
 import type { Figure } from '../../analysis/lesson/figure.ts'
 import { isTrue } from '../../analysis/story/facts.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { valuesOf } from '../../document/parameters.ts'
-import { lessonsFor } from '../../registry/lessons.ts'
-import { parseFault } from '../../search/mutants.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { valuesOf } from '../../scenario/document/parameters.ts'
+import { lessonsFor } from '../../scenario/registry/lessons.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { type Trial, trial } from '../runs/trial.ts'
 
 /** The heading of the panel after these faults. */

@@ -1,7 +1,7 @@
 /** The protocols with planted bugs. */
 import { readFileSync } from 'node:fs'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
 
 export const PLANTED = ['paxos', 'raft', 'register'] as const
 

@@ -1,8 +1,8 @@
 /** What a protocol states about one run, whatever an explanation selects from it. */
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { parseFault } from '../../search/mutants.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { trial } from '../runs/trial.ts'
 
 /** The faults are one text, such as `5ms:crash:A 9ms:call:B:put 5`. */

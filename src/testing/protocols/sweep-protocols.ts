@@ -1,12 +1,12 @@
 /** Runs Check in full on the protocols with planted bugs and on the library's, and prints the runs that each bug needs. */
 import { parseArgs } from 'node:util'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { entries } from '../../registry/catalogue.ts'
-import { defaultInputs } from '../../runner/run.ts'
-import { Check } from '../../search/check.ts'
-import { fixesOn } from '../../search/random/parameters.ts'
-import { CHECK_RUNS } from '../../search/results/check.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
+import { Check } from '../../many-runs/search/check.ts'
+import { fixesOn } from '../../many-runs/search/random/parameters.ts'
+import { CHECK_RUNS } from '../../many-runs/search/results/check.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { entries } from '../../scenario/registry/catalogue.ts'
+import { defaultInputs } from '../../scenario/runner/run.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { bugsOf, loadPlantedBug, PLANTED } from './planted.ts'
 
 interface Variant {

@@ -1,8 +1,8 @@
 /** Runs a program whose only host name is an empty `Node`. */
-import { PythonError } from '../../python/errors.ts'
-import { compile, Interpreter } from '../../python/interpreter.ts'
-import { parse } from '../../python/parse.ts'
-import { PyClass } from '../../python/values.ts'
+import { PythonError } from '../../simulation/python/errors.ts'
+import { compile, Interpreter } from '../../simulation/python/interpreter.ts'
+import { parse } from '../../simulation/python/parse.ts'
+import { PyClass } from '../../simulation/python/values.ts'
 
 export function interpreterOf(source: string): Interpreter {
   const host = new Map([['Node', new PyClass('Node', null, new Map())]])

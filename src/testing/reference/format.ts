@@ -2,17 +2,21 @@
 
 import { cell, tableOf } from '../../../scripts/lib/pages.mjs'
 import { type Certainty, CODES } from '../../analysis/wording/provenance.ts'
-import * as words from '../../document/schema/base-schemas.ts'
-import * as cases from '../../document/schema/case-schema.ts'
-import { challenge, goalFact } from '../../document/schema/challenge-schema.ts'
-import { comparison, effect } from '../../document/schema/effect-schema.ts'
-import { assertion, expression } from '../../document/schema/expression-schema.ts'
-import * as machines from '../../document/schema/machine-schema.ts'
-import * as measurements from '../../document/schema/measurement-schema.ts'
-import { notes, reading, studentQuestion } from '../../document/schema/notes-schema.ts'
-import { constraint, parameterSchema, term } from '../../document/schema/parameter-schema.ts'
-import * as rules from '../../document/schema/rule-schema.ts'
-import * as sandbox from '../../document/schema/sandbox-schema.ts'
+import * as words from '../../scenario/document/schema/base-schemas.ts'
+import * as cases from '../../scenario/document/schema/case-schema.ts'
+import { challenge, goalFact } from '../../scenario/document/schema/challenge-schema.ts'
+import { comparison, effect } from '../../scenario/document/schema/effect-schema.ts'
+import { assertion, expression } from '../../scenario/document/schema/expression-schema.ts'
+import * as machines from '../../scenario/document/schema/machine-schema.ts'
+import * as measurements from '../../scenario/document/schema/measurement-schema.ts'
+import { notes, reading, studentQuestion } from '../../scenario/document/schema/notes-schema.ts'
+import {
+  constraint,
+  parameterSchema,
+  term,
+} from '../../scenario/document/schema/parameter-schema.ts'
+import * as rules from '../../scenario/document/schema/rule-schema.ts'
+import * as sandbox from '../../scenario/document/schema/sandbox-schema.ts'
 import {
   caseStudy,
   documentSchema,
@@ -20,14 +24,14 @@ import {
   ownFault,
   until,
   view,
-} from '../../document/schema/schema.ts'
-import { machineSet, stagePlan, thing } from '../../document/schema/stage-schema.ts'
-import * as story from '../../document/schema/story-schema.ts'
-import { sliderQuestion, takeaway } from '../../document/schema/takeaway-schema.ts'
-import { furtherNetwork } from '../../document/schema/topology-schema.ts'
-import { VERBS } from '../../document/script/script.ts'
-import { ACTION_TABLE } from '../../trace/actions.ts'
-import type { ActionName } from '../../trace/kinds.ts'
+} from '../../scenario/document/schema/schema.ts'
+import { machineSet, stagePlan, thing } from '../../scenario/document/schema/stage-schema.ts'
+import * as story from '../../scenario/document/schema/story-schema.ts'
+import { sliderQuestion, takeaway } from '../../scenario/document/schema/takeaway-schema.ts'
+import { furtherNetwork } from '../../scenario/document/schema/topology-schema.ts'
+import { VERBS } from '../../scenario/document/script/script.ts'
+import { ACTION_TABLE } from '../../simulation/trace/actions.ts'
+import type { ActionName } from '../../simulation/trace/kinds.ts'
 
 /** What a valibot schema or action says of itself, as far as the tables need it. */
 interface Shape {

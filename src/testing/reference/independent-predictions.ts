@@ -3,7 +3,7 @@
  * computes the same number, are one piece of evidence. The grouping is a judgement, so docs/figures.md lists it.
  */
 import { isRecalled } from '../../analysis/wording/provenance.ts'
-import type { LabRow } from '../../lab/row.ts'
+import type { LabRow } from '../../many-runs/lab/row.ts'
 
 /** Each group's name, and the ids of its rows. */
 const GROUPS: Readonly<Record<string, RegExp>> = {

@@ -1,16 +1,21 @@
 /** Generates `public/scenario.schema.json` from the loader's schema. It covers shapes, not references between parts. */
 import { type JsonSchema, toJsonSchema } from '@valibot/to-json-schema'
-import { camel, identity, kebab, parameterValue } from '../../document/schema/base-schemas.ts'
-import { term, unknownParameter } from '../../document/schema/parameter-schema.ts'
-import { documentSchema } from '../../document/schema/schema.ts'
+import {
+  camel,
+  identity,
+  kebab,
+  parameterValue,
+} from '../../scenario/document/schema/base-schemas.ts'
+import { term, unknownParameter } from '../../scenario/document/schema/parameter-schema.ts'
+import { documentSchema } from '../../scenario/document/schema/schema.ts'
 import {
   condition,
   fact,
   instant,
   predicate,
   suggestion,
-} from '../../document/schema/story-schema.ts'
-import { anyValue, operation, target } from '../../document/script/script.ts'
+} from '../../scenario/document/schema/story-schema.ts'
+import { anyValue, operation, target } from '../../scenario/document/script/script.ts'
 
 /** Recursive or much used. */
 const definitions = {

@@ -1,8 +1,8 @@
 /** Reference tables of records, from their declarations. */
 import { cell, tableOf } from '../../../scripts/lib/pages.mjs'
-import type { RecordField } from '../../trace/declaration.ts'
-import { CHANGES } from '../../trace/fields.ts'
-import { fieldsOf, Kind, type KindName, kindInfo } from '../../trace/kinds.ts'
+import type { RecordField } from '../../simulation/trace/declaration.ts'
+import { CHANGES } from '../../simulation/trace/fields.ts'
+import { fieldsOf, Kind, type KindName, kindInfo } from '../../simulation/trace/kinds.ts'
 
 const TYPES = { entity: 'an entity', text: 'text', flag: 'true or false', bytes: 'bytes' }
 

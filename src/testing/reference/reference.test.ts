@@ -3,11 +3,11 @@ import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { read, tableOf, updateGeneratedList } from '../../../scripts/lib/pages.mjs'
 import { readSystems } from '../../../scripts/lib/systems.mjs'
-import { entries } from '../../registry/catalogue.ts'
-import { scenarios as scenariosOf } from '../../registry/generated/scenarios.ts'
-import { ALL_METRICS } from '../../registry/metrics.ts'
-import { WHOLE } from '../../registry/simulation.ts'
-import { records as core } from '../../trace/core-records.ts'
+import { entries } from '../../scenario/registry/catalogue.ts'
+import { scenarios as scenariosOf } from '../../scenario/registry/generated/scenarios.ts'
+import { ALL_METRICS } from '../../scenario/registry/metrics.ts'
+import { WHOLE } from '../../scenario/registry/simulation.ts'
+import { records as core } from '../../simulation/trace/core-records.ts'
 import { DEPENDENCIES } from '../source/allowed-imports.ts'
 import { momentTable } from './moments.ts'
 import { fieldTable, kindTable } from './records.ts'
@@ -93,7 +93,7 @@ test('the shared reference is current', () => {
   expectSection(
     page,
     'metrics',
-    metricTable(shared('metrics'), 'src/metrics') +
+    metricTable(shared('metrics'), 'src/simulation/metrics') +
       always(WHOLE.common.metrics.map(({ name }) => name)),
   )
 })

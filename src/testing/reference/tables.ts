@@ -1,10 +1,10 @@
 /** Reference tables of programs, checks and metrics. */
 import { readdirSync } from 'node:fs'
 import { cell, read, tableOf } from '../../../scripts/lib/pages.mjs'
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { ArgumentSpec } from '../../kernel/process/argument-specs.ts'
-import type { ProgramDefinition } from '../../kernel/process/program-definition.ts'
-import type { Checker, Metric } from '../../trace/fold.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { ArgumentSpec } from '../../simulation/kernel/process/argument-specs.ts'
+import type { ProgramDefinition } from '../../simulation/kernel/process/program-definition.ts'
+import type { Checker, Metric } from '../../simulation/trace/fold.ts'
 
 type Row = readonly string[]
 const code = (text: string): string => `\`${text}\``

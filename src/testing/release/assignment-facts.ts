@@ -1,5 +1,5 @@
 /** What a teacher's challenge or exercise asks, and how its answers are marked. */
-import type { ScenarioDocument } from '../../document/document.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { marksOf } from './sections.ts'
 
 export function assignmentFacts({ exercise, challenges }: ScenarioDocument): object {

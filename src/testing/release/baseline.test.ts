@@ -1,7 +1,7 @@
 // Each system's library.test.ts compares its own lessons. These are the exercises and users' own scenarios.
 import { readdirSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { library, libraryDocument } from '../../registry/catalogue.ts'
+import { library, libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { testBaseline } from './baseline-tests.ts'
 import { baselineIds } from './compare.ts'
 import { FOLDER, findMissing } from './corpus.ts'

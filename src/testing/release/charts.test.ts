@@ -1,9 +1,9 @@
 // Links of 1.4.0 and 1.5.0 to the whole system's charts, with the times and frames that those releases showed.
 import { expect, test } from 'vitest'
-import { signLink } from '../../share/signed.ts'
+import { signLink } from '../../sharing/links/signed.ts'
 import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
-import { timelineScenes } from '../../ui/timeline/scene.ts'
-import { LessonBar } from '../../ui/transport/lesson-bar.tsx'
+import { timelineScenes } from '../../ui/views/timeline/scene.ts'
+import { LessonBar } from '../../ui/views/transport/lesson-bar.tsx'
 import { pageUser } from '../page/page-user.ts'
 import { wordsOfSketch } from '../pictures/sketch-words.ts'
 

@@ -1,5 +1,10 @@
 /** Compares a scenario with its file in baseline/, and with what releases recorded. */
-import { caseStudies, exercises, library, libraryDocument } from '../../registry/catalogue.ts'
+import {
+  caseStudies,
+  exercises,
+  library,
+  libraryDocument,
+} from '../../scenario/registry/catalogue.ts'
 import { differences, readBaseline, writeBaseline } from './baseline-file.ts'
 import { recordsHash } from './corpus.ts'
 import { releasedIds, type Section, sectionsOf } from './sections.ts'

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { stepCursors } from '../../analysis/story/story-steps.ts'
-import { activeSteps } from '../../document/story/active-steps.ts'
-import { placesIn } from '../../document/story/pictures.ts'
+import { activeSteps } from '../../scenario/document/story/active-steps.ts'
+import { placesIn } from '../../scenario/document/story/pictures.ts'
 
 /** Relative to the repository, because the recorder runs from a bundle. */
 export const FOLDER = 'src/testing/release'

@@ -1,6 +1,6 @@
 // The fast tier notices a changed model here. Each system's library.test.ts compares the whole baseline.
 import { expect, test } from 'vitest'
-import { library } from '../../registry/catalogue.ts'
+import { library } from '../../scenario/registry/catalogue.ts'
 import { trial } from '../runs/trial.ts'
 import { readBaseline } from './baseline-file.ts'
 import { digestsOf } from './digest.ts'

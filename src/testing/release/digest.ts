@@ -1,8 +1,8 @@
 /** Hashes of a whole trace. A fingerprint has 16 bits and ignores fields; these have 64 and ignore nothing. */
-import { CHANGE } from '../../trace/fields.ts'
-import { fieldsOf, Kind } from '../../trace/kinds.ts'
-import { storedValue } from '../../trace/named-record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { CHANGE } from '../../simulation/trace/fields.ts'
+import { fieldsOf, Kind } from '../../simulation/trace/kinds.ts'
+import { storedValue } from '../../simulation/trace/named-record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 
 /** The baseline lists the outcomes of checks by name. */
 const FINDINGS = new Set<number>([Kind.exercised, Kind.limit, Kind.violation])

@@ -4,7 +4,7 @@ import { sampleOf } from '../harness/sweep-size.ts'
 import { highlightedIn, picturesOf, RECORDED, SOURCES } from './stored-highlights.ts'
 
 export const REWORDING_ADVICE =
-  'If you have reworded a label, add a row to src/upgrade/former-labels.ts'
+  'If you have reworded a label, add a row to src/scenario/upgrade/former-labels.ts'
 
 /** Call it beside the lesson's other tests, whose runs and drawings it shares. */
 export function testHighlights({ id }: { readonly id: string }): void {

@@ -1,8 +1,8 @@
 /** Names the shapes that a picture highlights, without their labels or coordinates, which a later release may change. */
 import { nowAt } from '../../analysis/lesson/figure.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import type { Panel } from '../../ui/picture/scene.ts'
-import { type Box, centreOf } from '../../ui/picture/sketch.ts'
+import type { Panel } from '../../ui/drawing/picture/scene.ts'
+import { type Box, centreOf } from '../../ui/drawing/picture/sketch.ts'
 import type { Drawing } from './step-effects.ts'
 
 function covers({ x, y, width, height }: Box, inner: Box): boolean {

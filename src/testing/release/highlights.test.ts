@@ -1,6 +1,6 @@
 // The highlights of users' own scenarios. Those of a lesson are tested beside its other tests.
 import { describe, expect, test } from 'vitest'
-import { library } from '../../registry/catalogue.ts'
+import { library } from '../../scenario/registry/catalogue.ts'
 import { RELEASES } from './corpus.ts'
 import { testHighlights } from './highlight-tests.ts'
 import { RECORDED } from './stored-highlights.ts'

@@ -1,6 +1,6 @@
-import { withCurrentLabels } from '../../upgrade/former-labels.ts'
+import { withCurrentLabels } from '../../scenario/upgrade/former-labels.ts'
 
-/** The fields of a released scenario that src/upgrade leaves as they are. Other tests show that the rest keep their effect. */
+/** The fields of a released scenario that src/sharing/upgrade leaves as they are. Other tests show that the rest keep their effect. */
 
 const hasLineNumbers = (evidence): boolean => JSON.stringify(evidence).includes('"linesExecuted"')
 

@@ -1,13 +1,13 @@
 /** What a teacher has written, skipped and moved in a lecture, in terms that outlast changes to the library's lessons. */
-import { TAKEAWAY } from '../../document/story/pictures.ts'
-import type { LectureContents } from '../../share/lecture.ts'
-import { wordsOf } from '../../share/lecture-words.ts'
-import { readRows } from '../../ui/lecture/outline.ts'
+import { TAKEAWAY } from '../../scenario/document/story/pictures.ts'
+import type { LectureContents } from '../../sharing/links/lecture.ts'
+import { wordsOf } from '../../sharing/links/lecture-words.ts'
 import type { AppState } from '../../ui/store/app-state.ts'
 import { answerHere, isAtTakeaway, placeOf } from '../../ui/store/modes/mode.ts'
 import { isOnOwnPage, partBeside, partHere } from '../../ui/store/story/lecture-part.ts'
 import { pageText } from '../../ui/store/story/page-text.ts'
 import { stepHere } from '../../ui/store/story/steps.ts'
+import { readRows } from '../../ui/teaching/lecture/outline.ts'
 import type { testPage } from '../page/page.ts'
 
 const PRESSES_MAX = 100

@@ -1,8 +1,8 @@
 // Lessons grow, but a teacher who could share a copy of one as a link still can.
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import { library } from '../../registry/catalogue.ts'
-import { LINK_CHARS_MAX } from '../../share/link.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import { library } from '../../scenario/registry/catalogue.ts'
+import { LINK_CHARS_MAX } from '../../sharing/links/link.ts'
 import { writtenBy } from './corpus.ts'
 import { linkTo } from './record/links.ts'
 

@@ -1,10 +1,10 @@
 /** The names that files, links and commands may use. */
-import { ACTIONS } from '../../document/schema/base-schemas.ts'
-import { lectures } from '../../registry/catalogue.ts'
-import { SHORT_COURSE } from '../../registry/lectures.ts'
-import { knownNames } from '../../runner/known.ts'
-import { Field } from '../../trace/fields.ts'
-import { Kind } from '../../trace/kinds.ts'
+import { ACTIONS } from '../../scenario/document/schema/base-schemas.ts'
+import { lectures } from '../../scenario/registry/catalogue.ts'
+import { SHORT_COURSE } from '../../scenario/registry/lectures.ts'
+import { knownNames } from '../../scenario/runner/known.ts'
+import { Field } from '../../simulation/trace/fields.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
 import { TEMPLATES } from '../fixtures/templates.ts'
 
 export const idsOf = (items: readonly { id: string }[] = []): string[] => items.map(({ id }) => id)

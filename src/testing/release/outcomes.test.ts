@@ -1,7 +1,7 @@
 // Runs by hand, checks and challenges end as they did in each release.
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { judgeAttempt } from '../../search/attempt.ts'
+import { judgeAttempt } from '../../many-runs/search/attempt.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { memoize } from '../harness/memoize.ts'
 import { corpus, filesBehind } from './corpus.ts'
 import { outcomeOf } from './outcome.ts'

@@ -1,6 +1,6 @@
 /** What a user's own scenario holds, in terms that outlast changes to its list of actions and its pictures. */
-import { formatIntervention } from '../../share/interventions.ts'
-import { isOpeningLine } from '../../trace/run-inputs.ts'
+import { formatIntervention } from '../../sharing/links/interventions.ts'
+import { isOpeningLine } from '../../simulation/trace/run-inputs.ts'
 import type { AppState } from '../../ui/store/app-state.ts'
 import { recordsHash } from './corpus.ts'
 

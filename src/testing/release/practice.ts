@@ -1,6 +1,6 @@
 /** The practice questions that links may name. A released one keeps its id, its run and its instant. */
-import type { LibraryEntry } from '../../document/library-entry.ts'
-import { runKey } from '../../document/story/pictures.ts'
+import type { LibraryEntry } from '../../scenario/document/library-entry.ts'
+import { runKey } from '../../scenario/document/story/pictures.ts'
 import { answeringRun, cachedPool } from '../library/practice-problems.ts'
 import type { Values } from './baseline-file.ts'
 import { digestOfText } from './digest.ts'

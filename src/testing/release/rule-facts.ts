@@ -1,11 +1,11 @@
 /** What a release showed of a protocol's rules, in terms that outlast their wording and order. */
 import { machineName } from '../../analysis/lesson/work.ts'
 import { followingsOf } from '../../analysis/rules/followings.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
+import { recordRun } from '../../many-runs/what-if/recorded-run.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import type { AppState } from '../../ui/store/app-state.ts'
 import { demonstrationHere } from '../../ui/store/modes/mode.ts'
-import { recordRun } from '../../what-if/recorded-run.ts'
 
 export const demonstrationFacts = (state: AppState): object => ({
   demonstration: demonstrationHere(state),

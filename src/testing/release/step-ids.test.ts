@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { activeSteps, stepIndex } from '../../document/story/active-steps.ts'
-import { library, libraryDocument } from '../../registry/catalogue.ts'
+import { activeSteps, stepIndex } from '../../scenario/document/story/active-steps.ts'
+import { library, libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { corpus } from './corpus.ts'
 import { idsOf } from './names.ts'
 

@@ -1,9 +1,9 @@
 // What a release left in the browser's storage is read back.
 import { afterEach, expect, test, vi } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { knownNames } from '../../runner/known.ts'
-import { listDrafts, resumeDraft, useDrafts } from '../../ui/editor/drafts.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { knownNames } from '../../scenario/runner/known.ts'
+import { listDrafts, resumeDraft, useDrafts } from '../../ui/authoring/editor/drafts.ts'
 import { readLink } from '../../ui/store/links/link.ts'
 import { readPreference, wasPresenting } from '../../ui/store/memory.ts'
 import { readProgress } from '../../ui/store/progress.ts'
@@ -14,7 +14,7 @@ import { drawnIn, factsOf, keptSandboxAfter, stateAt } from './screen-facts.ts'
 // The lectures are read when their module loads, and again when another tab has changed them.
 const listeners = new Map()
 vi.stubGlobal('addEventListener', (type, listener) => listeners.set(type, listener))
-const { useLecture } = await import('../../ui/lecture/stored-lecture.ts')
+const { useLecture } = await import('../../ui/teaching/lecture/stored-lecture.ts')
 const readLectures = listeners.get('storage')
 vi.unstubAllGlobals()
 afterEach(() => vi.unstubAllGlobals())

@@ -3,19 +3,19 @@ import { existsSync, readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { stepCursors } from '../../analysis/story/story-steps.ts'
 import { tiedEvents } from '../../analysis/story/tied-events.ts'
-import type { ScenarioDocument, StoryStep } from '../../document/document.ts'
-import { holds, valuesOf } from '../../document/parameters.ts'
-import { needsOf } from '../../document/rules/rule-runs.ts'
+import type { ScenarioDocument, StoryStep } from '../../scenario/document/document.ts'
+import { holds, valuesOf } from '../../scenario/document/parameters.ts'
+import { needsOf } from '../../scenario/document/rules/rule-runs.ts'
 import {
   answerPicture,
   comparedPicture,
   type Picture,
   stepPicture,
-} from '../../document/story/pictures.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { linkOfPart } from '../../share/lecture-pages.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
-import { readLecture } from '../../ui/lecture/lecture-file.ts'
+} from '../../scenario/document/story/pictures.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { linkOfPart } from '../../sharing/links/lecture-pages.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
+import { readLecture } from '../../ui/teaching/lecture/lecture-file.ts'
 import { cachedTrial } from '../library/cached-runs.ts'
 import { askedInputsOf, inputsOf } from '../library/slides.ts'
 import { corpus, FOLDER, recordsHash } from './corpus.ts'

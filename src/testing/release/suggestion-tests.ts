@@ -1,9 +1,9 @@
 // A link to a released “Try it” keeps its written outcome, although the lesson's steps may have moved since.
 import { expect, test } from 'vitest'
-import type { ScenarioDocument, StoryStep } from '../../document/document.ts'
-import { runOfStep } from '../../document/story/pictures.ts'
-import { explain } from '../../experiment/explain.ts'
-import { withFittingOutcomes } from '../../experiment/suggested.ts'
+import { explain } from '../../explanation/explain.ts'
+import { withFittingOutcomes } from '../../explanation/suggested.ts'
+import type { ScenarioDocument, StoryStep } from '../../scenario/document/document.ts'
+import { runOfStep } from '../../scenario/document/story/pictures.ts'
 import { linkOf, type Plan, suggestedPlans } from '../experiment-sweep/plans.ts'
 import { explainedOnce } from '../experiments/experiments.ts'
 import { cacheForRun } from '../library/cached-runs.ts'
@@ -75,7 +75,7 @@ export function testSuggestions(document: ScenarioDocument): void {
       })
       expect(
         lost,
-        'Keep each suggestion in its run, with its old instant in upgrade/former-places.ts',
+        'Keep each suggestion in its run, with its old instant in sharing/upgrade/former-places.ts',
       ).toEqual([])
     })
   }

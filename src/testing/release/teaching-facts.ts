@@ -1,6 +1,6 @@
 /** What a teacher's lesson or lecture shows, read from the page's store as a class would see it. */
-import { changedParameters } from '../../document/parameters.ts'
-import { formatIntervention } from '../../share/interventions.ts'
+import { changedParameters } from '../../scenario/document/parameters.ts'
+import { formatIntervention } from '../../sharing/links/interventions.ts'
 import type { AppState } from '../../ui/store/app-state.ts'
 import { answerHere, isAtTakeaway, placeOf } from '../../ui/store/modes/mode.ts'
 import { figuresHere } from '../../ui/store/pictures/step-focus.ts'

@@ -1,7 +1,7 @@
 // A teacher's lessons, drafts and lectures open as they did in the release that made them.
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { readLecture } from '../../ui/lecture/lecture-file.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { readLecture } from '../../ui/teaching/lecture/lecture-file.ts'
 import { testPage } from '../page/page.ts'
 import { corpus, findMissing } from './corpus.ts'
 import { pageAt, stateAt } from './screen-facts.ts'
@@ -10,7 +10,7 @@ import { lecturePart, teachersPages, toNextPart } from './teaching-facts.ts'
 // The lectures are read when their module loads, and again when another tab has changed them.
 const listeners = new Map()
 vi.stubGlobal('addEventListener', (type, listener) => listeners.set(type, listener))
-const { useLecture } = await import('../../ui/lecture/stored-lecture.ts')
+const { useLecture } = await import('../../ui/teaching/lecture/stored-lecture.ts')
 vi.unstubAllGlobals()
 afterEach(() => vi.unstubAllGlobals())
 

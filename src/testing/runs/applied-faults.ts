@@ -1,7 +1,7 @@
 /** Lets a sweep assert that its faults took effect. A fault that matches nothing, or comes after the run's end, tests nothing. */
 import { expect } from 'vitest'
-import { formatIntervention, type Intervention } from '../../trace/run-inputs.ts'
-import type { RunSummary } from '../../trace/setup.ts'
+import { formatIntervention, type Intervention } from '../../simulation/trace/run-inputs.ts'
+import type { RunSummary } from '../../simulation/trace/setup.ts'
 
 export const appliedFaults = (
   faults: readonly Intervention[],

@@ -1,6 +1,6 @@
 import { causeOf } from '../../analysis/inspector/why.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 
 /** A record, its deciding cause, that record's cause, and so on. */
 export function causeChain(trace: Trace, record: RecordIndex): RecordIndex[] {

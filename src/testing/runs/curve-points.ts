@@ -1,6 +1,5 @@
 /** Simulates a parameter's curve without a browser. */
-import type { Parameter, ScenarioDocument } from '../../document/document.ts'
-import { BadInput } from '../../engine/assert.ts'
+
 import {
   CURVE_LEVEL,
   type CurvePoint,
@@ -8,9 +7,11 @@ import {
   failedPoint,
   pointInputs,
   pointOf,
-} from '../../lab/parameter-curve.ts'
-import { runScenario } from '../../runner/run.ts'
-import type { ParameterValue, RunInputs } from '../../trace/run-inputs.ts'
+} from '../../many-runs/lab/parameter-curve.ts'
+import type { Parameter, ScenarioDocument } from '../../scenario/document/document.ts'
+import { runScenario } from '../../scenario/runner/run.ts'
+import { BadInput } from '../../simulation/engine/assert.ts'
+import type { ParameterValue, RunInputs } from '../../simulation/trace/run-inputs.ts'
 
 export function simulateCurve(
   document: ScenarioDocument,

@@ -1,4 +1,4 @@
-import { bindDocument } from '../../document/binding/bind.ts'
+import { bindDocument } from '../../scenario/document/binding/bind.ts'
 import { type Trial, trial } from './trial.ts'
 
 interface Options {

@@ -1,6 +1,6 @@
 /** A run made by hand, for the tests of folds: entities by name, emissions one by one, and what a verdict was told. */
-import { EntityType, joinName } from '../../trace/entities.ts'
-import { CHANGE, Field, PROCESS_STATES, type ProcessState } from '../../trace/fields.ts'
+import { EntityType, joinName } from '../../simulation/trace/entities.ts'
+import { CHANGE, Field, PROCESS_STATES, type ProcessState } from '../../simulation/trace/fields.ts'
 import {
   type Checker,
   type Fold,
@@ -8,12 +8,12 @@ import {
   type KnownLimit,
   type Metric,
   on,
-} from '../../trace/fold.ts'
-import { EndReason } from '../../trace/kinds.ts'
-import { RecordView } from '../../trace/named-record.ts'
-import { type EntityId, NONE, type TraceRecord } from '../../trace/record.ts'
-import type { ParameterValue } from '../../trace/run-inputs.ts'
-import type { RunSetup } from '../../trace/setup.ts'
+} from '../../simulation/trace/fold.ts'
+import { EndReason } from '../../simulation/trace/kinds.ts'
+import { RecordView } from '../../simulation/trace/named-record.ts'
+import { type EntityId, NONE, type TraceRecord } from '../../simulation/trace/record.ts'
+import type { ParameterValue } from '../../simulation/trace/run-inputs.ts'
+import type { RunSetup } from '../../simulation/trace/setup.ts'
 
 const TYPES: readonly EntityType[] = [
   EntityType.host,

@@ -1,6 +1,6 @@
 /** Traces written by hand, so that an analysis can be checked against arithmetic. */
 
-import { EntityType } from '../../trace/entities.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
 import {
   CHANGE,
   Field,
@@ -8,13 +8,13 @@ import {
   PROCESS_STATES,
   type ProcessState,
   SEND_SEEN,
-} from '../../trace/fields.ts'
-import { Kind } from '../../trace/kinds.ts'
-import type { Chunk, EntityId, RecordIndex } from '../../trace/record.ts'
-import { NONE } from '../../trace/record.ts'
-import type { HostSetup, RunSetup } from '../../trace/setup.ts'
-import { Trace } from '../../trace/trace.ts'
-import { RUN_ENTITY, TraceWriter } from '../../trace/writer.ts'
+} from '../../simulation/trace/fields.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import type { Chunk, EntityId, RecordIndex } from '../../simulation/trace/record.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import type { HostSetup, RunSetup } from '../../simulation/trace/setup.ts'
+import { Trace } from '../../simulation/trace/trace.ts'
+import { RUN_ENTITY, TraceWriter } from '../../simulation/trace/writer.ts'
 
 /** A host of a fixture: name, role, metre, processes. */
 export type HostRow = readonly [name: string, role: string, metre: number, ...processes: string[]]

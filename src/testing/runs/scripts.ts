@@ -1,7 +1,8 @@
 /** Small scenario files of scripts, for tests of the kernel that read only what the programs log. */
-import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
-import { parseFault } from '../../search/mutants.ts'
-import { Kind } from '../../trace/kinds.ts'
+
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
 import { records, trial } from './trial.ts'
 
 type Operations = readonly object[]

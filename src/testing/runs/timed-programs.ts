@@ -1,6 +1,7 @@
 /** Inline programs that act at chosen times and note what happens, and a migration that is made step by step. */
-import * as calls from '../../kernel/api.ts'
-import { parseFault } from '../../search/mutants.ts'
+
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import * as calls from '../../simulation/kernel/api.ts'
 import { runPrograms } from './programs.ts'
 import { room } from './trial.ts'
 

@@ -1,11 +1,11 @@
 /** A run with everything in hand, for tests: the whole trace, the setup and the summary. */
-import type { ScenarioDocument } from '../../document/document.ts'
-import { FORMAT } from '../../document/format.ts'
-import { defaultInputs, type RunOptions, runScenario } from '../../runner/run.ts'
-import type { Chunk, RecordingLevel } from '../../trace/record.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
-import type { RunSetup, RunSummary } from '../../trace/setup.ts'
-import { Trace } from '../../trace/trace.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { FORMAT } from '../../scenario/document/format.ts'
+import { defaultInputs, type RunOptions, runScenario } from '../../scenario/runner/run.ts'
+import type { Chunk, RecordingLevel } from '../../simulation/trace/record.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
+import type { RunSetup, RunSummary } from '../../simulation/trace/setup.ts'
+import { Trace } from '../../simulation/trace/trace.ts'
 
 export interface Trial {
   readonly trace: Trace

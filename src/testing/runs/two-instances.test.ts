@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { Kind } from '../../trace/kinds.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
 import { records } from './trial.ts'
 import { trialDoubled } from './two-instances.ts'
 

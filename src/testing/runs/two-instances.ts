@@ -1,7 +1,11 @@
 /** Runs two independent instances of a scenario on one network, to test that checks and metrics keep them apart. */
-import type { BoundArgument, BoundProcess, BoundScenario } from '../../document/binding/bound.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
+import type {
+  BoundArgument,
+  BoundProcess,
+  BoundScenario,
+} from '../../scenario/document/binding/bound.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { type Trial, trial } from './trial.ts'
 
 export interface Doubling {

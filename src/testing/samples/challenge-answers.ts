@@ -2,9 +2,9 @@
  * Makes challenges with changed parameters in the page, and answers them there. In the checkouts of 1.6.0 and 1.7.0, this code made
  * fixtures/released-answers.json.
  */
-import { defaultInputs } from '../../document/default-inputs.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { ChallengePane } from '../../ui/challenge/challenge-pane.tsx'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { ChallengePane } from '../../ui/lesson/challenge/challenge-pane.tsx'
 import { linkOf } from '../../ui/store/links/link.ts'
 import '../../ui/store/links/own-document.ts'
 import { finishDraft } from '../../ui/store/story/annotating.ts'

@@ -1,11 +1,11 @@
 /** A challenge with a right and a wrong answer, and ways to put them into a class list. */
 import { strToU8, zipSync } from 'fflate'
 import Papa from 'papaparse'
-import { readClassList } from '../../marking/class-list.ts'
-import { markClass, openAssignment } from '../../marking/mark.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { judgeAttempt } from '../../search/attempt.ts'
-import { signLink } from '../../share/signed.ts'
+import { readClassList } from '../../many-runs/marking/class-list.ts'
+import { markClass, openAssignment } from '../../many-runs/marking/mark.ts'
+import { judgeAttempt } from '../../many-runs/search/attempt.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { signLink } from '../../sharing/links/signed.ts'
 
 const { revision } = libraryDocument('two-phase-commit')
 export const link = (fault = '', challenge = '!challenge=block-everyone') =>

@@ -1,5 +1,5 @@
 /** For tests and measurements: a makefile with very many targets, fifty objects to a library, all libraries to a program. */
-import type { ScenarioDocument } from '../../document/document.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { parallelMake } from '../../systems/make/scenarios/parallel-make/document.ts'
 
 const EACH = 50

@@ -1,6 +1,6 @@
 /** A small document that uses every part of the format: what the tests take apart. */
-import type { ScenarioDocument } from '../../document/document.ts'
-import { FORMAT } from '../../document/format.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { FORMAT } from '../../scenario/document/format.ts'
 
 export const sample: ScenarioDocument = {
   format: FORMAT,

@@ -1,13 +1,13 @@
 /** A sandbox whose buttons have been pressed in turn until it holds as many actions as a link can. */
 import { askedIn } from '../../analysis/sandbox/operation-rows.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { LIMITS } from '../../document/limits.ts'
-import { Kind } from '../../trace/kinds.ts'
-import type { Intervention } from '../../trace/run-inputs.ts'
-import { loadLessonModel } from '../../ui/picture/load-model.ts'
-import { buttonsOf, nextPress, type Request } from '../../ui/sandbox/presses.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { LIMITS } from '../../scenario/document/limits.ts'
+import { Kind } from '../../simulation/trace/kinds.ts'
+import type { Intervention } from '../../simulation/trace/run-inputs.ts'
+import { loadLessonModel } from '../../ui/drawing/picture/load-model.ts'
+import { buttonsOf, nextPress, type Request } from '../../ui/experimenting/sandbox/presses.ts'
 import { type Trial, trial } from '../runs/trial.ts'
 
 interface FullSandbox extends Trial {

@@ -3,8 +3,8 @@
 import { type Figure, nowAt } from '../../analysis/lesson/figure.ts'
 import { eventLinesOf } from '../../analysis/sandbox/event-lines.ts'
 import { askedIn, rowOf } from '../../analysis/sandbox/operation-rows.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { parseFault } from '../../search/mutants.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { explainedOnce } from '../experiments/experiments.ts'
 
 interface Played {

@@ -3,8 +3,8 @@ import { chipText } from '../../analysis/lesson/figure.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { parseFault } from '../../search/mutants.ts'
+import { parseFault } from '../../many-runs/search/mutants.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { explainedRun } from '../experiments/experiments.ts'
 
 interface SandboxRun {

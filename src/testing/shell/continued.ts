@@ -1,7 +1,7 @@
 /** Types lines at the end of a run and continues it, as the worker does. */
-import { WHOLE } from '../../registry/simulation.ts'
-import { defaultInputs } from '../../runner/run.ts'
-import { runInParts } from '../../runner/run-in-parts.ts'
+import { WHOLE } from '../../scenario/registry/simulation.ts'
+import { defaultInputs } from '../../scenario/runner/run.ts'
+import { runInParts } from '../../scenario/runner/run-in-parts.ts'
 import { wholeSystem } from '../../systems/shell/scenarios/whole-system/document.ts'
 
 export function continuedSession() {

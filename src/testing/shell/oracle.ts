@@ -1,5 +1,5 @@
 /** Random commands from two workstations under crashes, loss, partitions and disk faults, judged by what the terminals showed. */
-import { RandomStream } from '../../engine/random.ts'
+import { RandomStream } from '../../simulation/engine/random.ts'
 import { isStrictlySerializable, type Operation } from './plain-files.ts'
 import { at, session, typed } from './session.ts'
 

@@ -1,6 +1,6 @@
 /** Seeded command lines of the kind that people type, and the files that they start from. All paths are relative. */
-import { RandomStream } from '../../engine/random.ts'
-import { LINE_LENGTH_MAX } from '../../trace/terminal.ts'
+import { RandomStream } from '../../simulation/engine/random.ts'
+import { LINE_LENGTH_MAX } from '../../simulation/trace/terminal.ts'
 
 /** Contents by name. A name that ends in a slash is a directory. */
 export const FILES = {

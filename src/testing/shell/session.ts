@@ -1,7 +1,7 @@
 /** Runs the whole system with typed lines, and returns what a user would have seen of each command. */
-import { defaultInputs, runScenario } from '../../runner/run.ts'
+import { defaultInputs, runScenario } from '../../scenario/runner/run.ts'
+import { DestroyReason, Kind } from '../../simulation/trace/kinds.ts'
 import { wholeSystem } from '../../systems/shell/scenarios/whole-system/document.ts'
-import { DestroyReason, Kind } from '../../trace/kinds.ts'
 
 export const at = (seconds, action, target, rest = {}) => ({
   time: Math.round(seconds * 1e9),

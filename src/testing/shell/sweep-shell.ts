@@ -1,6 +1,6 @@
 /** `npm run sweep:shell`: the oracles of files and of named groups over many seeds. */
 import { parseArguments, wholeNumber } from '../../cli/arguments.ts'
-import { formatIntervention } from '../../share/interventions.ts'
+import { formatIntervention } from '../../sharing/links/interventions.ts'
 import { drawGroupSession, judgeGroups } from './group-oracle.ts'
 import { drawSession, judge } from './oracle.ts'
 

@@ -1,4 +1,4 @@
-/** Which folder may import which, types included. src/tidy.test.ts denies everything else. */
+/** Which folder may import which, types included. tidy.test.ts denies everything else. */
 import { readSystems } from '../../../scripts/lib/systems.mjs'
 
 interface Permission {
@@ -14,58 +14,48 @@ export const DEPENDENCIES: Readonly<Record<string, readonly string[]>> = Object.
   readSystems().map(({ name, dependencies }) => [name, dependencies]),
 )
 
-const machine = ['trace', 'engine', 'hardware', 'kernel']
-const data = [
-  'trace',
-  'python',
-  'protocol',
-  'document',
+/** The folders of src, as its README lists them. Each may import only from those before it. */
+export const LAYERS = [
+  'base',
+  'simulation',
+  'scenario',
   'analysis',
-  'lab',
-  'search/results',
-  'what-if/results',
-  'experiment',
-  'share',
-  'upgrade',
-  'export',
-  'marking',
+  'systems',
+  'explanation',
+  'sharing',
+  'many-runs',
+  'worker',
+  'ui',
+  'cli',
+  'testing',
 ]
-const runner = [...machine, ...data, 'checks', 'metrics', 'runner']
-const makefile = ['systems/make/makefile', 'systems/make/intake']
-const inPage = (...folders: string[]): string[] => folders.map((folder) => `ui/${folder}`)
 
-/** The page's folders, in the order drawing, store, features, screens. Each may import its own layer and those before it. */
-const DRAWING = inPage('picture', 'controls', 'theme')
-const STORE = inPage('store')
-const FEATURES = inPage(
-  ...['act', 'annotate', 'challenge', 'chrome', 'course', 'dialogs', 'disks', 'editor', 'embed'],
-  ...[
-    'experiment',
-    'gallery',
-    'glossary',
-    'inside',
-    'inspector',
-    'keyboard',
-    'lab',
-    'lecture',
-    'loading',
-  ],
-  ...[
-    'marking',
-    'more',
-    'own-scenario',
-    'parameters',
-    'presenter',
-    'protocol',
-    'sandbox',
-    'share',
-    'still',
-    'story',
-    'syllabus',
-    'text-page',
-    'thumbs',
-  ],
-  ...['timeline', 'transport', 'viewer', 'what-if'],
+const machine = [
+  'simulation/trace',
+  'simulation/engine',
+  'simulation/hardware',
+  'simulation/kernel',
+]
+const data = [
+  'simulation/trace',
+  'simulation/python',
+  'simulation/protocol',
+  'scenario/document',
+  'analysis',
+  'many-runs/lab',
+  'many-runs/search/results',
+  'many-runs/what-if/results',
+  'explanation',
+  'scenario/upgrade',
+  'sharing',
+  'many-runs/marking',
+]
+const runner = ['simulation', ...data, 'scenario/runner']
+const makefile = ['systems/make/makefile', 'systems/make/intake']
+
+/** The page's layers are drawing, the store, these features and the screens. Each may import its own and those before it. */
+const FEATURES = ['views', 'lesson', 'experimenting', 'teaching', 'authoring', 'site'].map(
+  (folder) => `ui/${folder}`,
 )
 const workerClients = [
   'worker/client',
@@ -76,7 +66,7 @@ const workerClients = [
   'worker/start',
 ]
 const page = {
-  imports: [...data, ...workerClients, ...DRAWING, ...STORE, ...FEATURES],
+  imports: [...data, ...workerClients, 'ui/drawing', 'ui/store', ...FEATURES],
   packages: [
     'react',
     'react/*',
@@ -108,17 +98,25 @@ function systemPermissions(name: string, dependencies: readonly string[]): [stri
   const models = [name, ...dependencies].map((each) => `systems/${each}/model`)
   const extensions = ['model/extension', ...(EXTENSION_PARTS[name] ?? [])]
   const folders: Record<string, Permission> = {
-    records: { imports: ['trace'] },
-    model: { imports: ['trace', 'python', 'kernel/api', ...parser, ...models] },
+    records: { imports: ['simulation/trace'] },
+    model: {
+      imports: [
+        'simulation/trace',
+        'simulation/python',
+        'simulation/kernel/api',
+        ...parser,
+        ...models,
+      ],
+    },
     ...Object.fromEntries(
-      extensions.map((path) => [path, { imports: [...machine, 'python', ...models] }]),
+      extensions.map((path) => [path, { imports: [...machine, 'simulation/python', ...models] }]),
     ),
     // A check that shared code with the model would share its mistakes.
-    checks: { imports: ['trace', 'checks', 'systems/*/checks'] },
-    metrics: { imports: ['trace', 'metrics', 'systems/*/metrics'] },
-    analysis: { imports: ['trace', 'analysis', 'systems/*/analysis'] },
-    scenarios: { imports: ['trace', 'document', 'systems/*/scenarios'] },
-    'case-studies': { imports: ['trace', 'document'] },
+    checks: { imports: ['simulation/trace', 'simulation/checks', 'systems/*/checks'] },
+    metrics: { imports: ['simulation/trace', 'simulation/metrics', 'systems/*/metrics'] },
+    analysis: { imports: ['simulation/trace', 'analysis', 'systems/*/analysis'] },
+    scenarios: { imports: ['simulation/trace', 'scenario/document', 'systems/*/scenarios'] },
+    'case-studies': { imports: ['simulation/trace', 'scenario/document'] },
     view: {
       ...page,
       imports: [...page.imports, ...parser, 'systems/*/analysis', 'systems/*/view'],
@@ -134,52 +132,89 @@ const layer = (
   folders: readonly string[],
   imports: readonly string[],
 ): Record<string, Permission> =>
-  Object.fromEntries(folders.map((each) => [each, { ...page, imports: [...imports, 'registry'] }]))
+  Object.fromEntries(
+    folders.map((each) => [each, { ...page, imports: [...imports, 'scenario/registry'] }]),
+  )
 
 /** The longest matching key is a file's permission. Code that may import `trace` may also import any system's records. */
 export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
   base: { imports: [] },
   'base/nearest': { imports: [], packages: ['leven'] },
-  trace: { imports: ['registry/generated/records'] },
-  engine: { imports: ['trace'] },
-  hardware: { imports: ['trace', 'engine'] },
-  kernel: { imports: machine },
-  python: { imports: [], packages: ['@lezer/python', '@lezer/common'] },
-  protocol: {
-    imports: ['trace', 'engine', 'python'],
+  'simulation/trace': { imports: ['scenario/registry/generated/records'] },
+  'simulation/engine': { imports: ['simulation/trace'] },
+  'simulation/hardware': { imports: ['simulation/trace', 'simulation/engine'] },
+  'simulation/kernel': { imports: machine },
+  'simulation/python': { imports: [], packages: ['@lezer/python', '@lezer/common'] },
+  'simulation/protocol': {
+    imports: ['simulation/trace', 'simulation/engine', 'simulation/python'],
     packages: ['valibot'],
   },
-  document: {
-    imports: ['trace', 'engine', 'python', 'protocol/load', 'protocol/model', 'upgrade/scenario'],
+  'scenario/document': {
+    imports: [
+      'simulation/trace',
+      'simulation/engine',
+      'simulation/python',
+      'simulation/protocol/load',
+      'simulation/protocol/model',
+      'scenario/upgrade/scenario',
+    ],
     packages: ['valibot'],
   },
-  checks: { imports: ['trace'] },
-  metrics: { imports: ['trace'] },
-  analysis: { imports: ['trace', 'registry/analysis', 'registry/generated/descriptions'] },
-  'analysis/lesson/description': { imports: ['trace', 'analysis', 'registry/protocols'] },
-  lab: { imports: ['trace', 'document', 'analysis'] },
-  'lab/csv': { imports: [], packages: ['papaparse'] },
-  experiment: { imports: ['trace', 'document', 'analysis'] },
-  export: { imports: ['trace', 'analysis'], packages: ['fflate'] },
-  'search/results': { imports: ['trace', 'document', 'analysis', 'lab'], types: ['experiment'] },
-  'what-if/results': { imports: ['trace', 'document', 'analysis'], types: ['experiment'] },
-  'search/random': { imports: ['trace', 'engine', 'document', 'analysis'] },
-  share: {
-    imports: ['trace', 'engine', 'document', 'protocol/load', 'python/errors', 'upgrade'],
+  'simulation/checks': { imports: ['simulation/trace'] },
+  'simulation/metrics': { imports: ['simulation/trace'] },
+  analysis: {
+    imports: [
+      'simulation/trace',
+      'scenario/registry/analysis',
+      'scenario/registry/generated/descriptions',
+    ],
+  },
+  'analysis/lesson/description': {
+    imports: ['simulation/trace', 'analysis', 'scenario/registry/protocols'],
+  },
+  'many-runs/lab': { imports: ['simulation/trace', 'scenario/document', 'analysis'] },
+  'many-runs/lab/run-requests': { imports: [...runner, 'many-runs/lab'] },
+  'many-runs/lab/csv': { imports: [], packages: ['papaparse'] },
+  explanation: { imports: ['simulation/trace', 'scenario/document', 'analysis'] },
+  'sharing/export': { imports: ['simulation/trace', 'analysis'], packages: ['fflate'] },
+  'many-runs/search/results': {
+    imports: ['simulation/trace', 'scenario/document', 'analysis', 'many-runs/lab'],
+    types: ['explanation'],
+  },
+  'many-runs/what-if/results': {
+    imports: ['simulation/trace', 'scenario/document', 'analysis'],
+    types: ['explanation'],
+  },
+  'many-runs/search/random': {
+    imports: ['simulation/trace', 'simulation/engine', 'scenario/document', 'analysis'],
+  },
+  'sharing/links': {
+    imports: [
+      'simulation/trace',
+      'simulation/engine',
+      'scenario/document',
+      'simulation/protocol/load',
+      'simulation/python/errors',
+      'scenario/upgrade',
+      'sharing/upgrade',
+    ],
     packages: ['valibot', 'fflate', 'diff', '@scure/base'],
   },
-  upgrade: { imports: ['trace', 'document', 'share', 'analysis/matching'] },
-  marking: {
+  'scenario/upgrade': { imports: ['simulation/trace', 'scenario/document'] },
+  'sharing/upgrade': {
+    imports: ['simulation/trace', 'scenario/document', 'scenario/upgrade', 'sharing/links'],
+  },
+  'many-runs/marking': {
     imports: [
-      'python',
-      'protocol',
+      'simulation/python',
+      'simulation/protocol',
       'analysis',
-      'trace',
-      'document',
-      'lab',
-      'search/results',
-      'share',
-      'upgrade',
+      'simulation/trace',
+      'scenario/document',
+      'many-runs/lab',
+      'many-runs/search/results',
+      'sharing/links',
+      'sharing/upgrade',
     ],
     packages: [
       'papaparse',
@@ -192,42 +227,68 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
       '@scure/base',
     ],
   },
-  runner: { imports: [...runner, 'registry/simulation', 'registry/programs'] },
-  search: { imports: [...runner, 'registry/simulation', 'registry/mutants'] },
-  'what-if': { imports: [...runner, 'search', 'registry/lessons'] },
-  practice: { imports: [...runner, 'what-if'] },
-  worker: { imports: [...runner, 'search', 'what-if', 'registry/simulation'] },
+  'scenario/runner': {
+    imports: [
+      'simulation',
+      'scenario/document',
+      'scenario/registry/simulation',
+      'scenario/registry/programs',
+    ],
+  },
+  'many-runs/search': {
+    imports: [...runner, 'scenario/registry/simulation', 'scenario/registry/mutants'],
+  },
+  'many-runs/what-if': { imports: [...runner, 'many-runs/search', 'scenario/registry/lessons'] },
+  'many-runs/practice': { imports: [...runner, 'many-runs/what-if'] },
+  worker: {
+    imports: [...runner, 'many-runs/search', 'many-runs/what-if', 'scenario/registry/simulation'],
+  },
   cli: {
-    imports: [...runner, 'search', 'what-if', 'practice', ...makefile, 'registry'],
+    imports: [
+      ...runner,
+      'many-runs/search',
+      'many-runs/what-if',
+      'many-runs/practice',
+      ...makefile,
+      'scenario/registry',
+    ],
     packages: ['node:*', 'serve-static', 'compression', '@exodus/bytes/*'],
   },
-  ...layer(DRAWING, [...data, ...DRAWING]),
-  ...layer(STORE, [...data, ...workerClients, ...DRAWING]),
+  ...layer(['ui/drawing'], data),
+  ...layer(['ui/store'], [...data, ...workerClients, 'ui/drawing']),
   ...layer(FEATURES, page.imports),
   // The screens. The editor's preview is one, and the list of the parts that load on demand names them all.
-  ...layer(['ui', 'ui/editor/preview', 'ui/loading/parts'], [...page.imports, 'ui']),
-  'ui/editor': {
-    imports: [...page.imports, 'registry', 'runner/vocabulary'],
+  ...layer(['ui', 'ui/authoring/editor/preview', 'ui/site/loading/parts'], [...page.imports, 'ui']),
+  'ui/authoring/editor': {
+    imports: [...page.imports, 'scenario/registry', 'scenario/runner/vocabulary'],
     packages: [...page.packages, '@codemirror/*', '@lezer/highlight'],
   },
-  'ui/share/deck': {
-    imports: [...page.imports, 'registry'],
+  'ui/teaching/share/deck': {
+    imports: [...page.imports, 'scenario/registry'],
     packages: [...page.packages, 'pptxgenjs', 'fflate'],
   },
-  'ui/protocol': {
-    imports: [...page.imports, 'protocol/load', 'python/errors', 'python/builtins'],
+  'ui/authoring/protocol': {
+    imports: [
+      ...page.imports,
+      'simulation/protocol/load',
+      'simulation/python/errors',
+      'simulation/python/builtins',
+    ],
     packages: [...page.packages, '@codemirror/*', '@lezer/highlight'],
   },
   // An audit that shared code with the explainer or the renderer would share their mistakes.
-  'testing/audit': { imports: ['trace'], types: ['document', 'analysis', 'experiment', 'ui'] },
-  registry: { imports: [...runner, 'systems', 'upgrade'] },
-  'registry/generated/records': { imports: ['systems/*/records'] },
-  'registry/generated/analysis': { imports: ['systems/*/analysis'] },
-  'registry/generated/descriptions': { imports: ['systems/*/analysis'] },
-  'registry/analysis': { imports: ['analysis', 'registry/generated/analysis'] },
-  'registry/views': { imports: ['ui', 'systems/*/view'] },
+  'testing/audit': {
+    imports: ['simulation/trace'],
+    types: ['scenario/document', 'analysis', 'explanation', 'ui'],
+  },
+  'scenario/registry': { imports: [...runner, 'systems'] },
+  'scenario/registry/generated/records': { imports: ['systems/*/records'] },
+  'scenario/registry/generated/analysis': { imports: ['systems/*/analysis'] },
+  'scenario/registry/generated/descriptions': { imports: ['systems/*/analysis'] },
+  'scenario/registry/analysis': { imports: ['analysis', 'scenario/registry/generated/analysis'] },
+  'scenario/registry/views': { imports: ['ui', 'systems/*/view'] },
   'systems/make/makefile': { imports: [] },
-  'systems/make/intake': { imports: ['trace', 'document', ...makefile] },
+  'systems/make/intake': { imports: ['simulation/trace', 'scenario/document', ...makefile] },
   ...Object.fromEntries(
     Object.entries(DEPENDENCIES).flatMap(([name, uses]) => systemPermissions(name, uses)),
   ),
@@ -235,28 +296,28 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
 
 /** The page may not load these, even indirectly. It gets documents and check labels as data. */
 export const NOT_IN_PAGE = [
-  'hardware',
-  'kernel',
-  'runner',
-  'protocol/cluster.ts',
-  'checks',
+  'simulation/hardware',
+  'simulation/kernel',
+  'scenario/runner',
+  'simulation/protocol/cluster.ts',
+  'simulation/checks',
   'systems/*/model',
   'systems/*/checks',
-  'document/bibliography',
-  'upgrade/exercises',
-  'upgrade/former-places.ts',
-  'registry/catalogue.ts',
-  'registry/generated/scenarios.ts',
+  'scenario/document/bibliography',
+  'sharing/upgrade/exercises',
+  'sharing/upgrade/former-places.ts',
+  'scenario/registry/catalogue.ts',
+  'scenario/registry/generated/scenarios.ts',
 ]
-export const PAGE = ['ui', 'systems/*/view', 'registry/views.ts']
+export const PAGE = ['ui', 'systems/*/view', 'scenario/registry/views.ts']
 /** All other code must be deterministic. `what-if` and `practice` wait for the systems' descriptions, and an old answer for the editions or the library, which are loaded on demand. */
 export const IMPURE = [
   ...PAGE,
   'worker',
   'cli',
-  'marking',
-  'what-if',
-  'practice',
-  'upgrade/current-exercise.ts',
-  'upgrade/former-opening.ts',
+  'many-runs/marking',
+  'many-runs/what-if',
+  'many-runs/practice',
+  'sharing/upgrade/current-exercise.ts',
+  'sharing/upgrade/former-opening.ts',
 ]

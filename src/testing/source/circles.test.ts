@@ -5,7 +5,7 @@ import { dirname, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
-const src = dirname(fileURLToPath(import.meta.url))
+const src = fileURLToPath(new URL('../..', import.meta.url))
 const IMPORT = /^(?:import|export) (?!type )(?:[^'"]*? from )?'(?<name>\.[^']+)'/gm
 const TYPES_ALONE = /\{(?:\s*type [^,}]+,?)+\s*\}/
 

@@ -1,4 +1,4 @@
-/** Reads from a source file what the constraints of src/tidy.test.ts need. Each file is parsed once, and its tree is not kept. */
+/** Reads from a source file what the constraints of src/testing/source/tidy.test.ts need. Each file is parsed once, and its tree is not kept. */
 import { type ESTree, parseSync } from 'rolldown/utils'
 
 type Node = ESTree.Node

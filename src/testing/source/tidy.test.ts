@@ -8,12 +8,13 @@ import {
   ALLOWED_IMPORTS,
   DEPENDENCIES,
   IMPURE,
+  LAYERS,
   NOT_IN_PAGE,
   PAGE,
-} from './testing/source/allowed-imports.ts'
-import { factsOf, type Import } from './testing/source/source-facts.ts'
+} from './allowed-imports.ts'
+import { factsOf, type Import } from './source-facts.ts'
 
-const src = dirname(fileURLToPath(import.meta.url))
+const src = fileURLToPath(new URL('../..', import.meta.url))
 
 const maxFileLines = 400
 const maxFunctionLines = 70
@@ -50,7 +51,8 @@ function importErrors(file: string, text: string): string[] {
     const target = resolve(file, name)
     if (isTest(target)) return isAudit && isIn(own, target)
     if (typeOnly && permission.types?.some((allowed) => isIn(allowed, target))) return true
-    const records = permission.imports.includes('trace') && !isIn('systems/*/records', own)
+    const records =
+      permission.imports.includes('simulation/trace') && !isIn('systems/*/records', own)
     return [own, 'base', ...permission.imports, ...(records ? ['systems/*/records'] : [])].some(
       (allowed) => isIn(allowed, withoutExtension(target)),
     )
@@ -58,6 +60,20 @@ function importErrors(file: string, text: string): string[] {
   return factsOf(file, text)
     .imports.filter((each) => !isAllowed(each))
     .map(({ name }) => `${file}: may not import ${name}`)
+}
+
+const layerOf = (file: string) => LAYERS.indexOf(file.split('/')[0])
+
+/** The registry joins the systems, whose views are part of the page, and whose records are part of the trace. */
+function upwardImports(file: string, text: string): string[] {
+  if (isTest(file) || isIn('scenario/registry', file)) return []
+  const own = layerOf(isIn('systems/*/view', file) ? 'ui' : file)
+  const isJoined = (target: string) =>
+    isIn('scenario/registry', target) || isIn('systems/*/records.ts', target)
+  return factsOf(file, text)
+    .imports.flatMap(({ name }) => (name.startsWith('.') ? resolve(file, name) : []))
+    .filter((target) => layerOf(target) > own && !isJoined(target))
+    .map((target) => `${file} → ${target}`)
 }
 
 /** The ways by which the page's own code would load a mechanism; type imports load nothing. */
@@ -108,7 +124,13 @@ const check = (errors: (file: string, text: string) => string[]) =>
   [...sources].flatMap(([file, text]) => errors(file, text))
 
 describe('the sources', () => {
-  test('import downward only', () => expect(check(importErrors)).toEqual([]))
+  test('are in the layers that their README lists', () => {
+    const listed = readFileSync(posix.join(src, 'README.md'), 'utf8').match(/(?<=^\| \*\*)[\w-]+/gm)
+    expect(listed).toEqual(LAYERS)
+    expect([...sources.keys()].filter((file) => layerOf(file) < 0)).toEqual([])
+  })
+  test('import downward only', () => expect(check(upwardImports)).toEqual([]))
+  test('import only what their folder may', () => expect(check(importErrors)).toEqual([]))
   test('load no mechanism with the page', () => expect(leaks(sources)).toEqual([]))
   test('simulate with nothing that differs between browsers', () =>
     expect(check(bannedErrors)).toEqual([]))
@@ -134,64 +156,79 @@ test('systems depend on existing systems, without cycles', () => {
 // Each constraint must be able to fail, or a renamed folder or a new parser would switch it off unseen.
 describe('the constraints', () => {
   test.each([
-    ['base/a.ts', "import type { B } from '../trace/b.ts'"],
-    ['trace/a.ts', "import { b } from '../engine/b.ts'"],
-    ['engine/a.ts', "import type { B } from '../kernel/b.ts'"],
-    ['engine/a.ts', "export * from '../hardware/b.ts'"],
-    ['engine/a.ts', "let b: import('../kernel/b.ts').B"],
-    ['kernel/a.ts', "const b = await import('../systems/ipc/model/b.ts')"],
-    ['checks/a.ts', "import '../kernel/b.ts'"],
-    ['metrics/a.ts', "import '../checks/b.ts'"],
-    ['analysis/a.ts', "import '../engine/b.ts'"],
-    ['document/a.ts', "import '../kernel/b.ts'"],
+    ['base/a.ts', "import type { B } from '../simulation/trace/b.ts'"],
+    ['simulation/trace/a.ts', "import { b } from '../engine/b.ts'"],
+    ['simulation/engine/a.ts', "import type { B } from '../kernel/b.ts'"],
+    ['simulation/engine/a.ts', "export * from '../hardware/b.ts'"],
+    ['simulation/engine/a.ts', "let b: import('../kernel/b.ts').B"],
+    ['simulation/kernel/a.ts', "const b = await import('../../systems/ipc/model/b.ts')"],
+    ['simulation/checks/a.ts', "import '../kernel/b.ts'"],
+    ['simulation/metrics/a.ts', "import '../checks/b.ts'"],
+    ['analysis/a.ts', "import '../simulation/engine/b.ts'"],
+    ['scenario/document/a.ts', "import '../../simulation/kernel/b.ts'"],
     ['analysis/a.ts', "import '../systems/ipc/analysis/b.ts'"],
-    ['runner/a.ts', "import '../systems/ipc/model/b.ts'"],
-    ['runner/a.ts', "import '../testing/trial.ts'"],
+    ['scenario/runner/a.ts', "import '../../systems/ipc/model/b.ts'"],
+    ['scenario/runner/a.ts', "import '../../testing/trial.ts'"],
     ['systems/ipc/model/a.ts', "import '../../make/model/b.ts'"],
-    ['systems/ipc/model/a.ts', "import '../../../kernel/process/system-calls.ts'"],
-    ['systems/ipc/model/a.ts', "import type { Step } from '../../../engine/program.ts'"],
+    ['systems/ipc/model/a.ts', "import '../../../simulation/kernel/process/system-calls.ts'"],
+    ['systems/ipc/model/a.ts', "import type { Step } from '../../../simulation/engine/program.ts'"],
     ['systems/ipc/checks/a.ts', "import '../model/b.ts'"],
     ['systems/ipc/scenarios/a.ts', "import '../model/b.ts'"],
     ['systems/ipc/view/a.ts', "import '../model/b.ts'"],
     ['systems/ipc/index.ts', ''],
     ['systems/ipc/records.ts', "import '../make/records.ts'"],
     ['systems/ipc/records.ts', "import './model/b.ts'"],
-    ['share/a.ts', "import '../systems/ipc/scenarios/b.ts'"],
-    ['ui/app/a.tsx', "import '../../kernel/b.ts'"],
+    ['sharing/links/a.ts', "import '../../systems/ipc/scenarios/b.ts'"],
+    ['ui/app/a.tsx', "import '../../simulation/kernel/b.ts'"],
     ['ui/app/a.tsx', "import '../../worker/session.ts'"],
     ['ui/app/a.tsx', "import '../../analysis/b.test.ts'"],
-    ['ui/picture/a.ts', "import type { B } from '../store/b.ts'"],
-    ['ui/store/a.ts', "const b = await import('../story/b.ts')"],
-    ['ui/story/a.ts', "import '../screens/b.ts'"],
+    ['ui/drawing/picture/a.ts', "import type { B } from '../../store/b.ts'"],
+    ['ui/store/a.ts', "const b = await import('../lesson/story/b.ts')"],
+    ['ui/lesson/story/a.ts', "import '../../screens/b.ts'"],
     ['worker/a.ts', "import '../ui/b.ts'"],
     ['worker/a.ts', "new URL('../ui/b.ts', import.meta.url)"],
-    ['engine/a.ts', "import * as v from 'valibot'"],
+    ['simulation/engine/a.ts', "import * as v from 'valibot'"],
     ['ui/a.ts', "import 'node:fs'"],
     ['elsewhere/a.ts', ''],
-    ['testing/audit/x.ts', "import { explain } from '../../experiment/explain.ts'"],
+    ['testing/audit/x.ts', "import { explain } from '../../explanation/explain.ts'"],
     ['testing/audit/x.ts', "import { trial } from '../runs/trial.ts'"],
   ])('refuse %s: %s', (file, text) => expect(importErrors(file, text)).toHaveLength(1))
 
   test.each([
-    ['kernel/a.ts', "import '../hardware/b.ts'; import './c.ts'; import '../trace/d.ts'"],
-    ['systems/make/model/a.ts', "import '../../ipc/model/b.ts'; import '../../../kernel/api.ts'"],
-    ['systems/rpc/model/extension.ts', "import './b.ts'; import '../../../kernel/b.ts'"],
-    ['share/a.ts', "import 'fflate'; import 'valibot'; import '../document/a.ts'"],
+    [
+      'simulation/kernel/a.ts',
+      "import '../hardware/b.ts'; import './c.ts'; import '../trace/d.ts'",
+    ],
+    [
+      'systems/make/model/a.ts',
+      "import '../../ipc/model/b.ts'; import '../../../simulation/kernel/api.ts'",
+    ],
+    ['systems/rpc/model/extension.ts', "import './b.ts'; import '../../../simulation/kernel/b.ts'"],
+    [
+      'sharing/links/a.ts',
+      "import 'fflate'; import 'valibot'; import '../../scenario/document/a.ts'",
+    ],
     ['ui/a.tsx', "import './a.css'; import 'd3-scale'; import '../worker/client.ts'"],
     ['worker/client.ts', "import url from './simulation.worker.ts?worker&url'"],
     ['cli/main.ts', "import 'node:fs'"],
-    ['kernel/a.test.ts', "import 'vitest'; import '../systems/ipc/model/b.ts'"],
-    ['kernel/a.ts', "// import '../ui/b.ts'"],
-    ['testing/audit/x.ts', "import type { Cause } from '../../experiment/explanation.ts'"],
+    ['simulation/kernel/a.test.ts', "import 'vitest'; import '../../systems/ipc/model/b.ts'"],
+    ['simulation/kernel/a.ts', "// import '../../ui/b.ts'"],
+    ['testing/audit/x.ts', "import type { Cause } from '../../explanation/explanation.ts'"],
   ])('allow %s: %s', (file, text) => expect(importErrors(file, text)).toEqual([]))
+
+  test('see an import from a later layer, even of a type', () => {
+    const text = "import type { B } from '../../analysis/b.ts'"
+    expect(upwardImports('scenario/runner/a.ts', text)).toHaveLength(1)
+    expect(upwardImports('sharing/links/a.ts', text)).toEqual([])
+  })
 
   test('see a mechanism behind another file, unless it is only a type', () => {
     const files = (type: string) =>
       new Map([
         ['ui/a.ts', "import '../worker/client.ts'"],
-        ['worker/client.ts', `import ${type} { B } from '../kernel/b.ts'`],
+        ['worker/client.ts', `import ${type} { B } from '../simulation/kernel/b.ts'`],
       ])
-    expect(leaks(files(''))).toEqual(['ui/a.ts → worker/client.ts → kernel/b.ts'])
+    expect(leaks(files(''))).toEqual(['ui/a.ts → worker/client.ts → simulation/kernel/b.ts'])
     expect(leaks(files('type'))).toEqual([])
   })
 
@@ -219,7 +256,7 @@ describe('the constraints', () => {
     'function* client() { Reply(m) }',
     'function* client() { yield* Receive(); kernel.Send(m) }',
     'void Send(m)',
-  ])('ban %s', (text) => expect(bannedErrors('kernel/a.ts', text)).not.toEqual([]))
+  ])('ban %s', (text) => expect(bannedErrors('simulation/kernel/a.ts', text)).not.toEqual([]))
 
   test.each([
     'Math.floor(x) + Math.sqrt(y) + Math.imul(1, 2)',
@@ -228,7 +265,7 @@ describe('the constraints', () => {
     "const text = 'any Date; await'",
     'report.performance = { Date: 1 }',
     'for (const [key] of table) f(key)',
-  ])('leave %s alone', (text) => expect(bannedErrors('kernel/a.ts', text)).toEqual([]))
+  ])('leave %s alone', (text) => expect(bannedErrors('simulation/kernel/a.ts', text)).toEqual([]))
 
   test('count lines', () => {
     const body = (lines: number) => `function f() {\n${'f()\n'.repeat(lines - 2)}}\n`

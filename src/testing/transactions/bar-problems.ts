@@ -2,12 +2,12 @@
 
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { LINEAR, scaleOf } from '../../analysis/timeline/axis.ts'
-import { momentOf } from '../../ui/picture/moment.ts'
-import { type Box, centreOf, Sketch, type Target } from '../../ui/picture/sketch.ts'
-import { drawRows } from '../../ui/timeline/draw-rows.ts'
-import { plotOf } from '../../ui/timeline/plot.ts'
-import { rowsOf } from '../../ui/timeline/rows.ts'
-import { padRange } from '../../ui/timeline/scale.ts'
+import { momentOf } from '../../ui/drawing/picture/moment.ts'
+import { type Box, centreOf, Sketch, type Target } from '../../ui/drawing/picture/sketch.ts'
+import { drawRows } from '../../ui/views/timeline/draw-rows.ts'
+import { plotOf } from '../../ui/views/timeline/plot.ts'
+import { rowsOf } from '../../ui/views/timeline/rows.ts'
+import { padRange } from '../../ui/views/timeline/scale.ts'
 import type { Attempt } from './expected.ts'
 
 const WIDTHS = [1000, 390]

@@ -6,8 +6,8 @@ import { recordsOf } from '../../analysis/lesson/records.ts'
 import { hostName } from '../../analysis/wording/names.ts'
 import { replaceTransactionIds } from '../../analysis/wording/transaction-names.ts'
 import { groupBy } from '../../base/group-by.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import { lockWaitsAt } from '../../systems/transactions/analysis/lock-waits.ts'
-import type { Trace } from '../../trace/trace.ts'
 import {
   type Attempt,
   changesFrom,

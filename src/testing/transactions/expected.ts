@@ -1,8 +1,8 @@
 /** What the bar of a transaction must say. It is worked out from the trace, and shares no code with the declarations. */
 
 import { recordsOf } from '../../analysis/lesson/records.ts'
-import type { RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import type { RecordIndex } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 
 export interface Expected {
   /** Every form of the label matches it, however short. */

@@ -4,8 +4,8 @@ import type { LessonRun } from '../../analysis/lesson/description.ts'
 import { packetsOf } from '../../analysis/lesson/packets.ts'
 import { recordsOf } from '../../analysis/lesson/records.ts'
 import { replaceTransactionIds, withRetry } from '../../analysis/wording/transaction-names.ts'
-import { NONE } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 import {
   type Attempt,
   changesFrom,

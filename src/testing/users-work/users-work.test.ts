@@ -1,7 +1,7 @@
 // The library's tests of pictures, explanations and maps, on work that no author has prepared for them.
 import { describe, expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { outcomeOf } from '../../what-if/fault-map.ts'
+import { outcomeOf } from '../../many-runs/what-if/fault-map.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { sweepSize } from '../harness/sweep-size.ts'
 import { testExplanations } from '../library/explanation-tests.ts'
 import { testRandomPictures } from '../library/renderer-tests.ts'

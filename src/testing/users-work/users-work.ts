@@ -3,9 +3,9 @@
  * reviewers wrote. Only the defaults explain and draw it, which the library's lessons hardly exercise.
  */
 import { readdirSync, readFileSync } from 'node:fs'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { newProtocol } from '../../document/templates/new-protocol.ts'
-import { TEMPLATES } from '../../registry/templates.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { newProtocol } from '../../scenario/document/templates/new-protocol.ts'
+import { TEMPLATES } from '../../scenario/registry/templates.ts'
 import { documentFrom } from '../protocols/planted.ts'
 
 export interface UsersWork {

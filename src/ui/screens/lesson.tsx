@@ -1,22 +1,13 @@
 /** The screen of a scenario, which is also the presentation and the embedded view. */
 
 import { type CSSProperties, type ReactElement, useEffect, useState } from 'react'
-import { ActionMenu } from '../act/action-menu.tsx'
-import { TopBar } from '../chrome/top-bar.tsx'
-import { Button } from '../controls/button.tsx'
-import { useIsNarrow } from '../controls/use-narrow.ts'
-import { Inspector } from '../inspector/lazy.ts'
-import { useOutlineForm } from '../lecture/outline-form.ts'
-import { part } from '../loading/part.tsx'
-import { loadWhatIf } from '../loading/parts.ts'
-import { showsMap } from '../store/changes/what-if.ts'
-import { useApp } from '../store/context.ts'
-import { showsCode, showsVariables } from '../store/scenario.ts'
-import { isAtReview } from '../store/story/review.ts'
-import { ChallengeGoal } from '../story/activity.tsx'
-import { LessonPanel } from '../story/lesson-panel.tsx'
-import { scrollToPicture } from '../story/page-scrolling.ts'
-import { introducesRules } from '../story/skip-rules.tsx'
+import { Button } from '../drawing/controls/button.tsx'
+import { useIsNarrow } from '../drawing/controls/use-narrow.ts'
+import { ActionMenu } from '../experimenting/act/action-menu.tsx'
+import { ChallengeGoal } from '../lesson/story/activity.tsx'
+import { LessonPanel } from '../lesson/story/lesson-panel.tsx'
+import { scrollToPicture } from '../lesson/story/page-scrolling.ts'
+import { introducesRules } from '../lesson/story/skip-rules.tsx'
 import {
   hasShell,
   SystemPanels,
@@ -24,13 +15,22 @@ import {
   useSideTerminals,
   useTerminalTab,
   useUsersTab,
-} from '../story/system-panels.tsx'
-import { LessonBar } from '../transport/lesson-bar.tsx'
-import { Picture } from '../viewer/picture.tsx'
-import { WithWords } from '../viewer/picture-words.tsx'
-import { declaredShare, phoneGrowth, SESSION_GROWTH } from '../viewer/stage-share.ts'
-import { TabDescription, Tabs } from '../viewer/tabs.tsx'
-import { usePhonePart } from '../viewer/use-phone-part.ts'
+} from '../lesson/story/system-panels.tsx'
+import { TopBar } from '../site/chrome/top-bar.tsx'
+import { part } from '../site/loading/part.tsx'
+import { loadWhatIf } from '../site/loading/parts.ts'
+import { showsMap } from '../store/changes/what-if.ts'
+import { useApp } from '../store/context.ts'
+import { showsCode, showsVariables } from '../store/scenario.ts'
+import { isAtReview } from '../store/story/review.ts'
+import { useOutlineForm } from '../teaching/lecture/outline-form.ts'
+import { Inspector } from '../views/inspector/lazy.ts'
+import { LessonBar } from '../views/transport/lesson-bar.tsx'
+import { Picture } from '../views/viewer/picture.tsx'
+import { WithWords } from '../views/viewer/picture-words.tsx'
+import { declaredShare, phoneGrowth, SESSION_GROWTH } from '../views/viewer/stage-share.ts'
+import { TabDescription, Tabs } from '../views/viewer/tabs.tsx'
+import { usePhonePart } from '../views/viewer/use-phone-part.ts'
 import { usePointerActivity, usePresentation } from './use-presentation.ts'
 import './lesson-screen.css'
 import './story-column.css'
@@ -41,9 +41,15 @@ import './narrow.css'
 import './current-sentence.css'
 import './shell-phone.css'
 
-const CodePanel = part(() => import('../protocol/code-panel.tsx').then((its) => its.CodePanel))
-const Variables = part(() => import('../protocol/variables.tsx').then((its) => its.Variables))
-const OutlinePane = part(() => import('../lecture/outline-pane.tsx').then((its) => its.OutlinePane))
+const CodePanel = part(() =>
+  import('../authoring/protocol/code-panel.tsx').then((its) => its.CodePanel),
+)
+const Variables = part(() =>
+  import('../authoring/protocol/variables.tsx').then((its) => its.Variables),
+)
+const OutlinePane = part(() =>
+  import('../teaching/lecture/outline-pane.tsx').then((its) => its.OutlinePane),
+)
 
 export const MapPicture = part(() => loadWhatIf().then((its) => its.MapPicture))
 

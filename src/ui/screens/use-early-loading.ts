@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { requestDescriptions } from '../loading/early-requests.ts'
+import { requestDescriptions } from '../site/loading/early-requests.ts'
 import { useApp } from '../store/context.ts'
 
 /** Loads what the first picture needs while the run is being simulated, and not after it. */

@@ -1,8 +1,8 @@
 import { useLayoutEffect } from 'react'
+import { takeRequestToPlay } from '../site/text-page/passage.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { playAgain, playFirstStep } from '../store/playback/story-playback.ts'
 import { whenReady } from '../store/runs/when-ready.ts'
-import { takeRequestToPlay } from '../text-page/passage.ts'
 
 /**
  * Plays the first step of a lesson that the user has chosen, or what a page of text has linked to. The run may be ready

@@ -1,7 +1,7 @@
 /** Full screen and a wake lock while presenting. A browser may refuse either; the presentation works without. */
 import { useEffect, useState } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
-import { fillScreen, leaveFullScreen, staysFullScreen } from '../controls/full-screen.ts'
+import { fillScreen, leaveFullScreen, staysFullScreen } from '../drawing/controls/full-screen.ts'
 import type { Store } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 

@@ -1,7 +1,7 @@
 /** The one menu of operations and faults. Playback holds while it is open. */
 import type { StoreApi } from 'zustand/vanilla'
-import type { Intervention } from '../../trace/run-inputs.ts'
-import type { Anchor } from '../controls/anchor.ts'
+import type { Intervention } from '../../simulation/trace/run-inputs.ts'
+import type { Anchor } from '../drawing/controls/anchor.ts'
 import type { AppState, Mark, Store } from './app-state.ts'
 import { readyTimeOf } from './changes/by-hand.ts'
 import { awaitsExplanation } from './changes/experiment.ts'

@@ -2,7 +2,7 @@
 import { createContext, useContext, useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import type { StoreApi } from 'zustand/vanilla'
-import type { Cursor } from '../../trace/cursor.ts'
+import type { Cursor } from '../../simulation/trace/cursor.ts'
 import type { Mark, Store } from './app-state.ts'
 
 export const StoreContext = createContext<StoreApi<Store> | null>(null)

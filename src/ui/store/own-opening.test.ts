@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { loadDocument } from '../../document/loading/load.ts'
-import { twoMachines } from '../../document/templates/two-machines.ts'
+import { loadDocument } from '../../scenario/document/loading/load.ts'
+import { twoMachines } from '../../scenario/document/templates/two-machines.ts'
 import { ownOpening } from './own-opening.ts'
 
 const CHALLENGE = {

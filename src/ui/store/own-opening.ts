@@ -1,7 +1,8 @@
 /** Where a user's own scenario begins, when it comes from a file or from the editor. */
-import { defaultInputs } from '../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { startOf } from '../../search/results/challenge.ts'
+
+import { startOf } from '../../many-runs/search/results/challenge.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import type { Opening } from './app-state.ts'
 
 /** A scenario without steps has nothing to show before its first challenge. */

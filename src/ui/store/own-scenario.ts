@@ -1,5 +1,5 @@
-/** What the first load needs to know of a user's own scenario. `ui/own-scenario` has the rest. */
-import type { OwnScenario } from '../../share/state.ts'
+/** What the first load needs to know of a user's own scenario. `ui/authoring/own-scenario` has the rest. */
+import type { OwnScenario } from '../../sharing/links/state.ts'
 import type { AppState } from './app-state.ts'
 import { newId } from './new-id.ts'
 

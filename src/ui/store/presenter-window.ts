@@ -1,4 +1,4 @@
-/** Opens the presenter's window. It stays empty here, and `src/ui/presenter` draws into it. */
+/** Opens the presenter's window. It stays empty here, and `src/ui/teaching/presenter` draws into it. */
 import type { StoreApi } from 'zustand/vanilla'
 import type { Store } from './app-state.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { testPage } from '../../testing/page/page.ts'
 import { openSuccessor } from './modes/left-pages.ts'
 import { isAnswerShown, questionHere } from './story/questions.ts'

@@ -1,9 +1,9 @@
 /** What is open: a lesson, a round of practice, a teacher's draft, a challenge or a protocol's code. */
 
-import type { Annotation } from '../../document/schema/annotation-schema.ts'
-import type { Challenge } from '../../document/schema/challenge-schema.ts'
-import { allows } from '../../search/results/challenge.ts'
-import type { ActionName } from '../../trace/kinds.ts'
+import { allows } from '../../many-runs/search/results/challenge.ts'
+import type { Annotation } from '../../scenario/document/schema/annotation-schema.ts'
+import type { Challenge } from '../../scenario/document/schema/challenge-schema.ts'
+import type { ActionName } from '../../simulation/trace/kinds.ts'
 import type { AppState, Source } from './app-state.ts'
 import { isOnPage } from './modes/mode.ts'
 

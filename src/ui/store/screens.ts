@@ -1,8 +1,8 @@
 /** Opens a scenario, or one of the other screens. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
+import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import type { AppActions } from './app-actions.ts'
 import type { AppState, FindScenario, Store } from './app-state.ts'
 import { entryLinksOf } from './links/entry-links.ts'

@@ -2,8 +2,8 @@
 
 import { groupBy } from '../../../base/group-by.ts'
 import { countWhile } from '../../../base/search.ts'
-import { EntityType } from '../../../trace/entities.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../../trace/record.ts'
+import { EntityType } from '../../../simulation/trace/entities.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../../simulation/trace/record.ts'
 import { sentTo } from '../../sent-to.ts'
 import type { Lesson, Packet, When } from '../description.ts'
 import type { Outage } from '../model.ts'

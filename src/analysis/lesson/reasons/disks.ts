@@ -1,8 +1,8 @@
 /** What a crash does to the writes in progress, and why a block cannot be read. */
 
 import { groupBy } from '../../../base/group-by.ts'
-import { DISK_STATES, Field } from '../../../trace/fields.ts'
-import { type EntityId, NONE } from '../../../trace/record.ts'
+import { DISK_STATES, Field } from '../../../simulation/trace/fields.ts'
+import { type EntityId, NONE } from '../../../simulation/trace/record.ts'
 import { blockName } from '../../wording/describe-disk.ts'
 import type { LessonRecord } from '../description.ts'
 import type { ReasonContext } from './context.ts'

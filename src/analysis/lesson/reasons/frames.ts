@@ -1,6 +1,6 @@
 /** Why a machine drops a frame, backs off or abandons it. */
-import type { IgnoreReason } from '../../../trace/kinds.ts'
-import { type EntityId, NONE } from '../../../trace/record.ts'
+import type { IgnoreReason } from '../../../simulation/trace/kinds.ts'
+import { type EntityId, NONE } from '../../../simulation/trace/record.ts'
 import { count } from '../../wording/numbers.ts'
 import type { LessonRecord } from '../description.ts'
 import { eachRecordOf } from '../records.ts'

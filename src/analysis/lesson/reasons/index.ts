@@ -1,6 +1,6 @@
 /** The reasons of the layers below every lesson's protocol. */
-import { Kind } from '../../../trace/kinds.ts'
-import type { Decision } from '../../../trace/work.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
+import type { Decision } from '../../../simulation/trace/work.ts'
 import type { Lesson, Packet } from '../description.ts'
 import type { WorkDraft } from '../work.ts'
 import { ReasonContext } from './context.ts'

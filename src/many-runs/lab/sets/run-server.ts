@@ -1,5 +1,5 @@
 /** The run server's documented defaults, and queueing-theory results for the pool. */
-import type { Values } from '../../document/parameters.ts'
+import type { Values } from '../../../scenario/document/parameters.ts'
 import type { SetRow } from '../set-row.ts'
 
 const SOURCE = 'Amoeba’s run server: formula and defaults from its manual page (run.n)'

@@ -1,5 +1,5 @@
 /** P(n), the network penalty of an n-byte datagram: its two formulas, and the table that they were fitted to. */
-import type { Values } from '../../document/parameters.ts'
+import type { Values } from '../../../scenario/document/parameters.ts'
 import type { SetRow } from '../set-row.ts'
 
 /** ms for each byte, and ms. */

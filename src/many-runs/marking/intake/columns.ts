@@ -1,5 +1,5 @@
 /** Finds a table's header, and chooses the columns of names, ids and links. */
-import { Refusal } from '../../document/refusal.ts'
+import { Refusal } from '../../../scenario/document/refusal.ts'
 import { quoteEntry } from './entry.ts'
 import { type HeadingKind, isHeading, says } from './headings.ts'
 import { ADDRESS, hasLink, linksIn } from './links.ts'

@@ -1,6 +1,6 @@
 /** Opens files by their content, and archives down to the files in them. */
-import { looksLikePython, withoutFence } from '../../document/loading/input-file.ts'
-import { Refusal } from '../../document/refusal.ts'
+import { looksLikePython, withoutFence } from '../../../scenario/document/loading/input-file.ts'
+import { Refusal } from '../../../scenario/document/refusal.ts'
 import { type Decoder, decodeText } from './encodings.ts'
 import { isHtml, readHtml } from './html.ts'
 import { type Budget, OverLimit } from './limits.ts'

@@ -1,5 +1,5 @@
 /** How much one job reads. Each limit is applied while reading, so that a refusal takes little time and memory. */
-import { Refusal } from '../../document/refusal.ts'
+import { Refusal } from '../../../scenario/document/refusal.ts'
 
 export const STUDENTS_MAX = 5000
 export const FILE_BYTES_MAX = 32_000_000

@@ -1,5 +1,5 @@
 /** Finds links in text, and rejoins those that a delimiter or a line break has split. */
-import { intactLink } from '../../share/link-text.ts'
+import { intactLink } from '../../../sharing/links/link-text.ts'
 import type { Row, Table } from './table.ts'
 
 /** Enough for the longest link, wrapped at 60 characters. */

@@ -3,7 +3,7 @@
  * stream, so that limits apply while reading, and with their hyperlinks, whose labels may be any text.
  */
 import { Parser } from 'htmlparser2'
-import { Refusal } from '../../document/refusal.ts'
+import { Refusal } from '../../../scenario/document/refusal.ts'
 import { decodeText } from './encodings.ts'
 import type { Budget } from './limits.ts'
 import { hasLink } from './links.ts'

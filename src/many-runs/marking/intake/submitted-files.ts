@@ -1,5 +1,5 @@
 /** Reads the answer and the author's name in a student's files. */
-import { looksLikePython } from '../../document/loading/input-file.ts'
+import { looksLikePython } from '../../../scenario/document/loading/input-file.ts'
 import { baseName, type Content } from './contents.ts'
 import {
   type AnswerFile,

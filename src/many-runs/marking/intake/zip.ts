@@ -1,6 +1,6 @@
 /** Lists the files of a zip archive. Each is unpacked only when it is read, and counts against the job's limits. */
 import { type Entry, Uint8ArrayReader, ZipReader } from '@zip.js/zip.js/lib/zip-core-custom.js'
-import { Refusal } from '../../document/refusal.ts'
+import { Refusal } from '../../../scenario/document/refusal.ts'
 import type { Decoder } from './encodings.ts'
 import type { Budget } from './limits.ts'
 

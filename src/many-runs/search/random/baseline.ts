@@ -1,8 +1,8 @@
 /** Fault targets and event times, collected from a run without added faults. */
-import { EntityType } from '../../trace/entities.ts'
-import type { FoldContext } from '../../trace/fold.ts'
-import { type EntityId, NONE } from '../../trace/record.ts'
-import type { RunSetup } from '../../trace/setup.ts'
+import { EntityType } from '../../../simulation/trace/entities.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import { type EntityId, NONE } from '../../../simulation/trace/record.ts'
+import type { RunSetup } from '../../../simulation/trace/setup.ts'
 
 export interface Baseline {
   readonly hosts: readonly { readonly name: string; readonly metre: number }[]

@@ -1,9 +1,9 @@
 /** Decides a fault for each message of a run without faults. Messages are named, so one fault does not displace the others. */
 
-import { NS_PER_US } from '../../base/time-units.ts'
-import { RandomStream } from '../../engine/random.ts'
-import type { FoldContext } from '../../trace/fold.ts'
-import type { Episode, Intervention } from '../../trace/run-inputs.ts'
+import { NS_PER_US } from '../../../base/time-units.ts'
+import { RandomStream } from '../../../simulation/engine/random.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import type { Episode, Intervention } from '../../../simulation/trace/run-inputs.ts'
 import { pick, within } from './sampling.ts'
 
 export interface Messages {

@@ -1,9 +1,9 @@
 /** The faults that the page offers, on any target, whatever the scenario tolerates. Show me draws one or two of them. */
-import { RandomStream } from '../../engine/random.ts'
-import { ACTION_TABLE, type ActionWith } from '../../trace/actions.ts'
-import type { ActionName } from '../../trace/kinds.ts'
-import { networksOf } from '../../trace/networks.ts'
-import type { Episode } from '../../trace/run-inputs.ts'
+import { RandomStream } from '../../../simulation/engine/random.ts'
+import { ACTION_TABLE, type ActionWith } from '../../../simulation/trace/actions.ts'
+import type { ActionName } from '../../../simulation/trace/kinds.ts'
+import { networksOf } from '../../../simulation/trace/networks.ts'
+import type { Episode } from '../../../simulation/trace/run-inputs.ts'
 import { pick, within } from './sampling.ts'
 import type { Targets } from './targets.ts'
 

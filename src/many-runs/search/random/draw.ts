@@ -3,11 +3,11 @@
  * stored in the run's inputs, so a failing link keeps failing when this file changes.
  */
 
-import { machineOf } from '../../document/binding/crash-points.ts'
-import type { Tolerance } from '../../document/document.ts'
-import { RandomStream } from '../../engine/random.ts'
-import type { ActionName } from '../../trace/kinds.ts'
-import type { Episode, Intervention } from '../../trace/run-inputs.ts'
+import { machineOf } from '../../../scenario/document/binding/crash-points.ts'
+import type { Tolerance } from '../../../scenario/document/document.ts'
+import { RandomStream } from '../../../simulation/engine/random.ts'
+import type { ActionName } from '../../../simulation/trace/kinds.ts'
+import type { Episode, Intervention } from '../../../simulation/trace/run-inputs.ts'
 import type { Baseline } from './baseline.ts'
 import { drawPerMessage, type Messages } from './draw-per-message.ts'
 import { within } from './sampling.ts'

@@ -1,6 +1,6 @@
 /** What the runs of one setting have reached, and a shortest schedule that reaches each such milestone. */
-import type { RandomStream } from '../../engine/random.ts'
-import type { Episode } from '../../trace/run-inputs.ts'
+import type { RandomStream } from '../../../simulation/engine/random.ts'
+import type { Episode } from '../../../simulation/trace/run-inputs.ts'
 import { REPEATS_MAX, type RunEvent, type RunEvents } from './run-events.ts'
 import { pick } from './sampling.ts'
 

@@ -1,9 +1,9 @@
 /** Draws parameter values for sweeps. */
 
-import { bindDocument } from '../../document/binding/bind.ts'
-import type { Parameter, ScenarioDocument } from '../../document/document.ts'
-import { RandomStream } from '../../engine/random.ts'
-import type { ParameterValue } from '../../trace/run-inputs.ts'
+import { bindDocument } from '../../../scenario/document/binding/bind.ts'
+import type { Parameter, ScenarioDocument } from '../../../scenario/document/document.ts'
+import { RandomStream } from '../../../simulation/engine/random.ts'
+import type { ParameterValue } from '../../../simulation/trace/run-inputs.ts'
 import { pick } from './sampling.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

@@ -1,8 +1,9 @@
 /** Which phase of its protocol a scenario was in when each fault struck. */
-import { observeMeant } from '../../analysis/emitted.ts'
-import type { PhaseSpec } from '../../document/document.ts'
-import type { FoldContext } from '../../trace/fold.ts'
-import { interventionIndex } from '../../trace/run-inputs.ts'
+
+import type { PhaseSpec } from '../../../scenario/document/document.ts'
+import { observeMeant } from '../../../simulation/trace/emitted.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import { interventionIndex } from '../../../simulation/trace/run-inputs.ts'
 
 /** Default phases: the stages of a message transaction. */
 export const DEFAULT_PHASES: readonly PhaseSpec[] = [

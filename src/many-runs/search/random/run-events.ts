@@ -1,9 +1,9 @@
 /** The events of a run at which the guided search may place a fault, in terms that every scenario shares. */
-import { records as core } from '../../trace/core-records.ts'
-import type { FoldContext } from '../../trace/fold.ts'
-import { fieldsOf, Kind, kindInfo } from '../../trace/kinds.ts'
-import { recordName, storedValue } from '../../trace/named-record.ts'
-import type { TraceRecord } from '../../trace/record.ts'
+import { records as core } from '../../../simulation/trace/core-records.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import { fieldsOf, Kind, kindInfo } from '../../../simulation/trace/kinds.ts'
+import { recordName, storedValue } from '../../../simulation/trace/named-record.ts'
+import type { TraceRecord } from '../../../simulation/trace/record.ts'
 import { hostOf } from './baseline.ts'
 
 export interface RunEvent {

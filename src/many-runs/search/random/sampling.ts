@@ -1,4 +1,4 @@
-import type { RandomStream } from '../../engine/random.ts'
+import type { RandomStream } from '../../../simulation/engine/random.ts'
 
 export function pick<T>(random: RandomStream, items: readonly T[]): T | undefined {
   return items[random.below(Math.max(1, items.length))]

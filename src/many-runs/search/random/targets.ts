@@ -1,6 +1,6 @@
 /** Everything that the page lets a user inject a fault into, collected from a baseline run. */
-import type { FoldContext } from '../../trace/fold.ts'
-import type { RunSetup } from '../../trace/setup.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import type { RunSetup } from '../../../simulation/trace/setup.ts'
 import { type Baseline, watchBaseline } from './baseline.ts'
 
 export interface Targets extends Pick<Baseline, 'disks' | 'instants'> {

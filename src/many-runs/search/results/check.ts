@@ -1,10 +1,10 @@
 /** What Check reports. The page, the worker and the command line share it. */
 
-import { groupDigits } from '../../analysis/wording/numbers.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { either, isCall } from '../../trace/calls.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
-import type { ProtocolError } from '../../trace/setup.ts'
+import { groupDigits } from '../../../analysis/wording/numbers.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { either, isCall } from '../../../simulation/trace/calls.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import type { ProtocolError } from '../../../simulation/trace/setup.ts'
 
 export const CHECK_RUNS = 50_000
 /** After an edit, so many runs near the last counterexample come first. */

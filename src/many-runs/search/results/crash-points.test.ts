@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Touch } from '../../trace/touch.ts'
+import type { Touch } from '../../../simulation/trace/touch.ts'
 import { type CrashPointOutcome, columnsOf, countsOf, crashPointInstants } from './crash-points.ts'
 
 const touch = (time: number, events: number, rest: Partial<Touch> = {}): Touch => ({

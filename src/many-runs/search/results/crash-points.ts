@@ -2,9 +2,9 @@
  * Crash-point enumeration (`cuts` in documents and on the command line). A machine's state is constant between
  * two changes, so one crash point covers each interval. A disk write is also interrupted halfway.
  */
-import type { CrashPointPlan, Instant } from '../../document/binding/crash-points.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
-import type { Touch } from '../../trace/touch.ts'
+import type { CrashPointPlan, Instant } from '../../../scenario/document/binding/crash-points.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import type { Touch } from '../../../simulation/trace/touch.ts'
 
 /** A baseline run and its crash points. */
 export interface CrashPointRow {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { loadProtocol } from '../../protocol/load.ts'
-import { notClaimed } from '../../protocol/unclaimed-faults.ts'
+import { loadProtocol } from '../../../simulation/protocol/load.ts'
+import { notClaimed } from '../../../simulation/protocol/unclaimed-faults.ts'
 import { notTolerated } from './faults-not-tried.ts'
 
 const NODES = 'class Client(Node):\n    pass\nclass Server(Node):\n    pass\n'

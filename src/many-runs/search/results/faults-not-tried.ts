@@ -1,6 +1,6 @@
 /** The kinds of fault that Check leaves out, about which a clean result says nothing. */
-import type { ScenarioDocument } from '../../document/document.ts'
-import { either } from '../../trace/calls.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { either } from '../../../simulation/trace/calls.ts'
 
 /** The common faults, each with the names under which a scenario may tolerate it. */
 const COMMON_FAULTS: Readonly<Record<string, readonly string[]>> = {

@@ -1,10 +1,10 @@
 /** The numbered list beside a “What if?” map: a line for each case, and then one for each other kind of fate. */
 
-import { shortTime } from '../../analysis/wording/numbers.ts'
-import { groupBy } from '../../base/group-by.ts'
-import type { WrittenCase } from '../../document/schema/case-schema.ts'
-import type { EndResult } from '../../experiment/ending.ts'
-import type { FaultPoint } from '../../experiment/fault-points.ts'
+import { shortTime } from '../../../analysis/wording/numbers.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import type { EndResult } from '../../../explanation/ending.ts'
+import type { FaultPoint } from '../../../explanation/fault-points.ts'
+import type { WrittenCase } from '../../../scenario/document/schema/case-schema.ts'
 import { type FaultOutcome, type MapWindow, windowsOf } from './windows.ts'
 
 /** What the workers have found so far. */

@@ -1,12 +1,12 @@
 /** The “What if?” map as data: which faults to try, what each leads to, and the windows that have one outcome. */
 
-import { groupBy } from '../../base/group-by.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { FaultKind } from '../../document/fault-kinds.ts'
-import type { EndResult } from '../../experiment/ending.ts'
-import type { Verdict } from '../../experiment/explanation.ts'
-import type { FaultPoint, Stretch } from '../../experiment/fault-points.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import type { EndResult } from '../../../explanation/ending.ts'
+import type { Verdict } from '../../../explanation/explanation.ts'
+import type { FaultPoint, Stretch } from '../../../explanation/fault-points.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import type { FaultKind } from '../../../scenario/document/fault-kinds.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 
 /** The most runs that one request makes. */
 export const RUNS_MAX = 300

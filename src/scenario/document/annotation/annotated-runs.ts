@@ -1,6 +1,6 @@
 /** The runs and pictures of a teacher's steps. */
 
-import type { RunInputs } from '../../trace/run-inputs.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import { earliestEndNs } from '../by-hand.ts'
 import { defaultInputs } from '../default-inputs.ts'
 import type { ScenarioDocument } from '../document.ts'

@@ -1,5 +1,5 @@
 /** Applies a teacher's annotation to its scenario. The result is an ordinary document. */
-import { isTyped } from '../../trace/run-inputs.ts'
+import { isTyped } from '../../../simulation/trace/run-inputs.ts'
 import { defaultInputs } from '../default-inputs.ts'
 import type { Comparator, Prediction, ScenarioDocument, StoryStep } from '../document.ts'
 import { LIMITS } from '../limits.ts'

@@ -1,5 +1,5 @@
 /** Own steps are stored as they are typed. One that has a mistake is shown without the part that has it. */
-import { cached } from '../../base/cached.ts'
+import { cached } from '../../../base/cached.ts'
 import type { ScenarioDocument } from '../document.ts'
 import type { Load } from '../loading/load.ts'
 import type { AnnotatedStep, Annotation } from '../schema/annotation-schema.ts'

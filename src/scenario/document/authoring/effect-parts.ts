@@ -1,5 +1,5 @@
 /** Short forms for a lesson's effects. See "Why a result moves" in docs/writing-a-scenario.md. */
-import type { ParameterValue } from '../../trace/run-inputs.ts'
+import type { ParameterValue } from '../../../simulation/trace/run-inputs.ts'
 import type { Comparison, Effect, Fact, Movement } from '../document.ts'
 
 export type { Effect } from '../document.ts'

@@ -1,5 +1,5 @@
 /** Short forms for the rules of a protocol. */
-import type { Evidence, RecordEvidence } from '../../trace/run-rules.ts'
+import type { Evidence, RecordEvidence } from '../../../simulation/trace/run-rules.ts'
 import type { Condition } from '../document.ts'
 import type { CodeEvidence, Rule, RuleChange } from '../schema/rule-schema.ts'
 

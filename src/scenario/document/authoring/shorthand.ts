@@ -1,8 +1,8 @@
 /** Short forms for writing scenario documents in TypeScript. Each returns the plain data of docs/scenario-format.md. */
 
-import { NS_PER_MS } from '../../base/time-units.ts'
-import type { ActionName } from '../../trace/kinds.ts'
-import type { Intervention, ParameterValue } from '../../trace/run-inputs.ts'
+import { NS_PER_MS } from '../../../base/time-units.ts'
+import type { ActionName } from '../../../simulation/trace/kinds.ts'
+import type { Intervention, ParameterValue } from '../../../simulation/trace/run-inputs.ts'
 import type {
   Comparator,
   Condition,

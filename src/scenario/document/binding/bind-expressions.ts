@@ -1,10 +1,10 @@
 /** Resolves the names in the expressions of scripts, assertions and metrics. */
 
-import { nearest } from '../../base/nearest.ts'
-import { parseExpression } from '../../trace/expression/parse.ts'
-import { type Reference, referencesOf } from '../../trace/expression/references.ts'
-import type { Value } from '../../trace/expression/syntax.ts'
-import { SCRIPT_BUILT_INS, type ScriptMetric } from '../../trace/script.ts'
+import { nearest } from '../../../base/nearest.ts'
+import { parseExpression } from '../../../simulation/trace/expression/parse.ts'
+import { type Reference, referencesOf } from '../../../simulation/trace/expression/references.ts'
+import type { Value } from '../../../simulation/trace/expression/syntax.ts'
+import { SCRIPT_BUILT_INS, type ScriptMetric } from '../../../simulation/trace/script.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { describePath } from '../loading/plain.ts'
 import type { Values } from '../parameters.ts'

@@ -1,6 +1,6 @@
 /** Binds a document's hosts and processes to its parameters: expands the repeated ones and resolves process names. */
 
-import { NS_PER_MS } from '../../base/time-units.ts'
+import { NS_PER_MS } from '../../../base/time-units.ts'
 import type { HostSpec, KernelSpec, ProcessSpec, ScenarioDocument } from '../document.ts'
 import { LIMITS } from '../limits.ts'
 import { decide, decideNumber, decideText, holds, isBinding, type Values } from '../parameters.ts'

@@ -1,6 +1,11 @@
 /** Gives the machines of a bound scenario the user's names. */
 
-import { NO_NAMES, namesIn, renameInIdentity, renaming } from '../../trace/machine-names.ts'
+import {
+  NO_NAMES,
+  namesIn,
+  renameInIdentity,
+  renaming,
+} from '../../../simulation/trace/machine-names.ts'
 import type { BoundArgument, BoundScenario } from './bound.ts'
 
 export function withNames(bound: BoundScenario): BoundScenario {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { sample } from '../../testing/samples/sample.ts'
+import { sample } from '../../../testing/samples/sample.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { HOST_LIMITS, loadDocument } from '../loading/load.ts'
 import { changedParameters, type Values } from '../parameters.ts'

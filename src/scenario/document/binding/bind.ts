@@ -1,6 +1,6 @@
 /** Binds a document to its parameter values, giving the plain data from which a run is built. */
 
-import { isByHand } from '../../trace/calls.ts'
+import { isByHand } from '../../../simulation/trace/calls.ts'
 import type { Bound, ScenarioDocument, Term } from '../document.ts'
 import { LIMITS } from '../limits.ts'
 import {

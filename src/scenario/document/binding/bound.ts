@@ -3,9 +3,9 @@
  * interventions; it never sees the document.
  */
 
-import type { Locks } from '../../protocol/model.ts'
-import type { Intervention, ParameterValue } from '../../trace/run-inputs.ts'
-import type { Assertion, ScriptMetric, ScriptNames } from '../../trace/script.ts'
+import type { Locks } from '../../../simulation/protocol/model.ts'
+import type { Intervention, ParameterValue } from '../../../simulation/trace/run-inputs.ts'
+import type { Assertion, ScriptMetric, ScriptNames } from '../../../simulation/trace/script.ts'
 import type { BoundExtraNetwork } from './topology.ts'
 
 export interface BoundScenario {

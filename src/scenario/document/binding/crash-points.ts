@@ -1,7 +1,7 @@
 /** The fault that a document tries at every instant, bound to its parameters. */
 
-import type { ActionName } from '../../trace/kinds.ts'
-import type { ParameterValue, RunInputs } from '../../trace/run-inputs.ts'
+import type { ActionName } from '../../../simulation/trace/kinds.ts'
+import type { ParameterValue, RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import type { CrashPointsSpec, Parameter, ScenarioDocument } from '../document.ts'
 import { LIMITS } from '../limits.ts'
 import { decideNumber, decideText, holds, type Values, valuesOf } from '../parameters.ts'

@@ -1,6 +1,6 @@
 /** Binds a machine's disk to the parameters. */
 
-import { NS_PER_MS } from '../../base/time-units.ts'
+import { NS_PER_MS } from '../../../base/time-units.ts'
 import type { DiskSpec, HostSpec } from '../document.ts'
 import { LIMITS } from '../limits.ts'
 import { decideNumber, decideText, type Values } from '../parameters.ts'

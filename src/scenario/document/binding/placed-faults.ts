@@ -1,8 +1,13 @@
 /** The document's own faults, bound to its parameters. */
 
-import { NS_PER_MS } from '../../base/time-units.ts'
-import { namesIn, parseNames, renameInAction, renaming } from '../../trace/machine-names.ts'
-import type { Intervention } from '../../trace/run-inputs.ts'
+import { NS_PER_MS } from '../../../base/time-units.ts'
+import {
+  namesIn,
+  parseNames,
+  renameInAction,
+  renaming,
+} from '../../../simulation/trace/machine-names.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { holds, termValue, type Values, valuesOf } from '../parameters.ts'
 

@@ -1,5 +1,5 @@
 /** The first half of a run's fingerprint. */
-import { hashText } from '../../engine/random.ts'
+import { hashText } from '../../../simulation/engine/random.ts'
 import type { BoundScenario } from './bound.ts'
 
 const omit = (from: object, keys: readonly string[]): object =>

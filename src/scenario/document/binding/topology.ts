@@ -1,7 +1,7 @@
 /** Binds the further networks of a document and checks who is attached to them. */
 
-import { nearest } from '../../base/nearest.ts'
-import { MAIN_NETWORK } from '../../trace/networks.ts'
+import { nearest } from '../../../base/nearest.ts'
+import { MAIN_NETWORK } from '../../../simulation/trace/networks.ts'
 import type { HostSpec, ScenarioDocument } from '../document.ts'
 import { LIMITS } from '../limits.ts'
 import { decide, decideNumber, decideText, holds, type Values } from '../parameters.ts'

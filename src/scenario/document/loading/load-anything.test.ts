@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { sweepSize } from '../../testing/harness/sweep-size.ts'
-import { changeSample } from '../../testing/samples/changed-sample.ts'
-import { sample } from '../../testing/samples/sample.ts'
+import { sweepSize } from '../../../testing/harness/sweep-size.ts'
+import { changeSample } from '../../../testing/samples/changed-sample.ts'
+import { sample } from '../../../testing/samples/sample.ts'
 import { HOST_LIMITS, loadDocument } from './load.ts'
 
 const limits = { hosts: HOST_LIMITS.link }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { changeSample } from '../../testing/samples/changed-sample.ts'
-import { sample } from '../../testing/samples/sample.ts'
+import { changeSample } from '../../../testing/samples/changed-sample.ts'
+import { sample } from '../../../testing/samples/sample.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { FORMAT } from '../format.ts'
 import type { Known } from '../validate/validate.ts'

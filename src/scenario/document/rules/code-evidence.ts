@@ -1,6 +1,10 @@
 /** Finds the lines of a Python protocol that a rule's evidence quotes. */
-import { LruCache } from '../../base/lru-cache.ts'
-import type { LineEvidence, RecordPattern, RunEvidence } from '../../trace/run-rules.ts'
+import { LruCache } from '../../../base/lru-cache.ts'
+import type {
+  LineEvidence,
+  RecordPattern,
+  RunEvidence,
+} from '../../../simulation/trace/run-rules.ts'
 import type { CodeEvidence, DeclaredEvidence } from '../schema/rule-schema.ts'
 
 interface CodeLine {

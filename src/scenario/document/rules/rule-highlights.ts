@@ -1,5 +1,5 @@
 /** A teacher types and sees “Rule 8” among a step's labels. The step stores the rule's id, because its number may change. */
-import { type RunRule, ruleHighlight, ruleLabel } from '../../trace/run-rules.ts'
+import { type RunRule, ruleHighlight, ruleLabel } from '../../../simulation/trace/run-rules.ts'
 import { TEXT_LIMITS } from '../schema/annotation-schema.ts'
 
 type NumberedRule = Pick<RunRule, 'id' | 'number'>

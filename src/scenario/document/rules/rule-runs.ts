@@ -1,6 +1,6 @@
 /** The runs behind a rule's “Show it happen” and “Why is it needed?”. */
-import type { RunInputs } from '../../trace/run-inputs.ts'
-import { RULES_FIGURE } from '../../trace/run-rules.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import { RULES_FIGURE } from '../../../simulation/trace/run-rules.ts'
 import { defaultInputs } from '../default-inputs.ts'
 import type { ScenarioDocument, StoryStep } from '../document.ts'
 import type { ProtocolRules, Rule, RuleEnding, RuleNeed, RuleRun } from '../schema/rule-schema.ts'

@@ -1,8 +1,13 @@
 /** Words a scenario's rules for the parameters of one run. */
-import { boldParts } from '../../base/marked-text.ts'
-import { placeholderParts } from '../../trace/placeholder.ts'
-import { withRuleNumbers } from '../../trace/rule-citations.ts'
-import { RULE_PARTS, type RulePiece, type RunRule, type RunRules } from '../../trace/run-rules.ts'
+import { boldParts } from '../../../base/marked-text.ts'
+import { placeholderParts } from '../../../simulation/trace/placeholder.ts'
+import { withRuleNumbers } from '../../../simulation/trace/rule-citations.ts'
+import {
+  RULE_PARTS,
+  type RulePiece,
+  type RunRule,
+  type RunRules,
+} from '../../../simulation/trace/run-rules.ts'
 import type { Condition, ScenarioDocument } from '../document.ts'
 import { holds, parameterOf, type Values } from '../parameters.ts'
 import type { Rule } from '../schema/rule-schema.ts'

@@ -3,8 +3,8 @@
  * fields are only added. Texts may be empty, because it is stored while it is being typed.
  */
 import * as v from 'valibot'
-import { RULE_PARTS } from '../../trace/run-rules.ts'
-import { TYPED_LINES_MAX } from '../../trace/terminal.ts'
+import { RULE_PARTS } from '../../../simulation/trace/run-rules.ts'
+import { TYPED_LINES_MAX } from '../../../simulation/trace/terminal.ts'
 import { LIMITS } from '../limits.ts'
 import {
   ACTIONS,

@@ -1,10 +1,10 @@
 /** The basic schemas from which a document's are built. Each message completes "hosts[1] "F": metre …". */
 
 import * as v from 'valibot'
-import { ACTION_TABLE, actsOn } from '../../trace/actions.ts'
-import { Action, type ActionName } from '../../trace/kinds.ts'
-import type { Intervention, ParameterValue } from '../../trace/run-inputs.ts'
-import { LINE_LENGTH_MAX, lineProblem } from '../../trace/terminal.ts'
+import { ACTION_TABLE, actsOn } from '../../../simulation/trace/actions.ts'
+import { Action, type ActionName } from '../../../simulation/trace/kinds.ts'
+import type { Intervention, ParameterValue } from '../../../simulation/trace/run-inputs.ts'
+import { LINE_LENGTH_MAX, lineProblem } from '../../../simulation/trace/terminal.ts'
 import { LIMITS } from '../limits.ts'
 import { isReservedName } from '../loading/plain.ts'
 import { quoteValue } from '../refusal.ts'

@@ -1,8 +1,8 @@
 /** Fields that hold expressions. Their syntax is checked here, and their names in bind-expressions.ts. */
 import * as v from 'valibot'
-import { parseAssignments, parseExpression } from '../../trace/expression/parse.ts'
-import { ExpressionError } from '../../trace/expression/syntax.ts'
-import { valuePlaceholders } from '../../trace/placeholder.ts'
+import { parseAssignments, parseExpression } from '../../../simulation/trace/expression/parse.ts'
+import { ExpressionError } from '../../../simulation/trace/expression/syntax.ts'
+import { valuePlaceholders } from '../../../simulation/trace/placeholder.ts'
 import {
   hasKey,
   kebab,

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { Ajv } from 'ajv'
 import { expect, test } from 'vitest'
+import { TEMPLATES } from '../../../testing/fixtures/templates.ts'
 import { library } from '../../registry/catalogue.ts'
-import { TEMPLATES } from '../../testing/fixtures/templates.ts'
 import { loadDocument } from '../loading/load.ts'
 
-const file = new URL('../../../public/scenario.schema.json', import.meta.url)
+const file = new URL('../../../../public/scenario.schema.json', import.meta.url)
 const validate = new Ajv({ inlineRefs: false, code: { optimize: false } }).compile(
   JSON.parse(readFileSync(file, 'utf8')),
 )

@@ -1,6 +1,6 @@
 /** What a document measures and tests: metrics, reference values, plots, crash points and tolerated faults. */
 import * as v from 'valibot'
-import { AGGREGATES } from '../../trace/script.ts'
+import { AGGREGATES } from '../../../simulation/trace/script.ts'
 import { LIMITS } from '../limits.ts'
 import {
   ACTIONS,

@@ -1,7 +1,7 @@
 /** The rules of a scenario's protocol; see “Rules” in docs/writing-a-scenario.md. None of them affects a run. */
 import type * as v from 'valibot'
-import { RULE_PARTS } from '../../trace/run-rules.ts'
-import { TONES } from '../../trace/tones.ts'
+import { RULE_PARTS } from '../../../simulation/trace/run-rules.ts'
+import { TONES } from '../../../simulation/trace/tones.ts'
 import { LIMITS } from '../limits.ts'
 import {
   camel,

@@ -4,7 +4,7 @@
  */
 
 import * as v from 'valibot'
-import { TYPED_LINES_MAX } from '../../trace/terminal.ts'
+import { TYPED_LINES_MAX } from '../../../simulation/trace/terminal.ts'
 import { FORMAT } from '../format.ts'
 import { LIMITS } from '../limits.ts'
 import {

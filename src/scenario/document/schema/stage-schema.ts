@@ -1,5 +1,5 @@
 /** The declaration of a stage, which is the same in a scenario's `view` and in a protocol's `stage(…)`. */
-import type { Protocol } from '../../protocol/model.ts'
+import type { Protocol } from '../../../simulation/protocol/model.ts'
 import {
   LAYOUTS,
   MACHINE_SHAPES,
@@ -8,7 +8,7 @@ import {
   type StagePlan,
   THING_KINDS,
   type Thing,
-} from '../../trace/stage-plan.ts'
+} from '../../../simulation/trace/stage-plan.ts'
 import { quoteValue, Refusal } from '../refusal.ts'
 import {
   label,

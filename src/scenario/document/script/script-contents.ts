@@ -1,7 +1,7 @@
 /** What a script contains before it has been validated: its size, segments and variables. */
 
-import { nearest } from '../../base/nearest.ts'
-import { parseAssignments } from '../../trace/expression/parse.ts'
+import { nearest } from '../../../base/nearest.ts'
+import { parseAssignments } from '../../../simulation/trace/expression/parse.ts'
 import { quoteValue } from '../refusal.ts'
 import { syntaxProblem } from '../schema/expression-schema.ts'
 

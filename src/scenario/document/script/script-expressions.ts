@@ -1,7 +1,7 @@
 /** Finds the expressions in a script's operations. */
-import { parseAssignments, parseExpression } from '../../trace/expression/parse.ts'
-import type { Assignment, Expression } from '../../trace/expression/syntax.ts'
-import { valuePlaceholders } from '../../trace/placeholder.ts'
+import { parseAssignments, parseExpression } from '../../../simulation/trace/expression/parse.ts'
+import type { Assignment, Expression } from '../../../simulation/trace/expression/syntax.ts'
+import { valuePlaceholders } from '../../../simulation/trace/placeholder.ts'
 
 export interface Site {
   readonly path: readonly (string | number)[]

@@ -1,5 +1,5 @@
 /** Lists the operations of all scripts in a loaded document, nested ones included. */
-import type { ScriptOp } from '../../trace/script.ts'
+import type { ScriptOp } from '../../../simulation/trace/script.ts'
 import { type Site, sitesOf } from './script-expressions.ts'
 
 /** Where an expression is read. Assertions and metrics are in no script. */

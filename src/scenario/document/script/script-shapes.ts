@@ -1,7 +1,7 @@
 /** Works out which values of a document's scripts are processes, so that they can be shown by name. */
-import { parseExpression } from '../../trace/expression/parse.ts'
-import { valuePlaceholders, withValues } from '../../trace/placeholder.ts'
-import type { ScriptDisplay, Shape } from '../../trace/script-display.ts'
+import { parseExpression } from '../../../simulation/trace/expression/parse.ts'
+import { valuePlaceholders, withValues } from '../../../simulation/trace/placeholder.ts'
+import type { ScriptDisplay, Shape } from '../../../simulation/trace/script-display.ts'
 import type { BoundProcess } from '../binding/bound.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { operandExpression, ScriptTypes } from './script-types.ts'

@@ -1,6 +1,6 @@
 /** Infers the types of the variables and message fields of a document's scripts, for all values of its parameters. */
-import { parseAssignments, parseExpression } from '../../trace/expression/parse.ts'
-import type { Clause, Expression } from '../../trace/expression/syntax.ts'
+import { parseAssignments, parseExpression } from '../../../simulation/trace/expression/parse.ts'
+import type { Clause, Expression } from '../../../simulation/trace/expression/syntax.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { variablesOf } from './script-contents.ts'
 import { type Context, type Operation, operationsOf, receives } from './script-operations.ts'

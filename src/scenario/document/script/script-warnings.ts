@@ -1,10 +1,10 @@
 /** Likely mistakes in the scripts of a valid document. They never keep it from loading. */
 
-import { nearest } from '../../base/nearest.ts'
-import { parseExpression } from '../../trace/expression/parse.ts'
-import type { Expression } from '../../trace/expression/syntax.ts'
-import type { Intervention } from '../../trace/run-inputs.ts'
-import type { Warning } from '../../trace/setup.ts'
+import { nearest } from '../../../base/nearest.ts'
+import { parseExpression } from '../../../simulation/trace/expression/parse.ts'
+import type { Expression } from '../../../simulation/trace/expression/syntax.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
+import type { Warning } from '../../../simulation/trace/setup.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { describePath } from '../loading/plain.ts'
 import { either } from '../refusal.ts'

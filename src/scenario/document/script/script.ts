@@ -1,12 +1,12 @@
 /**
  * The schema of the `script` program: system calls as data, so that a user's scenario needs no code. Each operation is
  * an object with one verb. Values may be bound to parameters and processes are named; binding turns them into
- * ScriptOps (trace/script.ts).
+ * ScriptOps (simulation/trace/script.ts).
  */
 
 import * as v from 'valibot'
-import { byteLength } from '../../base/byte-length.ts'
-import { GRANT_RIGHTS, MESSAGE_PARTS, SCOPES } from '../../trace/script.ts'
+import { byteLength } from '../../../base/byte-length.ts'
+import { GRANT_RIGHTS, MESSAGE_PARTS, SCOPES } from '../../../simulation/trace/script.ts'
 import {
   bound,
   camel,
@@ -124,7 +124,7 @@ const postName = v.pipe(
 const timeoutMs = variant([[isType('string'), expression]], bound(milliseconds))
 const isTrue = (input: unknown): boolean => input === true
 
-/** A new operation needs an entry here, a type in trace/script.ts and a case in the interpreter. */
+/** A new operation needs an entry here, a type in simulation/trace/script.ts and a case in the interpreter. */
 export const VERBS = {
   send: objectOf({
     send: required(

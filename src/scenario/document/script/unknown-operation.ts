@@ -1,5 +1,5 @@
 /** Explains why an item of a script is not an operation, and what to write instead. */
-import { nearest } from '../../base/nearest.ts'
+import { nearest } from '../../../base/nearest.ts'
 import { quoteValue } from '../refusal.ts'
 import { commentHint } from '../validate/repair-hints.ts'
 

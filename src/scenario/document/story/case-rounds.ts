@@ -1,5 +1,5 @@
 /** The runs for which a lesson has written cases. */
-import type { RunInputs } from '../../trace/run-inputs.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import { defaultInputs } from '../default-inputs.ts'
 import type { ScenarioDocument } from '../document.ts'
 import type { CaseRound } from '../schema/case-schema.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { exchange, trial } from '../../testing/runs/trial.ts'
+import { exchange, trial } from '../../../testing/runs/trial.ts'
 import { loadDocument } from '../loading/load.ts'
 
 const base = exchange(1)

@@ -1,5 +1,5 @@
 /** What a lesson says besides its steps' titles and captions, and where its page of text says it. */
-import { RULES_FIGURE, ruleText } from '../../trace/run-rules.ts'
+import { RULES_FIGURE, ruleText } from '../../../simulation/trace/run-rules.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { holds, valuesOf } from '../parameters.ts'
 import { rulesOfRun } from '../rules/rule-wording.ts'

@@ -1,5 +1,5 @@
 /** The pages of a lesson: each step, the answer to each question, and the takeaway. A link names one by its ids. */
-import type { RunInputs } from '../../trace/run-inputs.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import { defaultInputs } from '../default-inputs.ts'
 import type { Prediction, ScenarioDocument } from '../document.ts'
 import type { Values } from '../parameters.ts'

@@ -1,6 +1,6 @@
 /** The run and the picture of each page of a lesson. See "Composing a picture" in docs/writing-a-scenario.md. */
 
-import { formatIntervention, type RunInputs } from '../../trace/run-inputs.ts'
+import { formatIntervention, type RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import { defaultInputs } from '../default-inputs.ts'
 import type { Prediction, ScenarioDocument, StoryStep } from '../document.ts'
 import { horizonOf } from '../horizon.ts'

@@ -1,5 +1,5 @@
 /** A round of practice: a few questions of a lesson's pool, made into an ordinary lesson. */
-import { groupBy } from '../../base/group-by.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { withExamples } from '../rules/rule-runs.ts'
 import type { Pool, PoolQuestion } from './practice.ts'

@@ -2,9 +2,9 @@
  * A lesson's practice, as its author writes it and as the page gets it; see “Practice” in docs/writing-a-scenario.md.
  * The author chooses the situations. Their instants, answers and reasons come from the runs.
  */
-import type { RecordPredicate } from '../../trace/predicate.ts'
-import type { Intervention } from '../../trace/run-inputs.ts'
-import type { Evidence } from '../../trace/run-rules.ts'
+import type { RecordPredicate } from '../../../simulation/trace/predicate.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
+import type { Evidence } from '../../../simulation/trace/run-rules.ts'
 import type { Fact, Prediction, ScenarioDocument, StoryStep } from '../document.ts'
 import type { CaseCondition } from '../schema/case-schema.ts'
 import type { RuleRun } from '../schema/rule-schema.ts'

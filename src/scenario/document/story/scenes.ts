@@ -1,5 +1,5 @@
 /** The runs of a lesson's scenes. */
-import type { RunInputs } from '../../trace/run-inputs.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import { defaultInputs } from '../default-inputs.ts'
 import type { ScenarioDocument, Suggestion } from '../document.ts'
 import { runKey } from './pictures.ts'

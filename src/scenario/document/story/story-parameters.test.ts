@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { exchange } from '../../testing/runs/trial.ts'
+import { exchange } from '../../../testing/runs/trial.ts'
 import { byHandParameter, is, numberParameter } from '../authoring/shorthand.ts'
 import { storyParameters } from './story-parameters.ts'
 

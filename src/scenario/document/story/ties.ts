@@ -1,5 +1,5 @@
 /** Finds a caption's tied sentences and keywords in its text. See "Ties" in docs/pictures.md. */
-import { boldParts } from '../../base/marked-text.ts'
+import { boldParts } from '../../../base/marked-text.ts'
 import type { StoryStep } from '../document.ts'
 
 export type Voice = Pick<StoryStep, 'ties' | 'keywords'>

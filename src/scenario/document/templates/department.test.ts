@@ -1,10 +1,10 @@
 // What the template, and the words about it, do under faults.
 import { describe, expect, test } from 'vitest'
-import { explain } from '../../experiment/explain.ts'
-import { parseFault } from '../../search/mutants.ts'
-import { documentFrom } from '../../testing/protocols/planted.ts'
-import { trial } from '../../testing/runs/trial.ts'
-import { faultMapOf, outcomeOf, runWith } from '../../what-if/fault-map.ts'
+import { explain } from '../../../explanation/explain.ts'
+import { parseFault } from '../../../many-runs/search/mutants.ts'
+import { faultMapOf, outcomeOf, runWith } from '../../../many-runs/what-if/fault-map.ts'
+import { documentFrom } from '../../../testing/protocols/planted.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 import { defaultInputs } from '../default-inputs.ts'
 import { department } from './department.ts'
 

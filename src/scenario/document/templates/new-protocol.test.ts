@@ -1,8 +1,8 @@
 // The hints in the template's comments do what they say.
 import { expect, test } from 'vitest'
-import { parseFault } from '../../search/mutants.ts'
-import { documentFrom } from '../../testing/protocols/planted.ts'
-import { trial } from '../../testing/runs/trial.ts'
+import { parseFault } from '../../../many-runs/search/mutants.ts'
+import { documentFrom } from '../../../testing/protocols/planted.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 import { newProtocol } from './new-protocol.ts'
 
 test('with its count, it has two servers and keeps its invariants', () => {

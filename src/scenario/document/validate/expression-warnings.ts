@@ -1,7 +1,7 @@
 /** Finds the parts of a valid expression that cannot mean what their author intended. */
 
-import { nearest } from '../../base/nearest.ts'
-import type { Expression } from '../../trace/expression/syntax.ts'
+import { nearest } from '../../../base/nearest.ts'
+import type { Expression } from '../../../simulation/trace/expression/syntax.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { either } from '../refusal.ts'
 import type { ScriptTypes, TypeScope } from '../script/script-types.ts'

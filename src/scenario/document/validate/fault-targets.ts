@@ -1,7 +1,7 @@
 /** Checks that a document has the machine, process or network that a fault names. */
 
-import { actsOn } from '../../trace/actions.ts'
-import { type Intervention, machinesIn } from '../../trace/run-inputs.ts'
+import { actsOn } from '../../../simulation/trace/actions.ts'
+import { type Intervention, machinesIn } from '../../../simulation/trace/run-inputs.ts'
 import { isNetworkName } from '../binding/topology.ts'
 import { runsShell } from '../by-hand.ts'
 import type { ScenarioDocument } from '../document.ts'

@@ -1,5 +1,5 @@
 /** A machine on two networks forwards nothing by itself, which is easy to overlook. */
-import type { Warning } from '../../trace/setup.ts'
+import type { Warning } from '../../../simulation/trace/setup.ts'
 import { bindDocument } from '../binding/bind.ts'
 import type { ScenarioDocument } from '../document.ts'
 import type { Values } from '../parameters.ts'

@@ -1,6 +1,6 @@
 /** Checks that an identifier in a story can name an entity in a run of its document. */
 
-import { nearest } from '../../base/nearest.ts'
+import { nearest } from '../../../base/nearest.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { standardIdentity } from '../names.ts'
 import { outcomes } from '../parameters.ts'

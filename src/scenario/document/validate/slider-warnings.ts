@@ -1,5 +1,5 @@
 /** A slider stops only at whole steps from its minimum, so it cannot show any other value. */
-import type { Warning } from '../../trace/setup.ts'
+import type { Warning } from '../../../simulation/trace/setup.ts'
 import type { NumberParameter, ScenarioDocument } from '../document.ts'
 
 /** In floating point, 0.3 / 0.1 is a little less than 3. */

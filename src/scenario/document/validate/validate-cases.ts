@@ -1,5 +1,9 @@
 /** Checks the references, placeholders and lengths in a lesson's written cases. */
-import { CASE_PLACEHOLDER, CASE_PLACEHOLDERS, withNames } from '../../trace/placeholder.ts'
+import {
+  CASE_PLACEHOLDER,
+  CASE_PLACEHOLDERS,
+  withNames,
+} from '../../../simulation/trace/placeholder.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { quoteValue, Refusal } from '../refusal.ts'
 import type { WrittenCase } from '../schema/case-schema.ts'

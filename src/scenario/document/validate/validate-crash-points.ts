@@ -1,7 +1,7 @@
 /** Checks the references in a document's crash points. */
 
-import { ACTION_TABLE } from '../../trace/actions.ts'
-import type { ActionName } from '../../trace/kinds.ts'
+import { ACTION_TABLE } from '../../../simulation/trace/actions.ts'
+import type { ActionName } from '../../../simulation/trace/kinds.ts'
 import { machineOf, OVER_MAX, valuesToTry } from '../binding/crash-points.ts'
 import type { Bound, ScenarioDocument } from '../document.ts'
 import { valuesOf } from '../parameters.ts'

@@ -1,5 +1,5 @@
 /** Checks the references in a document's effects. */
-import { nearest } from '../../base/nearest.ts'
+import { nearest } from '../../../base/nearest.ts'
 import type { Comparison, Effect, ScenarioDocument } from '../document.ts'
 import { parameterOf, valuesOf } from '../parameters.ts'
 import { quoteValue, Refusal } from '../refusal.ts'

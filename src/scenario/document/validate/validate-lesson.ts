@@ -1,6 +1,6 @@
 /** Checks the references in a lesson's suggestions, outcomes, premises and takeaway. */
 
-import { nearest } from '../../base/nearest.ts'
+import { nearest } from '../../../base/nearest.ts'
 import type { Outcome } from '../authoring/shorthand.ts'
 import type { Fact, ScenarioDocument, StoryStep, Suggestion } from '../document.ts'
 import { valuesOf } from '../parameters.ts'

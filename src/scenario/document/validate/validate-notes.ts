@@ -1,7 +1,7 @@
 /** Checks the references and placeholders in a lesson's notes. */
 
-import { nearest } from '../../base/nearest.ts'
-import { placeholderParts } from '../../trace/placeholder.ts'
+import { nearest } from '../../../base/nearest.ts'
+import { placeholderParts } from '../../../simulation/trace/placeholder.ts'
 import type { ScenarioDocument, StudentQuestion } from '../document.ts'
 import { quoteValue, Refusal } from '../refusal.ts'
 import { checkFact, checkSuggestion } from './validate-lesson.ts'

@@ -1,7 +1,7 @@
 /** What a story names must be something that its runs can have. */
 import { expect, test } from 'vitest'
+import { sample } from '../../../testing/samples/sample.ts'
 import { PROGRAMS } from '../../registry/programs.ts'
-import { sample } from '../../testing/samples/sample.ts'
 import { HOST_LIMITS, loadDocument } from '../loading/load.ts'
 import { DYNAMIC_PROCESS_NAMES } from './identities.ts'
 

@@ -1,11 +1,11 @@
 /** Checks the references and the changed words in a protocol's rules. */
 
-import { boldParts } from '../../base/marked-text.ts'
-import { nearest } from '../../base/nearest.ts'
-import { fieldOrColumn } from '../../trace/columns.ts'
-import { kindNumber } from '../../trace/named-record.ts'
-import { placeholderParts } from '../../trace/placeholder.ts'
-import { type RecordPattern, rulesIn } from '../../trace/run-rules.ts'
+import { boldParts } from '../../../base/marked-text.ts'
+import { nearest } from '../../../base/nearest.ts'
+import { fieldOrColumn } from '../../../simulation/trace/columns.ts'
+import { kindNumber } from '../../../simulation/trace/named-record.ts'
+import { placeholderParts } from '../../../simulation/trace/placeholder.ts'
+import { type RecordPattern, rulesIn } from '../../../simulation/trace/run-rules.ts'
 import type { Condition, ScenarioDocument } from '../document.ts'
 import { holds, parameterOf, type Values, valuesOf } from '../parameters.ts'
 import { withMachinesOf } from '../protocol.ts'

@@ -1,8 +1,8 @@
 /** Checks the references in a story: its questions, conditions, pictures and placeholders. */
 
-import { nearest } from '../../base/nearest.ts'
-import { placeholderParts } from '../../trace/placeholder.ts'
-import { RULES_FIGURE } from '../../trace/run-rules.ts'
+import { nearest } from '../../../base/nearest.ts'
+import { placeholderParts } from '../../../simulation/trace/placeholder.ts'
+import { RULES_FIGURE } from '../../../simulation/trace/run-rules.ts'
 import type { Condition, Prediction, ScenarioDocument } from '../document.ts'
 import { either, quoteValue, Refusal } from '../refusal.ts'
 import { type Picture, runOfStep } from '../story/pictures.ts'

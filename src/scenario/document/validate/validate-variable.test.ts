@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { variableNames } from '../../analysis/story/observed.ts'
+import { variableNames } from '../../../analysis/story/observed.ts'
+import { lamportClocks } from '../../../testing/fixtures/templates.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { lamportClocks } from '../../testing/fixtures/templates.ts'
-import { trial } from '../../testing/runs/trial.ts'
 import { HOST_LIMITS, loadDocument } from '../loading/load.ts'
 import { variableProblem } from './validate-variable.ts'
 

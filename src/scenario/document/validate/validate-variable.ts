@@ -1,6 +1,6 @@
 /** Checks the variable that a question is about. A misspelt one would be read as `none` in every run. */
 
-import { nearest } from '../../base/nearest.ts'
+import { nearest } from '../../../base/nearest.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { quoteValue } from '../refusal.ts'
 import { variablesOf } from '../script/script-contents.ts'

@@ -1,6 +1,6 @@
 /** Checks what the schema cannot: that referenced names exist and are unique, and that values are in range. */
 
-import { nearest } from '../../base/nearest.ts'
+import { nearest } from '../../../base/nearest.ts'
 import type { Parameter, ScenarioDocument, Term } from '../document.ts'
 import { describePath } from '../loading/plain.ts'
 import { machinesOf } from '../machines.ts'

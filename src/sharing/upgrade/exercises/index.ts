@@ -1,6 +1,6 @@
 /** Exercises that have a successor. No lesson offers them, but their links still open, and their answers are still marked. */
-import type { ScenarioDocument } from '../../document/document.ts'
-import { exerciseDocument } from '../../document/protocol.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { exerciseDocument } from '../../../scenario/document/protocol.ts'
 import causalMulticast from './causal-multicast.py?raw'
 import causalMulticastMarking from './causal-multicast-marking.py?raw'
 import counter from './counter.py?raw'

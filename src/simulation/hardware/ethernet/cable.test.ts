@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { exchange, records, room, trial } from '../../testing/runs/trial.ts'
+import { exchange, records, room, trial } from '../../../testing/runs/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
 
 const BIT = 100

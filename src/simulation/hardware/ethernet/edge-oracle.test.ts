@@ -4,10 +4,10 @@
  * and backoff draws. The two must agree to the nanosecond.
  */
 import { expect, test } from 'vitest'
-import type { TrafficSpec } from '../../document/document.ts'
+import type { TrafficSpec } from '../../../scenario/document/document.ts'
+import { sweepSize } from '../../../testing/harness/sweep-size.ts'
+import { records, room, trial } from '../../../testing/runs/trial.ts'
 import { EventQueue } from '../../engine/event-queue.ts'
-import { sweepSize } from '../../testing/harness/sweep-size.ts'
-import { records, room, trial } from '../../testing/runs/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { Trace } from '../../trace/trace.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { records, trial } from '../../testing/runs/trial.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { records, trial } from '../../../testing/runs/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
 
 test.each([

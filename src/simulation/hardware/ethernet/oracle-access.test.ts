@@ -1,6 +1,6 @@
 // The rows of Table I in Metcalfe and Boggs 1976 whose packets are shorter than any scenario's frames.
 import { expect, test } from 'vitest'
-import { room, trial } from '../../testing/runs/trial.ts'
+import { room, trial } from '../../../testing/runs/trial.ts'
 
 test.each([
   [1, 1],

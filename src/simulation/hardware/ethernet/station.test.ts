@@ -1,7 +1,7 @@
 // Stations without a kernel, and everything that can happen to a frame between two of them.
 import { describe, expect, test } from 'vitest'
-import type { HostSpec, NetworkSpec, TrafficSpec } from '../../document/document.ts'
-import { records, room, trial } from '../../testing/runs/trial.ts'
+import type { HostSpec, NetworkSpec, TrafficSpec } from '../../../scenario/document/document.ts'
+import { records, room, trial } from '../../../testing/runs/trial.ts'
 import { DamageReason, FrameOutcome, Kind } from '../../trace/kinds.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { Trace } from '../../trace/trace.ts'

@@ -1,8 +1,8 @@
 // Disk faults on a whole host, and what a program sees of them.
 import { describe, expect, test } from 'vitest'
-import { faultMenu } from '../../analysis/faults/fault-menu.ts'
-import { recordText } from '../../analysis/wording/describe-record.ts'
-import { records, room, type Trial, trial } from '../../testing/runs/trial.ts'
+import { faultMenu } from '../../../analysis/faults/fault-menu.ts'
+import { recordText } from '../../../analysis/wording/describe-record.ts'
+import { records, room, type Trial, trial } from '../../../testing/runs/trial.ts'
 import { DiskEnd, Kind } from '../../trace/kinds.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
 

@@ -1,7 +1,7 @@
 /** Process groups, tested against the abstract of Cheriton and Zwaenepoel 1985 and what is recalled of V. */
 import { describe, expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { type Room, records, room, type Trial, trial } from '../../testing/runs/trial.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { type Room, records, room, type Trial, trial } from '../../../testing/runs/trial.ts'
 import { CHANGE, Field } from '../../trace/fields.ts'
 import { IgnoreReason, Kind, SendResult } from '../../trace/kinds.ts'
 

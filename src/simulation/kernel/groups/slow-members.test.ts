@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { records, room, trial } from '../../testing/runs/trial.ts'
+import { records, room, trial } from '../../../testing/runs/trial.ts'
 import { Kind, SendResult } from '../../trace/kinds.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
 

@@ -1,8 +1,8 @@
 // Access to a frozen program's memory is deferred until it resumes, here or on its new host. Nothing is written to the
 // old copy, and no request is executed twice.
 import { describe, expect, test } from 'vitest'
-import { processMigration } from '../../systems/migration/scenarios/process-migration/document.ts'
-import { records, type Trial, trial } from '../../testing/runs/trial.ts'
+import { processMigration } from '../../../systems/migration/scenarios/process-migration/document.ts'
+import { records, type Trial, trial } from '../../../testing/runs/trial.ts'
 import { DestroyReason, Kind, MoveResult } from '../../trace/kinds.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 

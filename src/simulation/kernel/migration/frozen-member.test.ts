@@ -1,12 +1,12 @@
 // A group message to a frozen member reaches only the copy that resumes, and at most once. The member's groups and
 // names migrate with it.
 import { describe, expect, test } from 'vitest'
-import { PROGRAMS } from '../../registry/programs.ts'
-import { mover } from '../../systems/migration/model/mover.ts'
-import { dirtyWorkingSet } from '../../systems/migration/model/moving-guest.ts'
-import { Request } from '../../systems/migration/model/protocol.ts'
-import { processMigration } from '../../systems/migration/scenarios/process-migration/document.ts'
-import { records, type Trial, trial } from '../../testing/runs/trial.ts'
+import { PROGRAMS } from '../../../scenario/registry/programs.ts'
+import { mover } from '../../../systems/migration/model/mover.ts'
+import { dirtyWorkingSet } from '../../../systems/migration/model/moving-guest.ts'
+import { Request } from '../../../systems/migration/model/protocol.ts'
+import { processMigration } from '../../../systems/migration/scenarios/process-migration/document.ts'
+import { records, type Trial, trial } from '../../../testing/runs/trial.ts'
 import { JoinRefusal, Kind, SendResult } from '../../trace/kinds.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { arg, defineProgram } from '../api.ts'

@@ -1,10 +1,10 @@
 /** However long a migration takes, and however it ends, a Send that it has kept open is executed once and ends. */
 import { expect, test } from 'vitest'
-import { parseFault } from '../../search/mutants.ts'
-import { mover } from '../../systems/migration/model/mover.ts'
-import { processMigration } from '../../systems/migration/scenarios/process-migration/document.ts'
-import { runPrograms } from '../../testing/runs/programs.ts'
-import { records, trial } from '../../testing/runs/trial.ts'
+import { parseFault } from '../../../many-runs/search/mutants.ts'
+import { mover } from '../../../systems/migration/model/mover.ts'
+import { processMigration } from '../../../systems/migration/scenarios/process-migration/document.ts'
+import { runPrograms } from '../../../testing/runs/programs.ts'
+import { records, trial } from '../../../testing/runs/trial.ts'
 import { Kind, SendResult } from '../../trace/kinds.ts'
 import { Allocate, Delay, message, Note, Receive, Reply, Request, Send } from '../api.ts'
 

@@ -1,6 +1,6 @@
 /** Migrations whose steps are taken at chosen times, with the kernel's own calls. */
 import { describe, expect, test } from 'vitest'
-import { ask, Migrant, MS, notesOf, serve, until } from '../../testing/runs/timed-programs.ts'
+import { ask, Migrant, MS, notesOf, serve, until } from '../../../testing/runs/timed-programs.ts'
 import * as calls from '../api.ts'
 import { groupOf } from '../process/pid.ts'
 

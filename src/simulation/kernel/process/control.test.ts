@@ -1,6 +1,6 @@
 /** Each defined result of Suspend, Resume and Destroy, for a process and for a group. */
 import { describe, expect, test } from 'vitest'
-import { type Room, records, room, type Trial, trial } from '../../testing/runs/trial.ts'
+import { type Room, records, room, type Trial, trial } from '../../../testing/runs/trial.ts'
 import { CHANGE, Field, PROCESS_STATES } from '../../trace/fields.ts'
 import { DestroyReason, Kind, SendResult } from '../../trace/kinds.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { expectCompileErrors } from '../../testing/source/compile.ts'
+import { expectCompileErrors } from '../../../testing/source/compile.ts'
 import * as arg from './argument-specs.ts'
 import { bindArguments } from './program-definition.ts'
 

@@ -1,6 +1,6 @@
 /** System calls with which a program says why it acts. They take no time, write no record and change no run. */
 
-import { joinWithAnd } from '../../base/words.ts'
+import { joinWithAnd } from '../../../base/words.ts'
 import { withStandardNames } from '../../engine/host-symbols.ts'
 import { type Outcome, SystemCall } from '../../engine/program.ts'
 import { EntityType } from '../../trace/entities.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { ask, notesOf, serve, until } from '../../testing/runs/timed-programs.ts'
+import { ask, notesOf, serve, until } from '../../../testing/runs/timed-programs.ts'
 import * as calls from '../api.ts'
 
 test('a thread that is resumed takes the request that has arrived meanwhile', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { type InlineProgram, runPrograms } from '../../testing/runs/programs.ts'
-import { records, room } from '../../testing/runs/trial.ts'
+import { type InlineProgram, runPrograms } from '../../../testing/runs/programs.ts'
+import { records, room } from '../../../testing/runs/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { message } from '../message.ts'
 import { Load, Store } from '../migration/migration-calls.ts'

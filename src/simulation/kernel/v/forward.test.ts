@@ -1,6 +1,6 @@
 /** Forward: who replies, which packets are sent, and what happens when one is lost. */
 import { describe, expect, test } from 'vitest'
-import { records, room, type Trial, trial } from '../../testing/runs/trial.ts'
+import { records, room, type Trial, trial } from '../../../testing/runs/trial.ts'
 import { Field } from '../../trace/fields.ts'
 import { Kind, SendResult } from '../../trace/kinds.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'

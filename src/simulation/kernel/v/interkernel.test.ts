@@ -1,6 +1,6 @@
 /** The interkernel protocol, tested against Cheriton and Zwaenepoel 1983. */
 import { describe, expect, test } from 'vitest'
-import { exchange, records, room, trial } from '../../testing/runs/trial.ts'
+import { exchange, records, room, trial } from '../../../testing/runs/trial.ts'
 import { CHANGE, Field, PROCESS_STATES } from '../../trace/fields.ts'
 import { Kind, SendResult } from '../../trace/kinds.ts'
 

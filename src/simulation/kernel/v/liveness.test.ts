@@ -1,6 +1,6 @@
 /** How a client distinguishes a slow server from a dead one, what it may conclude, and what happens to orphans. */
 import { describe, expect, test } from 'vitest'
-import { records, room, trial } from '../../testing/runs/trial.ts'
+import { records, room, trial } from '../../../testing/runs/trial.ts'
 import { Field } from '../../trace/fields.ts'
 import { IgnoreReason, Kind, SendResult } from '../../trace/kinds.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'

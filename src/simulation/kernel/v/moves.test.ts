@@ -1,9 +1,9 @@
 /** Data transfer, tested against Cheriton and Zwaenepoel 1983. */
 import { describe, expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { pageRead } from '../../systems/ipc/scenarios/page-read/document.ts'
-import { programLoad } from '../../systems/ipc/scenarios/program-load/document.ts'
-import { records, room, type Trial, trial } from '../../testing/runs/trial.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { pageRead } from '../../../systems/ipc/scenarios/page-read/document.ts'
+import { programLoad } from '../../../systems/ipc/scenarios/program-load/document.ts'
+import { records, room, type Trial, trial } from '../../../testing/runs/trial.ts'
 import { IgnoreReason, Kind, MoveResult } from '../../trace/kinds.ts'
 import { type ProcessorPreset, type Stage, SUN_PRESETS } from '../costs/costs.ts'
 

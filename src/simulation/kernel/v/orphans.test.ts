@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { ask, Migrant, MS, notesOf, serve, until } from '../../testing/runs/timed-programs.ts'
+import { ask, Migrant, MS, notesOf, serve, until } from '../../../testing/runs/timed-programs.ts'
 import * as calls from '../api.ts'
 
 const { Delay, message, Note, Receive, Reply } = calls

@@ -9,7 +9,7 @@ import {
   logsOf,
   serve,
   sleep,
-} from '../../testing/runs/scripts.ts'
+} from '../../../testing/runs/scripts.ts'
 
 const A_GIVES_UP = ['50ms:isolate:A', '800ms:heal:cable']
 const A_REBOOTS = ['100ms:reboot:A']

@@ -1,8 +1,8 @@
 /** What a client finds in its segment when several receivers have had the grant. */
 import { expect, test } from 'vitest'
-import { parseFault } from '../../search/mutants.ts'
-import { runPrograms } from '../../testing/runs/programs.ts'
-import { room } from '../../testing/runs/trial.ts'
+import { parseFault } from '../../../many-runs/search/mutants.ts'
+import { runPrograms } from '../../../testing/runs/programs.ts'
+import { room } from '../../../testing/runs/trial.ts'
 import {
   Allocate,
   Delay,

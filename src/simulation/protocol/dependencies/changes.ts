@@ -1,6 +1,6 @@
 /** Finds what a statement has changed, by comparing a node's variables with their shadows. */
 
-import { groupBy } from '../../base/group-by.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import {
   Dict,
   Instance,

@@ -3,7 +3,7 @@
  * everything, so the invariant is evaluated again without each entry or node: if it then holds, that one mattered.
  */
 
-import { groupBy } from '../../base/group-by.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import type { Cluster, Machine } from '../cluster.ts'
 import type { Invariant } from '../model.ts'
 import { type Budget, evaluateAside } from '../side-evaluation.ts'

@@ -1,6 +1,6 @@
 /** Says what a write did, in the words of the node's card and in those of its code. */
 
-import { joinWithAnd } from '../../base/words.ts'
+import { joinWithAnd } from '../../../base/words.ts'
 import { Member } from '../../python/objects.ts'
 import { Float, List, PySet, type Value } from '../../python/values.ts'
 import type { Write } from '../../trace/dependencies.ts'

@@ -1,6 +1,6 @@
 /** Builds the table of what each record of an ordinary run depends on. It only watches, and changes no run. */
 
-import { groupBy } from '../../base/group-by.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import { state as execution } from '../../python/limits.ts'
 import type { Instance, Value } from '../../python/values.ts'
 import type { Dependencies, Evidence, SendGuard } from '../../trace/dependencies.ts'

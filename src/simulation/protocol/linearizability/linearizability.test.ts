@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { interpreterOf } from '../../../testing/python/run.ts'
 import { RandomStream } from '../../engine/random.ts'
 import { fromPlain } from '../../python/operations.ts'
-import { interpreterOf } from '../../testing/python/run.ts'
 import { judge } from './judge.ts'
 
 const interpreter = interpreterOf(`

@@ -2,7 +2,7 @@
 
 import type { Chip, EntityId, Lesson, LessonRecord } from '../../../analysis/api.ts'
 import { hostName, isRunByHand, servesCalls } from '../../../analysis/api.ts'
-import { LOAD_KINDS, ServerLoad } from '../../../trace/server-load.ts'
+import { LOAD_KINDS, ServerLoad } from '../../../simulation/trace/server-load.ts'
 import { versionChip } from '../../files/analysis/cache-stage.ts'
 import { BENCHMARK_PHASES } from '../records.ts'
 import { messageName } from './messages.ts'

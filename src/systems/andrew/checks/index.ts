@@ -1,5 +1,5 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
-import { checkPerInstance, livenessCheck } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
+import { checkPerInstance, livenessCheck } from '../../../simulation/checks/api.ts'
 import { closeToOpen, wholeContents } from './reads.ts'
 
 const sameTree: Checker = {

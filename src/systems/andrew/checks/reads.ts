@@ -1,7 +1,13 @@
 /** Judges each read against the clients' history of writes. */
 
-import type { Checker, EntityId, FoldContext, KnownLimit, RecordOf } from '../../../checks/api.ts'
-import { programOf } from '../../../checks/api.ts'
+import type {
+  Checker,
+  EntityId,
+  FoldContext,
+  KnownLimit,
+  RecordOf,
+} from '../../../simulation/checks/api.ts'
+import { programOf } from '../../../simulation/checks/api.ts'
 import { hostOf, report, serverOf } from '../../files/checks/limits.ts'
 import { volumeDamage } from './volume-damage.ts'
 

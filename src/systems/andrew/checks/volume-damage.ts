@@ -1,6 +1,6 @@
 /** Finds the disk damage that can explain a wrong read from a volume. */
 
-import type { EntityId, FoldContext, KnownLimit } from '../../../checks/api.ts'
+import type { EntityId, FoldContext, KnownLimit } from '../../../simulation/checks/api.ts'
 import { diskDamage, hostNamed } from '../../files/checks/limits.ts'
 
 /**

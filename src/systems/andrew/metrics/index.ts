@@ -1,8 +1,8 @@
-import { MEAN, metricsFor } from '../../../metrics/reducers.ts'
-import type { Measure } from '../../../trace/fold.ts'
-import { metricPerInstance, programOf } from '../../../trace/per-instance.ts'
-import type { EntityId } from '../../../trace/record.ts'
-import { LOAD_KINDS, ServerLoad } from '../../../trace/server-load.ts'
+import { MEAN, metricsFor } from '../../../simulation/metrics/reducers.ts'
+import type { Measure } from '../../../simulation/trace/fold.ts'
+import { metricPerInstance, programOf } from '../../../simulation/trace/per-instance.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
+import { LOAD_KINDS, ServerLoad } from '../../../simulation/trace/server-load.ts'
 
 type Totals = Record<'begun' | 'finished' | 'ns' | 'calls' | 'validations', number>
 

@@ -1,7 +1,7 @@
 /** The AFS prototype: whole files, named by path and validated at every open. */
 
-import type { Step } from '../../../kernel/api.ts'
-import { Because } from '../../../kernel/api.ts'
+import type { Step } from '../../../simulation/kernel/api.ts'
+import { Because } from '../../../simulation/kernel/api.ts'
 import {
   bufferedFile,
   FileError,

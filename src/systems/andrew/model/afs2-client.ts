@@ -1,6 +1,6 @@
 /** The AFS-2 cache manager, Venus: it resolves paths in cached directories and trusts a copy while it holds a callback. */
 
-import type { Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   Because,
   Emit,
@@ -11,7 +11,7 @@ import {
   Receive,
   Reply,
   Result,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { byteString } from '../../files/model/byte-string.ts'
 import {
   attempt,

@@ -1,5 +1,5 @@
 /** File calls as an application makes them, with the records that the checks judge. */
-import { Emit, type Step } from '../../../kernel/api.ts'
+import { Emit, type Step } from '../../../simulation/kernel/api.ts'
 import {
   attempt,
   type FileClient,

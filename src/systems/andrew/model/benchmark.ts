@@ -1,5 +1,5 @@
 /** The five phases of the Andrew benchmark, on a generated source tree. */
-import { Compute, Delay, Emit, type Step, sleepUntil } from '../../../kernel/api.ts'
+import { Compute, Delay, Emit, type Step, sleepUntil } from '../../../simulation/kernel/api.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import type { BENCHMARK_PHASES } from '../records.ts'
 import { readFile, recordCall, writeFile } from './application.ts'

@@ -1,6 +1,6 @@
 /** The server's callback table. A break that cannot be delivered is retried until the callback expires. */
 
-import type { FanOut, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { FanOut, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   Because,
   Delay,
@@ -11,7 +11,7 @@ import {
   machineOf,
   message,
   Send,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Request } from './protocol.ts'
 import type { Vnode } from './volume.ts'
 

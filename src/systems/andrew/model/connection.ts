@@ -1,7 +1,7 @@
 /** A client's calls to a volume server. */
 
-import type { Message, Pid, Segment, Step } from '../../../kernel/api.ts'
-import { Because, Emit, message, Result, Send, whyNoReply } from '../../../kernel/api.ts'
+import type { Message, Pid, Segment, Step } from '../../../simulation/kernel/api.ts'
+import { Because, Emit, message, Result, Send, whyNoReply } from '../../../simulation/kernel/api.ts'
 import {
   attempt,
   type FileClient,

@@ -1,5 +1,5 @@
 /** File contents as blocks and digests. */
-import { contentHash } from '../../../kernel/api.ts'
+import { contentHash } from '../../../simulation/kernel/api.ts'
 import { BLOCK_BYTES } from '../records.ts'
 
 export function blocksOf(bytes: Uint8Array): Uint8Array[] {

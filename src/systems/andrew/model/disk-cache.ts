@@ -1,7 +1,13 @@
 /** Whole files on a workstation's disk. They are written in the background, and recent ones stay in memory. */
 
 import { LruCache } from '../../../base/lru-cache.ts'
-import { contentHash, DiskRead, DiskWrite, Fork, type Step } from '../../../kernel/api.ts'
+import {
+  contentHash,
+  DiskRead,
+  DiskWrite,
+  Fork,
+  type Step,
+} from '../../../simulation/kernel/api.ts'
 import { BLOCK_BYTES } from '../records.ts'
 import { blocksOf } from './contents.ts'
 import type { Attributes } from './protocol.ts'

@@ -5,7 +5,7 @@ import type {
   Program,
   ProgramDefinition,
   Step,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -16,7 +16,7 @@ import {
   Note,
   Random,
   sleepUntil,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { attempt, FileError } from '../../files/model/file-client.ts'
 import { afs1Client } from './afs1-client.ts'
 import { Afs2Client } from './afs2-client.ts'

@@ -1,7 +1,7 @@
 /** An NFS-like client: blocks on demand, attributes checked at every open, and synchronous writes. */
 
 import { LruCache } from '../../../base/lru-cache.ts'
-import { Because, GetTime, type Step } from '../../../kernel/api.ts'
+import { Because, GetTime, type Step } from '../../../simulation/kernel/api.ts'
 import {
   FileError,
   type FileStatus,

@@ -1,5 +1,11 @@
 /** A request names a file by an identifier (the value) and a path relative to it (the text). */
-import { codesOf, type Message, message, type Protocol, Result } from '../../../kernel/api.ts'
+import {
+  codesOf,
+  type Message,
+  message,
+  type Protocol,
+  Result,
+} from '../../../simulation/kernel/api.ts'
 import type { FileStatus } from '../../files/model/file-client.ts'
 export const protocol = {
   lookup: [1720, 'LOOKUP'],

@@ -1,6 +1,13 @@
 /** One threaded server for the AFS and NFS requests, so that the designs are compared on the same storage. */
 
-import type { FanOut, Message, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
+import type {
+  FanOut,
+  Message,
+  Pid,
+  Program,
+  Segment,
+  Step,
+} from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   Compute,
@@ -17,7 +24,7 @@ import {
   Reply,
   Result,
   Send,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { attempt, FileError } from '../../files/model/file-client.ts'
 import { Callbacks } from './callbacks.ts'
 import { digestOf } from './contents.ts'

@@ -1,6 +1,6 @@
 /** A user's calls on the shared file, through a cache manager of their own. The records tell their fates. */
-import type { Call, Operations, Step } from '../../../kernel/api.ts'
-import { Emit, GetTime, IfLost, optional, Refuse } from '../../../kernel/api.ts'
+import type { Call, Operations, Step } from '../../../simulation/kernel/api.ts'
+import { Emit, GetTime, IfLost, optional, Refuse } from '../../../simulation/kernel/api.ts'
 import { type FileClient, FileError, type OpenFile } from '../../files/model/file-client.ts'
 import { recordCall, recordCallEnd } from './application.ts'
 import { digestOf, generateContents } from './contents.ts'

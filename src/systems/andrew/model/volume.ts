@@ -1,7 +1,15 @@
 /** A tree of files on one disk. An update writes its data to fresh blocks and commits with one log record. */
 
-import type { Semaphore, Step } from '../../../kernel/api.ts'
-import { contentHash, DiskRead, DiskWrite, Emit, GetTime, P, V } from '../../../kernel/api.ts'
+import type { Semaphore, Step } from '../../../simulation/kernel/api.ts'
+import {
+  contentHash,
+  DiskRead,
+  DiskWrite,
+  Emit,
+  GetTime,
+  P,
+  V,
+} from '../../../simulation/kernel/api.ts'
 import { byteString, bytesOf } from '../../files/model/byte-string.ts'
 import { attempt, FileError } from '../../files/model/file-client.ts'
 import { BlockCache } from '../../files/model/file-server/block-cache.ts'

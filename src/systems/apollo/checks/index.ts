@@ -1,4 +1,4 @@
-import { type Checker, type EntityId, livenessCheck } from '../../../checks/api.ts'
+import { type Checker, type EntityId, livenessCheck } from '../../../simulation/checks/api.ts'
 
 const oneWriter: Checker = {
   id: 'one-writer',

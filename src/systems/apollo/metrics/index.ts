@@ -1,6 +1,12 @@
-import { counting, countOf, MEAN, metricsFor, summaryOf } from '../../../metrics/reducers.ts'
-import { ownerOf } from '../../../trace/per-instance.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import {
+  counting,
+  countOf,
+  MEAN,
+  metricsFor,
+  summaryOf,
+} from '../../../simulation/metrics/reducers.ts'
+import { ownerOf } from '../../../simulation/trace/per-instance.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 export const metrics = metricsFor(['object-home'], {
   /** References to pages that were not resident. */

@@ -1,6 +1,6 @@
 /** Scans a mapped object twice, adds to a counter on page 0, and reads the counter again. */
 
-import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   Compute,
@@ -9,7 +9,7 @@ import {
   PAGE_BYTES,
   Random,
   sleepUntil,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { PAGES_MAX } from '../records.ts'
 import { MAPPER_ARGS, Mapping, MappingError } from './mapping.ts'
 

@@ -1,5 +1,5 @@
 /** An object's home node: its pages on disk, its version stamp and its lock manager. */
-import type { Ground, Pid, Step } from '../../../kernel/api.ts'
+import type { Ground, Pid, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -18,7 +18,7 @@ import {
   Reply,
   ReplyWithSegment,
   Result,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { PAGES_MAX } from '../records.ts'
 import { Code } from './protocol.ts'
 

@@ -1,7 +1,14 @@
 /** A mapped object: demand paging with LRU replacement, validated by version when it is locked. */
 
 import { LruCache } from '../../../base/lru-cache.ts'
-import type { Arguments, Message, Pid, Rights, Segment, Step } from '../../../kernel/api.ts'
+import type {
+  Arguments,
+  Message,
+  Pid,
+  Rights,
+  Segment,
+  Step,
+} from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -15,7 +22,7 @@ import {
   Result,
   Send,
   whyNoReply,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { PAGES_MAX } from '../records.ts'
 import { Code } from './protocol.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { buildLessonModel } from '../../../analysis/lesson/build.ts'
-import { namedInputs } from '../../../document/story/pictures.ts'
+import { namedInputs } from '../../../scenario/document/story/pictures.ts'
 import { faultsIn } from '../../../testing/experiments/experiment-text.ts'
 import { cardHistories, finalFigure } from '../../../testing/pictures/lesson-labels.ts'
 import { trial } from '../../../testing/runs/trial.ts'

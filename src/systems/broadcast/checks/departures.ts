@@ -11,7 +11,7 @@ import {
   pausedTime,
   programOf,
   slowedTime,
-} from '../../../checks/api.ts'
+} from '../../../simulation/checks/api.ts'
 import type { LeaveReason } from '../records.ts'
 import { type GroupLimits, viewNoun } from './group-limits.ts'
 

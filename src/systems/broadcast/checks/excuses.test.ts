@@ -1,6 +1,6 @@
 /** A check excuses a run only for an event that it has observed, and names that event. */
 import { expect, test } from 'vitest'
-import { applyMutation, parseFault } from '../../../search/mutants.ts'
+import { applyMutation, parseFault } from '../../../many-runs/search/mutants.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { orderedMulticast } from '../scenarios/ordered-multicast/document.ts'
 import { tokenSite } from '../scenarios/token-site/document.ts'

@@ -1,7 +1,12 @@
 /** Evidence for the cases in which an ordered group does not promise that its members agree. */
 
 import { joinWithAnd } from '../../../base/words.ts'
-import { type EntityId, type FoldContext, type KnownLimit, programOf } from '../../../checks/api.ts'
+import {
+  type EntityId,
+  type FoldContext,
+  type KnownLimit,
+  programOf,
+} from '../../../simulation/checks/api.ts'
 import { type MemberLogs, memberLogs } from './member-logs.ts'
 
 export function resilienceOf(context: FoldContext, member: EntityId): number {

@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 import { resilienceOf } from './group-limits.ts'
 
 /** `noun` is the lesson's word for a member. A view that is too small for all the copies needs all of its members. */

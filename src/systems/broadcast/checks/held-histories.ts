@@ -1,5 +1,5 @@
 /** Reconstructs each list's sequence and each site's history from the records. */
-import type { EntityId, FoldContext } from '../../../checks/api.ts'
+import type { EntityId, FoldContext } from '../../../simulation/checks/api.ts'
 
 /** Messages by timestamp. */
 type Messages = Map<number, string>

@@ -1,4 +1,4 @@
-import { type Checker, checkPerInstance } from '../../../checks/api.ts'
+import { type Checker, checkPerInstance } from '../../../simulation/checks/api.ts'
 import { BY_GROUP } from '../records.ts'
 import { heldByResilience, storedBeforeDelivery } from './held-by-resilience.ts'
 import { majorityList } from './majority-list.ts'

@@ -1,7 +1,7 @@
 /** Tracks the delivery log of each member. */
 
-import type { EntityId, FoldContext, RecordIndex } from '../../../checks/api.ts'
-import { programOf } from '../../../checks/api.ts'
+import type { EntityId, FoldContext, RecordIndex } from '../../../simulation/checks/api.ts'
+import { programOf } from '../../../simulation/checks/api.ts'
 import { BY_GROUP } from '../records.ts'
 
 export interface MemberLogs {

@@ -1,4 +1,4 @@
-import { type EntityId, type KnownLimit, livenessCheck } from '../../../checks/api.ts'
+import { type EntityId, type KnownLimit, livenessCheck } from '../../../simulation/checks/api.ts'
 import { Departures } from './departures.ts'
 import { GroupLimits } from './group-limits.ts'
 

@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 import { GroupLimits } from './group-limits.ts'
 import { type MemberLogs, memberLogs } from './member-logs.ts'
 

@@ -1,4 +1,9 @@
-import { type Checker, EndReason, type EntityId, NOT_AT_REST } from '../../../checks/api.ts'
+import {
+  type Checker,
+  EndReason,
+  type EntityId,
+  NOT_AT_REST,
+} from '../../../simulation/checks/api.ts'
 import { Departures, unfounded } from './departures.ts'
 import { GroupLimits, viewNoun } from './group-limits.ts'
 import { memberLogs } from './member-logs.ts'

@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 import { heldHistories } from './held-histories.ts'
 
 export const tokenComplete: Checker = {

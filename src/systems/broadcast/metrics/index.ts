@@ -1,4 +1,4 @@
-import type { Metric } from '../../../trace/fold.ts'
+import type { Metric } from '../../../simulation/trace/fold.ts'
 import { ORDERING_METRICS } from './ordering.ts'
 import { TOKEN_SITE_METRICS } from './token-site.ts'
 

@@ -1,11 +1,11 @@
 /** What an ordered group costs, and what became of its messages. */
 
 import { sum } from '../../../base/arithmetic.ts'
-import { countOf, defineMetrics, meanDuration } from '../../../metrics/reducers.ts'
-import type { FoldContext, Measure } from '../../../trace/fold.ts'
-import { DATAGRAM_TYPES } from '../../../trace/kinds.ts'
-import { metricPerInstance } from '../../../trace/per-instance.ts'
-import { type EntityId, NONE } from '../../../trace/record.ts'
+import { countOf, defineMetrics, meanDuration } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext, Measure } from '../../../simulation/trace/fold.ts'
+import { DATAGRAM_TYPES } from '../../../simulation/trace/kinds.ts'
+import { metricPerInstance } from '../../../simulation/trace/per-instance.ts'
+import { type EntityId, NONE } from '../../../simulation/trace/record.ts'
 import { BY_GROUP } from '../records.ts'
 
 const TYPES: ReadonlySet<string> = new Set(DATAGRAM_TYPES.map((type) => type.replaceAll('_', '-')))

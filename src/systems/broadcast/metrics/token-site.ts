@@ -1,8 +1,8 @@
 /** What a token list costs and how long its messages take. */
 
-import { countOf, defineMetrics, meanDuration } from '../../../metrics/reducers.ts'
-import { metricPerInstance } from '../../../trace/per-instance.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { countOf, defineMetrics, meanDuration } from '../../../simulation/metrics/reducers.ts'
+import { metricPerInstance } from '../../../simulation/trace/per-instance.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { BY_GROUP } from '../records.ts'
 
 export const TOKEN_SITE_METRICS = defineMetrics({

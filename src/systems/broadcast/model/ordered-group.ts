@@ -8,7 +8,7 @@ import {
   Note,
   type Program,
   Transmit,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { runMember } from './ordering/event-loop.ts'
 import { Member, type MemberOptions } from './ordering/member.ts'
 import { OLD_HISTORY_ARG, type Schedule } from './ordering/peer.ts'

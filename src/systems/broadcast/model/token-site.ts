@@ -1,6 +1,6 @@
 /** Sites of a token list: program definitions. */
 
-import { type Arguments, arg, defineProgram, fromMs } from '../../../kernel/api.ts'
+import { type Arguments, arg, defineProgram, fromMs } from '../../../simulation/kernel/api.ts'
 import { OLD_HISTORY_ARG, type Schedule } from './ordering/peer.ts'
 import type { TokenOptions } from './token-site/options.ts'
 import { tokenSite } from './token-site/token-site.ts'

@@ -1,7 +1,7 @@
 /** Parts of the outcomes of the broadcast lessons. */
 
-import { outcome } from '../../../document/authoring/lesson-parts.ts'
-import type { Outcome } from '../../../document/authoring/shorthand.ts'
+import { outcome } from '../../../scenario/document/authoring/lesson-parts.ts'
+import type { Outcome } from '../../../scenario/document/authoring/shorthand.ts'
 
 export const LAST_DELIVERY = { kind: 'logged', nth: -1 }
 const NO_MAJORITY =

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { chipText } from '../../../analysis/lesson/figure.ts'
 import { recordsOf } from '../../../analysis/lesson/records.ts'
-import { parseFault } from '../../../search/mutants.ts'
+import { parseFault } from '../../../many-runs/search/mutants.ts'
 import { explainedRun } from '../../../testing/experiments/experiments.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { orderedMulticast } from './ordered-multicast/document.ts'

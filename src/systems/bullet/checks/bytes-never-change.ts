@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 
 export const bytesNeverChange: Checker = {
   id: 'bytes-never-change',

@@ -1,4 +1,4 @@
-import type { EntityId, FoldContext } from '../../../checks/api.ts'
+import type { EntityId, FoldContext } from '../../../simulation/checks/api.ts'
 
 /** Hashes by the block's name, of a server’s machine. */
 export type NameBlocks = (host: EntityId) => ReadonlyMap<string, number>

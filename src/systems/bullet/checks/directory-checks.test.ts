@@ -1,10 +1,10 @@
 // Each check of names that are swapped with its mechanism on, and with the mechanism off.
 import { describe, expect, test } from 'vitest'
-import type { Argument, ScenarioDocument } from '../../../document/document.ts'
+import type { Argument, ScenarioDocument } from '../../../scenario/document/document.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
+import type { Intervention, ParameterValue } from '../../../simulation/trace/run-inputs.ts'
 import { FakeRun } from '../../../testing/runs/fake-run.ts'
 import { trial } from '../../../testing/runs/trial.ts'
-import { Kind } from '../../../trace/kinds.ts'
-import type { Intervention, ParameterValue } from '../../../trace/run-inputs.ts'
 import { DirectoryMode } from '../records.ts'
 import { swapTheName } from '../scenarios/swap-the-name/document.ts'
 import { replicasAgree } from './replicas-agree.ts'

@@ -1,4 +1,4 @@
-import { type EntityId, livenessCheck } from '../../../checks/api.ts'
+import { type EntityId, livenessCheck } from '../../../simulation/checks/api.ts'
 
 const CLIENTS = ['editor', 'name-reader', 'version-writer', 'version-reader']
 

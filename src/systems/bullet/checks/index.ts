@@ -1,4 +1,4 @@
-import { type Checker, checkPerInstance } from '../../../checks/api.ts'
+import { type Checker, checkPerInstance } from '../../../simulation/checks/api.ts'
 import { BY_DIRECTORY, BY_STORE } from '../records.ts'
 import { bytesNeverChange } from './bytes-never-change.ts'
 import { editAppliedOnce } from './edit-applied-once.ts'

@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 import { Saves, watchReads } from './saved-versions.ts'
 
 export const oneVersionARead: Checker = {

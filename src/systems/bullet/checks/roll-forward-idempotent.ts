@@ -1,4 +1,4 @@
-import type { Checker, KnownLimit } from '../../../checks/api.ts'
+import type { Checker, KnownLimit } from '../../../simulation/checks/api.ts'
 import { watchNameBlocks } from './directory-blocks.ts'
 import { holdsName, watchDiskDamage } from './storage-limits.ts'
 

@@ -1,4 +1,4 @@
-import type { Checker, EntityId, FoldContext } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext } from '../../../simulation/checks/api.ts'
 import { watchDiskDamage } from './storage-limits.ts'
 
 /** Tells whether a block holds a version's inode, which a server writes or reads just before it records that the version is on its disk. */

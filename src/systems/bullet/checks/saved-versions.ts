@@ -1,5 +1,5 @@
 /** Identifies the save that wrote a part by its hash. */
-import type { EntityId, FoldContext } from '../../../checks/api.ts'
+import type { EntityId, FoldContext } from '../../../simulation/checks/api.ts'
 
 /** The saves of all writers. */
 export class Saves {

@@ -4,7 +4,7 @@ import {
   type EntityId,
   type FoldContext,
   type KnownLimit,
-} from '../../../checks/api.ts'
+} from '../../../simulation/checks/api.ts'
 import { FIRST_BLOCKS } from '../records.ts'
 
 /** Whether a block of a directory's disk holds this name: its own block, or a commit block. */

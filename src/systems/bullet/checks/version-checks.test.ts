@@ -1,9 +1,9 @@
 // Each check of files that never change with its mechanism on, and with the mechanism off.
 import { describe, expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../../document/document.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
+import type { Intervention, ParameterValue } from '../../../simulation/trace/run-inputs.ts'
 import { records, trial } from '../../../testing/runs/trial.ts'
-import { Kind } from '../../../trace/kinds.ts'
-import type { Intervention, ParameterValue } from '../../../trace/run-inputs.ts'
 import { immutableVersions } from '../scenarios/immutable-versions/document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

@@ -1,9 +1,9 @@
 /** Metrics of directory updates. */
 
-import { countOf, defineMetrics, meanDuration } from '../../../metrics/reducers.ts'
-import type { FoldContext } from '../../../trace/fold.ts'
-import { metricPerInstance } from '../../../trace/per-instance.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { countOf, defineMetrics, meanDuration } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import { metricPerInstance } from '../../../simulation/trace/per-instance.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { BY_DIRECTORY } from '../records.ts'
 
 /** Returns whether every directory server that held a name has since lost its disk. */

@@ -1,5 +1,5 @@
-import { defineMetrics } from '../../../metrics/reducers.ts'
-import type { Metric } from '../../../trace/fold.ts'
+import { defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import type { Metric } from '../../../simulation/trace/fold.ts'
 import { DIRECTORY_METRICS } from './directories.ts'
 import { transferKBps, transferMs } from './version-reads.ts'
 import { VERSION_METRICS } from './versions.ts'

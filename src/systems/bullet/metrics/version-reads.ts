@@ -1,6 +1,6 @@
 /** Transfer times of reads, without the reader's pauses. */
-import type { FoldContext, Measure } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import type { FoldContext, Measure } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 interface Reading {
   /** Total time of completed requests, ns. */

@@ -1,11 +1,11 @@
 /** Files that never change, and files that do: what a reader gets, and what it costs to keep copies consistent. */
 
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import { counting, defineMetrics, maxOf } from '../../../metrics/reducers.ts'
-import type { FoldContext } from '../../../trace/fold.ts'
-import type { FieldsOf } from '../../../trace/named-record.ts'
-import { metricPerInstance } from '../../../trace/per-instance.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { counting, defineMetrics, maxOf } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import type { FieldsOf } from '../../../simulation/trace/named-record.ts'
+import { metricPerInstance } from '../../../simulation/trace/per-instance.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { BY_STORE } from '../records.ts'
 
 interface Read {

@@ -1,5 +1,5 @@
 /** The servers of a directory and their couriers: program definitions. */
-import { arg, defineProgram, NO_PROCESS } from '../../../kernel/api.ts'
+import { arg, defineProgram, NO_PROCESS } from '../../../simulation/kernel/api.ts'
 import { courier } from './directory/courier.ts'
 import { directoryServer } from './directory/server.ts'
 

@@ -1,6 +1,6 @@
 /** Editors and readers of a file in a directory. */
 
-import type { Pid, Program, Segment, Step } from '../../../kernel/api.ts'
+import type { Pid, Program, Segment, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -15,8 +15,8 @@ import {
   Note,
   Show,
   State,
-} from '../../../kernel/api.ts'
-import { Field } from '../../../trace/fields.ts'
+} from '../../../simulation/kernel/api.ts'
+import { Field } from '../../../simulation/trace/fields.ts'
 import { type Directories, lookUpName, swapNames } from './directory/client.ts'
 import { ROOM_BYTES } from './directory/courier.ts'
 import { Refused } from './directory/replies.ts'

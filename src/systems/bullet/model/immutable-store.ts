@@ -1,6 +1,6 @@
 /** The server of files that never change and its workers: program definitions. */
-import type { Pid, Program } from '../../../kernel/api.ts'
-import { Allocate, arg, Delay, defineProgram, message } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../simulation/kernel/api.ts'
+import { Allocate, arg, Delay, defineProgram, message } from '../../../simulation/kernel/api.ts'
 import { ask, copyVersions } from './immutable-store/client.ts'
 import { PART_BYTES, PARTS_MAX } from './immutable-store/identifiers.ts'
 import { immutableStore, Refused, sweepStore } from './immutable-store/server.ts'

@@ -1,4 +1,4 @@
-import { COMMON_REQUESTS, codesOf, type Protocol } from '../../../kernel/api.ts'
+import { COMMON_REQUESTS, codesOf, type Protocol } from '../../../simulation/kernel/api.ts'
 
 export const protocol = {
   /** Immutable files: the value is a version, or the length of a new one; the text is the part number. */

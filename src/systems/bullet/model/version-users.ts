@@ -1,6 +1,6 @@
 /** A writer and caching readers of one named file. */
 
-import type { Pid, Program, Segment, Step } from '../../../kernel/api.ts'
+import type { Pid, Program, Segment, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -15,8 +15,8 @@ import {
   Note,
   Show,
   State,
-} from '../../../kernel/api.ts'
-import { Field } from '../../../trace/fields.ts'
+} from '../../../simulation/kernel/api.ts'
+import { Field } from '../../../simulation/trace/fields.ts'
 import {
   ask,
   type Failure,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { parseFault } from '../../../search/mutants.ts'
+import { parseFault } from '../../../many-runs/search/mutants.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
 import { records, trial } from '../../../testing/runs/trial.ts'
 import { trialDoubled } from '../../../testing/runs/two-instances.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { immutableVersions } from './immutable-versions/document.ts'
 import { swapTheName } from './swap-the-name/document.ts'
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { namedInputs } from '../../../document/story/pictures.ts'
-import { explain } from '../../../experiment/explain.ts'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { parseFault } from '../../../search/mutants.ts'
+import { explain } from '../../../explanation/explain.ts'
+import { parseFault } from '../../../many-runs/search/mutants.ts'
+import { namedInputs } from '../../../scenario/document/story/pictures.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { testReasons } from '../../../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../../../testing/experiments/experiments.ts'
 

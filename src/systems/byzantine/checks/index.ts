@@ -1,5 +1,5 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
-import { checkPerInstance, livenessCheck, programOf } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
+import { checkPerInstance, livenessCheck, programOf } from '../../../simulation/checks/api.ts'
 import type { OrderValue } from '../records.ts'
 
 interface General {

@@ -1,6 +1,6 @@
 /** Runs an agreement algorithm in synchronous rounds. Each general sends in its own time slot. */
 
-import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -9,7 +9,7 @@ import {
   Random,
   ReceiveDatagram,
   Transmit,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import type { OrderValue } from '../records.ts'
 import { ORDERS } from '../records.ts'
 import {

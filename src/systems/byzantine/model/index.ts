@@ -1,4 +1,4 @@
-import { defineProgram, type ProgramDefinition } from '../../../kernel/api.ts'
+import { defineProgram, type ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import { GENERAL_ARGS, General } from './general.ts'
 
 export const programs: readonly ProgramDefinition[] = [

@@ -1,11 +1,11 @@
-import type { Checker, EntityId, KnownLimit } from '../../../checks/api.ts'
+import type { Checker, EntityId, KnownLimit } from '../../../simulation/checks/api.ts'
 import {
   byArgumentWithThreads,
   checkPerInstance,
   Faults,
   livenessCheck,
   programOf,
-} from '../../../checks/api.ts'
+} from '../../../simulation/checks/api.ts'
 
 const portInOneActor: Checker = {
   id: 'port-in-one-actor',

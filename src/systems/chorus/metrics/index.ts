@@ -1,6 +1,6 @@
-import { countOf, lastOf, metricsFor } from '../../../metrics/reducers.ts'
-import { metricPerInstance } from '../../../trace/per-instance.ts'
-import { byArgumentWithThreads } from '../../../trace/thread-instances.ts'
+import { countOf, lastOf, metricsFor } from '../../../simulation/metrics/reducers.ts'
+import { metricPerInstance } from '../../../simulation/trace/per-instance.ts'
+import { byArgumentWithThreads } from '../../../simulation/trace/thread-instances.ts'
 
 const byGroup = byArgumentWithThreads('group')
 

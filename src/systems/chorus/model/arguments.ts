@@ -1,5 +1,5 @@
 /** The arguments of this system's programs. */
-import { arg } from '../../../kernel/api.ts'
+import { arg } from '../../../simulation/kernel/api.ts'
 
 const group = arg.process('the multicast group of all sites')
 const call = arg.oneOf(['send', 'rpc'], 'asynchronous send or RPC', 'send')

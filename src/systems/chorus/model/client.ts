@@ -1,6 +1,6 @@
 /** An application thread sends to a name; its nucleus, the main thread, locates the port and caches the site. */
 
-import type { Answer, Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Answer, Arguments, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   Because,
   CreateSemaphore,
@@ -16,7 +16,7 @@ import {
   Send,
   V,
   whyNoReply,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import type { CLIENT_ARGS } from './arguments.ts'
 import { drop } from './nucleus.ts'
 import { Code, MESSAGES_MAX } from './protocol.ts'

@@ -1,4 +1,4 @@
-import { defineProgram, type ProgramDefinition } from '../../../kernel/api.ts'
+import { defineProgram, type ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import { CLIENT_ARGS, NUCLEUS_ARGS, OPERATOR_ARGS } from './arguments.ts'
 import { client } from './client.ts'
 import { nucleus, operator } from './nucleus.ts'

@@ -1,6 +1,13 @@
 /** A site's nucleus. It holds the site's member of the port group, and perhaps the migrating port P. */
 
-import type { Arguments, Pid, Program, Segment, Semaphore, Step } from '../../../kernel/api.ts'
+import type {
+  Arguments,
+  Pid,
+  Program,
+  Segment,
+  Semaphore,
+  Step,
+} from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   Because,
@@ -21,7 +28,7 @@ import {
   Send,
   Transmit,
   V,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import type { NUCLEUS_ARGS, OPERATOR_ARGS } from './arguments.ts'
 import { Code, MESSAGES_MAX } from './protocol.ts'
 

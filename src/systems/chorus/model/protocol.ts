@@ -1,4 +1,4 @@
-import { codesOf, type Protocol } from '../../../kernel/api.ts'
+import { codesOf, type Protocol } from '../../../simulation/kernel/api.ts'
 
 export const protocol = {
   locatePort: [2450, 'locate port'],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { SLIDE_SIZES, slidesOf } from '../../../testing/library/slides.ts'
 import { wordsOfSketch } from '../../../testing/pictures/sketch-words.ts'
-import { sceneOf } from '../../../ui/picture/scene.ts'
+import { sceneOf } from '../../../ui/drawing/picture/scene.ts'
 import { circuitOrMessages } from '../scenarios/circuit-or-messages/document.ts'
 
 test('a slow reader has three full buffers, and no vacant cell is drawn beside them', async () => {

@@ -1,5 +1,5 @@
-import type { Checker, EntityId, FoldContext } from '../../../checks/api.ts'
-import { livenessCheck } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext } from '../../../simulation/checks/api.ts'
+import { livenessCheck } from '../../../simulation/checks/api.ts'
 import { streamByte, streamHash } from '../records.ts'
 
 interface End {

@@ -1,8 +1,8 @@
 import { sum } from '../../../base/arithmetic.ts'
-import { counting, metricsFor, totalOf } from '../../../metrics/reducers.ts'
-import type { Measure } from '../../../trace/fold.ts'
-import { programOf } from '../../../trace/per-instance.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { counting, metricsFor, totalOf } from '../../../simulation/metrics/reducers.ts'
+import type { Measure } from '../../../simulation/trace/fold.ts'
+import { programOf } from '../../../simulation/trace/per-instance.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 /** From opening the first link to the first or last record of a kind. */
 function elapsed(kind: 'linkWritten' | 'linkRead', which: 'first' | 'last'): Measure {

@@ -3,7 +3,7 @@
  * Use the blocking calls, or `handle`, `flush` and `link.deadline` from an event loop.
  */
 
-import type { Pid, ReceivedFrame, Step } from '../../../kernel/api.ts'
+import type { Pid, ReceivedFrame, Step } from '../../../simulation/kernel/api.ts'
 import {
   Because,
   Emit,
@@ -13,7 +13,7 @@ import {
   Random,
   ReceiveFrame,
   SendFrame,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Circuit } from './circuit.ts'
 import { CIRCUIT_FORMAT } from './extension.ts'
 import { EMPTY, type Link, type LinkOptions, type LinkPacket } from './link.ts'

@@ -1,5 +1,5 @@
-import { packetFormat } from '../../../kernel/api.ts'
-import type { KernelExtension } from '../../../kernel/extension.ts'
+import { packetFormat } from '../../../simulation/kernel/api.ts'
+import type { KernelExtension } from '../../../simulation/kernel/extension.ts'
 import { PACKET_TYPES } from './link.ts'
 
 export const CIRCUIT_FORMAT = packetFormat('circuit', PACKET_TYPES, {

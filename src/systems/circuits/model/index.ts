@@ -1,7 +1,13 @@
 /** A writer and a reader that run unchanged over a circuit or over messages. */
 
-import type { Arguments, Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
-import { arg, defineProgram, Emit, Listen, NEVER } from '../../../kernel/api.ts'
+import type {
+  Arguments,
+  Pid,
+  Program,
+  ProgramDefinition,
+  Step,
+} from '../../../simulation/kernel/api.ts'
+import { arg, defineProgram, Emit, Listen, NEVER } from '../../../simulation/kernel/api.ts'
 import { streamByte, streamHash } from '../records.ts'
 import { Channel } from './channel.ts'
 import { CIRCUIT_FORMAT } from './extension.ts'

@@ -1,6 +1,6 @@
 /** One end of a reliable link: a sliding window with receiver credit. It does no I/O; see channel.ts. */
-import type { Words } from '../../../kernel/api.ts'
-import { NEVER } from '../../../kernel/api.ts'
+import type { Words } from '../../../simulation/kernel/api.ts'
+import { NEVER } from '../../../simulation/kernel/api.ts'
 
 export const PACKET_TYPES = ['OPEN', 'ACCEPT', 'DATA', 'CLOSE', 'ACK', 'PROBE', 'RESET'] as const
 export const EMPTY = new Uint8Array(0)

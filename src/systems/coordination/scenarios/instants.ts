@@ -1,4 +1,4 @@
-import type { RecordPredicate } from '../../../trace/predicate.ts'
+import type { RecordPredicate } from '../../../simulation/trace/predicate.ts'
 
 /** The instant at which a node has run a handler. A negative `nth` counts from the end. */
 export const handled = (node: string, name: string, nth = 1): RecordPredicate => ({

@@ -1,10 +1,10 @@
 /** Short forms for the practice of Python lessons. */
 
-import { fault } from '../../../document/authoring/shorthand.ts'
-import type { RuleRun } from '../../../document/schema/rule-schema.ts'
-import type { ActionSituation } from '../../../document/story/practice.ts'
-import type { Intervention } from '../../../trace/run-inputs.ts'
-import type { RecordEvidence } from '../../../trace/run-rules.ts'
+import { fault } from '../../../scenario/document/authoring/shorthand.ts'
+import type { RuleRun } from '../../../scenario/document/schema/rule-schema.ts'
+import type { ActionSituation } from '../../../scenario/document/story/practice.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
+import type { RecordEvidence } from '../../../simulation/trace/run-rules.ts'
 
 export const ON_ARRIVAL = {
   kind: 'action',

@@ -1,5 +1,17 @@
-import type { Checker, Damage, EntityId, FoldContext, KnownLimit } from '../../../checks/api.ts'
-import { checkPerInstance, DiskDamage, Faults, livenessCheck, NONE } from '../../../checks/api.ts'
+import type {
+  Checker,
+  Damage,
+  EntityId,
+  FoldContext,
+  KnownLimit,
+} from '../../../simulation/checks/api.ts'
+import {
+  checkPerInstance,
+  DiskDamage,
+  Faults,
+  livenessCheck,
+  NONE,
+} from '../../../simulation/checks/api.ts'
 
 /** Damage to the older of the two blocks loses nothing, because recovery takes the newer one. */
 function damagedStore(context: FoldContext): () => KnownLimit | null {

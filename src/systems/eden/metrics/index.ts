@@ -1,7 +1,7 @@
-import { countOf, lastOf, maxOf, metricsFor } from '../../../metrics/reducers.ts'
-import type { FoldContext } from '../../../trace/fold.ts'
-import { metricPerInstance } from '../../../trace/per-instance.ts'
-import { type EntityId, NONE } from '../../../trace/record.ts'
+import { countOf, lastOf, maxOf, metricsFor } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import { metricPerInstance } from '../../../simulation/trace/per-instance.ts'
+import { type EntityId, NONE } from '../../../simulation/trace/record.ts'
 
 const BY_NODES = { 'eden-node': 'nodes', 'eden-client': 'nodes', 'eden-checksite': 'nodes' }
 const messagesIn = (contents: string): number[] => contents.split(',').filter(Boolean).map(Number)

@@ -1,5 +1,5 @@
 /** The arguments of this system's programs. */
-import { arg } from '../../../kernel/api.ts'
+import { arg } from '../../../simulation/kernel/api.ts'
 
 const nodes = arg.processes('the nodes on which the object can run')
 

@@ -1,6 +1,6 @@
 /** Keeps an object's passive representation on disk, and decides which node may activate it. */
 
-import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   DiskRead,
@@ -11,7 +11,7 @@ import {
   Reply,
   ReplyWithSegment,
   Result,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import type { CHECKSITE_ARGS } from './arguments.ts'
 import { Code, MAIL_MAX } from './protocol.ts'
 

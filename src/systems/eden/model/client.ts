@@ -1,7 +1,15 @@
 /** Invokes the mailbox by its capability. Delivery is idempotent, so any invocation may be retried elsewhere. */
 
-import type { Arguments, Pid, Program } from '../../../kernel/api.ts'
-import { Because, Delay, Emit, GetTime, message, Result, Send } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program } from '../../../simulation/kernel/api.ts'
+import {
+  Because,
+  Delay,
+  Emit,
+  GetTime,
+  message,
+  Result,
+  Send,
+} from '../../../simulation/kernel/api.ts'
 import type { CLIENT_ARGS } from './arguments.ts'
 import { Code, MAIL_MAX } from './protocol.ts'
 

@@ -1,4 +1,4 @@
-import { defineProgram, type ProgramDefinition } from '../../../kernel/api.ts'
+import { defineProgram, type ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import { CHECKSITE_ARGS, CLIENT_ARGS, NODE_ARGS } from './arguments.ts'
 import { checksite } from './checksite.ts'
 import { client } from './client.ts'

@@ -1,6 +1,14 @@
 /** Runs invocations of the mailbox one at a time, and activates it on demand. */
 
-import type { Arguments, Message, Pid, Program, Segment, Step, Words } from '../../../kernel/api.ts'
+import type {
+  Arguments,
+  Message,
+  Pid,
+  Program,
+  Segment,
+  Step,
+  Words,
+} from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   Because,
@@ -15,7 +23,7 @@ import {
   Reply,
   Result,
   Send,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import type { NODE_ARGS } from './arguments.ts'
 import { Code, MAIL_MAX } from './protocol.ts'
 

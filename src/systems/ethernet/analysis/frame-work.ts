@@ -22,8 +22,8 @@ import {
   waiting,
 } from '../../../analysis/api.ts'
 import { acrossNs } from '../../../analysis/wire/signal.ts'
-import { isCall } from '../../../trace/calls.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import { isCall } from '../../../simulation/trace/calls.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
 import { describeLoad } from './load-work.ts'
 import { type Arrival, addSharedCable, unnoticedReason } from './losses.ts'
 

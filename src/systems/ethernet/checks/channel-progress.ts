@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 
 /** About four times the longest backoff. */
 const DEADLINE_MS = 200

@@ -1,8 +1,8 @@
 // Each checker of the cable against synthetic traces that violate it.
 import { expect, test } from 'vitest'
-import { quiesces } from '../../../checks/quiesces.ts'
+import { quiesces } from '../../../simulation/checks/quiesces.ts'
+import { DamageReason, EndReason, FrameOutcome, Kind } from '../../../simulation/trace/kinds.ts'
 import { FakeRun } from '../../../testing/runs/fake-run.ts'
-import { DamageReason, EndReason, FrameOutcome, Kind } from '../../../trace/kinds.ts'
 import { attemptsWithinLimit } from './attempts-within-limit.ts'
 import { everyCollisionSeen } from './every-collision-seen.ts'
 import { goodputWithinRate } from './goodput-within-rate.ts'

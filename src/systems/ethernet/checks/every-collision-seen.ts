@@ -1,4 +1,10 @@
-import type { Checker, EntityId, FoldContext, RecordIndex, Verdict } from '../../../checks/api.ts'
+import type {
+  Checker,
+  EntityId,
+  FoldContext,
+  RecordIndex,
+  Verdict,
+} from '../../../simulation/checks/api.ts'
 
 /** Follows each frame's latest attempt, and reports the collisions that its sender has not detected in time. */
 class Attempts {

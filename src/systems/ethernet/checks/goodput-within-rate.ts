@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 
 /** A tap hears one signal at a time, so no station can have received more bits than the line has time for. */
 export const goodputWithinRate: Checker = {

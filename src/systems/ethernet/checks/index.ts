@@ -1,4 +1,4 @@
-import { type Checker, perNetwork } from '../../../checks/api.ts'
+import { type Checker, perNetwork } from '../../../simulation/checks/api.ts'
 import { attemptsWithinLimit } from './attempts-within-limit.ts'
 import { channelProgress } from './channel-progress.ts'
 import { everyCollisionSeen, longFramesDetect } from './every-collision-seen.ts'

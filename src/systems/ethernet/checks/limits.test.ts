@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseFault } from '../../../search/mutants.ts'
+import { parseFault } from '../../../many-runs/search/mutants.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { trialDoubled } from '../../../testing/runs/two-instances.ts'
 import { ethernetCollision } from '../scenarios/ethernet-collision/document.ts'

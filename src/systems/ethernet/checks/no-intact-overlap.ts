@@ -1,5 +1,5 @@
-import type { Checker, EntityId, FoldContext } from '../../../checks/api.ts'
-import { partitionMetre } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext } from '../../../simulation/checks/api.ts'
+import { partitionMetre } from '../../../simulation/checks/api.ts'
 
 interface Signal {
   readonly attempt: EntityId

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { METRICS } from '../../../registry/metrics.ts'
+import { METRICS } from '../../../scenario/registry/metrics.ts'
+import { FrameOutcome, Kind } from '../../../simulation/trace/kinds.ts'
 import { FakeRun } from '../../../testing/runs/fake-run.ts'
-import { FrameOutcome, Kind } from '../../../trace/kinds.ts'
 
 function measuring(...names: readonly string[]): FakeRun {
   const run = new FakeRun()

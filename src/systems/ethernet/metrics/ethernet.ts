@@ -1,8 +1,8 @@
 /** Metrics of throughput, delay and loss on the cable. */
 
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import { defineMetrics } from '../../../metrics/reducers.ts'
-import type { FoldContext, Measure } from '../../../trace/fold.ts'
+import { defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext, Measure } from '../../../simulation/trace/fold.ts'
 import { type FrameLedger, ledgerOf } from './frame-ledger.ts'
 
 /** Bits in a nanosecond, as Mb/s. */

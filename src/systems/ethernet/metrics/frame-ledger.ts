@@ -2,9 +2,9 @@
  * What became of each frame on the cable, kept once for all metrics that ask. Attempts of a frame are its children,
  * and a frame's sender is known when it first transmits.
  */
-import type { FoldContext } from '../../../trace/fold.ts'
-import type { RecordOf } from '../../../trace/named-record.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import type { RecordOf } from '../../../simulation/trace/named-record.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 interface Waiting {
   readonly since: number

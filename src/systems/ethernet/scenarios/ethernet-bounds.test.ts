@@ -1,10 +1,14 @@
 // Any parameter values give a valid run or a clear error.
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { Parameter, ScenarioDocument, TrafficSpec } from '../../../document/document.ts'
+import type {
+  Parameter,
+  ScenarioDocument,
+  TrafficSpec,
+} from '../../../scenario/document/document.ts'
+import type { ParameterValue } from '../../../simulation/trace/run-inputs.ts'
 import { sweepSize } from '../../../testing/harness/sweep-size.ts'
 import { room, trial } from '../../../testing/runs/trial.ts'
-import type { ParameterValue } from '../../../trace/run-inputs.ts'
 import { ethernetCollision } from './ethernet-collision/document.ts'
 import { ethernetUnderLoad } from './ethernet-under-load/document.ts'
 

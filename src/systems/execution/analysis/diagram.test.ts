@@ -4,8 +4,8 @@ import { panelsOf, slideOf } from '../../../testing/library/lesson-pages.ts'
 import { textsOfSlide } from '../../../testing/library/stage-texts.ts'
 import { figureOf } from '../../../testing/pictures/lesson-run.ts'
 import { trial } from '../../../testing/runs/trial.ts'
-import { linesOf } from '../../../ui/picture/sequence/grid.ts'
-import { touches } from '../../../ui/picture/sequence/labels.ts'
+import { linesOf } from '../../../ui/drawing/picture/sequence/grid.ts'
+import { touches } from '../../../ui/drawing/picture/sequence/labels.ts'
 import { processorPool } from '../scenarios/processor-pool/document.ts'
 
 test('the response figure gives the same jobs the same running time in both runs', async () => {

@@ -1,9 +1,9 @@
 /** The names of a pool's jobs. A job's own number is in no picture. */
 import type { Described } from '../../../analysis/wording/descriptions.ts'
 import { hostName } from '../../../analysis/wording/names.ts'
-import { Kind } from '../../../trace/kinds.ts'
-import type { RecordOf } from '../../../trace/named-record.ts'
-import type { Trace } from '../../../trace/trace.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
+import type { RecordOf } from '../../../simulation/trace/named-record.ts'
+import type { Trace } from '../../../simulation/trace/trace.ts'
 import { turnOf } from '../records.ts'
 
 /** A job that the user asks for is called by its length, and one of the workload by its turn. */

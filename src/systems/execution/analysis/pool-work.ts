@@ -3,7 +3,7 @@
 import type { Fate, Lesson, LessonRecord, WorkDraft } from '../../../analysis/api.ts'
 import { crashBehind, groupBy, isRunByHand, waiting } from '../../../analysis/api.ts'
 import { partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
-import type { Revision, Wait } from '../../../trace/work.ts'
+import type { Revision, Wait } from '../../../simulation/trace/work.ts'
 import { namesOfJob } from './job-names.ts'
 import { isSilence, REFUSALS } from './pool-descriptions.ts'
 

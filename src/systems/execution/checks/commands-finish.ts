@@ -1,4 +1,4 @@
-import { livenessCheck } from '../../../checks/api.ts'
+import { livenessCheck } from '../../../simulation/checks/api.ts'
 
 export const commandsFinish = livenessCheck({
   id: 'commands-finish',

@@ -1,4 +1,4 @@
-import { byPool, type Checker, checkPerInstance } from '../../../checks/api.ts'
+import { byPool, type Checker, checkPerInstance } from '../../../simulation/checks/api.ts'
 import { commandsFinish } from './commands-finish.ts'
 import { jobOnOneProcessor } from './job-on-one-processor.ts'
 import { jobsFinish } from './jobs-finish.ts'

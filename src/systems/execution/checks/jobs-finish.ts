@@ -1,5 +1,5 @@
-import type { EntityId, Faults, FoldContext, KnownLimit } from '../../../checks/api.ts'
-import { livenessCheck, NONE, programOf } from '../../../checks/api.ts'
+import type { EntityId, Faults, FoldContext, KnownLimit } from '../../../simulation/checks/api.ts'
+import { livenessCheck, NONE, programOf } from '../../../simulation/checks/api.ts'
 
 interface Job {
   readonly user: EntityId

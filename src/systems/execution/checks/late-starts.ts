@@ -1,4 +1,9 @@
-import { type EntityId, type FoldContext, type KnownLimit, NONE } from '../../../checks/api.ts'
+import {
+  type EntityId,
+  type FoldContext,
+  type KnownLimit,
+  NONE,
+} from '../../../simulation/checks/api.ts'
 import { watchLateDuplicates } from '../../ipc/checks/late-duplicates.ts'
 
 /** Explains a second start of a job whose request was replayed after the duplicate filter had forgotten it. */

@@ -1,5 +1,5 @@
-import type { Checker, EntityId, FoldContext, RecordIndex } from '../../../checks/api.ts'
-import { Faults, IDLE_KINDS, IdleProcessors, NONE, stalls } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext, RecordIndex } from '../../../simulation/checks/api.ts'
+import { Faults, IDLE_KINDS, IdleProcessors, NONE, stalls } from '../../../simulation/checks/api.ts'
 
 /** Allows for a few retransmissions. */
 const GRACE_NS = 2_000_000_000

@@ -1,4 +1,9 @@
-import { type Checker, type EntityId, Faults, type RecordIndex } from '../../../checks/api.ts'
+import {
+  type Checker,
+  type EntityId,
+  Faults,
+  type RecordIndex,
+} from '../../../simulation/checks/api.ts'
 
 interface Made {
   readonly host: EntityId

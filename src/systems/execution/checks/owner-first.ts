@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 
 /** Allowance for a context switch. */
 const SWITCHING_NS = 2_000_000

@@ -1,7 +1,7 @@
 // The pool's checks by hand: how long a job may wait beside a processor that has nothing to do, and what memory holds.
 import { expect, test } from 'vitest'
+import { Kind } from '../../../simulation/trace/kinds.ts'
 import { FakeRun } from '../../../testing/runs/fake-run.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { memoryNotOvercommitted } from './memory-not-overcommitted.ts'
 import { noIdleWhileQueued } from './no-idle-while-queued.ts'
 

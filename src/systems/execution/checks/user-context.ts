@@ -1,4 +1,4 @@
-import { type Checker, foreignContext } from '../../../checks/api.ts'
+import { type Checker, foreignContext } from '../../../simulation/checks/api.ts'
 
 export const userContext: Checker = {
   id: 'user-context',

@@ -1,6 +1,6 @@
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import { countOf, defineMetrics, MEAN, summaryOf } from '../../../metrics/reducers.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { countOf, defineMetrics, MEAN, summaryOf } from '../../../simulation/metrics/reducers.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 const STARTED = 'started'
 

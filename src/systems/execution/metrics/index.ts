@@ -1,4 +1,4 @@
-import type { Metric } from '../../../trace/fold.ts'
+import type { Metric } from '../../../simulation/trace/fold.ts'
 import { HOST_METRICS } from './hosts.ts'
 import { POOL_METRICS } from './pool.ts'
 import { REMOTE_PROGRAM_METRICS } from './remote-programs.ts'

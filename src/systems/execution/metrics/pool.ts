@@ -1,10 +1,10 @@
 /** Metrics of the processor pool. */
 
-import { countOf, defineMetrics, MEAN, summaryOf } from '../../../metrics/reducers.ts'
-import type { FoldContext } from '../../../trace/fold.ts'
-import { IDLE_KINDS, IdleProcessors } from '../../../trace/idle-processors.ts'
-import { byPool } from '../../../trace/job-instances.ts'
-import { metricPerInstance } from '../../../trace/per-instance.ts'
+import { countOf, defineMetrics, MEAN, summaryOf } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import { IDLE_KINDS, IdleProcessors } from '../../../simulation/trace/idle-processors.ts'
+import { byPool } from '../../../simulation/trace/job-instances.ts'
+import { metricPerInstance } from '../../../simulation/trace/per-instance.ts'
 
 /** Nearest-rank percentile. */
 function quantile(values: readonly number[], percent: number): number | null {

@@ -1,8 +1,8 @@
 /** Metrics of remote execution. */
 
-import { counting, defineMetrics, meanDuration } from '../../../metrics/reducers.ts'
-import { foreignContext } from '../../../trace/foreign-context.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { counting, defineMetrics, meanDuration } from '../../../simulation/metrics/reducers.ts'
+import { foreignContext } from '../../../simulation/trace/foreign-context.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { updateOutcome } from '../../groups/metrics/groups.ts'
 
 export const REMOTE_PROGRAM_METRICS = defineMetrics({

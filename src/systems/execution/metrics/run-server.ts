@@ -1,5 +1,5 @@
-import { defineMetrics, maxOf, minOf } from '../../../metrics/reducers.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { defineMetrics, maxOf, minOf } from '../../../simulation/metrics/reducers.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 export const RUN_SERVER_METRICS = defineMetrics({
   /** The highest score of a chosen host, KIPS · KB. */

@@ -1,6 +1,6 @@
 /** A shell command: runs a program locally, on a named host, or on any idle host (`@ *`). */
 
-import type { Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -15,7 +15,7 @@ import {
   Result,
   Send,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Exit } from '../records.ts'
 import { CONTEXT_BYTES, type Context, fileOf, Name, userOf, writeContext } from './context.ts'
 import { beside } from './machine-owner.ts'

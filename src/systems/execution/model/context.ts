@@ -1,5 +1,5 @@
 /** A program's execution environment, as a block of words. The host fills in any word that is 0 from its own. */
-import { logicalHostOf, type Pid } from '../../../kernel/api.ts'
+import { logicalHostOf, type Pid } from '../../../simulation/kernel/api.ts'
 
 export interface Context {
   readonly names: Pid

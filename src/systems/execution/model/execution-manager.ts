@@ -1,6 +1,6 @@
 /** The program manager for remote execution: creates an address space, starts the guest and cleans up after it. */
 
-import type { Message, Pid, Program, Received, Segment } from '../../../kernel/api.ts'
+import type { Message, Pid, Program, Received, Segment } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -19,7 +19,7 @@ import {
   Result,
   Send,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { CONTEXT_BYTES, type Context, fileOf, Name, userOf } from './context.ts'
 import { guestProgram } from './guest-program.ts'
 import { beside } from './machine-owner.ts'

@@ -1,5 +1,5 @@
 /** The guest program: loads itself, receives its environment, and runs unaware of its host. */
-import type { Answer, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Answer, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   Because,
@@ -10,7 +10,7 @@ import {
   Result,
   Send,
   whyNoReply,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Exit } from '../records.ts'
 import { CONTEXT_BYTES, type Context, Name, readContext } from './context.ts'
 import { Request } from './protocol.ts'

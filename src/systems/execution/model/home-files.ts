@@ -1,6 +1,6 @@
 /** A file server with sequential reads, appends and per-user access. */
 
-import type { Program, Received } from '../../../kernel/api.ts'
+import type { Program, Received } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -12,7 +12,7 @@ import {
   Reply,
   Result,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { moveImage } from '../../ipc/model/move-image.ts'
 import { fillPages } from '../../ipc/model/page-content.ts'
 import { fileOf, Name } from './context.ts'

@@ -1,5 +1,5 @@
 /** A workstation's name server, terminal, keyboard and owner. */
-import type { Pid, Program } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Compute,
@@ -16,7 +16,7 @@ import {
   Send,
   Show,
   TURN_NS,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { fileOf, userOf } from './context.ts'
 import { beside } from './machine-owner.ts'
 import { Request } from './protocol.ts'

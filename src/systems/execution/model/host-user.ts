@@ -1,6 +1,6 @@
 /** Finds a host by multicast or through the run server, and starts a program there. */
 
-import type { Answer, Pid, Program } from '../../../kernel/api.ts'
+import type { Answer, Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -15,7 +15,7 @@ import {
   Send,
   Show,
   whyNoReply,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Request } from './protocol.ts'
 
 const TRIES = 5

@@ -1,4 +1,4 @@
-import type { ProgramDefinition } from '../../../kernel/api.ts'
+import type { ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import { commandProgram } from './command.ts'
 import { executionManagerProgram } from './execution-manager.ts'
 import { homeNamesProgram, homeOwnerProgram, keyboardProgram, terminalProgram } from './home.ts'

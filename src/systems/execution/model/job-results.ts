@@ -1,6 +1,14 @@
 /** The message with which a pool's processor returns the result of a job to its workstation. */
-import type { Pid, Step } from '../../../kernel/api.ts'
-import { defineProgram, Emit, message, Receive, Reply, Result, Send } from '../../../kernel/api.ts'
+import type { Pid, Step } from '../../../simulation/kernel/api.ts'
+import {
+  defineProgram,
+  Emit,
+  message,
+  Receive,
+  Reply,
+  Result,
+  Send,
+} from '../../../simulation/kernel/api.ts'
 import { programOf } from '../records.ts'
 import { Request } from './protocol.ts'
 

@@ -1,5 +1,5 @@
 /** Background load from workstation owners. The workload is invented. */
-import type { Pid, Program } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Compute,
@@ -11,7 +11,7 @@ import {
   Random,
   Send,
   TURN_NS,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Request } from './protocol.ts'
 
 /** Owner programs per host, at the start of the run and at the query. */

@@ -1,5 +1,12 @@
 /** Job queues, workers, and users with Poisson arrivals and exponential service times. */
-import type { Arguments, Ground, Message, Pid, Program, Step } from '../../../kernel/api.ts'
+import type {
+  Arguments,
+  Ground,
+  Message,
+  Pid,
+  Program,
+  Step,
+} from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -20,7 +27,7 @@ import {
   Reply,
   Result,
   Send,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { JobRefusal, jobNumber, programOf } from '../records.ts'
 import { returnResult } from './job-results.ts'
 import { beside } from './machine-owner.ts'

@@ -1,7 +1,7 @@
 /** A processor's memory. Jobs share program text, which stays cached until evicted. */
 
 import { LruCache } from '../../../base/lru-cache.ts'
-import { type Arguments, arg, Emit, type Step } from '../../../kernel/api.ts'
+import { type Arguments, arg, Emit, type Step } from '../../../simulation/kernel/api.ts'
 import { programOf } from '../records.ts'
 import { memoryText } from './run-server/load-report.ts'
 

@@ -1,5 +1,5 @@
 /** The program manager for host selection. It waits for the CPU like any program, so a loaded host replies later. */
-import type { Pid, Program, Received } from '../../../kernel/api.ts'
+import type { Pid, Program, Received } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -17,7 +17,7 @@ import {
   Result,
   Send,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { beside } from './machine-owner.ts'
 import { Request } from './protocol.ts'
 

@@ -1,6 +1,6 @@
 /** Amoeba's run server: polls every host and places jobs from its load table. */
 
-import type { Ground, Message, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Ground, Message, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -17,7 +17,7 @@ import {
   Reply,
   Result,
   Send,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Request } from './protocol.ts'
 import {
   encodeReport,

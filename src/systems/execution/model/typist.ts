@@ -1,5 +1,5 @@
 /** A user's typing, whose echo shows how responsive a workstation is. */
-import type { Pid, Program } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Compute,
@@ -14,7 +14,7 @@ import {
   Reply,
   Result,
   Send,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { beside } from './machine-owner.ts'
 import { Request } from './protocol.ts'
 

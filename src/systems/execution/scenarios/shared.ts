@@ -1,4 +1,4 @@
-import { choiceParameter } from '../../../document/authoring/shorthand.ts'
+import { choiceParameter } from '../../../scenario/document/authoring/shorthand.ts'
 
 /** Shared by the scenarios that have a run server. */
 export const placements = choiceParameter('placements', 'Run server’s own placements', {

@@ -9,7 +9,7 @@ import {
   populationOf,
   ServerLoad,
   type Totals,
-} from '../../../trace/server-load.ts'
+} from '../../../simulation/trace/server-load.ts'
 import {
   burstsOf,
   describeDisks,

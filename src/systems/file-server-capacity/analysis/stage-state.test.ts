@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { chipText } from '../../../analysis/lesson/figure.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { trial } from '../../../testing/runs/trial.ts'
-import { loadLessonModel } from '../../../ui/picture/load-model.ts'
+import { loadLessonModel } from '../../../ui/drawing/picture/load-model.ts'
 
 test.each([
   ['its READ is lost', 300, ['idle', 'idle']],

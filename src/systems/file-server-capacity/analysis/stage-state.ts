@@ -2,7 +2,7 @@
 import type { Chip, Lesson } from '../../../analysis/api.ts'
 import { brief, hostName } from '../../../analysis/api.ts'
 import { count } from '../../../analysis/wording/numbers.ts'
-import type { Totals } from '../../../trace/server-load.ts'
+import type { Totals } from '../../../simulation/trace/server-load.ts'
 import { type Moves, TONES } from './queues.ts'
 
 const ON_STAGE = { stageOnly: true }

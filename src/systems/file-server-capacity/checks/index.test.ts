@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { Kind } from '../../../simulation/trace/kinds.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
 import { FakeRun } from '../../../testing/runs/fake-run.ts'
-import { Kind } from '../../../trace/kinds.ts'
-import { NONE } from '../../../trace/record.ts'
 import { checkers } from './index.ts'
 
 const MS = 1e6

@@ -1,6 +1,6 @@
 import { joinWithAnd } from '../../../base/words.ts'
-import type { Checker, EntityId, KnownLimit } from '../../../checks/api.ts'
-import { livenessCheck, pausedTime, programOf, ServerLoad } from '../../../checks/api.ts'
+import type { Checker, EntityId, KnownLimit } from '../../../simulation/checks/api.ts'
+import { livenessCheck, pausedTime, programOf, ServerLoad } from '../../../simulation/checks/api.ts'
 import { report } from '../../files/checks/limits.ts'
 
 const pausedClients = (hosts: readonly string[]): KnownLimit => ({

@@ -1,5 +1,5 @@
-import { metricsFor } from '../../../metrics/reducers.ts'
-import type { Measure } from '../../../trace/fold.ts'
+import { metricsFor } from '../../../simulation/metrics/reducers.ts'
+import type { Measure } from '../../../simulation/trace/fold.ts'
 import {
   LOAD_KINDS,
   type MeanValues,
@@ -7,7 +7,7 @@ import {
   populationOf,
   ServerLoad,
   type Totals,
-} from '../../../trace/server-load.ts'
+} from '../../../simulation/trace/server-load.ts'
 
 function ofLoad(
   read: (totals: Totals, ns: number, predicted?: MeanValues) => number | undefined,

@@ -1,6 +1,6 @@
 /** A workstation in a closed loop. */
 
-import type { Arguments, Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -19,7 +19,7 @@ import {
   Result,
   Send,
   whyNoReply,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { whyNot } from '../../ipc/model/page-requests.ts'
 
 const PROGRAM_BYTES = 64 * 1024

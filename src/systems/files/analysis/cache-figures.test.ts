@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { Kind } from '../../../simulation/trace/kinds.ts'
 import { figureOf } from '../../../testing/pictures/lesson-run.ts'
 import { records, trial } from '../../../testing/runs/trial.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { fileServerCache } from '../scenarios/file-server-cache/document.ts'
 
 const count = ({ cells }, tone) => cells.filter((cell) => cell.tone === tone).length

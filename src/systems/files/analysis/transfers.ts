@@ -3,7 +3,7 @@
 import type { EntityId, Lesson, Packet, RecordIndex, Tone } from '../../../analysis/api.ts'
 import { NONE } from '../../../analysis/api.ts'
 import { countBelow } from '../../../base/search.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
 
 const SHORTEST_BAR_NS = 1e6
 

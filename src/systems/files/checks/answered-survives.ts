@@ -1,4 +1,4 @@
-import type { Checker, EntityId, FoldContext } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext } from '../../../simulation/checks/api.ts'
 import { pageRequests } from './file-servers.ts'
 import { diskDamage, report } from './limits.ts'
 import { platters } from './platters.ts'

@@ -1,6 +1,6 @@
 /** Pairs each open with the newest version that was acknowledged before it began. */
 
-import type { EntityId, FoldContext, KnownLimit } from '../../../checks/api.ts'
+import type { EntityId, FoldContext, KnownLimit } from '../../../simulation/checks/api.ts'
 import { diskDamage, serverOf } from './limits.ts'
 
 export interface Opened {

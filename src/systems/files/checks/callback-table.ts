@@ -1,7 +1,7 @@
 /** Reconstructs the servers' callback tables, and why an entry vanished without its client's knowledge. */
 
-import type { EntityId, FoldContext, KnownLimit } from '../../../checks/api.ts'
-import { groupSends, programOf } from '../../../checks/api.ts'
+import type { EntityId, FoldContext, KnownLimit } from '../../../simulation/checks/api.ts'
+import { groupSends, programOf } from '../../../simulation/checks/api.ts'
 import { hostOf } from './limits.ts'
 
 export class CallbackTable {

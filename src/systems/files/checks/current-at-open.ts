@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 import { cachedOpens } from './cached-opens.ts'
 import { CallbackTable } from './callback-table.ts'
 import { fileName, report } from './limits.ts'

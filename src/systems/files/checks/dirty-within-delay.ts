@@ -1,5 +1,5 @@
-import type { Checker, EntityId, FoldContext, KnownLimit } from '../../../checks/api.ts'
-import { NS_PER_SECOND, pauses } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext, KnownLimit } from '../../../simulation/checks/api.ts'
+import { NS_PER_SECOND, pauses } from '../../../simulation/checks/api.ts'
 import { diskDamage, report } from './limits.ts'
 
 /** Why a server could not flush a block by its deadline. */

@@ -1,7 +1,7 @@
 // The checks on files, each on a hand-written run that passes and one that fails.
 import { describe, expect, test } from 'vitest'
+import { Kind } from '../../../simulation/trace/kinds.ts'
 import { FakeRun } from '../../../testing/runs/fake-run.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { answeredSurvives } from './answered-survives.ts'
 import { dirtyWithinDelay } from './dirty-within-delay.ts'
 import { lastWriteRead } from './last-write-read.ts'

@@ -1,6 +1,6 @@
 /** Matches page reads and writes with the servers they were sent to. */
 
-import type { EntityId, FieldsOf, FoldContext } from '../../../checks/api.ts'
+import type { EntityId, FieldsOf, FoldContext } from '../../../simulation/checks/api.ts'
 
 const pageName = ({ file, page }: FieldsOf<'readBegun'>): string => `page ${page} of file ${file}`
 

@@ -1,4 +1,4 @@
-import { type Checker, checkPerInstance } from '../../../checks/api.ts'
+import { type Checker, checkPerInstance } from '../../../simulation/checks/api.ts'
 import { answeredSurvives } from './answered-survives.ts'
 import { currentAtOpen } from './current-at-open.ts'
 import { dirtyWithinDelay } from './dirty-within-delay.ts'

@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 import { type Begun, pageRequests } from './file-servers.ts'
 import { diskDamage, report } from './limits.ts'
 

@@ -7,8 +7,8 @@ import type {
   FoldContext,
   KnownLimit,
   Verdict,
-} from '../../../checks/api.ts'
-import { DiskDamage, NONE, programOf } from '../../../checks/api.ts'
+} from '../../../simulation/checks/api.ts'
+import { DiskDamage, NONE, programOf } from '../../../simulation/checks/api.ts'
 
 export const hostOf = (context: FoldContext, entity: EntityId): string =>
   context.nameOf(entity).replace(/[./].*/, '')

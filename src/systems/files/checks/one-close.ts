@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 import { diskDamage, fileName, report, serverOf } from './limits.ts'
 
 /** A file’s initial contents are those that its first reader found. */

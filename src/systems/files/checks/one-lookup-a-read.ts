@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 import { pageRequests } from './file-servers.ts'
 
 /** Each read that a server receives is looked up once, so hits and misses add up to reads. */

@@ -1,5 +1,5 @@
 /** Tracks the hash of each disk block. */
-import type { EntityId, FoldContext } from '../../../checks/api.ts'
+import type { EntityId, FoldContext } from '../../../simulation/checks/api.ts'
 
 /** Whether any block on a host has this hash. */
 export function platters(context: FoldContext): (host: EntityId, hash: number) => boolean {

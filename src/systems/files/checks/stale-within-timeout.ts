@@ -1,4 +1,4 @@
-import { type Checker, NS_PER_SECOND } from '../../../checks/api.ts'
+import { type Checker, NS_PER_SECOND } from '../../../simulation/checks/api.ts'
 import { cachedOpens } from './cached-opens.ts'
 import { fileName, report } from './limits.ts'
 

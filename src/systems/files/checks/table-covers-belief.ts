@@ -1,4 +1,4 @@
-import { type Checker, checkPerInstance, type EntityId } from '../../../checks/api.ts'
+import { type Checker, checkPerInstance, type EntityId } from '../../../simulation/checks/api.ts'
 import { CallbackTable } from './callback-table.ts'
 import { fileName, report } from './limits.ts'
 

@@ -1,5 +1,5 @@
-import type { FoldContext, Measure } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import type { FoldContext, Measure } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { fileServerHosts } from './file-span.ts'
 
 /** The last acknowledged contents of a page. */

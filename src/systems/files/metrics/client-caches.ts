@@ -1,6 +1,6 @@
 /** The cost of keeping client caches consistent. */
-import { counting, countOf, defineMetrics } from '../../../metrics/reducers.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { counting, countOf, defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 export const CLIENT_CACHE_METRICS = defineMetrics({
   /** Frames of validation requests and their replies. */

@@ -1,10 +1,10 @@
 /** File server utilization and service demands. */
 
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import { Bursts } from '../../../metrics/busy.ts'
-import { defineMetrics } from '../../../metrics/reducers.ts'
-import type { FoldContext, Measure } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { Bursts } from '../../../simulation/metrics/busy.ts'
+import { defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext, Measure } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { bytesLost } from './bytes-lost.ts'
 import { FileSpan, fileServerHosts } from './file-span.ts'
 

@@ -1,6 +1,6 @@
 /** The measurement interval of file server metrics. */
-import type { FoldContext } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 const SERVER_ROLE = 'file-server'
 

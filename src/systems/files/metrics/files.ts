@@ -1,9 +1,9 @@
 /** Page read times and cache effectiveness. */
 
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import { defineMetrics } from '../../../metrics/reducers.ts'
-import type { FoldContext } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { fileServerHosts } from './file-span.ts'
 
 /** A process that goes through its file as fast as it can. */

@@ -1,5 +1,5 @@
-import { defineMetrics } from '../../../metrics/reducers.ts'
-import type { Metric } from '../../../trace/fold.ts'
+import { defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import type { Metric } from '../../../simulation/trace/fold.ts'
 import { CLIENT_CACHE_METRICS } from './client-caches.ts'
 import { FILE_SERVER_METRICS } from './file-servers.ts'
 import { FILE_METRICS } from './files.ts'

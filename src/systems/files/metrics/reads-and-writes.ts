@@ -1,10 +1,10 @@
 /** The latency of reads and writes, at one server or at several replicas. */
 
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import { meanDuration, meanOf } from '../../../metrics/reducers.ts'
-import type { Measure } from '../../../trace/fold.ts'
-import type { RecordName } from '../../../trace/named-record.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { meanDuration, meanOf } from '../../../simulation/metrics/reducers.ts'
+import type { Measure } from '../../../simulation/trace/fold.ts'
+import type { RecordName } from '../../../simulation/trace/named-record.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { wholeReadMs } from '../../bullet/metrics/versions.ts'
 import { FileSpan } from './file-span.ts'
 

@@ -1,6 +1,6 @@
 /** The programs of the client cache: user, callback handler and server. */
 
-import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -14,7 +14,7 @@ import {
   Random,
   SharedMemory,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { sessionOperations } from './client-cache/by-hand.ts'
 import { ClientCache, type Copy, POLICIES } from './client-cache/cache.ts'
 import { receiveCallbacks } from './client-cache/callbacks.ts'

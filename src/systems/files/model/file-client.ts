@@ -1,5 +1,5 @@
 /** The file interface: a program written against it runs on any file service. Failures throw FileError. */
-import type { Step } from '../../../kernel/api.ts'
+import type { Step } from '../../../simulation/kernel/api.ts'
 
 export interface FileStatus {
   readonly isDirectory: boolean

@@ -1,5 +1,5 @@
 /** Reads a file page by page, sequentially or at random. */
-import type { Arguments, Program } from '../../../kernel/api.ts'
+import type { Arguments, Program } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -11,7 +11,7 @@ import {
   Note,
   Random,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { pageNumber, readPage } from '../../ipc/model/page-requests.ts'
 
 interface Reading extends Arguments<typeof READER_ARGS> {

@@ -1,5 +1,5 @@
 /** Program definitions of the page file server and its flush daemon. */
-import { type Arguments, arg, BadInput, defineProgram } from '../../../kernel/api.ts'
+import { type Arguments, arg, BadInput, defineProgram } from '../../../simulation/kernel/api.ts'
 import { fileServer } from './file-server/server.ts'
 import { update } from './file-server/update.ts'
 

@@ -1,5 +1,5 @@
 /** File server clients: a random workload with locality, and a single write that is read back. */
-import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -10,7 +10,7 @@ import {
   Note,
   Random,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { fillOwn, pageNumber, readPage, writePage } from '../../ipc/model/page-requests.ts'
 
 interface Work extends Arguments<typeof WORKER_ARGS> {

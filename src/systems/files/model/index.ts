@@ -1,4 +1,4 @@
-import type { ProgramDefinition } from '../../../kernel/api.ts'
+import type { ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import { cacheServerProgram, cacheUserProgram, callbacksProgram } from './cached-user.ts'
 import { fileReaderProgram } from './file-reader.ts'
 import { fileServerProgram, updateProgram } from './file-server.ts'

@@ -1,4 +1,4 @@
-import { COMMON_REQUESTS, codesOf, type Protocol } from '../../../kernel/api.ts'
+import { COMMON_REQUESTS, codesOf, type Protocol } from '../../../simulation/kernel/api.ts'
 
 export const protocol = {
   /** Flushes overdue blocks. The reply is the time to the next flush, µs. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { scenarios } from '../../../registry/generated/scenarios.ts'
+import { scenarios } from '../../../scenario/registry/generated/scenarios.ts'
 import { trialDoubled } from '../../../testing/runs/two-instances.ts'
 
 test.each(scenarios.files.map(({ document }) => document))(

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { namedInputs } from '../../../document/story/pictures.ts'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { namedInputs } from '../../../scenario/document/story/pictures.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
 import { diagramsOf } from '../../../testing/library/drawn-diagram.ts'
 import { panelsOf, slideOf } from '../../../testing/library/lesson-pages.ts'
 import { textsOfSlide } from '../../../testing/library/stage-texts.ts'
 import { figureOf } from '../../../testing/pictures/lesson-run.ts'
 import { records, trial } from '../../../testing/runs/trial.ts'
-import { Kind } from '../../../trace/kinds.ts'
 
 test.each([
   ['protocol-conversion', 'window', 'window: 4 to 6'],

@@ -1,4 +1,4 @@
-import type { Checker, EntityId, FoldContext, RecordOf } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext, RecordOf } from '../../../simulation/checks/api.ts'
 import {
   livenessCheck,
   NONE,
@@ -6,7 +6,7 @@ import {
   observeLeaks,
   observeRemoteExecutions,
   programOf,
-} from '../../../checks/api.ts'
+} from '../../../simulation/checks/api.ts'
 import { streamByte, streamHash } from '../../circuits/records.ts'
 import { watchLateDuplicates } from '../../ipc/checks/late-duplicates.ts'
 import { TerminatedThreads } from './terminated-threads.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseFault } from '../../../search/mutants.ts'
+import { parseFault } from '../../../many-runs/search/mutants.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { gatewayFirewall } from '../scenarios/gateway-firewall/document.ts'
 import { protocolConversion } from '../scenarios/protocol-conversion/document.ts'

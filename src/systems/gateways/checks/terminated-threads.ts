@@ -1,6 +1,6 @@
 /** Finds the terminated gateway thread that keeps a call waiting. A process that has lost only a thread still answers probes. */
 
-import type { EntityId, Faults, FoldContext, KnownLimit } from '../../../checks/api.ts'
+import type { EntityId, Faults, FoldContext, KnownLimit } from '../../../simulation/checks/api.ts'
 
 const GATEWAY_PROGRAMS = ['gateway-proxy', 'gateway-agent']
 const CIRCUIT_PACKET = /\/link\d+\//

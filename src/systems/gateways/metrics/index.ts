@@ -1,7 +1,7 @@
-import { counting, countOf, metricsFor } from '../../../metrics/reducers.ts'
-import { frameNetworks } from '../../../trace/networks.ts'
-import type { EntityId } from '../../../trace/record.ts'
-import { observeLeaks, observeRemoteExecutions } from '../../../trace/sites.ts'
+import { counting, countOf, metricsFor } from '../../../simulation/metrics/reducers.ts'
+import { frameNetworks } from '../../../simulation/trace/networks.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
+import { observeLeaks, observeRemoteExecutions } from '../../../simulation/trace/sites.ts'
 
 export const metrics = metricsFor(['site-client'], {
   /** Mean duration of the successful calls. */

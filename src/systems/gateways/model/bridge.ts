@@ -1,5 +1,5 @@
 /** A learning bridge between two interfaces, and a source of broadcast storms. */
-import type { InterfaceInfo, Pid, Program, ReceivedFrame } from '../../../kernel/api.ts'
+import type { InterfaceInfo, Pid, Program, ReceivedFrame } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Delay,
@@ -11,7 +11,7 @@ import {
   ReceiveFrame,
   RelayFrame,
   SendFrame,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { CIRCUIT_FORMAT } from '../../circuits/model/extension.ts'
 
 const QUEUE_MAX = 32

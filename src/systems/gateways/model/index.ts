@@ -1,4 +1,4 @@
-import type { ProgramDefinition } from '../../../kernel/api.ts'
+import type { ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import { broadcastStorm, siteBridge } from './bridge.ts'
 import { gatewayAgent, gatewayProxy } from './proxy.ts'
 import { siteClient, siteServer } from './service.ts'

@@ -1,6 +1,6 @@
 /** The two halves of an application gateway: a proxy stands in for remote servers, and an agent for remote clients. */
 
-import type { Pid, Program, Semaphore, Step } from '../../../kernel/api.ts'
+import type { Pid, Program, Semaphore, Step } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -13,7 +13,7 @@ import {
   Receive,
   Result,
   V,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import type { Link } from '../../circuits/model/link.ts'
 import {
   aboutCall,

@@ -1,5 +1,5 @@
 /** A client and a server that know only the local protocol: locate, Send, MoveTo and Reply. */
-import type { About, Message, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
+import type { About, Message, Pid, Program, Segment, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -19,7 +19,7 @@ import {
   Result,
   Send,
   SetPid,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { streamByte, streamHash } from '../../circuits/records.ts'
 
 export interface Call {

@@ -20,7 +20,7 @@ import {
   type Semaphore,
   type Step,
   V,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Channel } from '../../circuits/model/channel.ts'
 import { CIRCUIT_FORMAT } from '../../circuits/model/extension.ts'
 import { EMPTY, type Link, type LinkPacket } from '../../circuits/model/link.ts'

@@ -1,8 +1,8 @@
 /** What both two-site scenarios share. */
 
-import { outcome } from '../../../document/authoring/lesson-parts.ts'
-import { choiceParameter, type Outcome } from '../../../document/authoring/shorthand.ts'
-import { FORMAT } from '../../../document/format.ts'
+import { outcome } from '../../../scenario/document/authoring/lesson-parts.ts'
+import { choiceParameter, type Outcome } from '../../../scenario/document/authoring/shorthand.ts'
+import { FORMAT } from '../../../scenario/document/format.ts'
 import { host } from '../../routing/scenarios/shared.ts'
 
 export const ON_RESET = choiceParameter('onReset', 'When the circuit breaks', {

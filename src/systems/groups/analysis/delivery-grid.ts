@@ -1,7 +1,7 @@
 /** The delivery state of each group message at each member, at the cursor. */
 
-import { type EntityId, NONE } from '../../../trace/record.ts'
-import type { Trace } from '../../../trace/trace.ts'
+import { type EntityId, NONE } from '../../../simulation/trace/record.ts'
+import type { Trace } from '../../../simulation/trace/trace.ts'
 import { Delivery, type DeliveryAt } from './delivery-history.ts'
 import { type GroupMessage, groupIndexOf } from './group-index.ts'
 

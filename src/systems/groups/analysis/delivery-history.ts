@@ -1,4 +1,4 @@
-import { NONE, type RecordIndex } from '../../../trace/record.ts'
+import { NONE, type RecordIndex } from '../../../simulation/trace/record.ts'
 
 /** The state of a group message, and of its reply, at one member. */
 export const Delivery = {

@@ -1,8 +1,8 @@
 // What goes wrong with a group, in the words that the inspector has for it.
 import { expect, test } from 'vitest'
 import { recordText } from '../../../analysis/wording/describe-record.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
 import { type Room, room, trial } from '../../../testing/runs/trial.ts'
-import type { Intervention } from '../../../trace/run-inputs.ts'
 
 const script = (name: string, host: string, ops: readonly unknown[], user = 'ann') => ({
   name,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { buildLessonModel } from '../../../analysis/lesson/build.ts'
 import { chipText } from '../../../analysis/lesson/figure.ts'
-import { namedInputs } from '../../../document/story/pictures.ts'
+import { namedInputs } from '../../../scenario/document/story/pictures.ts'
 import { cardHistories, finalFigure } from '../../../testing/pictures/lesson-labels.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { jobAsAGroup } from '../scenarios/job-as-a-group/document.ts'

@@ -3,12 +3,12 @@
 import { indexesOf } from '../../../analysis/lesson/records.ts'
 import { isAnswer } from '../../../analysis/wording/names.ts'
 import { cached } from '../../../base/cached.ts'
-import { EntityType } from '../../../trace/entities.ts'
-import { PACKET_NAMES } from '../../../trace/kinds.ts'
-import type { RecordOf } from '../../../trace/named-record.ts'
-import { recordName } from '../../../trace/named-record.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../../trace/record.ts'
-import type { Trace } from '../../../trace/trace.ts'
+import { EntityType } from '../../../simulation/trace/entities.ts'
+import { PACKET_NAMES } from '../../../simulation/trace/kinds.ts'
+import type { RecordOf } from '../../../simulation/trace/named-record.ts'
+import { recordName } from '../../../simulation/trace/named-record.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../../simulation/trace/record.ts'
+import type { Trace } from '../../../simulation/trace/trace.ts'
 import { Delivery, DeliveryHistory } from './delivery-history.ts'
 
 /** One Send to a group, or one message that its members deliver. */

@@ -2,7 +2,7 @@
 
 import type { Chip, EntityId, Lesson } from '../../../analysis/api.ts'
 import { argumentsOf, declareGroupOf, hostName, NONE, servesCalls } from '../../../analysis/api.ts'
-import { machinesIn } from '../../../trace/run-inputs.ts'
+import { machinesIn } from '../../../simulation/trace/run-inputs.ts'
 import {
   describeMember,
   describeSandboxMembers,

@@ -1,7 +1,7 @@
 /** A client's receive buffers in the Lesson view: a row on its card, and their occupancy to scale. */
 import type { Chip, EntityId, GanttBar, Lesson, LessonRecord, Now } from '../../../analysis/api.ts'
 import { hostName, NONE } from '../../../analysis/api.ts'
-import type { HostSetup } from '../../../trace/setup.ts'
+import type { HostSetup } from '../../../simulation/trace/setup.ts'
 
 const BUFFERS_DRAWN = 4
 const BUFFERS_NAMED = 2

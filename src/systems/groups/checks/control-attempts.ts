@@ -1,4 +1,4 @@
-import type { EntityId, FieldsOf, FoldContext } from '../../../checks/api.ts'
+import type { EntityId, FieldsOf, FoldContext } from '../../../simulation/checks/api.ts'
 
 export interface ControlAttempt {
   readonly time: number

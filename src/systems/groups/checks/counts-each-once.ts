@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 
 export const countsEachOnce: Checker = {
   id: 'counts-each-once',

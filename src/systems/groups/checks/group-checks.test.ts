@@ -1,8 +1,8 @@
 // Each group check on a real run with its mechanism on, and on the same run with the mechanism off.
 import { expect, test } from 'vitest'
+import { Kind } from '../../../simulation/trace/kinds.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
 import { type Room, records, room, type Trial, trial } from '../../../testing/runs/trial.ts'
-import { Kind } from '../../../trace/kinds.ts'
-import type { Intervention } from '../../../trace/run-inputs.ts'
 
 const CHECKS = [
   'members-only',

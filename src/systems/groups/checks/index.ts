@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 import { bufferBound } from './buffer-bound.ts'
 import { countsEachOnce } from './counts-each-once.ts'
 import { jobFinishes } from './job-finishes.ts'

@@ -1,11 +1,11 @@
-import type { Checker, EntityId, FoldContext, KnownLimit } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext, KnownLimit } from '../../../simulation/checks/api.ts'
 import {
   checkPerInstance,
   livenessCheck,
   memberships,
   NONE,
   programOf,
-} from '../../../checks/api.ts'
+} from '../../../simulation/checks/api.ts'
 import { controlAttempts } from './control-attempts.ts'
 import { trackUserCalls, workloadOf } from './user-calls.ts'
 

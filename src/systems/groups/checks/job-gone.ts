@@ -1,5 +1,5 @@
-import type { Checker, EntityId, FoldContext } from '../../../checks/api.ts'
-import { programOf } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext } from '../../../simulation/checks/api.ts'
+import { programOf } from '../../../simulation/checks/api.ts'
 import { controlAttempts } from './control-attempts.ts'
 
 /** When the last request that an operator's host has answered for a member's host was sent; -1 if there is none since it started. */

@@ -1,4 +1,4 @@
-import { type Checker, type EntityId, livenessCheck } from '../../../checks/api.ts'
+import { type Checker, type EntityId, livenessCheck } from '../../../simulation/checks/api.ts'
 import { trackUserCalls, workloadOf } from './user-calls.ts'
 
 export const joinsFinish: Checker = livenessCheck({

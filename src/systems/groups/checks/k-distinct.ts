@@ -1,4 +1,9 @@
-import { type Checker, type EntityId, groupSends, programOf } from '../../../checks/api.ts'
+import {
+  type Checker,
+  type EntityId,
+  groupSends,
+  programOf,
+} from '../../../simulation/checks/api.ts'
 
 /** Compares the client's reported success with the replies that its kernel delivered. */
 export const kDistinct: Checker = {

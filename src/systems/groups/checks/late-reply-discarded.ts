@@ -1,4 +1,4 @@
-import { type Checker, type EntityId, groupSends, isSend } from '../../../checks/api.ts'
+import { type Checker, type EntityId, groupSends, isSend } from '../../../simulation/checks/api.ts'
 
 /** A reply counts for the Send that it answers: the next Send of the same process closes the last. */
 export const lateReplyDiscarded: Checker = {

@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 
 /** Counts copies, because an injected duplicate may find a buffer when the original does not. */
 export const lostIsUnheard: Checker = {

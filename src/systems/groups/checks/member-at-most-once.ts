@@ -1,4 +1,9 @@
-import { type Checker, type EntityId, type FoldContext, groupSends } from '../../../checks/api.ts'
+import {
+  type Checker,
+  type EntityId,
+  type FoldContext,
+  groupSends,
+} from '../../../simulation/checks/api.ts'
 
 /** When the duplicate filter on a member's host last forgot the sender of an exchange, ns; -1 if never. */
 function filterExpiries(context: FoldContext): (member: EntityId, exchange: EntityId) => number {

@@ -1,4 +1,4 @@
-import { type Checker, groupSends, memberships } from '../../../checks/api.ts'
+import { type Checker, groupSends, memberships } from '../../../simulation/checks/api.ts'
 
 /** The address is not enough: the kernel must distinguish groups that share one. */
 export const membersOnly: Checker = {

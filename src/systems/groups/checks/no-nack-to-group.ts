@@ -1,4 +1,4 @@
-import { type Checker, groupSends } from '../../../checks/api.ts'
+import { type Checker, groupSends } from '../../../simulation/checks/api.ts'
 
 export const noNackToGroup: Checker = {
   id: 'no-nack-to-group',

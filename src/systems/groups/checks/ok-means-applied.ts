@@ -1,4 +1,4 @@
-import { type Checker, type EntityId, groupSends } from '../../../checks/api.ts'
+import { type Checker, type EntityId, groupSends } from '../../../simulation/checks/api.ts'
 
 export const okMeansApplied: Checker = {
   id: 'ok-means-applied',

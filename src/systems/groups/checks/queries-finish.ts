@@ -1,4 +1,4 @@
-import { type Checker, livenessCheck } from '../../../checks/api.ts'
+import { type Checker, livenessCheck } from '../../../simulation/checks/api.ts'
 
 /** Clients number their requests in the variable `query`; one ends when the next begins or the client exits or waits for its user. */
 export const queriesFinish: Checker = livenessCheck({

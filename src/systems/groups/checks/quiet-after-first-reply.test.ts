@@ -1,7 +1,7 @@
 // No kernel option keeps a finished Send's timer running, so this mutant patches the timer itself.
 import { expect, onTestFinished, test } from 'vitest'
-import { transmitRequest } from '../../../kernel/v/retransmit.ts'
-import { Timeout } from '../../../kernel/v/timeout.ts'
+import { transmitRequest } from '../../../simulation/kernel/v/retransmit.ts'
+import { Timeout } from '../../../simulation/kernel/v/timeout.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { firstReply } from '../scenarios/first-reply/document.ts'
 

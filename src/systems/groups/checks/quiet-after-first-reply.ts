@@ -1,4 +1,4 @@
-import { type Checker, type EntityId, groupSends } from '../../../checks/api.ts'
+import { type Checker, type EntityId, groupSends } from '../../../simulation/checks/api.ts'
 
 export const quietAfterFirstReply: Checker = {
   id: 'quiet-after-first-reply',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { Kind } from '../../../simulation/trace/kinds.ts'
 import { records, trial } from '../../../testing/runs/trial.ts'
 import { trialDoubled } from '../../../testing/runs/two-instances.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { firstReply } from '../scenarios/first-reply/document.ts'
 
 import { jobAsAGroup } from '../scenarios/job-as-a-group/document.ts'

@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 
 /** The map as its record has it: x and y of each city, a hex digit each; distances along the streets of a grid. */
 function distances(map: string): readonly (readonly number[])[] {

@@ -1,4 +1,4 @@
-import { type Checker, type EntityId, memberships } from '../../../checks/api.ts'
+import { type Checker, type EntityId, memberships } from '../../../simulation/checks/api.ts'
 
 export const sameUser: Checker = {
   id: 'same-user',

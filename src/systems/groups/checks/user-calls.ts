@@ -1,6 +1,11 @@
 /** The part of the groups' liveness checks that concerns a user's calls. */
-import type { EntityId, FoldContext, KnownLimit, Operations } from '../../../checks/api.ts'
-import { programOf, servesCalls } from '../../../checks/api.ts'
+import type {
+  EntityId,
+  FoldContext,
+  KnownLimit,
+  Operations,
+} from '../../../simulation/checks/api.ts'
+import { programOf, servesCalls } from '../../../simulation/checks/api.ts'
 
 /** The program of a process that does the lesson's own work. */
 export function workloadOf(context: FoldContext, process: EntityId): string | undefined {

@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 
 export const waitsItsTime: Checker = {
   id: 'waits-its-time',

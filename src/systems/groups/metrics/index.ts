@@ -1,4 +1,4 @@
-import type { Metric } from '../../../trace/fold.ts'
+import type { Metric } from '../../../simulation/trace/fold.ts'
 import { GROUP_METRICS } from './groups.ts'
 import { JOB_METRICS } from './jobs.ts'
 import { MEMBERSHIP_METRICS } from './membership.ts'

@@ -1,10 +1,10 @@
 /** Search cost and termination of a job. */
 
 import { NS_PER_MS, NS_PER_SECOND } from '../../../base/time-units.ts'
-import { countOf, defineMetrics, totalOf } from '../../../metrics/reducers.ts'
-import type { FoldContext } from '../../../trace/fold.ts'
-import { metricPerInstance } from '../../../trace/per-instance.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { countOf, defineMetrics, totalOf } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import { metricPerInstance } from '../../../simulation/trace/per-instance.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 const JOB = { 'job-operator': 'job', 'search-master': 'group', 'search-worker': 'group' }
 

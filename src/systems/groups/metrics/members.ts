@@ -1,5 +1,5 @@
-import type { FoldContext } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 /** The current value of the numeric variable `name`, by process. */
 export function shownBy(context: FoldContext, name: string): ReadonlyMap<EntityId, number> {

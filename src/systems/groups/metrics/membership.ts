@@ -1,7 +1,7 @@
 /** Membership traffic and staleness. */
-import { countOf, defineMetrics } from '../../../metrics/reducers.ts'
-import { memberships } from '../../../trace/memberships.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { countOf, defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import { memberships } from '../../../simulation/trace/memberships.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { shownBy } from './members.ts'
 
 export const MEMBERSHIP_METRICS = defineMetrics({

@@ -3,9 +3,9 @@
  * In a script without that variable, each Send to a group is a query.
  */
 import { mean } from '../../../base/arithmetic.ts'
-import { EntityType } from '../../../trace/entities.ts'
-import type { FoldContext } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { EntityType } from '../../../simulation/trace/entities.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 export interface Query {
   readonly begun: number

@@ -1,6 +1,6 @@
 /** A dynamically created group: joiners get its identifier from the founder. */
 
-import type { Arguments, Pid, Program } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -21,7 +21,7 @@ import {
   Send,
   Show,
   whyNoReply,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { noteReport, standBy, userGroup } from './user-group.ts'
 
 type FounderOptions = Arguments<typeof FOUNDER_ARGS>

@@ -1,6 +1,6 @@
 /** A group member, and a client that queries the group. */
 
-import type { Pid, Program } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -19,7 +19,7 @@ import {
   Result,
   Send,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 
 /** Replies to both multicast and unicast requests. */
 export function* member(group: Pid, serviceNs: number): Program {

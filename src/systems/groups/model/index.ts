@@ -1,4 +1,4 @@
-import type { ProgramDefinition } from '../../../kernel/api.ts'
+import type { ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import { founderProgram, groupSenderProgram, joinerProgram } from './founder.ts'
 import { askerProgram, memberProgram } from './group.ts'
 import { jobOperatorProgram } from './job-operator.ts'

@@ -1,5 +1,5 @@
 /** An operation on all processes of a job. Reliability beyond the first acknowledgement is implemented here. */
-import type { Pid, Step, Suspend } from '../../../kernel/api.ts'
+import type { Pid, Step, Suspend } from '../../../simulation/kernel/api.ts'
 import {
   Because,
   fromMs,
@@ -7,7 +7,7 @@ import {
   GetTime,
   logicalHostOf,
   machineOf,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 
 interface Job {
   readonly job: Pid

@@ -1,6 +1,6 @@
 /** Suspends, resumes and destroys a job. */
 
-import type { Arguments, Pid, Program } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Delay,
@@ -16,7 +16,7 @@ import {
   Show,
   Suspend,
   sleepUntil,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { controlJob } from './job-control.ts'
 import { keepList, userGroup } from './user-group.ts'
 

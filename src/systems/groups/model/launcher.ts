@@ -9,7 +9,7 @@ import type {
   Program,
   Step,
   Turn,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import {
   arg,
   count,
@@ -35,7 +35,7 @@ import {
   StartProcess,
   Suspend,
   TimesStarted,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { STOPS_COLLECTING } from './group.ts'
 import {
   collectReplies,

@@ -1,5 +1,5 @@
 /** A process that a user has started. It joins, leaves, sends and exits when it is told to, and answers the group's messages. */
-import type { Answer, Fate, LateReply, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Answer, Fate, LateReply, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   Because,
   CreateGroup,
@@ -19,7 +19,7 @@ import {
   Send,
   Settle,
   STATIC_GROUPS,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { STOPS_COLLECTING } from './group.ts'
 
 /** The programs have agreed on this identifier. The kernels have not, so they probe for it as for any other. */

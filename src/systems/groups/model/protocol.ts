@@ -1,4 +1,4 @@
-import { COMMON_REQUESTS, codesOf, type Protocol } from '../../../kernel/api.ts'
+import { COMMON_REQUESTS, codesOf, type Protocol } from '../../../simulation/kernel/api.ts'
 
 export const protocol = {
   /** The value is a task number or a tour length. */

@@ -1,6 +1,6 @@
 /** Queries n members by one multicast or by n unicasts. */
 
-import type { Arguments, Pid, Program } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -12,7 +12,7 @@ import {
   Request,
   Send,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { STOPS_COLLECTING } from './group.ts'
 
 interface QueryOptions extends Arguments<typeof QUESTIONER_ARGS> {

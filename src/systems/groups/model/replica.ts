@@ -1,6 +1,6 @@
 /** A replica with a counter and an inaccurate clock. */
 
-import type { Arguments, Operations, Pid, Program } from '../../../kernel/api.ts'
+import type { Arguments, Operations, Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -21,7 +21,7 @@ import {
   Result,
   Send,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Request } from './protocol.ts'
 
 /** Marks a soft-state message, which needs no reply. */

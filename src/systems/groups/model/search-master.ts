@@ -1,6 +1,6 @@
 /** Assigns search tasks, keeps the best tour, and reassigns the tasks of failed workers. */
 
-import type { Arguments, Message, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Message, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -17,7 +17,7 @@ import {
   Reply,
   Result,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Request } from './protocol.ts'
 import { BOUND_DIGITS, SHARE } from './search-worker.ts'
 import { cityMap, GRID, isTourOf, type Tour, taskCount } from './tour.ts'

@@ -1,5 +1,5 @@
 /** Requests tasks from the master, prunes with the best known tour, and may multicast improvements. */
-import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Compute,
@@ -16,7 +16,7 @@ import {
   Send,
   Show,
   Transmit,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Request } from './protocol.ts'
 import { type CityMap, cityMap, GRID, isTourOf, SearchTask, type Tour } from './tour.ts'
 import { standBy, userGroup } from './user-group.ts'

@@ -1,6 +1,12 @@
 /** 0-, 1-, k- and all-reliable multicast, built on Send and GetReply. */
 
-import type { Arguments, Message, Operations, Pid, Program } from '../../../kernel/api.ts'
+import type {
+  Arguments,
+  Message,
+  Operations,
+  Pid,
+  Program,
+} from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -14,7 +20,7 @@ import {
   message,
   Send,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Request } from './protocol.ts'
 import { NO_ANSWER } from './replica.ts'
 

@@ -9,7 +9,7 @@ import type {
   Received,
   Step,
   Turn,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import {
   Because,
   Delay,
@@ -38,7 +38,7 @@ import {
   Settle,
   SharedMemory,
   Suspend,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { controlJob } from './job-control.ts'
 
 interface Role {

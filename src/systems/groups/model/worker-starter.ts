@@ -1,5 +1,5 @@
 /** Puts its machine's worker into a job for the operator. It is no member itself, and so outlives the job. */
-import type { Pid, Program } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -11,7 +11,7 @@ import {
   ReplaceProcess,
   Reply,
   Result,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { standBy } from './user-group.ts'
 
 const NEW_WORKER = 'new-worker'

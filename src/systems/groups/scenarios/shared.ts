@@ -1,4 +1,4 @@
-import type { StagePlan, Thing } from '../../../trace/stage-plan.ts'
+import type { StagePlan, Thing } from '../../../simulation/trace/stage-plan.ts'
 
 /** A client and a group of replicas. `acknowledgements` draws what the client has counted. */
 export const replicaStage = (acknowledgements: readonly Thing[]): StagePlan => ({

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { parseFault } from '../../../search/mutants.ts'
+import { parseFault } from '../../../many-runs/search/mutants.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
 import {
   readExperiment,
   statedReason,
   testReasons,
 } from '../../../testing/experiments/experiment-text.ts'
 import { records, trial } from '../../../testing/runs/trial.ts'
-import { Kind } from '../../../trace/kinds.ts'
 
 testReasons('lost-reply', [
   [['50ms:crash:S'], {}, /fails, although it is executed once/, /loses the balance.*gives up/s],

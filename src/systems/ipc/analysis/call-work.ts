@@ -24,7 +24,7 @@ import {
   servesCalls,
   waiting,
 } from '../../../analysis/api.ts'
-import type { MoveRefusalName } from '../../../trace/kinds.ts'
+import type { MoveRefusalName } from '../../../simulation/trace/kinds.ts'
 
 /** A request with another code is a call. */
 const NOUNS: Readonly<Record<string, string>> = {

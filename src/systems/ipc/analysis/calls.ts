@@ -2,7 +2,7 @@
 
 import type { EntityId, Lesson, Tone } from '../../../analysis/api.ts'
 import { argumentsOf, isDeclared } from '../../../analysis/api.ts'
-import { outcomeOf } from '../../../trace/kinds.ts'
+import { outcomeOf } from '../../../simulation/trace/kinds.ts'
 
 const STATES: Readonly<Record<string, readonly [string, Tone]>> = {
   receiving: ['blocked in Receive', 'muted'],

@@ -1,7 +1,7 @@
 /** RPC failure semantics in the Lesson view: executions and the server's duplicate filter. */
 
 import { type Chip, count, type EntityId, hostName, type Lesson } from '../../../analysis/api.ts'
-import { Field } from '../../../trace/fields.ts'
+import { Field } from '../../../simulation/trace/fields.ts'
 import { describeWork } from './account-work.ts'
 import { describeCallState, ON_STAGE } from './call-state.ts'
 import { describeCalls } from './calls.ts'

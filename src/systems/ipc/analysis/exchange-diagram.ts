@@ -1,6 +1,6 @@
 /** Send, Receive and Reply in the Lesson view. */
 import { type Edge, hostName, type Layer, type Lesson, type Now } from '../../../analysis/api.ts'
-import { outcomeOf } from '../../../trace/kinds.ts'
+import { outcomeOf } from '../../../simulation/trace/kinds.ts'
 import { describeWork } from './call-work.ts'
 import { describeCalls, stateLabel } from './calls.ts'
 import { addTimingFigures } from './timing-figures.ts'

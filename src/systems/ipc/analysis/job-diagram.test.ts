@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { cachedBeginning } from '../../../testing/library/cached-runs.ts'
-import { loadLessonModel } from '../../../ui/picture/load-model.ts'
+import { loadLessonModel } from '../../../ui/drawing/picture/load-model.ts'
 
 test('the client waits once for a job that a restarted server begins again', async () => {
   const interventions = [{ time: 150e6, action: 'reboot', target: 'S' }]

@@ -1,6 +1,6 @@
 /** Failure detection in the Lesson view: a long job, which becomes an orphan once its client stops waiting. */
 import { argumentsOf, type Lesson, NONE } from '../../../analysis/api.ts'
-import type { RecordName } from '../../../trace/named-record.ts'
+import type { RecordName } from '../../../simulation/trace/named-record.ts'
 import { describeCallState, ON_STAGE } from './call-state.ts'
 import { describeCalls } from './calls.ts'
 import { describeWork } from './job-work.ts'

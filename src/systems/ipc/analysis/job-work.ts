@@ -2,8 +2,8 @@
 
 import type { Fate, Lesson, LessonRecord, WorkDraft } from '../../../analysis/api.ts'
 import { done, failed, groupBy, NONE, waiting, wrong } from '../../../analysis/api.ts'
-import { outcomeOf } from '../../../trace/kinds.ts'
-import { resultWords } from '../../../trace/send-results.ts'
+import { outcomeOf } from '../../../simulation/trace/kinds.ts'
+import { resultWords } from '../../../simulation/trace/send-results.ts'
 
 const EVENTS = ['received', 'executed', 'replied', 'orphanEnded', 'sendClose'] as const
 type Event = LessonRecord<(typeof EVENTS)[number]>

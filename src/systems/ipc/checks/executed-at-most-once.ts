@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 import { watchLateDuplicates } from './late-duplicates.ts'
 
 /** A scenario's `promisedWhen` states the parameters under which this is guaranteed. */

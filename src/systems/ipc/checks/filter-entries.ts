@@ -1,4 +1,4 @@
-import type { EntityId, FoldContext } from '../../../checks/api.ts'
+import type { EntityId, FoldContext } from '../../../simulation/checks/api.ts'
 
 export interface FilterEntries {
   /** Requests whose entry was removed after their receiver had answered, forwarded or died. */

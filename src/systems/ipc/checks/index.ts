@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 import { answeringIsAlive } from './answering-is-alive.ts'
 import { executedAtMostOnce } from './executed-at-most-once.ts'
 import { framesPerPageExact } from './frames-per-page.ts'

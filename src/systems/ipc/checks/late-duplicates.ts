@@ -1,4 +1,4 @@
-import { type EntityId, type FoldContext, hostStalls } from '../../../checks/api.ts'
+import { type EntityId, type FoldContext, hostStalls } from '../../../simulation/checks/api.ts'
 import { type FilterEntries, watchFilterEntries } from './filter-entries.ts'
 
 interface Expiry {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { scenarios } from '../../../registry/generated/scenarios.ts'
-import { parseFault } from '../../../search/mutants.ts'
+import { parseFault } from '../../../many-runs/search/mutants.ts'
+import { scenarios } from '../../../scenario/registry/generated/scenarios.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { trialDoubled } from '../../../testing/runs/two-instances.ts'
 

@@ -1,14 +1,14 @@
 /** The failure detection checks, each against a mutated kernel. */
 import { expect, test, vi } from 'vitest'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { Alien } from '../../../kernel/v/aliens.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { Alien } from '../../../simulation/kernel/v/aliens.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
 import { trial } from '../../../testing/runs/trial.ts'
-import type { Intervention } from '../../../trace/run-inputs.ts'
 import { slowOrDead } from '../scenarios/slow-or-dead/document.ts'
 
 const mutant = vi.hoisted(() => ({ deaf: false }))
-vi.mock('../../../kernel/v/retransmit.ts', async (original) => {
-  const real = (await original()) as typeof import('../../../kernel/v/retransmit.ts')
+vi.mock('../../../simulation/kernel/v/retransmit.ts', async (original) => {
+  const real = (await original()) as typeof import('../../../simulation/kernel/v/retransmit.ts')
   const keepWaiting: typeof real.keepWaiting = (...args) => {
     if (!mutant.deaf) real.keepWaiting(...args)
   }

@@ -1,4 +1,4 @@
-import type { Checker, EntityId, FoldContext } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext } from '../../../simulation/checks/api.ts'
 
 const MESSAGE_BYTES = 32
 

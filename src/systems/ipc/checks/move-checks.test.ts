@@ -1,8 +1,8 @@
 /** Each checker of the moves, on a kernel in which one step is taken out or put elsewhere: it must notice. */
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { Kind, PacketType, SendResult } from '../../../simulation/trace/kinds.ts'
 import { FakeRun } from '../../../testing/runs/fake-run.ts'
-import { Kind, PacketType, SendResult } from '../../../trace/kinds.ts'
 import { framesPerPageExact } from './frames-per-page.ts'
 import { straightToPlace } from './straight-to-place.ts'
 
@@ -32,8 +32,8 @@ function mutate(path: string, change: (original: Record<string, unknown>) => obj
   })
 }
 afterEach(() => {
-  vi.doUnmock('../../../kernel/v/grants.ts')
-  vi.doUnmock('../../../kernel/v/arrival.ts')
+  vi.doUnmock('../../../simulation/kernel/v/grants.ts')
+  vi.doUnmock('../../../simulation/kernel/v/arrival.ts')
   if (isMutated) vi.resetModules()
   isMutated = false
 })
@@ -51,7 +51,7 @@ describe('the unmodified kernel', () => {
 
 describe('segment-bounds', () => {
   test('notices a kernel that lets every move through', async () => {
-    mutate('../../../kernel/v/grants.ts', () => ({
+    mutate('../../../simulation/kernel/v/grants.ts', () => ({
       refusalOf: () => null,
       outsideGrant: () => null,
     }))
@@ -61,11 +61,11 @@ describe('segment-bounds', () => {
 
 describe('same-bytes', () => {
   test('notices a reply whose page is not put in its place', async () => {
-    mutate('../../../kernel/v/grants.ts', () => ({ placeSegment: () => true }))
+    mutate('../../../simulation/kernel/v/grants.ts', () => ({ placeSegment: () => true }))
     expect(await broken('page-read', {})).toContain('same-bytes')
   })
   test('notices a receiver that counts packets and does not look which', async () => {
-    mutate('../../../kernel/v/arrival.ts', ({ Arrival }) => ({
+    mutate('../../../simulation/kernel/v/arrival.ts', ({ Arrival }) => ({
       Arrival: class extends (Arrival as new (
         ...all: never[]
       ) => { next: number; packets: number }) {
@@ -82,7 +82,7 @@ describe('same-bytes', () => {
 
 describe('frames-per-page', () => {
   test('notices a Send that leaves its segment behind', async () => {
-    mutate('../../../kernel/v/grants.ts', () => ({ firstPart: () => null }))
+    mutate('../../../simulation/kernel/v/grants.ts', () => ({ firstPart: () => null }))
     const page = await broken('page-read', { direction: 'write', pageBytes: 512 })
     expect(page).toContain('frames-per-page')
   })

@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 
 /** Applies once the server's kernel receives a packet from the client's next incarnation. */
 export const noOrphans: Checker = {

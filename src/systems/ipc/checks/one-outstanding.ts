@@ -1,4 +1,4 @@
-import { type Checker, type EntityId, openExchanges } from '../../../checks/api.ts'
+import { type Checker, type EntityId, openExchanges } from '../../../simulation/checks/api.ts'
 
 /** A Send blocks its process, so no process has two. */
 export const oneOutstanding: Checker = {

@@ -1,4 +1,4 @@
-import type { EntityId, FoldContext } from '../../../checks/api.ts'
+import type { EntityId, FoldContext } from '../../../simulation/checks/api.ts'
 
 const WORDS = {
   lost: 'was lost',

@@ -1,5 +1,5 @@
-import type { Checker, EntityId, FoldContext } from '../../../checks/api.ts'
-import { EntityType, groupSends, isSend } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext } from '../../../simulation/checks/api.ts'
+import { EntityType, groupSends, isSend } from '../../../simulation/checks/api.ts'
 import { watchFilterEntries } from './filter-entries.ts'
 import { watchLateDuplicates } from './late-duplicates.ts'
 

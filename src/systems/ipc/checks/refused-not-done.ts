@@ -1,4 +1,4 @@
-import { type Checker, type EntityId, isSend, outcomeOf } from '../../../checks/api.ts'
+import { type Checker, type EntityId, isSend, outcomeOf } from '../../../simulation/checks/api.ts'
 
 /** Covers executions both before and after the rejection. */
 export const refusedNotDone: Checker = {

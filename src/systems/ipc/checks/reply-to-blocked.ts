@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 
 interface RequestState {
   /** Processes that have received this message and neither answered it nor passed it on, once for each time. */

@@ -1,4 +1,4 @@
-import { livenessCheck } from '../../../checks/api.ts'
+import { livenessCheck } from '../../../simulation/checks/api.ts'
 
 /** A crash or a partition excuses nothing: the call must then time out. */
 export const requestsFinish = livenessCheck({

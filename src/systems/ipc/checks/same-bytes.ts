@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 
 /** Compares the hashes that the two kernels compute independently. */
 export const sameBytes: Checker = {

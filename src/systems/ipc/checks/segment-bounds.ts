@@ -1,5 +1,11 @@
-import type { Checker, EntityId, FoldContext, RecordOf, Verdict } from '../../../checks/api.ts'
-import { EntityType } from '../../../checks/api.ts'
+import type {
+  Checker,
+  EntityId,
+  FoldContext,
+  RecordOf,
+  Verdict,
+} from '../../../simulation/checks/api.ts'
+import { EntityType } from '../../../simulation/checks/api.ts'
 
 interface Segment {
   readonly start: number

@@ -1,4 +1,4 @@
-import { type Checker, type EntityId, isSend } from '../../../checks/api.ts'
+import { type Checker, type EntityId, isSend } from '../../../simulation/checks/api.ts'
 
 interface Progress {
   replied: boolean

@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 
 /** Buffering would show as a delay between receiving a packet and placing it. */
 export const straightToPlace: Checker = {

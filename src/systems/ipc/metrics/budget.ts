@@ -1,12 +1,12 @@
 /** The survey's three bars, measured on the run: hardware, scheduling and protocol of one exchange. */
 
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import { Bursts, BusyTime } from '../../../metrics/busy.ts'
-import { defineMetrics } from '../../../metrics/reducers.ts'
-import { Sends } from '../../../metrics/sends.ts'
-import { budgetPartOf, type KernelPart } from '../../../trace/budget.ts'
-import type { Measure } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { Bursts, BusyTime } from '../../../simulation/metrics/busy.ts'
+import { defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import { Sends } from '../../../simulation/metrics/sends.ts'
+import { budgetPartOf, type KernelPart } from '../../../simulation/trace/budget.ts'
+import type { Measure } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 function stageTime(part: KernelPart): Measure {
   return (context) => {

@@ -1,10 +1,10 @@
 /** What one exchange takes, and how many there are. */
 
 import { NS_PER_MS, NS_PER_SECOND } from '../../../base/time-units.ts'
-import { defineMetrics } from '../../../metrics/reducers.ts'
-import { Sends } from '../../../metrics/sends.ts'
-import type { Measure } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import { Sends } from '../../../simulation/metrics/sends.ts'
+import type { Measure } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 /** Mean time of the Sends that were answered, by whatever name a scenario asks for it. */
 function meanTime(): Measure {

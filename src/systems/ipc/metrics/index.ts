@@ -1,4 +1,4 @@
-import type { Metric } from '../../../trace/fold.ts'
+import type { Metric } from '../../../simulation/trace/fold.ts'
 import { BUDGET_METRICS } from './budget.ts'
 import { EXCHANGE_METRICS } from './exchange.ts'
 import { LIVENESS_METRICS } from './liveness.ts'

@@ -1,11 +1,11 @@
 /** Metrics of failure detection and orphans. */
 
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import { counting, countOf, defineMetrics } from '../../../metrics/reducers.ts'
-import { Sends } from '../../../metrics/sends.ts'
-import type { FoldContext } from '../../../trace/fold.ts'
-import { outcomeOf } from '../../../trace/kinds.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { counting, countOf, defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import { Sends } from '../../../simulation/metrics/sends.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import { outcomeOf } from '../../../simulation/trace/kinds.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 /** When each process ended, ns; a process that lives is not in it. */
 function deaths(context: FoldContext): ReadonlyMap<EntityId, number> {

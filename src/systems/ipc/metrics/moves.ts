@@ -1,10 +1,10 @@
 /** Metrics of page access and bulk transfer. */
 
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import { counting, countOf, defineMetrics } from '../../../metrics/reducers.ts'
-import { Sends } from '../../../metrics/sends.ts'
-import type { Measure } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { counting, countOf, defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import { Sends } from '../../../simulation/metrics/sends.ts'
+import type { Measure } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 interface Transfer {
   readonly beganNs: number

@@ -5,10 +5,10 @@
  */
 
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import { defineMetrics } from '../../../metrics/reducers.ts'
-import { Sends } from '../../../metrics/sends.ts'
-import type { FoldContext } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import { Sends } from '../../../simulation/metrics/sends.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 class Penalties {
   /** Of the largest datagrams that have arrived so far. */

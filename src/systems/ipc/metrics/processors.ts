@@ -1,11 +1,11 @@
 /** What an exchange costs the processors at both its ends. */
 
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import { Bursts, BusyTime } from '../../../metrics/busy.ts'
-import { defineMetrics } from '../../../metrics/reducers.ts'
-import { Sends } from '../../../metrics/sends.ts'
-import type { FoldContext, Measure } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { Bursts, BusyTime } from '../../../simulation/metrics/busy.ts'
+import { defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import { Sends } from '../../../simulation/metrics/sends.ts'
+import type { FoldContext, Measure } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 interface Cost {
   readonly clientNs: number

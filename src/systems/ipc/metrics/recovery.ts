@@ -1,8 +1,8 @@
 /** Metrics of retransmission and duplicate filtering. */
 
-import { counting, countOf, defineMetrics } from '../../../metrics/reducers.ts'
-import { Sends } from '../../../metrics/sends.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { counting, countOf, defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import { Sends } from '../../../simulation/metrics/sends.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 export const RECOVERY_METRICS = defineMetrics({
   /** The most executions of any one request. */

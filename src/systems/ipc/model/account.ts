@@ -1,5 +1,5 @@
 /** An account server and its client. Adding reveals a repeated execution; setting is idempotent. */
-import type { Arguments, Ground, Operations, Program } from '../../../kernel/api.ts'
+import type { Arguments, Ground, Operations, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -22,8 +22,8 @@ import {
   SetPid,
   Show,
   StableMemory,
-} from '../../../kernel/api.ts'
-import { resultWords } from '../../../trace/send-results.ts'
+} from '../../../simulation/kernel/api.ts'
+import { resultWords } from '../../../simulation/trace/send-results.ts'
 
 /** Marks a read. Scripts rely on every other request but ADD to set the balance. */
 const GET = 'get balance'

@@ -1,6 +1,14 @@
 /** Sends a series of requests to one server. */
-import type { Pid, Program } from '../../../kernel/api.ts'
-import { arg, Delay, defineProgram, message, Request, Send, Show } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../simulation/kernel/api.ts'
+import {
+  arg,
+  Delay,
+  defineProgram,
+  message,
+  Request,
+  Send,
+  Show,
+} from '../../../simulation/kernel/api.ts'
 
 const REQUESTS = {
   'are-you-alive': Request.areYouAlive,

@@ -1,6 +1,6 @@
 /** A long job that takes effect halfway, for studying timeouts and orphans. */
 
-import type { Answer, Pid, Program } from '../../../kernel/api.ts'
+import type { Answer, Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Compute,
@@ -19,8 +19,8 @@ import {
   Send,
   SetPid,
   Show,
-} from '../../../kernel/api.ts'
-import { outcomeOf } from '../../../trace/kinds.ts'
+} from '../../../simulation/kernel/api.ts'
+import { outcomeOf } from '../../../simulation/trace/kinds.ts'
 
 const CONCLUSIONS = {
   executed: 'done',

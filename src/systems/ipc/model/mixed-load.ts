@@ -1,5 +1,5 @@
 /** The 1983 file server workload: page reads with occasional program loads. */
-import type { Arguments, Grant, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Grant, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -16,8 +16,8 @@ import {
   Result,
   Send,
   Show,
-} from '../../../kernel/api.ts'
-import { resultWords } from '../../../trace/send-results.ts'
+} from '../../../simulation/kernel/api.ts'
+import { resultWords } from '../../../simulation/trace/send-results.ts'
 import { fillPages } from './page-content.ts'
 import { sendPage } from './send-page.ts'
 

@@ -1,6 +1,6 @@
 /** Loading a program into a client's segment, for every server that holds one. */
-import type { Message, Received, Segment, Step } from '../../../kernel/api.ts'
-import { MoveTo, message, Result } from '../../../kernel/api.ts'
+import type { Message, Received, Segment, Step } from '../../../simulation/kernel/api.ts'
+import { MoveTo, message, Result } from '../../../simulation/kernel/api.ts'
 
 /** Moves `unit` bytes at a time. Returns the reply to send, and the reason if a transfer failed. */
 export function* moveImage(

@@ -1,5 +1,5 @@
 /** A workstation without a disk: reads or writes the pages of a file one by one. */
-import type { Arguments, Program } from '../../../kernel/api.ts'
+import type { Arguments, Program } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -11,7 +11,7 @@ import {
   Result,
   Send,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { fillPages } from './page-content.ts'
 import { whyNot } from './page-requests.ts'
 import { pageOperations } from './user-pages.ts'

@@ -1,7 +1,14 @@
 /** Remote page reads and writes, recorded for the consistency checks. */
-import type { Message, Pid, Segment, Step } from '../../../kernel/api.ts'
-import { contentHash, Emit, message, Request, Result, Send } from '../../../kernel/api.ts'
-import { resultWords, type SendResultName } from '../../../trace/send-results.ts'
+import type { Message, Pid, Segment, Step } from '../../../simulation/kernel/api.ts'
+import {
+  contentHash,
+  Emit,
+  message,
+  Request,
+  Result,
+  Send,
+} from '../../../simulation/kernel/api.ts'
+import { resultWords, type SendResultName } from '../../../simulation/trace/send-results.ts'
 
 /** Packs a file and a page into a request's value. */
 export function pageNumber(file: number, page: number): number {

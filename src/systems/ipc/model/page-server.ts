@@ -1,5 +1,12 @@
 /** Serves pages from memory, piggybacked or by a separate transfer. */
-import type { Arguments, Grant, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
+import type {
+  Arguments,
+  Grant,
+  Pid,
+  Program,
+  Segment,
+  Step,
+} from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -19,7 +26,7 @@ import {
   SEGMENT_BYTES_MAX,
   Show,
   StableMemory,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { fillPages, USER_PAGES } from './page-content.ts'
 import { sendPage } from './send-page.ts'
 

@@ -1,5 +1,5 @@
 /** Program loading: the client grants a segment, and the server fills it with MoveTo. */
-import type { Pid, Program } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -13,8 +13,8 @@ import {
   Result,
   Send,
   Show,
-} from '../../../kernel/api.ts'
-import { resultWords } from '../../../trace/send-results.ts'
+} from '../../../simulation/kernel/api.ts'
+import { resultWords } from '../../../simulation/trace/send-results.ts'
 import { moveImage } from './move-image.ts'
 import { fillPages } from './page-content.ts'
 

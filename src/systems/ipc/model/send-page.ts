@@ -1,5 +1,5 @@
 /** The reply to a page read, shared by the servers that keep pages in memory and on disk. */
-import type { Grant, Pid, Step } from '../../../kernel/api.ts'
+import type { Grant, Pid, Step } from '../../../simulation/kernel/api.ts'
 import {
   Executed,
   MoveTo,
@@ -8,7 +8,7 @@ import {
   ReplyWithSegment,
   Result,
   SEGMENT_BYTES_MAX,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 
 /** With `segments` the end of the page is piggybacked on the reply; the rest is moved first. */
 export function* sendPage(

@@ -9,7 +9,7 @@ import {
   Receive,
   Reply,
   Result,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 
 export function* server(serviceNs: number): Program {
   for (;;) {

@@ -1,5 +1,5 @@
 /** The user's reads and writes. A page is filled with one small number, so that its content can be shown. */
-import type { Call, Fate, Operations, Pid, Segment, Step } from '../../../kernel/api.ts'
+import type { Call, Fate, Operations, Pid, Segment, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   done,
@@ -12,7 +12,7 @@ import {
   Settle,
   Show,
   whyNoReply,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { USER_PAGES } from './page-content.ts'
 
 const PAGE = { name: 'page', usual: '1', range: [1, USER_PAGES] } as const

@@ -1,8 +1,8 @@
 /** The outcome and the mutant that several IPC scenarios share. */
 
-import { outcome } from '../../../document/authoring/lesson-parts.ts'
-import type { Outcome } from '../../../document/authoring/shorthand.ts'
-import type { Mutation } from '../../../document/library-entry.ts'
+import { outcome } from '../../../scenario/document/authoring/lesson-parts.ts'
+import type { Outcome } from '../../../scenario/document/authoring/shorthand.ts'
+import type { Mutation } from '../../../scenario/document/library-entry.ts'
 
 /** A kernel whose retransmission timer does not expire within the run. */
 export const withoutTimeout = (fault: string): Mutation => ({

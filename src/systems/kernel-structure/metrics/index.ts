@@ -1,5 +1,5 @@
-import { countOf, MEAN, metricsFor, summaryOf } from '../../../metrics/reducers.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { countOf, MEAN, metricsFor, summaryOf } from '../../../simulation/metrics/reducers.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 export const metrics = metricsFor(['layered-client'], {
   /** Mean time of the successful reads. */

@@ -1,6 +1,6 @@
-import { SystemCall } from '../../../engine/program.ts'
-import { handle, type KernelExtension } from '../../../kernel/extension.ts'
-import type { Kernel } from '../../../kernel/kernel.ts'
+import { SystemCall } from '../../../simulation/engine/program.ts'
+import { handle, type KernelExtension } from '../../../simulation/kernel/extension.ts'
+import type { Kernel } from '../../../simulation/kernel/kernel.ts'
 
 class LinkIntoKernelCall extends SystemCall<void> {}
 

@@ -1,4 +1,4 @@
-import { defineProgram, type ProgramDefinition } from '../../../kernel/api.ts'
+import { defineProgram, type ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import { panic } from './extension.ts'
 import { BUILD, CLIENT_ARGS, client, DAEMON_ARGS, daemon, otherService, service } from './layers.ts'
 

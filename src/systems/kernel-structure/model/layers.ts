@@ -1,6 +1,6 @@
 /** A client, relay daemons and a file service, with or without a host operating system beneath them. */
 
-import type { Arguments, Pid, Program } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -14,7 +14,7 @@ import {
   Result,
   Send,
   whyNoReply,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { LinkIntoKernel } from './extension.ts'
 
 export const BUILD = {

@@ -2,9 +2,9 @@
 
 import { cached } from '../../../base/cached.ts'
 import { Growing } from '../../../base/growing.ts'
-import { kindNumber, type RecordName } from '../../../trace/named-record.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../../trace/record.ts'
-import type { Trace } from '../../../trace/trace.ts'
+import { kindNumber, type RecordName } from '../../../simulation/trace/named-record.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../../simulation/trace/record.ts'
+import type { Trace } from '../../../simulation/trace/trace.ts'
 
 export interface MadeFile {
   readonly number: number

@@ -1,4 +1,4 @@
-import { byMake, type Checker, checkPerInstance } from '../../../checks/api.ts'
+import { byMake, type Checker, checkPerInstance } from '../../../simulation/checks/api.ts'
 import { madeOnce } from './made-once.ts'
 import { makeFinishes } from './make-finishes.ts'
 import { nothingOlder } from './nothing-older.ts'

@@ -1,5 +1,5 @@
 /** File names and recipe times, for the checks. */
-import type { FoldContext } from '../../../checks/api.ts'
+import type { FoldContext } from '../../../simulation/checks/api.ts'
 
 export class MadeFiles {
   private readonly names = new Map<number, string>()

@@ -1,7 +1,7 @@
 // The checks on a parallel make, each on a run by hand that keeps its promise and on one that does not.
 import { describe, expect, test } from 'vitest'
+import { Kind } from '../../../simulation/trace/kinds.ts'
 import { FakeRun } from '../../../testing/runs/fake-run.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { madeOnce } from './made-once.ts'
 import { prerequisitesFirst } from './prerequisites-first.ts'
 import { sameOutput } from './same-output.ts'

@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 import { MadeFiles } from './made-files.ts'
 
 /** Compares contents, independently of the timestamps that make uses. */

@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 import { MadeFiles } from './made-files.ts'
 
 export const prerequisitesFirst: Checker = {

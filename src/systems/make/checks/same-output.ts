@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 import { MadeFiles } from './made-files.ts'
 
 /** If builds are deterministic and every read sees the built contents, the output equals a sequential build's. */

@@ -1,4 +1,4 @@
-import { type Checker, type EntityId, NS_PER_MS } from '../../../checks/api.ts'
+import { type Checker, type EntityId, NS_PER_MS } from '../../../simulation/checks/api.ts'
 import { MadeFiles } from './made-files.ts'
 
 export const speedupBounded: Checker = {

@@ -1,6 +1,6 @@
 /** What was assumed or ignored in reading a makefile. */
 
-import type { ScenarioDocument } from '../../../document/document.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { type MakeGraph, makeGraph } from '../makefile/graph.ts'
 import { MakefileError } from '../makefile/makefile-error.ts'
 import { givenBy, makefileOf } from './own-makefile.ts'

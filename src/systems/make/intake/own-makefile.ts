@@ -5,10 +5,10 @@ import type {
   ScenarioDocument,
   StoryStep,
   Suggestion,
-} from '../../../document/document.ts'
-import { MAKEFILE_BYTES_MAX, withoutFence } from '../../../document/loading/input-file.ts'
-import { HOST_LIMITS, type Load, loadDocument } from '../../../document/loading/load.ts'
-import { TEXT_MAX } from '../../../document/loading/plain.ts'
+} from '../../../scenario/document/document.ts'
+import { MAKEFILE_BYTES_MAX, withoutFence } from '../../../scenario/document/loading/input-file.ts'
+import { HOST_LIMITS, type Load, loadDocument } from '../../../scenario/document/loading/load.ts'
+import { TEXT_MAX } from '../../../scenario/document/loading/plain.ts'
 import { type MakeGraph, makeGraph } from '../makefile/graph.ts'
 import { splitLines } from '../makefile/lines.ts'
 import { MakefileError, NOWHERE } from '../makefile/makefile-error.ts'

@@ -1,4 +1,4 @@
-import { withoutFence } from '../../../document/loading/input-file.ts'
+import { withoutFence } from '../../../scenario/document/loading/input-file.ts'
 import { readAppendix, withAppendix } from '../makefile/appendix.ts'
 import { Files, type Folder } from '../makefile/folder.ts'
 import { graphFor, makeGraph } from '../makefile/graph.ts'

@@ -1,6 +1,6 @@
-import type { Metric } from '../../../trace/fold.ts'
-import { byMake } from '../../../trace/job-instances.ts'
-import { metricPerInstance } from '../../../trace/per-instance.ts'
+import type { Metric } from '../../../simulation/trace/fold.ts'
+import { byMake } from '../../../simulation/trace/job-instances.ts'
+import { metricPerInstance } from '../../../simulation/trace/per-instance.ts'
 import { MAKE_MACHINE_METRICS } from './make-machines.ts'
 import { MAKE_METRICS } from './makes.ts'
 

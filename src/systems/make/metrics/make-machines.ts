@@ -1,8 +1,8 @@
 /** Utilisation of the pool during a make. */
 
-import { defineMetrics } from '../../../metrics/reducers.ts'
-import type { FoldContext } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { makeOf, took } from './makes.ts'
 
 const PROGRAMS: ReadonlySet<string> = new Set(['builder', 'job-place'])

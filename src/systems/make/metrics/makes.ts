@@ -1,9 +1,9 @@
 /** Build time and its lower bounds. */
 
 import { MS_PER_SECOND, NS_PER_SECOND } from '../../../base/time-units.ts'
-import { counting, defineMetrics, lastOf } from '../../../metrics/reducers.ts'
-import type { FoldContext } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { counting, defineMetrics, lastOf } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 export interface Make {
   begun: number | null

@@ -1,5 +1,5 @@
 /** A worker: requests a job, reads its inputs, computes and writes the target. */
-import type { Pid, Program, Segment, Step } from '../../../kernel/api.ts'
+import type { Pid, Program, Segment, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -12,8 +12,8 @@ import {
   Result,
   Send,
   Show,
-} from '../../../kernel/api.ts'
-import { resultWords } from '../../../trace/send-results.ts'
+} from '../../../simulation/kernel/api.ts'
+import { resultWords } from '../../../simulation/trace/send-results.ts'
 import { addToChecksum, sumOf } from './contents.ts'
 import { type Paging, readFile, tryWithRetries, writeFile } from './file-pages.ts'
 import { decodeSheet, type JobDescription } from './order.ts'

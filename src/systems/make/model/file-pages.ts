@@ -1,7 +1,7 @@
 /** Reads and writes whole files page by page, with retries. */
-import type { Pid, Segment, Step } from '../../../kernel/api.ts'
-import { contentHash, Delay, GetTime } from '../../../kernel/api.ts'
-import { resultWords } from '../../../trace/send-results.ts'
+import type { Pid, Segment, Step } from '../../../simulation/kernel/api.ts'
+import { contentHash, Delay, GetTime } from '../../../simulation/kernel/api.ts'
+import { resultWords } from '../../../simulation/trace/send-results.ts'
 import { pageNumber, readPage, writePage } from '../../ipc/model/page-requests.ts'
 import { addToChecksum, fillMade, sumOf } from './contents.ts'
 

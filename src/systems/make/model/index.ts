@@ -1,4 +1,4 @@
-import type { ProgramDefinition } from '../../../kernel/api.ts'
+import type { ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import { builderProgram } from './builder.ts'
 import { jobManagerProgram, jobPlaceProgram } from './job-manager.ts'
 import { makeEditorProgram } from './make-again.ts'

@@ -1,5 +1,12 @@
 /** A pool host's manager forwards each job to a free slot. Slots share the CPU and reply directly. */
-import type { Arguments, Message, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
+import type {
+  Arguments,
+  Message,
+  Pid,
+  Program,
+  Segment,
+  Step,
+} from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -15,7 +22,7 @@ import {
   Result,
   Send,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { beside } from '../../execution/model/machine-owner.ts'
 import { build } from './builder.ts'
 import type { Paging } from './file-pages.ts'

@@ -1,5 +1,5 @@
 /** Incremental rebuild from modification times. */
-import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -11,7 +11,7 @@ import {
   Note,
   Result,
   Send,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import type { MakeGraph } from '../makefile/graph.ts'
 import { sumOf } from './contents.ts'
 import { type Paging, tryWithRetries, writeFile } from './file-pages.ts'

@@ -1,6 +1,6 @@
 /** The master of a parallel make: assigns ready jobs on request and requeues those of failed workers. */
 
-import type { Message, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
+import type { Message, Pid, Program, Segment, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -22,7 +22,7 @@ import {
   Result,
   SEGMENT_BYTES_MAX,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import type { MakeGraph } from '../makefile/graph.ts'
 import { Board, type BoardSettings, JOB_ORDERS, type Out } from './board.ts'
 import { addToChecksum, sumOf } from './contents.ts'

@@ -1,5 +1,5 @@
 /** Failure detector: probes each busy worker and reports failures to the master. */
-import type { Pid, Program } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Delay,
@@ -9,7 +9,7 @@ import {
   QueryProcess,
   Result,
   Send,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Request } from './protocol.ts'
 
 export function* makeWatcher(master: Pid, everyNs: number): Program {

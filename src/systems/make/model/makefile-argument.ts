@@ -1,5 +1,5 @@
 /** Parses the makefile in a program's arguments. */
-import { BadInput } from '../../../kernel/api.ts'
+import { BadInput } from '../../../simulation/kernel/api.ts'
 import { type MakeGraph, makeGraph } from '../makefile/graph.ts'
 import { MakefileError } from '../makefile/makefile-error.ts'
 

@@ -1,4 +1,4 @@
-import { COMMON_REQUESTS, codesOf, type Protocol } from '../../../kernel/api.ts'
+import { COMMON_REQUESTS, codesOf, type Protocol } from '../../../simulation/kernel/api.ts'
 import { protocol as execution } from '../../execution/model/protocol.ts'
 import { protocol as files } from '../../files/model/protocol.ts'
 

@@ -1,5 +1,5 @@
 /** A virtual processor runs one job at a time on a host chosen by the run server. */
-import type { Arguments, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Segment, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -14,8 +14,8 @@ import {
   Result,
   Send,
   Show,
-} from '../../../kernel/api.ts'
-import { outcomeOf } from '../../../trace/send-results.ts'
+} from '../../../simulation/kernel/api.ts'
+import { outcomeOf } from '../../../simulation/trace/send-results.ts'
 import { askForJob } from './builder.ts'
 import { decodeSheet, sheetBytes } from './order.ts'
 import { Request } from './protocol.ts'

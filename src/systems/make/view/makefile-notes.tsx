@@ -1,6 +1,6 @@
 /** What the reader of a makefile assumed or ignored, shown while it is edited. */
 import { type ReactElement, useEffect, useMemo, useState } from 'react'
-import type { ScenarioDocument } from '../../../document/document.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { makefileNotes } from '../intake/notes.ts'
 
 /** A makefile of 10,000 files takes half a second, so it is read when typing pauses. */

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../analysis/lesson/records.ts'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { parseFault } from '../../../search/mutants.ts'
+import { parseFault } from '../../../many-runs/search/mutants.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { readScreen } from '../../../testing/experiments/screen-text.ts'
 import { figureOf } from '../../../testing/pictures/lesson-run.ts'
 import { trial } from '../../../testing/runs/trial.ts'
-import { loadLessonModel } from '../../../ui/picture/load-model.ts'
+import { loadLessonModel } from '../../../ui/drawing/picture/load-model.ts'
 
 test('pages that were never sent, or that a crash has lost, are not drawn as copied', async () => {
   const run = trial(libraryDocument('process-migration'), {

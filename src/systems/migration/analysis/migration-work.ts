@@ -12,7 +12,7 @@ import {
   waiting,
   wrong,
 } from '../../../analysis/api.ts'
-import type { Wait } from '../../../trace/work.ts'
+import type { Wait } from '../../../simulation/trace/work.ts'
 import { hostsOf } from '../../execution/analysis/load-table.ts'
 
 type Move = readonly [at: LessonRecord | undefined, state: Fate['state'], result: string]

@@ -1,5 +1,5 @@
-import type { Checker, EntityId, FoldContext, KnownLimit } from '../../../checks/api.ts'
-import { Faults, Migrants, NONE, stalls } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext, KnownLimit } from '../../../simulation/checks/api.ts'
+import { Faults, Migrants, NONE, stalls } from '../../../simulation/checks/api.ts'
 import { watchLateDuplicates } from '../../ipc/checks/late-duplicates.ts'
 
 /** The limit that explains a client's count being too high by `excess`: so many late copies of its Sends have run. */

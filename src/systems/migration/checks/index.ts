@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 import { countedInOrder } from './counted-in-order.ts'
 import { migrationFinishes } from './migration-finishes.ts'
 import { oneCopyRuns } from './one-copy-runs.ts'

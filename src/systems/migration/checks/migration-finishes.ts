@@ -1,4 +1,4 @@
-import { type EntityId, livenessCheck } from '../../../checks/api.ts'
+import { type EntityId, livenessCheck } from '../../../simulation/checks/api.ts'
 
 export const migrationFinishes = livenessCheck({
   id: 'migration-finishes',

@@ -1,4 +1,4 @@
-import { type Checker, type EntityId, Migrants } from '../../../checks/api.ts'
+import { type Checker, type EntityId, Migrants } from '../../../simulation/checks/api.ts'
 
 const STILL: readonly string[] = ['none', 'frozen', 'dead']
 

@@ -1,4 +1,4 @@
-import { type Checker, Faults, Migrants, NONE } from '../../../checks/api.ts'
+import { type Checker, Faults, Migrants, NONE } from '../../../simulation/checks/api.ts'
 
 export const programKept: Checker = {
   id: 'program-kept',

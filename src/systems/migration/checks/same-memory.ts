@@ -1,4 +1,4 @@
-import { type Checker, type EntityId, Migrants } from '../../../checks/api.ts'
+import { type Checker, type EntityId, Migrants } from '../../../simulation/checks/api.ts'
 
 export const sameMemory: Checker = {
   id: 'same-memory',

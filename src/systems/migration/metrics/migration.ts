@@ -1,10 +1,10 @@
 /** Metrics of process migration. */
 
 import { NS_PER_MS, NS_PER_SECOND } from '../../../base/time-units.ts'
-import { countOf, defineMetrics } from '../../../metrics/reducers.ts'
-import type { FoldContext } from '../../../trace/fold.ts'
-import { Migrants } from '../../../trace/migrants.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { countOf, defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import { Migrants } from '../../../simulation/trace/migrants.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 /** Rounds are numbered from 1; this one is the copying while the program is frozen. */
 const LAST = 0

@@ -3,7 +3,7 @@
  * never accepted later. Only a destination that has lost its tickets cannot answer.
  */
 
-import type { Answer, Message, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Answer, Message, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   Adopt,
   Because,
@@ -19,7 +19,7 @@ import {
   Result,
   Send,
   SharedMemory,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { MigrationEnd } from '../records.ts'
 import { Request } from './protocol.ts'
 import { moverState } from './user-calls.ts'

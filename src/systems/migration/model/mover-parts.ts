@@ -1,6 +1,6 @@
 /** Program definitions for migration. */
-import type { Arguments, Pid, ProgramDefinition } from '../../../kernel/api.ts'
-import { arg, defineProgram, fromMs, NO_PROCESS } from '../../../kernel/api.ts'
+import type { Arguments, Pid, ProgramDefinition } from '../../../simulation/kernel/api.ts'
+import { arg, defineProgram, fromMs, NO_PROCESS } from '../../../simulation/kernel/api.ts'
 import { beside } from '../../execution/model/machine-owner.ts'
 import { IN_DOUBT, taker } from './hand-over.ts'
 import {

@@ -3,7 +3,7 @@
  * then freeze the program and transfer the rest with its kernel state.
  */
 
-import type { GuestProcess, Pid, Program, Run, Step } from '../../../kernel/api.ts'
+import type { GuestProcess, Pid, Program, Run, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   Because,
@@ -32,7 +32,7 @@ import {
   SharedMemory,
   Show,
   TakeState,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { MigrationEnd } from '../records.ts'
 import { type Handing, handOver, ticketOf } from './hand-over.ts'
 import { countRequests, dirtyWorkingSet, SERVER_READ_BYTES, type Working } from './moving-guest.ts'

@@ -1,5 +1,5 @@
 /** The migrating program: a worker that dirties pages and a counter that serves requests. */
-import type { Pid, Program } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   Compute,
@@ -17,7 +17,7 @@ import {
   Send,
   Show,
   Store,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 
 /** CPU time between writes. */
 const STEP_NS = 2_000_000

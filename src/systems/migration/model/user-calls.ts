@@ -1,5 +1,5 @@
 /** A user asks the source for a migration, and the client for calls of the program. */
-import type { Operations, Pid, Step } from '../../../kernel/api.ts'
+import type { Operations, Pid, Step } from '../../../simulation/kernel/api.ts'
 import {
   Emit,
   failed,
@@ -12,7 +12,7 @@ import {
   Settle,
   SharedMemory,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Request } from './protocol.ts'
 
 /** `obstacle` is what rules out a migration now, and `arrived` is a program that has migrated to this machine. */

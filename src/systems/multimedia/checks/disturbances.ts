@@ -1,4 +1,4 @@
-import type { KnownLimit } from '../../../checks/api.ts'
+import type { KnownLimit } from '../../../simulation/checks/api.ts'
 
 export const timingFault = (stall: string | null): KnownLimit | null =>
   stall === null

@@ -1,5 +1,5 @@
-import type { Checker, EntityId, KnownLimit } from '../../../checks/api.ts'
-import { Faults, livenessCheck, NONE, stalls } from '../../../checks/api.ts'
+import type { Checker, EntityId, KnownLimit } from '../../../simulation/checks/api.ts'
+import { Faults, livenessCheck, NONE, stalls } from '../../../simulation/checks/api.ts'
 import { timingFault } from './disturbances.ts'
 
 export const neverStarves: Checker = {

@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 import { filmsEnd, neverStarves, reservationFits, twoBuffers } from './films.ts'
 import { onTimeOrNever, playoutAdvances, realTimeFirst } from './playout.ts'
 

@@ -1,4 +1,10 @@
-import { type Checker, type EntityId, Faults, livenessCheck, stalls } from '../../../checks/api.ts'
+import {
+  type Checker,
+  type EntityId,
+  Faults,
+  livenessCheck,
+  stalls,
+} from '../../../simulation/checks/api.ts'
 import { VIDEO_FRAME_NS } from '../records.ts'
 import { timingFault } from './disturbances.ts'
 

@@ -1,8 +1,14 @@
-import { countOf, LARGEST, MEAN, metricsFor, summaryOf } from '../../../metrics/reducers.ts'
-import type { Measure, Metric } from '../../../trace/fold.ts'
-import type { RecordOf } from '../../../trace/named-record.ts'
-import { programOf } from '../../../trace/per-instance.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import {
+  countOf,
+  LARGEST,
+  MEAN,
+  metricsFor,
+  summaryOf,
+} from '../../../simulation/metrics/reducers.ts'
+import type { Measure, Metric } from '../../../simulation/trace/fold.ts'
+import type { RecordOf } from '../../../simulation/trace/named-record.ts'
+import { programOf } from '../../../simulation/trace/per-instance.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { VIDEO_FRAME_NS } from '../records.ts'
 
 const missed = ({ outcome }: RecordOf<'videoDue'>): number => Number(outcome === 'missed')

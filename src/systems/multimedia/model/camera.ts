@@ -1,6 +1,6 @@
 /** A periodic source of video frames, each with its 40 ms of 64 kb/s speech. */
-import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
-import { arg, defineProgram, Emit, GetTime, openPort } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
+import { arg, defineProgram, Emit, GetTime, openPort } from '../../../simulation/kernel/api.ts'
 import { VIDEO_FRAME_NS } from '../records.ts'
 import { VIDEO } from './extension.ts'
 

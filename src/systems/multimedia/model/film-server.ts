@@ -16,7 +16,7 @@ import {
   type PortPacket,
   Random,
   type Step,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { FILM } from './extension.ts'
 
 /** What the server believes about its disk. */

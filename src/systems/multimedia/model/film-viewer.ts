@@ -1,5 +1,5 @@
 /** Double buffering: the next block is requested when the current one starts to play. */
-import type { Arguments, FramePort, PortPacket, Step } from '../../../kernel/api.ts'
+import type { Arguments, FramePort, PortPacket, Step } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -9,7 +9,7 @@ import {
   GetTime,
   openPort,
   sleepUntil,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { FILM } from './extension.ts'
 import { FILM_ARGS, periodNs } from './film-server.ts'
 

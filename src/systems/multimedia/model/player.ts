@@ -1,6 +1,6 @@
 /** Reassembly, decoding and playout, as three threads. Only the decoder competes with batch work. */
 
-import type { Arguments, FramePort, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, FramePort, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -17,7 +17,7 @@ import {
   SetPriority,
   sleepUntil,
   V,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { VIDEO_FRAME_NS } from '../records.ts'
 import { isKeyFrame, VIDEO_ARGS } from './camera.ts'
 import { VIDEO } from './extension.ts'

@@ -1,5 +1,5 @@
 import { type Chip, chipText, chipTone, hostName, type Lesson } from '../../../analysis/api.ts'
-import { networksOf } from '../../../trace/networks.ts'
+import { networksOf } from '../../../simulation/trace/networks.ts'
 import { describeMachine } from './machine.ts'
 import { describeWork } from './room-work.ts'
 

@@ -1,6 +1,12 @@
-import { counting, countOf, MEAN, metricsFor, summaryOf } from '../../../metrics/reducers.ts'
-import type { Measure } from '../../../trace/fold.ts'
-import { networksOf } from '../../../trace/networks.ts'
+import {
+  counting,
+  countOf,
+  MEAN,
+  metricsFor,
+  summaryOf,
+} from '../../../simulation/metrics/reducers.ts'
+import type { Measure } from '../../../simulation/trace/fold.ts'
+import { networksOf } from '../../../simulation/trace/networks.ts'
 
 function overLine(
   value: (callNs: number, travelNs: number, nsPerMetre: number) => number,

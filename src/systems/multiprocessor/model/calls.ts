@@ -1,6 +1,6 @@
 /** An empty remote call that fails over to the caller's next network. */
 
-import type { InterfaceInfo, PortPacket } from '../../../kernel/api.ts'
+import type { InterfaceInfo, PortPacket } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -9,7 +9,7 @@ import {
   GetTime,
   logicalHostOf,
   openPort,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { FORMAT } from './extension.ts'
 
 const ATTEMPTS = 4

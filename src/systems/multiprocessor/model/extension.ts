@@ -1,5 +1,5 @@
-import type { KernelExtension } from '../../../kernel/extension.ts'
-import { portFormat } from '../../../kernel/network/frame-port.ts'
+import type { KernelExtension } from '../../../simulation/kernel/extension.ts'
+import { portFormat } from '../../../simulation/kernel/network/frame-port.ts'
 
 export const FORMAT = portFormat('room-call', ['REQUEST', 'RESPONSE'])
 export const extension: KernelExtension = { formats: [FORMAT] }

@@ -1,6 +1,6 @@
 /** Runs one thread per processor against the caches, or replays a list of accesses. */
 
-import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   BadInput,
@@ -13,7 +13,7 @@ import {
   IfLost,
   Join,
   SetAffinity,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { type MemoryAccess, SnoopingCaches } from './caches.ts'
 
 const HIT_NS = 100

@@ -1,5 +1,5 @@
-import type { Checker, EntityId, FoldContext } from '../../../checks/api.ts'
-import { EntityType, Faults, programOf, stalls } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext } from '../../../simulation/checks/api.ts'
+import { EntityType, Faults, programOf, stalls } from '../../../simulation/checks/api.ts'
 import { namesHeld } from './names-held.ts'
 
 /** Why a client's latest Send timed out on a running server, if that was through repeated loss or a timing fault. */

@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 import { namesHeld } from './names-held.ts'
 
 export const hintChecked: Checker = {

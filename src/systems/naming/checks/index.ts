@@ -1,4 +1,4 @@
-import { type Checker, checkPerInstance } from '../../../checks/api.ts'
+import { type Checker, checkPerInstance } from '../../../simulation/checks/api.ts'
 import { foundWhileUp } from './found-while-up.ts'
 import { hintChecked } from './hint-checked.ts'
 import { lookupsFinish } from './lookups-finish.ts'

@@ -1,4 +1,4 @@
-import { type Checker, livenessCheck } from '../../../checks/api.ts'
+import { type Checker, livenessCheck } from '../../../simulation/checks/api.ts'
 
 export const lookupsFinish: Checker = livenessCheck({
   id: 'lookups-finish',

@@ -1,5 +1,5 @@
 /** Tracks name ownership. A crashed server owns nothing. */
-import type { EntityId, FoldContext } from '../../../checks/api.ts'
+import type { EntityId, FoldContext } from '../../../simulation/checks/api.ts'
 
 /** Maps each name to its owners and when they acquired it, ns. */
 export function namesHeld(

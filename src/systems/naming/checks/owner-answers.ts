@@ -1,4 +1,4 @@
-import type { Checker, EntityId, FoldContext } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext } from '../../../simulation/checks/api.ts'
 import { namesHeld } from './names-held.ts'
 
 /** For each name, the event that has given it an owner outside a move. Later moves pass the duplicate on. */

@@ -1,11 +1,11 @@
 /** The cost of name resolution. */
 
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import { counting, defineMetrics } from '../../../metrics/reducers.ts'
-import { EntityType } from '../../../trace/entities.ts'
-import type { FoldContext } from '../../../trace/fold.ts'
-import type { FieldsOf } from '../../../trace/named-record.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { counting, defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import { EntityType } from '../../../simulation/trace/entities.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import type { FieldsOf } from '../../../simulation/trace/named-record.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 interface Opening {
   readonly begun: number

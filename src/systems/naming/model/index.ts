@@ -1,4 +1,4 @@
-import type { ProgramDefinition } from '../../../kernel/api.ts'
+import type { ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import { nameClientProgram, nameServerProgram } from './name-client.ts'
 import { nameManagerProgram } from './name-manager.ts'
 import { nameMoverProgram } from './name-mover.ts'

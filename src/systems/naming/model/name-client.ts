@@ -1,6 +1,6 @@
 /** Opens names through cached hints, with a lookup on a miss or a stale entry. */
 
-import type { Operations, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Operations, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -20,7 +20,7 @@ import {
   SetPid,
   Show,
   whyNoReply,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { NAME_SERVER, NAMES, namesIn, TABLE_LOST } from './name-manager.ts'
 import { Request } from './protocol.ts'
 

@@ -1,6 +1,6 @@
 /** Decentralised naming: each server answers lookups for its own names and ignores the rest. */
 
-import type { Arguments, Pid, Program } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Compute,
@@ -16,7 +16,7 @@ import {
   Result,
   Send,
   StableMemory,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Request } from './protocol.ts'
 
 /** Names are numbers from 0 up; a set of them is a word with a bit for each. */

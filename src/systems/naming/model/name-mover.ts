@@ -1,5 +1,12 @@
 /** The operator, who moves all names of one server to the next in two steps: release, then take. */
-import type { Arguments, Fate, Operations, Pid, Program, Step } from '../../../kernel/api.ts'
+import type {
+  Arguments,
+  Fate,
+  Operations,
+  Pid,
+  Program,
+  Step,
+} from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -19,7 +26,7 @@ import {
   Settle,
   StableMemory,
   whyNoReply,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { NAMES, namesIn } from './name-manager.ts'
 import { Request } from './protocol.ts'
 

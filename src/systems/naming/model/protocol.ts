@@ -1,4 +1,4 @@
-import { COMMON_REQUESTS, codesOf, type Protocol } from '../../../kernel/api.ts'
+import { COMMON_REQUESTS, codesOf, type Protocol } from '../../../simulation/kernel/api.ts'
 
 export const protocol = {
   /** Names and their managers: the value is a name, or a set of them, a bit each. */

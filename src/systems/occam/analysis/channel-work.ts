@@ -9,7 +9,7 @@ import {
   hostName,
   waiting,
 } from '../../../analysis/api.ts'
-import { CHANNEL_KINDS, WaitForGraph } from '../../../trace/wait-for.ts'
+import { CHANNEL_KINDS, WaitForGraph } from '../../../simulation/trace/wait-for.ts'
 
 /** Returns the decisions to tell: those that a fault causes directly, if there are any. */
 function addWaits(

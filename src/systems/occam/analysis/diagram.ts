@@ -1,5 +1,5 @@
 import { hostName, type Lesson, type Now, type Tone } from '../../../analysis/api.ts'
-import { type ChannelWait, WaitForGraph } from '../../../trace/wait-for.ts'
+import { type ChannelWait, WaitForGraph } from '../../../simulation/trace/wait-for.ts'
 import { describeWork } from './channel-work.ts'
 import { addWaitForGraph, describeRendezvous, describeRing } from './channels.ts'
 import { describeStage } from './stage.ts'

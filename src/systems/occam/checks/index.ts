@@ -1,5 +1,5 @@
-import type { Checker, EntityId, KnownLimit } from '../../../checks/api.ts'
-import { CHANNEL_KINDS, livenessCheck, NONE, WaitForGraph } from '../../../checks/api.ts'
+import type { Checker, EntityId, KnownLimit } from '../../../simulation/checks/api.ts'
+import { CHANNEL_KINDS, livenessCheck, NONE, WaitForGraph } from '../../../simulation/checks/api.ts'
 
 const meetTogether: Checker = {
   id: 'meet-together',

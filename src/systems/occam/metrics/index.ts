@@ -1,7 +1,7 @@
-import { countOf, metricsFor } from '../../../metrics/reducers.ts'
-import { networksOf } from '../../../trace/networks.ts'
-import type { EntityId } from '../../../trace/record.ts'
-import { CHANNEL_KINDS, WaitForGraph } from '../../../trace/wait-for.ts'
+import { countOf, metricsFor } from '../../../simulation/metrics/reducers.ts'
+import { networksOf } from '../../../simulation/trace/networks.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
+import { CHANNEL_KINDS, WaitForGraph } from '../../../simulation/trace/wait-for.ts'
 
 export const metrics = metricsFor(['occam-node'], {
   /** Live Transputers on a cycle of the wait-for graph when the run ends. */

@@ -1,4 +1,4 @@
-import { defineProgram, type ProgramDefinition } from '../../../kernel/api.ts'
+import { defineProgram, type ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import { NODE_ARGS, runNode } from './node.ts'
 
 export const programs: readonly ProgramDefinition[] = [

@@ -9,7 +9,7 @@ import {
   openPort,
   type Pid,
   type Program,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { FORMAT } from './extension.ts'
 import { type Channel, type Occam, Transputer } from './transputer.ts'
 

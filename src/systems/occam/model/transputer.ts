@@ -1,6 +1,6 @@
 /** Schedules the Occam processes of one Transputer. A process is a generator, so SEQ is ordinary sequencing. */
-import type { FramePort, Pid, PortPacket, Step } from '../../../kernel/api.ts'
-import { Compute, Emit } from '../../../kernel/api.ts'
+import type { FramePort, Pid, PortPacket, Step } from '../../../simulation/kernel/api.ts'
+import { Compute, Emit } from '../../../simulation/kernel/api.ts'
 
 type Operation =
   | { readonly output: Channel; readonly value: number }

@@ -5,7 +5,7 @@ import { latest } from '../../../analysis/lesson/sorted.ts'
 import { faultsIn } from '../../../testing/experiments/experiment-text.ts'
 import { figureOf } from '../../../testing/pictures/lesson-run.ts'
 import { trial } from '../../../testing/runs/trial.ts'
-import { loadLessonModel } from '../../../ui/picture/load-model.ts'
+import { loadLessonModel } from '../../../ui/drawing/picture/load-model.ts'
 import { optimisticPages } from '../scenarios/optimistic-pages/document.ts'
 
 test.each([

@@ -6,7 +6,7 @@ import type {
   KnownLimit,
   RecordIndex,
   Transaction,
-} from '../../../checks/api.ts'
+} from '../../../simulation/checks/api.ts'
 import {
   bisect,
   checkPerInstance,
@@ -14,7 +14,7 @@ import {
   livenessCheck,
   NONE,
   serialize,
-} from '../../../checks/api.ts'
+} from '../../../simulation/checks/api.ts'
 import { hostOf, report, serverOf } from '../../files/checks/limits.ts'
 import { BY_HAND } from '../records.ts'
 

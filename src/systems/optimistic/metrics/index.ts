@@ -1,6 +1,6 @@
-import { countOf, metricsFor } from '../../../metrics/reducers.ts'
-import { metricPerInstance, programOf } from '../../../trace/per-instance.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { countOf, metricsFor } from '../../../simulation/metrics/reducers.ts'
+import { metricPerInstance, programOf } from '../../../simulation/trace/per-instance.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { BY_HAND } from '../records.ts'
 
 export const metrics = metricsFor(['booking-clerk'], {

@@ -1,7 +1,15 @@
 /** Write-once blocks on two disks. A block holds a page, or a link from a version to its successor. */
 
-import type { Message, Program, Step } from '../../../kernel/api.ts'
-import { Because, DiskRead, DiskWrite, Emit, message, Note, Result } from '../../../kernel/api.ts'
+import type { Message, Program, Step } from '../../../simulation/kernel/api.ts'
+import {
+  Because,
+  DiskRead,
+  DiskWrite,
+  Emit,
+  message,
+  Note,
+  Result,
+} from '../../../simulation/kernel/api.ts'
 import { byteString, bytesOf } from '../../files/model/byte-string.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import { BLOCKS, Request } from './protocol.ts'

@@ -1,9 +1,9 @@
 /** A user's own transactions, one request at a time. A read or a write begins one if none is open. */
 
-import type { Operations, Pid, Step, Turn } from '../../../kernel/api.ts'
-import { Because, Emit, Here, Refuse } from '../../../kernel/api.ts'
-import type { Call } from '../../../trace/calls.ts'
-import type { Fate, Operation, Wait } from '../../../trace/work.ts'
+import type { Operations, Pid, Step, Turn } from '../../../simulation/kernel/api.ts'
+import { Because, Emit, Here, Refuse } from '../../../simulation/kernel/api.ts'
+import type { Call } from '../../../simulation/trace/calls.ts'
+import type { Fate, Operation, Wait } from '../../../simulation/trace/work.ts'
 import { attempt, FileError } from '../../files/model/file-client.ts'
 import { type ATTEMPT_ENDS, BY_HAND } from '../records.ts'
 import { commit, giveUp, readPage, writePage } from './clerk.ts'

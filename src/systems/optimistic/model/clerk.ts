@@ -1,7 +1,15 @@
 /** Booking clerks. A page counts the seats sold on one flight. */
 
-import type { Pid, Program, Step } from '../../../kernel/api.ts'
-import { Because, Delay, Emit, GetTime, IfLost, machineOf, Random } from '../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../simulation/kernel/api.ts'
+import {
+  Because,
+  Delay,
+  Emit,
+  GetTime,
+  IfLost,
+  machineOf,
+  Random,
+} from '../../../simulation/kernel/api.ts'
 import { attempt, FileError } from '../../files/model/file-client.ts'
 import { type ATTEMPT_ENDS, FAN_OUT } from '../records.ts'
 import { call, Request } from './protocol.ts'

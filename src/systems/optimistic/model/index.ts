@@ -1,5 +1,5 @@
-import type { Arguments, Pid, ProgramDefinition } from '../../../kernel/api.ts'
-import { arg, BadInput, defineProgram, fromMs } from '../../../kernel/api.ts'
+import type { Arguments, Pid, ProgramDefinition } from '../../../simulation/kernel/api.ts'
+import { arg, BadInput, defineProgram, fromMs } from '../../../simulation/kernel/api.ts'
 import { blockServer } from './block-server.ts'
 import { clerkOperations } from './by-hand.ts'
 import { auditor, type ClerkOptions, clerk, WORKLOADS } from './clerk.ts'

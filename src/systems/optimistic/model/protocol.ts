@@ -1,5 +1,5 @@
-import type { Message, Pid, Protocol, Step } from '../../../kernel/api.ts'
-import { codesOf, message, Result, Send } from '../../../kernel/api.ts'
+import type { Message, Pid, Protocol, Step } from '../../../simulation/kernel/api.ts'
+import { codesOf, message, Result, Send } from '../../../simulation/kernel/api.ts'
 import type { FileErrorCode } from '../../files/model/file-client.ts'
 import { FileError } from '../../files/model/file-client.ts'
 

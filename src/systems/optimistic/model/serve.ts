@@ -1,5 +1,5 @@
-import type { Message, Pid, Program, Step } from '../../../kernel/api.ts'
-import { message, Receive, Reply, Result } from '../../../kernel/api.ts'
+import type { Message, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
+import { message, Receive, Reply, Result } from '../../../simulation/kernel/api.ts'
 import { attempt, FileError } from '../../files/model/file-client.ts'
 
 /** A request loop that turns a FileError into a refusal. */

@@ -1,5 +1,5 @@
 /** The file server. It takes no locks, and a crash loses only uncommitted versions. */
-import type { Ground, Message, Pid, Program, Step, Words } from '../../../kernel/api.ts'
+import type { Ground, Message, Pid, Program, Step, Words } from '../../../simulation/kernel/api.ts'
 import {
   Because,
   Emit,
@@ -9,7 +9,7 @@ import {
   machineOf,
   message,
   Result,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import { call, Request } from './protocol.ts'
 import { serve } from './serve.ts'

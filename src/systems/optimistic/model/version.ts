@@ -1,5 +1,5 @@
 /** An uncommitted version: a page tree that copies the paths it touches and shares the rest with its base. */
-import { Emit, type Pid, type Step } from '../../../kernel/api.ts'
+import { Emit, type Pid, type Step } from '../../../simulation/kernel/api.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import { FAN_OUT } from '../records.ts'
 

@@ -1,4 +1,4 @@
-import type { Checker, EntityId, RecordIndex } from '../../../checks/api.ts'
+import type { Checker, EntityId, RecordIndex } from '../../../simulation/checks/api.ts'
 
 export const bufferBounds: Checker = {
   id: 'buffer-bounds',

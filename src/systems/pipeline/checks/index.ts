@@ -1,4 +1,4 @@
-import { byPipeline, type Checker, checkPerInstance } from '../../../checks/api.ts'
+import { byPipeline, type Checker, checkPerInstance } from '../../../simulation/checks/api.ts'
 import { bufferBounds } from './buffer-bounds.ts'
 import { slowestSetsPace } from './slowest-sets-pace.ts'
 import { stagesFinish } from './stages-finish.ts'

@@ -1,4 +1,4 @@
-import { type Checker, type EntityId, NS_PER_US } from '../../../checks/api.ts'
+import { type Checker, type EntityId, NS_PER_US } from '../../../simulation/checks/api.ts'
 
 /** Applies only to fixed service times. */
 export const slowestSetsPace: Checker = {

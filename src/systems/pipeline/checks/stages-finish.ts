@@ -1,5 +1,5 @@
-import type { EntityId, Faults, FoldContext } from '../../../checks/api.ts'
-import { livenessCheck, ownerOf, programOf } from '../../../checks/api.ts'
+import type { EntityId, Faults, FoldContext } from '../../../simulation/checks/api.ts'
+import { livenessCheck, ownerOf, programOf } from '../../../simulation/checks/api.ts'
 
 /**
  * Finds the watcher that would have to end a stage's wait. If print waits for check, and check waits for format, which

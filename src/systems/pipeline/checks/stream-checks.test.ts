@@ -1,7 +1,7 @@
 // The checks on a pipeline, each on a run by hand that keeps its promise and on one that does not.
 import { describe, expect, test } from 'vitest'
+import { Kind } from '../../../simulation/trace/kinds.ts'
 import { FakeRun } from '../../../testing/runs/fake-run.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { bufferBounds } from './buffer-bounds.ts'
 import { slowestSetsPace } from './slowest-sets-pace.ts'
 import { streamWhole } from './stream-whole.ts'

@@ -1,4 +1,4 @@
-import type { Checker, EntityId, FoldContext } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext } from '../../../simulation/checks/api.ts'
 
 /** The records between two adjacent stages. */
 interface Link {

@@ -1,6 +1,6 @@
-import type { Metric } from '../../../trace/fold.ts'
-import { byPipeline } from '../../../trace/job-instances.ts'
-import { metricPerInstance } from '../../../trace/per-instance.ts'
+import type { Metric } from '../../../simulation/trace/fold.ts'
+import { byPipeline } from '../../../simulation/trace/job-instances.ts'
+import { metricPerInstance } from '../../../simulation/trace/per-instance.ts'
 import { PIPELINE_METRICS } from './pipelines.ts'
 
 /** With several instances, the other metrics are means. */

@@ -1,7 +1,7 @@
 import { NS_PER_MS, NS_PER_SECOND } from '../../../base/time-units.ts'
-import { defineMetrics } from '../../../metrics/reducers.ts'
-import type { FoldContext, Measure } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext, Measure } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 interface Stream {
   begun: number | null

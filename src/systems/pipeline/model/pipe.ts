@@ -3,7 +3,7 @@
  * writer or reader, for which the other side would otherwise wait forever.
  */
 
-import type { Message, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
+import type { Message, Pid, Program, Segment, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   Destroy,
@@ -18,7 +18,7 @@ import {
   Result,
   SEGMENT_BYTES_MAX,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Request } from './protocol.ts'
 
 export interface Piping {

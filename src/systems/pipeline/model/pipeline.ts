@@ -1,6 +1,6 @@
 /** The stages of a pipeline: source, filters and sink. */
 
-import type { Arguments, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Segment, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -16,7 +16,7 @@ import {
   Result,
   Send,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { type Piping, pipe, RECORDS_LOST } from './pipe.ts'
 import { Request } from './protocol.ts'
 

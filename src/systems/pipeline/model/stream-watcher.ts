@@ -1,6 +1,6 @@
 /** Failure detector for a pipe: probes a writer or reader that has been inactive for a whole round. */
 
-import type { Arguments, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -12,7 +12,7 @@ import {
   QueryProcess,
   Result,
   Send,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { MISSED } from './pipe.ts'
 import { Request } from './protocol.ts'
 

@@ -11,7 +11,7 @@ import type {
 } from '../../../analysis/api.ts'
 import { chipText, chipTone, literal, NONE, pushTo } from '../../../analysis/api.ts'
 import { countBelow } from '../../../base/search.ts'
-import { isByHand, isCallHandler } from '../../../trace/calls.ts'
+import { isByHand, isCallHandler } from '../../../simulation/trace/calls.ts'
 import { describeFaults } from './faults.ts'
 
 interface CardRow {

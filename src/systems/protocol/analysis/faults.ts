@@ -11,7 +11,7 @@ import { driftWords, jumpWords } from '../../../analysis/wording/describe-interv
 import { length } from '../../../analysis/wording/numbers.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { NS_PER_US } from '../../../base/time-units.ts'
-import { linkOf, machinesIn } from '../../../trace/run-inputs.ts'
+import { linkOf, machinesIn } from '../../../simulation/trace/run-inputs.ts'
 
 export function describeFaults(lesson: Lesson): void {
   const pauses = lesson.records('nodePaused')

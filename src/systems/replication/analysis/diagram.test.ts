@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { buildLessonModel } from '../../../analysis/lesson/build.ts'
-import { parseFault } from '../../../search/mutants.ts'
+import { parseFault } from '../../../many-runs/search/mutants.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { priceOfConsistency } from '../scenarios/price-of-consistency/document.ts'
 import { describeLesson } from './diagram.ts'

@@ -1,4 +1,4 @@
-import { type Checker, checkPerInstance } from '../../../checks/api.ts'
+import { type Checker, checkPerInstance } from '../../../simulation/checks/api.ts'
 import { BY_FILE } from '../records.ts'
 import { linearizable } from './linearizable.ts'
 import { minorityRefuses } from './minority-refuses.ts'

@@ -1,4 +1,8 @@
-import { type Checker, type EntityId, firstNonLinearizable } from '../../../checks/api.ts'
+import {
+  type Checker,
+  type EntityId,
+  firstNonLinearizable,
+} from '../../../simulation/checks/api.ts'
 
 interface Operation {
   readonly kind: 'read' | 'write'

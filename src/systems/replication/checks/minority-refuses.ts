@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 
 /** Counts the servers that actually answered, and the disks that actually hold the version or a newer one. */
 export const minorityRefuses: Checker = {

@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 
 /** A version that is committed while the read is on may be in it or not. */
 export const readsLatest: Checker = {

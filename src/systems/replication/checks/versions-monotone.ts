@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 
 /** After a disk replacement or a bad block, a copy starts again from the version that recovery finds. */
 export const versionsMonotone: Checker = {

@@ -1,11 +1,11 @@
 /** What it costs to keep copies consistent, and what one gets for it. */
 
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import { counting, countOf, defineMetrics } from '../../../metrics/reducers.ts'
-import { EntityType } from '../../../trace/entities.ts'
-import type { FoldContext, Measure } from '../../../trace/fold.ts'
-import { metricPerInstance } from '../../../trace/per-instance.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { counting, countOf, defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import { EntityType } from '../../../simulation/trace/entities.ts'
+import type { FoldContext, Measure } from '../../../simulation/trace/fold.ts'
+import { metricPerInstance } from '../../../simulation/trace/per-instance.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { BY_FILE, READS, WRITES } from '../records.ts'
 
 /** Mean frames per successful operation, including retransmissions. */

@@ -1,6 +1,6 @@
 /** The parts of a replicated file: program definitions. */
 
-import type { Arguments, Pid, Program } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Delay,
@@ -10,7 +10,7 @@ import {
   IfLost,
   NO_PROCESS,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { copyOperations } from './copies/by-hand.ts'
 import { courier } from './copies/courier.ts'
 import { type Reading, readFile } from './copies/reader.ts'

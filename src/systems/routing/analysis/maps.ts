@@ -3,7 +3,7 @@
 import type { Edge, EntityId, Graph, Lesson, Now } from '../../../analysis/api.ts'
 import { hostName, pushTo } from '../../../analysis/api.ts'
 import { distinctAscending } from '../../../base/arithmetic.ts'
-import { networksOf } from '../../../trace/networks.ts'
+import { networksOf } from '../../../simulation/trace/networks.ts'
 import { placesOf } from './mesh-figures.ts'
 import type { RouteOf } from './routes.ts'
 

@@ -1,7 +1,7 @@
 /** The whole mesh of gateways: their next hops, and the copies of a broadcast. */
 import type { Edge, EntityId, Graph, Lesson, Now, Place } from '../../../analysis/api.ts'
 import { argumentsOf, hostName, pushTo } from '../../../analysis/api.ts'
-import { networksOf } from '../../../trace/networks.ts'
+import { networksOf } from '../../../simulation/trace/networks.ts'
 import type { RouteOf } from './routes.ts'
 
 interface Line {

@@ -14,7 +14,7 @@ import {
   servesCalls,
   waiting,
 } from '../../../analysis/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
 import { addLostUpdates, addRerouting, addSetUp } from './route-work.ts'
 import { nextHopsTo } from './routes.ts'
 import { describeUserMessages } from './user-messages.ts'

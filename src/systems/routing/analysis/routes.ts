@@ -3,7 +3,7 @@
 import type { Chip, EntityId, Lesson, LessonRecord, Now, WorkDraft } from '../../../analysis/api.ts'
 import { countWhile, groupBy, NONE, pushTo } from '../../../analysis/api.ts'
 import { distinctAscending } from '../../../base/arithmetic.ts'
-import { networksOf } from '../../../trace/networks.ts'
+import { networksOf } from '../../../simulation/trace/networks.ts'
 
 export type RouteOf = (gateway: string, now: Now) => { next: string; distance: string } | undefined
 

@@ -1,6 +1,6 @@
 import type { Chip, EntityId, Gantt, Lesson, Now } from '../../../analysis/api.ts'
 import { argumentsOf, hostName, isRunByHand, NONE, nowAt, pushTo } from '../../../analysis/api.ts'
-import { networkOfFrame } from '../../../trace/networks.ts'
+import { networkOfFrame } from '../../../simulation/trace/networks.ts'
 import { addMaps } from './maps.ts'
 import { describeTransfers } from './packet-work.ts'
 import { arrivalBefore, describeRoutes } from './routes.ts'

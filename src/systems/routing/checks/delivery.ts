@@ -1,7 +1,13 @@
 /** Best-effort delivery: a packet arrives if a path exists, routing has had time to converge, and no queue overflows. */
 
-import type { Checker, EntityId, Faults, FoldContext, RecordHead } from '../../../checks/api.ts'
-import { livenessCheck, networksOf, partitionMetre } from '../../../checks/api.ts'
+import type {
+  Checker,
+  EntityId,
+  Faults,
+  FoldContext,
+  RecordHead,
+} from '../../../simulation/checks/api.ts'
+import { livenessCheck, networksOf, partitionMetre } from '../../../simulation/checks/api.ts'
 import { Losses } from './losses.ts'
 
 /** Whether working lines and gateways connect two processes now. */

@@ -1,4 +1,4 @@
-import { type Checker, type EntityId, programOf } from '../../../checks/api.ts'
+import { type Checker, type EntityId, programOf } from '../../../simulation/checks/api.ts'
 import { deliveryCheck } from './delivery.ts'
 
 const hopLimit: Checker = {

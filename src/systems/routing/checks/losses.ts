@@ -1,6 +1,12 @@
 /** Explains a missing packet, but only by something that happened to it or to its route to that receiver. */
-import type { EntityId, Faults, FoldContext, KnownLimit, RecordOf } from '../../../checks/api.ts'
-import { programOf } from '../../../checks/api.ts'
+import type {
+  EntityId,
+  Faults,
+  FoldContext,
+  KnownLimit,
+  RecordOf,
+} from '../../../simulation/checks/api.ts'
+import { programOf } from '../../../simulation/checks/api.ts'
 import { type Link, type Period, RouteHistory } from './route-history.ts'
 
 /** The neighbour timeout, and time to count to infinity on the slowest lines. */

@@ -1,6 +1,6 @@
 /** What each gateway's table said over time, and when gateways and lines failed. */
-import type { EntityId, Faults, FoldContext } from '../../../checks/api.ts'
-import { NONE, networkOf, networksOf } from '../../../checks/api.ts'
+import type { EntityId, Faults, FoldContext } from '../../../simulation/checks/api.ts'
+import { NONE, networkOf, networksOf } from '../../../simulation/checks/api.ts'
 
 export type Period = readonly [fromNs: number, toNs: number]
 /** Two neighbouring hosts. */

@@ -1,6 +1,6 @@
-import { counting, metricsFor, totalOf } from '../../../metrics/reducers.ts'
-import type { Measure } from '../../../trace/fold.ts'
-import { type EntityId, NONE } from '../../../trace/record.ts'
+import { counting, metricsFor, totalOf } from '../../../simulation/metrics/reducers.ts'
+import type { Measure } from '../../../simulation/trace/fold.ts'
+import { type EntityId, NONE } from '../../../simulation/trace/record.ts'
 
 /** Mean time until all of a message has reached all its receivers; incomplete messages are left out. */
 const deliveryMs: Measure = (context) => {

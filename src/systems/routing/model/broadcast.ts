@@ -1,6 +1,6 @@
 /** Four ways to broadcast across gateways. None remembers a broadcast. */
 
-import type { About, InterfaceInfo, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { About, InterfaceInfo, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -13,7 +13,7 @@ import {
   Interfaces,
   logicalHostOf,
   machineOf,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import type { Incoming } from './encapsulation.ts'
 import { GATEWAY_ARGS, Gateway, gatewayOptions } from './gateway.ts'
 import { type Pup, PupType } from './pup.ts'

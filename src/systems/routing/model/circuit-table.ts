@@ -1,5 +1,12 @@
 /** A gateway's virtual circuits. Each hop has its own label, chosen by the end nearer the caller. */
-import { type About, Because, Emit, type Pid, Random, type Step } from '../../../kernel/api.ts'
+import {
+  type About,
+  Because,
+  Emit,
+  type Pid,
+  Random,
+  type Step,
+} from '../../../simulation/kernel/api.ts'
 import {
   type CallPacket,
   control,

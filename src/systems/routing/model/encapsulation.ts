@@ -1,6 +1,6 @@
 /** Puts Pups and circuit packets into frames. */
-import type { About, InterfaceInfo, ReceivedFrame, Step } from '../../../kernel/api.ts'
-import { packetFormat, SendFrame } from '../../../kernel/api.ts'
+import type { About, InterfaceInfo, ReceivedFrame, Step } from '../../../simulation/kernel/api.ts'
+import { packetFormat, SendFrame } from '../../../simulation/kernel/api.ts'
 import { decodePup, encodePup, PUP_FORMAT, PUP_NAMES, type Pup, PupType } from './pup.ts'
 
 const CALL_TYPES = ['SETUP', 'ACCEPT', 'DATA', 'CLEAR', 'RESET'] as const

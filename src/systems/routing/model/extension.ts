@@ -1,4 +1,4 @@
-import type { KernelExtension } from '../../../kernel/extension.ts'
+import type { KernelExtension } from '../../../simulation/kernel/extension.ts'
 import { CALL_FORMAT } from './encapsulation.ts'
 import { PUP_FORMAT } from './pup.ts'
 

@@ -1,6 +1,13 @@
 /** A store-and-forward gateway: it exchanges routes, and forwards datagrams and circuits. */
 
-import type { About, Arguments, InterfaceInfo, Pid, Program, Step } from '../../../kernel/api.ts'
+import type {
+  About,
+  Arguments,
+  InterfaceInfo,
+  Pid,
+  Program,
+  Step,
+} from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -12,7 +19,7 @@ import {
   Listen,
   NEVER,
   ReceiveFrame,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { CircuitTable } from './circuit-table.ts'
 import { type Hop, hostNumber, type Incoming, PROTOCOLS, sendPup, unpack } from './encapsulation.ts'
 import { ADDRESS_MAX, HOPS_MAX, type Pup, PupType } from './pup.ts'

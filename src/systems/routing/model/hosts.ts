@@ -1,6 +1,6 @@
 /** The two ends of a transfer. Neither service retransmits. */
 
-import type { Arguments, Pid, Program, ReceivedFrame } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, ReceivedFrame } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   BadInput,
@@ -10,7 +10,7 @@ import {
   Interfaces,
   Listen,
   ReceiveFrame,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { SENDS_RESET } from './circuit-table.ts'
 import { control, PROTOCOLS, sendCall, unpack } from './encapsulation.ts'
 import { ADDRESS_MAX, PUP_DATA_MAX } from './pup.ts'

@@ -1,4 +1,4 @@
-import type { ProgramDefinition } from '../../../kernel/api.ts'
+import type { ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import { broadcastGateway } from './broadcast.ts'
 import { pupGateway } from './gateway.ts'
 import { pupReceiver, pupSender } from './hosts.ts'

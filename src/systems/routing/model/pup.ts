@@ -1,5 +1,5 @@
 /** The PARC Universal Packet: a 20-byte header, data padded to a whole word, and a checksum. */
-import type { ByteField, ByteFormat } from '../../../trace/setup.ts'
+import type { ByteField, ByteFormat } from '../../../simulation/trace/setup.ts'
 
 export const PUP_DATA_MAX = 532
 /** The hop count has four bits, so the sixteenth gateway discards the packet. */

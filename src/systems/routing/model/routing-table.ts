@@ -1,5 +1,5 @@
 /** Distance-vector routing (Bellman–Ford). An update names each route's next hop, which gives split horizon. */
-import { Emit, type InterfaceInfo, NEVER, type Step } from '../../../kernel/api.ts'
+import { Emit, type InterfaceInfo, NEVER, type Step } from '../../../simulation/kernel/api.ts'
 import type { Hop } from './encapsulation.ts'
 import { HOPS_MAX } from './pup.ts'
 

@@ -1,5 +1,5 @@
 /** The sending end of a transfer, for the lesson's workload and for the user's operations. */
-import type { InterfaceInfo, Operations, Pid, Step } from '../../../kernel/api.ts'
+import type { InterfaceInfo, Operations, Pid, Step } from '../../../simulation/kernel/api.ts'
 import {
   Because,
   Emit,
@@ -11,7 +11,7 @@ import {
   Random,
   ReceiveFrame,
   StableMemory,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import {
   control,
   type Hop,

@@ -1,6 +1,11 @@
-import { countOf, defineMetrics, metricsFor, totalOf } from '../../../metrics/reducers.ts'
-import type { FoldContext, Measure, Metric } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import {
+  countOf,
+  defineMetrics,
+  metricsFor,
+  totalOf,
+} from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext, Measure, Metric } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 interface Call {
   readonly beganNs: number

@@ -1,5 +1,12 @@
 /** Requests and replies that carry bytes, over any transport or locally. */
-import type { Answer, Message, Pid, Received, Segment, Step } from '../../../kernel/api.ts'
+import type {
+  Answer,
+  Message,
+  Pid,
+  Received,
+  Segment,
+  Step,
+} from '../../../simulation/kernel/api.ts'
 import {
   MoveFrom,
   MoveTo,
@@ -9,7 +16,7 @@ import {
   ReplyWithSegment,
   Result,
   Send,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 
 export interface Incoming extends Received {
   readonly data: Uint8Array

@@ -1,5 +1,5 @@
-import type { KernelExtension } from '../../../kernel/extension.ts'
-import type { Transport } from '../../../kernel/network/transport.ts'
+import type { KernelExtension } from '../../../simulation/kernel/extension.ts'
+import type { Transport } from '../../../simulation/kernel/network/transport.ts'
 import { ClientSide } from './transport/client-side.ts'
 import { PROCESSORS } from './transport/costs.ts'
 import {

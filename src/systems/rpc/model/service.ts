@@ -1,5 +1,5 @@
 /** A client and a server that do not know which transport carries their calls. */
-import type { Arguments, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import type { Arguments, Program, ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -18,9 +18,9 @@ import {
   Result,
   Send,
   SetPid,
-} from '../../../kernel/api.ts'
-import { mix } from '../../../trace/one-way.ts'
-import { resultWords } from '../../../trace/send-results.ts'
+} from '../../../simulation/kernel/api.ts'
+import { mix } from '../../../simulation/trace/one-way.ts'
+import { resultWords } from '../../../simulation/trace/send-results.ts'
 import { receiveBytes, replyBytes, sendBytes } from './buffers.ts'
 import { Code } from './protocol.ts'
 

@@ -1,4 +1,4 @@
-import { taughtIn } from '../../../document/library-entry.ts'
+import { taughtIn } from '../../../scenario/document/library-entry.ts'
 
 export const glossary = [
   ...taughtIn(['eventual-consistency'], {

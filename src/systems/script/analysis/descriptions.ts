@@ -1,7 +1,7 @@
 import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
 import { processName } from '../../../analysis/wording/names.ts'
-import { EntityType } from '../../../trace/entities.ts'
-import { ValueWriter } from '../../../trace/script-display.ts'
+import { EntityType } from '../../../simulation/trace/entities.ts'
+import { ValueWriter } from '../../../simulation/trace/script-display.ts'
 
 /** Without the run's setup it only keeps right-to-left fields in order. */
 const writer = new ValueWriter()

@@ -2,8 +2,8 @@
 
 import { type EntityId, EntityType, type Lesson, type LessonRecord } from '../../../analysis/api.ts'
 import { splitLocalLanes } from '../../../analysis/lesson/defaults.ts'
-import { readValue } from '../../../trace/expression/syntax.ts'
-import { itemShape, ValueWriter } from '../../../trace/script-display.ts'
+import { readValue } from '../../../simulation/trace/expression/syntax.ts'
+import { itemShape, ValueWriter } from '../../../simulation/trace/script-display.ts'
 
 export function describeLesson(lesson: Lesson): void {
   splitLocalLanes(lesson)

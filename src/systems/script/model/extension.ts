@@ -1,11 +1,11 @@
 /** A Receive with a timeout, which V does not have. */
-import { SystemCall } from '../../../engine/program.ts'
-import type { Received, Step } from '../../../kernel/api.ts'
-import { handle, type KernelExtension } from '../../../kernel/extension.ts'
-import type { Kernel } from '../../../kernel/kernel.ts'
-import type { Process } from '../../../kernel/process/process.ts'
-import { wake } from '../../../kernel/process/run-process.ts'
-import { receive } from '../../../kernel/v/receive.ts'
+import { SystemCall } from '../../../simulation/engine/program.ts'
+import type { Received, Step } from '../../../simulation/kernel/api.ts'
+import { handle, type KernelExtension } from '../../../simulation/kernel/extension.ts'
+import type { Kernel } from '../../../simulation/kernel/kernel.ts'
+import type { Process } from '../../../simulation/kernel/process/process.ts'
+import { wake } from '../../../simulation/kernel/process/run-process.ts'
+import { receive } from '../../../simulation/kernel/v/receive.ts'
 
 const RECHECK_NS = 1_000_000
 

@@ -1,4 +1,4 @@
-import type { ProgramDefinition } from '../../../kernel/api.ts'
+import type { ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import { scriptProgram } from './script.ts'
 
 export const programs: readonly ProgramDefinition[] = [scriptProgram]

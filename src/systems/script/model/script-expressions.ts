@@ -1,14 +1,14 @@
 /** Evaluates the expressions of a running script. */
-import { evaluate, type Scope, withItem } from '../../../trace/expression/evaluate.ts'
-import { parseAssignments, parseExpression } from '../../../trace/expression/parse.ts'
+import { evaluate, type Scope, withItem } from '../../../simulation/trace/expression/evaluate.ts'
+import { parseAssignments, parseExpression } from '../../../simulation/trace/expression/parse.ts'
 import {
   type Assignment,
   type Expression,
   ExpressionError,
   formatValue,
   type Value,
-} from '../../../trace/expression/syntax.ts'
-import { withValues } from '../../../trace/placeholder.ts'
+} from '../../../simulation/trace/expression/syntax.ts'
+import { withValues } from '../../../simulation/trace/placeholder.ts'
 
 /** A mistake of the script's author. It ends the process. */
 export class ScriptError extends Error {}

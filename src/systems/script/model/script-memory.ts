@@ -1,5 +1,5 @@
 /** The operations of a script that are about memory: its segments, moves, and what goes with a message. */
-import type { Pid, Segment, Step } from '../../../kernel/api.ts'
+import type { Pid, Segment, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   Forward,
@@ -12,8 +12,8 @@ import {
   ReplyWithSegment,
   Result,
   SEGMENT_BYTES_MAX,
-} from '../../../kernel/api.ts'
-import type { ScriptOp, Stretch, Target } from '../../../trace/script.ts'
+} from '../../../simulation/kernel/api.ts'
+import type { ScriptOp, Stretch, Target } from '../../../simulation/trace/script.ts'
 import { composeMessage, keep, numberOf, type ScriptState, target, took } from './script-values.ts'
 
 const MEMORY_VERBS = [

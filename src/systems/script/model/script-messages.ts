@@ -1,9 +1,14 @@
 /** One-way messages between scripts, carried by the kernel's datagrams. */
-import type { Step } from '../../../kernel/api.ts'
-import { Emit, ReceiveDatagram, SEGMENT_BYTES_MAX, Transmit } from '../../../kernel/api.ts'
-import { asNumber } from '../../../trace/expression/evaluate.ts'
-import { formatValue, type Value } from '../../../trace/expression/syntax.ts'
-import type { PostOp, Timeout } from '../../../trace/script.ts'
+import type { Step } from '../../../simulation/kernel/api.ts'
+import {
+  Emit,
+  ReceiveDatagram,
+  SEGMENT_BYTES_MAX,
+  Transmit,
+} from '../../../simulation/kernel/api.ts'
+import { asNumber } from '../../../simulation/trace/expression/evaluate.ts'
+import { formatValue, type Value } from '../../../simulation/trace/expression/syntax.ts'
+import type { PostOp, Timeout } from '../../../simulation/trace/script.ts'
 import { NO_MESSAGE, ScriptError } from './script-expressions.ts'
 import { pidFor, type ScriptState } from './script-values.ts'
 

@@ -1,7 +1,7 @@
 /** The operations that set, save and display a script's variables. */
-import { Emit, Random, type Step } from '../../../kernel/api.ts'
-import { formatValue } from '../../../trace/expression/syntax.ts'
-import type { ScriptOp, StateOp } from '../../../trace/script.ts'
+import { Emit, Random, type Step } from '../../../simulation/kernel/api.ts'
+import { formatValue } from '../../../simulation/trace/expression/syntax.ts'
+import type { ScriptOp, StateOp } from '../../../simulation/trace/script.ts'
 import { SHOWN_AS } from '../records.ts'
 import { keep, numberOf, type ScriptState } from './script-values.ts'
 

@@ -1,6 +1,6 @@
 /** The operations of a script that belong to transactions: the same calls that every other program makes. */
-import type { Step } from '../../../kernel/api.ts'
-import type { ScriptOp } from '../../../trace/script.ts'
+import type { Step } from '../../../simulation/kernel/api.ts'
+import type { ScriptOp } from '../../../simulation/trace/script.ts'
 import {
   Abort,
   Begin,

@@ -1,9 +1,16 @@
 /** What a script knows while it runs, and what its operands, targets and times come to. */
-import type { Grant, Message, Pid, Segment, Step } from '../../../kernel/api.ts'
-import { message, NO_PROCESS, Show } from '../../../kernel/api.ts'
-import { asNumber as checkedNumber, describeValue } from '../../../trace/expression/evaluate.ts'
-import { ExpressionError, formatValue, type Value } from '../../../trace/expression/syntax.ts'
-import type { MessagePart, Operand, Target } from '../../../trace/script.ts'
+import type { Grant, Message, Pid, Segment, Step } from '../../../simulation/kernel/api.ts'
+import { message, NO_PROCESS, Show } from '../../../simulation/kernel/api.ts'
+import {
+  asNumber as checkedNumber,
+  describeValue,
+} from '../../../simulation/trace/expression/evaluate.ts'
+import {
+  ExpressionError,
+  formatValue,
+  type Value,
+} from '../../../simulation/trace/expression/syntax.ts'
+import type { MessagePart, Operand, Target } from '../../../simulation/trace/script.ts'
 import type { ScriptScope } from './script-expressions.ts'
 
 export type { Value }

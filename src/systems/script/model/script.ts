@@ -2,7 +2,14 @@
  * The program that a teacher writes as data: system calls in order, with loops and branches. The schema has
  * checked the list; what can still go wrong is said in a note, and the process ends.
  */
-import type { Arguments, ControlCall, Grant, Pid, Program, Step } from '../../../kernel/api.ts'
+import type {
+  Arguments,
+  ControlCall,
+  Grant,
+  Pid,
+  Program,
+  Step,
+} from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Compute,
@@ -28,8 +35,8 @@ import {
   Send,
   SetPid,
   Suspend,
-} from '../../../kernel/api.ts'
-import { asList, isTrue } from '../../../trace/expression/evaluate.ts'
+} from '../../../simulation/kernel/api.ts'
+import { asList, isTrue } from '../../../simulation/trace/expression/evaluate.ts'
 import type {
   ForOp,
   PostOp,
@@ -41,7 +48,7 @@ import type {
   SendOp,
   StateOp,
   TakeOp,
-} from '../../../trace/script.ts'
+} from '../../../simulation/trace/script.ts'
 import { ReceiveWithin } from './extension.ts'
 import { ScriptError, ScriptScope } from './script-expressions.ts'
 import { isMemoryOp, type MemoryOp, memory } from './script-memory.ts'

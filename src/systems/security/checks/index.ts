@@ -1,4 +1,10 @@
-import { type Checker, type EntityId, hex48, oneWay, servesCalls } from '../../../checks/api.ts'
+import {
+  type Checker,
+  type EntityId,
+  hex48,
+  oneWay,
+  servesCalls,
+} from '../../../simulation/checks/api.ts'
 
 const onlyKeyHolders: Checker = {
   id: 'only-key-holders',

@@ -1,5 +1,5 @@
-import { countOf, defineMetrics, metricsFor } from '../../../metrics/reducers.ts'
-import type { FoldContext, Measure, Metric } from '../../../trace/fold.ts'
+import { countOf, defineMetrics, metricsFor } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext, Measure, Metric } from '../../../simulation/trace/fold.ts'
 
 interface Breaches {
   replaysExecuted: number

@@ -1,4 +1,4 @@
-import { defineProgram, type ProgramDefinition } from '../../../kernel/api.ts'
+import { defineProgram, type ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import {
   CAPABILITY_FRIEND_ARGS,
   CAPABILITY_INTRUDER_ARGS,

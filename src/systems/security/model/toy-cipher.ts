@@ -1,5 +1,5 @@
 /** A toy authenticated cipher with 32-bit keys. It separates keys and detects changes, but offers no real security. */
-import { mix } from '../../../trace/one-way.ts'
+import { mix } from '../../../simulation/trace/one-way.ts'
 
 export type Words = readonly number[]
 

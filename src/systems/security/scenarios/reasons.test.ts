@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { readExperiment, testReasons } from '../../../testing/experiments/experiment-text.ts'
 
 // Without the lesson's own text for this change, the screen must quote the server's reason.

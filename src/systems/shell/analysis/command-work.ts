@@ -10,7 +10,7 @@ import type {
   WorkDraft,
 } from '../../../analysis/api.ts'
 import { done, duration, failed, groupBy, indexesOf, NONE, waiting } from '../../../analysis/api.ts'
-import type { Wait } from '../../../trace/work.ts'
+import type { Wait } from '../../../simulation/trace/work.ts'
 import { FAILS, INTERRUPTED, Rule, UNREACHABLE } from '../records.ts'
 import { commitPointOf } from './command-reasons.ts'
 import { effectOnGroup } from './group-words.ts'

@@ -1,7 +1,7 @@
 /** The caption of a fault or a repair. */
 import type { LessonRecord } from '../../../analysis/api.ts'
-import type { RecordName } from '../../../trace/named-record.ts'
-import { machinesIn } from '../../../trace/run-inputs.ts'
+import type { RecordName } from '../../../simulation/trace/named-record.ts'
+import { machinesIn } from '../../../simulation/trace/run-inputs.ts'
 import { listOrCount } from './work.ts'
 
 export const machines = (names: readonly string[]): string => listOrCount(names, 'machines')

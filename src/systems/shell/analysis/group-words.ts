@@ -4,8 +4,8 @@ import type { Lesson, LessonRun, RecordIndex, Trace, WorkDraft } from '../../../
 import { hostName, NONE, recordsOf } from '../../../analysis/api.ts'
 import { requestOf } from '../../../analysis/lesson/packets.ts'
 import { groupName } from '../../../analysis/wording/names.ts'
-import { Kind } from '../../../trace/kinds.ts'
-import type { Operation } from '../../../trace/work.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
+import type { Operation } from '../../../simulation/trace/work.ts'
 import { machines } from './fault-captions.ts'
 import {
   answersOf,

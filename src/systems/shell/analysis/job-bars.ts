@@ -3,7 +3,7 @@
 import type { GroupMember, Lesson, RecordIndex, Stage } from '../../../analysis/api.ts'
 import { joinWithAnd, NONE } from '../../../analysis/api.ts'
 import { listOf } from '../../../analysis/wording/member-lists.ts'
-import { isSimulatedCommand } from '../../../trace/other-users.ts'
+import { isSimulatedCommand } from '../../../simulation/trace/other-users.ts'
 import { migrationsIn } from './inside/migrations.ts'
 import {
   groupNumberOf,

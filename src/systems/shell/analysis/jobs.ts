@@ -10,7 +10,7 @@ import {
   recordsOf,
 } from '../../../analysis/api.ts'
 import { ownerTone } from '../../../analysis/lesson/owners.ts'
-import { jobGroupNumber, SHELL_PROGRAM, SHELL_TOKEN } from '../../../trace/terminal.ts'
+import { jobGroupNumber, SHELL_PROGRAM, SHELL_TOKEN } from '../../../simulation/trace/terminal.ts'
 import { commandOf, endNoticeOf, lineOf, outputOf, writerOf } from './work.ts'
 
 export interface Member {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Result } from '../../../kernel/api.ts'
+import { Result } from '../../../simulation/kernel/api.ts'
 import { Request } from '../model/protocol.ts'
 import { Code } from './message-codes.ts'
 

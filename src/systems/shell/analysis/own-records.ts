@@ -1,6 +1,6 @@
 /** Tells the real user's work from that of the simulated users. */
 import type { LessonRecord, Trace } from '../../../analysis/api.ts'
-import { isSimulatedCommand } from '../../../trace/other-users.ts'
+import { isSimulatedCommand } from '../../../simulation/trace/other-users.ts'
 import { transactionWithId } from './transactions.ts'
 import { commandOf } from './work.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { findRecord } from '../../../analysis/matching.ts'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { parseFault } from '../../../search/mutants.ts'
+import { parseFault } from '../../../many-runs/search/mutants.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { findRecord } from '../../../simulation/trace/matching.ts'
 import {
   readExperiment,
   statedReason,

@@ -10,8 +10,13 @@ import {
   programsOf,
   recordsOf,
 } from '../../../analysis/api.ts'
-import { USAGE } from '../../../trace/shell-commands.ts'
-import { CLEAR_SCREEN, INTERRUPT, resolvePath, screenText } from '../../../trace/terminal.ts'
+import { USAGE } from '../../../simulation/trace/shell-commands.ts'
+import {
+  CLEAR_SCREEN,
+  INTERRUPT,
+  resolvePath,
+  screenText,
+} from '../../../simulation/trace/terminal.ts'
 
 export interface ScreenLine {
   readonly key: string

@@ -5,7 +5,7 @@
  */
 import type { Lesson, MessageStyle, Packet, RecordIndex } from '../../../analysis/api.ts'
 import { hostName, NONE, programsOf } from '../../../analysis/api.ts'
-import { isSimulatedCommand } from '../../../trace/other-users.ts'
+import { isSimulatedCommand } from '../../../simulation/trace/other-users.ts'
 import {
   isCommitProtocol,
   type Transaction,

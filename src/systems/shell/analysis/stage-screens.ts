@@ -2,7 +2,7 @@
 import type { Lesson, LessonRecord, RecordIndex, Tone } from '../../../analysis/api.ts'
 import { roughLength } from '../../../analysis/api.ts'
 import { commandName } from '../../../analysis/wording/command-name.ts'
-import { isSimulatedCommand } from '../../../trace/other-users.ts'
+import { isSimulatedCommand } from '../../../simulation/trace/other-users.ts'
 import { INTERRUPTED } from '../records.ts'
 import { jobsOfCommand, toneOfWork } from './jobs.ts'
 import { answersOf, groupCallsOfCommand } from './named-groups.ts'

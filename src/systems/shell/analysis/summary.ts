@@ -3,7 +3,7 @@
 import type { Arrival, EntityId, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
 import { countWhile, hostName, pushTo } from '../../../analysis/api.ts'
 import { isInjected, toneOfPacket } from '../../../analysis/lesson/defaults.ts'
-import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
+import { SHELL_PROGRAM } from '../../../simulation/trace/terminal.ts'
 import { labelWithAlias, toneOfReply } from './message-names.ts'
 import { type Named, type Round, roundsOf } from './rounds.ts'
 import { packetTopics, transactionFinder } from './transactions.ts'

@@ -15,7 +15,7 @@ import {
   pushTo,
   recordsOf,
 } from '../../../analysis/api.ts'
-import { Field } from '../../../trace/fields.ts'
+import { Field } from '../../../simulation/trace/fields.ts'
 import { FAILS, PICTURED_CAUSES } from '../records.ts'
 
 export const baseName = (path: string): string => /[^/]+\/?$/.exec(path)?.[0] ?? path

@@ -1,6 +1,6 @@
 /** Invariants of commands and devices. */
 
-import { type Checker, hostsNamedIn, livenessCheck } from '../../../checks/api.ts'
+import { type Checker, hostsNamedIn, livenessCheck } from '../../../simulation/checks/api.ts'
 
 export const commandsEnd = livenessCheck({
   id: 'commands-end',

@@ -7,8 +7,8 @@ import type {
   RecordHead,
   RecordIndex,
   Verdict,
-} from '../../../checks/api.ts'
-import { DiskDamage, Faults, programOf } from '../../../checks/api.ts'
+} from '../../../simulation/checks/api.ts'
+import { DiskDamage, Faults, programOf } from '../../../simulation/checks/api.ts'
 
 type Versions = [path: string, version: number][]
 

@@ -1,6 +1,6 @@
 /** Invariants of the replicated file service. */
 
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 import { FileHistory } from './file-history.ts'
 
 export const readsSeeCommits: Checker = {

@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 import { commandsEnd, noAddressInProgram, printedOnce } from './commands.ts'
 import { commitsAreSerial, readsSeeCommits } from './files.ts'
 import { inputOutlivesReader, linesAreRead, oneReader } from './input.ts'

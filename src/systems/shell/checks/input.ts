@@ -1,7 +1,7 @@
 /** Invariants of keyboard input, judged from the keys pressed on each workstation. */
 
-import type { Checker, EntityId, FoldContext } from '../../../checks/api.ts'
-import { livenessCheck } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext } from '../../../simulation/checks/api.ts'
+import { livenessCheck } from '../../../simulation/checks/api.ts'
 
 interface Keyboard {
   partial: string

@@ -1,6 +1,11 @@
 /** A job that `kill` or Ctrl-C has ended does not run on, wherever its programs were at that moment. */
 
-import { type Checker, type EntityId, Faults, type RecordIndex } from '../../../checks/api.ts'
+import {
+  type Checker,
+  type EntityId,
+  Faults,
+  type RecordIndex,
+} from '../../../simulation/checks/api.ts'
 
 interface Kill {
   readonly job: EntityId

@@ -5,7 +5,7 @@ import {
   type EntityId,
   type FoldContext,
   livenessCheck,
-} from '../../../checks/api.ts'
+} from '../../../simulation/checks/api.ts'
 
 function membersIn(context: FoldContext): ReadonlySet<EntityId> {
   const members = new Set<EntityId>()

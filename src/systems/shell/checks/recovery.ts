@@ -1,7 +1,7 @@
 /** Invariants of recovery from crashes and from damaged logs. */
 
-import type { Checker, EntityId, FoldContext, RecordHead } from '../../../checks/api.ts'
-import { DiskDamage, NONE, programOf } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext, RecordHead } from '../../../simulation/checks/api.ts'
+import { DiskDamage, NONE, programOf } from '../../../simulation/checks/api.ts'
 import { logLost, lostWrites } from './file-history.ts'
 
 /** The value of an argument for each host that runs the program. */

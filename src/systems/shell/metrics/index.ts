@@ -1,11 +1,16 @@
 /** Measurements of commands and of keyboard input. */
 
-import { countOf, defineMetrics, metricsFor, totalOf } from '../../../metrics/reducers.ts'
-import type { FoldContext, Measure, Metric } from '../../../trace/fold.ts'
-import type { RecordName, RecordOf } from '../../../trace/named-record.ts'
-import { isSimulatedCommand } from '../../../trace/other-users.ts'
-import type { EntityId } from '../../../trace/record.ts'
-import { hostsNamedIn, SHELL_PROGRAM } from '../../../trace/terminal.ts'
+import {
+  countOf,
+  defineMetrics,
+  metricsFor,
+  totalOf,
+} from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext, Measure, Metric } from '../../../simulation/trace/fold.ts'
+import type { RecordName, RecordOf } from '../../../simulation/trace/named-record.ts'
+import { isSimulatedCommand } from '../../../simulation/trace/other-users.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
+import { hostsNamedIn, SHELL_PROGRAM } from '../../../simulation/trace/terminal.ts'
 import { OTHER_USERS_METRICS } from './other-users.ts'
 
 function total<K extends RecordName>(

@@ -2,12 +2,16 @@
 
 import { sum } from '../../../base/arithmetic.ts'
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import { countOf, defineMetrics } from '../../../metrics/reducers.ts'
-import type { FoldContext, Measure, Metric } from '../../../trace/fold.ts'
-import { frameNetworks } from '../../../trace/networks.ts'
-import { isSimulatedCommand, type TaskKind, taskKindOf } from '../../../trace/other-users.ts'
-import type { EntityId } from '../../../trace/record.ts'
-import type { HostSetup, RunSetup } from '../../../trace/setup.ts'
+import { countOf, defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext, Measure, Metric } from '../../../simulation/trace/fold.ts'
+import { frameNetworks } from '../../../simulation/trace/networks.ts'
+import {
+  isSimulatedCommand,
+  type TaskKind,
+  taskKindOf,
+} from '../../../simulation/trace/other-users.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
+import type { HostSetup, RunSetup } from '../../../simulation/trace/setup.ts'
 
 const FAILED = Number.POSITIVE_INFINITY
 

@@ -1,7 +1,7 @@
 /** Commands that change the shell's own state, and so run in its process. */
 
-import { message, Send, type Step } from '../../../kernel/api.ts'
-import { resolvePath } from '../../../trace/terminal.ts'
+import { message, Send, type Step } from '../../../simulation/kernel/api.ts'
+import { resolvePath } from '../../../simulation/trace/terminal.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import { INTERRUPTED } from '../records.ts'
 import { type Ending, requireOperands } from './commands/io.ts'

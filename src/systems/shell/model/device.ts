@@ -1,6 +1,6 @@
 /** A printer, typesetter or tape drive. A job needs a ticket, so a request repeated after a reboot is not printed twice. */
 
-import type { Pid, Program } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   contentHash,
@@ -10,7 +10,7 @@ import {
   GetTime,
   JoinGroup,
   NS_PER_MS,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { linesOf, toUtf8 } from './encoding.ts'
 import { Request } from './protocol.ts'
 import { Rpc, replyError, replyOk } from './rpc.ts'

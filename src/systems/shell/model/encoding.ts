@@ -1,6 +1,6 @@
 /** Conversions between text, bytes and the ASCII that messages and log records carry. */
 
-import { bytesToMarks, markToByte } from '../../../kernel/api.ts'
+import { bytesToMarks, markToByte } from '../../../simulation/kernel/api.ts'
 import { byteString, bytesOf } from '../../files/model/byte-string.ts'
 
 export function toUtf8(text: string): Uint8Array {

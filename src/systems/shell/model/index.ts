@@ -1,4 +1,4 @@
-import type { ProgramDefinition } from '../../../kernel/api.ts'
+import type { ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import { deviceProgram } from './device.ts'
 import { FILE_PROGRAMS } from './files/programs.ts'
 import { managerProgram } from './jobs/manager.ts'

@@ -8,7 +8,7 @@ import type {
   Received,
   Segment,
   Step,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   GetReply,
@@ -22,7 +22,7 @@ import {
   Result,
   SEGMENT_BYTES_MAX,
   Send,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import type { FileError, FileErrorCode } from '../../files/model/file-client.ts'
 import { marshal, textLength, unmarshal } from './encoding.ts'
 import { Request } from './protocol.ts'

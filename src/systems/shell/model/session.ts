@@ -1,6 +1,6 @@
 /** What a program inherits from its shell. It travels with the request to start the program, so the host makes no difference. */
-import type { Arguments, Pid, Step } from '../../../kernel/api.ts'
-import { arg, Emit, JoinGroup, NO_PROCESS } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Step } from '../../../simulation/kernel/api.ts'
+import { arg, Emit, JoinGroup, NO_PROCESS } from '../../../simulation/kernel/api.ts'
 import type { Volume } from './files/quorum-store.ts'
 import { Request } from './protocol.ts'
 import type { Rpc } from './rpc.ts'

@@ -1,6 +1,6 @@
 /** The shell: an ordinary process that asks its terminal server for lines and runs each job as a process group. */
 
-import type { Pid, Program, Step, TypedLine } from '../../../kernel/api.ts'
+import type { Pid, Program, Step, TypedLine } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   ClearEnvironment,
@@ -14,8 +14,8 @@ import {
   NO_PROCESS,
   NS_PER_MS,
   Send,
-} from '../../../kernel/api.ts'
-import { jobGroupNumber, SHELL_PROGRAM } from '../../../trace/terminal.ts'
+} from '../../../simulation/kernel/api.ts'
+import { jobGroupNumber, SHELL_PROGRAM } from '../../../simulation/trace/terminal.ts'
 import { FAULT, INTERRUPTED } from '../records.ts'
 import { BUILTINS } from './builtins.ts'
 import { COMMANDS } from './commands/index.ts'

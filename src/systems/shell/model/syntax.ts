@@ -1,5 +1,5 @@
 /** The shell's grammar: a subset of bash's. Whatever else bash would interpret is refused, so that it is never misread. */
-import { JOBS_PER_LINE_MAX, SHELL_TOKEN } from '../../../trace/terminal.ts'
+import { JOBS_PER_LINE_MAX, SHELL_TOKEN } from '../../../simulation/trace/terminal.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import { escapeGlob, hasWildcard } from './commands/patterns.ts'
 

@@ -1,13 +1,13 @@
 /** Local system calls that take no time. Memory is read through a call so that a migrated program can be replayed. */
 
 import { cached } from '../../../base/cached.ts'
-import { SystemCall } from '../../../engine/program.ts'
-import { groupOf, logicalHostOf, NO_PROCESS, type Pid } from '../../../kernel/api.ts'
-import { handle, type KernelExtension } from '../../../kernel/extension.ts'
-import type { Kernel, KernelConfig } from '../../../kernel/kernel.ts'
-import { firstGuestOf, isInRange } from '../../../kernel/migration/emigrants.ts'
-import type { Process } from '../../../kernel/process/process.ts'
-import { EntityType } from '../../../trace/entities.ts'
+import { SystemCall } from '../../../simulation/engine/program.ts'
+import { groupOf, logicalHostOf, NO_PROCESS, type Pid } from '../../../simulation/kernel/api.ts'
+import { handle, type KernelExtension } from '../../../simulation/kernel/extension.ts'
+import type { Kernel, KernelConfig } from '../../../simulation/kernel/kernel.ts'
+import { firstGuestOf, isInRange } from '../../../simulation/kernel/migration/emigrants.ts'
+import type { Process } from '../../../simulation/kernel/process/process.ts'
+import { EntityType } from '../../../simulation/trace/entities.ts'
 import { byteString, bytesOf } from '../../files/model/byte-string.ts'
 import { GROUP_ENTITY_PREFIX } from '../records.ts'
 

@@ -1,6 +1,13 @@
 /** The terminal server: it owns the keyboard and the screen, and programs on any host send it requests. */
 
-import type { Arguments, Pid, Program, Received, Step, TypedLine } from '../../../kernel/api.ts'
+import type {
+  Arguments,
+  Pid,
+  Program,
+  Received,
+  Step,
+  TypedLine,
+} from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -15,8 +22,8 @@ import {
   ReadKeyboard,
   Result,
   Send,
-} from '../../../kernel/api.ts'
-import { INTERRUPT } from '../../../trace/terminal.ts'
+} from '../../../simulation/kernel/api.ts'
+import { INTERRUPT } from '../../../simulation/trace/terminal.ts'
 import { Fences } from './files/fences.ts'
 import { Request } from './protocol.ts'
 import { type Incoming, Rpc, replyError, replyOk } from './rpc.ts'

@@ -23,7 +23,7 @@ import {
   Send,
   type Step,
   type TypedLine,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Request } from './protocol.ts'
 import { Rpc, replyOk } from './rpc.ts'
 

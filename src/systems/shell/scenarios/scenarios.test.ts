@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { scenarios } from '../../../registry/generated/scenarios.ts'
+import { scenarios } from '../../../scenario/registry/generated/scenarios.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
 import { failingExtremes } from '../../../testing/runs/extremes.ts'
 import { records, trial } from '../../../testing/runs/trial.ts'
 import { trialDoubled } from '../../../testing/runs/two-instances.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { oneMachineImage } from './one-machine-image/document.ts'
 import { terminalAsServer } from './terminal-as-server/document.ts'
 

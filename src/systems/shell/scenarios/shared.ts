@@ -1,7 +1,11 @@
 /** The machines, processes and outcomes that the scenarios with a shell share. */
 
-import { choiceParameter, is } from '../../../document/authoring/shorthand.ts'
-import type { Condition, PlacedFault, ScenarioDocument } from '../../../document/document.ts'
+import { choiceParameter, is } from '../../../scenario/document/authoring/shorthand.ts'
+import type {
+  Condition,
+  PlacedFault,
+  ScenarioDocument,
+} from '../../../scenario/document/document.ts'
 
 type Processes = ScenarioDocument['processes']
 type Args = NonNullable<Processes[number]['args']>

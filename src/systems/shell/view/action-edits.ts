@@ -1,13 +1,17 @@
 /** Changes the actions of a session. Each change is one Undo. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { fitsLink, formatIntervention, tooManyFaults } from '../../../share/interventions.ts'
+import {
+  fitsLink,
+  formatIntervention,
+  tooManyFaults,
+} from '../../../sharing/links/interventions.ts'
 import {
   type Intervention,
   isFromTerminal,
   isOpeningLine,
   type RunInputs,
-} from '../../../trace/run-inputs.ts'
+} from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../../../ui/store/app-state.ts'
 import { sortedByTime } from '../../../ui/store/changes/added.ts'
 import { watchTargets } from '../../../ui/store/changes/by-hand.ts'

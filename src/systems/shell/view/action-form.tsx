@@ -1,11 +1,11 @@
 /** The fields and buttons that reword, retime or remove the chosen action. */
 
 import { type FormEvent, type ReactElement, useMemo, useState } from 'react'
-import type { Intervention } from '../../../trace/run-inputs.ts'
-import { Button } from '../../../ui/controls/button.tsx'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
+import { Button } from '../../../ui/drawing/controls/button.tsx'
+import { readTime } from '../../../ui/lesson/story/move-form.tsx'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { asSentence } from '../../../ui/store/runs/runs.ts'
-import { readTime } from '../../../ui/story/move-form.tsx'
 import { editAction } from './action-edits.ts'
 import { lineOf, readLine, type System, systemOf, terminalOf, timeText } from './action-text.ts'
 import { type ActionDraft, useDrafts } from './drafts.ts'

@@ -14,13 +14,17 @@ import {
 import { actionWords } from '../../../analysis/sandbox/event-lines.ts'
 import { withoutMarks } from '../../../analysis/wording/marks.ts'
 import { shortTime } from '../../../analysis/wording/numbers.ts'
-import { type Intervention, isFromTerminal, isOpeningLine } from '../../../trace/run-inputs.ts'
-import { Button } from '../../../ui/controls/button.tsx'
-import { movingFocus } from '../../../ui/controls/focus.ts'
-import { bringIntoView } from '../../../ui/controls/keep-in-view.ts'
-import { CompareButton } from '../../../ui/experiment/compare-button.tsx'
-import { lessonModelOf } from '../../../ui/picture/load-model.ts'
-import { runHere } from '../../../ui/sandbox/press-rows.ts'
+import {
+  type Intervention,
+  isFromTerminal,
+  isOpeningLine,
+} from '../../../simulation/trace/run-inputs.ts'
+import { Button } from '../../../ui/drawing/controls/button.tsx'
+import { movingFocus } from '../../../ui/drawing/controls/focus.ts'
+import { bringIntoView } from '../../../ui/drawing/controls/keep-in-view.ts'
+import { lessonModelOf } from '../../../ui/drawing/picture/load-model.ts'
+import { CompareButton } from '../../../ui/experimenting/experiment/compare-button.tsx'
+import { runHere } from '../../../ui/experimenting/sandbox/press-rows.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { sandboxAnswerHere } from '../../../ui/store/modes/mode.ts'
 import { laterActions, removeLaterActions } from '../../../ui/store/modes/operations.ts'

@@ -6,12 +6,16 @@ import { type Instant, type OperationRow, rowOf } from '../../../analysis/sandbo
 import { shortTime } from '../../../analysis/wording/numbers.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { countWhile } from '../../../base/search.ts'
-import { actsOn } from '../../../trace/actions.ts'
-import { NONE, type RecordIndex } from '../../../trace/record.ts'
-import { formatIntervention, type Intervention, isTyped } from '../../../trace/run-inputs.ts'
-import { INTERRUPT } from '../../../trace/terminal.ts'
-import { lessonModelOf } from '../../../ui/picture/load-model.ts'
-import { runHere } from '../../../ui/sandbox/press-rows.ts'
+import { actsOn } from '../../../simulation/trace/actions.ts'
+import { NONE, type RecordIndex } from '../../../simulation/trace/record.ts'
+import {
+  formatIntervention,
+  type Intervention,
+  isTyped,
+} from '../../../simulation/trace/run-inputs.ts'
+import { INTERRUPT } from '../../../simulation/trace/terminal.ts'
+import { lessonModelOf } from '../../../ui/drawing/picture/load-model.ts'
+import { runHere } from '../../../ui/experimenting/sandbox/press-rows.ts'
 import type { AppState, RunView } from '../../../ui/store/app-state.ts'
 import { clockOf } from '../../../ui/store/playback/sandbox-clock.ts'
 import { shownState } from '../../../ui/store/runs/held.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { formatIntervention, parseIntervention } from '../../../share/interventions.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { formatIntervention, parseIntervention } from '../../../sharing/links/interventions.ts'
 import { readSession, sessionText } from './action-text.ts'
 
 const document = libraryDocument('whole-system')

@@ -1,20 +1,24 @@
 /** A session as text: a line with the system's values, and then one action on each line. */
 
-import { bindDocument } from '../../../document/binding/bind.ts'
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { either, quoteValue } from '../../../document/refusal.ts'
-import { readAssignment, spelledAs } from '../../../share/assignments.ts'
-import { formatIntervention, formatTime, parseIntervention } from '../../../share/interventions.ts'
-import { ACTION_TABLE, actsOn } from '../../../trace/actions.ts'
+import { bindDocument } from '../../../scenario/document/binding/bind.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { either, quoteValue } from '../../../scenario/document/refusal.ts'
+import { readAssignment, spelledAs } from '../../../sharing/links/assignments.ts'
+import {
+  formatIntervention,
+  formatTime,
+  parseIntervention,
+} from '../../../sharing/links/interventions.ts'
+import { ACTION_TABLE, actsOn } from '../../../simulation/trace/actions.ts'
 import {
   NO_NAMES,
   namesIn,
   type Renaming,
   renameInIdentity,
   renaming,
-} from '../../../trace/machine-names.ts'
-import { hasOtherUsers, typingRefusal } from '../../../trace/other-users.ts'
+} from '../../../simulation/trace/machine-names.ts'
+import { hasOtherUsers, typingRefusal } from '../../../simulation/trace/other-users.ts'
 import {
   type Intervention,
   isOpeningLine,
@@ -22,12 +26,12 @@ import {
   machinesIn,
   type ParameterValue,
   type RunInputs,
-} from '../../../trace/run-inputs.ts'
-import { lineProblem, SHELL_PROGRAM, trimmedLine } from '../../../trace/terminal.ts'
-import { faultLine, typedFault } from '../../../trace/typed-faults.ts'
+} from '../../../simulation/trace/run-inputs.ts'
+import { lineProblem, SHELL_PROGRAM, trimmedLine } from '../../../simulation/trace/terminal.ts'
+import { faultLine, typedFault } from '../../../simulation/trace/typed-faults.ts'
+import { readTime } from '../../../ui/lesson/story/move-form.tsx'
 import { differingValues } from '../../../ui/store/changes/values.ts'
 import { asSentence } from '../../../ui/store/runs/runs.ts'
-import { readTime } from '../../../ui/story/move-form.tsx'
 
 type Values = Pick<RunInputs, 'parameters' | 'seed'>
 

@@ -1,13 +1,13 @@
 /** A sentence on what a command is doing, and the bar above the terminals. */
 import { type PropsWithChildren, type ReactElement, useState } from 'react'
-import { isOpeningLine } from '../../../trace/run-inputs.ts'
+import { isOpeningLine } from '../../../simulation/trace/run-inputs.ts'
+import { Announce } from '../../../ui/lesson/story/announce.tsx'
 import type { AppState } from '../../../ui/store/app-state.ts'
 import { hasTyped } from '../../../ui/store/changes/faults.ts'
 import { isAmongOtherUsers } from '../../../ui/store/changes/other-users.ts'
 import { useApp } from '../../../ui/store/context.ts'
 import { hasBackgroundJob, isPaused } from '../../../ui/store/playback/sandbox-clock.ts'
 import { shownState } from '../../../ui/store/runs/held.ts'
-import { Announce } from '../../../ui/story/announce.tsx'
 import { captionAt } from '../analysis/captions.ts'
 
 const INVITATION =

@@ -1,7 +1,7 @@
 /** What the user has typed but not sent. It is kept outside the fields, which go when a pane, a level or another place takes their room. */
 import { useEffect } from 'react'
 import { create } from 'zustand'
-import type { Intervention } from '../../../trace/run-inputs.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState } from '../../../ui/store/app-state.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 

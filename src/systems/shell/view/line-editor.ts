@@ -2,10 +2,15 @@
 
 import { type ClipboardEvent, type KeyboardEvent, useRef, useState } from 'react'
 import type { StoreApi } from 'zustand'
-import { isTyped } from '../../../trace/run-inputs.ts'
-import { INTERRUPT, lineProblem, TYPED_LINES_MAX, trimmedLine } from '../../../trace/terminal.ts'
-import { type TypedFault, typedFault } from '../../../trace/typed-faults.ts'
-import { characterOf } from '../../../ui/keyboard/key-character.ts'
+import { isTyped } from '../../../simulation/trace/run-inputs.ts'
+import {
+  INTERRUPT,
+  lineProblem,
+  TYPED_LINES_MAX,
+  trimmedLine,
+} from '../../../simulation/trace/terminal.ts'
+import { type TypedFault, typedFault } from '../../../simulation/trace/typed-faults.ts'
+import { characterOf } from '../../../ui/site/keyboard/key-character.ts'
 import type { AppState, RunView, Store } from '../../../ui/store/app-state.ts'
 import { isAtResult } from '../../../ui/store/changes/experiment.ts'
 import { hasTyped } from '../../../ui/store/changes/faults.ts'

@@ -1,7 +1,7 @@
 /** A terminal's prompt, with the hint in it and the note above it. */
 
 import { type ReactElement, useLayoutEffect, useRef } from 'react'
-import { isTyped } from '../../../trace/run-inputs.ts'
+import { isTyped } from '../../../simulation/trace/run-inputs.ts'
 import { hasTyped } from '../../../ui/store/changes/faults.ts'
 import { useApp } from '../../../ui/store/context.ts'
 import { experimentHere } from '../../../ui/store/modes/mode.ts'

@@ -10,16 +10,16 @@ import {
   useRef,
   useState,
 } from 'react'
-import { isSimulatedCommand } from '../../../trace/other-users.ts'
-import { Button } from '../../../ui/controls/button.tsx'
-import { lessonModelOf } from '../../../ui/picture/load-model.ts'
+import { isSimulatedCommand } from '../../../simulation/trace/other-users.ts'
+import { Button } from '../../../ui/drawing/controls/button.tsx'
+import { lessonModelOf } from '../../../ui/drawing/picture/load-model.ts'
+import { Announce, useOldLines } from '../../../ui/lesson/story/announce.tsx'
 import type { AppState, RunView } from '../../../ui/store/app-state.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { lookInside } from '../../../ui/store/inside/entering.ts'
 import { levelHere } from '../../../ui/store/inside/level-here.ts'
 import { isOnPage } from '../../../ui/store/modes/mode.ts'
 import { shellHosts } from '../../../ui/store/modes/shell.ts'
-import { Announce, useOldLines } from '../../../ui/story/announce.tsx'
 import {
   type ScreenLine,
   type TerminalState,

@@ -9,7 +9,7 @@ import {
   useRef,
   useState,
 } from 'react'
-import { Button } from '../../../ui/controls/button.tsx'
+import { Button } from '../../../ui/drawing/controls/button.tsx'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { applyText } from './action-edits.ts'
 import { CODE_FIELD } from './action-form.tsx'

@@ -3,7 +3,7 @@
 import { pageName } from '../../../analysis/disks/page-name.ts'
 import type { Described, Descriptions } from '../../../analysis/wording/descriptions.ts'
 import { entityTitle, processName } from '../../../analysis/wording/names.ts'
-import { NONE } from '../../../trace/record.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
 
 const RULES = {
   nothing: '**no repair** is needed',

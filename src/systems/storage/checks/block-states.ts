@@ -1,4 +1,9 @@
-import type { BlockState, EntityId, FoldContext, RecordIndex } from '../../../checks/api.ts'
+import type {
+  BlockState,
+  EntityId,
+  FoldContext,
+  RecordIndex,
+} from '../../../simulation/checks/api.ts'
 
 /** Reports the state of named blocks. One that is named after its disk has failed is lost, whatever it held. */
 export function watchBlockStates(

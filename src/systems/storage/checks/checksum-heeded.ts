@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 import { watchStablePages } from './stable-pages.ts'
 
 export const checksumHeeded: Checker = {

@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 import { checksumHeeded } from './checksum-heeded.ts'
 import { neverBack } from './never-back.ts'
 import { oldOrNew } from './old-or-new.ts'

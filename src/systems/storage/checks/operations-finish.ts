@@ -1,4 +1,4 @@
-import { livenessCheck } from '../../../checks/api.ts'
+import { livenessCheck } from '../../../simulation/checks/api.ts'
 export const operationsFinish = livenessCheck({
   id: 'stable-operations-finish',
   label: 'every storage operation finishes',

@@ -1,4 +1,4 @@
-import type { Checker, KnownLimit } from '../../../checks/api.ts'
+import type { Checker, KnownLimit } from '../../../simulation/checks/api.ts'
 import { bothCopiesLost, type StablePage, watchStablePages } from './stable-pages.ts'
 
 export const pairEqual: Checker = {

@@ -1,7 +1,12 @@
 /** Tracks the writes to each stable page and the state of its two copies. */
 
-import type { BlockState, EntityId, FoldContext, KnownLimit } from '../../../checks/api.ts'
-import { NONE } from '../../../checks/api.ts'
+import type {
+  BlockState,
+  EntityId,
+  FoldContext,
+  KnownLimit,
+} from '../../../simulation/checks/api.ts'
+import { NONE } from '../../../simulation/checks/api.ts'
 import { watchBlockStates } from './block-states.ts'
 
 interface Copy {

@@ -1,10 +1,10 @@
 // Each check of stable storage with its mechanism on, and with the mechanism off.
 import { describe, expect, test } from 'vitest'
-import { runScenario } from '../../../runner/run.ts'
+import { runScenario } from '../../../scenario/runner/run.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
+import type { Intervention, ParameterValue } from '../../../simulation/trace/run-inputs.ts'
 import { sweepSize } from '../../../testing/harness/sweep-size.ts'
 import { records, trial } from '../../../testing/runs/trial.ts'
-import { Kind } from '../../../trace/kinds.ts'
-import type { Intervention, ParameterValue } from '../../../trace/run-inputs.ts'
 import { stableStorage } from '../scenarios/stable-storage/document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

@@ -1,4 +1,4 @@
-import type { FoldContext } from '../../../trace/fold.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
 
 /** A context that sees only the first host running one of `programs`, or everything if none does. */
 export function firstHost(context: FoldContext, ...programs: readonly string[]): FoldContext {

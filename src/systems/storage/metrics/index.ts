@@ -1,4 +1,4 @@
-import { defineMetrics } from '../../../metrics/reducers.ts'
+import { defineMetrics } from '../../../simulation/metrics/reducers.ts'
 import { diskOps, stablePutMs } from './stable-storage.ts'
 
 export const metrics = defineMetrics({ stablePutMs, diskOps })

@@ -1,8 +1,8 @@
 /** The cost and outcome of stable writes. */
 
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import type { FoldContext, Measure } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import type { FoldContext, Measure } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { firstHost } from './first-host.ts'
 
 interface Put {

@@ -1,5 +1,5 @@
 /** What a user can ask of the account. The analysis adds what each call has read or repaired. */
-import type { Operations, Pid } from '../../../kernel/api.ts'
+import type { Operations, Pid } from '../../../simulation/kernel/api.ts'
 import {
   done,
   failed,
@@ -9,7 +9,7 @@ import {
   Result,
   Send,
   Settle,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Request } from './protocol.ts'
 
 const codeOf = (name: string): number =>

@@ -1,4 +1,4 @@
-import type { ProgramDefinition } from '../../../kernel/api.ts'
+import type { ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import { stableClientProgram, stableKeeperProgram, stableStoreProgram } from './stable-store.ts'
 
 export const programs: readonly ProgramDefinition[] = [

@@ -1,6 +1,6 @@
 /** An account on stable storage: its server, a client and a periodic scrubber. */
 
-import type { Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Delay,
@@ -16,7 +16,7 @@ import {
   Result,
   Send,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { accountOperations } from './by-hand.ts'
 import { Request } from './protocol.ts'
 import { READS_MAX } from './stable-storage/careful.ts'

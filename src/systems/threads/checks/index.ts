@@ -1,5 +1,5 @@
-import type { Checker, EntityId, FoldContext, KnownLimit } from '../../../checks/api.ts'
-import { Faults, livenessCheck } from '../../../checks/api.ts'
+import type { Checker, EntityId, FoldContext, KnownLimit } from '../../../simulation/checks/api.ts'
+import { Faults, livenessCheck } from '../../../simulation/checks/api.ts'
 
 const mutualExclusion: Checker = {
   id: 'mutual-exclusion',

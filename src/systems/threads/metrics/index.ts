@@ -1,4 +1,4 @@
-import type { Metric } from '../../../trace/fold.ts'
+import type { Metric } from '../../../simulation/trace/fold.ts'
 import { NOTATION_METRICS } from './notations.ts'
 import { SERVER_METRICS } from './server.ts'
 

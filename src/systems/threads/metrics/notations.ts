@@ -1,6 +1,6 @@
-import { countOf, defineMetrics, meanOf, metricsFor } from '../../../metrics/reducers.ts'
-import type { Metric } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { countOf, defineMetrics, meanOf, metricsFor } from '../../../simulation/metrics/reducers.ts'
+import type { Metric } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 export const NOTATION_METRICS: readonly Metric[] = [
   ...defineMetrics({

@@ -1,6 +1,6 @@
-import { countOf, lastOf, meanOf, metricsFor } from '../../../metrics/reducers.ts'
-import type { FoldContext, Measure } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { countOf, lastOf, meanOf, metricsFor } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext, Measure } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 /** Open requests after this long without a reply mean that the server has stalled. */
 const STALL_NS = 1e9

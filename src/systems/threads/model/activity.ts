@@ -1,5 +1,5 @@
 /** Work and waiting, labelled in the trace. */
-import { Compute, Emit, P, type Program, type Semaphore } from '../../../kernel/api.ts'
+import { Compute, Emit, P, type Program, type Semaphore } from '../../../simulation/kernel/api.ts'
 
 export function* work(label: string, ms: number): Program {
   yield* Emit('threadActivity', { activity: 'working', label })

@@ -1,5 +1,5 @@
-import type { Arguments, Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
-import { defineProgram, Emit, GetTime, IfLost } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, ProgramDefinition } from '../../../simulation/kernel/api.ts'
+import { defineProgram, Emit, GetTime, IfLost } from '../../../simulation/kernel/api.ts'
 import { PARALLEL_SUM_ARGS, producerConsumer } from './producer-consumer.ts'
 import { blockClient, CLIENT_ARGS, SERVER_ARGS, threadedServer } from './server.ts'
 import { treeSum } from './tree-sum.ts'

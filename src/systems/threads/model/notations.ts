@@ -1,6 +1,6 @@
 /** Three ways to synchronize one bounded buffer. */
-import type { Pid, Program, Semaphore, Step } from '../../../kernel/api.ts'
-import { CreateSemaphore, Emit, Fork, V } from '../../../kernel/api.ts'
+import type { Pid, Program, Semaphore, Step } from '../../../simulation/kernel/api.ts'
+import { CreateSemaphore, Emit, Fork, V } from '../../../simulation/kernel/api.ts'
 import { acquire } from './activity.ts'
 
 export type Operation = 'put' | 'take'

@@ -1,6 +1,6 @@
 /** Producers pass the numbers from 1 up through a bounded buffer, and consumers add them up. */
 
-import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -11,7 +11,7 @@ import {
   Join,
   Random,
   V,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { acquire, work } from './activity.ts'
 import {
   type Caller,

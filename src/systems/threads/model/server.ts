@@ -1,6 +1,6 @@
 /** A block server whose worker threads share a request queue and a cache table. */
 
-import type { Arguments, Pid, Program, Step, Words } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step, Words } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -19,7 +19,7 @@ import {
   Result,
   Send,
   V,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { acquire, work } from './activity.ts'
 
 export const SERVER_ARGS = {

@@ -1,6 +1,13 @@
 /** Implicit parallelism: the evaluator forks for the operands of any sum larger than the grain. */
 
-import { type Arguments, Compute, Emit, Fork, Join, type Step } from '../../../kernel/api.ts'
+import {
+  type Arguments,
+  Compute,
+  Emit,
+  Fork,
+  Join,
+  type Step,
+} from '../../../simulation/kernel/api.ts'
 import type { PARALLEL_SUM_ARGS } from './producer-consumer.ts'
 
 const LEAVES = 2048

@@ -8,7 +8,7 @@ import {
   withIdleTime,
 } from '../../../analysis/api.ts'
 import type { FigureSource } from '../../../analysis/lesson/figure.ts'
-import { networksOf } from '../../../trace/networks.ts'
+import { networksOf } from '../../../simulation/trace/networks.ts'
 import { describeWork } from './transfer-work.ts'
 
 const LAYERS = 'checksum'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { indexesOf } from '../../../analysis/api.ts'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import {
   readExperiment,
   statedReason,

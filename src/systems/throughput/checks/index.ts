@@ -1,4 +1,9 @@
-import { type Checker, type EntityId, livenessCheck, networksOf } from '../../../checks/api.ts'
+import {
+  type Checker,
+  type EntityId,
+  livenessCheck,
+  networksOf,
+} from '../../../simulation/checks/api.ts'
 
 const inOrder: Checker = {
   id: 'bulk-in-order',

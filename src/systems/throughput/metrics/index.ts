@@ -1,5 +1,5 @@
-import { LARGEST, metricsFor, summaryOf } from '../../../metrics/reducers.ts'
-import type { Measure } from '../../../trace/fold.ts'
+import { LARGEST, metricsFor, summaryOf } from '../../../simulation/metrics/reducers.ts'
+import type { Measure } from '../../../simulation/trace/fold.ts'
 
 /** Has a value only if every file arrived. */
 function ofTransfers(

@@ -1,4 +1,4 @@
-import { defineProgram, type ProgramDefinition } from '../../../kernel/api.ts'
+import { defineProgram, type ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import { RECEIVER_ARGS, receiveFile, SENDER_ARGS, sendFile } from './transfer.ts'
 
 export const programs: readonly ProgramDefinition[] = [

@@ -1,6 +1,13 @@
 /** A go-back-N transfer in which each packet passes through protocol code, the interface and the wire. */
 
-import type { Arguments, FramePort, Pid, PortPacket, Program, Step } from '../../../kernel/api.ts'
+import type {
+  Arguments,
+  FramePort,
+  Pid,
+  PortPacket,
+  Program,
+  Step,
+} from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -16,7 +23,7 @@ import {
   openPort,
   P,
   V,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { FORMAT } from './extension.ts'
 
 export const SENDER_ARGS = {

@@ -1,4 +1,4 @@
-import { taughtIn } from '../../../document/library-entry.ts'
+import { taughtIn } from '../../../scenario/document/library-entry.ts'
 
 export const glossary = taughtIn(['how-much-of-the-wire'], {
   FDDI: 'Fiber Distributed Data Interface: a 100 Mb/s ring on which only the holder of a circulating token may send.',

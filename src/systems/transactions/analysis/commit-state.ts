@@ -2,7 +2,7 @@
 
 import type { BarState, EntityId, Tone } from '../../../analysis/api.ts'
 import { listOf, revealing, underWay, whileDown } from '../../../analysis/api.ts'
-import type { BranchState } from '../../../trace/fields.ts'
+import type { BranchState } from '../../../simulation/trace/fields.ts'
 
 export interface CommitState {
   coordinator: string

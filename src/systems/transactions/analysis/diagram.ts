@@ -3,7 +3,7 @@
 import type { ByCode, Chip, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
 import { groupBy, hostName, isRunByHand, joinWithAnd, userNames } from '../../../analysis/api.ts'
 import { wholeTransactionNames } from '../../../analysis/wording/transaction-names.ts'
-import { EntityType } from '../../../trace/entities.ts'
+import { EntityType } from '../../../simulation/trace/entities.ts'
 import { describeCommitWork } from './commit-work.ts'
 import { describeItemsStage } from './items-stage.ts'
 import { keepAlivesOf } from './keep-alives.ts'

@@ -2,7 +2,7 @@
 
 import type { EntityId, RecordIndex, Trace } from '../../../analysis/api.ts'
 import { EntityType, NONE } from '../../../analysis/api.ts'
-import type { RunSetup } from '../../../trace/setup.ts'
+import type { RunSetup } from '../../../simulation/trace/setup.ts'
 
 /** Only the latest records are shown. */
 const ROWS_MAX = 60

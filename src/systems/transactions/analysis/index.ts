@@ -1,5 +1,5 @@
 import type { SystemAnalysis } from '../../../analysis/inspector/system-analysis.ts'
-import { EntityType } from '../../../trace/entities.ts'
+import { EntityType } from '../../../simulation/trace/entities.ts'
 import { lookBranch, lookLock, lookLog } from './inspect-commitment.ts'
 
 export const analysis: SystemAnalysis = {

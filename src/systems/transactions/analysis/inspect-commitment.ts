@@ -12,9 +12,9 @@ import {
 import { capital, entityTitle, hostName, processName } from '../../../analysis/wording/names.ts'
 import { count, moment } from '../../../analysis/wording/numbers.ts'
 import { BRANCH_WORDS } from '../../../analysis/wording/state-labels.ts'
-import { EntityType } from '../../../trace/entities.ts'
-import { Field } from '../../../trace/fields.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { EntityType } from '../../../simulation/trace/entities.ts'
+import { Field } from '../../../simulation/trace/fields.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { dequeuedProcess, readersOf } from './lock-waits.ts'
 
 const NOTE_IN_DOUBT =

@@ -21,7 +21,7 @@ import {
   waiting,
   wrong,
 } from '../../../analysis/api.ts'
-import type { Wait } from '../../../trace/work.ts'
+import type { Wait } from '../../../simulation/trace/work.ts'
 
 /** A change of the commit flag as recovery would read it. */
 export interface FlagState extends Timed {

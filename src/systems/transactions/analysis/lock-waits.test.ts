@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { Kind } from '../../../simulation/trace/kinds.ts'
 import { figureOf } from '../../../testing/pictures/lesson-run.ts'
 import { records, type Trial, trial } from '../../../testing/runs/trial.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { coordinatorInDoubt } from '../scenarios/coordinator-in-doubt/document.ts'
 import { twoPhaseCommit } from '../scenarios/two-phase-commit/document.ts'
 import { findCycle, hasLocks, lockWaitsAt } from './lock-waits.ts'

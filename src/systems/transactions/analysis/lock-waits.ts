@@ -1,11 +1,11 @@
 /** Lock holders, waiters and deadlock cycles at a cursor. */
 
 import { processName } from '../../../analysis/wording/names.ts'
-import { EntityType } from '../../../trace/entities.ts'
-import { Field } from '../../../trace/fields.ts'
-import type { EntityId } from '../../../trace/record.ts'
-import type { RunSetup } from '../../../trace/setup.ts'
-import type { Trace } from '../../../trace/trace.ts'
+import { EntityType } from '../../../simulation/trace/entities.ts'
+import { Field } from '../../../simulation/trace/fields.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
+import type { RunSetup } from '../../../simulation/trace/setup.ts'
+import type { Trace } from '../../../simulation/trace/trace.ts'
 
 export interface LockWaits {
   readonly entity: EntityId

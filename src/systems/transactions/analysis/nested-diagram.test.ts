@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { explainedRun } from '../../../testing/experiments/experiments.ts'
 
 /** What the hotel B shows as booked just before the top level's abort reaches it. */

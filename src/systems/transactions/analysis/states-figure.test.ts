@@ -1,7 +1,7 @@
 // The coordinator's state diagram agrees with what the coordinator does, wherever it crashes.
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../analysis/lesson/records.ts'
-import { parseFault } from '../../../search/mutants.ts'
+import { parseFault } from '../../../many-runs/search/mutants.ts'
 import { figureOf } from '../../../testing/pictures/lesson-run.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { twoPhaseCommit } from '../scenarios/two-phase-commit/document.ts'

@@ -2,8 +2,8 @@
 
 import type { ByCode, Chip, EntityId, Lesson, LessonRecord, Where } from '../../../analysis/api.ts'
 import { firstCutOff, hostName } from '../../../analysis/api.ts'
-import { DISK_STATES, Field } from '../../../trace/fields.ts'
-import type { RecordName } from '../../../trace/named-record.ts'
+import { DISK_STATES, Field } from '../../../simulation/trace/fields.ts'
+import type { RecordName } from '../../../simulation/trace/named-record.ts'
 import { recoveredBars, type ServerEvent } from './recovered-bars.ts'
 import {
   addFigures,

@@ -10,7 +10,7 @@ import {
   waiting,
   wholeTransactionNames,
 } from '../../../analysis/api.ts'
-import { BRANCH_STATES, Field } from '../../../trace/fields.ts'
+import { BRANCH_STATES, Field } from '../../../simulation/trace/fields.ts'
 import { isWholeTransaction } from '../records.ts'
 import { type Deadlock, deadlocksOf } from './deadlocks.ts'
 import { lockWaitsAt } from './lock-waits.ts'

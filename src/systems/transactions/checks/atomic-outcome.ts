@@ -1,5 +1,11 @@
-import type { Checker, EntityId, FieldsOf, FoldContext, Verdict } from '../../../checks/api.ts'
-import { DiskDamage, instanceContexts, NONE, programOf } from '../../../checks/api.ts'
+import type {
+  Checker,
+  EntityId,
+  FieldsOf,
+  FoldContext,
+  Verdict,
+} from '../../../simulation/checks/api.ts'
+import { DiskDamage, instanceContexts, NONE, programOf } from '../../../simulation/checks/api.ts'
 
 import { watchTransactionOutcomes } from './transaction-outcome.ts'
 

@@ -1,7 +1,7 @@
 /** Finds the unrepaired fault that keeps a transaction from finishing at a site. */
 
-import type { EntityId, Faults, FoldContext, KnownLimit } from '../../../checks/api.ts'
-import { NONE, programOf } from '../../../checks/api.ts'
+import type { EntityId, Faults, FoldContext, KnownLimit } from '../../../simulation/checks/api.ts'
+import { NONE, programOf } from '../../../simulation/checks/api.ts'
 import { LogFailures, watchLogRecords } from './log-failures.ts'
 
 const CLIENTS = [

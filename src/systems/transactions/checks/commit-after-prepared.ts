@@ -1,4 +1,4 @@
-import { type Checker, type EntityId, EntityType } from '../../../checks/api.ts'
+import { type Checker, type EntityId, EntityType } from '../../../simulation/checks/api.ts'
 import { LogFailures } from './log-failures.ts'
 
 export const commitAfterPrepared: Checker = {

@@ -1,5 +1,5 @@
-import type { BranchState, Checker, EntityId } from '../../../checks/api.ts'
-import { EndReason, Faults, NOT_AT_REST } from '../../../checks/api.ts'
+import type { BranchState, Checker, EntityId } from '../../../simulation/checks/api.ts'
+import { EndReason, Faults, NOT_AT_REST } from '../../../simulation/checks/api.ts'
 import { Blocking } from './blocking.ts'
 
 export const knowerFrees: Checker = {

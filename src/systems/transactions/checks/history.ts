@@ -1,5 +1,5 @@
-import type { Access, Checker, EntityId, Transaction } from '../../../checks/api.ts'
-import { serialize } from '../../../checks/api.ts'
+import type { Access, Checker, EntityId, Transaction } from '../../../simulation/checks/api.ts'
+import { serialize } from '../../../simulation/checks/api.ts'
 import { LogFailures } from './log-failures.ts'
 import { lineage, topOf } from './paths.ts'
 

@@ -1,4 +1,4 @@
-import type { BranchState, Checker, EntityId, FoldContext } from '../../../checks/api.ts'
+import type { BranchState, Checker, EntityId, FoldContext } from '../../../simulation/checks/api.ts'
 import { LogFailures } from './log-failures.ts'
 
 /**

@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 import { atomicOutcome } from './atomic-outcome.ts'
 import { commitAfterPrepared } from './commit-after-prepared.ts'
 import { commitRecordDecides } from './commit-record-decides.ts'

@@ -1,4 +1,4 @@
-import type { Checker } from '../../../checks/api.ts'
+import type { Checker } from '../../../simulation/checks/api.ts'
 import { watchTransactions } from './transactions.ts'
 
 export const listCompleteAtFlag: Checker = {

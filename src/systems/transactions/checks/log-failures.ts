@@ -4,7 +4,7 @@ import type {
   KnownLimit,
   RecordIndex,
   Verdict,
-} from '../../../checks/api.ts'
+} from '../../../simulation/checks/api.ts'
 
 export interface LoggedRecord {
   readonly host: EntityId

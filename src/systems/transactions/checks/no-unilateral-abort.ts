@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 import { LogFailures } from './log-failures.ts'
 
 /** Judged from earlier decisions, not from the reason that a site reports. */

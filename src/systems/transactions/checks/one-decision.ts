@@ -1,4 +1,4 @@
-import type { Checker, EntityId } from '../../../checks/api.ts'
+import type { Checker, EntityId } from '../../../simulation/checks/api.ts'
 import { LogFailures } from './log-failures.ts'
 
 /** Transaction names are unique across coordinators. */

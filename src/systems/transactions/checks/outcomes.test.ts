@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
 import { failingExtremes } from '../../../testing/runs/extremes.ts'
 import { records, trial } from '../../../testing/runs/trial.ts'
 import { trialDoubled } from '../../../testing/runs/two-instances.ts'
-import { Kind } from '../../../trace/kinds.ts'
 
 function run(id, parameters, ...faults) {
   const interventions = faults.map(([ms, action, target, amount]) => ({

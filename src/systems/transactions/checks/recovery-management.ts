@@ -1,6 +1,11 @@
 /** Liveness and safety of QuickSilver's transaction managers. */
 
-import { type Checker, type EntityId, type KnownLimit, livenessCheck } from '../../../checks/api.ts'
+import {
+  type Checker,
+  type EntityId,
+  type KnownLimit,
+  livenessCheck,
+} from '../../../simulation/checks/api.ts'
 import { Blocking } from './blocking.ts'
 
 export const nothingBearsTheTid = livenessCheck({

@@ -1,4 +1,4 @@
-import type { FoldContext, Verdict } from '../../../checks/api.ts'
+import type { FoldContext, Verdict } from '../../../simulation/checks/api.ts'
 import { watchTransactions } from './transactions.ts'
 
 /** Compares the pages on disk whenever a transaction ends or is recovered. */

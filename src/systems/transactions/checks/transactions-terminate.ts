@@ -1,6 +1,6 @@
 /** Liveness of transactions, at the participants and at the clients. */
 
-import { type EntityId, type KnownLimit, livenessCheck } from '../../../checks/api.ts'
+import { type EntityId, type KnownLimit, livenessCheck } from '../../../simulation/checks/api.ts'
 import { Blocking, isClient } from './blocking.ts'
 
 export const transactionsTerminate = livenessCheck({

@@ -1,6 +1,6 @@
 /** Tracks intentions list transactions and their pages on disk. */
-import type { BlockState, EntityId, FoldContext } from '../../../checks/api.ts'
-import { EntityType } from '../../../checks/api.ts'
+import type { BlockState, EntityId, FoldContext } from '../../../simulation/checks/api.ts'
+import { EntityType } from '../../../simulation/checks/api.ts'
 import { watchBlockStates } from '../../storage/checks/block-states.ts'
 
 interface Operation {

@@ -1,7 +1,7 @@
 // Feeds atomic-outcome every kind of audit result.
 import { expect, test } from 'vitest'
+import { Kind } from '../../../simulation/trace/kinds.ts'
 import { FakeRun } from '../../../testing/runs/fake-run.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { WorkEnd } from '../records.ts'
 import { atomicOutcome } from './atomic-outcome.ts'
 

@@ -1,8 +1,8 @@
 /** Latency and throughput of a commit protocol. */
 
-import { countOf, defineMetrics } from '../../../metrics/reducers.ts'
-import type { FoldContext } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { countOf, defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 export const meanMs = (nanos: readonly number[]): number | null =>
   nanos.length === 0 ? null : nanos.reduce((a, b) => a + b) / nanos.length / 1e6

@@ -1,10 +1,15 @@
 /** The cost and outcome of atomic commit. */
 
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import { counting, countOf, defineMetrics, meanDuration } from '../../../metrics/reducers.ts'
-import type { BranchState } from '../../../trace/fields.ts'
-import type { FoldContext, Measure } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import {
+  counting,
+  countOf,
+  defineMetrics,
+  meanDuration,
+} from '../../../simulation/metrics/reducers.ts'
+import type { BranchState } from '../../../simulation/trace/fields.ts'
+import type { FoldContext, Measure } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { datagrams } from '../records.ts'
 
 const COORDINATOR = 'commit-coordinator'

@@ -1,5 +1,5 @@
-import { defineMetrics } from '../../../metrics/reducers.ts'
-import type { Metric } from '../../../trace/fold.ts'
+import { defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import type { Metric } from '../../../simulation/trace/fold.ts'
 import { COST_METRICS } from './commit-costs.ts'
 import { COMMITMENT_METRICS } from './commitment.ts'
 import { NESTING_METRICS } from './nesting.ts'

@@ -1,8 +1,8 @@
 /** What failures cost a flat or nested transaction. */
 
-import { counting, countOf, defineMetrics } from '../../../metrics/reducers.ts'
-import type { FoldContext, Measure } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { counting, countOf, defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext, Measure } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { firstHost } from '../../storage/metrics/first-host.ts'
 import { meanMs } from './commit-costs.ts'
 

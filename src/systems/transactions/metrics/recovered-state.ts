@@ -1,6 +1,6 @@
 /** Recovery metrics that several storage services share. */
 
-import type { FoldContext, Measure } from '../../../trace/fold.ts'
+import type { FoldContext, Measure } from '../../../simulation/trace/fold.ts'
 import { directoryState } from '../../bullet/metrics/directories.ts'
 import { versionState } from '../../bullet/metrics/versions.ts'
 import { stableState } from '../../storage/metrics/stable-storage.ts'

@@ -1,9 +1,9 @@
 /** What QuickSilver's transaction managers clean up, and with how many messages. */
 
 import { sum } from '../../../base/arithmetic.ts'
-import { defineMetrics } from '../../../metrics/reducers.ts'
-import type { FoldContext, Measure } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext, Measure } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 /** Returns the number of resources that running servers hold. */
 function heldResources(context: FoldContext): () => number {

@@ -1,9 +1,9 @@
 /** Recovery metrics of an intentions list. */
 
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import { countOf, defineMetrics } from '../../../metrics/reducers.ts'
-import type { FoldContext } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { countOf, defineMetrics } from '../../../simulation/metrics/reducers.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { firstHost } from '../../storage/metrics/first-host.ts'
 
 /** The longest recovery, or null without a restart. */

@@ -1,8 +1,8 @@
 /** What an audit finds of a transfer, and how long recovery takes. */
 
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import type { FoldContext } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import type { FoldContext } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 import { firstHost } from '../../storage/metrics/first-host.ts'
 
 /** In write order. */

@@ -1,7 +1,7 @@
 /** Program definitions for two-phase commit. */
 
-import type { Arguments, Pid, ProcessLookup } from '../../../kernel/api.ts'
-import { arg, defineProgram, FAN_OUT, fromMs, NO_PROCESS } from '../../../kernel/api.ts'
+import type { Arguments, Pid, ProcessLookup } from '../../../simulation/kernel/api.ts'
+import { arg, defineProgram, FAN_OUT, fromMs, NO_PROCESS } from '../../../simulation/kernel/api.ts'
 import { Coordinator, coordinator } from './commitment/coordinator.ts'
 import { EarlyCoordinator, faultyVote } from './commitment/mutants.ts'
 import { participant } from './commitment/participant.ts'

@@ -1,4 +1,4 @@
-import type { ProgramDefinition } from '../../../kernel/api.ts'
+import type { ProgramDefinition } from '../../../simulation/kernel/api.ts'
 import { coordinatorProgram, participantProgram, watcherProgram } from './commitment.ts'
 import { NESTED_PROGRAMS } from './nested/programs.ts'
 import { cacheWriterProgram, numberServerProgram } from './number-server.ts'

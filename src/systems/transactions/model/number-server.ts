@@ -1,6 +1,6 @@
 /** Program definitions for the number server and its cache flusher. */
-import type { Pid, Program } from '../../../kernel/api.ts'
-import { arg, Delay, defineProgram, fromMs, message, Send } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../simulation/kernel/api.ts'
+import { arg, Delay, defineProgram, fromMs, message, Send } from '../../../simulation/kernel/api.ts'
 import { numberServer } from './number-server/server.ts'
 import { Request } from './protocol.ts'
 

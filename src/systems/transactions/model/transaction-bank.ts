@@ -6,7 +6,7 @@ import {
   Note,
   type Program,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Abort, Begin, Commit, Operate, ReadLabelled } from './intentions/interface.ts'
 import { type Account, INTENTIONS_MAX } from './intentions/pages.ts'
 import { transactionServer } from './intentions/server.ts'

@@ -1,5 +1,5 @@
 /** Clients of two-phase commit: one updates an item at every participant, the other only reads. */
-import type { Arguments, Pid, Program } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Delay,
@@ -9,7 +9,7 @@ import {
   Note,
   Send,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { sitesText } from './commitment/transaction.ts'
 import { userTransactions } from './commitment/user-transactions.ts'
 import { Request } from './protocol.ts'

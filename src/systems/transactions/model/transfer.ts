@@ -1,6 +1,6 @@
 /** A transfer that takes several writes, and an auditor that reads the result. */
 
-import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -15,7 +15,7 @@ import {
   Result,
   Send,
   Show,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import type { WorkEnd } from '../records.ts'
 import { FROM_DISK, NEVER_WRITTEN } from './number-server/server.ts'
 import { Request } from './protocol.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { chipText } from '../../../analysis/lesson/figure.ts'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { textsOfSlide } from '../../../testing/library/stage-texts.ts'
 import { figureOf } from '../../../testing/pictures/lesson-run.ts'
 import { trial } from '../../../testing/runs/trial.ts'

@@ -1,12 +1,12 @@
 /** What the scenarios of atomic commit share. */
 
-import { outcome } from '../../../document/authoring/lesson-parts.ts'
+import { outcome } from '../../../scenario/document/authoring/lesson-parts.ts'
 import {
   choiceParameter,
   type Outcome,
   type Parameter,
-} from '../../../document/authoring/shorthand.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
+} from '../../../scenario/document/authoring/shorthand.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 
 export const fanOutParameter = (
   description = 'Whether the coordinator waits for each participant’s reply before it calls the next.',

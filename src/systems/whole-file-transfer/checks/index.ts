@@ -1,5 +1,11 @@
-import type { Checker, EntityId, FoldContext, KnownLimit, RecordOf } from '../../../checks/api.ts'
-import { checkPerInstance, programOf } from '../../../checks/api.ts'
+import type {
+  Checker,
+  EntityId,
+  FoldContext,
+  KnownLimit,
+  RecordOf,
+} from '../../../simulation/checks/api.ts'
+import { checkPerInstance, programOf } from '../../../simulation/checks/api.ts'
 import { volumeDamage } from '../../andrew/checks/volume-damage.ts'
 import { report } from '../../files/checks/limits.ts'
 

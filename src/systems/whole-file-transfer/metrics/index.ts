@@ -1,6 +1,6 @@
-import { metricsFor } from '../../../metrics/reducers.ts'
-import type { Measure } from '../../../trace/fold.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { metricsFor } from '../../../simulation/metrics/reducers.ts'
+import type { Measure } from '../../../simulation/trace/fold.ts'
+import type { EntityId } from '../../../simulation/trace/record.ts'
 
 type Session = Record<'begun' | 'openMs' | 'totalMs' | 'bytes' | 'diskOps', number> & {
   path: string

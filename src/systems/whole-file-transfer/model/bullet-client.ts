@@ -1,6 +1,6 @@
 /** The file interface on a Bullet server, whose names are numbers: `/f1`, `/f2`, … */
-import { Emit, message, type Pid, type Segment, type Step } from '../../../kernel/api.ts'
-import { SendResult } from '../../../trace/kinds.ts'
+import { Emit, message, type Pid, type Segment, type Step } from '../../../simulation/kernel/api.ts'
+import { SendResult } from '../../../simulation/trace/kinds.ts'
 import { openWhole } from '../../andrew/model/afs1-client.ts'
 import { unlessMissing } from '../../andrew/model/connection.ts'
 import { ask, readVersion, saveVersion } from '../../bullet/model/immutable-store/client.ts'

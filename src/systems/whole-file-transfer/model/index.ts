@@ -1,6 +1,6 @@
 /** The same reads and the same edit on each service. */
 
-import type { Arguments, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import type { Arguments, Program, ProgramDefinition, Step } from '../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -12,7 +12,7 @@ import {
   GetTime,
   Note,
   sleepUntil,
-} from '../../../kernel/api.ts'
+} from '../../../simulation/kernel/api.ts'
 import { Afs2Client } from '../../andrew/model/afs2-client.ts'
 import { recordCall } from '../../andrew/model/application.ts'
 import { Connection } from '../../andrew/model/connection.ts'

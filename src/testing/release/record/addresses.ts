@@ -1,8 +1,8 @@
 /** Records the addresses that hold no run: those of the lab, the course and the pages of text. */
 import { readFileSync } from 'node:fs'
-import { library } from '../../../registry/catalogue.ts'
-import { SHORT_COURSE } from '../../../registry/lectures.ts'
-import { formIn, queryOf } from '../../../ui/lab/sweep-query.ts'
+import { library } from '../../../scenario/registry/catalogue.ts'
+import { SHORT_COURSE } from '../../../scenario/registry/lectures.ts'
+import { formIn, queryOf } from '../../../ui/experimenting/lab/sweep-query.ts'
 import { COURSE_END, courseLink, labLink } from '../../../ui/store/links/plain-links.ts'
 import { sweepAt } from '../sweep-results.ts'
 

@@ -1,9 +1,9 @@
 /** Records the challenges and the exercise that a teacher sets, with students' answers and their marks. */
 import Papa from 'papaparse'
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import { tryExercise } from '../../../marking/new-exercise.ts'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { Check } from '../../../search/check.ts'
+import { tryExercise } from '../../../many-runs/marking/new-exercise.ts'
+import { Check } from '../../../many-runs/search/check.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { linkOf } from '../../../ui/store/links/link.ts'
 import { testPage } from '../../page/page.ts'
 import { assignmentFacts, markFacts } from '../assignment-facts.ts'

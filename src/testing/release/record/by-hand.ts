@@ -1,6 +1,6 @@
 /** Links with operations by hand, one for each Python lesson that offers them. */
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { entryOf, linkTo, withFaults } from './links.ts'
 
 export const PYTHON_ENTRIES: Readonly<Record<string, readonly string[]>> = {

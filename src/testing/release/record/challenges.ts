@@ -1,7 +1,8 @@
 /** Records which conditions of a saved file's challenge are met at its start, and by its solution. */
-import { library } from '../../../registry/catalogue.ts'
-import { judgeAttempt } from '../../../search/attempt.ts'
-import { startOf } from '../../../search/results/challenge.ts'
+
+import { judgeAttempt } from '../../../many-runs/search/attempt.ts'
+import { startOf } from '../../../many-runs/search/results/challenge.ts'
+import { library } from '../../../scenario/registry/catalogue.ts'
 
 export const recordChallenges = (): object[] =>
   library.flatMap((document) =>

@@ -1,5 +1,5 @@
 /** Records the links that the page writes for changed values, compared runs, results and plots. */
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { linkOf } from '../../../ui/store/links/link.ts'
 import { linkToStep } from '../../../ui/store/links/plain-links.ts'
 import { testPage } from '../../page/page.ts'

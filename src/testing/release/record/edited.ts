@@ -1,7 +1,7 @@
 /** Links to lightly edited copies of the library's protocols, with what each opened. */
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import { caseStudies, library } from '../../../registry/catalogue.ts'
-import { documentForLink, editedCopy } from '../../../share/edited-lesson.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import { caseStudies, library } from '../../../scenario/registry/catalogue.ts'
+import { documentForLink, editedCopy } from '../../../sharing/links/edited-lesson.ts'
 import { trial } from '../../runs/trial.ts'
 import { digestOfText } from '../digest.ts'
 import { linkTo } from './links.ts'

@@ -1,11 +1,11 @@
 /** Adds the library's protocols to the stored editions. `npm run editions` and `npm run release` call it. */
 import { writeFileSync } from 'node:fs'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { documents } from '../../../registry/catalogue.ts'
-import { editionOf, hasEditions } from '../../../share/edited-lesson.ts'
-import { formatPacked } from '../../../share/packed.ts'
-import { changesBetween } from '../../../share/text-changes.ts'
-import { editionsOf, PACKED_EDITIONS } from '../../../upgrade/editions.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { documents } from '../../../scenario/registry/catalogue.ts'
+import { editionOf, hasEditions } from '../../../sharing/links/edited-lesson.ts'
+import { formatPacked } from '../../../sharing/links/packed.ts'
+import { changesBetween } from '../../../sharing/links/text-changes.ts'
+import { editionsOf, PACKED_EDITIONS } from '../../../sharing/upgrade/editions.ts'
 
 /** A stored edition with the same code takes the lesson's story. None is ever removed. */
 export function withEdition(editions: readonly ScenarioDocument[], lesson: ScenarioDocument) {
@@ -36,6 +36,6 @@ export function renewEditions(): string[] {
     return lesson.id
   })
   const text = JSON.stringify(Object.fromEntries(packed), null, 2)
-  writeFileSync('src/upgrade/editions.json', `${text}\n`)
+  writeFileSync('src/sharing/upgrade/editions.json', `${text}\n`)
   return changed
 }

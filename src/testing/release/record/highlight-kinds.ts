@@ -4,8 +4,8 @@ import type { Item } from '../../../analysis/lesson/model.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { runTracks } from '../../../analysis/timeline/run-tracks.ts'
 import type { Stage } from '../../../analysis/timeline/track.ts'
-import { networksOf } from '../../../trace/networks.ts'
-import type { PictureRun } from '../../../ui/picture/moment.ts'
+import { networksOf } from '../../../simulation/trace/networks.ts'
+import type { PictureRun } from '../../../ui/drawing/picture/moment.ts'
 
 const RECENT_ITEMS = 40
 const RECENT_BARS = 4

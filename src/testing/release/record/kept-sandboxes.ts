@@ -1,6 +1,6 @@
 /** Records what a tab keeps of its Sandboxes, with the link at which it is then reloaded. */
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { press, pressesHere } from '../../../ui/sandbox/pressing.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { press, pressesHere } from '../../../ui/experimenting/sandbox/pressing.ts'
 import type { Store } from '../../../ui/store/app-state.ts'
 import { keepSandboxes } from '../../../ui/store/links/kept-sandboxes.ts'
 import { linkOf } from '../../../ui/store/links/link.ts'

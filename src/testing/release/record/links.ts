@@ -1,16 +1,21 @@
 /** Links as this version writes them, and class lists made of them. */
 import Papa from 'papaparse'
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { activeSteps } from '../../../document/story/active-steps.ts'
-import { namedInputs, runOfStep } from '../../../document/story/pictures.ts'
-import { entries, exercises, library, libraryDocument } from '../../../registry/catalogue.ts'
-import { ChallengeSearch } from '../../../search/challenge-search.ts'
-import { startOf } from '../../../search/results/challenge.ts'
-import { parseIntervention } from '../../../share/interventions.ts'
-import { decodeLink, encodeLink } from '../../../share/link.ts'
-import { type LinkState, type LinkView, PANES, USUAL_VIEW } from '../../../share/state.ts'
-import type { RunInputs } from '../../../trace/run-inputs.ts'
+import { ChallengeSearch } from '../../../many-runs/search/challenge-search.ts'
+import { startOf } from '../../../many-runs/search/results/challenge.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { activeSteps } from '../../../scenario/document/story/active-steps.ts'
+import { namedInputs, runOfStep } from '../../../scenario/document/story/pictures.ts'
+import {
+  entries,
+  exercises,
+  library,
+  libraryDocument,
+} from '../../../scenario/registry/catalogue.ts'
+import { parseIntervention } from '../../../sharing/links/interventions.ts'
+import { decodeLink, encodeLink } from '../../../sharing/links/link.ts'
+import { type LinkState, type LinkView, PANES, USUAL_VIEW } from '../../../sharing/links/state.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import { applyEdits } from '../../fixtures/answers/edits.ts'
 import { ANSWERS } from '../../fixtures/answers/index.ts'
 import { cachedTrial } from '../../library/cached-runs.ts'

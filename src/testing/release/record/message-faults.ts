@@ -1,6 +1,6 @@
 /** Injects a fault on a drawn message, as its menu does. */
-import type { Intervention } from '../../../trace/run-inputs.ts'
-import { lessonModelOf } from '../../../ui/picture/load-model.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
+import { lessonModelOf } from '../../../ui/drawing/picture/load-model.ts'
 import type { Store } from '../../../ui/store/app-state.ts'
 
 export interface MessageFault extends Pick<Intervention, 'action' | 'amount'> {

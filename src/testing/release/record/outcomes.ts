@@ -1,5 +1,5 @@
 /** The exit codes and operations of runs by hand, and the verdicts of `check`. */
-import { library } from '../../../registry/catalogue.ts'
+import { library } from '../../../scenario/registry/catalogue.ts'
 import { type Outcome, outcomeOf } from '../outcome.ts'
 import { PYTHON_ENTRIES } from './by-hand.ts'
 

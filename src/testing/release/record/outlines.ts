@@ -1,18 +1,23 @@
 /** Records lectures that a teacher has edited in the outline, as their links, their files and the browser's storage. */
 
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import { TAKEAWAY } from '../../../document/story/pictures.ts'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import type { LectureContents } from '../../../share/lecture.ts'
-import { lectureText } from '../../../ui/lecture/lecture-file.ts'
-import { rowsOfSteps, stepsOfExplanation } from '../../../ui/lecture/new-steps.ts'
-import { partOfRun, type Row, readRows, runsOfRows } from '../../../ui/lecture/outline.ts'
-import { changeStep, withStepsStored } from '../../../ui/lecture/own-steps.ts'
-import { describeOwnPage, rewordRow } from '../../../ui/lecture/rewording.ts'
-import { insertRows, moveRow, type RowEdit, skipRow } from '../../../ui/lecture/row-edits.ts'
-import { linkToStart } from '../../../ui/share/lecture-link.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import { TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import type { LectureContents } from '../../../sharing/links/lecture.ts'
 import { linkOf } from '../../../ui/store/links/link.ts'
 import { openAccount } from '../../../ui/store/modes/account.ts'
+import { lectureText } from '../../../ui/teaching/lecture/lecture-file.ts'
+import { rowsOfSteps, stepsOfExplanation } from '../../../ui/teaching/lecture/new-steps.ts'
+import { partOfRun, type Row, readRows, runsOfRows } from '../../../ui/teaching/lecture/outline.ts'
+import { changeStep, withStepsStored } from '../../../ui/teaching/lecture/own-steps.ts'
+import { describeOwnPage, rewordRow } from '../../../ui/teaching/lecture/rewording.ts'
+import {
+  insertRows,
+  moveRow,
+  type RowEdit,
+  skipRow,
+} from '../../../ui/teaching/lecture/row-edits.ts'
+import { linkToStart } from '../../../ui/teaching/share/lecture-link.ts'
 import { testPage } from '../../page/page.ts'
 import { giveLecture, outlineOf } from '../lecture-facts.ts'
 import { pageAt } from '../screen-facts.ts'
@@ -33,7 +38,7 @@ const question = (text: string) => ({
 })
 
 async function rowsOf(...links: string[]): Promise<Row[]> {
-  const { lectureOfLinks } = await import('../../../ui/lecture/adding.ts')
+  const { lectureOfLinks } = await import('../../../ui/teaching/lecture/adding.ts')
   return readRows((await lectureOfLinks(links)) as LectureContents)
 }
 
@@ -99,7 +104,7 @@ async function ownPages(): Promise<readonly Row[]> {
 /** `link` is what Share gives, and `address` is that of the author's tab. */
 async function stored(title: string, rows: readonly Row[]) {
   const [localStorage] = ['localStorage', 'sessionStorage'].map(stubStorage)
-  const { openOwnLecture } = await import('../../../ui/lecture/editing.ts')
+  const { openOwnLecture } = await import('../../../ui/teaching/lecture/editing.ts')
   const lecture = { id: 'edited', title, lessons: runsOfRows(withStepsStored(rows)).map(partOfRun) }
   const { store, state, finish } = testPage()
   await finish(openOwnLecture(store, lecture))

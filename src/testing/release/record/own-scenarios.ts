@@ -1,10 +1,10 @@
 /** Records users' own scenarios in every form in which the page keeps them or gives them away. */
-import type { RunInputs } from '../../../trace/run-inputs.ts'
-import { lectureText } from '../../../ui/lecture/lecture-file.ts'
-import { partOfRun, type Row, readRows, runsOfRows } from '../../../ui/lecture/outline.ts'
-import { changeStep, withStepsStored } from '../../../ui/lecture/own-steps.ts'
-import { reword } from '../../../ui/own-scenario/keeping.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import { reword } from '../../../ui/authoring/own-scenario/keeping.ts'
 import { linkOf } from '../../../ui/store/links/link.ts'
+import { lectureText } from '../../../ui/teaching/lecture/lecture-file.ts'
+import { partOfRun, type Row, readRows, runsOfRows } from '../../../ui/teaching/lecture/outline.ts'
+import { changeStep, withStepsStored } from '../../../ui/teaching/lecture/own-steps.ts'
 import { scenarioTab } from '../../page/scenario-author.ts'
 import { outlineOf } from '../lecture-facts.ts'
 import { scenarioFactsOf } from '../own-scenario-facts.ts'
@@ -117,11 +117,11 @@ async function recordScenario({
 }: Scenario) {
   const [localStorage, sessionStorage] = ['localStorage', 'sessionStorage'].map(stubStorage)
   // These modules read the storage as they load.
-  const { addAllPages } = await import('../../../ui/lecture/adding.ts')
-  const { storedLectures } = await import('../../../ui/lecture/stored-lecture.ts')
-  const { FILES } = await import('../../../ui/share/files.ts')
-  const { linkToStart } = await import('../../../ui/share/lecture-link.ts')
-  const { linkToReplay, sharedLink } = await import('../../../ui/share/share-dialog.tsx')
+  const { addAllPages } = await import('../../../ui/teaching/lecture/adding.ts')
+  const { storedLectures } = await import('../../../ui/teaching/lecture/stored-lecture.ts')
+  const { FILES } = await import('../../../ui/teaching/share/files.ts')
+  const { linkToStart } = await import('../../../ui/teaching/share/lecture-link.ts')
+  const { linkToReplay, sharedLink } = await import('../../../ui/teaching/share/share-dialog.tsx')
   const { store, state, act, make, finish } = scenarioTab()
   await make('')
   const { parameters, interventions } = state().inputs

@@ -1,10 +1,10 @@
 /** The link of each step, question, answer and takeaway. pages.test.ts shows that the page writes the same links. */
 
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { activeSteps } from '../../../document/story/active-steps.ts'
-import type { LessonPage } from '../../../document/story/pages.ts'
-import { TAKEAWAY } from '../../../document/story/pictures.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { activeSteps } from '../../../scenario/document/story/active-steps.ts'
+import type { LessonPage } from '../../../scenario/document/story/pages.ts'
+import { TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
 import { linkTo } from './links.ts'
 
 export interface RecordedPage {

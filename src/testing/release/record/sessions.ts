@@ -1,5 +1,5 @@
 /** Records the links that the page writes for sessions in the shell, with what their terminals show. */
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { setOtherUsers } from '../../../ui/store/changes/parameter-actions.ts'
 import { linkOf } from '../../../ui/store/links/link.ts'
 import { testPage } from '../../page/page.ts'

@@ -1,14 +1,17 @@
 /** Writes a teacher's steps for every lesson, and records what their fields do. */
-import { pictureOfStep, runId } from '../../../document/annotation/annotated-runs.ts'
-import { labelsOf } from '../../../document/annotation/labels.ts'
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { FORMAT } from '../../../document/format.ts'
-import { LIMITS } from '../../../document/limits.ts'
-import { type AnnotatedStep, TEXT_LIMITS } from '../../../document/schema/annotation-schema.ts'
-import { namedInputs, type Picture } from '../../../document/story/pictures.ts'
-import { library } from '../../../registry/catalogue.ts'
-import type { PictureRun } from '../../../ui/picture/moment.ts'
+import { pictureOfStep, runId } from '../../../scenario/document/annotation/annotated-runs.ts'
+import { labelsOf } from '../../../scenario/document/annotation/labels.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { FORMAT } from '../../../scenario/document/format.ts'
+import { LIMITS } from '../../../scenario/document/limits.ts'
+import {
+  type AnnotatedStep,
+  TEXT_LIMITS,
+} from '../../../scenario/document/schema/annotation-schema.ts'
+import { namedInputs, type Picture } from '../../../scenario/document/story/pictures.ts'
+import { library } from '../../../scenario/registry/catalogue.ts'
+import type { PictureRun } from '../../../ui/drawing/picture/moment.ts'
 import { cachedTrial } from '../../library/cached-runs.ts'
 import { slidesOf } from '../../library/slides.ts'
 import {

@@ -1,16 +1,16 @@
 /** Records a teacher's lessons and their drafts, and a lecture as its links, its file and the browser's storage. */
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import type { Annotation } from '../../../document/schema/annotation-schema.ts'
-import { TAKEAWAY } from '../../../document/story/pictures.ts'
-import { twoMachines } from '../../../document/templates/two-machines.ts'
-import { exercises, libraryDocument } from '../../../registry/catalogue.ts'
-import { linkOfPart } from '../../../share/lecture-pages.ts'
-import { lectureText } from '../../../ui/lecture/lecture-file.ts'
-import { rowsOfSteps, stepsOfExplanation } from '../../../ui/lecture/new-steps.ts'
-import { press } from '../../../ui/sandbox/pressing.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import type { Annotation } from '../../../scenario/document/schema/annotation-schema.ts'
+import { TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
+import { twoMachines } from '../../../scenario/document/templates/two-machines.ts'
+import { exercises, libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { linkOfPart } from '../../../sharing/links/lecture-pages.ts'
+import { press } from '../../../ui/experimenting/sandbox/pressing.ts'
 import { linkOf } from '../../../ui/store/links/link.ts'
 import { linkToPractice } from '../../../ui/store/links/plain-links.ts'
 import { finishDraft } from '../../../ui/store/story/annotating.ts'
+import { lectureText } from '../../../ui/teaching/lecture/lecture-file.ts'
+import { rowsOfSteps, stepsOfExplanation } from '../../../ui/teaching/lecture/new-steps.ts'
 import { testPage } from '../../page/page.ts'
 import { pageAt } from '../screen-facts.ts'
 import { openFile } from '../sections.ts'
@@ -178,8 +178,8 @@ async function* lectureLinks(): AsyncGenerator<string> {
 export async function recordLectures(): Promise<object[]> {
   const [localStorage, sessionStorage] = ['localStorage', 'sessionStorage'].map(stubStorage)
   // This module reads the storage as it loads.
-  const { keepLecture, useLecture } = await import('../../../ui/lecture/stored-lecture.ts')
-  const { lectureOfLinks } = await import('../../../ui/lecture/adding.ts')
+  const { keepLecture, useLecture } = await import('../../../ui/teaching/lecture/stored-lecture.ts')
+  const { lectureOfLinks } = await import('../../../ui/teaching/lecture/adding.ts')
   const title = 'Week 3: “failures” & <b>recovery</b>'
   const links = []
   for await (const link of lectureLinks()) links.push(link)

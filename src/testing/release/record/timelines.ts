@@ -1,7 +1,7 @@
 /** Records links to Timelines, with and without a range, and to Sandboxes in which several jobs run. */
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import type { ChosenRange } from '../../../share/chosen-range.ts'
-import { press } from '../../../ui/sandbox/pressing.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import type { ChosenRange } from '../../../sharing/links/chosen-range.ts'
+import { press } from '../../../ui/experimenting/sandbox/pressing.ts'
 import { linkOf } from '../../../ui/store/links/link.ts'
 import { linkToStep } from '../../../ui/store/links/plain-links.ts'
 import { testPage } from '../../page/page.ts'

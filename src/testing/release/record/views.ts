@@ -1,6 +1,6 @@
 /** Records a link to each pane and tab, in a lesson, an experiment and a Sandbox. */
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { press } from '../../../ui/sandbox/pressing.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { press } from '../../../ui/experimenting/sandbox/pressing.ts'
 import { linkOf } from '../../../ui/store/links/link.ts'
 import { testPage } from '../../page/page.ts'
 import { stateAt, viewOf } from '../screen-facts.ts'

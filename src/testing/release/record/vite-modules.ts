@@ -6,7 +6,7 @@ import {
   gallery,
   lectures as listed,
   glossary as terms,
-} from '../../../registry/catalogue.ts'
+} from '../../../scenario/registry/catalogue.ts'
 import { cachedPool } from '../../library/practice-problems.ts'
 
 export const lectures = listed.map((lecture) => ({ ...lecture, related: [] }))

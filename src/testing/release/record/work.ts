@@ -1,9 +1,9 @@
 /** Records what the page keeps in the browser's storage. */
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import { newProtocol } from '../../../document/templates/new-protocol.ts'
-import { exercises, libraryDocument } from '../../../registry/catalogue.ts'
-import { encodeLink } from '../../../share/link.ts'
-import { USUAL_VIEW } from '../../../share/state.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import { newProtocol } from '../../../scenario/document/templates/new-protocol.ts'
+import { exercises, libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { encodeLink } from '../../../sharing/links/link.ts'
+import { USUAL_VIEW } from '../../../sharing/links/state.ts'
 import { readProgress, rememberStep } from '../../../ui/store/progress.ts'
 import { TEMPLATES } from '../../fixtures/templates.ts'
 
@@ -25,9 +25,11 @@ export function stubStorage(name: string): Record<string, string> {
 export async function recordWork() {
   const [localStorage, sessionStorage] = ['localStorage', 'sessionStorage'].map(stubStorage)
   // These modules read the storage as they load.
-  const { listDrafts, startDraft, useDrafts } = await import('../../../ui/editor/drafts.ts')
-  const { keepLecture } = await import('../../../ui/lecture/stored-lecture.ts')
-  const { lectureOfLinks } = await import('../../../ui/lecture/adding.ts')
+  const { listDrafts, startDraft, useDrafts } = await import(
+    '../../../ui/authoring/editor/drafts.ts'
+  )
+  const { keepLecture } = await import('../../../ui/teaching/lecture/stored-lecture.ts')
+  const { lectureOfLinks } = await import('../../../ui/teaching/lecture/adding.ts')
   const [lesson, exercise] = [libraryDocument('paxos'), exercises[0]]
   startDraft('My protocol', newProtocol, {})
   startDraft('Unfinished “protocol”', 'class Server(Node:\n', {})

@@ -1,8 +1,11 @@
 /** An exercise's answer as a Python file. Its last line is a comment that holds the task and its locks. */
-import { EXERCISE_COMMENT, packedExerciseIn } from '../../document/loading/input-file.ts'
-import { orRefused } from '../../document/refusal.ts'
-import { checksum } from '../../share/encoding.ts'
-import { formatPacked, parsePacked } from '../../share/packed.ts'
+import {
+  EXERCISE_COMMENT,
+  packedExerciseIn,
+} from '../../../scenario/document/loading/input-file.ts'
+import { orRefused } from '../../../scenario/document/refusal.ts'
+import { checksum } from '../../../sharing/links/encoding.ts'
+import { formatPacked, parsePacked } from '../../../sharing/links/packed.ts'
 import type { Draft } from './drafts.ts'
 
 type Protocol = NonNullable<Draft['protocol']>

@@ -1,6 +1,6 @@
 /** The names that this build defines and the JSON Schema leaves open, as schemas. */
-import type { Vocabulary } from '../../runner/vocabulary.ts'
-import { Kind } from '../../trace/kinds.ts'
+import type { Vocabulary } from '../../../scenario/runner/vocabulary.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
 import { fieldOf, type Value } from './outline.ts'
 import type { JsonSchema } from './schema-walk.ts'
 

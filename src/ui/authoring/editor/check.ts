@@ -1,13 +1,13 @@
 /** Checks a draft: first with the loader, then by a trial run, which finds bad arguments and endless loops. */
 import known from 'virtual:known'
-import { moment } from '../../analysis/wording/numbers.ts'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import type { Refused } from '../../document/refusal.ts'
-import type { RunSummary } from '../../trace/setup.ts'
-import type { UpgradedScenario } from '../../upgrade/scenario.ts'
-import type { SimulationClient } from '../../worker/client.ts'
-import { HOST_LIMITS, loadDocument } from '../store/links/own-document.ts'
-import { endedWords } from '../transport/end-reason.ts'
+import { moment } from '../../../analysis/wording/numbers.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import type { Refused } from '../../../scenario/document/refusal.ts'
+import type { UpgradedScenario } from '../../../scenario/upgrade/scenario.ts'
+import type { RunSummary } from '../../../simulation/trace/setup.ts'
+import type { SimulationClient } from '../../../worker/client.ts'
+import { HOST_LIMITS, loadDocument } from '../../store/links/own-document.ts'
+import { endedWords } from '../../views/transport/end-reason.ts'
 import { type Problem, problemAt, scriptFailures } from './problem.ts'
 
 export type Verdict =

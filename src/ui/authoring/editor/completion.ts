@@ -1,5 +1,5 @@
 /** What can be written at the cursor: fields and values from the JSON Schema, and names from the draft. */
-import type { Vocabulary } from '../../runner/vocabulary.ts'
+import type { Vocabulary } from '../../../scenario/runner/vocabulary.ts'
 import { builtInSchemas } from './built-in-names.ts'
 import { namesFor } from './document-names.ts'
 import { type Entry, outline, type Range, TOKEN, type Value } from './outline.ts'

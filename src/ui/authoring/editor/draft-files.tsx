@@ -1,11 +1,11 @@
 /** Drafts from and to files. */
 import { type ReactElement, useEffect } from 'react'
-import { Button } from '../controls/button.tsx'
-import { download } from '../controls/download.ts'
-import { characterOf } from '../keyboard/key-character.ts'
-import { readChosen } from '../loading/read-files.ts'
-import type { Store } from '../store/app-state.ts'
-import { useAppStore } from '../store/context.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { download } from '../../drawing/controls/download.ts'
+import { characterOf } from '../../site/keyboard/key-character.ts'
+import { readChosen } from '../../site/loading/read-files.ts'
+import type { Store } from '../../store/app-state.ts'
+import { useAppStore } from '../../store/context.ts'
 import { pythonFileText } from './answer-file.ts'
 import { type Draft, editFile, useDrafts } from './drafts.ts'
 

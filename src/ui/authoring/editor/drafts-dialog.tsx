@@ -1,8 +1,8 @@
 /** Lists, opens and deletes drafts. */
 import { type ReactElement, useEffect, useReducer, useState } from 'react'
-import { Button } from '../controls/button.tsx'
-import { Dialog } from '../dialogs/dialog.tsx'
-import { useAppStore } from '../store/context.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { Dialog } from '../../site/dialogs/dialog.tsx'
+import { useAppStore } from '../../store/context.ts'
 import {
   type Draft,
   deleteDraft,

@@ -1,10 +1,10 @@
 /** The editor's drafts. Each has its own storage key, so tabs that edit different drafts never collide. */
 
 import { create } from 'zustand'
-import type { Exercise } from '../../document/document.ts'
-import { isProtocol, protocolFile } from '../../document/loading/input-file.ts'
-import type { Store } from '../store/app-state.ts'
-import { askForPersistentStorage } from '../store/own-work/persistent-storage.ts'
+import type { Exercise } from '../../../scenario/document/document.ts'
+import { isProtocol, protocolFile } from '../../../scenario/document/loading/input-file.ts'
+import type { Store } from '../../store/app-state.ts'
+import { askForPersistentStorage } from '../../store/own-work/persistent-storage.ts'
 import { protocolOfFile } from './answer-file.ts'
 
 export interface Draft {

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react'
-import { IS_FULL_SITE } from '../loading/offline.ts'
+import { IS_FULL_SITE } from '../../site/loading/offline.ts'
 
 const PAGES = {
   'writing-a-scenario': 'Guide',

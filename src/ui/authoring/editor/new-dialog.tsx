@@ -1,8 +1,8 @@
 /** Starts a draft from a template. */
 import type { ReactElement } from 'react'
-import { TEMPLATES } from '../../registry/templates.ts'
-import { Dialog } from '../dialogs/dialog.tsx'
-import { useAppStore } from '../store/context.ts'
+import { TEMPLATES } from '../../../scenario/registry/templates.ts'
+import { Dialog } from '../../site/dialogs/dialog.tsx'
+import { useAppStore } from '../../store/context.ts'
 import { rememberProtocolDraft, showDraft, startDraft } from './drafts.ts'
 
 export function NewDialog({ onClose }: { readonly onClose: () => void }): ReactElement {

@@ -1,5 +1,5 @@
 /** An error or a warning, with its position in the draft. */
-import type { RunSummary } from '../../trace/setup.ts'
+import type { RunSummary } from '../../../simulation/trace/setup.ts'
 import { locate } from './locate.ts'
 import type { Range } from './outline.ts'
 

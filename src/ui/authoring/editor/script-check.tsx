@@ -1,11 +1,11 @@
 /** Check for a JSON scenario that declares the faults it tolerates. It acts on the preview. */
 import { type ReactElement, useEffect } from 'react'
-import { groupDigits } from '../../analysis/wording/numbers.ts'
-import { Button } from '../controls/button.tsx'
+import { groupDigits } from '../../../analysis/wording/numbers.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import type { Store } from '../../store/app-state.ts'
+import { StoreContext, useApp } from '../../store/context.ts'
 import { CheckBar } from '../protocol/check-bar.tsx'
 import { cancelCheck, startCheck, useCheck } from '../protocol/use-check.ts'
-import type { Store } from '../store/app-state.ts'
-import { StoreContext, useApp } from '../store/context.ts'
 import { preview, useChecked } from './session.ts'
 
 export function ScriptCheck(): ReactElement {

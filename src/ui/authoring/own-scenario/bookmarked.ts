@@ -1,8 +1,8 @@
 /** A bookmark of the author's own scenario holds the students' link, whose edits are not stored. The author is told so. */
 import type { StoreApi } from 'zustand/vanilla'
-import type { Store } from '../store/app-state.ts'
-import { firstVersion } from '../store/modes/places.ts'
-import { shownTitle } from '../store/own-scenario.ts'
+import type { Store } from '../../store/app-state.ts'
+import { firstVersion } from '../../store/modes/places.ts'
+import { shownTitle } from '../../store/own-scenario.ts'
 import { openStored } from './opening.ts'
 import { replaceScenario } from './renaming.ts'
 import { linkToStore, SCENARIOS, storedScenario } from './stored-scenarios.ts'

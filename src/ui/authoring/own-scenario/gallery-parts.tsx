@@ -1,12 +1,12 @@
 /** What the gallery shows of the user's own scenarios. Their storage is loaded only if it holds one. */
 import type { ReactElement } from 'react'
-import { Button } from '../controls/button.tsx'
-import { withRuntime } from '../loading/page-store.ts'
-import { part } from '../loading/part.tsx'
-import { useAppStore } from '../store/context.ts'
-import { loadFailure } from '../store/load-failure.ts'
-import { readPreference, recallOfLecture } from '../store/memory.ts'
-import { SCENARIO_KEYS } from '../store/own-scenario.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { withRuntime } from '../../site/loading/page-store.ts'
+import { part } from '../../site/loading/part.tsx'
+import { useAppStore } from '../../store/context.ts'
+import { loadFailure } from '../../store/load-failure.ts'
+import { readPreference, recallOfLecture } from '../../store/memory.ts'
+import { SCENARIO_KEYS } from '../../store/own-scenario.ts'
 
 const ScenarioList = part(() => import('./scenario-list.tsx').then((its) => its.ScenarioList))
 

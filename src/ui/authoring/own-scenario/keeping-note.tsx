@@ -1,7 +1,7 @@
 /** Tells a scenario's author where it is kept, once it has been stored. */
 import type { ReactElement } from 'react'
-import { useApp } from '../store/context.ts'
-import { useKeepingSentence } from '../store/own-work/sentences.ts'
+import { useApp } from '../../store/context.ts'
+import { useKeepingSentence } from '../../store/own-work/sentences.ts'
 import { SCENARIOS } from './stored-scenarios.ts'
 
 export function KeepingNote(): ReactElement | null {

@@ -3,12 +3,12 @@
  * was made to. An edit of any other, to which Back or a second tab has led, is kept as a copy.
  */
 import type { StoreApi } from 'zustand/vanilla'
-import { decodeLink } from '../../share/link.ts'
-import type { OwnScenario } from '../../share/state.ts'
-import type { AppState, Store } from '../store/app-state.ts'
-import { isEmptySandbox } from '../store/modes/operations.ts'
-import { newScenario, shownTitle } from '../store/own-scenario.ts'
-import { notStored } from '../store/own-work/sentences.ts'
+import { decodeLink } from '../../../sharing/links/link.ts'
+import type { OwnScenario } from '../../../sharing/links/state.ts'
+import type { AppState, Store } from '../../store/app-state.ts'
+import { isEmptySandbox } from '../../store/modes/operations.ts'
+import { newScenario, shownTitle } from '../../store/own-scenario.ts'
+import { notStored } from '../../store/own-work/sentences.ts'
 import { offerStored } from './bookmarked.ts'
 import { keepUndo } from './kept-undo.ts'
 import { openStored } from './opening.ts'

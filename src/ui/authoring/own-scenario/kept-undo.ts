@@ -1,15 +1,15 @@
 /** Keeps the versions of a scenario to which Undo leads in the tab's storage, so that they outlast a reload and a visit to the gallery. */
 import type { StoreApi } from 'zustand/vanilla'
-import { cached } from '../../base/cached.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { checksum } from '../../share/encoding.ts'
-import { decodeLink, encodeLink } from '../../share/link.ts'
-import { type OwnScenario, USUAL_VIEW } from '../../share/state.ts'
-import type { AppState, Store } from '../store/app-state.ts'
-import { isSameRun } from '../store/changes/values.ts'
-import { recallSandbox, rememberSandbox } from '../store/memory.ts'
-import { type Bookmark, bookmarkOf } from '../store/modes/bookmark.ts'
-import { shellMode } from '../store/modes/mode.ts'
+import { cached } from '../../../base/cached.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { checksum } from '../../../sharing/links/encoding.ts'
+import { decodeLink, encodeLink } from '../../../sharing/links/link.ts'
+import { type OwnScenario, USUAL_VIEW } from '../../../sharing/links/state.ts'
+import type { AppState, Store } from '../../store/app-state.ts'
+import { isSameRun } from '../../store/changes/values.ts'
+import { recallSandbox, rememberSandbox } from '../../store/memory.ts'
+import { type Bookmark, bookmarkOf } from '../../store/modes/bookmark.ts'
+import { shellMode } from '../../store/modes/mode.ts'
 
 type Version = Pick<Bookmark, 'inputs' | 'changes' | 'cursor'>
 

@@ -1,9 +1,9 @@
 /** Gives the Sandbox on screen other words, or another id. */
 import type { StoreApi } from 'zustand/vanilla'
-import type { OwnScenario } from '../../share/state.ts'
-import { isOpeningLine } from '../../trace/run-inputs.ts'
-import type { AppState, Store } from '../store/app-state.ts'
-import type { Bookmark } from '../store/modes/bookmark.ts'
+import type { OwnScenario } from '../../../sharing/links/state.ts'
+import { isOpeningLine } from '../../../simulation/trace/run-inputs.ts'
+import type { AppState, Store } from '../../store/app-state.ts'
+import type { Bookmark } from '../../store/modes/bookmark.ts'
 import type { StoredScenario } from './stored-scenarios.ts'
 import { versions } from './versions.ts'
 

@@ -1,8 +1,8 @@
 /** A scenario's instructions, and the buttons that go through its actions. */
 import type { ReactElement } from 'react'
-import { Button } from '../controls/button.tsx'
-import { useApp } from '../store/context.ts'
-import { progressWords, replayTargetNs } from '../store/modes/replay.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useApp } from '../../store/context.ts'
+import { progressWords, replayTargetNs } from '../../store/modes/replay.ts'
 import './replay-controls.css'
 
 function TurnButton({ direction }: { readonly direction: 1 | -1 }): ReactElement {

@@ -1,13 +1,13 @@
 /** What the Sandbox of a typed session has for a scenario or a replay. Only those load its controls. */
 import type { ReactElement } from 'react'
-import { Button } from '../controls/button.tsx'
-import { part } from '../loading/part.tsx'
-import type { AppState } from '../store/app-state.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { experimentHere } from '../store/modes/mode.ts'
-import { isEmptySandbox } from '../store/modes/operations.ts'
-import { actionsOf, isReplayed, replay, startOfReplay } from '../store/modes/replay.ts'
-import { whenReady } from '../store/runs/when-ready.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { part } from '../../site/loading/part.tsx'
+import type { AppState } from '../../store/app-state.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { experimentHere } from '../../store/modes/mode.ts'
+import { isEmptySandbox } from '../../store/modes/operations.ts'
+import { actionsOf, isReplayed, replay, startOfReplay } from '../../store/modes/replay.ts'
+import { whenReady } from '../../store/runs/when-ready.ts'
 
 const InstructionText = part(() => import('./replay-controls.tsx').then((its) => its.Instructions))
 

@@ -1,16 +1,16 @@
 /** The scenarios that this browser keeps. Each is stored in the form of a lecture, whose only part is its link. */
-import { BEGIN } from '../../analysis/cursors.ts'
-import { changedParameters } from '../../document/parameters.ts'
-import { type LectureContents, lecturePart } from '../../share/lecture.ts'
-import { linkOfPart } from '../../share/lecture-pages.ts'
-import { decodeLink, encodeLink } from '../../share/link.ts'
-import { type OwnScenario, USUAL_VIEW } from '../../share/state.ts'
-import { isLecture } from '../lecture/stored-lecture.ts'
-import type { AppState } from '../store/app-state.ts'
-import { SCENARIO_KEYS, shownTitle } from '../store/own-scenario.ts'
-import { BrowserStore } from '../store/own-work/browser-store.ts'
-import { titleAmong, versionOfLink } from '../store/own-work/versions.ts'
-import '../store/links/own-document.ts'
+import { BEGIN } from '../../../analysis/cursors.ts'
+import { changedParameters } from '../../../scenario/document/parameters.ts'
+import { type LectureContents, lecturePart } from '../../../sharing/links/lecture.ts'
+import { linkOfPart } from '../../../sharing/links/lecture-pages.ts'
+import { decodeLink, encodeLink } from '../../../sharing/links/link.ts'
+import { type OwnScenario, USUAL_VIEW } from '../../../sharing/links/state.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { SCENARIO_KEYS, shownTitle } from '../../store/own-scenario.ts'
+import { BrowserStore } from '../../store/own-work/browser-store.ts'
+import { titleAmong, versionOfLink } from '../../store/own-work/versions.ts'
+import { isLecture } from '../../teaching/lecture/stored-lecture.ts'
+import '../../store/links/own-document.ts'
 
 export type StoredScenario = LectureContents
 

@@ -1,8 +1,8 @@
 /** The title in the top bar, which can be typed over. */
 import type { ReactElement } from 'react'
-import { LIMITS } from '../../document/limits.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { UNTITLED } from '../store/own-scenario.ts'
+import { LIMITS } from '../../../scenario/document/limits.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { UNTITLED } from '../../store/own-scenario.ts'
 import { reword } from './keeping.ts'
 import './title-field.css'
 

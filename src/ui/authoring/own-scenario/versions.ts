@@ -1,4 +1,4 @@
-import type { OwnScenario } from '../../share/state.ts'
+import type { OwnScenario } from '../../../sharing/links/state.ts'
 import type { StoredScenario } from './stored-scenarios.ts'
 
 interface Version {

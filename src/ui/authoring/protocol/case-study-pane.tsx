@@ -1,12 +1,12 @@
 /** A case study: what happened, and buttons for its failing run and its repair. */
 import type { ReactElement } from 'react'
-import { namedInputs } from '../../document/story/pictures.ts'
-import { Button } from '../controls/button.tsx'
-import { useApp, useAppStore } from '../store/context.ts'
-import { showExperimentStep } from '../store/playback/experiment-playback.ts'
-import { afterRun } from '../store/runs/when-ready.ts'
+import { namedInputs } from '../../../scenario/document/story/pictures.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { showExperimentStep } from '../../store/playback/experiment-playback.ts'
+import { afterRun } from '../../store/runs/when-ready.ts'
 import { showOutcome } from './use-check.ts'
-import '../challenge/challenge.css'
+import '../../lesson/challenge/challenge.css'
 
 export function CaseStudyPane(): ReactElement | null {
   const store = useAppStore()

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { newProtocol } from '../../document/templates/new-protocol.ts'
-import { loadProtocol } from '../../protocol/load.ts'
+import { newProtocol } from '../../../scenario/document/templates/new-protocol.ts'
+import { loadProtocol } from '../../../simulation/protocol/load.ts'
 import { DECORATORS, FUNCTIONS, MEMBERS, optionsAt } from './completion.ts'
 
 function offered(typed: string): string[] {

@@ -1,6 +1,6 @@
 /** Completes the protocol API, the file's own names and the members of `self`. */
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete'
-import { BUILTINS } from '../../python/builtins.ts'
+import { BUILTINS } from '../../../simulation/python/builtins.ts'
 
 /** Each line is a signature and what it means. */
 const described = (lines: readonly (readonly [string, string])[]): Completion[] =>

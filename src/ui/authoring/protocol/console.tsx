@@ -1,11 +1,11 @@
 /** What the protocol has printed. Each line leads to its instant. */
 import { type ReactElement, useState } from 'react'
-import { count, groupDigits, moment } from '../../analysis/wording/numbers.ts'
-import { countWhile } from '../../base/search.ts'
-import type { PrintedLine } from '../../trace/setup.ts'
-import type { RunView } from '../store/app-state.ts'
-import { useAppStore, useSettledCursor } from '../store/context.ts'
-import { jump } from '../store/playback/lesson-playback.ts'
+import { count, groupDigits, moment } from '../../../analysis/wording/numbers.ts'
+import { countWhile } from '../../../base/search.ts'
+import type { PrintedLine } from '../../../simulation/trace/setup.ts'
+import type { RunView } from '../../store/app-state.ts'
+import { useAppStore, useSettledCursor } from '../../store/context.ts'
+import { jump } from '../../store/playback/lesson-playback.ts'
 
 /** Of a longer list, those around the cursor are shown. */
 const MOST_LINES = 200

@@ -1,15 +1,15 @@
 /** A counterexample in words: why the invariant is false, and its causes, each of which leads to its step. */
 import { type ReactElement, useEffect, useRef } from 'react'
-import { brief, count } from '../../analysis/wording/numbers.ts'
-import { NS_PER_MS } from '../../base/time-units.ts'
-import type { Explanation } from '../../experiment/explanation.ts'
-import { Bold } from '../controls/bold.tsx'
-import { ExperimentPager } from '../experiment/experiment-pane.tsx'
-import { FoldButton } from '../experiment/plain-fold.tsx'
-import { experimentIndex, isAtResult } from '../store/changes/experiment.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { ALL_EVENTS } from '../store/pictures/experiment-focus.ts'
-import { showExperimentStep } from '../store/playback/experiment-playback.ts'
+import { brief, count } from '../../../analysis/wording/numbers.ts'
+import { NS_PER_MS } from '../../../base/time-units.ts'
+import type { Explanation } from '../../../explanation/explanation.ts'
+import { Bold } from '../../drawing/controls/bold.tsx'
+import { ExperimentPager } from '../../experimenting/experiment/experiment-pane.tsx'
+import { FoldButton } from '../../experimenting/experiment/plain-fold.tsx'
+import { experimentIndex, isAtResult } from '../../store/changes/experiment.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { ALL_EVENTS } from '../../store/pictures/experiment-focus.ts'
+import { showExperimentStep } from '../../store/playback/experiment-playback.ts'
 
 export function CounterexampleSteps({ steps }: Pick<Explanation, 'steps'>): ReactElement {
   const store = useAppStore()

@@ -1,23 +1,23 @@
 /** A repair exercise: its task, and whether the code on screen solves it. */
 import { type ReactElement, useEffect, useMemo } from 'react'
-import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
-import type { Exercise, ScenarioDocument } from '../../document/document.ts'
+import { joinWithAnd } from '../../../analysis/wording/describe-intervention.ts'
+import type { Exercise, ScenarioDocument } from '../../../scenario/document/document.ts'
+import { taskOf } from '../../../sharing/upgrade/current-exercise.ts'
 import {
   isOwnCheck,
   isStarter,
   lockProblem,
   requiredBy,
   shortfallOf,
-} from '../../protocol/exercise.ts'
-import { outageText } from '../../protocol/long-outage.ts'
-import { taskOf } from '../../upgrade/current-exercise.ts'
-import { Button } from '../controls/button.tsx'
+} from '../../../simulation/protocol/exercise.ts'
+import { outageText } from '../../../simulation/protocol/long-outage.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { linkTo } from '../../store/links/plain-links.ts'
 import { listDrafts } from '../editor/drafts.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { linkTo } from '../store/links/plain-links.ts'
 import { replaceCode, useCode } from './session.ts'
 import { type CheckState, checkOnce, hasVerdict, useCheck } from './use-check.ts'
-import '../challenge/challenge.css'
+import '../../lesson/challenge/challenge.css'
 
 export function ExercisePane(): ReactElement | null {
   const document = useApp((s) => s.document)
@@ -102,7 +102,7 @@ function Task({
   useEffect(() => {
     const state = store.getState()
     if (isSolved && state.embed)
-      void import('../embed/embed.ts').then(({ reportSolvedExercise }) =>
+      void import('../../teaching/embed/embed.ts').then(({ reportSolvedExercise }) =>
         reportSolvedExercise(state),
       )
   }, [isSolved, store])

@@ -2,7 +2,7 @@
 import { syntaxTree } from '@codemirror/language'
 import { type EditorState, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
-import type { ExecutedLines } from '../../analysis/protocol/code-trace.ts'
+import type { ExecutedLines } from '../../../analysis/protocol/code-trace.ts'
 import { revealLines } from './locked-folds.ts'
 
 const setLines = StateEffect.define<DecorationSet>()

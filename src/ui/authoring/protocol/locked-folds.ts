@@ -9,12 +9,12 @@ import {
 } from '@codemirror/language'
 import { type EditorState, StateEffect } from '@codemirror/state'
 import { type EditorView, keymap } from '@codemirror/view'
-import { count } from '../../analysis/wording/numbers.ts'
-import type { ExplanationStep } from '../../experiment/explanation.ts'
-import { lockedIn } from '../../protocol/locked-code.ts'
-import type { Locks } from '../../protocol/model.ts'
-import { PythonError } from '../../python/errors.ts'
-import { parse } from '../../python/parse.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
+import type { ExplanationStep } from '../../../explanation/explanation.ts'
+import { lockedIn } from '../../../simulation/protocol/locked-code.ts'
+import type { Locks } from '../../../simulation/protocol/model.ts'
+import { PythonError } from '../../../simulation/python/errors.ts'
+import { parse } from '../../../simulation/python/parse.ts'
 
 export function revealLines(view: EditorView, numbers: Iterable<number>): void {
   const { doc } = view.state

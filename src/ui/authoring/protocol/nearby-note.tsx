@@ -1,8 +1,8 @@
 /** An edit that shifts a timer can make a counterexample pass. A short search near it tells that from a repair. */
 import { type ReactElement, useEffect, useState } from 'react'
-import { runCheck } from '../../worker/client-pool.ts'
-import { Button } from '../controls/button.tsx'
-import { useApp, useAppStore } from '../store/context.ts'
+import { runCheck } from '../../../worker/client-pool.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useApp, useAppStore } from '../../store/context.ts'
 import { checkJobOf, startCheck } from './use-check.ts'
 
 type Status = 'running' | 'found' | 'clean' | 'none'

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { exercises, libraryDocument } from '../../registry/catalogue.ts'
-import { emptyBrowser, teacherTab } from '../../testing/page/teacher-walk.ts'
+import { exercises, libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { emptyBrowser, teacherTab } from '../../../testing/page/teacher-walk.ts'
 import { listDrafts } from '../editor/drafts.ts'
 import { openCode, replaceCode } from './session.ts'
 

@@ -1,10 +1,10 @@
 /** The likely mistakes that the run on screen shows in a protocol and its stage. */
 import { type ReactElement, useMemo } from 'react'
-import { hasEndedNormally } from '../../experiment/warnings/lesson.ts'
-import { stageWarnings } from '../../experiment/warnings/stage.ts'
-import { useLessonModel } from '../picture/use-lesson-model.ts'
-import type { RunView } from '../store/app-state.ts'
-import { useApp } from '../store/context.ts'
+import { hasEndedNormally } from '../../../explanation/warnings/lesson.ts'
+import { stageWarnings } from '../../../explanation/warnings/stage.ts'
+import { useLessonModel } from '../../drawing/picture/use-lesson-model.ts'
+import type { RunView } from '../../store/app-state.ts'
+import { useApp } from '../../store/context.ts'
 
 export function RunWarnings({ run }: { readonly run: RunView }): ReactElement[] {
   const document = useApp((s) => s.document)

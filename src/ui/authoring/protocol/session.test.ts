@@ -1,14 +1,14 @@
 // An edit of the code changes the scenario, and leaves a teacher's pages or a challenge on top of it.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { exercises, libraryDocument } from '../../registry/catalogue.ts'
-import { marksIn } from '../../testing/fixtures/private-lecture.ts'
-import { startLink } from '../../testing/page/lecturer.ts'
-import { emptyBrowser, teacherTab } from '../../testing/page/teacher-walk.ts'
-import { addWhatIsOnScreen } from '../lecture/adding.ts'
-import { entryLinksOf } from '../store/links/entry-links.ts'
-import { challengeHere, maySearch } from '../store/scenario.ts'
-import { draftChallenge } from '../store/story/annotating.ts'
-import { stepHere } from '../store/story/steps.ts'
+import { exercises, libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { marksIn } from '../../../testing/fixtures/private-lecture.ts'
+import { startLink } from '../../../testing/page/lecturer.ts'
+import { emptyBrowser, teacherTab } from '../../../testing/page/teacher-walk.ts'
+import { entryLinksOf } from '../../store/links/entry-links.ts'
+import { challengeHere, maySearch } from '../../store/scenario.ts'
+import { draftChallenge } from '../../store/story/annotating.ts'
+import { stepHere } from '../../store/story/steps.ts'
+import { addWhatIsOnScreen } from '../../teaching/lecture/adding.ts'
 import { editCode, loadCode, openCode, useCode } from './session.ts'
 
 const lesson = libraryDocument('leader-election')

@@ -1,7 +1,7 @@
 /** What Share says about the code in its link. */
 import type { ReactElement } from 'react'
-import type { Exercise, ScenarioDocument } from '../../document/document.ts'
-import { lockProblem } from '../../protocol/exercise.ts'
+import type { Exercise, ScenarioDocument } from '../../../scenario/document/document.ts'
+import { lockProblem } from '../../../simulation/protocol/exercise.ts'
 import { SOLVED, standingOf } from './exercise-pane.tsx'
 import { isEditing, useCode } from './session.ts'
 import { type CheckState, hasVerdict, useCheck } from './use-check.ts'

@@ -1,7 +1,7 @@
 /** The run that the code, its results and its variables are about. */
 import { useState } from 'react'
-import type { AppState, RunView } from '../store/app-state.ts'
-import { useApp } from '../store/context.ts'
+import type { AppState, RunView } from '../../store/app-state.ts'
+import { useApp } from '../../store/context.ts'
 
 /** The finished run of the document on screen. */
 export const finishedRun = ({ run, inputs }: AppState): RunView | null =>

@@ -2,10 +2,7 @@
 
 import { create } from 'zustand'
 import type { StoreApi } from 'zustand/vanilla'
-import { failureOf } from '../../analysis/protocol/failure.ts'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { changedParameters } from '../../document/parameters.ts'
+import { failureOf } from '../../../analysis/protocol/failure.ts'
 import {
   budgetOf,
   CHECK_RUNS,
@@ -15,21 +12,24 @@ import {
   noWorkSentence,
   type Tally,
   tooSlowSentence,
-} from '../../search/results/check.ts'
-import { isCall } from '../../trace/calls.ts'
-import { NONE } from '../../trace/record.ts'
-import { formatIntervention, type RunInputs } from '../../trace/run-inputs.ts'
-import { runCheck } from '../../worker/client-pool.ts'
-import type { CheckRequest } from '../../worker/messages.ts'
-import type { AppState, Store } from '../store/app-state.ts'
-import { useApp } from '../store/context.ts'
-import { bookmarkOf } from '../store/modes/bookmark.ts'
-import { offerReturn } from '../store/modes/experiment.ts'
-import { showResult } from '../store/playback/experiment-playback.ts'
-import { endOf, jump } from '../store/playback/lesson-playback.ts'
-import { NOTHING_SELECTED } from '../store/runs/on-screen.ts'
-import { afterRun } from '../store/runs/when-ready.ts'
-import { maySearch } from '../store/scenario.ts'
+} from '../../../many-runs/search/results/check.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { changedParameters } from '../../../scenario/document/parameters.ts'
+import { isCall } from '../../../simulation/trace/calls.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
+import { formatIntervention, type RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import { runCheck } from '../../../worker/client-pool.ts'
+import type { CheckRequest } from '../../../worker/messages.ts'
+import type { AppState, Store } from '../../store/app-state.ts'
+import { useApp } from '../../store/context.ts'
+import { bookmarkOf } from '../../store/modes/bookmark.ts'
+import { offerReturn } from '../../store/modes/experiment.ts'
+import { showResult } from '../../store/playback/experiment-playback.ts'
+import { endOf, jump } from '../../store/playback/lesson-playback.ts'
+import { NOTHING_SELECTED } from '../../store/runs/on-screen.ts'
+import { afterRun } from '../../store/runs/when-ready.ts'
+import { maySearch } from '../../store/scenario.ts'
 
 export interface CheckState extends Omit<Tally, 'mostSteps'> {
   readonly document: ScenarioDocument

@@ -1,7 +1,7 @@
 /** The heading and the values of one column in the table of variables. */
 import type { ReactElement } from 'react'
-import type { AlignedLists } from '../../analysis/protocol/aligned-lists.ts'
-import type { Cell, Column } from '../../analysis/protocol/variable-table.ts'
+import type { AlignedLists } from '../../../analysis/protocol/aligned-lists.ts'
+import type { Cell, Column } from '../../../analysis/protocol/variable-table.ts'
 
 const LONGEST_OLD_VALUE = 12
 

@@ -1,8 +1,8 @@
 import { Fragment, type ReactElement } from 'react'
-import { asTyped } from '../../analysis/wording/marks.ts'
-import { figuresIn } from '../../analysis/wording/numbers.ts'
-import { boldParts } from '../../base/marked-text.ts'
-import { splitAtValues } from '../../base/text-direction.ts'
+import { asTyped } from '../../../analysis/wording/marks.ts'
+import { figuresIn } from '../../../analysis/wording/numbers.ts'
+import { boldParts } from '../../../base/marked-text.ts'
+import { splitAtValues } from '../../../base/text-direction.ts'
 
 /** Text in which **bold** is the only mark; it never becomes HTML. */
 export function Bold({ text }: { readonly text: string }): ReactElement {

@@ -1,7 +1,7 @@
 /** Labelled form fields. */
 
 import { type ReactElement, type Ref, useState } from 'react'
-import { readNumber } from '../../base/typed-number.ts'
+import { readNumber } from '../../../base/typed-number.ts'
 import './fields.css'
 
 interface Field<T> {

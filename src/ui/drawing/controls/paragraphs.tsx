@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react'
-import { paragraphsOf } from '../../base/marked-text.ts'
-import { directionOf } from '../../base/text-direction.ts'
+import { paragraphsOf } from '../../../base/marked-text.ts'
+import { directionOf } from '../../../base/text-direction.ts'
 import { Bold } from './bold.tsx'
 
 /** An author's text, whose placeholders have been filled. */

@@ -1,10 +1,10 @@
 // The fields that add rules of their own to the shared reader of numbers.
 import { expect, test } from 'vitest'
-import { parameterOf } from '../document/parameters.ts'
-import { libraryDocument } from '../registry/catalogue.ts'
-import { writtenArgument } from './act/asking.ts'
-import { typedValue } from './parameters/parameters.tsx'
-import { readTime } from './story/move-form.tsx'
+import { parameterOf } from '../../../scenario/document/parameters.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { writtenArgument } from '../../experimenting/act/asking.ts'
+import { typedValue } from '../../experimenting/parameters/parameters.tsx'
+import { readTime } from '../../lesson/story/move-form.tsx'
 
 function parameterFrom(lesson: string, key: string, text: string): string | number {
   const document = libraryDocument(lesson)

@@ -1,6 +1,6 @@
 /** Finds machines that can share an outline or a lane when space is short. */
-import type { LessonNode } from '../../analysis/lesson/model.ts'
-import { pushTo } from '../../analysis/lesson/sorted.ts'
+import type { LessonNode } from '../../../analysis/lesson/model.ts'
+import { pushTo } from '../../../analysis/lesson/sorted.ts'
 
 type Named = Pick<LessonNode, 'name'>
 

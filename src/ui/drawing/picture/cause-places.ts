@@ -1,7 +1,7 @@
 /** Finds a place for the number of each cause: on its arrow, beside its label or event, or for a fault at its machine. */
 
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { clamp } from '../../base/arithmetic.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { clamp } from '../../../base/arithmetic.ts'
 import { instantsOnLane } from './figures/event-instants.ts'
 import type { CauseMark, PictureRun } from './moment.ts'
 import type { Panel } from './scene.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { slidesOf } from '../../testing/library/slides.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { slidesOf } from '../../../testing/library/slides.ts'
 import { withSecondRun } from './composition.ts'
 
 async function comparison(id, step) {

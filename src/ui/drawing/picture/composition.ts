@@ -1,18 +1,18 @@
 /** Locates a step's picture in its runs. The page and the tests of the library both draw what this returns. */
 
-import { BEGIN, compareCursors } from '../../analysis/cursors.ts'
-import { resolveLook } from '../../analysis/lesson/look.ts'
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { rangeStart, stepCursors } from '../../analysis/story/story-steps.ts'
-import { countHappened, tiedEvents } from '../../analysis/story/tied-events.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
+import { BEGIN, compareCursors } from '../../../analysis/cursors.ts'
+import { resolveLook } from '../../../analysis/lesson/look.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { rangeStart, stepCursors } from '../../../analysis/story/story-steps.ts'
+import { countHappened, tiedEvents } from '../../../analysis/story/tied-events.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import {
   comparedPicture,
   figuresOf,
   machinesOfRun,
   type Picture,
-} from '../../document/story/pictures.ts'
-import type { Cursor } from '../../trace/cursor.ts'
+} from '../../../scenario/document/story/pictures.ts'
+import type { Cursor } from '../../../simulation/trace/cursor.ts'
 import type { PictureRun, PictureStep } from './moment.ts'
 
 export function stepOfPicture(

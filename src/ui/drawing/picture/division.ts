@@ -1,7 +1,7 @@
 /** Divides a run's part of the picture among its figures and its sequence diagram. */
 
-import type { Figure } from '../../analysis/lesson/figure.ts'
-import { sum } from '../../base/arithmetic.ts'
+import type { Figure } from '../../../analysis/lesson/figure.ts'
+import { sum } from '../../../base/arithmetic.ts'
 import { fitFigure } from './figures/figure.ts'
 import { legibleRulesHeight } from './figures/rules.ts'
 import type { Moment } from './moment.ts'

@@ -14,8 +14,8 @@ import type {
   Slots,
   SpaceTime,
   Table,
-} from '../../analysis/lesson/figure.ts'
-import type { Item, Status } from '../../analysis/lesson/model.ts'
+} from '../../../analysis/lesson/figure.ts'
+import type { Item, Status } from '../../../analysis/lesson/model.ts'
 import type { Moment } from './moment.ts'
 import type { Ray } from './sequence/arrows.ts'
 import type { Slot } from './sequence/grid.ts'

@@ -1,4 +1,4 @@
-import { RULES_FIGURE } from '../../trace/run-rules.ts'
+import { RULES_FIGURE } from '../../../simulation/trace/run-rules.ts'
 import type { PictureRun } from './moment.ts'
 
 export const drawsRules = (runs: readonly PictureRun[]): boolean =>

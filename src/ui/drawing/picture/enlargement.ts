@@ -1,5 +1,5 @@
 /** The part of a picture that fills its box, as under a magnifying glass. Nothing is laid out anew, so the class keeps its bearings. */
-import { clamp } from '../../base/arithmetic.ts'
+import { clamp } from '../../../base/arithmetic.ts'
 import type { Size } from './scene.ts'
 import type { Point } from './sketch.ts'
 

@@ -1,6 +1,6 @@
 /** How every picture shows a message that fails: how far it gets, and the sign of its fate. */
-import type { Fate } from '../../analysis/lesson/cable.ts'
-import type { Arrival } from '../../analysis/lesson/description.ts'
+import type { Fate } from '../../../analysis/lesson/cable.ts'
+import type { Arrival } from '../../../analysis/lesson/description.ts'
 import { boxAround, type Point, pathThrough, type Sketch } from './sketch.ts'
 
 /**

@@ -1,7 +1,7 @@
 /** What the picture had no room for, opened beside its marker. */
 import type { ReactElement } from 'react'
 import { createPortal } from 'react-dom'
-import { isolateDirection } from '../../base/text-direction.ts'
+import { isolateDirection } from '../../../base/text-direction.ts'
 import type { Anchor } from '../controls/anchor.ts'
 import { Popup } from '../controls/popup.tsx'
 import type { Target } from './sketch.ts'

@@ -1,9 +1,9 @@
 /** Keeps the sizes of a phone's pictures, so that each is searched for once, and if possible before it is shown. */
 
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { cached } from '../../base/cached.ts'
-import { LruCache } from '../../base/lru-cache.ts'
-import { atOnce, type Parts } from '../../base/parts.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { cached } from '../../../base/cached.ts'
+import { LruCache } from '../../../base/lru-cache.ts'
+import { atOnce, type Parts } from '../../../base/parts.ts'
 import { atStepEnd, isPhoneWidth, searchLegibleSize } from './legible-height.ts'
 import { type PictureRun, withBeside } from './moment.ts'
 import type { PictureSize, Size } from './scene.ts'

@@ -2,7 +2,7 @@
  * Most highlights name a thing of the model, such as the message `YES`. A teacher may instead type the words that a
  * drawing has composed, such as `P1 → C: YES`. A highlight that has found nothing else outlines the label with its words.
  */
-import { withoutIsolates } from '../../base/text-direction.ts'
+import { withoutIsolates } from '../../../base/text-direction.ts'
 import type { PictureRun, PictureStep } from './moment.ts'
 import { growBox, type Sketch } from './sketch.ts'
 

@@ -1,5 +1,5 @@
 /** The lanes on which the user can act, in the coordinates of the whole picture. */
-import type { RecordIndex } from '../../trace/record.ts'
+import type { RecordIndex } from '../../../simulation/trace/record.ts'
 import { CAUSE_RADIUS, placeCauses } from './cause-places.ts'
 import type { PictureRun } from './moment.ts'
 import type { Panel } from './scene.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { exchange, trial } from '../../testing/runs/trial.ts'
+import { exchange, trial } from '../../../testing/runs/trial.ts'
 import { keepLast } from './last-scene.ts'
 import { loadLessonModel } from './load-model.ts'
 import { sceneOf } from './scene.ts'

@@ -1,8 +1,8 @@
 /** Keeps a model's latest layouts, because most do not depend on the cursor. */
 
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { cached } from '../../base/cached.ts'
-import { LruCache } from '../../base/lru-cache.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { cached } from '../../../base/cached.ts'
+import { LruCache } from '../../../base/lru-cache.ts'
 import type { Moment } from './moment.ts'
 import type { Size } from './scene.ts'
 

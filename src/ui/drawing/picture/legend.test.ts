@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { explainedOnce } from '../../testing/experiments/experiments.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { explainedOnce } from '../../../testing/experiments/experiments.ts'
 import { ENTRIES } from './legend.tsx'
 import { Sketch } from './sketch.ts'
 import { TONES } from './tones.ts'

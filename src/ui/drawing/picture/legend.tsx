@@ -1,7 +1,7 @@
 /** The Lesson view's symbols, drawn by the code that draws them in the picture. */
 import type { ReactElement } from 'react'
-import type { Fate } from '../../analysis/lesson/cable.ts'
-import type { Tone } from '../../analysis/lesson/figure.ts'
+import type { Fate } from '../../../analysis/lesson/cable.ts'
+import type { Tone } from '../../../analysis/lesson/figure.ts'
 import { drawFailure } from './failures.ts'
 import { drawBreak } from './machines/network.ts'
 import { drawBracket, drawCount } from './sequence/items.ts'

@@ -9,7 +9,7 @@ import {
   useMemo,
   useState,
 } from 'react'
-import type { PicturePart } from '../../document/story/pictures.ts'
+import type { PicturePart } from '../../../scenario/document/story/pictures.ts'
 import { CauseMarks } from './cause-marks.tsx'
 import { type Enlargement, viewBoxOf } from './enlargement.ts'
 import { withoutSigns } from './footnote.ts'

@@ -1,8 +1,8 @@
 /** Loads the descriptions that apply to a finished run and builds its model, once for each trace. */
-import type { LessonRun } from '../../analysis/lesson/description.ts'
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { atOnce, type Parts } from '../../base/parts.ts'
-import type { Trace } from '../../trace/trace.ts'
+import type { LessonRun } from '../../../analysis/lesson/description.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { atOnce, type Parts } from '../../../base/parts.ts'
+import type { Trace } from '../../../simulation/trace/trace.ts'
 import { loadGraphLayout } from './machines/graph-layout.ts'
 
 const models = new WeakMap<Trace, LessonModel>()
@@ -18,8 +18,8 @@ export async function loadLessonModel(
 ): Promise<LessonModel> {
   if (!run.trace.isWhole) throw new Error('The Lesson view needs a finished run.')
   const [{ buildInParts }, { lessonsFor }] = await Promise.all([
-    import('../../analysis/lesson/build.ts'),
-    import('../../registry/lessons.ts'),
+    import('../../../analysis/lesson/build.ts'),
+    import('../../../scenario/registry/lessons.ts'),
     run.setup.networks && loadGraphLayout(),
   ])
   const modules = await Promise.all(lessonsFor(run).map(({ load }) => load()))

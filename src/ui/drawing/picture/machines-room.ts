@@ -3,9 +3,9 @@
  * at its step, and in a run by hand a standard one, so that no action moves them.
  */
 
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { isStep } from '../../analysis/lesson/picture-mode.ts'
-import { clamp } from '../../base/arithmetic.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { isStep } from '../../../analysis/lesson/picture-mode.ts'
+import { clamp } from '../../../base/arithmetic.ts'
 import { type Content, contentOf } from './content.ts'
 import { withStandardCards } from './machines/other-run.ts'
 import { type Section, sectionsOf } from './machines/sections.ts'

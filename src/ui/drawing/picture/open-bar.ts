@@ -1,5 +1,5 @@
 /** A bar that began before the picture does. Its left end is torn off, and has no outline. */
-import type { Tone } from '../../analysis/lesson/figure.ts'
+import type { Tone } from '../../../analysis/lesson/figure.ts'
 import type { Box, Sketch } from './sketch.ts'
 import { TONES } from './tones.ts'
 

@@ -1,6 +1,6 @@
 /** Tells whether a lower drawing of a picture says as much as a higher one, and as clearly. */
 
-import { pushTo } from '../../analysis/lesson/sorted.ts'
+import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import type { Panel } from './scene.ts'
 import { crosses } from './sequence/grid.ts'
 import { TIP, touches } from './sequence/labels.ts'

@@ -1,6 +1,6 @@
 /** Draws one run's part of the picture: its headings, its machines, and its figures or history. */
 
-import { nowAt } from '../../analysis/lesson/figure.ts'
+import { nowAt } from '../../../analysis/lesson/figure.ts'
 import type { Content } from './content.ts'
 import { divide, figureAsStage, halvesOf } from './division.ts'
 import { fitFigure } from './figures/figure.ts'

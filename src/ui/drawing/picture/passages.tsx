@@ -3,7 +3,7 @@
  * They lie above the targets, where the pointer can select them.
  */
 import { type MouseEvent as Click, memo, type ReactElement } from 'react'
-import { groupBy } from '../../base/group-by.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import { distanceTo, type Shape, type Span } from './sketch.ts'
 import { FONT } from './text.ts'
 

@@ -3,7 +3,7 @@
  * stay in place when the figures return beneath them.
  */
 
-import type { PicturePart } from '../../document/story/pictures.ts'
+import type { PicturePart } from '../../../scenario/document/story/pictures.ts'
 import { atStepEnd, sizeBeforeZoom } from './legible-height.ts'
 import type { PictureRun } from './moment.ts'
 import { type Panel, type PictureSize, scaleFor, sceneOf } from './scene.ts'

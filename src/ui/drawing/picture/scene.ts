@@ -1,7 +1,7 @@
 /** Divides the picture among its runs. A pure function of its arguments. */
 
-import { shortTime } from '../../analysis/wording/numbers.ts'
-import { clamp, sum } from '../../base/arithmetic.ts'
+import { shortTime } from '../../../analysis/wording/numbers.ts'
+import { clamp, sum } from '../../../base/arithmetic.ts'
 import { type Content, contentOf } from './content.ts'
 import { onSharedAxes } from './figures/shared-axes.ts'
 import { highlightLabels } from './label-highlights.ts'

@@ -2,7 +2,7 @@
 
 import { dequal } from 'dequal'
 import { type ReactElement, useState } from 'react'
-import { isolateDirection } from '../../base/text-direction.ts'
+import { isolateDirection } from '../../../base/text-direction.ts'
 import type { Shape, Sketch } from './sketch.ts'
 import { FONT, MONO } from './text.ts'
 

@@ -1,7 +1,7 @@
 /** A display list. Layout code draws into it without a DOM; shapes.tsx turns it into SVG. */
 
-import type { Tone } from '../../analysis/lesson/figure.ts'
-import { clamp } from '../../base/arithmetic.ts'
+import type { Tone } from '../../../analysis/lesson/figure.ts'
+import { clamp } from '../../../base/arithmetic.ts'
 import type { Drawn } from './drawn.ts'
 import type { PictureRun, Range } from './moment.ts'
 import { fitText, monoWidth, textWidth } from './text.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { library } from '../../registry/catalogue.ts'
-import { machinePictures, movesFromSteps } from '../../testing/library/machine-moves.ts'
-import { RULES_FIGURE } from '../../trace/run-rules.ts'
+import { library } from '../../../scenario/registry/catalogue.ts'
+import { RULES_FIGURE } from '../../../simulation/trace/run-rules.ts'
+import { machinePictures, movesFromSteps } from '../../../testing/library/machine-moves.ts'
 
 const withRules = library.flatMap((document) => {
   const pages = machinePictures(document).filter(({ figures }) => figures?.includes(RULES_FIGURE))

@@ -1,7 +1,7 @@
 /** Translates between places on a lane and instants. Each renderer chooses the scale that it has drawn. */
 import { scaleLinear } from 'd3-scale'
-import { eventBefore } from '../../analysis/lesson/lane-events.ts'
-import type { RecordIndex } from '../../trace/record.ts'
+import { eventBefore } from '../../../analysis/lesson/lane-events.ts'
+import type { RecordIndex } from '../../../simulation/trace/record.ts'
 import type { PictureRun } from './moment.ts'
 
 /** A place whose time is known. `at` is the record that is drawn there. */

@@ -1,5 +1,5 @@
 /** The theme's colour tokens for each tone. */
-import type { Tone } from '../../analysis/lesson/figure.ts'
+import type { Tone } from '../../../analysis/lesson/figure.ts'
 
 interface Colours {
   readonly fill: string

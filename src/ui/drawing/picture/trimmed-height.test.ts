@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { slideOf } from '../../testing/library/lesson-pages.ts'
+import { slideOf } from '../../../testing/library/lesson-pages.ts'
 import { keptSize } from './kept-size.ts'
 import { sizeBeforeZoom } from './legible-height.ts'
 import { scaleFor, sceneOf } from './scene.ts'

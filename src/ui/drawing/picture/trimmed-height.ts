@@ -1,11 +1,11 @@
 /** On an upright phone the text follows the picture. A step's lanes therefore move as close as they can without any loss. */
 
-import { BEGIN } from '../../analysis/cursors.ts'
-import { isStep } from '../../analysis/lesson/picture-mode.ts'
-import { cursorAt, positionAt } from '../../analysis/lesson/position.ts'
-import { sum } from '../../base/arithmetic.ts'
-import { cached } from '../../base/cached.ts'
-import type { Parts } from '../../base/parts.ts'
+import { BEGIN } from '../../../analysis/cursors.ts'
+import { isStep } from '../../../analysis/lesson/picture-mode.ts'
+import { cursorAt, positionAt } from '../../../analysis/lesson/position.ts'
+import { sum } from '../../../base/arithmetic.ts'
+import { cached } from '../../../base/cached.ts'
+import type { Parts } from '../../../base/parts.ts'
 import { drawsRules } from './draws-rules.ts'
 import { sizeBeforeZoom } from './legible-height.ts'
 import { DIAGRAM_CHROME } from './machines-room.ts'

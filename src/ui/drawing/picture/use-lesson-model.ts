@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import type { LessonRun } from '../../analysis/lesson/description.ts'
-import type { LessonModel } from '../../analysis/lesson/model.ts'
+import type { LessonRun } from '../../../analysis/lesson/description.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { lessonModelOf, loadLessonModel } from './load-model.ts'
 
 /**

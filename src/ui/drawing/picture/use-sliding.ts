@@ -1,6 +1,6 @@
 /** When the diagram is laid out anew, its events slide from their old places, so that the eye can follow them. */
 import { type RefObject, useLayoutEffect, useRef } from 'react'
-import { NONE } from '../../trace/record.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
 import type { PictureRun } from './moment.ts'
 import type { Panel } from './scene.ts'
 

@@ -1,6 +1,6 @@
 /** Pan by dragging, scrolling sideways or Shift+arrows; zoom by pinching, Ctrl+wheel, + and −. */
 import { type RefObject, useEffect, useEffectEvent } from 'react'
-import { clamp } from '../../base/arithmetic.ts'
+import { clamp } from '../../../base/arithmetic.ts'
 import { withGestures } from './load-gestures.ts'
 import type { View } from './scene.ts'
 import type { Enlarging } from './use-enlarging.ts'

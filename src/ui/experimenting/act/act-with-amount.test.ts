@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { ChosenAmount } from '../../analysis/faults/fault-menu.ts'
+import type { ChosenAmount } from '../../../analysis/faults/fault-menu.ts'
 import { readAmount } from './act-with-amount.tsx'
 
 const by: ChosenAmount = { unit: 'ms', usual: 5, counts: 1000, joined: 'by' }

@@ -1,11 +1,11 @@
 /** An act of which one says how much: Enter in the field does it too. */
 import { type FormEvent, type ReactElement, useId } from 'react'
-import type { ChosenAmount, FaultChoice } from '../../analysis/faults/fault-menu.ts'
-import { readNumber } from '../../base/typed-number.ts'
-import { ACTION_TABLE } from '../../trace/actions.ts'
-import type { ActionName } from '../../trace/kinds.ts'
-import { endHeldPlayback } from '../store/action-menu.ts'
-import { useApp, useAppStore } from '../store/context.ts'
+import type { ChosenAmount, FaultChoice } from '../../../analysis/faults/fault-menu.ts'
+import { readNumber } from '../../../base/typed-number.ts'
+import { ACTION_TABLE } from '../../../simulation/trace/actions.ts'
+import type { ActionName } from '../../../simulation/trace/kinds.ts'
+import { endHeldPlayback } from '../../store/action-menu.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
 import { keepArgument } from './asking.ts'
 
 interface Props {

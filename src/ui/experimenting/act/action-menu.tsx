@@ -1,8 +1,8 @@
 /** The place of the one menu of a machine or a message. The store keeps an opened menu until its code has arrived. */
 import { type ReactElement, useRef } from 'react'
-import { OpenMenu } from '../loading/idle-parts.ts'
-import { lessonModelOf } from '../picture/load-model.ts'
-import { useApp } from '../store/context.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import { OpenMenu } from '../../site/loading/idle-parts.ts'
+import { useApp } from '../../store/context.ts'
 // The menu's styles load with the screen's, which override some of them.
 import './act.css'
 import './action-menu.css'

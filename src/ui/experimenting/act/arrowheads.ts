@@ -4,15 +4,15 @@
  */
 
 import { scaleLinear } from 'd3-scale'
-import { clamp } from '../../base/arithmetic.ts'
-import { NS_PER_US } from '../../base/time-units.ts'
-import { ACTION_TABLE } from '../../trace/actions.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { NONE } from '../../trace/record.ts'
-import type { Intervention } from '../../trace/run-inputs.ts'
-import type { PictureRun } from '../picture/moment.ts'
-import type { Panel } from '../picture/scene.ts'
-import type { Point } from '../picture/sketch.ts'
+import { clamp } from '../../../base/arithmetic.ts'
+import { NS_PER_US } from '../../../base/time-units.ts'
+import { ACTION_TABLE } from '../../../simulation/trace/actions.ts'
+import { EntityType } from '../../../simulation/trace/entities.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
+import type { PictureRun } from '../../drawing/picture/moment.ts'
+import type { Panel } from '../../drawing/picture/scene.ts'
+import type { Point } from '../../drawing/picture/sketch.ts'
 import { sentAt } from './picked-entity.ts'
 
 const REACH = 14

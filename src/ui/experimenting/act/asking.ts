@@ -1,10 +1,10 @@
 /** Asks a machine for an operation, with the arguments that the user gave last. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { namedEventsOf } from '../../analysis/lesson/lane-events.ts'
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { NS_PER_US } from '../../base/time-units.ts'
-import { readNumber } from '../../base/typed-number.ts'
+import { namedEventsOf } from '../../../analysis/lesson/lane-events.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { NS_PER_US } from '../../../base/time-units.ts'
+import { readNumber } from '../../../base/typed-number.ts'
 import {
   downSentence,
   isDecimal,
@@ -13,16 +13,16 @@ import {
   type Offers,
   offersOf,
   parseCall,
-} from '../../trace/calls.ts'
-import { lineProblem } from '../../trace/terminal.ts'
-import { lessonModelOf } from '../picture/load-model.ts'
-import { endHeldPlayback } from '../store/action-menu.ts'
-import type { AppState, Store } from '../store/app-state.ts'
-import { finishEntry, isByHandHere, presentOf } from '../store/changes/by-hand.ts'
-import { userFaults } from '../store/changes/faults.ts'
-import { isPaused } from '../store/playback/sandbox-clock.ts'
-import { whenReady } from '../store/runs/when-ready.ts'
-import { mayUse } from '../store/scenario.ts'
+} from '../../../simulation/trace/calls.ts'
+import { lineProblem } from '../../../simulation/trace/terminal.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import { endHeldPlayback } from '../../store/action-menu.ts'
+import type { AppState, Store } from '../../store/app-state.ts'
+import { finishEntry, isByHandHere, presentOf } from '../../store/changes/by-hand.ts'
+import { userFaults } from '../../store/changes/faults.ts'
+import { isPaused } from '../../store/playback/sandbox-clock.ts'
+import { whenReady } from '../../store/runs/when-ready.ts'
+import { mayUse } from '../../store/scenario.ts'
 
 /** Whether the operation makes sense in the machine's state at that time. */
 export function isOffered(

@@ -1,8 +1,8 @@
 /** The cuts of a cable, named by the machines that they cut off, because a stage does not show metres. */
 
-import { cableMenu, type FaultChoice, type Place } from '../../analysis/faults/fault-menu.ts'
-import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
-import { MAIN_NETWORK, networksOf } from '../../trace/networks.ts'
+import { cableMenu, type FaultChoice, type Place } from '../../../analysis/faults/fault-menu.ts'
+import { joinWithAnd } from '../../../analysis/wording/describe-intervention.ts'
+import { MAIN_NETWORK, networksOf } from '../../../simulation/trace/networks.ts'
 
 const MOST_NAMED = 5
 

@@ -1,11 +1,11 @@
 /** The menu of a heading on the stage, which adds or removes a machine of that kind. */
 import type { ReactElement } from 'react'
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import type { Anchor } from '../controls/anchor.ts'
-import { Popup } from '../controls/popup.tsx'
-import { hasTyped } from '../store/changes/faults.ts'
-import { countChoices, countOf, setCount } from '../store/changes/machine-counts.ts'
-import { useAppStore } from '../store/context.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import type { Anchor } from '../../drawing/controls/anchor.ts'
+import { Popup } from '../../drawing/controls/popup.tsx'
+import { hasTyped } from '../../store/changes/faults.ts'
+import { countChoices, countOf, setCount } from '../../store/changes/machine-counts.ts'
+import { useAppStore } from '../../store/context.ts'
 
 interface Props {
   readonly parameter: string

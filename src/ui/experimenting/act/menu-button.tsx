@@ -1,8 +1,8 @@
 import type { ComponentProps, ReactElement } from 'react'
-import { anchorIn } from '../controls/anchor.ts'
-import { Button } from '../controls/button.tsx'
-import type { Mark } from '../store/app-state.ts'
-import { useApp } from '../store/context.ts'
+import { anchorIn } from '../../drawing/controls/anchor.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import type { Mark } from '../../store/app-state.ts'
+import { useApp } from '../../store/context.ts'
 
 type Props = ComponentProps<typeof Button> & { readonly subject?: Mark | undefined }
 

@@ -7,14 +7,14 @@ import {
   middleMetre,
   type Place,
   shownName,
-} from '../../analysis/faults/fault-menu.ts'
-import { disconnectChoice } from '../../analysis/faults/fault-menu-protocol.ts'
-import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
-import { targetProblem } from '../../document/schema/base-schemas.ts'
-import { networksOf } from '../../trace/networks.ts'
-import type { AppState } from '../store/app-state.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { mayUse } from '../store/scenario.ts'
+} from '../../../analysis/faults/fault-menu.ts'
+import { disconnectChoice } from '../../../analysis/faults/fault-menu-protocol.ts'
+import { joinWithAnd } from '../../../analysis/wording/describe-intervention.ts'
+import { targetProblem } from '../../../scenario/document/schema/base-schemas.ts'
+import { networksOf } from '../../../simulation/trace/networks.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { mayUse } from '../../store/scenario.ts'
 import { readAmount } from './act-with-amount.tsx'
 import { Acts, hasOnlyStations, permittedFaults } from './faults.tsx'
 import { sidesOfPartition } from './partition-sides.ts'

@@ -1,10 +1,10 @@
 /** An operation's button, with the fields for its arguments. */
 import { type ReactElement, useState } from 'react'
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { machineName } from '../../analysis/lesson/work.ts'
-import { capital } from '../../analysis/wording/names.ts'
-import { type Offer, type OfferedArgument, withArguments } from '../../trace/calls.ts'
-import { useApp, useAppStore } from '../store/context.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { machineName } from '../../../analysis/lesson/work.ts'
+import { capital } from '../../../analysis/wording/names.ts'
+import { type Offer, type OfferedArgument, withArguments } from '../../../simulation/trace/calls.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
 import { ask, keepArgument, keyOf } from './asking.ts'
 
 export type MachineOffer = readonly [machine: string, offer: Offer]

@@ -1,8 +1,8 @@
 // A follow-up question is asked in the middle of a lesson.
 import { expect, test } from 'vitest'
-import { userOf } from '../../testing/page/page-user.ts'
-import { lessonModelOf } from '../picture/load-model.ts'
-import { allSuggestions } from '../story/suggestions.tsx'
+import { userOf } from '../../../testing/page/page-user.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import { allSuggestions } from '../../lesson/story/suggestions.tsx'
 
 test('a second coordinator waits for the lock on x until the first restarts, and is numbered after it', async () => {
   const { state, act, menu, column, fault } = await userOf('two-phase-commit')

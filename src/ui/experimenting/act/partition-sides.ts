@@ -1,6 +1,6 @@
 /** Says which machines a partition separates, because the Lesson view does not show their positions. */
-import { networksOf } from '../../trace/networks.ts'
-import type { RunView } from '../store/app-state.ts'
+import { networksOf } from '../../../simulation/trace/networks.ts'
+import type { RunView } from '../../store/app-state.ts'
 
 const NAMED = 4
 

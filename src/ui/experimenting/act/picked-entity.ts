@@ -1,10 +1,10 @@
 /** The machine or the message that a picked entity stands for. */
 
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import type { Cursor } from '../../trace/cursor.ts'
-import { EntityType } from '../../trace/entities.ts'
-import { type EntityId, NONE } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import type { Cursor } from '../../../simulation/trace/cursor.ts'
+import { EntityType } from '../../../simulation/trace/entities.ts'
+import { type EntityId, NONE } from '../../../simulation/trace/record.ts'
+import type { Trace } from '../../../simulation/trace/trace.ts'
 
 /** The machine that the entity is, or whose process it is. */
 export function machineOf({ trace }: LessonModel, name: string): string | undefined {

@@ -1,27 +1,27 @@
 /** What a click or a drag on the lanes means. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { injectedIn } from '../../analysis/lesson/records.ts'
-import type { Offer } from '../../trace/calls.ts'
-import type { Intervention } from '../../trace/run-inputs.ts'
-import { anchorIn } from '../controls/anchor.ts'
-import { isOnLane, type Lane } from '../picture/lanes.ts'
-import type { PictureRun } from '../picture/moment.ts'
-import type { Panel } from '../picture/scene.ts'
-import type { Point } from '../picture/sketch.ts'
-import type { ActionMenu } from '../store/action-menu.ts'
-import type { AppState, Store } from '../store/app-state.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { injectedIn } from '../../../analysis/lesson/records.ts'
+import type { Offer } from '../../../simulation/trace/calls.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
+import { anchorIn } from '../../drawing/controls/anchor.ts'
+import { isOnLane, type Lane } from '../../drawing/picture/lanes.ts'
+import type { PictureRun } from '../../drawing/picture/moment.ts'
+import type { Panel } from '../../drawing/picture/scene.ts'
+import type { Point } from '../../drawing/picture/sketch.ts'
+import type { ActionMenu } from '../../store/action-menu.ts'
+import type { AppState, Store } from '../../store/app-state.ts'
 import {
   delayFurther,
   editIntervention,
   isByHandHere,
   presentOf,
   readyTimeOf,
-} from '../store/changes/by-hand.ts'
-import { userFaults } from '../store/changes/faults.ts'
-import { experimentHere } from '../store/modes/mode.ts'
-import { mayUse } from '../store/scenario.ts'
+} from '../../store/changes/by-hand.ts'
+import { userFaults } from '../../store/changes/faults.ts'
+import { experimentHere } from '../../store/modes/mode.ts'
+import { mayUse } from '../../store/scenario.ts'
 import { type Arrowhead, arrowheadAt } from './arrowheads.ts'
 import { ask, offersNaming } from './asking.ts'
 

@@ -1,9 +1,9 @@
 /** The entry Rename of a machine's menu, which turns into a field. */
 
 import { type FormEvent, type ReactElement, useId, useState } from 'react'
-import { capital } from '../../analysis/wording/names.ts'
-import { Button } from '../controls/button.tsx'
-import { useAppStore } from '../store/context.ts'
+import { capital } from '../../../analysis/wording/names.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useAppStore } from '../../store/context.ts'
 import { offersRename, renameMachine, standardNameOf } from './rename.ts'
 import './rename-act.css'
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { loadDocument } from '../../document/loading/load.ts'
-import { withSession } from '../../document/with-session.ts'
-import { defaultInputs, runScenario } from '../../runner/run.ts'
-import { pageUser, userOf } from '../../testing/page/page-user.ts'
-import { linkOf } from '../store/links/link.ts'
-import { startAgain } from '../store/modes/places.ts'
+import { loadDocument } from '../../../scenario/document/loading/load.ts'
+import { withSession } from '../../../scenario/document/with-session.ts'
+import { defaultInputs, runScenario } from '../../../scenario/runner/run.ts'
+import { pageUser, userOf } from '../../../testing/page/page-user.ts'
+import { linkOf } from '../../store/links/link.ts'
+import { startAgain } from '../../store/modes/places.ts'
 import { offersRename, renameMachine } from './rename.ts'
 
 async function sandbox() {

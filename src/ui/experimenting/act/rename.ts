@@ -1,9 +1,9 @@
 /** Renames a machine of the Sandbox, together with all that refers to it. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { acceptNames, nameProblem } from '../../document/names.ts'
-import { changedParameters, valuesOf } from '../../document/parameters.ts'
-import { targetProblem } from '../../document/schema/base-schemas.ts'
+import { acceptNames, nameProblem } from '../../../scenario/document/names.ts'
+import { changedParameters, valuesOf } from '../../../scenario/document/parameters.ts'
+import { targetProblem } from '../../../scenario/document/schema/base-schemas.ts'
 import {
   formatNames,
   type Names,
@@ -14,12 +14,12 @@ import {
   renameInIdentity,
   renameInLevel,
   renaming,
-} from '../../trace/machine-names.ts'
-import { type Intervention, isTyped } from '../../trace/run-inputs.ts'
-import { LINE_LENGTH_MAX } from '../../trace/terminal.ts'
-import type { AppState, Store } from '../store/app-state.ts'
-import { withoutKeys } from '../store/changes/values.ts'
-import { changeRun } from '../store/modes/change-run.ts'
+} from '../../../simulation/trace/machine-names.ts'
+import { type Intervention, isTyped } from '../../../simulation/trace/run-inputs.ts'
+import { LINE_LENGTH_MAX } from '../../../simulation/trace/terminal.ts'
+import type { AppState, Store } from '../../store/app-state.ts'
+import { withoutKeys } from '../../store/changes/values.ts'
+import { changeRun } from '../../store/modes/change-run.ts'
 
 /** In the Sandbox, and while the run of own pages is corrected. The Lesson keeps its own names, and so does a challenge. */
 export const offersRename = ({ document, mode, challenge, annotation }: AppState): boolean =>

@@ -1,12 +1,12 @@
 /** The menu of one of the protocol's rules. */
 import type { ReactElement } from 'react'
-import type { Demonstration } from '../../share/state.ts'
-import { ruleLabel, rulesIn } from '../../trace/run-rules.ts'
-import type { Anchor } from '../controls/anchor.ts'
-import { Popup } from '../controls/popup.tsx'
-import { demonstrate } from '../store/changes/demonstration.ts'
-import { useAppStore } from '../store/context.ts'
-import { hasStory } from '../store/scenario.ts'
+import type { Demonstration } from '../../../sharing/links/state.ts'
+import { ruleLabel, rulesIn } from '../../../simulation/trace/run-rules.ts'
+import type { Anchor } from '../../drawing/controls/anchor.ts'
+import { Popup } from '../../drawing/controls/popup.tsx'
+import { demonstrate } from '../../store/changes/demonstration.ts'
+import { useAppStore } from '../../store/context.ts'
+import { hasStory } from '../../store/scenario.ts'
 
 interface Props {
   readonly id: string

@@ -5,13 +5,13 @@ import {
   occupyingLine,
   type RunningJob,
   runningJobs,
-} from '../../analysis/sandbox/session-state.ts'
-import { lessonModelOf } from '../picture/load-model.ts'
-import type { AppState, Store } from '../store/app-state.ts'
-import type { SessionCommand } from '../store/changes/offered-commands.ts'
-import { ownHosts } from '../store/modes/shell.ts'
-import { shownState } from '../store/runs/held.ts'
-import { whenReady } from '../store/runs/when-ready.ts'
+} from '../../../analysis/sandbox/session-state.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import type { AppState, Store } from '../../store/app-state.ts'
+import type { SessionCommand } from '../../store/changes/offered-commands.ts'
+import { ownHosts } from '../../store/modes/shell.ts'
+import { shownState } from '../../store/runs/held.ts'
+import { whenReady } from '../../store/runs/when-ready.ts'
 import { isDown } from './asking.ts'
 
 /** The command that moves a processor's program to an idle processor. */

@@ -1,10 +1,10 @@
 /** The messages of the picture that a fault can be injected into, in the picture's words. */
 
-import { faultMenuOf } from '../../analysis/faults/fault-menu.ts'
-import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
-import { withSubject } from '../../analysis/lesson/subject.ts'
-import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
-import { momentOf, type PictureRun } from '../picture/moment.ts'
+import { faultMenuOf } from '../../../analysis/faults/fault-menu.ts'
+import type { Item, LessonModel } from '../../../analysis/lesson/model.ts'
+import { withSubject } from '../../../analysis/lesson/subject.ts'
+import { joinWithAnd } from '../../../analysis/wording/describe-intervention.ts'
+import { momentOf, type PictureRun } from '../../drawing/picture/moment.ts'
 import { sentAt } from './picked-entity.ts'
 
 export const MOST_MESSAGES = 30

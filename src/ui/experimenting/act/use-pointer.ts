@@ -1,8 +1,8 @@
 /** Follows one mouse, finger or pen at a time over a picture, and tells a click from a drag. */
 import { type RefObject, useEffect, useEffectEvent, useState } from 'react'
-import type { Lane } from '../picture/lanes.ts'
-import { pointIn } from '../picture/pointer.ts'
-import type { Point } from '../picture/sketch.ts'
+import type { Lane } from '../../drawing/picture/lanes.ts'
+import { pointIn } from '../../drawing/picture/pointer.ts'
+import type { Point } from '../../drawing/picture/sketch.ts'
 import type { Pointing } from './pointing.ts'
 
 /** A shorter drag is a click. */

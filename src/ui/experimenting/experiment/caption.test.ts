@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { activeSteps } from '../../document/story/active-steps.ts'
-import { namedInputs } from '../../document/story/pictures.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { explainedRun } from '../../testing/experiments/experiments.ts'
-import { captionOf } from '../store/explanations/caption.ts'
+import { activeSteps } from '../../../scenario/document/story/active-steps.ts'
+import { namedInputs } from '../../../scenario/document/story/pictures.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { explainedRun } from '../../../testing/experiments/experiments.ts'
+import { captionOf } from '../../store/explanations/caption.ts'
 
 const document = libraryDocument('two-phase-commit')
 const introduction = document.story.find(({ id }) => id === 'problem')

@@ -1,12 +1,12 @@
 /** The button that draws the run from before a change beside the present one. */
 import type { MouseEvent, ReactElement } from 'react'
-import { Button } from '../controls/button.tsx'
-import { isNarrowWindow } from '../controls/use-narrow.ts'
-import type { AppState } from '../store/app-state.ts'
-import { canCompareValue, comparisonsHere } from '../store/changes/before.ts'
-import { isAmongOtherUsers } from '../store/changes/other-users.ts'
-import { useApp } from '../store/context.ts'
-import { scrollToPicture } from '../story/page-scrolling.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { isNarrowWindow } from '../../drawing/controls/use-narrow.ts'
+import { scrollToPicture } from '../../lesson/story/page-scrolling.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { canCompareValue, comparisonsHere } from '../../store/changes/before.ts'
+import { isAmongOtherUsers } from '../../store/changes/other-users.ts'
+import { useApp } from '../../store/context.ts'
 
 interface Props {
   /** Without it, the change is the user's faults, or else their latest value. */

@@ -1,17 +1,17 @@
 /** The side panel during “Show it happen” and “Why is it needed?”. */
 
 import { type ReactElement, useRef } from 'react'
-import { Button } from '../controls/button.tsx'
-import { movingFocus } from '../controls/focus.ts'
-import { demonstrate } from '../store/changes/demonstration.ts'
-import { explanationHere, isAtResult } from '../store/changes/experiment.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { demonstrationHere, STORY } from '../store/modes/mode.ts'
-import { InvariantList } from '../story/invariant-list.tsx'
-import { Prose } from '../story/prose.tsx'
-import { returnLabel } from '../story/return-label.ts'
-import { useHold } from '../story/use-hold.ts'
-import { useReadOn } from '../story/use-read-on.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { movingFocus } from '../../drawing/controls/focus.ts'
+import { InvariantList } from '../../lesson/story/invariant-list.tsx'
+import { Prose } from '../../lesson/story/prose.tsx'
+import { returnLabel } from '../../lesson/story/return-label.ts'
+import { useHold } from '../../lesson/story/use-hold.ts'
+import { useReadOn } from '../../lesson/story/use-read-on.ts'
+import { demonstrate } from '../../store/changes/demonstration.ts'
+import { explanationHere, isAtResult } from '../../store/changes/experiment.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { demonstrationHere, STORY } from '../../store/modes/mode.ts'
 import { experimentProgress } from './experiment-progress.ts'
 
 export function DemonstrationPane(): ReactElement {

@@ -1,11 +1,11 @@
 /** Numbered events in time order. The list follows the cursor, and choosing a line shows its event. */
 import { type ReactElement, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
-import type { Cause } from '../../experiment/explanation.ts'
-import type { RecordIndex } from '../../trace/record.ts'
-import { Bold } from '../controls/bold.tsx'
-import { keepInView } from '../controls/keep-in-view.ts'
-import { useApp } from '../store/context.ts'
-import { isByUser } from '../store/pictures/experiment-focus.ts'
+import type { Cause } from '../../../explanation/explanation.ts'
+import type { RecordIndex } from '../../../simulation/trace/record.ts'
+import { Bold } from '../../drawing/controls/bold.tsx'
+import { keepInView } from '../../drawing/controls/keep-in-view.ts'
+import { useApp } from '../../store/context.ts'
+import { isByUser } from '../../store/pictures/experiment-focus.ts'
 import './experiment.css'
 
 interface Props {

@@ -1,10 +1,10 @@
 /** The heading of an explanation's step. */
 
-import { rulesIn } from '../../trace/run-rules.ts'
-import type { AppState } from '../store/app-state.ts'
-import { experimentIndex, explanationHere, isAtResult } from '../store/changes/experiment.ts'
-import { demonstrationHere, placeOf } from '../store/modes/mode.ts'
-import { sceneHere } from '../store/modes/shell.ts'
+import { rulesIn } from '../../../simulation/trace/run-rules.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { experimentIndex, explanationHere, isAtResult } from '../../store/changes/experiment.ts'
+import { demonstrationHere, placeOf } from '../../store/modes/mode.ts'
+import { sceneHere } from '../../store/modes/shell.ts'
 
 export function experimentProgress(state: AppState): string {
   const demonstration = demonstrationHere(state)

@@ -2,24 +2,24 @@
 
 import type { ReactElement, ReactNode } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import { actWords } from '../../analysis/wording/describe-intervention.ts'
-import { capital } from '../../analysis/wording/names.ts'
-import { shortTime } from '../../analysis/wording/numbers.ts'
-import type { ComparisonRow, Explanation } from '../../experiment/explanation.ts'
-import type { AppState } from '../store/app-state.ts'
+import { actWords } from '../../../analysis/wording/describe-intervention.ts'
+import { capital } from '../../../analysis/wording/names.ts'
+import { shortTime } from '../../../analysis/wording/numbers.ts'
+import type { ComparisonRow, Explanation } from '../../../explanation/explanation.ts'
+import { Prose } from '../../lesson/story/prose.tsx'
+import { LessonLink } from '../../lesson/story/takeaway.tsx'
+import type { AppState } from '../../store/app-state.ts'
 import {
   experimentStep,
   explanationHere,
   isAtResult,
   isRevealed,
   passedViolationNs,
-} from '../store/changes/experiment.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { placeOf } from '../store/modes/mode.ts'
-import { countShownSoFar, shownLines } from '../store/pictures/experiment-focus.ts'
-import { showEvent } from '../store/playback/experiment-playback.ts'
-import { Prose } from '../story/prose.tsx'
-import { LessonLink } from '../story/takeaway.tsx'
+} from '../../store/changes/experiment.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { placeOf } from '../../store/modes/mode.ts'
+import { countShownSoFar, shownLines } from '../../store/pictures/experiment-focus.ts'
+import { showEvent } from '../../store/playback/experiment-playback.ts'
 import { EventList } from './event-list.tsx'
 import { Harms } from './harms.tsx'
 import { AllEventsButton, PlainFold } from './plain-fold.tsx'

@@ -1,8 +1,8 @@
 /** What else goes wrong in an experiment's run, under its headline. */
 import type { ReactElement } from 'react'
-import type { Harm } from '../../experiment/explanation.ts'
-import { asTitle } from '../../experiment/sentences.ts'
-import { Bold } from '../controls/bold.tsx'
+import type { Harm } from '../../../explanation/explanation.ts'
+import { asTitle } from '../../../explanation/sentences.ts'
+import { Bold } from '../../drawing/controls/bold.tsx'
 
 /** The rest are folded, so that the list of events stays in view. */
 const MOST_SHOWN = 3

@@ -1,18 +1,18 @@
 /** Says which of the user's values the step on screen has, or why it cannot have them. */
 
 import type { ReactElement } from 'react'
-import { Bold } from '../controls/bold.tsx'
-import { Button } from '../controls/button.tsx'
-import { movingFocus } from '../controls/focus.ts'
-import { undoChanges } from '../store/changes/parameter-actions.ts'
-import { announcingUndo } from '../store/changes/undone.ts'
-import { useApp, useAppStore } from '../store/context.ts'
+import { Bold } from '../../drawing/controls/bold.tsx'
+import { Button } from '../../drawing/controls/button.tsx'
+import { movingFocus } from '../../drawing/controls/focus.ts'
+import { undoChanges } from '../../store/changes/parameter-actions.ts'
+import { announcingUndo } from '../../store/changes/undone.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
 import {
   applicableValues,
   describedValue,
   lackingValues,
   valuesNotice,
-} from '../store/story/page-notices.ts'
+} from '../../store/story/page-notices.ts'
 import './experiment.css'
 
 export function KeptValues({

@@ -1,16 +1,16 @@
 /** An explanation's folds: the plain account beneath a case, and the rest of a long list. */
 
 import type { PropsWithChildren, ReactNode } from 'react'
-import type { Explanation } from '../../experiment/explanation.ts'
-import { useApp, useAppStore } from '../store/context.ts'
+import type { Explanation } from '../../../explanation/explanation.ts'
+import { Prose } from '../../lesson/story/prose.tsx'
+import { useApp, useAppStore } from '../../store/context.ts'
 import {
   ALL_EVENTS,
   countKnown,
   isListFolded,
   isListLong,
   PLAIN_ACCOUNT,
-} from '../store/pictures/experiment-focus.ts'
-import { Prose } from '../story/prose.tsx'
+} from '../../store/pictures/experiment-focus.ts'
 
 export function FoldButton({
   name,

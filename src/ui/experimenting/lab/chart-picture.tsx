@@ -1,11 +1,11 @@
 /** A chart as a file for a slide, with its title and caption. It is the same on every screen. */
-import type { Chart, Series } from '../../lab/chart.ts'
-import { captionOf } from '../../lab/chart-words.ts'
-import { Shapes } from '../picture/shapes.tsx'
-import { Sketch } from '../picture/sketch.ts'
-import { textWidth } from '../picture/text.ts'
-import { svgFile, toPng } from '../share/picture-file.ts'
-import { renderOffPage } from '../share/render-off-page.ts'
+import type { Chart, Series } from '../../../many-runs/lab/chart.ts'
+import { captionOf } from '../../../many-runs/lab/chart-words.ts'
+import { Shapes } from '../../drawing/picture/shapes.tsx'
+import { Sketch } from '../../drawing/picture/sketch.ts'
+import { textWidth } from '../../drawing/picture/text.ts'
+import { svgFile, toPng } from '../../teaching/share/picture-file.ts'
+import { renderOffPage } from '../../teaching/share/render-off-page.ts'
 import { drawingOf } from './draw-chart.ts'
 
 /** It is laid out small and then enlarged, so that its type can be read from the back of a room. */

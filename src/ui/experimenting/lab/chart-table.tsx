@@ -2,12 +2,12 @@
 
 import { dequal } from 'dequal'
 import { memo, type ReactElement } from 'react'
-import { figure } from '../../analysis/wording/numbers.ts'
-import type { Chart, ChartLine, Series } from '../../lab/chart.ts'
-import { shortfallWords, withUnit, xWords } from '../../lab/chart-words.ts'
-import { unitOfMetric } from '../../lab/plot-plan.ts'
-import { signOfRun } from '../../lab/run-result.ts'
-import type { SweepPoint } from '../../lab/sweep.ts'
+import { figure } from '../../../analysis/wording/numbers.ts'
+import type { Chart, ChartLine, Series } from '../../../many-runs/lab/chart.ts'
+import { shortfallWords, withUnit, xWords } from '../../../many-runs/lab/chart-words.ts'
+import { unitOfMetric } from '../../../many-runs/lab/plot-plan.ts'
+import { signOfRun } from '../../../many-runs/lab/run-result.ts'
+import type { SweepPoint } from '../../../many-runs/lab/sweep.ts'
 import { type Linking, PointLink } from './point-link.tsx'
 import { placeWords, resultWords } from './point-words.ts'
 

@@ -1,9 +1,9 @@
 /** The lab's opening view: simulated curves with their reference values. */
 import { type ReactElement, useMemo } from 'react'
-import { CATEGORIES } from '../../analysis/wording/provenance.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { labCurves } from '../../lab/curves.ts'
-import { sweepRequests } from '../../lab/sweep.ts'
+import { CATEGORIES } from '../../../analysis/wording/provenance.ts'
+import { labCurves } from '../../../many-runs/lab/curves.ts'
+import { sweepRequests } from '../../../many-runs/lab/sweep.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { ChartView } from './chart-view.tsx'
 import { RunBar } from './run-bar.tsx'
 import { useAutoRun, useProgress } from './use-lab.ts'

@@ -1,6 +1,6 @@
 /** A gauge of the error; the box marks the tolerance. */
 import type { ReactElement } from 'react'
-import type { Judgement } from '../../lab/expected.ts'
+import type { Judgement } from '../../../many-runs/lab/expected.ts'
 
 const WIDTH = 132
 const HEIGHT = 20

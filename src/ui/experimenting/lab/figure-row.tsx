@@ -1,12 +1,18 @@
 /** One reference value and its simulated result. */
 import type { ReactElement } from 'react'
-import { valueWords } from '../../analysis/wording/numbers.ts'
-import { provenanceLabel } from '../../analysis/wording/provenance.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { runsOf } from '../../lab/measure.ts'
-import { hasTolerance, isEnforced, type LabRow, type RowResult, resultOf } from '../../lab/row.ts'
-import { keyOf, type RunResults } from '../../lab/run-request.ts'
-import { formatTolerance } from '../../lab/table.ts'
+import { valueWords } from '../../../analysis/wording/numbers.ts'
+import { provenanceLabel } from '../../../analysis/wording/provenance.ts'
+import { runsOf } from '../../../many-runs/lab/measure.ts'
+import {
+  hasTolerance,
+  isEnforced,
+  type LabRow,
+  type RowResult,
+  resultOf,
+} from '../../../many-runs/lab/row.ts'
+import { keyOf, type RunResults } from '../../../many-runs/lab/run-request.ts'
+import { formatTolerance } from '../../../many-runs/lab/table.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { Deviation } from './deviation.tsx'
 import { formatMean, formatPercent, formatReference, formatSpread } from './format.ts'
 import { RunLink } from './run-link.tsx'

@@ -1,8 +1,8 @@
 /** Number formatting for the lab. */
 
-import { figure, rangeWords, valueWords } from '../../analysis/wording/numbers.ts'
-import type { Expected } from '../../lab/expected.ts'
-import type { Spread } from '../../lab/spread.ts'
+import { figure, rangeWords, valueWords } from '../../../analysis/wording/numbers.ts'
+import type { Expected } from '../../../many-runs/lab/expected.ts'
+import type { Spread } from '../../../many-runs/lab/spread.ts'
 
 export function formatReference(expected: Expected, unit: string): string {
   switch (expected.is) {

@@ -1,9 +1,14 @@
 /** Runs lab requests in a worker pool and caches the results. */
 
-import type { ScenarioDocument } from '../../document/document.ts'
-import { distinct, keyOf, type RunRequest, type RunResults } from '../../lab/run-request.ts'
-import type { RunResult } from '../../lab/run-result.ts'
-import { runAll } from '../../worker/client-pool.ts'
+import {
+  distinct,
+  keyOf,
+  type RunRequest,
+  type RunResults,
+} from '../../../many-runs/lab/run-request.ts'
+import type { RunResult } from '../../../many-runs/lab/run-result.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { runAll } from '../../../worker/client-pool.ts'
 
 export interface LabProgress {
   readonly results: RunResults

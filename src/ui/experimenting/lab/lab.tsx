@@ -1,9 +1,9 @@
 /** The lab: plots, reference values and parameter sweeps. */
 import { type ReactElement, useEffect } from 'react'
-import { Home } from '../chrome/home.tsx'
-import { Button } from '../controls/button.tsx'
-import { useApp, useAppStore } from '../store/context.ts'
-import { labLink } from '../store/links/plain-links.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { Home } from '../../site/chrome/home.tsx'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { labLink } from '../../store/links/plain-links.ts'
 import { Curves } from './curves.tsx'
 import { Figures } from './figures.tsx'
 import { labRuns } from './lab-runs.ts'

@@ -1,9 +1,9 @@
 /** A link to one of the runs behind a chart's point. */
 import type { MouseEvent, ReactElement, ReactNode } from 'react'
-import { type Chart, type ChartLine, documentOf } from '../../lab/chart.ts'
-import { unitOfMetric } from '../../lab/plot-plan.ts'
-import type { RunRequest } from '../../lab/run-request.ts'
-import type { SweepPoint } from '../../lab/sweep.ts'
+import { type Chart, type ChartLine, documentOf } from '../../../many-runs/lab/chart.ts'
+import { unitOfMetric } from '../../../many-runs/lab/plot-plan.ts'
+import type { RunRequest } from '../../../many-runs/lab/run-request.ts'
+import type { SweepPoint } from '../../../many-runs/lab/sweep.ts'
 import { placeWords, resultWords } from './point-words.ts'
 import { RunLink } from './run-link.tsx'
 

@@ -1,12 +1,12 @@
 /** The result at one value of a chart, in words. */
-import { authoredWords } from '../../analysis/metrics-view.ts'
-import { figure, valueWords } from '../../analysis/wording/numbers.ts'
-import type { MetricSpec } from '../../document/document.ts'
-import { inWords } from '../../experiment/table.ts'
-import type { Chart, ChartLine } from '../../lab/chart.ts'
-import { shortfallWords, xWords } from '../../lab/chart-words.ts'
-import { unitOfMetric } from '../../lab/plot-plan.ts'
-import type { SweepPoint } from '../../lab/sweep.ts'
+import { authoredWords } from '../../../analysis/metrics-view.ts'
+import { figure, valueWords } from '../../../analysis/wording/numbers.ts'
+import { inWords } from '../../../explanation/table.ts'
+import type { Chart, ChartLine } from '../../../many-runs/lab/chart.ts'
+import { shortfallWords, xWords } from '../../../many-runs/lab/chart-words.ts'
+import { unitOfMetric } from '../../../many-runs/lab/plot-plan.ts'
+import type { SweepPoint } from '../../../many-runs/lab/sweep.ts'
+import type { MetricSpec } from '../../../scenario/document/document.ts'
 import { formatSpread } from './format.ts'
 
 type Result = SweepPoint['values'][number]

@@ -1,9 +1,9 @@
 /** Starts runs, shows how far they are, and stops them. */
 import type { ReactElement, ReactNode } from 'react'
-import { count } from '../../analysis/wording/numbers.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { distinct, keyOf, type RunRequest } from '../../lab/run-request.ts'
-import { Button } from '../controls/button.tsx'
+import { count } from '../../../analysis/wording/numbers.ts'
+import { distinct, keyOf, type RunRequest } from '../../../many-runs/lab/run-request.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { Button } from '../../drawing/controls/button.tsx'
 import { type LabRuns, labRuns } from './lab-runs.ts'
 import { useProgress } from './use-lab.ts'
 import './run-bar.css'

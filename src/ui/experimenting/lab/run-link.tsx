@@ -1,13 +1,13 @@
 /** The way from a result in the lab to the end of the run that gave it. */
 import type { ComponentProps, MouseEvent, ReactElement } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { type RunRequest, runInputsOf } from '../../lab/run-request.ts'
-import { encodeLink } from '../../share/link.ts'
-import { USUAL_VIEW } from '../../share/state.ts'
-import type { Store } from '../store/app-state.ts'
-import { useAppStore } from '../store/context.ts'
-import { isReady } from '../store/runs/when-ready.ts'
+import { type RunRequest, runInputsOf } from '../../../many-runs/lab/run-request.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { encodeLink } from '../../../sharing/links/link.ts'
+import { USUAL_VIEW } from '../../../sharing/links/state.ts'
+import type { Store } from '../../store/app-state.ts'
+import { useAppStore } from '../../store/context.ts'
+import { isReady } from '../../store/runs/when-ready.ts'
 
 export interface LinkedRun {
   readonly document: ScenarioDocument

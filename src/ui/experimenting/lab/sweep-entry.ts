@@ -1,9 +1,9 @@
 /** The way from a lesson to the lab's sweep of the run on screen. */
-import { changedParameters, type Values } from '../../document/parameters.ts'
-import { formatIntervention } from '../../share/interventions.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
-import type { AppState } from '../store/app-state.ts'
-import { differingValues } from '../store/changes/values.ts'
+import { changedParameters, type Values } from '../../../scenario/document/parameters.ts'
+import { formatIntervention } from '../../../sharing/links/interventions.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { differingValues } from '../../store/changes/values.ts'
 
 export interface SecondLine {
   /** The values in which a second line differs from the first. */

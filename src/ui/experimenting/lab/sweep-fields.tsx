@@ -1,14 +1,18 @@
 /** The parameter sweep form. */
 import { type MouseEvent, type ReactElement, useState } from 'react'
-import { rangeWords } from '../../analysis/wording/numbers.ts'
-import type { NumberRule } from '../../base/typed-number.ts'
-import type { NumberParameter, Parameter, ScenarioDocument } from '../../document/document.ts'
-import { numberRuleOf, type Values } from '../../document/parameters.ts'
-import { faultWords } from '../../lab/chart-words.ts'
-import { metricsOf, SWEEP_LIMITS } from '../../lab/sweep.ts'
-import { parseIntervention } from '../../share/interventions.ts'
-import { Button } from '../controls/button.tsx'
-import { useAppStore } from '../store/context.ts'
+import { rangeWords } from '../../../analysis/wording/numbers.ts'
+import type { NumberRule } from '../../../base/typed-number.ts'
+import { faultWords } from '../../../many-runs/lab/chart-words.ts'
+import { metricsOf, SWEEP_LIMITS } from '../../../many-runs/lab/sweep.ts'
+import type {
+  NumberParameter,
+  Parameter,
+  ScenarioDocument,
+} from '../../../scenario/document/document.ts'
+import { numberRuleOf, type Values } from '../../../scenario/document/parameters.ts'
+import { parseIntervention } from '../../../sharing/links/interventions.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useAppStore } from '../../store/context.ts'
 import { SelectField, TickedField, TypedField } from './fields.tsx'
 import { DEFAULT_SEEDS, queryOf, type SweepForm } from './sweep-query.ts'
 import { readValue, readValues, valuesInField } from './typed-values.ts'

@@ -1,12 +1,13 @@
 /** Turns the sweep's form into its chart. */
-import type { ScenarioDocument } from '../../document/document.ts'
-import { type Values, valuesOf } from '../../document/parameters.ts'
-import { orRefused, Refusal, type Refused } from '../../document/refusal.ts'
-import { type Chart, sweepChart } from '../../lab/chart.ts'
-import { valuesWords } from '../../lab/chart-words.ts'
-import { planSweep, type SweepPlan } from '../../lab/sweep.ts'
-import { parseIntervention } from '../../share/interventions.ts'
-import type { Intervention } from '../../trace/run-inputs.ts'
+
+import { type Chart, sweepChart } from '../../../many-runs/lab/chart.ts'
+import { valuesWords } from '../../../many-runs/lab/chart-words.ts'
+import { planSweep, type SweepPlan } from '../../../many-runs/lab/sweep.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { type Values, valuesOf } from '../../../scenario/document/parameters.ts'
+import { orRefused, Refusal, type Refused } from '../../../scenario/document/refusal.ts'
+import { parseIntervention } from '../../../sharing/links/interventions.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
 import type { SweepForm } from './sweep-query.ts'
 
 function interventionIn(text: string): Intervention {

@@ -1,9 +1,9 @@
 /** Converts between the sweep form and its URL query, filling in defaults. */
 
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { Values } from '../../document/parameters.ts'
-import { metricsOf, type SweepOptions } from '../../lab/sweep.ts'
-import type { ParameterValue } from '../../trace/run-inputs.ts'
+import { metricsOf, type SweepOptions } from '../../../many-runs/lab/sweep.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import type { Values } from '../../../scenario/document/parameters.ts'
+import type { ParameterValue } from '../../../simulation/trace/run-inputs.ts'
 import { appendSecondLine, type SecondLine } from './sweep-entry.ts'
 
 export interface SweepForm extends SweepOptions, SecondLine {

@@ -1,8 +1,8 @@
 /** The parameter sweep view. Its state lives in the URL. */
 import { type ReactElement, useEffect, useMemo } from 'react'
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { Chart } from '../../lab/chart.ts'
-import { sweepRequests } from '../../lab/sweep.ts'
+import type { Chart } from '../../../many-runs/lab/chart.ts'
+import { sweepRequests } from '../../../many-runs/lab/sweep.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { ChartView } from './chart-view.tsx'
 import { labRuns } from './lab-runs.ts'
 import { RunBar } from './run-bar.tsx'

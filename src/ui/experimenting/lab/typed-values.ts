@@ -1,6 +1,6 @@
 /** Converts between what the sweep's fields show and what its link holds. */
-import { distinctAscending } from '../../base/arithmetic.ts'
-import { type NumberRule, readNumber, readNumbers } from '../../base/typed-number.ts'
+import { distinctAscending } from '../../../base/arithmetic.ts'
+import { type NumberRule, readNumber, readNumbers } from '../../../base/typed-number.ts'
 
 /** The text for the link, or why there is none. */
 export type Reading = { readonly text: string } | { readonly problem: string }

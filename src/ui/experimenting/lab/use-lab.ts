@@ -1,9 +1,9 @@
 /** Hooks and downloads shared by the lab's views. */
 import { useEffect, useState, useSyncExternalStore } from 'react'
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { RunRequest } from '../../lab/run-request.ts'
-import { download } from '../controls/download.ts'
-import { findScenario, labDocumentIds } from '../loading/library.ts'
+import type { RunRequest } from '../../../many-runs/lab/run-request.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { download } from '../../drawing/controls/download.ts'
+import { findScenario, labDocumentIds } from '../../site/loading/library.ts'
 import { type LabProgress, type LabRuns, labRuns } from './lab-runs.ts'
 
 /** Null while loading; an error message on failure. */

@@ -1,10 +1,9 @@
 /** What a parameter's card says about its runs. */
-import { authoredWords, isNotable } from '../../analysis/metrics-view.ts'
-import { fillKnownSentences } from '../../analysis/story/placeholders.ts'
-import { joinWithAnd } from '../../base/words.ts'
-import type { Effect, MetricSpec } from '../../document/document.ts'
-import { effectOf } from '../../experiment/effects.ts'
-import { inWords } from '../../experiment/table.ts'
+import { authoredWords, isNotable } from '../../../analysis/metrics-view.ts'
+import { fillKnownSentences } from '../../../analysis/story/placeholders.ts'
+import { joinWithAnd } from '../../../base/words.ts'
+import { effectOf } from '../../../explanation/effects.ts'
+import { inWords } from '../../../explanation/table.ts'
 import {
   type CurvePoint,
   curveValues,
@@ -13,11 +12,12 @@ import {
   numberWords,
   quantityOf,
   settingWords,
-} from '../../lab/parameter-curve.ts'
-import { unitOfMetric } from '../../lab/plot-plan.ts'
-import { type Failure, nameFailure, type Sign, signOf } from '../../lab/run-result.ts'
-import { metricsOf } from '../../lab/sweep.ts'
-import { figuresOfRun } from '../store/story/page-text.ts'
+} from '../../../many-runs/lab/parameter-curve.ts'
+import { unitOfMetric } from '../../../many-runs/lab/plot-plan.ts'
+import { type Failure, nameFailure, type Sign, signOf } from '../../../many-runs/lab/run-result.ts'
+import { metricsOf } from '../../../many-runs/lab/sweep.ts'
+import type { Effect, MetricSpec } from '../../../scenario/document/document.ts'
+import { figuresOfRun } from '../../store/story/page-text.ts'
 import type { Curve } from './curve-runs.ts'
 
 const USUAL_DIGITS = 3

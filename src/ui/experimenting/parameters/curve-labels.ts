@@ -1,6 +1,6 @@
 /** Places the numbers of a curve, so that none can be taken for another point's. */
-import { figure } from '../../analysis/wording/numbers.ts'
-import type { CurvePoint } from '../../lab/parameter-curve.ts'
+import { figure } from '../../../analysis/wording/numbers.ts'
+import type { CurvePoint } from '../../../many-runs/lab/parameter-curve.ts'
 
 /** The plot's height in em, as in the style sheet. */
 export const HEIGHT_EM = 9

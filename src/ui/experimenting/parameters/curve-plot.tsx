@@ -1,11 +1,11 @@
 /** A quantity over a slider's own axis. The slider reaches every point by keyboard. */
 import { scaleLinear } from 'd3-scale'
 import { type MouseEvent, type ReactElement, useRef } from 'react'
-import type { MetricSpec, NumberParameter } from '../../document/document.ts'
-import { curveValues } from '../../lab/parameter-curve.ts'
-import { type Sign, signOfRun } from '../../lab/run-result.ts'
-import type { ParameterValue } from '../../trace/run-inputs.ts'
-import { useSize } from '../controls/use-size.ts'
+import { curveValues } from '../../../many-runs/lab/parameter-curve.ts'
+import { type Sign, signOfRun } from '../../../many-runs/lab/run-result.ts'
+import type { MetricSpec, NumberParameter } from '../../../scenario/document/document.ts'
+import type { ParameterValue } from '../../../simulation/trace/run-inputs.ts'
+import { useSize } from '../../drawing/controls/use-size.ts'
 import {
   failureWords,
   pointBefore,

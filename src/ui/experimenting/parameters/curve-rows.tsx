@@ -1,7 +1,7 @@
 /** One row for each value, where the parameter is a choice or the quantity is a word. */
 import type { ReactElement } from 'react'
-import { curveValues } from '../../lab/parameter-curve.ts'
-import { signOf } from '../../lab/run-result.ts'
+import { curveValues } from '../../../many-runs/lab/parameter-curve.ts'
+import { signOf } from '../../../many-runs/lab/run-result.ts'
 import { failureWords, resultWords, settingWords } from './card-words.ts'
 import type { CurveProps } from './curve-plot.tsx'
 

@@ -1,10 +1,8 @@
 /** Simulates the runs of a parameter's curve one after another, and only while the picture waits for nothing. */
 
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { cached } from '../../base/cached.ts'
-import { LruCache } from '../../base/lru-cache.ts'
-import type { Parameter, ScenarioDocument } from '../../document/document.ts'
-import { runKey } from '../../document/story/pictures.ts'
+import { cached } from '../../../base/cached.ts'
+import { LruCache } from '../../../base/lru-cache.ts'
 import {
   CURVE_LEVEL,
   type CurvePoint,
@@ -15,19 +13,21 @@ import {
   pointOf,
   quantityOf,
   valueAtBend,
-} from '../../lab/parameter-curve.ts'
-import { hasOtherUsers } from '../../trace/other-users.ts'
-import type { ParameterValue, RunInputs } from '../../trace/run-inputs.ts'
-import { SimulationClient } from '../../worker/client.ts'
-import type { RunView, Store } from '../store/app-state.ts'
-import { startingValue } from '../store/changes/before.ts'
-import { NOTHING_CHANGED, obstacleTo } from '../store/changes/parameter-actions.ts'
-import { differingValues, isSameRun, withoutKeys, withValues } from '../store/changes/values.ts'
-import { figuresHere, secondRunOf } from '../store/pictures/step-focus.ts'
-import { fixedByPlot } from '../store/pictures/sweep-plots.ts'
-import { collect } from '../store/runs/run-view.ts'
-import { asSentence } from '../store/runs/runs.ts'
-import { isReady } from '../store/runs/when-ready.ts'
+} from '../../../many-runs/lab/parameter-curve.ts'
+import type { Parameter, ScenarioDocument } from '../../../scenario/document/document.ts'
+import { runKey } from '../../../scenario/document/story/pictures.ts'
+import { hasOtherUsers } from '../../../simulation/trace/other-users.ts'
+import type { ParameterValue, RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import { SimulationClient } from '../../../worker/client.ts'
+import type { RunView, Store } from '../../store/app-state.ts'
+import { startingValue } from '../../store/changes/before.ts'
+import { NOTHING_CHANGED, obstacleTo } from '../../store/changes/parameter-actions.ts'
+import { differingValues, isSameRun, withoutKeys, withValues } from '../../store/changes/values.ts'
+import { figuresHere, secondRunOf } from '../../store/pictures/step-focus.ts'
+import { fixedByPlot } from '../../store/pictures/sweep-plots.ts'
+import { collect } from '../../store/runs/run-view.ts'
+import { asSentence } from '../../store/runs/runs.ts'
+import { isReady } from '../../store/runs/when-ready.ts'
 
 /** After this many records, which take a few seconds, a curve goes on only at the user's request. */
 const MOST_RECORDS = 1_500_000

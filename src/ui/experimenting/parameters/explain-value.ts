@@ -1,11 +1,11 @@
 /** The card's way to the account of its run. */
 import type { StoreApi } from 'zustand/vanilla'
-import type { AppState, Store } from '../store/app-state.ts'
-import { userFaults } from '../store/changes/faults.ts'
-import { explainChanges } from '../store/changes/parameter-actions.ts'
-import { experimentHere, isOnPage } from '../store/modes/mode.ts'
-import { whenReady } from '../store/runs/when-ready.ts'
-import { pageHere } from '../store/story/steps.ts'
+import type { AppState, Store } from '../../store/app-state.ts'
+import { userFaults } from '../../store/changes/faults.ts'
+import { explainChanges } from '../../store/changes/parameter-actions.ts'
+import { experimentHere, isOnPage } from '../../store/modes/mode.ts'
+import { whenReady } from '../../store/runs/when-ready.ts'
+import { pageHere } from '../../store/story/steps.ts'
 
 /** The account of a fault or of a Sandbox is not about a value. */
 export const canExplainValue = (state: AppState): boolean =>

@@ -1,8 +1,8 @@
 /** A parameter's slider, with its label and its value. */
 import { type ReactElement, useEffect, useState } from 'react'
-import { unitFor } from '../../analysis/wording/numbers.ts'
-import type { NumberParameter } from '../../document/document.ts'
-import type { ParameterValue } from '../../trace/run-inputs.ts'
+import { unitFor } from '../../../analysis/wording/numbers.ts'
+import type { NumberParameter } from '../../../scenario/document/document.ts'
+import type { ParameterValue } from '../../../simulation/trace/run-inputs.ts'
 
 interface Props {
   readonly its: NumberParameter

@@ -1,25 +1,29 @@
 /** The answer under a parameter: its curve, the quantity before and after, and the author's reason. */
 
 import { type ReactElement, useMemo, useState } from 'react'
-import { literal } from '../../analysis/wording/marks.ts'
-import { count } from '../../base/words.ts'
-import type { MetricSpec, Parameter, ScenarioDocument } from '../../document/document.ts'
-import type { ParameterValue } from '../../trace/run-inputs.ts'
-import { Bold } from '../controls/bold.tsx'
-import { Button } from '../controls/button.tsx'
-import { movingFocus } from '../controls/focus.ts'
+import { literal } from '../../../analysis/wording/marks.ts'
+import { count } from '../../../base/words.ts'
+import type {
+  MetricSpec,
+  Parameter,
+  ScenarioDocument,
+} from '../../../scenario/document/document.ts'
+import type { ParameterValue } from '../../../simulation/trace/run-inputs.ts'
+import { Bold } from '../../drawing/controls/bold.tsx'
+import { Button } from '../../drawing/controls/button.tsx'
+import { movingFocus } from '../../drawing/controls/focus.ts'
+import { AnnounceText } from '../../lesson/story/announce.tsx'
+import { useComposedRuns } from '../../lesson/story/use-composed-runs.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { isAmongOtherUsers } from '../../store/changes/other-users.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { placeOf } from '../../store/modes/mode.ts'
+import { isEmptySandbox } from '../../store/modes/operations.ts'
+import { usePlots } from '../../store/pictures/use-plots.ts'
+import { sliderQuestionHere } from '../../store/story/notes.ts'
+import { hasOpenQuestion, keepsOwnValues } from '../../store/story/questions.ts'
 import { CompareButton } from '../experiment/compare-button.tsx'
 import { canSweep, sweepQuery } from '../lab/sweep-entry.ts'
-import type { AppState } from '../store/app-state.ts'
-import { isAmongOtherUsers } from '../store/changes/other-users.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { placeOf } from '../store/modes/mode.ts'
-import { isEmptySandbox } from '../store/modes/operations.ts'
-import { usePlots } from '../store/pictures/use-plots.ts'
-import { sliderQuestionHere } from '../store/story/notes.ts'
-import { hasOpenQuestion, keepsOwnValues } from '../store/story/questions.ts'
-import { AnnounceText } from '../story/announce.tsx'
-import { useComposedRuns } from '../story/use-composed-runs.ts'
 import {
   allMetrics,
   changeWords,

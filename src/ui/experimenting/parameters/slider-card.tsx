@@ -1,19 +1,19 @@
 /** A step's slider and its result. It has no curve and no other metric, which could answer a later question. */
 
 import { type ReactElement, useCallback, useRef } from 'react'
+import { metricsNamedBy } from '../../../many-runs/lab/parameter-curve.ts'
+import { metricsOf } from '../../../many-runs/lab/sweep.ts'
 import type {
   MetricSpec,
   NumberParameter,
   ScenarioDocument,
   StepSlider,
-} from '../../document/document.ts'
-import { metricsNamedBy } from '../../lab/parameter-curve.ts'
-import { metricsOf } from '../../lab/sweep.ts'
-import { Bold } from '../controls/bold.tsx'
-import { startingValue } from '../store/changes/before.ts'
-import { setParameters } from '../store/changes/parameter-actions.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { AnnounceText } from '../story/announce.tsx'
+} from '../../../scenario/document/document.ts'
+import { Bold } from '../../drawing/controls/bold.tsx'
+import { AnnounceText } from '../../lesson/story/announce.tsx'
+import { startingValue } from '../../store/changes/before.ts'
+import { setParameters } from '../../store/changes/parameter-actions.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
 import {
   changeWords,
   effectHere,

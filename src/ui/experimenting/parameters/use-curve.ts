@@ -1,8 +1,8 @@
 /** Follows what is known about a parameter of the run on screen. */
 import { useDeferredValue, useEffect, useMemo } from 'react'
 import { useStore } from 'zustand'
-import type { Parameter, ScenarioDocument } from '../../document/document.ts'
-import { useAppStore } from '../store/context.ts'
+import type { Parameter, ScenarioDocument } from '../../../scenario/document/document.ts'
+import { useAppStore } from '../../store/context.ts'
 import { type Curve, CurveRuns, type Side } from './curve-runs.ts'
 
 interface Subject {

@@ -1,6 +1,6 @@
 /** Keeps the parameter that the user is touching in its place, while the picture or another card changes its height. */
 import { type RefObject, useEffect } from 'react'
-import { bringIntoView } from '../controls/keep-in-view.ts'
+import { bringIntoView } from '../../drawing/controls/keep-in-view.ts'
 
 function ancestorsOf(element: Element): HTMLElement[] {
   return element.parentElement ? [element.parentElement, ...ancestorsOf(element.parentElement)] : []

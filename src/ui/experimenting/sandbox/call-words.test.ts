@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { offer, optional } from '../../trace/calls.ts'
+import { offer, optional } from '../../../simulation/trace/calls.ts'
 import { callWords } from './call-words.ts'
 
 const PUT = {

@@ -1,6 +1,6 @@
 /** Names a call in the words of the button or the menu item that asks for it. */
-import { type Offers, offersOf, withArguments } from '../../trace/calls.ts'
-import type { Intervention } from '../../trace/run-inputs.ts'
+import { type Offers, offersOf, withArguments } from '../../../simulation/trace/calls.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
 import { labelFor, type SandboxButton } from './presses.ts'
 
 /** `machine` is the name that the picture gives to the call's target. */

@@ -1,12 +1,16 @@
 // The side column says each thing once, under the operation that it is about, and only while it is true.
 import { expect, test } from 'vitest'
-import { withSubject } from '../../analysis/lesson/subject.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { pageUser } from '../../testing/page/page-user.ts'
-import { columnAfter, misplacedReasons, pageAfter } from '../../testing/sandbox/sandbox-column.ts'
-import { lessonModelOf } from '../picture/load-model.ts'
-import { explanationHere } from '../store/changes/experiment.ts'
-import { openAccount } from '../store/modes/account.ts'
+import { withSubject } from '../../../analysis/lesson/subject.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { pageUser } from '../../../testing/page/page-user.ts'
+import {
+  columnAfter,
+  misplacedReasons,
+  pageAfter,
+} from '../../../testing/sandbox/sandbox-column.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import { explanationHere } from '../../store/changes/experiment.ts'
+import { openAccount } from '../../store/modes/account.ts'
 import { rowsHere } from './press-rows.ts'
 import { Violations } from './warnings.tsx'
 

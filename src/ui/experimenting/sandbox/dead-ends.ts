@@ -1,13 +1,13 @@
 /** Finds whether the protocol on screen is in a state from which, as its author says, it cannot recover by itself. */
-import { partitionsAt } from '../../analysis/lesson/cable.ts'
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { machineNamer } from '../../analysis/lesson/work.ts'
-import { eventsLike, sentenceMatcher, withMachine } from '../../analysis/sandbox/named-events.ts'
-import type { DeadEnd } from '../../document/schema/sandbox-schema.ts'
-import { lessonModelOf } from '../picture/load-model.ts'
-import type { AppState } from '../store/app-state.ts'
-import { parseActions } from '../store/changes/written-steps.ts'
-import { shownState } from '../store/runs/held.ts'
+import { partitionsAt } from '../../../analysis/lesson/cable.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { machineNamer } from '../../../analysis/lesson/work.ts'
+import { eventsLike, sentenceMatcher, withMachine } from '../../../analysis/sandbox/named-events.ts'
+import type { DeadEnd } from '../../../scenario/document/schema/sandbox-schema.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { parseActions } from '../../store/changes/written-steps.ts'
+import { shownState } from '../../store/runs/held.ts'
 import { rowsHere, runHere } from './press-rows.ts'
 
 export interface Advice {

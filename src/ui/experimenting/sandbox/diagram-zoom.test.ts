@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { sandbox } from '../../testing/library/sandbox-tests.ts'
-import { viewDiagram } from '../store/pictures/diagram-view.ts'
+import { sandbox } from '../../../testing/library/sandbox-tests.ts'
+import { viewDiagram } from '../../store/pictures/diagram-view.ts'
 import { press } from './pressing.ts'
 
 test('the Diagram keeps its zoom while the clock runs, and a drag pauses the clock', async () => {

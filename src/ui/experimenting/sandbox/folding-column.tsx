@@ -1,8 +1,8 @@
 /** The text of a sandbox's column. What is older folds away until the rest fits, and the newest result stays in view. */
 import { type PropsWithChildren, type ReactElement, useLayoutEffect, useRef } from 'react'
-import { count } from '../../analysis/wording/numbers.ts'
-import { keepInView } from '../controls/keep-in-view.ts'
-import { useAppStore } from '../store/context.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
+import { keepInView } from '../../drawing/controls/keep-in-view.ts'
+import { useAppStore } from '../../store/context.ts'
 
 /** The values of `data-fold`, in the order in which they go. The number counts back from the newest, which stays. */
 const FOLDS = [

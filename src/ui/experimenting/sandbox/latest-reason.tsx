@@ -1,9 +1,9 @@
 /** The reason for the latest decision, in a column that has no room for the list of events. */
 import type { ReactElement } from 'react'
-import { Bold } from '../controls/bold.tsx'
-import type { AppState } from '../store/app-state.ts'
-import { useApp } from '../store/context.ts'
-import { shownState } from '../store/runs/held.ts'
+import { Bold } from '../../drawing/controls/bold.tsx'
+import type { AppState } from '../../store/app-state.ts'
+import { useApp } from '../../store/context.ts'
+import { shownState } from '../../store/runs/held.ts'
 import { eventsSoFar } from './latest-events.tsx'
 
 /** A reason from before the user's latest action would seem to explain that action. */

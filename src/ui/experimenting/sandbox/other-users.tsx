@@ -1,9 +1,9 @@
 /** The switch that seats simulated users at the other workstations. What they do loads only when it is on. */
 import type { ReactElement } from 'react'
-import { part } from '../loading/part.tsx'
-import { isAmongOtherUsers, offersOtherUsers } from '../store/changes/other-users.ts'
-import { setOtherUsers } from '../store/changes/parameter-actions.ts'
-import { useApp, useAppStore } from '../store/context.ts'
+import { part } from '../../site/loading/part.tsx'
+import { isAmongOtherUsers, offersOtherUsers } from '../../store/changes/other-users.ts'
+import { setOtherUsers } from '../../store/changes/parameter-actions.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
 
 const UsersReport = part(() => import('./users-report.tsx').then((its) => its.UsersReport))
 

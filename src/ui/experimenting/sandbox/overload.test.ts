@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { indexesOf } from '../../analysis/lesson/records.ts'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { parseFault } from '../../search/mutants.ts'
-import { testPage } from '../../testing/page/page.ts'
+import { indexesOf } from '../../../analysis/lesson/records.ts'
+import { parseFault } from '../../../many-runs/search/mutants.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { testPage } from '../../../testing/page/page.ts'
 import { overloadHere } from './warnings.tsx'
 
 const document = libraryDocument('two-phase-commit')

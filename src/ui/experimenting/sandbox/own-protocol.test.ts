@@ -1,14 +1,14 @@
 // A student's protocol gets a sandbox from `@operation` alone.
 import { expect, test } from 'vitest'
-import { askedIn, rowOf } from '../../analysis/sandbox/operation-rows.ts'
-import { editedCopy } from '../../share/edited-lesson.ts'
-import { testPage } from '../../testing/page/page.ts'
-import { trial } from '../../testing/runs/trial.ts'
-import { lessonModelOf } from '../picture/load-model.ts'
-import { linkOf, readLink } from '../store/links/link.ts'
-import { placesHere } from '../store/modes/places.ts'
+import { askedIn, rowOf } from '../../../analysis/sandbox/operation-rows.ts'
+import { editedCopy } from '../../../sharing/links/edited-lesson.ts'
+import { testPage } from '../../../testing/page/page.ts'
+import { trial } from '../../../testing/runs/trial.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import { linkOf, readLink } from '../../store/links/link.ts'
+import { placesHere } from '../../store/modes/places.ts'
 import { press, pressesHere } from './pressing.ts'
-import '../store/links/own-document.ts'
+import '../../store/links/own-document.ts'
 
 const CODE = `
 class Client(Node):

@@ -1,7 +1,7 @@
 /** The few buttons at the top of a sandbox, each of which asks for something with one press. */
 import type { ReactElement } from 'react'
-import { Button } from '../controls/button.tsx'
-import { useApp, useAppStore } from '../store/context.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useApp, useAppStore } from '../../store/context.ts'
 import { press, pressesHere } from './pressing.ts'
 
 export function PressButtons(): ReactElement {

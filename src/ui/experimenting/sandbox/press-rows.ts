@@ -1,23 +1,23 @@
 /** The rows of the user's operations at the instant on screen: one for each press, with its deciding reasons. */
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { machineNamer } from '../../analysis/lesson/work.ts'
-import { type Reason, reasonsOf } from '../../analysis/sandbox/deciding-reasons.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { machineNamer } from '../../../analysis/lesson/work.ts'
+import { type Reason, reasonsOf } from '../../../analysis/sandbox/deciding-reasons.ts'
 import {
   type Asked,
   askedIn,
   isBlockedAt,
   type OperationRow,
   rowOf,
-} from '../../analysis/sandbox/operation-rows.ts'
-import { countWhile } from '../../base/search.ts'
-import type { ByHand } from '../../document/schema/sandbox-schema.ts'
-import { isCall } from '../../trace/calls.ts'
-import { formatIntervention, type Intervention } from '../../trace/run-inputs.ts'
-import { lessonModelOf } from '../picture/load-model.ts'
-import type { AppState, RunView } from '../store/app-state.ts'
-import { placeOf, sandboxAnswerHere } from '../store/modes/mode.ts'
-import { clockOf } from '../store/playback/sandbox-clock.ts'
-import { shownState } from '../store/runs/held.ts'
+} from '../../../analysis/sandbox/operation-rows.ts'
+import { countWhile } from '../../../base/search.ts'
+import type { ByHand } from '../../../scenario/document/schema/sandbox-schema.ts'
+import { isCall } from '../../../simulation/trace/calls.ts'
+import { formatIntervention, type Intervention } from '../../../simulation/trace/run-inputs.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import type { AppState, RunView } from '../../store/app-state.ts'
+import { placeOf, sandboxAnswerHere } from '../../store/modes/mode.ts'
+import { clockOf } from '../../store/playback/sandbox-clock.ts'
+import { shownState } from '../../store/runs/held.ts'
 import { callWords } from './call-words.ts'
 import { jointPress } from './presses.ts'
 

@@ -1,8 +1,8 @@
 /** What the buttons of a sandbox ask for at an instant. */
-import type { ScenarioDocument } from '../../document/document.ts'
-import { LIMITS } from '../../document/limits.ts'
-import { isCall, type Offers, usualCall } from '../../trace/calls.ts'
-import type { Intervention } from '../../trace/run-inputs.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { LIMITS } from '../../../scenario/document/limits.ts'
+import { isCall, type Offers, usualCall } from '../../../simulation/trace/calls.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
 
 export type SandboxButton = NonNullable<NonNullable<ScenarioDocument['byHand']>['buttons']>[number]
 

@@ -1,11 +1,11 @@
 /** A sandbox's questions, or the one whose answer is being shown. */
 import type { PropsWithChildren, ReactElement } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import { Button } from '../controls/button.tsx'
-import { movingFocus } from '../controls/focus.ts'
-import type { AppState } from '../store/app-state.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { sandboxAnswerHere } from '../store/modes/mode.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { movingFocus } from '../../drawing/controls/focus.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { sandboxAnswerHere } from '../../store/modes/mode.ts'
 import {
   answerValuesSentence,
   columnQuestions,
@@ -13,8 +13,8 @@ import {
   returnToSession,
   sessionBeforeAnswer,
   showAnswer,
-} from '../store/modes/sandbox-answer.ts'
-import { whenReady } from '../store/runs/when-ready.ts'
+} from '../../store/modes/sandbox-answer.ts'
+import { whenReady } from '../../store/runs/when-ready.ts'
 
 /** It stands above the column's text, so that the session cannot scroll it away. */
 export function Answer(): ReactElement | null {

@@ -1,14 +1,18 @@
 // A sandbox comes to rest on its answer, and stays there while the user reads.
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { testPage } from '../../testing/page/page.ts'
-import { columnAfter, columnOf, pageAfter } from '../../testing/sandbox/sandbox-column.ts'
-import { lessonModelOf } from '../picture/load-model.ts'
-import { isOpeningSandbox, startAgain } from '../store/modes/places.ts'
-import { answerValuesSentence, returnToSession, showAnswer } from '../store/modes/sandbox-answer.ts'
-import { sandboxFocus } from '../store/pictures/sandbox-focus.ts'
-import { advanceClock, isWaiting, skipToResult } from '../store/playback/sandbox-clock.ts'
-import { shownState } from '../store/runs/held.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { testPage } from '../../../testing/page/page.ts'
+import { columnAfter, columnOf, pageAfter } from '../../../testing/sandbox/sandbox-column.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import { isOpeningSandbox, startAgain } from '../../store/modes/places.ts'
+import {
+  answerValuesSentence,
+  returnToSession,
+  showAnswer,
+} from '../../store/modes/sandbox-answer.ts'
+import { sandboxFocus } from '../../store/pictures/sandbox-focus.ts'
+import { advanceClock, isWaiting, skipToResult } from '../../store/playback/sandbox-clock.ts'
+import { shownState } from '../../store/runs/held.ts'
 import { rowsHere } from './press-rows.ts'
 import { press } from './pressing.ts'
 

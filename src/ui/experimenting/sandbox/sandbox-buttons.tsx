@@ -1,12 +1,12 @@
 /** The last row of the Sandbox's column. */
 
 import type { PropsWithChildren, ReactElement } from 'react'
-import { Button } from '../controls/button.tsx'
-import { isAmongOtherUsers } from '../store/changes/other-users.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { canUndo, isEmptySandbox } from '../store/modes/operations.ts'
-import { givenScenario, startAgain } from '../store/modes/places.ts'
-import { whenReady } from '../store/runs/when-ready.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { isAmongOtherUsers } from '../../store/changes/other-users.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { canUndo, isEmptySandbox } from '../../store/modes/operations.ts'
+import { givenScenario, startAgain } from '../../store/modes/places.ts'
+import { whenReady } from '../../store/runs/when-ready.ts'
 
 interface Props {
   /** A button that goes away when it is pressed. Anywhere else, a second press would hit Undo or Start again. */

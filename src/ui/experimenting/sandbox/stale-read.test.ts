@@ -1,10 +1,10 @@
 // An exercise must stay quick to set up while the clock is paused.
 import { expect, test } from 'vitest'
-import { askedIn, rowOf } from '../../analysis/sandbox/operation-rows.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { testPage } from '../../testing/page/page.ts'
-import { lessonModelOf } from '../picture/load-model.ts'
-import { skipToResult } from '../store/playback/sandbox-clock.ts'
+import { askedIn, rowOf } from '../../../analysis/sandbox/operation-rows.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { testPage } from '../../../testing/page/page.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import { skipToResult } from '../../store/playback/sandbox-clock.ts'
 import { press, pressesHere } from './pressing.ts'
 
 /** Presses buttons by their labels, and returns the rows of the user's operations. */

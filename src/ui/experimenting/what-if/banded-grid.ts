@@ -1,17 +1,22 @@
 /** The lanes of the map's Diagram. No two machines share one, and each machine has room for its band under its last lane. */
 
-import { writeEndOf } from '../../analysis/lesson/lane-events.ts'
-import type { Item, LessonNode } from '../../analysis/lesson/model.ts'
-import { clamp } from '../../base/arithmetic.ts'
-import { NONE } from '../../trace/record.ts'
-import type { Moment } from '../picture/moment.ts'
-import type { Size } from '../picture/scene.ts'
-import { endOf } from '../picture/sequence/arrows.ts'
-import type { Grid } from '../picture/sequence/grid.ts'
-import { type Lanes, laneName, lanesAtHeights, nodesOf } from '../picture/sequence/lanes.ts'
-import { MARGIN } from '../picture/sequence/layout.ts'
-import type { Box } from '../picture/sketch.ts'
-import { widest } from '../picture/text.ts'
+import { writeEndOf } from '../../../analysis/lesson/lane-events.ts'
+import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
+import { clamp } from '../../../base/arithmetic.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
+import type { Moment } from '../../drawing/picture/moment.ts'
+import type { Size } from '../../drawing/picture/scene.ts'
+import { endOf } from '../../drawing/picture/sequence/arrows.ts'
+import type { Grid } from '../../drawing/picture/sequence/grid.ts'
+import {
+  type Lanes,
+  laneName,
+  lanesAtHeights,
+  nodesOf,
+} from '../../drawing/picture/sequence/lanes.ts'
+import { MARGIN } from '../../drawing/picture/sequence/layout.ts'
+import type { Box } from '../../drawing/picture/sketch.ts'
+import { widest } from '../../drawing/picture/text.ts'
 
 export const BAND_HEIGHT = 24
 /** From a lane to its band. It clears the lane's marks and the heads of arriving arrows. */

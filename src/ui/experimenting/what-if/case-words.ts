@@ -1,9 +1,9 @@
 /** The words under a line of the map's list, on screen and on paper. */
 
-import { literal } from '../../analysis/wording/marks.ts'
-import { distinctTimes, shortTime } from '../../analysis/wording/numbers.ts'
-import { type MapLine, sentenceOf } from '../../what-if/results/window-list.ts'
-import type { MapWindow } from '../../what-if/results/windows.ts'
+import { literal } from '../../../analysis/wording/marks.ts'
+import { distinctTimes, shortTime } from '../../../analysis/wording/numbers.ts'
+import { type MapLine, sentenceOf } from '../../../many-runs/what-if/results/window-list.ts'
+import type { MapWindow } from '../../../many-runs/what-if/results/windows.ts'
 
 export function describeWindow({ point: { machine, message }, fromNs, toNs }: MapWindow): string {
   return message

@@ -1,7 +1,7 @@
 /** Chooses the scale at which the map's Diagram fills its box. */
 
-import type { Moment } from '../picture/moment.ts'
-import { type Size, scaleFor } from '../picture/scene.ts'
+import type { Moment } from '../../drawing/picture/moment.ts'
+import { type Size, scaleFor } from '../../drawing/picture/scene.ts'
 import { type MapDiagram, mapDiagram, type PagePlace } from './map-diagram.ts'
 
 /** In Present the Diagram is magnified until its type is as large as the panel's, provided that all lanes still fit. */

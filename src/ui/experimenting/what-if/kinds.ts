@@ -1,4 +1,4 @@
-import type { FaultKind } from '../../document/fault-kinds.ts'
+import type { FaultKind } from '../../../scenario/document/fault-kinds.ts'
 
 /** The map's heading. */
 export const KIND_QUESTIONS: Readonly<Record<FaultKind, string>> = {

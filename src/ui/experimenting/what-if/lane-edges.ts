@@ -2,13 +2,13 @@
  * Where a band's edge lies. The Diagram shows only order, and its lanes advance unevenly, so an edge is placed by the events
  * on its own machine's lane.
  */
-import { laneEventsOf } from '../../analysis/lesson/lane-events.ts'
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { isDepartureOf } from '../../experiment/fault-points.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Slot } from '../picture/sequence/grid.ts'
-import type { Layout } from '../picture/sequence/layout.ts'
-import { writeBoxOf } from '../picture/sequence/writes.ts'
+import { laneEventsOf } from '../../../analysis/lesson/lane-events.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { isDepartureOf } from '../../../explanation/fault-points.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../../simulation/trace/record.ts'
+import type { Slot } from '../../drawing/picture/sequence/grid.ts'
+import type { Layout } from '../../drawing/picture/sequence/layout.ts'
+import { writeBoxOf } from '../../drawing/picture/sequence/writes.ts'
 
 interface Drawn {
   readonly host: EntityId

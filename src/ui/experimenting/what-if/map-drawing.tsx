@@ -1,11 +1,11 @@
 /** The box in which the map's Diagram is drawn, scrolled and enlarged. */
 
 import { type CSSProperties, memo, type ReactElement, type ReactNode, type RefObject } from 'react'
-import { viewBoxOf } from '../picture/enlargement.ts'
-import type { Size } from '../picture/scene.ts'
-import { Shapes } from '../picture/shapes.tsx'
-import { type Enlarging, useEnlarging } from '../picture/use-enlarging.ts'
-import { useLargestLabel } from '../store/pictures/use-largest-label.ts'
+import { viewBoxOf } from '../../drawing/picture/enlargement.ts'
+import type { Size } from '../../drawing/picture/scene.ts'
+import { Shapes } from '../../drawing/picture/shapes.tsx'
+import { type Enlarging, useEnlarging } from '../../drawing/picture/use-enlarging.ts'
+import { useLargestLabel } from '../../store/pictures/use-largest-label.ts'
 import type { MapDiagram } from './map-diagram.ts'
 
 const KeptShapes = memo(Shapes)

@@ -1,12 +1,12 @@
 /** A whole map as still pictures, for a handout or a slide. Like `LessonSvg`, they need only the theme's colour tokens. */
 
 import type { ReactElement } from 'react'
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import type { FaultKind } from '../../document/fault-kinds.ts'
-import type { Stretch } from '../../experiment/fault-points.ts'
-import { lineText, type MapLine } from '../../what-if/results/window-list.ts'
-import type { Size } from '../picture/scene.ts'
-import { Shapes } from '../picture/shapes.tsx'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import type { Stretch } from '../../../explanation/fault-points.ts'
+import { lineText, type MapLine } from '../../../many-runs/what-if/results/window-list.ts'
+import type { FaultKind } from '../../../scenario/document/fault-kinds.ts'
+import type { Size } from '../../drawing/picture/scene.ts'
+import { Shapes } from '../../drawing/picture/shapes.tsx'
 import { type MapDiagram, mapDiagram, momentOfMap, openingPlace } from './map-diagram.ts'
 import { WindowMarks } from './window-marks.tsx'
 import { type PlacedWindow, placeWindows } from './window-places.ts'

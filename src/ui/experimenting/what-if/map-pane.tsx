@@ -1,26 +1,26 @@
 /** The map's panel: the numbered list of cases, of which the chosen one is open. */
 
 import { type KeyboardEvent, type ReactElement, type ReactNode, useEffect, useRef } from 'react'
-import { withoutMarks } from '../../analysis/wording/marks.ts'
+import { withoutMarks } from '../../../analysis/wording/marks.ts'
 import {
   instantsNote,
   lineText,
   type MapLine,
   openedAt,
   withLineNumber,
-} from '../../what-if/results/window-list.ts'
-import { isTooLong, type MapWindow } from '../../what-if/results/windows.ts'
-import { Button } from '../controls/button.tsx'
-import { movingFocus } from '../controls/focus.ts'
-import { bringIntoView } from '../controls/keep-in-view.ts'
-import { usePrinting } from '../controls/use-printing.ts'
-import type { AppState } from '../store/app-state.ts'
-import { mapChoice, mapLines, mapRefusal, otherRunNote } from '../store/changes/what-if.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { chooseWindow } from '../store/modes/map.ts'
-import { placeOf, runModeOf } from '../store/modes/mode.ts'
-import { AnnounceText } from '../story/announce.tsx'
-import { Prose } from '../story/prose.tsx'
+} from '../../../many-runs/what-if/results/window-list.ts'
+import { isTooLong, type MapWindow } from '../../../many-runs/what-if/results/windows.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { movingFocus } from '../../drawing/controls/focus.ts'
+import { bringIntoView } from '../../drawing/controls/keep-in-view.ts'
+import { usePrinting } from '../../drawing/controls/use-printing.ts'
+import { AnnounceText } from '../../lesson/story/announce.tsx'
+import { Prose } from '../../lesson/story/prose.tsx'
+import type { AppState } from '../../store/app-state.ts'
+import { mapChoice, mapLines, mapRefusal, otherRunNote } from '../../store/changes/what-if.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { chooseWindow } from '../../store/modes/map.ts'
+import { placeOf, runModeOf } from '../../store/modes/mode.ts'
 import { describeWindow, textOf } from './case-words.ts'
 import { KIND_QUESTIONS } from './kinds.ts'
 import { LineNumber, triedAt } from './window-marks.tsx'

@@ -1,28 +1,28 @@
 /** The map's picture: the choice of fault, the Diagram with its windows, and how far the runs have got. */
 
 import { type ReactElement, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { FAULT_KINDS } from '../../document/fault-kinds.ts'
-import { roundOf } from '../../document/story/case-rounds.ts'
-import { wrongIn } from '../../experiment/ending.ts'
-import { stretchOf } from '../../experiment/fault-points.ts'
-import type { MapJob } from '../../what-if/results/windows.ts'
-import { Button } from '../controls/button.tsx'
-import { useSize } from '../controls/use-size.ts'
-import type { Moment } from '../picture/moment.ts'
-import { useLessonModel } from '../picture/use-lesson-model.ts'
-import type { AppState } from '../store/app-state.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { wrongIn } from '../../../explanation/ending.ts'
+import { stretchOf } from '../../../explanation/fault-points.ts'
+import type { MapJob } from '../../../many-runs/what-if/results/windows.ts'
+import { FAULT_KINDS } from '../../../scenario/document/fault-kinds.ts'
+import { roundOf } from '../../../scenario/document/story/case-rounds.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useSize } from '../../drawing/controls/use-size.ts'
+import type { Moment } from '../../drawing/picture/moment.ts'
+import { useLessonModel } from '../../drawing/picture/use-lesson-model.ts'
+import type { AppState } from '../../store/app-state.ts'
 import {
   isAskedLater,
   isOwnBaseline,
   mapChoice,
   mapJobOf,
   mapLines,
-} from '../store/changes/what-if.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { chooseKind, chooseWindow } from '../store/modes/map.ts'
-import { stepFocus } from '../store/pictures/step-focus.ts'
-import { useMagnifying } from '../store/pictures/use-magnifying.ts'
+} from '../../store/changes/what-if.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { chooseKind, chooseWindow } from '../../store/modes/map.ts'
+import { stepFocus } from '../../store/pictures/step-focus.ts'
+import { useMagnifying } from '../../store/pictures/use-magnifying.ts'
 import { fitMapDiagram } from './fit-diagram.ts'
 import { KIND_WORDS } from './kinds.ts'
 import { momentOfMap, openingPlace, type PagePlace, placeOfTimes } from './map-diagram.ts'

@@ -1,17 +1,17 @@
 /** Fills the map on screen from the workers, and keeps each map's results for when the user returns to it. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { cached } from '../../base/cached.ts'
-import { LruCache } from '../../base/lru-cache.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { LIMITS } from '../../document/limits.ts'
-import { runKey } from '../../document/story/pictures.ts'
-import type { MapProgress } from '../../what-if/results/window-list.ts'
-import type { MapJob } from '../../what-if/results/windows.ts'
-import { mapWorkerFor } from '../../worker/client-lesson.ts'
-import { poolSize, runMap } from '../../worker/client-pool.ts'
-import { preloadWorker } from '../../worker/start.ts'
-import type { Store } from '../store/app-state.ts'
+import { cached } from '../../../base/cached.ts'
+import { LruCache } from '../../../base/lru-cache.ts'
+import type { MapProgress } from '../../../many-runs/what-if/results/window-list.ts'
+import type { MapJob } from '../../../many-runs/what-if/results/windows.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { LIMITS } from '../../../scenario/document/limits.ts'
+import { runKey } from '../../../scenario/document/story/pictures.ts'
+import { mapWorkerFor } from '../../../worker/client-lesson.ts'
+import { poolSize, runMap } from '../../../worker/client-pool.ts'
+import { preloadWorker } from '../../../worker/start.ts'
+import type { Store } from '../../store/app-state.ts'
 
 /** Limits redraws while outcomes arrive. */
 const THROTTLE_MS = 120

@@ -1,11 +1,11 @@
 /** How many of the map's faults have been tried, and the button that cancels or continues. */
 
 import type { ReactElement } from 'react'
-import { count, groupDigits } from '../../analysis/wording/numbers.ts'
-import type { MapProgress } from '../../what-if/results/window-list.ts'
-import { Button } from '../controls/button.tsx'
-import { mapRefusal } from '../store/changes/what-if.ts'
-import { useApp } from '../store/context.ts'
+import { count, groupDigits } from '../../../analysis/wording/numbers.ts'
+import type { MapProgress } from '../../../many-runs/what-if/results/window-list.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { mapRefusal } from '../../store/changes/what-if.ts'
+import { useApp } from '../../store/context.ts'
 import type { MapRuns } from './map-runs.ts'
 
 function statusOf({ points, outcomes, expected, failure }: MapProgress): string {

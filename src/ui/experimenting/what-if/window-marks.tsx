@@ -1,17 +1,17 @@
 /** Draws the windows. Each result has its own colour, and its own shape around the number. An export needs no style sheet for them. */
 
 import type { ReactElement } from 'react'
-import { moment } from '../../analysis/wording/numbers.ts'
-import type { EndResult } from '../../experiment/ending.ts'
+import { moment } from '../../../analysis/wording/numbers.ts'
+import type { EndResult } from '../../../explanation/ending.ts'
 import {
   isOfOneInstant,
   type MapLine,
   sentenceOf,
   withLineNumber,
-} from '../../what-if/results/window-list.ts'
-import type { MapWindow } from '../../what-if/results/windows.ts'
-import { centreOf, growBox, type Point } from '../picture/sketch.ts'
-import { FONT, textWidth } from '../picture/text.ts'
+} from '../../../many-runs/what-if/results/window-list.ts'
+import type { MapWindow } from '../../../many-runs/what-if/results/windows.ts'
+import { centreOf, growBox, type Point } from '../../drawing/picture/sketch.ts'
+import { FONT, textWidth } from '../../drawing/picture/text.ts'
 import { NUMBER_ROOM } from './banded-grid.ts'
 import type { PlacedWindow } from './window-places.ts'
 

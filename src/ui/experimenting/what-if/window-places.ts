@@ -1,13 +1,13 @@
 /** Where the windows lie on the map's Diagram: a band under a lane, or a number on a message's arrow. */
 
-import { clamp } from '../../base/arithmetic.ts'
-import { groupBy } from '../../base/group-by.ts'
-import type { FaultPoint } from '../../experiment/fault-points.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import { hasMarkedInstants, type MapLine } from '../../what-if/results/window-list.ts'
-import type { MapWindow } from '../../what-if/results/windows.ts'
-import { crosses, type Line, laneY, linesOf } from '../picture/sequence/grid.ts'
-import { touches } from '../picture/sequence/labels.ts'
+import { clamp } from '../../../base/arithmetic.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import type { FaultPoint } from '../../../explanation/fault-points.ts'
+import { hasMarkedInstants, type MapLine } from '../../../many-runs/what-if/results/window-list.ts'
+import type { MapWindow } from '../../../many-runs/what-if/results/windows.ts'
+import { NONE, type RecordIndex } from '../../../simulation/trace/record.ts'
+import { crosses, type Line, laneY, linesOf } from '../../drawing/picture/sequence/grid.ts'
+import { touches } from '../../drawing/picture/sequence/labels.ts'
 import {
   along,
   type Box,
@@ -16,7 +16,7 @@ import {
   overlap,
   type Point,
   type Sketch,
-} from '../picture/sketch.ts'
+} from '../../drawing/picture/sketch.ts'
 import { BAND_HEIGHT, NUMBER_OFFSETS, NUMBER_ROOM, NUMBER_WIDTH } from './banded-grid.ts'
 import type { MapDiagram } from './map-diagram.ts'
 

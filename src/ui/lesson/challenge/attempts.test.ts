@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { startOf } from '../../search/results/challenge.ts'
-import { parseIntervention } from '../../share/interventions.ts'
-import { userOf } from '../../testing/page/page-user.ts'
-import { explanationHere } from '../store/changes/experiment.ts'
+import { startOf } from '../../../many-runs/search/results/challenge.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { parseIntervention } from '../../../sharing/links/interventions.ts'
+import { userOf } from '../../../testing/page/page-user.ts'
+import { explanationHere } from '../../store/changes/experiment.ts'
 import { ChallengePane } from './challenge-pane.tsx'
 
 async function attempt(lesson, ...faults) {

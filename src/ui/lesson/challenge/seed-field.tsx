@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react'
-import { NumberField } from '../controls/fields.tsx'
-import { useApp } from '../store/context.ts'
-import { challengeHere } from '../store/scenario.ts'
+import { NumberField } from '../../drawing/controls/fields.tsx'
+import { useApp } from '../../store/context.ts'
+import { challengeHere } from '../../store/scenario.ts'
 
 /** A challenge that fixes its seed has no such field, unless a link has brought another seed. */
 export function SeedField(): ReactElement | null {

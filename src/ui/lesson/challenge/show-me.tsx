@@ -1,13 +1,13 @@
 /** Searches for a solution in workers, and opens the first that is found. */
 
 import { type ReactElement, useEffect, useRef, useState } from 'react'
-import { count } from '../../analysis/wording/numbers.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
-import { runSearch } from '../../worker/client-pool.ts'
-import { Button } from '../controls/button.tsx'
-import { useAppStore } from '../store/context.ts'
-import { playExperiment } from '../store/playback/experiment-playback.ts'
-import { afterRun } from '../store/runs/when-ready.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import { runSearch } from '../../../worker/client-pool.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useAppStore } from '../../store/context.ts'
+import { playExperiment } from '../../store/playback/experiment-playback.ts'
+import { afterRun } from '../../store/runs/when-ready.ts'
 import type { ChallengeProps } from './challenge-pane.tsx'
 
 /** Limits redraws, and what a screen reader is told. */

@@ -1,9 +1,9 @@
 /** The page that says why a lesson comes next. */
 import { type ReactElement, useLayoutEffect } from 'react'
-import type { GalleryEntry } from '../../registry/catalogue.ts'
-import { Bold } from '../controls/bold.tsx'
-import { ScenarioLink } from '../gallery/cards.tsx'
-import { courseLessons } from '../gallery/course-places.ts'
+import type { GalleryEntry } from '../../../scenario/registry/catalogue.ts'
+import { Bold } from '../../drawing/controls/bold.tsx'
+import { ScenarioLink } from '../../site/gallery/cards.tsx'
+import { courseLessons } from '../../site/gallery/course-places.ts'
 import { CoursePage, Foot } from './page.tsx'
 import type { LessonOpening } from './thread.ts'
 

@@ -1,16 +1,16 @@
 /** The short course's lessons by name, and the button that starts or continues it. */
 import type { ReactElement } from 'react'
-import { SHORT_COURSE } from '../../registry/lectures.ts'
-import { CourseLink } from '../gallery/course-link.tsx'
+import { SHORT_COURSE } from '../../../scenario/registry/lectures.ts'
+import { CourseLink } from '../../site/gallery/course-link.tsx'
 import {
   courseLessons,
   isOfCourse,
   linkToOpening,
   placeToContinue,
-} from '../gallery/course-places.ts'
-import { useProgress } from '../gallery/progress.tsx'
-import { COURSE_END, courseLink } from '../store/links/plain-links.ts'
-import { HAS_TEXT_PAGES } from '../text-page/text-link.tsx'
+} from '../../site/gallery/course-places.ts'
+import { useProgress } from '../../site/gallery/progress.tsx'
+import { HAS_TEXT_PAGES } from '../../site/text-page/text-link.tsx'
+import { COURSE_END, courseLink } from '../../store/links/plain-links.ts'
 
 export function CourseOutline(): ReactElement {
   const all = useProgress((state) => state.all)

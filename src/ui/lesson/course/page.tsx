@@ -1,9 +1,9 @@
 /** What the course's pages share: a heading that takes the focus, and a foot with Back and the way on. */
 import { type ReactElement, type ReactNode, useLayoutEffect, useRef } from 'react'
-import { TAKEAWAY } from '../../document/story/pictures.ts'
-import type { GalleryEntry } from '../../registry/catalogue.ts'
-import { shortCourse } from '../gallery/path.ts'
-import { courseLink, linkToStep } from '../store/links/plain-links.ts'
+import { TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
+import type { GalleryEntry } from '../../../scenario/registry/catalogue.ts'
+import { shortCourse } from '../../site/gallery/path.ts'
+import { courseLink, linkToStep } from '../../store/links/plain-links.ts'
 
 export function CoursePage({
   place,

@@ -1,5 +1,5 @@
 /** The words that join the short course's lessons. They are one text, and answer none of the lessons' questions. */
-import type { SHORT_COURSE } from '../../registry/lectures.ts'
+import type { SHORT_COURSE } from '../../../scenario/registry/lectures.ts'
 
 type Lessons = typeof SHORT_COURSE.lessons
 

@@ -1,7 +1,7 @@
 /** A term's definition, beside the term. */
 import type { ReactElement } from 'react'
-import type { GlossaryEntry } from '../../document/library-entry.ts'
-import { useFloatingBox } from '../controls/use-floating-box.ts'
+import type { GlossaryEntry } from '../../../scenario/document/library-entry.ts'
+import { useFloatingBox } from '../../drawing/controls/use-floating-box.ts'
 
 export function Definition({
   anchor,

@@ -1,7 +1,7 @@
 /** Finds glossary terms in story text. */
 
-import { boldParts } from '../../base/marked-text.ts'
-import type { GlossaryEntry } from '../../document/library-entry.ts'
+import { boldParts } from '../../../base/marked-text.ts'
+import type { GlossaryEntry } from '../../../scenario/document/library-entry.ts'
 
 export interface Piece {
   readonly text: string

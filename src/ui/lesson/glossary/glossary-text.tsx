@@ -1,8 +1,8 @@
 /** Story text whose glossary terms open their definition. */
 import { Fragment, type ReactElement, type ReactNode, useMemo, useState } from 'react'
-import type { GlossaryEntry } from '../../document/library-entry.ts'
-import { isolateRightToLeft } from '../controls/bold.tsx'
-import { Definition } from '../loading/idle-parts.ts'
+import type { GlossaryEntry } from '../../../scenario/document/library-entry.ts'
+import { isolateRightToLeft } from '../../drawing/controls/bold.tsx'
+import { Definition } from '../../site/loading/idle-parts.ts'
 import { type Piece, termFinder } from './find-terms.ts'
 import { type Inks, withInks } from './keyword-pieces.ts'
 import { useGlossary } from './use-glossary.ts'

@@ -1,7 +1,7 @@
 /** Colours the keywords among the pieces of a paragraph. */
 
-import { distinctAscending } from '../../base/arithmetic.ts'
-import { keywordOffsets } from '../../document/story/ties.ts'
+import { distinctAscending } from '../../../base/arithmetic.ts'
+import { keywordOffsets } from '../../../scenario/document/story/ties.ts'
 import type { Piece } from './find-terms.ts'
 
 /** The theme's colour token for each keyword. */

@@ -1,6 +1,6 @@
 import { glossary } from 'virtual:library'
 import { create } from 'zustand'
-import type { GlossaryEntry } from '../../document/library-entry.ts'
+import type { GlossaryEntry } from '../../../scenario/document/library-entry.ts'
 
 type Glossary = readonly GlossaryEntry[] | 'loading' | 'failed'
 

@@ -1,12 +1,12 @@
 /** The panels that only an action of the user brings. They load after a lesson's first picture. */
 
 import type { ReactElement } from 'react'
-import { DemonstrationPane } from '../experiment/demonstration-pane.tsx'
-import { ExperimentPane, WatchPane } from '../experiment/experiment-pane.tsx'
-import { LevelPanel } from '../inside/level-panel.tsx'
-import { AccountPanel } from '../sandbox/account-panel.tsx'
-import { OperationsPanel } from '../sandbox/operations-panel.tsx'
-import { ShellPanel } from '../sandbox/shell-panel.tsx'
+import { DemonstrationPane } from '../../experimenting/experiment/demonstration-pane.tsx'
+import { ExperimentPane, WatchPane } from '../../experimenting/experiment/experiment-pane.tsx'
+import { AccountPanel } from '../../experimenting/sandbox/account-panel.tsx'
+import { OperationsPanel } from '../../experimenting/sandbox/operations-panel.tsx'
+import { ShellPanel } from '../../experimenting/sandbox/shell-panel.tsx'
+import { LevelPanel } from '../../views/inside/level-panel.tsx'
 
 const PANELS = {
   demonstration: DemonstrationPane,

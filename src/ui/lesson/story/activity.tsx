@@ -1,8 +1,8 @@
 /** What takes the story's place: a teacher's draft, or a challenge. */
-import { part } from '../loading/part.tsx'
+import { part } from '../../site/loading/part.tsx'
 
 export const Draft = part(() =>
-  import('../annotate/draft-pane.tsx').then((module) => module.DraftPane),
+  import('../../teaching/annotate/draft-pane.tsx').then((module) => module.DraftPane),
 )
 export const Challenge = part(() =>
   import('../challenge/challenge-pane.tsx').then((module) => module.ChallengePane),

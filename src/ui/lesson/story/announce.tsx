@@ -1,7 +1,7 @@
 /** How a component speaks through the announcer (`chrome/spoken.tsx`). */
 import { type PropsWithChildren, type ReactNode, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { useApp } from '../store/context.ts'
+import { useApp } from '../../store/context.ts'
 
 /** Each child is a paragraph, which is heard when its key appears. */
 export function Announce({ children }: PropsWithChildren): ReactNode {

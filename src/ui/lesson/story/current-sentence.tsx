@@ -1,8 +1,8 @@
 /** If a high picture pushes the text out of view, its current sentence stands above the foot while it plays, and its heading afterwards. */
 import { type ReactElement, type TouchEvent, useEffect, useRef } from 'react'
-import { isTyped } from '../../trace/run-inputs.ts'
-import type { AppState } from '../store/app-state.ts'
-import { useApp } from '../store/context.ts'
+import { isTyped } from '../../../simulation/trace/run-inputs.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { useApp } from '../../store/context.ts'
 import { heightBelowFoot, isBelowFoot, readOn, scrollersOf, watchPlace } from './page-scrolling.ts'
 
 const sentenceIn = (panel: Element): Element | null =>

@@ -1,21 +1,25 @@
 /** The user's operations and faults, each of which can be moved or removed. */
 
 import type { ReactElement } from 'react'
-import { actionWords } from '../../analysis/sandbox/event-lines.ts'
-import { actWords } from '../../analysis/wording/describe-intervention.ts'
-import { shortTime } from '../../analysis/wording/numbers.ts'
-import { actsOn, isRepair } from '../../trace/actions.ts'
-import { isCall } from '../../trace/calls.ts'
-import { formatIntervention, type Intervention, isTyped } from '../../trace/run-inputs.ts'
-import { faultLine } from '../../trace/typed-faults.ts'
-import { Bold } from '../controls/bold.tsx'
-import { Button } from '../controls/button.tsx'
-import { movingFocus } from '../controls/focus.ts'
-import { lessonModelOf } from '../picture/load-model.ts'
-import { isGivenFault } from '../store/changes/faults.ts'
-import { awaitsMessage } from '../store/changes/struck-messages.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { missedActions } from '../store/runs/missed-faults.ts'
+import { actionWords } from '../../../analysis/sandbox/event-lines.ts'
+import { actWords } from '../../../analysis/wording/describe-intervention.ts'
+import { shortTime } from '../../../analysis/wording/numbers.ts'
+import { actsOn, isRepair } from '../../../simulation/trace/actions.ts'
+import { isCall } from '../../../simulation/trace/calls.ts'
+import {
+  formatIntervention,
+  type Intervention,
+  isTyped,
+} from '../../../simulation/trace/run-inputs.ts'
+import { faultLine } from '../../../simulation/trace/typed-faults.ts'
+import { Bold } from '../../drawing/controls/bold.tsx'
+import { Button } from '../../drawing/controls/button.tsx'
+import { movingFocus } from '../../drawing/controls/focus.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import { isGivenFault } from '../../store/changes/faults.ts'
+import { awaitsMessage } from '../../store/changes/struck-messages.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { missedActions } from '../../store/runs/missed-faults.ts'
 import { MoveForm } from './move-form.tsx'
 
 export interface OwnAction {

@@ -1,7 +1,7 @@
 /** Failed invariants as sentences. */
-import type { InvariantStatus } from '../../analysis/invariants.ts'
-import { shortTime } from '../../analysis/wording/numbers.ts'
-import type { Trace } from '../../trace/trace.ts'
+import type { InvariantStatus } from '../../../analysis/invariants.ts'
+import { shortTime } from '../../../analysis/wording/numbers.ts'
+import type { Trace } from '../../../simulation/trace/trace.ts'
 
 export interface Failure {
   readonly heading: string

@@ -10,27 +10,32 @@ import {
   invariantsAt,
   isNotJudged,
   withoutClaim,
-} from '../../analysis/invariants.ts'
-import { inPictureWords } from '../../analysis/lesson/picture-words.ts'
-import { capital } from '../../analysis/wording/names.ts'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { namedInputs, type Picture, runKey, stepPicture } from '../../document/story/pictures.ts'
-import { listedInvariants } from '../../experiment/listed-invariants.ts'
-import { isByHand } from '../../trace/calls.ts'
-import { NOT_EVALUABLE } from '../../trace/script.ts'
-import { Button } from '../controls/button.tsx'
-import { lessonModelOf } from '../picture/load-model.ts'
-import type { AppState } from '../store/app-state.ts'
-import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
-import { answerHere, experimentHere } from '../store/modes/mode.ts'
-import { showWhy } from '../store/pictures/experiment-focus.ts'
-import { cursorIn } from '../store/pictures/other-cursor.ts'
-import { runsOnScreen } from '../store/runs/on-screen.ts'
-import { challengeHere } from '../store/scenario.ts'
-import { questionHere } from '../store/story/questions.ts'
-import { pictureHere } from '../store/story/steps.ts'
-import { endHere, voiceHere } from '../store/story/voice.ts'
+} from '../../../analysis/invariants.ts'
+import { inPictureWords } from '../../../analysis/lesson/picture-words.ts'
+import { capital } from '../../../analysis/wording/names.ts'
+import { listedInvariants } from '../../../explanation/listed-invariants.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import {
+  namedInputs,
+  type Picture,
+  runKey,
+  stepPicture,
+} from '../../../scenario/document/story/pictures.ts'
+import { isByHand } from '../../../simulation/trace/calls.ts'
+import { NOT_EVALUABLE } from '../../../simulation/trace/script.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { useApp, useAppStore, useSettledCursor } from '../../store/context.ts'
+import { answerHere, experimentHere } from '../../store/modes/mode.ts'
+import { showWhy } from '../../store/pictures/experiment-focus.ts'
+import { cursorIn } from '../../store/pictures/other-cursor.ts'
+import { runsOnScreen } from '../../store/runs/on-screen.ts'
+import { challengeHere } from '../../store/scenario.ts'
+import { questionHere } from '../../store/story/questions.ts'
+import { pictureHere } from '../../store/story/steps.ts'
+import { endHere, voiceHere } from '../../store/story/voice.ts'
 import { withViolationTime } from './failures.ts'
 import { type ComposedRun, useComposedRuns } from './use-composed-runs.ts'
 

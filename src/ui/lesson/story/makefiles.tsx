@@ -1,10 +1,10 @@
 /** Where a program is made: the ways to another one, which are too good to lie among fifteen parameters. */
 
 import type { ReactElement } from 'react'
-import { otherProgram } from '../../document/other-program.ts'
-import { Button } from '../controls/button.tsx'
-import type { AppState } from '../store/app-state.ts'
-import { useApp, useAppStore } from '../store/context.ts'
+import { otherProgram } from '../../../scenario/document/other-program.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import type { AppState } from '../../store/app-state.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
 
 export const hasMakefile = ({ document }: AppState): boolean =>
   document?.processes.some(({ program }) => program === 'make-master') ?? false

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { BEGIN } from '../../analysis/cursors.ts'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { fixtureDocument } from '../../testing/fixtures/scenarios.ts'
-import { createAppStore } from '../store/store.ts'
-import { storyOf } from '../store/story/steps.ts'
+import { BEGIN } from '../../../analysis/cursors.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { fixtureDocument } from '../../../testing/fixtures/scenarios.ts'
+import { createAppStore } from '../../store/store.ts'
+import { storyOf } from '../../store/story/steps.ts'
 import { missingWords } from './missing-steps.ts'
 
 globalThis.requestAnimationFrame ??= () => 0

@@ -1,6 +1,6 @@
 /** The notice about steps that do not occur in this run. */
-import type { AppState } from '../store/app-state.ts'
-import { occurringSteps, storyOf } from '../store/story/steps.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { occurringSteps, storyOf } from '../../store/story/steps.ts'
 
 /** So many are named. */
 const NAMED = 3

@@ -1,11 +1,11 @@
 /** The notes on a lesson's model: its sources and simplifications, and the code that runs. */
 import { code } from 'virtual:library'
 import { type ReactElement, useEffect, useState } from 'react'
-import { figureRows, measurementSources } from '../../analysis/metrics-view.ts'
-import { gallery } from '../loading/library.ts'
-import type { AppState } from '../store/app-state.ts'
-import { useApp } from '../store/context.ts'
-import { loadFailure } from '../store/load-failure.ts'
+import { figureRows, measurementSources } from '../../../analysis/metrics-view.ts'
+import { gallery } from '../../site/loading/library.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { useApp } from '../../store/context.ts'
+import { loadFailure } from '../../store/load-failure.ts'
 import { Prose } from './prose.tsx'
 
 /** The id of the library's lesson that is on screen, or that a teacher has annotated. */

@@ -1,12 +1,12 @@
 /** Moves one of the user's operations or faults to another time. */
 
 import { type FormEvent, type ReactElement, useState } from 'react'
-import { readNumber } from '../../base/typed-number.ts'
-import { formatTime, parseTime } from '../../share/interventions.ts'
-import type { Intervention } from '../../trace/run-inputs.ts'
-import { Button } from '../controls/button.tsx'
-import { editIntervention } from '../store/changes/by-hand.ts'
-import { useAppStore } from '../store/context.ts'
+import { readNumber } from '../../../base/typed-number.ts'
+import { formatTime, parseTime } from '../../../sharing/links/interventions.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { editIntervention } from '../../store/changes/by-hand.ts'
+import { useAppStore } from '../../store/context.ts'
 
 interface Props {
   readonly what: Intervention

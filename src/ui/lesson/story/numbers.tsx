@@ -1,15 +1,20 @@
 /** A run's metrics and reference values. Both can give away an answer, so they are hidden while a question is open. */
 
 import type { ReactElement } from 'react'
-import { countWords, type FigureRow, figureRows, metricRows } from '../../analysis/metrics-view.ts'
-import { length } from '../../analysis/wording/numbers.ts'
-import { CATEGORIES } from '../../analysis/wording/provenance.ts'
-import { NS_PER_MS } from '../../base/time-units.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { ParameterValue } from '../../trace/run-inputs.ts'
-import { useApp } from '../store/context.ts'
-import { secondRunOf } from '../store/pictures/step-focus.ts'
-import { isAsking } from '../store/story/questions.ts'
+import {
+  countWords,
+  type FigureRow,
+  figureRows,
+  metricRows,
+} from '../../../analysis/metrics-view.ts'
+import { length } from '../../../analysis/wording/numbers.ts'
+import { CATEGORIES } from '../../../analysis/wording/provenance.ts'
+import { NS_PER_MS } from '../../../base/time-units.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import type { ParameterValue } from '../../../simulation/trace/run-inputs.ts'
+import { useApp } from '../../store/context.ts'
+import { secondRunOf } from '../../store/pictures/step-focus.ts'
+import { isAsking } from '../../store/story/questions.ts'
 import { useComposedRuns } from './use-composed-runs.ts'
 
 export function valuesNow(

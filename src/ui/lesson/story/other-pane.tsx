@@ -1,15 +1,17 @@
 /** The panes that take the place of the story. Those about the run are the tabs of one pane. */
 import type { ReactElement } from 'react'
-import { Button } from '../controls/button.tsx'
-import { part } from '../loading/part.tsx'
-import type { Pane } from '../store/app-state.ts'
-import { useApp } from '../store/context.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { part } from '../../site/loading/part.tsx'
+import type { Pane } from '../../store/app-state.ts'
+import { useApp } from '../../store/context.ts'
 
 const PANES = {
   parameters: {
     title: 'Parameters',
     Content: part(() =>
-      import('../parameters/parameters-pane.tsx').then((module) => module.ParametersPane),
+      import('../../experimenting/parameters/parameters-pane.tsx').then(
+        (module) => module.ParametersPane,
+      ),
     ),
   },
   why: {
@@ -22,11 +24,15 @@ const PANES = {
   },
   run: {
     title: 'Results',
-    Content: part(() => import('../inspector/run-pane.tsx').then((module) => module.RunPane)),
+    Content: part(() =>
+      import('../../views/inspector/run-pane.tsx').then((module) => module.RunPane),
+    ),
   },
   events: {
     title: 'Events',
-    Content: part(() => import('../inspector/event-list.tsx').then((module) => module.EventList)),
+    Content: part(() =>
+      import('../../views/inspector/event-list.tsx').then((module) => module.EventList),
+    ),
   },
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { otherProgram } from '../../document/other-program.ts'
-import { withMakefile } from '../../systems/make/intake/own-makefile.ts'
-import { parallelMake } from '../../systems/make/scenarios/parallel-make/document.ts'
+import { otherProgram } from '../../../scenario/document/other-program.ts'
+import { withMakefile } from '../../../systems/make/intake/own-makefile.ts'
+import { parallelMake } from '../../../systems/make/scenarios/parallel-make/document.ts'
 
 test('from the lesson’s program to Lua, and back', () => {
   expect(otherProgram(parallelMake, {})).toMatchObject({ value: 'lua', label: 'Lua, 26 sources' })

@@ -1,10 +1,10 @@
 /** Leads on from a lecture's own page, such as a Sandbox, whose panel has no way to the next part. */
 import type { ReactElement } from 'react'
-import { Button } from '../controls/button.tsx'
-import { useApp, useAppStore } from '../store/context.ts'
-import { leaveOwnPage } from '../store/modes/left-pages.ts'
-import { isOnPage } from '../store/modes/mode.ts'
-import { isOnOwnPage, partBeside } from '../store/story/lecture-part.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { leaveOwnPage } from '../../store/modes/left-pages.ts'
+import { isOnPage } from '../../store/modes/mode.ts'
+import { isOnOwnPage, partBeside } from '../../store/story/lecture-part.ts'
 
 export function OwnPageButtons(): ReactElement | null {
   const store = useAppStore()

@@ -1,13 +1,13 @@
 /** The last row of the side column: the ways to its other contents, or back from another pane. */
 
 import type { ReactElement } from 'react'
-import { Button } from '../controls/button.tsx'
-import { movedSlider } from '../store/changes/passing-values.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { levelHere } from '../store/inside/level-here.ts'
-import { isOnPage, placeOf } from '../store/modes/mode.ts'
-import { stepWithNote } from '../store/story/notes.ts'
-import { isAsking } from '../store/story/questions.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { movedSlider } from '../../store/changes/passing-values.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { levelHere } from '../../store/inside/level-here.ts'
+import { isOnPage, placeOf } from '../../store/modes/mode.ts'
+import { stepWithNote } from '../../store/story/notes.ts'
+import { isAsking } from '../../store/story/questions.ts'
 import { returnLabel } from './return-label.ts'
 import { SuggestionsButton } from './suggestions.tsx'
 

@@ -1,27 +1,27 @@
 /** What the side column shows in each mode. */
 
 import type { ReactElement } from 'react'
-import { useShowsFields } from '../lecture/outline-form.ts'
-import { ActionPanel } from '../loading/idle-parts.ts'
-import { part } from '../loading/part.tsx'
-import { loadWhatIf } from '../loading/parts.ts'
-import { isChangedHere } from '../store/changes/faults.ts'
-import { useApp } from '../store/context.ts'
-import { demonstrationHere, type Mode } from '../store/modes/mode.ts'
+import { ActionPanel } from '../../site/loading/idle-parts.ts'
+import { part } from '../../site/loading/part.tsx'
+import { loadWhatIf } from '../../site/loading/parts.ts'
+import { isChangedHere } from '../../store/changes/faults.ts'
+import { useApp } from '../../store/context.ts'
+import { demonstrationHere, type Mode } from '../../store/modes/mode.ts'
+import { useShowsFields } from '../../teaching/lecture/outline-form.ts'
 import { Challenge, Draft } from './activity.tsx'
 import { StoryPane } from './story-pane.tsx'
 // The styles of `ActionPanel` load with the screen's, which override some of them.
-import '../sandbox/sandbox.css'
+import '../../experimenting/sandbox/sandbox.css'
 
 export const MapPane = part(() => loadWhatIf().then((module) => module.MapPane))
 
 const WordsPane = part(
-  () => import('../lecture/words-pane.tsx').then((its) => its.WordsPane),
+  () => import('../../teaching/lecture/words-pane.tsx').then((its) => its.WordsPane),
   <StoryPane />,
 )
 
 const CorrectionPane = part(() =>
-  import('../lecture/correction-pane.tsx').then((its) => its.CorrectionPane),
+  import('../../teaching/lecture/correction-pane.tsx').then((its) => its.CorrectionPane),
 )
 
 function DraftOrCorrection(): ReactElement {

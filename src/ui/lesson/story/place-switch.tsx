@@ -1,14 +1,14 @@
 /** The switch between the Lesson, the Sandbox and “What if?”. */
 import type { ReactElement } from 'react'
-import { Button } from '../controls/button.tsx'
-import { loadWhatIf } from '../loading/parts.ts'
-import { Menu } from '../more/menu.tsx'
-import type { AppState } from '../store/app-state.ts'
-import { isAmongOtherUsers } from '../store/changes/other-users.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { type Place, placeOf } from '../store/modes/mode.ts'
-import { mayVisit, placesHere } from '../store/modes/places.ts'
-import { isOnlyCode } from '../store/scenario.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { loadWhatIf } from '../../site/loading/parts.ts'
+import { Menu } from '../../site/more/menu.tsx'
+import type { AppState } from '../../store/app-state.ts'
+import { isAmongOtherUsers } from '../../store/changes/other-users.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { type Place, placeOf } from '../../store/modes/mode.ts'
+import { mayVisit, placesHere } from '../../store/modes/places.ts'
+import { isOnlyCode } from '../../store/scenario.ts'
 import './place-switch.css'
 
 const LABELS: Readonly<Record<Place, string>> = {

@@ -1,10 +1,10 @@
 import type { ReactElement } from 'react'
-import { compareCursors } from '../../analysis/cursors.ts'
-import { Button } from '../controls/button.tsx'
-import { useIsNarrow } from '../controls/use-narrow.ts'
-import type { AppState } from '../store/app-state.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { pageMotion, playPage } from '../store/playback/story-playback.ts'
+import { compareCursors } from '../../../analysis/cursors.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useIsNarrow } from '../../drawing/controls/use-narrow.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { pageMotion, playPage } from '../../store/playback/story-playback.ts'
 import { scrollToPicture } from './page-scrolling.ts'
 
 function hasNoMotion(state: AppState): boolean {

@@ -1,10 +1,10 @@
 /** The ways from the end of a lesson into a round of practice, and from a round's question to the rules. */
 import type { ReactElement } from 'react'
-import { Button } from '../controls/button.tsx'
-import { movingFocus } from '../controls/focus.ts'
-import { cardsOf } from '../loading/library.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { offersPlainRules } from '../store/pictures/tab.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { movingFocus } from '../../drawing/controls/focus.ts'
+import { cardsOf } from '../../site/loading/library.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { offersPlainRules } from '../../store/pictures/tab.ts'
 import { scrollToPicture } from './page-scrolling.ts'
 
 export function PracticeButton(): ReactElement | null {

@@ -1,28 +1,28 @@
 /** A question, its choices and the answer computed from a run. */
 
 import { type FormEvent, type ReactElement, useState } from 'react'
-import { guessIsClose, type RunAnswer, wantsNumber } from '../../analysis/story/predictions.ts'
-import { valueWords } from '../../analysis/wording/numbers.ts'
-import { readNumber } from '../../base/typed-number.ts'
-import type { Prediction } from '../../document/document.ts'
-import { isPlain } from '../../document/story/pictures.ts'
-import { Bold } from '../controls/bold.tsx'
-import { Button } from '../controls/button.tsx'
-import type { Answer, AppState } from '../store/app-state.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { storyInputs } from '../store/modes/bookmark.ts'
-import { answerHere } from '../store/modes/mode.ts'
-import { isRound } from '../store/scenario.ts'
-import { pageText } from '../store/story/page-text.ts'
+import { guessIsClose, type RunAnswer, wantsNumber } from '../../../analysis/story/predictions.ts'
+import { valueWords } from '../../../analysis/wording/numbers.ts'
+import { readNumber } from '../../../base/typed-number.ts'
+import type { Prediction } from '../../../scenario/document/document.ts'
+import { isPlain } from '../../../scenario/document/story/pictures.ts'
+import { Bold } from '../../drawing/controls/bold.tsx'
+import { Button } from '../../drawing/controls/button.tsx'
+import { Glyph } from '../../drawing/theme/glyphs.tsx'
+import type { Answer, AppState } from '../../store/app-state.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { storyInputs } from '../../store/modes/bookmark.ts'
+import { answerHere } from '../../store/modes/mode.ts'
+import { isRound } from '../../store/scenario.ts'
+import { pageText } from '../../store/story/page-text.ts'
 import {
   isAnswerShown,
   isOfSweep,
   isOfThisRun,
   missingAnswerReason,
   runAnswer,
-} from '../store/story/questions.ts'
-import { isAnswerTied } from '../store/story/voice.ts'
-import { Glyph } from '../theme/glyphs.tsx'
+} from '../../store/story/questions.ts'
+import { isAnswerTied } from '../../store/story/voice.ts'
 import { Caption } from './caption.tsx'
 import { Prose } from './prose.tsx'
 

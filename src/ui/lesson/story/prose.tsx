@@ -1,14 +1,14 @@
 /** Story text, with this run's values and links to the glossary. */
 
 import type { ReactElement } from 'react'
-import { filledText } from '../../analysis/story/placeholders.ts'
-import { paragraphsOf } from '../../base/marked-text.ts'
-import { directionOf } from '../../base/text-direction.ts'
+import { filledText } from '../../../analysis/story/placeholders.ts'
+import { paragraphsOf } from '../../../base/marked-text.ts'
+import { directionOf } from '../../../base/text-direction.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { useApp } from '../../store/context.ts'
+import { figuresOfRun } from '../../store/story/page-text.ts'
 import { GlossaryText } from '../glossary/glossary-text.tsx'
 import type { Inks } from '../glossary/keyword-pieces.ts'
-import type { AppState } from '../store/app-state.ts'
-import { useApp } from '../store/context.ts'
-import { figuresOfRun } from '../store/story/page-text.ts'
 
 interface Props {
   readonly text: string

@@ -1,14 +1,14 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
-import { BIBLIOGRAPHY } from '../../document/bibliography/cite.ts'
-import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
-import { library, libraryDocument } from '../../registry/catalogue.ts'
-import { decodeLink, encodeLink } from '../../share/link.ts'
-import { testPage } from '../../testing/page/page.ts'
-import { lessonSlides } from '../share/deck/lesson-slides.ts'
-import { NotesAfter } from '../share/handout-notes.tsx'
-import { linkOf } from '../store/links/link.ts'
+import { BIBLIOGRAPHY } from '../../../scenario/document/bibliography/cite.ts'
+import { HOST_LIMITS, loadDocument } from '../../../scenario/document/loading/load.ts'
+import { library, libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { decodeLink, encodeLink } from '../../../sharing/links/link.ts'
+import { testPage } from '../../../testing/page/page.ts'
+import { linkOf } from '../../store/links/link.ts'
+import { lessonSlides } from '../../teaching/share/deck/lesson-slides.ts'
+import { NotesAfter } from '../../teaching/share/handout-notes.tsx'
 
 const lesson = libraryDocument('message-exchange')
 const loaded = (readings) =>

@@ -1,8 +1,8 @@
 /** A lesson's further reading. A link shows its address, so that it can be judged before a click and read on paper. */
 
 import type { ReactElement } from 'react'
-import type { Reading } from '../../document/document.ts'
-import { readingAddress } from '../../document/story/reading-address.ts'
+import type { Reading } from '../../../scenario/document/document.ts'
+import { readingAddress } from '../../../scenario/document/story/reading-address.ts'
 import './reading-list.css'
 
 export function ReadingList({ readings }: { readonly readings: readonly Reading[] }): ReactElement {

@@ -1,8 +1,8 @@
 /** A line that fills while playback rests, so that the page does not seem stuck. */
 
 import type { ReactElement } from 'react'
-import { useApp } from '../store/context.ts'
-import { experimentHere } from '../store/modes/mode.ts'
+import { useApp } from '../../store/context.ts'
+import { experimentHere } from '../../store/modes/mode.ts'
 
 export function ReadingTime(): ReactElement | null {
   const rest = useApp((s) => (s.playing ? s.approach?.restSeconds : undefined))

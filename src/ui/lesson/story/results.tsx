@@ -1,9 +1,9 @@
 /** The scenario's main metrics; for two runs, those that differ first. */
 import type { ReactElement } from 'react'
-import { metricRows } from '../../analysis/metrics-view.ts'
-import { brief } from '../../analysis/wording/numbers.ts'
-import type { Metrics } from '../store/app-state.ts'
-import { useApp } from '../store/context.ts'
+import { metricRows } from '../../../analysis/metrics-view.ts'
+import { brief } from '../../../analysis/wording/numbers.ts'
+import type { Metrics } from '../../store/app-state.ts'
+import { useApp } from '../../store/context.ts'
 
 const MAX_ROWS = 4
 

@@ -1,5 +1,5 @@
-import type { AppState } from '../store/app-state.ts'
-import type { Mode } from '../store/modes/mode.ts'
+import type { AppState } from '../../store/app-state.ts'
+import type { Mode } from '../../store/modes/mode.ts'
 
 const DESTINATIONS: Readonly<Record<Mode['kind'], string>> = {
   story: 'the lesson',

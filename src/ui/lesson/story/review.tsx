@@ -1,14 +1,14 @@
 /** The last page of a round of practice: each question with its result, and the ways on. */
 import type { ReactElement } from 'react'
-import { rulesStep } from '../../document/rules/rule-runs.ts'
-import { Button } from '../controls/button.tsx'
-import { movingFocus } from '../controls/focus.ts'
-import type { AppState } from '../store/app-state.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { linkTo, linkToStep } from '../store/links/plain-links.ts'
-import { hasSuccessor, leaveLesson, successorLabel } from '../store/modes/left-pages.ts'
-import { pageText } from '../store/story/page-text.ts'
-import { isAnswerShown } from '../store/story/questions.ts'
+import { rulesStep } from '../../../scenario/document/rules/rule-runs.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { movingFocus } from '../../drawing/controls/focus.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { linkTo, linkToStep } from '../../store/links/plain-links.ts'
+import { hasSuccessor, leaveLesson, successorLabel } from '../../store/modes/left-pages.ts'
+import { pageText } from '../../store/story/page-text.ts'
+import { isAnswerShown } from '../../store/story/questions.ts'
 import {
   hasScore,
   isReviewing,
@@ -16,8 +16,8 @@ import {
   nextOpenQuestion,
   type QuestionResult,
   resultsOf,
-} from '../store/story/review.ts'
-import { showStep } from '../store/story/step-runs.ts'
+} from '../../store/story/review.ts'
+import { showStep } from '../../store/story/step-runs.ts'
 import { Verdict } from './prediction-card.tsx'
 import { Prose } from './prose.tsx'
 import './review.css'

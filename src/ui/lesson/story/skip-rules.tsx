@@ -1,14 +1,14 @@
 /** A lesson of the library ends with its rules, which the short course does not require. */
 import type { ReactElement } from 'react'
-import { RULES_FIGURE } from '../../trace/run-rules.ts'
-import { Button } from '../controls/button.tsx'
-import { movingFocus } from '../controls/focus.ts'
-import type { AppState } from '../store/app-state.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { showText } from '../store/modes/story.ts'
-import { finishApproach } from '../store/playback/lesson-playback.ts'
-import { showTakeaway } from '../store/story/step-runs.ts'
-import { stepHere } from '../store/story/steps.ts'
+import { RULES_FIGURE } from '../../../simulation/trace/run-rules.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { movingFocus } from '../../drawing/controls/focus.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { showText } from '../../store/modes/story.ts'
+import { finishApproach } from '../../store/playback/lesson-playback.ts'
+import { showTakeaway } from '../../store/story/step-runs.ts'
+import { stepHere } from '../../store/story/steps.ts'
 
 export const introducesRules = (state: AppState): boolean =>
   state.mode.kind === 'story' &&

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { checkStepSlider } from '../../document/validate/validate-slider.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { pageUser, userOf } from '../../testing/page/page-user.ts'
-import { openingOnScreen } from '../share/walk-lesson.ts'
-import { setParameters } from '../store/changes/parameter-actions.ts'
-import { turnToPage } from '../store/links/lecture.ts'
-import { linkOf } from '../store/links/link.ts'
-import { pageText } from '../store/story/page-text.ts'
-import { stepHere } from '../store/story/steps.ts'
+import { checkStepSlider } from '../../../scenario/document/validate/validate-slider.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { pageUser, userOf } from '../../../testing/page/page-user.ts'
+import { setParameters } from '../../store/changes/parameter-actions.ts'
+import { turnToPage } from '../../store/links/lecture.ts'
+import { linkOf } from '../../store/links/link.ts'
+import { pageText } from '../../store/story/page-text.ts'
+import { stepHere } from '../../store/story/steps.ts'
+import { openingOnScreen } from '../../teaching/share/walk-lesson.ts'
 
 type User = ReturnType<typeof pageUser>
 

@@ -1,17 +1,19 @@
 /** The place of a step's slider. It is kept free until the first picture is drawn and the slider's code has loaded. */
 import { type ReactElement, type ReactNode, useMemo, useState } from 'react'
-import type { StepSlider } from '../../document/document.ts'
-import { KeptValues } from '../experiment/kept-values.tsx'
-import { part } from '../loading/part.tsx'
-import type { AppState, Store } from '../store/app-state.ts'
-import { describesOwnRun, isOnlySliderMoved } from '../store/changes/values.ts'
-import { StoreContext, useApp, useAppStore } from '../store/context.ts'
-import { shownState } from '../store/runs/held.ts'
-import { isReady } from '../store/runs/when-ready.ts'
-import { sideOfStep, stepHere } from '../store/story/steps.ts'
+import type { StepSlider } from '../../../scenario/document/document.ts'
+import { KeptValues } from '../../experimenting/experiment/kept-values.tsx'
+import { part } from '../../site/loading/part.tsx'
+import type { AppState, Store } from '../../store/app-state.ts'
+import { describesOwnRun, isOnlySliderMoved } from '../../store/changes/values.ts'
+import { StoreContext, useApp, useAppStore } from '../../store/context.ts'
+import { shownState } from '../../store/runs/held.ts'
+import { isReady } from '../../store/runs/when-ready.ts'
+import { sideOfStep, stepHere } from '../../store/story/steps.ts'
 import './step-slider.css'
 
-const SliderCard = part(() => import('../parameters/slider-card.tsx').then((its) => its.SliderCard))
+const SliderCard = part(() =>
+  import('../../experimenting/parameters/slider-card.tsx').then((its) => its.SliderCard),
+)
 
 export const sliderHere = (state: AppState): StepSlider | undefined =>
   state.mode.kind === 'story' && sideOfStep(state) !== 'after' ? stepHere(state)?.slider : undefined

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { userOf } from '../../testing/page/page-user.ts'
+import { userOf } from '../../../testing/page/page-user.ts'
 
 test('on the way to a linked page, the suggestions of the steps that it passes are not offered', async () => {
   const { column, store } = await userOf('two-phase-commit')

@@ -1,21 +1,21 @@
 /** The terminal, in a scenario that has a shell. */
 
 import { type ReactNode, useState, useSyncExternalStore } from 'react'
-import { loadTerminal } from '../../registry/views.ts'
-import { isWindow, PHONE_WINDOW, watchWindow } from '../controls/use-narrow.ts'
-import { part } from '../loading/part.tsx'
-import type { AppState } from '../store/app-state.ts'
-import { isAmongOtherUsers } from '../store/changes/other-users.ts'
-import { useApp } from '../store/context.ts'
-import { isAtTakeaway } from '../store/modes/mode.ts'
+import { loadTerminal } from '../../../scenario/registry/views.ts'
+import { isWindow, PHONE_WINDOW, watchWindow } from '../../drawing/controls/use-narrow.ts'
+import { part } from '../../site/loading/part.tsx'
+import type { AppState } from '../../store/app-state.ts'
+import { isAmongOtherUsers } from '../../store/changes/other-users.ts'
+import { useApp } from '../../store/context.ts'
+import { isAtTakeaway } from '../../store/modes/mode.ts'
 import {
   hasSideTerminals,
   hasTerminalTab,
   LARGE_WINDOW,
   offersShell,
-} from '../store/modes/shell.ts'
-import { hasClock } from '../store/playback/sandbox-clock.ts'
-import { stepHere } from '../store/story/steps.ts'
+} from '../../store/modes/shell.ts'
+import { hasClock } from '../../store/playback/sandbox-clock.ts'
+import { stepHere } from '../../store/story/steps.ts'
 import { useOpening } from './suggestions.tsx'
 
 const Terminal = part(async () => (await loadTerminal()).Terminal)

@@ -1,14 +1,14 @@
 /** What a student can do after the takeaway: a slider's question, a challenge, practice, the Sandbox and exercises. */
 import type { ReactElement } from 'react'
-import type { Challenge } from '../../document/schema/challenge-schema.ts'
-import { startOf } from '../../search/results/challenge.ts'
-import { Button } from '../controls/button.tsx'
-import { movingFocus } from '../controls/focus.ts'
-import { cardsOf } from '../loading/library.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { linkTo } from '../store/links/plain-links.ts'
-import { placesHere } from '../store/modes/places.ts'
-import { showAnsweringCurve } from '../store/story/notes.ts'
+import { startOf } from '../../../many-runs/search/results/challenge.ts'
+import type { Challenge } from '../../../scenario/document/schema/challenge-schema.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { movingFocus } from '../../drawing/controls/focus.ts'
+import { cardsOf } from '../../site/loading/library.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { linkTo } from '../../store/links/plain-links.ts'
+import { placesHere } from '../../store/modes/places.ts'
+import { showAnsweringCurve } from '../../store/story/notes.ts'
 import { PracticeButton } from './practice-button.tsx'
 
 export function TakeawayOffers(): ReactElement {

@@ -1,12 +1,12 @@
 /** The last page of a lesson. */
 
 import type { ReactElement } from 'react'
-import { gallery } from '../loading/library.ts'
-import { useApp } from '../store/context.ts'
-import { courseLink, linkTo, linkToSandbox } from '../store/links/plain-links.ts'
-import { successorLabel } from '../store/modes/left-pages.ts'
-import { partBeside } from '../store/story/lecture-part.ts'
-import { pageText } from '../store/story/page-text.ts'
+import { gallery } from '../../site/loading/library.ts'
+import { useApp } from '../../store/context.ts'
+import { courseLink, linkTo, linkToSandbox } from '../../store/links/plain-links.ts'
+import { successorLabel } from '../../store/modes/left-pages.ts'
+import { partBeside } from '../../store/story/lecture-part.ts'
+import { pageText } from '../../store/story/page-text.ts'
 import { Prose } from './prose.tsx'
 import { Results } from './results.tsx'
 

@@ -1,8 +1,8 @@
 /** The two runs that a step itself compares, each as far as it is drawn. */
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { useLessonModel } from '../picture/use-lesson-model.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { pictureRuns, secondRunOf } from '../store/pictures/step-focus.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { useLessonModel } from '../../drawing/picture/use-lesson-model.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { pictureRuns, secondRunOf } from '../../store/pictures/step-focus.ts'
 
 export type ComposedRun = LessonModel & { readonly prefix: number; readonly title: string }
 

@@ -1,11 +1,11 @@
 /** In a narrow window, the main button says “Read on” until the user has seen the end of the page. */
 import { type RefObject, useEffect, useState } from 'react'
-import { useIsNarrow } from '../controls/use-narrow.ts'
-import type { Store } from '../store/app-state.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { experimentHere } from '../store/modes/mode.ts'
-import { isReady } from '../store/runs/when-ready.ts'
-import { sideOfStep } from '../store/story/steps.ts'
+import { useIsNarrow } from '../../drawing/controls/use-narrow.ts'
+import type { Store } from '../../store/app-state.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { experimentHere } from '../../store/modes/mode.ts'
+import { isReady } from '../../store/runs/when-ready.ts'
+import { sideOfStep } from '../../store/story/steps.ts'
 import {
   heightBelowFoot,
   isBelowFoot,

@@ -1,12 +1,12 @@
 /** The causes of the selection, of the failed invariant, or of the step's event. */
 import type { ReactElement } from 'react'
-import { type Cause, givesReason } from '../../experiment/explanation.ts'
-import { EventList } from '../experiment/event-list.tsx'
-import { RunNote } from '../inspector/compared-run-label.tsx'
-import { useApp } from '../store/context.ts'
-import { whyStep } from '../store/pictures/experiment-focus.ts'
-import { isAsking } from '../store/story/questions.ts'
-import { outside } from '../store/story/steps.ts'
+import { type Cause, givesReason } from '../../../explanation/explanation.ts'
+import { EventList } from '../../experimenting/experiment/event-list.tsx'
+import { useApp } from '../../store/context.ts'
+import { whyStep } from '../../store/pictures/experiment-focus.ts'
+import { isAsking } from '../../store/story/questions.ts'
+import { outside } from '../../store/story/steps.ts'
+import { RunNote } from '../../views/inspector/compared-run-label.tsx'
 import { Prose } from './prose.tsx'
 
 /** Keeps what has happened. The rule behind it, or what a crash has erased, could answer an open question. */

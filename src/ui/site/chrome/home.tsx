@@ -1,10 +1,10 @@
 import type { MouseEvent, ReactElement } from 'react'
-import { useApp, useAppStore } from '../store/context.ts'
-import type { Entry } from '../store/links/history-entry.ts'
-import { returnLabel } from '../story/return-label.ts'
+import { Glyph } from '../../drawing/theme/glyphs.tsx'
+import { returnLabel } from '../../lesson/story/return-label.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import type { Entry } from '../../store/links/history-entry.ts'
 import { passageIn } from '../text-page/passage.ts'
 import { HAS_TEXT_PAGES } from '../text-page/text-link.tsx'
-import { Glyph } from '../theme/glyphs.tsx'
 import './top-bar.css'
 
 export function Home(): ReactElement {

@@ -1,10 +1,10 @@
 import { type ReactElement, useEffect } from 'react'
-import { cached } from '../../base/cached.ts'
-import { Button } from '../controls/button.tsx'
+import { cached } from '../../../base/cached.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import type { AppState, Notice } from '../../store/app-state.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { needsUpdate } from '../../store/links/needs-update.ts'
 import { UpdateNotice } from '../loading/update-offer.tsx'
-import type { AppState, Notice } from '../store/app-state.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { needsUpdate } from '../store/links/needs-update.ts'
 
 /** A notice is meant for the lecturer, so it is projected only if there is no presenter's window. */
 export const notifiesPresenter = ({ presenting, presenterWindow }: AppState): boolean =>

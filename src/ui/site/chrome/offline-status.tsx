@@ -1,5 +1,5 @@
 import { type ReactElement, useRef, useState } from 'react'
-import { Button } from '../controls/button.tsx'
+import { Button } from '../../drawing/controls/button.tsx'
 import { storeSite, useOffline } from '../loading/offline.ts'
 
 /** Says whether the site is stored for offline use, and offers to store it. */

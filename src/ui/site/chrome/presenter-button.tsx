@@ -1,8 +1,8 @@
 /** Opens the presenter's window, and then offers to fill the projector's screen again. */
 import type { ReactElement } from 'react'
-import { Button } from '../controls/button.tsx'
-import { fillScreen, useCanFillScreen } from '../controls/full-screen.ts'
-import { useApp } from '../store/context.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { fillScreen, useCanFillScreen } from '../../drawing/controls/full-screen.ts'
+import { useApp } from '../../store/context.ts'
 
 export function PresenterButton(): ReactElement {
   const open = useApp((s) => s.openPresenterWindow)

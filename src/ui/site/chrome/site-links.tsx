@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react'
+import { markLink } from '../../store/links/plain-links.ts'
 import { IS_FULL_SITE, useOffline } from '../loading/offline.ts'
-import { markLink } from '../store/links/plain-links.ts'
 import { HAS_TEXT_PAGES } from '../text-page/text-link.tsx'
 import { OfflineStatus } from './offline-status.tsx'
 

@@ -1,8 +1,8 @@
 /** The announcer: one live region, which speaks the store's `announcement` and each paragraph that `Announce` adds. */
 import { type ReactElement, useEffect, useRef } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
-import type { Store } from '../store/app-state.ts'
-import { useAppStore } from '../store/context.ts'
+import type { Store } from '../../store/app-state.ts'
+import { useAppStore } from '../../store/context.ts'
 
 /**
  * Chromium reports elements that arrive together in no fixed order, so lines closer than this share one. Orca also drops

@@ -1,33 +1,37 @@
 /** The bar above a scenario. */
 
 import type { MouseEvent, PropsWithChildren, ReactElement } from 'react'
-import { Button } from '../controls/button.tsx'
-import { useHeadingFocus } from '../controls/focus.ts'
-import { useIsNarrow } from '../controls/use-narrow.ts'
-import { offersOutline, useOutlineForm, useRoomForOutline } from '../lecture/outline-form.ts'
+import { Instructions } from '../../authoring/own-scenario/replay-parts.tsx'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useHeadingFocus } from '../../drawing/controls/focus.ts'
+import { useIsNarrow } from '../../drawing/controls/use-narrow.ts'
+import { Glyph } from '../../drawing/theme/glyphs.tsx'
+import { PlaceMenu, PlaceSwitch } from '../../lesson/story/place-switch.tsx'
+import { LecturePlace } from '../../lesson/story/progress.tsx'
+import { SuggestionsButton } from '../../lesson/story/suggestions.tsx'
+import { useSideTerminals } from '../../lesson/story/system-panels.tsx'
+import type { AppState } from '../../store/app-state.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { linkOf } from '../../store/links/link.ts'
+import { placeOf } from '../../store/modes/mode.ts'
+import { offersTitle, titleHere } from '../../store/own-scenario.ts'
+import { isOnlyCode, showsCode } from '../../store/scenario.ts'
+import { lessonPlace } from '../../store/story/lecture-part.ts'
+import {
+  offersOutline,
+  useOutlineForm,
+  useRoomForOutline,
+} from '../../teaching/lecture/outline-form.ts'
+import { Tabs } from '../../views/viewer/tabs.tsx'
 import { part } from '../loading/part.tsx'
 import { More } from '../more/more.tsx'
-import { Instructions } from '../own-scenario/replay-parts.tsx'
-import type { AppState } from '../store/app-state.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { linkOf } from '../store/links/link.ts'
-import { placeOf } from '../store/modes/mode.ts'
-import { offersTitle, titleHere } from '../store/own-scenario.ts'
-import { isOnlyCode, showsCode } from '../store/scenario.ts'
-import { lessonPlace } from '../store/story/lecture-part.ts'
-import { PlaceMenu, PlaceSwitch } from '../story/place-switch.tsx'
-import { LecturePlace } from '../story/progress.tsx'
-import { SuggestionsButton } from '../story/suggestions.tsx'
-import { useSideTerminals } from '../story/system-panels.tsx'
-import { Glyph } from '../theme/glyphs.tsx'
-import { Tabs } from '../viewer/tabs.tsx'
 import { Home } from './home.tsx'
 import { PresenterButton } from './presenter-button.tsx'
 
 const Title = (): string => useApp(titleHere) ?? 'Protocol'
 
 const TitleField = part(
-  () => import('../own-scenario/title-field.tsx').then((its) => its.TitleField),
+  () => import('../../authoring/own-scenario/title-field.tsx').then((its) => its.TitleField),
   <Title />,
   <Title />,
 )

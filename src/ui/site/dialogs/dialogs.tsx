@@ -1,13 +1,13 @@
 import type { ReactElement } from 'react'
-import { loadMakefile } from '../../registry/views.ts'
+import { loadMakefile } from '../../../scenario/registry/views.ts'
+import { useApp } from '../../store/context.ts'
 import { DialogFailure } from '../loading/boundary.tsx'
 import { part } from '../loading/part.tsx'
 import { loadPlot } from '../loading/parts.ts'
-import { useApp } from '../store/context.ts'
 import { HelpDialog } from './help.tsx'
 
 const ShareDialog = part(
-  () => import('../share/share-dialog.tsx').then((module) => module.ShareDialog),
+  () => import('../../teaching/share/share-dialog.tsx').then((module) => module.ShareDialog),
   null,
   <DialogFailure />,
 )
@@ -17,7 +17,7 @@ const Makefile = part(
   <DialogFailure />,
 )
 const AddLesson = part(
-  () => import('../lecture/add-lesson.tsx').then((module) => module.AddLesson),
+  () => import('../../teaching/lecture/add-lesson.tsx').then((module) => module.AddLesson),
   null,
   <DialogFailure />,
 )

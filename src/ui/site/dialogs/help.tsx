@@ -1,11 +1,11 @@
 import { Fragment, type ReactElement, useState } from 'react'
+import { Button } from '../../drawing/controls/button.tsx'
+import { Legend } from '../../drawing/picture/legend.tsx'
+import { GlossaryList } from '../../lesson/glossary/glossary-list.tsx'
+import { useApp, useAppStore } from '../../store/context.ts'
+import type { Theme } from '../../store/first-theme.ts'
 import { SiteLinks } from '../chrome/site-links.tsx'
-import { Button } from '../controls/button.tsx'
-import { GlossaryList } from '../glossary/glossary-list.tsx'
 import { KEYS } from '../keyboard/keyboard.ts'
-import { Legend } from '../picture/legend.tsx'
-import { useApp, useAppStore } from '../store/context.ts'
-import type { Theme } from '../store/first-theme.ts'
 import { Dialog } from './dialog.tsx'
 
 const THEMES: readonly Theme[] = ['light', 'dark', 'projector']

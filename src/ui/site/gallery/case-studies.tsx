@@ -1,7 +1,7 @@
 /** The gallery's shelf of case studies. */
 import { caseStudies } from 'virtual:library'
 import type { ReactElement } from 'react'
-import { linkTo } from '../store/links/plain-links.ts'
+import { linkTo } from '../../store/links/plain-links.ts'
 
 type Studies = typeof caseStudies
 

@@ -1,6 +1,6 @@
 import type { ReactElement, ReactNode } from 'react'
-import { useAppStore } from '../store/context.ts'
-import { linkTo } from '../store/links/plain-links.ts'
+import { useAppStore } from '../../store/context.ts'
+import { linkTo } from '../../store/links/plain-links.ts'
 import { courseLessons } from './course-places.ts'
 import { selectPath, shortCourse } from './path.ts'
 

@@ -1,8 +1,8 @@
 /** Where the short course's list and buttons lead. */
-import type { GalleryEntry } from '../../registry/catalogue.ts'
+import type { GalleryEntry } from '../../../scenario/registry/catalogue.ts'
+import { COURSE_END, courseLink, linkTo, linkToStep } from '../../store/links/plain-links.ts'
+import type { LessonProgress } from '../../store/progress.ts'
 import { cardsOf } from '../loading/library.ts'
-import { COURSE_END, courseLink, linkTo, linkToStep } from '../store/links/plain-links.ts'
-import type { LessonProgress } from '../store/progress.ts'
 import { lessonsOf, shortCourse } from './path.ts'
 
 export const courseLessons: readonly GalleryEntry[] = cardsOf(lessonsOf(shortCourse))

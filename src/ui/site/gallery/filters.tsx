@@ -1,7 +1,7 @@
 /** The filters of the gallery's lessons. */
 import type { ReactElement } from 'react'
-import type { GalleryEntry } from '../../registry/catalogue.ts'
-import { Button } from '../controls/button.tsx'
+import type { GalleryEntry } from '../../../scenario/registry/catalogue.ts'
+import { Button } from '../../drawing/controls/button.tsx'
 import { gallery } from '../loading/library.ts'
 import { Menu } from '../more/menu.tsx'
 import { usePath } from './path.ts'

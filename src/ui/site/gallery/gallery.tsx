@@ -23,7 +23,7 @@ import './gallery-sizes.css'
 const VERSION = `Version ${import.meta.env.VERSION}`
 const Results = part(() => import('./results.tsx').then((module) => module.loadResults()))
 const OwnChallenges = part(() =>
-  import('../annotate/own-challenges.tsx').then((module) => module.OwnChallenges),
+  import('../../teaching/annotate/own-challenges.tsx').then((module) => module.OwnChallenges),
 )
 
 export function Gallery(): ReactElement {

@@ -2,26 +2,28 @@
 
 import { lectures } from 'virtual:library'
 import { type ReactElement, type RefObject, useRef } from 'react'
-import { Home } from '../chrome/home.tsx'
-import { Button } from '../controls/button.tsx'
-import { IS_FULL_SITE } from '../loading/offline.ts'
-import { part } from '../loading/part.tsx'
-import { Menu } from '../more/menu.tsx'
-import { useApp } from '../store/context.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useApp } from '../../store/context.ts'
 import {
   EDITOR_LINK,
   labLink,
   markLink,
   PROTOCOL_LINK,
   SYLLABUS_LINK,
-} from '../store/links/plain-links.ts'
+} from '../../store/links/plain-links.ts'
+import { Home } from '../chrome/home.tsx'
+import { IS_FULL_SITE } from '../loading/offline.ts'
+import { part } from '../loading/part.tsx'
+import { Menu } from '../more/menu.tsx'
 import { showLecture } from './lecture.tsx'
 import { FileField } from './open-file.tsx'
 import { shortCourse } from './path.ts'
 import { SearchBox } from './search-box.tsx'
 import { useGallery } from './state.ts'
 
-const OwnLectures = part(() => import('../lecture/own-lectures.tsx').then((its) => its.OwnLectures))
+const OwnLectures = part(() =>
+  import('../../teaching/lecture/own-lectures.tsx').then((its) => its.OwnLectures),
+)
 
 export function Header(): ReactElement {
   const show = useApp((s) => s.show)

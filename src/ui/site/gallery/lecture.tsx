@@ -1,10 +1,10 @@
 /** One lecture's lessons, and the ways to them. */
 import type { ReactElement, ReactNode } from 'react'
 import { flushSync } from 'react-dom'
-import type { GalleryEntry } from '../../registry/catalogue.ts'
-import { Button } from '../controls/button.tsx'
+import type { GalleryEntry } from '../../../scenario/registry/catalogue.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useAppStore } from '../../store/context.ts'
 import { cardsOf } from '../loading/library.ts'
-import { useAppStore } from '../store/context.ts'
 import { Shelf } from './cards.tsx'
 import { useFilter } from './filters.tsx'
 import { type Path, selectPath, shortCourse } from './path.ts'

@@ -1,11 +1,11 @@
 /** Opening the user's own files from the gallery. */
 import { type ReactElement, type Ref, useEffect } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
+import type { Store } from '../../store/app-state.ts'
+import { useAppStore } from '../../store/context.ts'
 import { findScenario } from '../loading/library.ts'
 import { withRuntime } from '../loading/page-store.ts'
 import { type Input, readChosen, readDropped } from '../loading/read-files.ts'
-import type { Store } from '../store/app-state.ts'
-import { useAppStore } from '../store/context.ts'
 
 /** Reading starts at once, because a drop's files are available only during its event. */
 function open(store: StoreApi<Store>, reading: Promise<Input>): void {

@@ -1,8 +1,8 @@
 /** The lecture being followed. It is kept in the address as `?path=`, so it survives a reload and travels with a link. */
 import { lectures } from 'virtual:library'
 import { create } from 'zustand'
-import type { GalleryEntry } from '../../registry/catalogue.ts'
-import { SHORT_COURSE } from '../../registry/lectures.ts'
+import type { GalleryEntry } from '../../../scenario/registry/catalogue.ts'
+import { SHORT_COURSE } from '../../../scenario/registry/lectures.ts'
 import { cardsOf } from '../loading/library.ts'
 
 export type Path = (typeof lectures)[number]

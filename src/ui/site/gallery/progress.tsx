@@ -1,11 +1,11 @@
 /** The student's progress in the gallery: the marks on the cards, and the button that clears them. */
 import { type ReactElement, useLayoutEffect } from 'react'
 import { create } from 'zustand'
-import type { GalleryEntry } from '../../registry/catalogue.ts'
-import { Button } from '../controls/button.tsx'
-import { useAppStore } from '../store/context.ts'
-import { linkToStep } from '../store/links/plain-links.ts'
-import { type LessonProgress, readProgress, writeProgress } from '../store/progress.ts'
+import type { GalleryEntry } from '../../../scenario/registry/catalogue.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useAppStore } from '../../store/context.ts'
+import { linkToStep } from '../../store/links/plain-links.ts'
+import { type LessonProgress, readProgress, writeProgress } from '../../store/progress.ts'
 
 export const useProgress = create<{ readonly all: readonly LessonProgress[] }>(() => ({ all: [] }))
 

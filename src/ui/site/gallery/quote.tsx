@@ -1,6 +1,6 @@
 /** The sentence by which the search has found a lesson, with a link to its place on the page of text. */
 import type { ReactElement } from 'react'
-import type { Prose } from '../../document/story/lesson-prose.ts'
+import type { Prose } from '../../../scenario/document/story/lesson-prose.ts'
 import { HAS_TEXT_PAGES } from '../text-page/text-link.tsx'
 
 /** Makes the browser mark the sentence, and unfold its answer. A browser that cannot would also miss the anchor. */

@@ -1,8 +1,8 @@
 /** Search results. The index and its data load with the first query. */
 import { glossary, searchable } from 'virtual:library'
 import { type ComponentType, type ReactElement, useEffect } from 'react'
-import type { GalleryEntry } from '../../registry/catalogue.ts'
-import { Definitions } from '../glossary/glossary-list.tsx'
+import type { GalleryEntry } from '../../../scenario/registry/catalogue.ts'
+import { Definitions } from '../../lesson/glossary/glossary-list.tsx'
 import { cardsOf, gallery } from '../loading/library.ts'
 import { Shelf } from './cards.tsx'
 import { CaseStudies, caseStudiesFor } from './case-studies.tsx'

@@ -1,8 +1,8 @@
 /** Finds the sentence in which a lesson's notes, answers, rules or readings have the words of a query. */
 import { stemmer } from 'stemmer'
-import { sentencesOf } from '../../base/sentences.ts'
-import type { Prose } from '../../document/story/lesson-prose.ts'
-import type { SearchRecord } from '../../registry/catalogue.ts'
+import { sentencesOf } from '../../../base/sentences.ts'
+import type { Prose } from '../../../scenario/document/story/lesson-prose.ts'
+import type { SearchRecord } from '../../../scenario/registry/catalogue.ts'
 import { phraseOf, tokenize, wordsOf } from './search-words.ts'
 
 /** By the id of their lesson. The lesson with the most mentions is first. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { glossary, library, searchable } from '../../registry/catalogue.ts'
+import { glossary, library, searchable } from '../../../scenario/registry/catalogue.ts'
 import { createSearch } from './search.ts'
 
 const search = createSearch(searchable, glossary)

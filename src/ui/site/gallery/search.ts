@@ -1,8 +1,8 @@
 /** Ranked search over the library and the glossary. */
 import MiniSearch, { type SearchOptions } from 'minisearch'
 import { stemmer } from 'stemmer'
-import type { GlossaryEntry } from '../../document/library-entry.ts'
-import type { SearchRecord } from '../../registry/catalogue.ts'
+import type { GlossaryEntry } from '../../../scenario/document/library-entry.ts'
+import type { SearchRecord } from '../../../scenario/registry/catalogue.ts'
 import { createNotesSearch, type Quotes } from './search-notes.ts'
 import { phraseOf, tokenize } from './search-words.ts'
 

@@ -1,7 +1,7 @@
 /** The practice, challenges and exercises of some lessons. */
 import type { ReactElement } from 'react'
-import type { GalleryEntry } from '../../registry/catalogue.ts'
-import { linkTo, linkToPractice } from '../store/links/plain-links.ts'
+import type { GalleryEntry } from '../../../scenario/registry/catalogue.ts'
+import { linkTo, linkToPractice } from '../../store/links/plain-links.ts'
 
 export const TASK_KINDS = ['practice', 'challenges', 'exercises'] as const
 export type TaskKind = (typeof TASK_KINDS)[number]

@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useRef } from 'react'
-import { useAppStore } from '../store/context.ts'
+import { useAppStore } from '../../store/context.ts'
 
 /** A card that leaves the screen sooner was only scrolled past. */
 const VISIBLE_MS = 250

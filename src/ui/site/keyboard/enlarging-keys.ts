@@ -1,10 +1,10 @@
 /** The keys that enlarge the picture. While it is enlarged, the keys for zooming and panning serve that instead. */
 
-import { centredOn, sharesOf, WHOLE } from '../picture/enlargement.ts'
-import type { Point } from '../picture/sketch.ts'
-import type { Store } from '../store/app-state.ts'
-import { showsMap } from '../store/changes/what-if.ts'
-import { isProtocolTab } from '../store/pictures/protocol-tabs.ts'
+import { centredOn, sharesOf, WHOLE } from '../../drawing/picture/enlargement.ts'
+import type { Point } from '../../drawing/picture/sketch.ts'
+import type { Store } from '../../store/app-state.ts'
+import { showsMap } from '../../store/changes/what-if.ts'
+import { isProtocolTab } from '../../store/pictures/protocol-tabs.ts'
 
 const FIRST_FACTOR = 2
 const FACTORS: Readonly<Record<string, number>> = { '+': 1.5, '=': 1.5, '-': 1 / 1.5 }

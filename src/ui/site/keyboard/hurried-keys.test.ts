@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { testPage } from '../../testing/page/page.ts'
-import { HOLD_MS } from '../story/use-hold.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { testPage } from '../../../testing/page/page.ts'
+import { HOLD_MS } from '../../lesson/story/use-hold.ts'
 import { press } from './keyboard.ts'
 
 const lesson = libraryDocument('two-phase-commit')

@@ -1,6 +1,7 @@
 /** A key that is pressed just after the page has changed was meant for the old page, so it must not reveal an answer. */
-import type { AppState } from '../store/app-state.ts'
-import { HOLD_MS } from '../story/use-hold.ts'
+
+import { HOLD_MS } from '../../lesson/story/use-hold.ts'
+import type { AppState } from '../../store/app-state.ts'
 
 /** The keys that turn a page, and that reveal the answer at a question. */
 const ONWARD: readonly string[] = [' ', 'PageDown']

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import type { StoreApi } from 'zustand/vanilla'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { fixtureDocument } from '../../testing/fixtures/scenarios.ts'
-import { trial } from '../../testing/runs/trial.ts'
-import type { Store } from '../store/app-state.ts'
-import { createAppStore } from '../store/store.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { fixtureDocument } from '../../../testing/fixtures/scenarios.ts'
+import { trial } from '../../../testing/runs/trial.ts'
+import type { Store } from '../../store/app-state.ts'
+import { createAppStore } from '../../store/store.ts'
 import { keyOf, press } from './keyboard.ts'
 
 globalThis.requestAnimationFrame ??= () => 0

@@ -1,10 +1,10 @@
 /** The keys while the “What if?” map is open. It has no cursor and no selection, so their keys serve the map. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { FAULT_KINDS } from '../../document/fault-kinds.ts'
-import type { Store } from '../store/app-state.ts'
-import { mapChoice, mapLines } from '../store/changes/what-if.ts'
-import { chooseKind, chooseWindow } from '../store/modes/map.ts'
+import { FAULT_KINDS } from '../../../scenario/document/fault-kinds.ts'
+import type { Store } from '../../store/app-state.ts'
+import { mapChoice, mapLines } from '../../store/changes/what-if.ts'
+import { chooseKind, chooseWindow } from '../../store/modes/map.ts'
 
 /** These do what they do everywhere. */
 const USUAL = ['PageUp', 'PageDown', 'Escape', ...'kpbts?xiewz']

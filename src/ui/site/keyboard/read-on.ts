@@ -1,9 +1,9 @@
 /** In Present, Next first shows the rest of a text that is too long for the screen, because a remote cannot scroll. */
-import type { Store } from '../store/app-state.ts'
-import { isAtResult } from '../store/changes/experiment.ts'
-import { offersToLeave } from '../store/modes/edge.ts'
-import { hasClock } from '../store/playback/sandbox-clock.ts'
-import { isReady } from '../store/runs/when-ready.ts'
+import type { Store } from '../../store/app-state.ts'
+import { isAtResult } from '../../store/changes/experiment.ts'
+import { offersToLeave } from '../../store/modes/edge.ts'
+import { hasClock } from '../../store/playback/sandbox-clock.ts'
+import { isReady } from '../../store/runs/when-ready.ts'
 
 /** A box's padding and a line's leading may stay out of view (px). */
 const SLACK = 8

@@ -1,6 +1,6 @@
 /** What the keys of a slide remote do in Present, apart from turning pages. */
 
-import type { Store } from '../store/app-state.ts'
+import type { Store } from '../../store/app-state.ts'
 
 /** Some slide remotes send arrow keys. */
 export const REMOTE_ARROWS: Readonly<Record<string, string>> = {

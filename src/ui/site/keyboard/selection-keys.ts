@@ -1,7 +1,7 @@
 /** The keys that move the selection. */
-import { NONE } from '../../trace/record.ts'
-import type { Mark, RunView, Store } from '../store/app-state.ts'
-import { runOf } from '../store/pictures/selected-run.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
+import type { Mark, RunView, Store } from '../../store/app-state.ts'
+import { runOf } from '../../store/pictures/selected-run.ts'
 
 /** Walks through the machines of the first run, then through those of the second. */
 export function moveSelection({ run, other, selection, select }: Store, by: 1 | -1): void {

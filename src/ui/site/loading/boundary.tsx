@@ -1,8 +1,8 @@
 /** Contains a failure to the part of the page in which it occurred. */
 import { Component, type ReactElement, type ReactNode, useEffect } from 'react'
-import { Button } from '../controls/button.tsx'
-import { useAppStore } from '../store/context.ts'
-import { loadFailure, RELOAD } from '../store/load-failure.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useAppStore } from '../../store/context.ts'
+import { loadFailure, RELOAD } from '../../store/load-failure.ts'
 
 interface Props {
   readonly children: ReactNode

@@ -1,9 +1,9 @@
 /** Requests what a lesson's first page needs before anything asks for it, because each link of a chain costs a round trip. */
-import type { ScenarioDocument } from '../../document/document.ts'
-import { lessonsExpectedFor } from '../../registry/expected-lessons.ts'
-import { chooseLessonWorker } from '../../worker/client-lesson.ts'
-import { preloadWorker } from '../../worker/start.ts'
-import { loadGraphLayout } from '../picture/machines/graph-layout.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { lessonsExpectedFor } from '../../../scenario/registry/expected-lessons.ts'
+import { chooseLessonWorker } from '../../../worker/client-lesson.ts'
+import { preloadWorker } from '../../../worker/start.ts'
+import { loadGraphLayout } from '../../drawing/picture/machines/graph-layout.ts'
 import { findScenario } from './library.ts'
 
 /** A failure is reported by whatever needs the file. */

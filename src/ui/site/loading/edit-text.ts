@@ -1,10 +1,10 @@
 /** Hands a scenario's text to the editor. */
 
-import type { Store } from '../store/app-state.ts'
-import { loadFailure } from '../store/load-failure.ts'
+import type { Store } from '../../store/app-state.ts'
+import { loadFailure } from '../../store/load-failure.ts'
 
 export function editText(state: Store, name: string, text: string, sentence?: string): void {
-  import('../editor/drafts.ts').then(
+  import('../../authoring/editor/drafts.ts').then(
     ({ editFile }) => {
       editFile(state, name, text)
       if (sentence) state.notify({ sentence })

@@ -2,11 +2,13 @@
 import { createElement } from 'react'
 import { part } from './part.tsx'
 
-export const OpenMenu = part(() => import('../act/open-menu.tsx').then((its) => its.OpenMenu))
+export const OpenMenu = part(() =>
+  import('../../experimenting/act/open-menu.tsx').then((its) => its.OpenMenu),
+)
 export const Definition = part(() =>
-  import('../glossary/definition.tsx').then((its) => its.Definition),
+  import('../../lesson/glossary/definition.tsx').then((its) => its.Definition),
 )
 export const ActionPanel = part(
-  () => import('../story/action-panel.tsx').then((its) => its.ActionPanel),
+  () => import('../../lesson/story/action-panel.tsx').then((its) => its.ActionPanel),
   createElement('p', { className: 'told quiet' }, 'Loading the text…'),
 )

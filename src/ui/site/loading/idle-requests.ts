@@ -1,11 +1,11 @@
 /** What a lesson's first picture does without, and the user's first actions need. */
 import { useEffect, useState } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
-import { loadGlossary } from '../glossary/use-glossary.ts'
-import { loadGestures } from '../picture/load-gestures.ts'
-import type { Store } from '../store/app-state.ts'
-import { useAppStore } from '../store/context.ts'
-import { loadFailure } from '../store/load-failure.ts'
+import { loadGestures } from '../../drawing/picture/load-gestures.ts'
+import { loadGlossary } from '../../lesson/glossary/use-glossary.ts'
+import type { Store } from '../../store/app-state.ts'
+import { useAppStore } from '../../store/context.ts'
+import { loadFailure } from '../../store/load-failure.ts'
 import { ActionPanel, Definition, OpenMenu } from './idle-parts.ts'
 
 /** A component reports its failure when it is shown. A gesture has no such moment. */

@@ -1,7 +1,7 @@
 /** The library as the page has it: cards at once, a document when it is wanted. */
 import { cards, documents, measured } from 'virtual:library'
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { GalleryEntry } from '../../registry/catalogue.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import type { GalleryEntry } from '../../../scenario/registry/catalogue.ts'
 
 /** In the catalogue's order. */
 export const gallery: readonly GalleryEntry[] = cards

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { encodeLink } from '../../share/link.ts'
-import { USUAL_VIEW } from '../../share/state.ts'
-import { linkTo } from '../store/links/plain-links.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { encodeLink } from '../../../sharing/links/link.ts'
+import { USUAL_VIEW } from '../../../sharing/links/state.ts'
+import { linkTo } from '../../store/links/plain-links.ts'
 import { packedLessonIn } from './linked-lesson.ts'
 
 const document = libraryDocument('lost-reply')

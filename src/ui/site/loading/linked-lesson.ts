@@ -1,6 +1,6 @@
 /** Finds the lesson of a link before the link decoder has loaded, so that the opening frame can name it. */
 import { useEffect, useState } from 'react'
-import { scenarioIn } from '../store/links/plain-links.ts'
+import { scenarioIn } from '../../store/links/plain-links.ts'
 
 /** A longer payload could unpack to many megabytes, so it is left to the decoder and its limits. */
 const PACKED = /^#s=\d+d\.([\w-]{1,8000})\./

@@ -1,8 +1,8 @@
 /** Offline use through a service worker. A new version waits until the user accepts it or closes every tab. */
 import { create, type StoreApi } from 'zustand'
-import { SERVICE_WORKER_URL, trustedScriptUrl } from '../../worker/start.ts'
-import { isWindow, PHONE_WINDOW } from '../controls/use-narrow.ts'
-import type { Store } from '../store/app-state.ts'
+import { SERVICE_WORKER_URL, trustedScriptUrl } from '../../../worker/start.ts'
+import { isWindow, PHONE_WINDOW } from '../../drawing/controls/use-narrow.ts'
+import type { Store } from '../../store/app-state.ts'
 
 /** Only this build has the service worker, the manual and the single file beside it. */
 export const IS_FULL_SITE = import.meta.env.MODE === 'site'

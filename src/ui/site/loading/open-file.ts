@@ -1,7 +1,7 @@
 /** Opens a user's scenario, protocol, lecture or makefile. All are validated as untrusted input. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { defaultInputs } from '../../document/default-inputs.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
 import {
   formatProblem,
   isLecture,
@@ -9,13 +9,13 @@ import {
   isProtocol,
   packedExerciseIn,
   protocolFile,
-} from '../../document/loading/input-file.ts'
-import { NEWER_VERSION } from '../../document/refusal.ts'
-import { isSavedScenario, isSavedSession } from '../../document/with-session.ts'
-import type { FindScenario, Store } from '../store/app-state.ts'
-import { loadFailure, notLoaded } from '../store/load-failure.ts'
-import { ownOpening } from '../store/own-opening.ts'
-import { afterRun } from '../store/runs/when-ready.ts'
+} from '../../../scenario/document/loading/input-file.ts'
+import { NEWER_VERSION } from '../../../scenario/document/refusal.ts'
+import { isSavedScenario, isSavedSession } from '../../../scenario/document/with-session.ts'
+import type { FindScenario, Store } from '../../store/app-state.ts'
+import { loadFailure, notLoaded } from '../../store/load-failure.ts'
+import { ownOpening } from '../../store/own-opening.ts'
+import { afterRun } from '../../store/runs/when-ready.ts'
 import { editText } from './edit-text.ts'
 import { loadOwnDocument } from './parts.ts'
 import type { Input } from './read-files.ts'
@@ -39,7 +39,7 @@ export async function openFile(
 }
 
 async function openLectureFile(store: StoreApi<Store>, input: Input): Promise<void> {
-  const lectures = await import('../lecture/adding.ts').catch(() => null)
+  const lectures = await import('../../teaching/lecture/adding.ts').catch(() => null)
   if (lectures) await lectures.openLectureFile(store, input)
   else store.getState().notify(loadFailure('The lecture reader'))
 }
@@ -64,7 +64,7 @@ async function openScenario(store: StoreApi<Store>, name: string, text: string):
     })
   const { document, ignored } = load
   if (isSavedScenario(document)) {
-    const scenarios = await import('../own-scenario/opening.ts').catch(() => null)
+    const scenarios = await import('../../authoring/own-scenario/opening.ts').catch(() => null)
     if (await scenarios?.openScenarioFile(store, document)) return
   }
   openRun(ownOpening(document))

@@ -1,8 +1,8 @@
 import type { ReactElement } from 'react'
-import { useApp } from '../store/context.ts'
-import { opensReading } from '../store/links/plain-links.ts'
+import { Glyph } from '../../drawing/theme/glyphs.tsx'
+import { useApp } from '../../store/context.ts'
+import { opensReading } from '../../store/links/plain-links.ts'
 import { TextLink } from '../text-page/text-link.tsx'
-import { Glyph } from '../theme/glyphs.tsx'
 import { cardsOf } from './library.ts'
 import { useLinkedLesson } from './linked-lesson.ts'
 

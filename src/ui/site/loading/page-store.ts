@@ -1,8 +1,8 @@
 /** The store of the page. It begins with the gallery's actions, which wait for the runtime to replace them. */
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import type { AppState, Store } from '../store/app-state.ts'
-import { initialState } from '../store/initial-state.ts'
-import { loadFailure } from '../store/load-failure.ts'
+import type { AppState, Store } from '../../store/app-state.ts'
+import { initialState } from '../../store/initial-state.ts'
+import { loadFailure } from '../../store/load-failure.ts'
 import { loadRuntime } from './parts.ts'
 
 type Runtime = Awaited<ReturnType<typeof loadRuntime>>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { linkTo } from '../store/links/plain-links.ts'
+import { linkTo } from '../../store/links/plain-links.ts'
 import { withPreview } from './preview-address.ts'
 
 const SITE = 'https://example.org/os/'

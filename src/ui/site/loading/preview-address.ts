@@ -2,7 +2,7 @@
  * A chat never sees what follows a link's `#`. The whole site therefore has a copy of index.html for each lesson, with that
  * lesson's preview. A copy is only a way in: the address bar always has the site's own address, which suits any lesson.
  */
-import { scenarioIn } from '../store/links/plain-links.ts'
+import { scenarioIn } from '../../store/links/plain-links.ts'
 
 /** The ending keeps the copies apart from the site's other pages, and from those of its host. */
 export const previewFile = (id: string): string => `${id}.lesson.html`

@@ -1,6 +1,6 @@
 /** Reads a chosen or dropped file, or a folder with a makefile. Rejects with a sentence for the user. */
 import { legacyHookDecode } from '@exodus/bytes/encoding-browser.js'
-import { MAKEFILE_BYTES_MAX, makefileAmong } from '../../document/loading/input-file.ts'
+import { MAKEFILE_BYTES_MAX, makefileAmong } from '../../../scenario/document/loading/input-file.ts'
 
 export interface Input {
   readonly name: string
@@ -68,7 +68,7 @@ async function readFolder(listing: Listing, folderName: string): Promise<Input> 
   if (paths.length > ENTRIES_MAX) throw new Error('The folder has more than 50,000 files.')
   const name = makefileAmong(paths)
   if (!name) throw new Error('The folder has no Makefile at its top level.')
-  const { folderOf, packMakefile } = await import('../../registry/intake.ts')
+  const { folderOf, packMakefile } = await import('../../../scenario/registry/intake.ts')
   const texts = new Map<string, string>()
   const wanted = new Set([name])
   const folder = folderOf(

@@ -1,7 +1,7 @@
 /** A bookmark holds only the students' edition. If this browser has stored work, it may have the original. */
 import type { StoreApi } from 'zustand/vanilla'
-import type { AppState, Store } from '../store/app-state.ts'
-import { preferenceKeys } from '../store/memory.ts'
+import type { AppState, Store } from '../../store/app-state.ts'
+import { preferenceKeys } from '../../store/memory.ts'
 
 /** The students' edition on screen, which has no id. */
 function studentsWork({ lecture, annotation, presenting, embed }: AppState): object | undefined {
@@ -19,7 +19,7 @@ export function recogniseOwnWork(store: StoreApi<Store>): void {
     if (work === undefined || work === last) return
     last = work
     if (hasStoredWork())
-      import('../annotate/offer-original.ts').then(
+      import('../../teaching/annotate/offer-original.ts').then(
         ({ offerOriginal }) => work === studentsWork(store.getState()) && offerOriginal(store),
         // The students' edition works without it.
         () => undefined,

@@ -1,16 +1,16 @@
 /** Everything that acts on the store. The gallery appears without it, and `page-store.ts` loads it. */
 import type { StoreApi } from 'zustand/vanilla'
-import { loadGlossary } from '../glossary/use-glossary.ts'
+import { loadGlossary } from '../../lesson/glossary/use-glossary.ts'
+import type { Store } from '../../store/app-state.ts'
+import { Address } from '../../store/links/address.ts'
+import { keepSandboxes } from '../../store/links/kept-sandboxes.ts'
+import { loadFailure } from '../../store/load-failure.ts'
+import { startPlayback } from '../../store/playback/playback.ts'
+import { Runs } from '../../store/runs/runs.ts'
+import { addActions } from '../../store/store.ts'
+import { keepRounds } from '../../store/story/kept-rounds.ts'
+import { recordProgress } from '../../store/story/progress.ts'
 import { listenToKeys, press } from '../keyboard/keyboard.ts'
-import type { Store } from '../store/app-state.ts'
-import { Address } from '../store/links/address.ts'
-import { keepSandboxes } from '../store/links/kept-sandboxes.ts'
-import { loadFailure } from '../store/load-failure.ts'
-import { startPlayback } from '../store/playback/playback.ts'
-import { Runs } from '../store/runs/runs.ts'
-import { addActions } from '../store/store.ts'
-import { keepRounds } from '../store/story/kept-rounds.ts'
-import { recordProgress } from '../store/story/progress.ts'
 import { findScenario } from './library.ts'
 import { recogniseOwnWork } from './recognise-own-work.ts'
 
@@ -25,7 +25,7 @@ function keepOwnScenarios(store: StoreApi<Store>): void {
   const stop = store.subscribe((opened) => {
     if (!opened.ownScenario) return
     stop()
-    import('../own-scenario/keeping.ts').then(
+    import('../../authoring/own-scenario/keeping.ts').then(
       ({ keepScenarios }) => keepScenarios(store, opened),
       () => opened.notify(loadFailure('The storage of your scenarios')),
     )

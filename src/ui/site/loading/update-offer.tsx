@@ -1,8 +1,8 @@
 /** Offers a new version of the stored site. */
 import { type ReactElement, useEffect, useState } from 'react'
-import { Button } from '../controls/button.tsx'
-import { useApp } from '../store/context.ts'
-import { needsUpdate } from '../store/links/needs-update.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useApp } from '../../store/context.ts'
+import { needsUpdate } from '../../store/links/needs-update.ts'
 import {
   applyUpdate,
   checkForUpdate,

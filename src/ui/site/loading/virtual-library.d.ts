@@ -1,13 +1,13 @@
-/** Written by the build from src/registry/catalogue.ts: see vite.config.ts. */
+/** Written by the build from src/scenario/registry/catalogue.ts: see vite.config.ts. */
 declare module 'virtual:library' {
-  type Card = import('../../registry/catalogue.ts').GalleryEntry
-  type Document = import('../../document/document.ts').ScenarioDocument
+  type Card = import('../../../scenario/registry/catalogue.ts').GalleryEntry
+  type Document = import('../../../scenario/document/document.ts').ScenarioDocument
   export const cards: readonly Card[]
   /** Ids of documents without a card, for the lab. */
   export const measured: readonly string[]
   export const documents: Readonly<Record<string, () => Promise<{ readonly default: Document }>>>
   export const caseStudies: readonly Pick<Document, 'id' | 'revision' | 'title' | 'asks'>[]
-  type Catalogue = typeof import('../../registry/catalogue.ts')
+  type Catalogue = typeof import('../../../scenario/registry/catalogue.ts')
   /** `related` has the ids of lessons in other lectures. */
   export const lectures: readonly (Catalogue['lectures'][number] & {
     readonly related: readonly string[]
@@ -17,7 +17,7 @@ declare module 'virtual:library' {
   export const films: () => Promise<{
     readonly default: Readonly<Record<string, () => Promise<{ readonly default: Film }>>>
   }>
-  type Pool = import('../../document/story/practice.ts').Pool
+  type Pool = import('../../../scenario/document/story/practice.ts').Pool
   /** The practice questions, by the id of their lesson. */
   export const pools: Readonly<Record<string, () => Promise<{ readonly default: Pool }>>>
   export const glossary: () => Promise<{ readonly default: Catalogue['glossary'] }>

@@ -1,11 +1,11 @@
 // More leaves out what the column shows, and nothing becomes unreachable by that.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { startOf } from '../../search/results/challenge.ts'
-import { userOf } from '../../testing/page/page-user.ts'
-import { ChallengePane } from '../challenge/challenge-pane.tsx'
-import { ParametersPane } from '../parameters/parameters-pane.tsx'
-import { PaneButtons } from '../story/pane-buttons.tsx'
+import { startOf } from '../../../many-runs/search/results/challenge.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { userOf } from '../../../testing/page/page-user.ts'
+import { ParametersPane } from '../../experimenting/parameters/parameters-pane.tsx'
+import { ChallengePane } from '../../lesson/challenge/challenge-pane.tsx'
+import { PaneButtons } from '../../lesson/story/pane-buttons.tsx'
 import { Items } from './items.tsx'
 
 const narrowWindow = { matches: false }

@@ -1,27 +1,19 @@
 /** The entries of the More menu, in groups. */
 import type { ReactElement } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
-import { encodeLink } from '../../share/link.ts'
-import { WITHOUT_NOTES } from '../../share/students-steps.ts'
-import { newChallenge } from '../annotate/new-challenge.ts'
-import { Button } from '../controls/button.tsx'
-import { isNarrowWindow } from '../controls/use-narrow.ts'
-import { addsAllPages, addToCurrentLecture } from '../lecture/adding.ts'
-import { editingLabel, editLecture, openOwnLecture } from '../lecture/editing.ts'
-import { OPEN_ORIGINAL, originalLecture } from '../lecture/original.ts'
-import { hasRoomForOutline, offersOutline } from '../lecture/outline-form.ts'
-import { useLecture } from '../lecture/stored-lecture.ts'
-import { editText } from '../loading/edit-text.ts'
-import { fileStem, textForEditor } from '../share/files.ts'
-import { forStudents, linkOnScreen, withoutLecture } from '../share/students-work.ts'
-import type { Store } from '../store/app-state.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { onlyTab } from '../store/inside/level-here.ts'
-import { linkOf } from '../store/links/link.ts'
-import { placeOf } from '../store/modes/mode.ts'
-import { useWordsOpen } from '../store/pictures/words-open.ts'
-import { hasWire, hasWireTab } from '../store/runs/on-screen.ts'
-import { whenReady } from '../store/runs/when-ready.ts'
+import { encodeLink } from '../../../sharing/links/link.ts'
+import { WITHOUT_NOTES } from '../../../sharing/links/students-steps.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { isNarrowWindow } from '../../drawing/controls/use-narrow.ts'
+import { hasSuggestionsButton, hasUnseenSuggestions } from '../../lesson/story/suggestions.tsx'
+import type { Store } from '../../store/app-state.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { onlyTab } from '../../store/inside/level-here.ts'
+import { linkOf } from '../../store/links/link.ts'
+import { placeOf } from '../../store/modes/mode.ts'
+import { useWordsOpen } from '../../store/pictures/words-open.ts'
+import { hasWire, hasWireTab } from '../../store/runs/on-screen.ts'
+import { whenReady } from '../../store/runs/when-ready.ts'
 import {
   apartFromLecture,
   draftOf,
@@ -29,9 +21,17 @@ import {
   isAuthorsChallenge,
   isRound,
   showsCode,
-} from '../store/scenario.ts'
-import { draftChallenge, finishDraft } from '../store/story/annotating.ts'
-import { hasSuggestionsButton, hasUnseenSuggestions } from '../story/suggestions.tsx'
+} from '../../store/scenario.ts'
+import { draftChallenge, finishDraft } from '../../store/story/annotating.ts'
+import { newChallenge } from '../../teaching/annotate/new-challenge.ts'
+import { addsAllPages, addToCurrentLecture } from '../../teaching/lecture/adding.ts'
+import { editingLabel, editLecture, openOwnLecture } from '../../teaching/lecture/editing.ts'
+import { OPEN_ORIGINAL, originalLecture } from '../../teaching/lecture/original.ts'
+import { hasRoomForOutline, offersOutline } from '../../teaching/lecture/outline-form.ts'
+import { useLecture } from '../../teaching/lecture/stored-lecture.ts'
+import { fileStem, textForEditor } from '../../teaching/share/files.ts'
+import { forStudents, linkOnScreen, withoutLecture } from '../../teaching/share/students-work.ts'
+import { editText } from '../loading/edit-text.ts'
 
 /** False if it does not apply. */
 type Item = readonly [label: string, act: () => unknown] | false

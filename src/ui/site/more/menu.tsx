@@ -8,7 +8,7 @@ import {
   useRef,
   useState,
 } from 'react'
-import { Button } from '../controls/button.tsx'
+import { Button } from '../../drawing/controls/button.tsx'
 import './more.css'
 
 interface Props {

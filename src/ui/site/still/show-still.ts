@@ -3,9 +3,9 @@
  * The still lies over the page in a closed shadow root, where no selector of the page finds it. It is hidden from screen readers,
  * which read the opening frame and then the live page.
  */
-import { firstTheme } from '../store/first-theme.ts'
-import { scenarioIn } from '../store/links/plain-links.ts'
-import { wasPresenting } from '../store/memory.ts'
+import { firstTheme } from '../../store/first-theme.ts'
+import { scenarioIn } from '../../store/links/plain-links.ts'
+import { wasPresenting } from '../../store/memory.ts'
 import { type StillIndex, stillFile, stillKey } from './still-file.ts'
 
 /** A stored site has no stills. An embed, a reload, a presentation and a link from a page of text may each begin with another screen. */

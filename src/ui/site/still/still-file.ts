@@ -1,5 +1,5 @@
 /** Where the build puts the still of a link, and how the page learns of it without a request. */
-import { scenarioIn } from '../store/links/plain-links.ts'
+import { scenarioIn } from '../../store/links/plain-links.ts'
 
 /** A link ends with its checksum: four characters of hash, and two of length. */
 export const stillKey = (link: string): string => link.slice(-6, -2)

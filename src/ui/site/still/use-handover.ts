@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useState } from 'react'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { tabHere } from '../../store/pictures/tab.ts'
 import { loadTimeline } from '../loading/parts.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { tabHere } from '../store/pictures/tab.ts'
 
 /** The Timeline draws the charts of some steps, and it loads only when it is first shown. */
 function useAwaitsTimeline(): boolean {

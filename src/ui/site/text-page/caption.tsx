@@ -1,11 +1,11 @@
 /** The text of a step or an answer. Its keywords are bold, and have the colours of what they name in the picture. */
 import { Fragment, type ReactElement } from 'react'
-import { paragraphsOf } from '../../base/marked-text.ts'
-import { isolateRightToLeft } from '../controls/bold.tsx'
-import { termFinder } from '../glossary/find-terms.ts'
-import { withInks } from '../glossary/keyword-pieces.ts'
-import type { At } from '../share/handout-text.tsx'
-import { inksHere } from '../story/caption.tsx'
+import { paragraphsOf } from '../../../base/marked-text.ts'
+import { isolateRightToLeft } from '../../drawing/controls/bold.tsx'
+import { termFinder } from '../../lesson/glossary/find-terms.ts'
+import { withInks } from '../../lesson/glossary/keyword-pieces.ts'
+import { inksHere } from '../../lesson/story/caption.tsx'
+import type { At } from '../../teaching/share/handout-text.tsx'
 
 const piecesOf = termFinder([])
 

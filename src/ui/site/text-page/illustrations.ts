@@ -1,14 +1,14 @@
 /** Chooses the pictures of a page of text. Slides may repeat a picture, but a reader still has the earlier one. */
-import { answerAnchor, stepAnchor } from '../../document/story/lesson-prose.ts'
-import { RULES_FIGURE } from '../../trace/run-rules.ts'
-import { drawsRules } from '../picture/draws-rules.ts'
-import type { PictureRun } from '../picture/moment.ts'
-import { type Panel, type PictureSize, sceneOf } from '../picture/scene.ts'
-import type { WalkedLesson } from '../share/walk-lesson.ts'
-import type { AppState } from '../store/app-state.ts'
-import { pictureRuns } from '../store/pictures/step-focus.ts'
-import { stepHere } from '../store/story/steps.ts'
-import { withCharts } from '../timeline/page-charts.ts'
+import { answerAnchor, stepAnchor } from '../../../scenario/document/story/lesson-prose.ts'
+import { RULES_FIGURE } from '../../../simulation/trace/run-rules.ts'
+import { drawsRules } from '../../drawing/picture/draws-rules.ts'
+import type { PictureRun } from '../../drawing/picture/moment.ts'
+import { type Panel, type PictureSize, sceneOf } from '../../drawing/picture/scene.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { pictureRuns } from '../../store/pictures/step-focus.ts'
+import { stepHere } from '../../store/story/steps.ts'
+import type { WalkedLesson } from '../../teaching/share/walk-lesson.ts'
+import { withCharts } from '../../views/timeline/page-charts.ts'
 
 const WIDE = { width: 840, height: 600 }
 

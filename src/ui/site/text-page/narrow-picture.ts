@@ -1,6 +1,6 @@
 /** Sizes a picture for a phone. The live page must keep its caption in view, whereas a page of text has height to spare. */
-import { legibleSize, sizeBeforeZoom } from '../picture/legible-height.ts'
-import { type PictureSize, scaleFor, sceneOf } from '../picture/scene.ts'
+import { legibleSize, sizeBeforeZoom } from '../../drawing/picture/legible-height.ts'
+import { type PictureSize, scaleFor, sceneOf } from '../../drawing/picture/scene.ts'
 import type { Picture } from './illustrations.ts'
 
 /** The room that the live page has. At either height, a picture grows further if it needs to. */

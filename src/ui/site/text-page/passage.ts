@@ -1,6 +1,6 @@
 /** The place in a page of text from which the reader has come. Only those pages write its marker, as in `?text=step-lost#s=…`. */
-import { scenarioIn } from '../store/links/plain-links.ts'
-import { recallPassage, rememberPassage } from '../store/memory.ts'
+import { scenarioIn } from '../../store/links/plain-links.ts'
+import { recallPassage, rememberPassage } from '../../store/memory.ts'
 
 const MARKER = 'text'
 

@@ -1,8 +1,8 @@
 /** The rules that a step shows, as lists. The last such step also gets the parts that no step shows. */
 import { Fragment, type ReactElement } from 'react'
-import { openPartOf } from '../../analysis/rules/open-part.ts'
-import { linesOfPart } from '../../analysis/rules/plain-text.ts'
-import { ruleAnchor } from '../../document/story/lesson-prose.ts'
+import { openPartOf } from '../../../analysis/rules/open-part.ts'
+import { linesOfPart } from '../../../analysis/rules/plain-text.ts'
+import { ruleAnchor } from '../../../scenario/document/story/lesson-prose.ts'
 import {
   partTitle,
   RULE_PARTS,
@@ -10,14 +10,14 @@ import {
   type RunRule,
   type RunRules,
   ruleText,
-} from '../../trace/run-rules.ts'
-import { isolateRightToLeft } from '../controls/bold.tsx'
-import { drawsRules } from '../picture/draws-rules.ts'
-import { inkOf } from '../picture/tones.ts'
-import type { At } from '../share/handout-text.tsx'
-import type { WalkedLesson } from '../share/walk-lesson.ts'
-import type { AppState } from '../store/app-state.ts'
-import { pictureRuns } from '../store/pictures/step-focus.ts'
+} from '../../../simulation/trace/run-rules.ts'
+import { isolateRightToLeft } from '../../drawing/controls/bold.tsx'
+import { drawsRules } from '../../drawing/picture/draws-rules.ts'
+import { inkOf } from '../../drawing/picture/tones.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { pictureRuns } from '../../store/pictures/step-focus.ts'
+import type { At } from '../../teaching/share/handout-text.tsx'
+import type { WalkedLesson } from '../../teaching/share/walk-lesson.ts'
 
 function partShown(state: AppState): RulePart | undefined {
   const run = pictureRuns(state).find((each) => drawsRules([each]))

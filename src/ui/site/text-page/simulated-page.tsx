@@ -1,10 +1,10 @@
 /** Makes the runs of a page of text. It turns the lesson's pages in the live page's store, as a handout does. */
 import type { ComponentProps, ReactElement } from 'react'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import { visitAnswer, walkLesson } from '../share/walk-lesson.ts'
-import { linkOf } from '../store/links/link.ts'
-import { figuresHere } from '../store/pictures/step-focus.ts'
-import { loadPlots, plotsOf } from '../store/pictures/sweep-plots.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import { linkOf } from '../../store/links/link.ts'
+import { figuresHere } from '../../store/pictures/step-focus.ts'
+import { loadPlots, plotsOf } from '../../store/pictures/sweep-plots.ts'
+import { visitAnswer, walkLesson } from '../../teaching/share/walk-lesson.ts'
 import { TextPage, type TextPageSource } from './text-page.tsx'
 
 export async function simulatedPage(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { activeSteps } from '../../document/story/active-steps.ts'
-import { glossary, library, libraryDocument } from '../../registry/catalogue.ts'
-import { termFinder } from '../glossary/find-terms.ts'
+import { activeSteps } from '../../../scenario/document/story/active-steps.ts'
+import { glossary, library, libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { termFinder } from '../../lesson/glossary/find-terms.ts'
 import { definitionsOf, introducedBy } from './terms.ts'
 
 const definitionIn = (id, term) =>

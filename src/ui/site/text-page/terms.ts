@@ -1,10 +1,10 @@
 /** Finds the terms that a page of text defines. A reader may leave every answer folded, and must still find their definitions. */
-import { boldParts } from '../../base/marked-text.ts'
-import type { ScenarioDocument, StoryStep } from '../../document/document.ts'
-import type { GlossaryEntry } from '../../document/library-entry.ts'
-import { activeSteps } from '../../document/story/active-steps.ts'
-import { anchoredProse, stepAnchor } from '../../document/story/lesson-prose.ts'
-import { normalize, type Piece, termFinder } from '../glossary/find-terms.ts'
+import { boldParts } from '../../../base/marked-text.ts'
+import type { ScenarioDocument, StoryStep } from '../../../scenario/document/document.ts'
+import type { GlossaryEntry } from '../../../scenario/document/library-entry.ts'
+import { activeSteps } from '../../../scenario/document/story/active-steps.ts'
+import { anchoredProse, stepAnchor } from '../../../scenario/document/story/lesson-prose.ts'
+import { normalize, type Piece, termFinder } from '../../lesson/glossary/find-terms.ts'
 
 export interface Definition {
   /** The term, with the page's own word for it if that is another. */

@@ -1,10 +1,10 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
-import { activeSteps } from '../../document/story/active-steps.ts'
-import { proseBesideCaptions } from '../../document/story/lesson-prose.ts'
-import { library, libraryDocument } from '../../registry/catalogue.ts'
-import { testPage } from '../../testing/page/page.ts'
-import { linkTo, linkToPractice, linkToStep, opensReading } from '../store/links/plain-links.ts'
+import { activeSteps } from '../../../scenario/document/story/active-steps.ts'
+import { proseBesideCaptions } from '../../../scenario/document/story/lesson-prose.ts'
+import { library, libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { testPage } from '../../../testing/page/page.ts'
+import { linkTo, linkToPractice, linkToStep, opensReading } from '../../store/links/plain-links.ts'
 import { simulatedPage } from './simulated-page.tsx'
 
 const document = libraryDocument('two-phase-commit')

@@ -1,5 +1,5 @@
 /** A lesson's picture as the build has drawn it. A thumbnail is a film of one frame. */
-import type { Shape } from '../picture/sketch.ts'
+import type { Shape } from '../../drawing/picture/sketch.ts'
 
 export interface FilmPanel {
   readonly transform: string

@@ -1,7 +1,7 @@
 /** The pictures of the gallery's cards. Each loads when it comes near the screen. */
 import { type ReactElement, type RefObject, useEffect, useRef, useState } from 'react'
-import { Shapes } from '../picture/shapes.tsx'
-import type { Shape } from '../picture/sketch.ts'
+import { Shapes } from '../../drawing/picture/shapes.tsx'
+import type { Shape } from '../../drawing/picture/sketch.ts'
 import { type Film, FRAME_MS } from './film.ts'
 import { loadFilm } from './load-film.ts'
 

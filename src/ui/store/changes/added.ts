@@ -2,9 +2,13 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { actWords } from '../../../analysis/wording/describe-intervention.ts'
 import { shortTime } from '../../../analysis/wording/numbers.ts'
-import { LIMITS } from '../../../document/limits.ts'
-import { fitsLink } from '../../../share/interventions.ts'
-import { formatIntervention, type Intervention, type RunInputs } from '../../../trace/run-inputs.ts'
+import { LIMITS } from '../../../scenario/document/limits.ts'
+import { fitsLink } from '../../../sharing/links/interventions.ts'
+import {
+  formatIntervention,
+  type Intervention,
+  type RunInputs,
+} from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 
 export function sortedByTime(list: readonly Intervention[]): readonly Intervention[] {

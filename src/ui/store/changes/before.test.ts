@@ -1,9 +1,9 @@
 // What a changed run is compared with, and what becomes of the step on which it is changed.
 import { expect, test } from 'vitest'
 import { stepCursors } from '../../../analysis/story/story-steps.ts'
-import { activeSteps } from '../../../document/story/active-steps.ts'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { signLink } from '../../../share/signed.ts'
+import { activeSteps } from '../../../scenario/document/story/active-steps.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { signLink } from '../../../sharing/links/signed.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { pageAt, stateAt } from '../../../testing/release/screen-facts.ts'
 import type { AppState } from '../app-state.ts'

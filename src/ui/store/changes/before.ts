@@ -1,12 +1,16 @@
 /** The one meaning of “before”. It follows from the present run alone, so a link gives the same pair. */
 
 import { cached } from '../../../base/cached.ts'
-import { bindDocument } from '../../../document/binding/bind.ts'
-import { changedParameters, type Values } from '../../../document/parameters.ts'
-import { namedInputs } from '../../../document/story/pictures.ts'
-import { withoutEntries } from '../../../experiment/session-baseline.ts'
-import { isByHand, isCall } from '../../../trace/calls.ts'
-import { isTyped, type ParameterValue, type RunInputs } from '../../../trace/run-inputs.ts'
+import { withoutEntries } from '../../../explanation/session-baseline.ts'
+import { bindDocument } from '../../../scenario/document/binding/bind.ts'
+import { changedParameters, type Values } from '../../../scenario/document/parameters.ts'
+import { namedInputs } from '../../../scenario/document/story/pictures.ts'
+import { isByHand, isCall } from '../../../simulation/trace/calls.ts'
+import {
+  isTyped,
+  type ParameterValue,
+  type RunInputs,
+} from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Comparison } from '../app-state.ts'
 import { answerHere } from '../modes/mode.ts'
 import { removedNameFinder } from '../runs/removed-machine.ts'

@@ -1,10 +1,10 @@
 /** Places the user's operations and faults in time, and edits their list. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { readyNs } from '../../../document/by-hand.ts'
-import { ACTION_TABLE } from '../../../trace/actions.ts'
-import { isByHand } from '../../../trace/calls.ts'
-import { formatIntervention, type Intervention } from '../../../trace/run-inputs.ts'
+import { readyNs } from '../../../scenario/document/by-hand.ts'
+import { ACTION_TABLE } from '../../../simulation/trace/actions.ts'
+import { isByHand } from '../../../simulation/trace/calls.ts'
+import { formatIntervention, type Intervention } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { showResult } from '../playback/experiment-playback.ts'

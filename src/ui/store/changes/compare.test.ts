@@ -1,12 +1,12 @@
 // Compare draws two runs so that they can be compared.
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { signLink } from '../../../share/signed.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { signLink } from '../../../sharing/links/signed.ts'
 import { pageUser } from '../../../testing/page/page-user.ts'
-import type { PictureRun } from '../../picture/moment.ts'
-import { type Panel, sceneOf } from '../../picture/scene.ts'
-import { pageSettings } from '../../timeline/authored-runs.ts'
-import { type TimelineScene, timelineScenes } from '../../timeline/scene.ts'
+import type { PictureRun } from '../../drawing/picture/moment.ts'
+import { type Panel, sceneOf } from '../../drawing/picture/scene.ts'
+import { pageSettings } from '../../views/timeline/authored-runs.ts'
+import { type TimelineScene, timelineScenes } from '../../views/timeline/scene.ts'
 import { pictureRuns } from '../pictures/step-focus.ts'
 import { comparisonsHere } from './before.ts'
 

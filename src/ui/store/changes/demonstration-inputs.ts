@@ -1,8 +1,8 @@
 /** The run that the author of a rule has chosen for one of its demonstrations. */
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { declaredRules, exampleOf, needOf } from '../../../document/rules/rule-runs.ts'
-import type { Demonstration } from '../../../share/state.ts'
-import type { RunInputs } from '../../../trace/run-inputs.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { declaredRules, exampleOf, needOf } from '../../../scenario/document/rules/rule-runs.ts'
+import type { Demonstration } from '../../../sharing/links/state.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 
 /** Undefined if the scenario has no such run, as after a link from another release. */
 export function demonstrationInputs(

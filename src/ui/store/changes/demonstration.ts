@@ -1,6 +1,6 @@
 /** “Show it happen” and “Why is it needed?”: experiments whose runs the author of a rule has chosen. */
 import type { StoreApi } from 'zustand/vanilla'
-import type { Demonstration } from '../../../share/state.ts'
+import type { Demonstration } from '../../../sharing/links/state.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { resetFor } from '../fields.ts'
 import { missingPartNotice } from '../links/missing-part.ts'

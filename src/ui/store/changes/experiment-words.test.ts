@@ -1,10 +1,10 @@
 // What the side column and the menus say before and after a change to a lesson's run.
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../../../document/loading/load.ts'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { HOST_LIMITS, loadDocument } from '../../../scenario/document/loading/load.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { fixtureDocument } from '../../../testing/fixtures/scenarios.ts'
 import { pageUser, userOf } from '../../../testing/page/page-user.ts'
-import { Numbers } from '../../story/numbers.tsx'
+import { Numbers } from '../../lesson/story/numbers.tsx'
 import { linkOf } from '../links/link.ts'
 import { isAsking } from '../story/questions.ts'
 import { isAtResult } from './experiment.ts'

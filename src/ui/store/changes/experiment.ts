@@ -1,7 +1,7 @@
 /** Which step of an experiment is on screen. explanations/explaining.ts supplies the steps. */
 
 import { compareCursors } from '../../../analysis/cursors.ts'
-import type { Explanation, ExplanationStep } from '../../../experiment/explanation.ts'
+import type { Explanation, ExplanationStep } from '../../../explanation/explanation.ts'
 import type { AppState } from '../app-state.ts'
 import { answerHere, experimentHere } from '../modes/mode.ts'
 import { hasValuesOfPart, ownWordsOn } from '../story/own-words.ts'

@@ -1,5 +1,9 @@
-import { namedInputs } from '../../../document/story/pictures.ts'
-import { formatIntervention, type Intervention, isFromTerminal } from '../../../trace/run-inputs.ts'
+import { namedInputs } from '../../../scenario/document/story/pictures.ts'
+import {
+  formatIntervention,
+  type Intervention,
+  isFromTerminal,
+} from '../../../simulation/trace/run-inputs.ts'
 import type { AppState } from '../app-state.ts'
 import { answerHere, experimentHere, showsOperations } from '../modes/mode.ts'
 

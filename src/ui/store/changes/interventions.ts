@@ -1,11 +1,11 @@
 /** Adds the user's faults and operations to the run, and applies the lesson's suggestions. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import type { Suggestion } from '../../../document/document.ts'
-import type { Values } from '../../../document/parameters.ts'
-import { budgetProblems, permits } from '../../../search/results/challenge.ts'
-import { isCall } from '../../../trace/calls.ts'
-import type { Intervention } from '../../../trace/run-inputs.ts'
+import { budgetProblems, permits } from '../../../many-runs/search/results/challenge.ts'
+import type { Suggestion } from '../../../scenario/document/document.ts'
+import type { Values } from '../../../scenario/document/parameters.ts'
+import { isCall } from '../../../simulation/trace/calls.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { goOnInside, stayingInside } from '../inside/entering.ts'
 import { cursorOf, leaveAnswer } from '../modes/answer.ts'

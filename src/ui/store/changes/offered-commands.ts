@@ -1,6 +1,6 @@
 /** The author's commands that apply to the system on screen. */
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { holds, valuesOf } from '../../../document/parameters.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { holds, valuesOf } from '../../../scenario/document/parameters.ts'
 import type { AppState } from '../app-state.ts'
 
 export type SessionCommand = NonNullable<ScenarioDocument['sessionCommands']>[number]

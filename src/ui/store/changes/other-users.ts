@@ -1,12 +1,12 @@
 /** Whether the run has simulated users, and which of the user's lines would keep them from their workstations. */
 import type { StoreApi } from 'zustand/vanilla'
-import { hasOtherUsers } from '../../../trace/other-users.ts'
+import { hasOtherUsers } from '../../../simulation/trace/other-users.ts'
 import {
   type Intervention,
   isFromTerminal,
   isTyped,
   type RunInputs,
-} from '../../../trace/run-inputs.ts'
+} from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Notice, Store } from '../app-state.ts'
 
 export const offersOtherUsers = ({ document }: AppState): boolean =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { runKey } from '../../../document/story/pictures.ts'
+import { runKey } from '../../../scenario/document/story/pictures.ts'
 import { userOf } from '../../../testing/page/page-user.ts'
 import { linkOf } from '../links/link.ts'
 import { isOnPage } from '../modes/mode.ts'

@@ -2,8 +2,8 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../../analysis/cursors.ts'
-import { activeSteps } from '../../../document/story/active-steps.ts'
-import { namedInputs, TAKEAWAY } from '../../../document/story/pictures.ts'
+import { activeSteps } from '../../../scenario/document/story/active-steps.ts'
+import { namedInputs, TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
 import type { AppState, Opening, Store } from '../app-state.ts'
 import { changeRun } from '../modes/change-run.ts'
 import { answerHere, experimentHere, isAtTakeaway, placeOf, STORY } from '../modes/mode.ts'

@@ -3,8 +3,12 @@ import type { StoreApi } from 'zustand/vanilla'
 import { actionWords } from '../../../analysis/sandbox/event-lines.ts'
 import { withoutMarks } from '../../../analysis/wording/marks.ts'
 import { count, joinWithAnd } from '../../../base/words.ts'
-import { formatIntervention, type Intervention, isOpeningLine } from '../../../trace/run-inputs.ts'
-import { lessonModelOf } from '../../picture/load-model.ts'
+import {
+  formatIntervention,
+  type Intervention,
+  isOpeningLine,
+} from '../../../simulation/trace/run-inputs.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { shownState } from '../runs/held.ts'
 import { isGivenFault } from './faults.ts'

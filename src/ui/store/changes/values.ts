@@ -1,13 +1,18 @@
 /** What the user has changed: the parameters that stay through the steps, and the baseline of an experiment. */
 
 import { valueWords } from '../../../analysis/wording/numbers.ts'
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import type { ScenarioDocument, StoryStep } from '../../../document/document.ts'
-import { withHorizonOf } from '../../../document/horizon.ts'
-import type { Values } from '../../../document/parameters.ts'
-import { breaksAssumption } from '../../../document/story/active-steps.ts'
-import { namedInputs, type Picture, placesIn, runKey } from '../../../document/story/pictures.ts'
-import type { ParameterValue, RunInputs } from '../../../trace/run-inputs.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument, StoryStep } from '../../../scenario/document/document.ts'
+import { withHorizonOf } from '../../../scenario/document/horizon.ts'
+import type { Values } from '../../../scenario/document/parameters.ts'
+import { breaksAssumption } from '../../../scenario/document/story/active-steps.ts'
+import {
+  namedInputs,
+  type Picture,
+  placesIn,
+  runKey,
+} from '../../../scenario/document/story/pictures.ts'
+import type { ParameterValue, RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState } from '../app-state.ts'
 
 type Changed = Partial<Pick<AppState, 'document' | 'named' | 'inputs' | 'changes'>>

@@ -1,14 +1,18 @@
-/** The “What if?” map in the store: when it is offered, which run it is of, and its list. src/ui/what-if fills and draws it. */
+/** The “What if?” map in the store: when it is offered, which run it is of, and its list. src/ui/experimenting/what-if fills and draws it. */
 
-import { LIMITS } from '../../../document/limits.ts'
-import type { CaseRound } from '../../../document/schema/case-schema.ts'
-import { roundOf, roundsInOrder } from '../../../document/story/case-rounds.ts'
-import { lessonInputs, questionInputs } from '../../../document/story/pages.ts'
-import { runOfStep } from '../../../document/story/pictures.ts'
-import type { FaultPoint } from '../../../experiment/fault-points.ts'
-import { formatIntervention, parseIntervention } from '../../../share/interventions.ts'
-import { linesOf, type MapLine, type MapProgress } from '../../../what-if/results/window-list.ts'
-import type { MapJob, MapWindow } from '../../../what-if/results/windows.ts'
+import type { FaultPoint } from '../../../explanation/fault-points.ts'
+import {
+  linesOf,
+  type MapLine,
+  type MapProgress,
+} from '../../../many-runs/what-if/results/window-list.ts'
+import type { MapJob, MapWindow } from '../../../many-runs/what-if/results/windows.ts'
+import { LIMITS } from '../../../scenario/document/limits.ts'
+import type { CaseRound } from '../../../scenario/document/schema/case-schema.ts'
+import { roundOf, roundsInOrder } from '../../../scenario/document/story/case-rounds.ts'
+import { lessonInputs, questionInputs } from '../../../scenario/document/story/pages.ts'
+import { runOfStep } from '../../../scenario/document/story/pictures.ts'
+import { formatIntervention, parseIntervention } from '../../../sharing/links/interventions.ts'
 import type { AppState } from '../app-state.ts'
 import { experimentHere, showsOperations } from '../modes/mode.ts'
 import { modeAfter } from '../modes/recognise.ts'

@@ -2,12 +2,12 @@
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { eventsLike, type NamedEvent } from '../../../analysis/sandbox/named-events.ts'
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import { ACTIONS } from '../../../document/schema/base-schemas.ts'
-import type { AnswerStep } from '../../../document/schema/sandbox-schema.ts'
-import { parseIntervention } from '../../../share/interventions.ts'
-import { EntityType } from '../../../trace/entities.ts'
-import { NONE } from '../../../trace/record.ts'
-import type { Intervention } from '../../../trace/run-inputs.ts'
+import { ACTIONS } from '../../../scenario/document/schema/base-schemas.ts'
+import type { AnswerStep } from '../../../scenario/document/schema/sandbox-schema.ts'
+import { parseIntervention } from '../../../sharing/links/interventions.ts'
+import { EntityType } from '../../../simulation/trace/entities.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
 
 const MESSAGE = '{message}'
 

@@ -10,24 +10,28 @@ import {
 } from '../../../analysis/rules/followings.ts'
 import { stepCursors } from '../../../analysis/story/story-steps.ts'
 import { literal } from '../../../analysis/wording/marks.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { valuesOf } from '../../../document/parameters.ts'
-import { demonstrationFigure, type Need, needOf } from '../../../document/rules/rule-runs.ts'
-import { rulesOfRun } from '../../../document/rules/rule-wording.ts'
 import {
   type ExplainedRun,
   type Explanation,
   type ExplanationPicture,
   type ExplanationStep,
   fromSteps,
-} from '../../../experiment/explanation.ts'
-import { faultsOf } from '../../../experiment/faults.ts'
-import type { Demonstration } from '../../../share/state.ts'
-import { isCall } from '../../../trace/calls.ts'
-import type { Cursor } from '../../../trace/cursor.ts'
-import { withRuleNumbers } from '../../../trace/rule-citations.ts'
-import { ruleHighlight, rulesIn, ruleText } from '../../../trace/run-rules.ts'
-import { stepOfPicture } from '../../picture/composition.ts'
+} from '../../../explanation/explanation.ts'
+import { faultsOf } from '../../../explanation/faults.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { valuesOf } from '../../../scenario/document/parameters.ts'
+import {
+  demonstrationFigure,
+  type Need,
+  needOf,
+} from '../../../scenario/document/rules/rule-runs.ts'
+import { rulesOfRun } from '../../../scenario/document/rules/rule-wording.ts'
+import type { Demonstration } from '../../../sharing/links/state.ts'
+import { isCall } from '../../../simulation/trace/calls.ts'
+import type { Cursor } from '../../../simulation/trace/cursor.ts'
+import { withRuleNumbers } from '../../../simulation/trace/rule-citations.ts'
+import { ruleHighlight, rulesIn, ruleText } from '../../../simulation/trace/run-rules.ts'
+import { stepOfPicture } from '../../drawing/picture/composition.ts'
 
 const OPENING_TITLES = { without: 'Without the rule', with: 'With the rule' }
 

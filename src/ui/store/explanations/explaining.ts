@@ -5,16 +5,21 @@ import { compareCursors } from '../../../analysis/cursors.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { stretchOf, subjectOf } from '../../../analysis/lesson/why-subject.ts'
 import { stepCursors } from '../../../analysis/story/story-steps.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { activeSteps } from '../../../document/story/active-steps.ts'
-import { figuresOf, runKey, TAKEAWAY, takeawayPicture } from '../../../document/story/pictures.ts'
-import type { ExplainedRun, Omission, StartingPicture } from '../../../experiment/explanation.ts'
-import { omissionsOf } from '../../../experiment/omissions.ts'
-import { NONE } from '../../../trace/record.ts'
-import type { RunInputs } from '../../../trace/run-inputs.ts'
-import { lessonModelOf, loadLessonModel } from '../../picture/load-model.ts'
-import { momentOf } from '../../picture/moment.ts'
-import { startingPicture } from '../../picture/stage/seating.ts'
+import type { ExplainedRun, Omission, StartingPicture } from '../../../explanation/explanation.ts'
+import { omissionsOf } from '../../../explanation/omissions.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { activeSteps } from '../../../scenario/document/story/active-steps.ts'
+import {
+  figuresOf,
+  runKey,
+  TAKEAWAY,
+  takeawayPicture,
+} from '../../../scenario/document/story/pictures.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import { lessonModelOf, loadLessonModel } from '../../drawing/picture/load-model.ts'
+import { momentOf } from '../../drawing/picture/moment.ts'
+import { startingPicture } from '../../drawing/picture/stage/seating.ts'
 import type { AppState, RunView, Store } from '../app-state.ts'
 import {
   experimentIndex,

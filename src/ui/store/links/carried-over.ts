@@ -1,6 +1,6 @@
 /** What outlasts the opening of a link: the picture, and the work in the places that the link does not show. */
-import { bindDocument } from '../../../document/binding/bind.ts'
-import type { RunInputs } from '../../../trace/run-inputs.ts'
+import { bindDocument } from '../../../scenario/document/binding/bind.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Opening } from '../app-state.ts'
 import { type Bookmark, bookmarkOf, isLeftPage, withBookmark } from '../modes/bookmark.ts'
 import { newExperiment, operationsMode } from '../modes/mode.ts'

@@ -1,5 +1,5 @@
 /** The code that packs a document, an annotation or a lecture into a link. It is loaded with the first of them. */
-import type { Carrier } from '../../../share/payloads.ts'
+import type { Carrier } from '../../../sharing/links/payloads.ts'
 
 let carrier: Carrier | null = null
 

@@ -1,8 +1,8 @@
 /** The two links of a history entry: the whole one, and the students' edition, which the address bar shows. */
 
-import { decodeWith, encodeWith } from '../../../share/link-text.ts'
-import type { Carrier } from '../../../share/payloads.ts'
-import type { LinkState } from '../../../share/state.ts'
+import { decodeWith, encodeWith } from '../../../sharing/links/link-text.ts'
+import type { Carrier } from '../../../sharing/links/payloads.ts'
+import type { LinkState } from '../../../sharing/links/state.ts'
 import type { AppState } from '../app-state.ts'
 import { loadedCarrier } from './carrier.ts'
 import { linkOf, linkStateOf } from './link.ts'

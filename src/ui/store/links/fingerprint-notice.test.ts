@@ -1,9 +1,9 @@
 // The page, a lecture's part and the command line tell of a changed run, and of no other.
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { lecturePart } from '../../../share/lecture.ts'
-import { decodeLink, encodeLink } from '../../../share/link.ts'
-import { RUN_DIFFERS, RUN_MAY_DIFFER } from '../../../share/same-run.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { lecturePart } from '../../../sharing/links/lecture.ts'
+import { decodeLink, encodeLink } from '../../../sharing/links/link.ts'
+import { RUN_DIFFERS, RUN_MAY_DIFFER } from '../../../sharing/links/same-run.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { command } from '../../../testing/runs/command.ts'
 import { compareWithLink } from './fingerprint-notice.ts'

@@ -1,7 +1,7 @@
 /** Shows a notice if this version's run differs from the one that the opened link was made from. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { linkFingerprint, RUN_DIFFERS, runsDiffer } from '../../../share/same-run.ts'
+import { linkFingerprint, RUN_DIFFERS, runsDiffer } from '../../../sharing/links/same-run.ts'
 import type { Opening, Store } from '../app-state.ts'
 import { isSameRun } from '../changes/values.ts'
 import { openedPage } from '../story/pages.ts'

@@ -1,9 +1,9 @@
 // A Sandbox survives a reload and a visit to another lesson.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { signLink } from '../../../share/signed.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { signLink } from '../../../sharing/links/signed.ts'
 import { testPage } from '../../../testing/page/page.ts'
-import { press } from '../../sandbox/pressing.ts'
+import { press } from '../../experimenting/sandbox/pressing.ts'
 import { startAgain } from '../modes/places.ts'
 import { showAnswer } from '../modes/sandbox-answer.ts'
 import { keepSandboxes } from './kept-sandboxes.ts'

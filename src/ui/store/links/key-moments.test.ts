@@ -1,8 +1,8 @@
 // The links of the key moments, as the references print them.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { library } from '../../../registry/catalogue.ts'
-import { decodeLink } from '../../../share/link.ts'
+import { library } from '../../../scenario/registry/catalogue.ts'
+import { decodeLink } from '../../../sharing/links/link.ts'
 import { sweepCases } from '../../../testing/harness/sweep-size.ts'
 import { pageUser } from '../../../testing/page/page-user.ts'
 import { stepHere } from '../story/steps.ts'

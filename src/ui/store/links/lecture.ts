@@ -1,17 +1,17 @@
 /** Opens a page of a teacher's own lecture. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import { activeSteps } from '../../../document/story/active-steps.ts'
-import { TAKEAWAY } from '../../../document/story/pictures.ts'
-import type { LecturePart, OwnLecture } from '../../../share/lecture.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import { activeSteps } from '../../../scenario/document/story/active-steps.ts'
+import { TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
+import type { LecturePart, OwnLecture } from '../../../sharing/links/lecture.ts'
 import {
   adjacentPart,
   linkOfPart,
   missingPagesNotice,
   pagesOfPart,
   shownPagesOf,
-} from '../../../share/lecture-pages.ts'
+} from '../../../sharing/links/lecture-pages.ts'
 import type { PartEntry } from '../app-actions.ts'
 import type { AppState, FindScenario, Opening, Store } from '../app-state.ts'
 import { endPassingValues } from '../changes/passing-values.ts'

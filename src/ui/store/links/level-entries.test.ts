@@ -1,7 +1,7 @@
 // The browser's Back and Forward, while the user looks inside something. @isolated
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { signLink } from '../../../share/signed.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { signLink } from '../../../sharing/links/signed.ts'
 import { FakeBrowser } from '../../../testing/page/fake-browser.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { leaveTo, lookInside } from '../inside/entering.ts'

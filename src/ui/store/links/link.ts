@@ -1,26 +1,26 @@
 /** Converts between the page's state and a link. */
 
 import { BEGIN } from '../../../analysis/cursors.ts'
-import { bindDocument } from '../../../document/binding/bind.ts'
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { horizonProblem } from '../../../document/horizon.ts'
-import { changedParameters, valuesOf } from '../../../document/parameters.ts'
-import { MAY_BE_NEWER, orRefused, type Refused } from '../../../document/refusal.ts'
-import type { Annotation } from '../../../document/schema/annotation-schema.ts'
-import { pageIndex } from '../../../document/story/pages.ts'
-import { isComposed, TAKEAWAY } from '../../../document/story/pictures.ts'
-import { fitsLink, formatIntervention } from '../../../share/interventions.ts'
-import { type Author, decodeWith, encodeWith } from '../../../share/link-text.ts'
-import { linkToPage, mayNamePage } from '../../../share/page-links.ts'
-import type { Carrier } from '../../../share/payloads.ts'
-import { resolveRevision } from '../../../share/revision.ts'
-import { linkFingerprint, RUN_MAY_DIFFER } from '../../../share/same-run.ts'
-import type { LinkState } from '../../../share/state.ts'
-import type { RunInputs } from '../../../trace/run-inputs.ts'
-import { mayPredateSandbox, opensAccount } from '../../../upgrade/account-links.ts'
-import { mayBeReleasedPage } from '../../../upgrade/old-links.ts'
-import { download } from '../../controls/download.ts'
+import { bindDocument } from '../../../scenario/document/binding/bind.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { horizonProblem } from '../../../scenario/document/horizon.ts'
+import { changedParameters, valuesOf } from '../../../scenario/document/parameters.ts'
+import { MAY_BE_NEWER, orRefused, type Refused } from '../../../scenario/document/refusal.ts'
+import type { Annotation } from '../../../scenario/document/schema/annotation-schema.ts'
+import { pageIndex } from '../../../scenario/document/story/pages.ts'
+import { isComposed, TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
+import { fitsLink, formatIntervention } from '../../../sharing/links/interventions.ts'
+import { type Author, decodeWith, encodeWith } from '../../../sharing/links/link-text.ts'
+import { linkToPage, mayNamePage } from '../../../sharing/links/page-links.ts'
+import type { Carrier } from '../../../sharing/links/payloads.ts'
+import { resolveRevision } from '../../../sharing/links/revision.ts'
+import { linkFingerprint, RUN_MAY_DIFFER } from '../../../sharing/links/same-run.ts'
+import type { LinkState } from '../../../sharing/links/state.ts'
+import { mayPredateSandbox, opensAccount } from '../../../sharing/upgrade/account-links.ts'
+import { mayBeReleasedPage } from '../../../sharing/upgrade/old-links.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import { download } from '../../drawing/controls/download.ts'
 import type { AppState, FindScenario, Mark, Notice, Opening, Source } from '../app-state.ts'
 import { comparedInputs } from '../changes/before.ts'
 import { experimentIndex } from '../changes/experiment.ts'
@@ -221,7 +221,7 @@ export function readLink(
   const carrier = loadedCarrier()
   const decoded = decodeWith(carrier, hash, author)
   if (!decoded)
-    return import('../../../share/payloads.ts').then(
+    return import('../../../sharing/links/payloads.ts').then(
       ({ CARRIER }) => {
         setCarrier(CARRIER)
         return readLink(hash, find, author)
@@ -247,7 +247,9 @@ export function readLink(
       sentence: `This link is to a lesson “${scenario}” that does not exist here. ${MAY_BE_NEWER}`,
     }
   if (state.practice) return roundOpening(state, found)
-  const upgrades = mayBeReleasedPage(state) ? import('../../../upgrade/upgrade-link.ts') : null
+  const upgrades = mayBeReleasedPage(state)
+    ? import('../../../sharing/upgrade/upgrade-link.ts')
+    : null
   if (!(found instanceof Promise || upgrades)) return openingAsSeen(state, found)
   return Promise.all([upgrades, found]).then(
     ([loaded, document]) => openingAsSeen(loaded?.upgradeLink(state) ?? state, document),
@@ -300,7 +302,7 @@ function editedOpening(
     return result.ok ? { ...result, note } : result
   }
   if (editsCurrent(state, lesson)) return open([])
-  return import('../../../upgrade/editions.ts').then(
+  return import('../../../sharing/upgrade/editions.ts').then(
     ({ editionsOf }) => open(editionsOf(state.inputs.scenario)),
     noEdition,
   )

@@ -1,5 +1,5 @@
 /** Keeps a link to a Python lesson's step on that step. */
-import type { Cursor } from '../../../trace/cursor.ts'
+import type { Cursor } from '../../../simulation/trace/cursor.ts'
 
 /** A handler writes more records than this, so a cursor within this distance is in the same handler. */
 const DISPLAY_RECORDS = 2

@@ -1,6 +1,6 @@
 /** Compares a link with the runs that the page has, so that Back and Forward need not simulate them again. */
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { changedParameters } from '../../../document/parameters.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { changedParameters } from '../../../scenario/document/parameters.ts'
 import type { AppState, Opening } from '../app-state.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { experimentOf, mainOf } from './link.ts'

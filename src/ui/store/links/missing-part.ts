@@ -1,11 +1,11 @@
 /** Names the part of a lesson that a link asks for, if this version lacks it. The rest of the link still opens. */
 import { nearest } from '../../../base/nearest.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { MAY_BE_NEWER } from '../../../document/refusal.ts'
-import { declaredRules } from '../../../document/rules/rule-runs.ts'
-import { stepIndex } from '../../../document/story/active-steps.ts'
-import { pageIndex } from '../../../document/story/pages.ts'
-import type { LinkState } from '../../../share/state.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { MAY_BE_NEWER } from '../../../scenario/document/refusal.ts'
+import { declaredRules } from '../../../scenario/document/rules/rule-runs.ts'
+import { stepIndex } from '../../../scenario/document/story/active-steps.ts'
+import { pageIndex } from '../../../scenario/document/story/pages.ts'
+import type { LinkState } from '../../../sharing/links/state.ts'
 import { demonstrationInputs } from '../changes/demonstration-inputs.ts'
 
 type Parts = Pick<LinkState, 'page' | 'demonstration'>

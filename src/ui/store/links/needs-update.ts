@@ -1,4 +1,4 @@
-import { NEWER_VERSION } from '../../../document/refusal.ts'
+import { NEWER_VERSION } from '../../../scenario/document/refusal.ts'
 import type { AppState } from '../app-state.ts'
 
 /** Whether the notice is about a link or a file that a newer version may open. */

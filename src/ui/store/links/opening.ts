@@ -2,22 +2,22 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../../analysis/cursors.ts'
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import { activeSteps, stepIndex } from '../../../document/story/active-steps.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import { activeSteps, stepIndex } from '../../../scenario/document/story/active-steps.ts'
 import {
   type LessonPage,
   lessonInputs,
   pageIndex,
   runOfPage,
-} from '../../../document/story/pages.ts'
+} from '../../../scenario/document/story/pages.ts'
 import {
   namedInputs,
   namedRunOf,
   runOfStep,
   TAKEAWAY,
   takeawayPicture,
-} from '../../../document/story/pictures.ts'
-import { isByHand } from '../../../trace/calls.ts'
+} from '../../../scenario/document/story/pictures.ts'
+import { isByHand } from '../../../simulation/trace/calls.ts'
 import type { AppState, Opening, Store } from '../app-state.ts'
 import { comparisonWith } from '../changes/before.ts'
 import { demonstrate } from '../changes/demonstration.ts'

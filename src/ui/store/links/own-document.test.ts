@@ -1,8 +1,8 @@
 // @isolated: the reader of a link's own document stays loaded once any test has used it.
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import { encodeLink } from '../../../share/link.ts'
-import { USUAL_VIEW } from '../../../share/state.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import { encodeLink } from '../../../sharing/links/link.ts'
+import { USUAL_VIEW } from '../../../sharing/links/state.ts'
 import { exchange } from '../../../testing/runs/trial.ts'
 import { readLink } from './link.ts'
 

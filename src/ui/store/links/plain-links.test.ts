@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import { library } from '../../../registry/catalogue.ts'
-import { encodeWith } from '../../../share/link-text.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import { library } from '../../../scenario/registry/catalogue.ts'
+import { encodeWith } from '../../../sharing/links/link-text.ts'
 import { linkTo, scenarioIn } from './plain-links.ts'
 
 test('the link of a card or a challenge is the one that the full encoder writes', () => {

@@ -1,9 +1,9 @@
 /** The links that the gallery needs. They do without the link decoder, which is not in the first load. */
 
-import type { ScenarioDocument } from '../../../document/document.ts'
-import type { Challenge } from '../../../document/schema/challenge-schema.ts'
-import { formatPreset } from '../../../share/preset.ts'
-import { signLink } from '../../../share/signed.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import type { Challenge } from '../../../scenario/document/schema/challenge-schema.ts'
+import { formatPreset } from '../../../sharing/links/preset.ts'
+import { signLink } from '../../../sharing/links/signed.ts'
 
 export const EDITOR_LINK = '#editor'
 export const PROTOCOL_LINK = '#protocol'

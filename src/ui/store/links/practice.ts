@@ -1,8 +1,12 @@
 /** Makes the round of practice that a link names. Nothing of it is loaded until a round is asked for. */
 import { pools } from 'virtual:library'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { MAY_BE_NEWER } from '../../../document/refusal.ts'
-import { drawRound, findQuestion, practiceRound } from '../../../document/story/practice-round.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { MAY_BE_NEWER } from '../../../scenario/document/refusal.ts'
+import {
+  drawRound,
+  findQuestion,
+  practiceRound,
+} from '../../../scenario/document/story/practice-round.ts'
 import { forgetAnswers, seenQuestions } from '../story/kept-rounds.ts'
 
 export interface Round {

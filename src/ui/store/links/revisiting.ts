@@ -2,7 +2,7 @@
 
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
-import { TAKEAWAY } from '../../../document/story/pictures.ts'
+import { TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
 import type { AppState, Opening, Store } from '../app-state.ts'
 import { isSameRun } from '../changes/values.ts'
 import { lookInside } from '../inside/entering.ts'

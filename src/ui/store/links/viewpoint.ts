@@ -1,6 +1,6 @@
 /** What the user has chosen to look at in a run, which a link holds beside the run and the instant. */
 
-import type { LinkState, LinkView } from '../../../share/state.ts'
+import type { LinkState, LinkView } from '../../../sharing/links/state.ts'
 import type { AppState, Viewpoint } from '../app-state.ts'
 import { movedSlider } from '../changes/passing-values.ts'
 import { fieldsWith } from '../fields.ts'

@@ -1,6 +1,6 @@
 /** What a mode must supply. `behaviours.ts` has one of these for each mode. */
 import type { StoreApi } from 'zustand/vanilla'
-import type { Cursor } from '../../../trace/cursor.ts'
+import type { Cursor } from '../../../simulation/trace/cursor.ts'
 import type { Store } from '../app-state.ts'
 
 /** A press of Next or Back. */

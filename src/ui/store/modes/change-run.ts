@@ -1,9 +1,9 @@
 /** The transition that follows a user's change of the run: a fault, an operation, a typed line or a value. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { namedInputs, runKey } from '../../../document/story/pictures.ts'
-import type { RunInputs } from '../../../trace/run-inputs.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { namedInputs, runKey } from '../../../scenario/document/story/pictures.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { userFaults } from '../changes/faults.ts'
 import { isAmongOtherUsers } from '../changes/other-users.ts'

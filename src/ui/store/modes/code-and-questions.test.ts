@@ -1,8 +1,8 @@
 // Code takes the place of a page's text, so no key may answer a question that it hides.
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { testPage } from '../../../testing/page/page.ts'
-import { KEYS } from '../../keyboard/keyboard.ts'
+import { KEYS } from '../../site/keyboard/keyboard.ts'
 import { isAsking } from '../story/questions.ts'
 import { answerHere } from './mode.ts'
 

@@ -1,9 +1,9 @@
 // In Present a slide remote can leave an experiment and the Sandbox, but not by one press too many.
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { testPage } from '../../../testing/page/page.ts'
-import { cuesOf } from '../../presenter/cues.ts'
-import { press } from '../../sandbox/pressing.ts'
+import { press } from '../../experimenting/sandbox/pressing.ts'
+import { cuesOf } from '../../teaching/presenter/cues.ts'
 import { advanceClock } from '../playback/sandbox-clock.ts'
 import { pageHere } from '../story/steps.ts'
 import { behaviourOf } from './behaviours.ts'

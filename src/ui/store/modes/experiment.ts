@@ -2,7 +2,7 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../../analysis/cursors.ts'
-import type { Demonstration } from '../../../share/state.ts'
+import type { Demonstration } from '../../../sharing/links/state.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { demonstrate } from '../changes/demonstration.ts'
 import { explanationHere } from '../changes/experiment.ts'

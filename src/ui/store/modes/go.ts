@@ -2,8 +2,8 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import { stepCursors } from '../../../analysis/story/story-steps.ts'
-import { bindDocument } from '../../../document/binding/bind.ts'
-import { runKey } from '../../../document/story/pictures.ts'
+import { bindDocument } from '../../../scenario/document/binding/bind.ts'
+import { runKey } from '../../../scenario/document/story/pictures.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { stepPlaces } from '../changes/values.ts'
 import { resetFor } from '../fields.ts'

@@ -4,9 +4,9 @@
  */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { checksum } from '../../../share/encoding.ts'
-import type { LectureContents, OwnLecture } from '../../../share/lecture.ts'
-import { linkOfPart } from '../../../share/lecture-pages.ts'
+import { checksum } from '../../../sharing/links/encoding.ts'
+import type { LectureContents, OwnLecture } from '../../../sharing/links/lecture.ts'
+import { linkOfPart } from '../../../sharing/links/lecture-pages.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { isSameRun } from '../changes/values.ts'
 import { linkOf } from '../links/link.ts'

@@ -1,7 +1,7 @@
 /** When Next leaves a lesson or an experiment, that page gets a bookmark, so that Back can undo one press too many. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { adjacentPart, isSameLesson } from '../../../share/lecture-pages.ts'
+import { adjacentPart, isSameLesson } from '../../../sharing/links/lecture-pages.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { experimentIndex } from '../changes/experiment.ts'
 import { COURSE_END } from '../links/plain-links.ts'

@@ -1,10 +1,10 @@
 // What the menus, the rows and the picture say while a user works in a lesson's Sandbox.
 import { expect, test } from 'vitest'
 import { NS_PER_MS, NS_PER_US } from '../../../base/time-units.ts'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { pageUser, userOf } from '../../../testing/page/page-user.ts'
 import { columnOf } from '../../../testing/sandbox/sandbox-column.ts'
-import { ParametersPane } from '../../parameters/parameters-pane.tsx'
+import { ParametersPane } from '../../experimenting/parameters/parameters-pane.tsx'
 
 const sandbox = (lesson) => userOf(lesson, { entersSandbox: true })
 

@@ -1,11 +1,11 @@
 /** The modes of a scenario: what the user is doing with it. `behaviours.ts` says what each one does. */
 
-import type { StoryStep } from '../../../document/document.ts'
-import type { AnsweredQuestion } from '../../../document/schema/sandbox-schema.ts'
-import type { Explanation, Omission } from '../../../experiment/explanation.ts'
-import type { Demonstration } from '../../../share/state.ts'
-import type { Cursor } from '../../../trace/cursor.ts'
-import type { Intervention, RunInputs } from '../../../trace/run-inputs.ts'
+import type { Explanation, Omission } from '../../../explanation/explanation.ts'
+import type { StoryStep } from '../../../scenario/document/document.ts'
+import type { AnsweredQuestion } from '../../../scenario/document/schema/sandbox-schema.ts'
+import type { Demonstration } from '../../../sharing/links/state.ts'
+import type { Cursor } from '../../../simulation/trace/cursor.ts'
+import type { Intervention, RunInputs } from '../../../simulation/trace/run-inputs.ts'
 
 /** A run with the user's changes, and its explanation. */
 export interface Experiment {

@@ -1,7 +1,7 @@
 /** The sandbox of operations: the lesson's system without its workload, which does what the user asks. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { type Intervention, isOpeningLine } from '../../../trace/run-inputs.ts'
+import { type Intervention, isOpeningLine } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { isGivenFault } from '../changes/faults.ts'
 import { withValues } from '../changes/values.ts'

@@ -1,7 +1,7 @@
 /** Moves between the Lesson, the Sandbox and “What if?”. Each is found as it was left. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { hasSandbox } from '../../../document/by-hand.ts'
+import { hasSandbox } from '../../../scenario/document/by-hand.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { offersMap } from '../changes/what-if.ts'
 import { resetFor } from '../fields.ts'

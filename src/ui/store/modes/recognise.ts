@@ -1,10 +1,11 @@
 /** Finds the mode of a run that the user has changed, or that a link holds. */
-import { withHorizonOf } from '../../../document/horizon.ts'
-import { extendsRun, namedInputs, TAKEAWAY } from '../../../document/story/pictures.ts'
-import { sessionBaseline } from '../../../experiment/session-baseline.ts'
-import { formatIntervention } from '../../../share/interventions.ts'
-import { isByHand } from '../../../trace/calls.ts'
-import type { RunInputs } from '../../../trace/run-inputs.ts'
+
+import { sessionBaseline } from '../../../explanation/session-baseline.ts'
+import { withHorizonOf } from '../../../scenario/document/horizon.ts'
+import { extendsRun, namedInputs, TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
+import { formatIntervention } from '../../../sharing/links/interventions.ts'
+import { isByHand } from '../../../simulation/trace/calls.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Opening } from '../app-state.ts'
 import { beforeValue } from '../changes/before.ts'
 import { demonstrationInputs } from '../changes/demonstration-inputs.ts'

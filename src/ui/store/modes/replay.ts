@@ -1,8 +1,8 @@
 /** Goes through a session one action at a time. It rests just before each action, and actions at one instant go together. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import type { Cursor } from '../../../trace/cursor.ts'
-import { type Intervention, isOpeningLine } from '../../../trace/run-inputs.ts'
+import type { Cursor } from '../../../simulation/trace/cursor.ts'
+import { type Intervention, isOpeningLine } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { prefersNoAnimation } from '../playback/lesson-playback.ts'
 import { clockOf } from '../playback/sandbox-clock.ts'

@@ -2,7 +2,7 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../../analysis/cursors.ts'
-import { isComposed, TAKEAWAY } from '../../../document/story/pictures.ts'
+import { isComposed, TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { userFaults } from '../changes/faults.ts'
 import {

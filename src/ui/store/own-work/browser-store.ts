@@ -4,8 +4,8 @@
  */
 
 import { create, type StoreApi, type UseBoundStore } from 'zustand'
-import { checksum } from '../../../share/encoding.ts'
-import type { FormerEntry } from '../../../upgrade/former-storage.ts'
+import { checksum } from '../../../sharing/links/encoding.ts'
+import type { FormerEntry } from '../../../sharing/upgrade/former-storage.ts'
 import { readPreference, recallOfLecture, rememberOfLecture, writePreference } from '../memory.ts'
 import { newId } from '../new-id.ts'
 import { askForPersistentStorage } from './persistent-storage.ts'

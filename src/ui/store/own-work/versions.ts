@@ -1,7 +1,7 @@
 /** How versions of a user's work are told apart: by a checksum in the storage, and by their titles on screen. */
-import { TEXT_LIMITS } from '../../../document/schema/annotation-schema.ts'
-import { checksum } from '../../../share/encoding.ts'
-import { decodeLink } from '../../../share/link.ts'
+import { TEXT_LIMITS } from '../../../scenario/document/schema/annotation-schema.ts'
+import { checksum } from '../../../sharing/links/encoding.ts'
+import { decodeLink } from '../../../sharing/links/link.ts'
 
 const withSortedKeys = (_key: string, value: unknown): unknown =>
   value && typeof value === 'object' && !Array.isArray(value)

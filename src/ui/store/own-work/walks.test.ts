@@ -1,6 +1,6 @@
 // Whatever an author does, with reloads and a second tab, stored work changes only by an edit, and Undo takes one back.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { spreadSeeds } from '../../../testing/harness/sweep-size.ts'
 import {
   nothingIsLost,
@@ -9,10 +9,10 @@ import {
   TEACHING_ACTIONS,
 } from '../../../testing/page/author-walk.ts'
 import { emptyBrowser, teacherTab, walkAsTeacher } from '../../../testing/page/teacher-walk.ts'
-import { newChallenge } from '../../annotate/new-challenge.ts'
-import { editChallenge } from '../../annotate/stored-challenges.ts'
-import { addAllPages } from '../../lecture/adding.ts'
-import { beginScenario } from '../../own-scenario/opening.ts'
+import { beginScenario } from '../../authoring/own-scenario/opening.ts'
+import { newChallenge } from '../../teaching/annotate/new-challenge.ts'
+import { editChallenge } from '../../teaching/annotate/stored-challenges.ts'
+import { addAllPages } from '../../teaching/lecture/adding.ts'
 import { draftChallenge } from '../story/annotating.ts'
 
 beforeEach(() => emptyBrowser(vi.stubGlobal))

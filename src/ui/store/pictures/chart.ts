@@ -2,9 +2,9 @@
 
 import { openPartOf } from '../../../analysis/rules/open-part.ts'
 import type { TimeRange } from '../../../analysis/timeline/track.ts'
-import type { AnnotatedStep } from '../../../document/schema/annotation-schema.ts'
-import { drawsRules } from '../../picture/draws-rules.ts'
-import { lessonModelOf } from '../../picture/load-model.ts'
+import type { AnnotatedStep } from '../../../scenario/document/schema/annotation-schema.ts'
+import { drawsRules } from '../../drawing/picture/draws-rules.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
 import type { AppState } from '../app-state.ts'
 import { shownLevel } from '../inside/level-here.ts'
 import { pictureHere } from '../story/steps.ts'

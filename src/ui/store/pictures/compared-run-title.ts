@@ -10,15 +10,19 @@ import {
 import { duration } from '../../../analysis/wording/durations.ts'
 import { capital } from '../../../analysis/wording/names.ts'
 import { count, length } from '../../../analysis/wording/numbers.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { isRepair } from '../../../trace/actions.ts'
-import { isCall } from '../../../trace/calls.ts'
-import { EntityType } from '../../../trace/entities.ts'
-import type { ActionName } from '../../../trace/kinds.ts'
-import { NONE } from '../../../trace/record.ts'
-import { formatIntervention, type Intervention, isTyped } from '../../../trace/run-inputs.ts'
-import { lessonModelOf } from '../../picture/load-model.ts'
-import type { PictureRun } from '../../picture/moment.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { isRepair } from '../../../simulation/trace/actions.ts'
+import { isCall } from '../../../simulation/trace/calls.ts'
+import { EntityType } from '../../../simulation/trace/entities.ts'
+import type { ActionName } from '../../../simulation/trace/kinds.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
+import {
+  formatIntervention,
+  type Intervention,
+  isTyped,
+} from '../../../simulation/trace/run-inputs.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import type { PictureRun } from '../../drawing/picture/moment.ts'
 import type { AppState, RunView } from '../app-state.ts'
 import {
   comparedKeys,

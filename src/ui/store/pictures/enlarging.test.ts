@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { centredOn, LARGEST_FACTOR, viewBoxOf, WHOLE } from '../../picture/enlargement.ts'
+import { centredOn, LARGEST_FACTOR, viewBoxOf, WHOLE } from '../../drawing/picture/enlargement.ts'
 import { zoomAfter } from './browser-zoom.ts'
 
 const SIZE = { width: 800, height: 600 }

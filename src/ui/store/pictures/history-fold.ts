@@ -2,7 +2,7 @@
  * Where a step's stage fills the picture, an experiment folds its history away, so that no machine moves. Nothing has
  * to stay in place when an experiment is opened from the map or from a link, and earlier releases always showed it.
  */
-import { HISTORY_FOLD, hasHistoryButton } from '../../picture/stage/seating.ts'
+import { HISTORY_FOLD, hasHistoryButton } from '../../drawing/picture/stage/seating.ts'
 import type { AppState } from '../app-state.ts'
 import { experimentStep } from '../changes/experiment.ts'
 import { experimentHere } from '../modes/mode.ts'

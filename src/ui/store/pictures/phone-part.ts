@@ -1,6 +1,6 @@
 /** The part of the picture that the page's author has chosen for a phone. */
 
-import type { PicturePart } from '../../../document/story/pictures.ts'
+import type { PicturePart } from '../../../scenario/document/story/pictures.ts'
 import type { AppState } from '../app-state.ts'
 import { onlyTab } from '../inside/level-here.ts'
 import { answerHere, isAtTakeaway, isOnPage } from '../modes/mode.ts'

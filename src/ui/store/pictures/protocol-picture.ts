@@ -1,7 +1,7 @@
 /** The picture of the Rules or the States tab: whatever the Diagram would show, with the tab's figures in the place of its history. */
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { RULES_FIGURE } from '../../../trace/run-rules.ts'
-import type { PictureRun, PictureStep } from '../../picture/moment.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { RULES_FIGURE } from '../../../simulation/trace/run-rules.ts'
+import type { PictureRun, PictureStep } from '../../drawing/picture/moment.ts'
 
 /** The stage stays, or else the step's first figure, or else the cards. */
 export function inPlaceOfHistory(

@@ -1,6 +1,6 @@
 /** Tells a picture of the rules what decides its open part, and whether it has tags. */
-import { drawsRules } from '../../picture/draws-rules.ts'
-import type { PictureRun } from '../../picture/moment.ts'
+import { drawsRules } from '../../drawing/picture/draws-rules.ts'
+import type { PictureRun } from '../../drawing/picture/moment.ts'
 import type { AppState } from '../app-state.ts'
 import { experimentStep } from '../changes/experiment.ts'
 import { experimentHere, runModeOf } from '../modes/mode.ts'

@@ -1,7 +1,7 @@
 /** The run that holds the selection. A second run has its own records, and is drawn up to its own instant. */
 import type { StoreApi } from 'zustand/vanilla'
-import type { Cursor } from '../../../trace/cursor.ts'
-import type { PictureStep } from '../../picture/moment.ts'
+import type { Cursor } from '../../../simulation/trace/cursor.ts'
+import type { PictureStep } from '../../drawing/picture/moment.ts'
 import type { AppState, Mark, RunView, Store } from '../app-state.ts'
 import { pictureRuns, secondRunOf, stepFocus } from './step-focus.ts'
 

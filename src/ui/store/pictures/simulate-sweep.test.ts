@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { keyOf } from '../../../lab/run-request.ts'
+import { keyOf } from '../../../many-runs/lab/run-request.ts'
 import { entry } from '../../../systems/file-server-capacity/scenarios/hundred-workstations/entry.ts'
 import { runAll } from '../../../worker/client-pool.ts'
 import { simulateSweep } from './simulate-sweep.ts'

@@ -1,12 +1,12 @@
 /** Runs a scenario's sweep in the worker pool. Only lessons that show one load this. */
 import type { Figure } from '../../../analysis/lesson/figure.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import type { Values } from '../../../document/parameters.ts'
-import { planPlot, plotRequests } from '../../../lab/plot-plan.ts'
-import { keyOf, type RunResults } from '../../../lab/run-request.ts'
-import type { RunResult } from '../../../lab/run-result.ts'
+import { planPlot, plotRequests } from '../../../many-runs/lab/plot-plan.ts'
+import { keyOf, type RunResults } from '../../../many-runs/lab/run-request.ts'
+import type { RunResult } from '../../../many-runs/lab/run-result.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import type { Values } from '../../../scenario/document/parameters.ts'
 import { type PoolJob, runAll } from '../../../worker/client-pool.ts'
-import { sweepFigure } from '../../picture/figures/sweep-figure.ts'
+import { sweepFigure } from '../../drawing/picture/figures/sweep-figure.ts'
 import { describeValues } from '../changes/values.ts'
 
 /** Plots of different metrics over the same runs simulate them once. A signal belongs to one document. */

@@ -1,10 +1,10 @@
 // The States tab: what it draws, and when it gives way.
 
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { pageUser } from '../../../testing/page/page-user.ts'
-import { legibleSize, sizeBeforeZoom } from '../../picture/legible-height.ts'
-import { scaleFor, sceneOf } from '../../picture/scene.ts'
+import { legibleSize, sizeBeforeZoom } from '../../drawing/picture/legible-height.ts'
+import { scaleFor, sceneOf } from '../../drawing/picture/scene.ts'
 import { linkOf, readLink } from '../links/link.ts'
 import { isAtTakeaway } from '../modes/mode.ts'
 import { isAsking } from '../story/questions.ts'

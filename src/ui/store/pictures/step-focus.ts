@@ -6,19 +6,19 @@ import type { Level } from '../../../analysis/inside/level.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { isStep } from '../../../analysis/lesson/picture-mode.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
-import type { Values } from '../../../document/parameters.ts'
+import { partingOf } from '../../../explanation/parting.ts'
+import type { Values } from '../../../scenario/document/parameters.ts'
 import {
   comparedPicture,
   figuresOf,
   isComposed,
   type Picture,
-} from '../../../document/story/pictures.ts'
-import { partingOf } from '../../../experiment/parting.ts'
-import type { Cursor } from '../../../trace/cursor.ts'
-import { stepOfPicture, withSecondRun } from '../../picture/composition.ts'
-import { lessonModelOf } from '../../picture/load-model.ts'
-import type { PictureRun, PictureStep, Playback } from '../../picture/moment.ts'
-import { isHistoryFolded } from '../../picture/stage/seating.ts'
+} from '../../../scenario/document/story/pictures.ts'
+import type { Cursor } from '../../../simulation/trace/cursor.ts'
+import { stepOfPicture, withSecondRun } from '../../drawing/picture/composition.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import type { PictureRun, PictureStep, Playback } from '../../drawing/picture/moment.ts'
+import { isHistoryFolded } from '../../drawing/picture/stage/seating.ts'
 import type { AppState, RunView } from '../app-state.ts'
 import { beforeValue, startingValue } from '../changes/before.ts'
 import { experimentStep, isAtResult } from '../changes/experiment.ts'

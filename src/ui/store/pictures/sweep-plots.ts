@@ -2,8 +2,8 @@
 
 import type { Figure } from '../../../analysis/lesson/figure.ts'
 import { cached } from '../../../base/cached.ts'
-import type { ScenarioDocument, SweepSpec } from '../../../document/document.ts'
-import type { Values } from '../../../document/parameters.ts'
+import type { ScenarioDocument, SweepSpec } from '../../../scenario/document/document.ts'
+import type { Values } from '../../../scenario/document/parameters.ts'
 import { withoutKeys } from '../changes/values.ts'
 
 const PREFIX = 'plot:'

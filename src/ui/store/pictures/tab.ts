@@ -1,6 +1,6 @@
 /** The tab that is drawn. It needs the levels, which the gallery's first load must not include. */
-import { RULES_FIGURE } from '../../../trace/run-rules.ts'
-import { lessonModelOf } from '../../picture/load-model.ts'
+import { RULES_FIGURE } from '../../../simulation/trace/run-rules.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
 import type { AppState } from '../app-state.ts'
 import { onlyTab } from '../inside/level-here.ts'
 import { answerHere } from '../modes/mode.ts'

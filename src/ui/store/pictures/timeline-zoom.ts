@@ -2,7 +2,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { type Axis, isLinear, LINEAR, rangeOn } from '../../../analysis/timeline/axis.ts'
 import type { TimeRange } from '../../../analysis/timeline/track.ts'
-import { isZoomed } from '../../../share/chosen-range.ts'
+import { isZoomed } from '../../../sharing/links/chosen-range.ts'
 import type { Store } from '../app-state.ts'
 
 /** The time of one bit on the faster cable, in ns. */

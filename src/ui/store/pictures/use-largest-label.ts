@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'react'
-import { watchWindow } from '../../controls/use-narrow.ts'
+import { watchWindow } from '../../drawing/controls/use-narrow.ts'
 import { useApp } from '../context.ts'
 import { useMagnifying } from './use-magnifying.ts'
 

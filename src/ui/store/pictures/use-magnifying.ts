@@ -1,7 +1,7 @@
 /** The two ways in which the picture on screen is magnified: by the user's enlargement, and by the browser's zoom. */
 import { useSyncExternalStore } from 'react'
-import { useIsNarrow } from '../../controls/use-narrow.ts'
-import type { Enlarging } from '../../picture/use-enlarging.ts'
+import { useIsNarrow } from '../../drawing/controls/use-narrow.ts'
+import type { Enlarging } from '../../drawing/picture/use-enlarging.ts'
 import { useApp } from '../context.ts'
 import { browserZoom, watchBrowserZoom } from './browser-zoom.ts'
 

@@ -1,6 +1,6 @@
 /** The selection's run and the cursor in it, throttled during playback. */
-import type { Cursor } from '../../../trace/cursor.ts'
-import type { PictureStep } from '../../picture/moment.ts'
+import type { Cursor } from '../../../simulation/trace/cursor.ts'
+import type { PictureStep } from '../../drawing/picture/moment.ts'
 import type { RunView } from '../app-state.ts'
 import { useApp, useAppStore, useSettledCursor } from '../context.ts'
 import { runOf, selectedPicture } from './selected-run.ts'

@@ -2,9 +2,9 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import { compareCursors } from '../../../analysis/cursors.ts'
-import type { StoryStep } from '../../../document/document.ts'
-import { isComposed, TAKEAWAY } from '../../../document/story/pictures.ts'
-import type { Cursor } from '../../../trace/cursor.ts'
+import type { StoryStep } from '../../../scenario/document/document.ts'
+import { isComposed, TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
+import type { Cursor } from '../../../simulation/trace/cursor.ts'
 import type { Approach, AppState, Store } from '../app-state.ts'
 import { explanationHere } from '../changes/experiment.ts'
 import { userFaults } from '../changes/faults.ts'

@@ -2,8 +2,8 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import { isObserved, resultsFor } from '../../../analysis/story/observed.ts'
-import type { Prediction } from '../../../document/document.ts'
-import { questionInputs } from '../../../document/story/pages.ts'
+import type { Prediction } from '../../../scenario/document/document.ts'
+import { questionInputs } from '../../../scenario/document/story/pages.ts'
 import { SimulationClient } from '../../../worker/client.ts'
 import type { RunView, Store } from '../app-state.ts'
 import { storyInputs } from '../modes/bookmark.ts'

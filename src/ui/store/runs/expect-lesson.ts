@@ -1,8 +1,8 @@
 /** Simulates the first run of a lesson that the user of the gallery will probably open. */
 import type { StoreApi } from 'zustand/vanilla'
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { lessonInputs, runOfPage } from '../../../document/story/pages.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { lessonInputs, runOfPage } from '../../../scenario/document/story/pages.ts'
 import type { RunJob } from '../../../worker/client.ts'
 import type { FindScenario, Store } from '../app-state.ts'
 import { openedPage } from '../story/pages.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { ownInterventions } from '../../../document/binding/placed-faults.ts'
-import { defaultInputs } from '../../../runner/run.ts'
+import { ownInterventions } from '../../../scenario/document/binding/placed-faults.ts'
+import { defaultInputs } from '../../../scenario/runner/run.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
 import { exchange, trial } from '../../../testing/runs/trial.ts'
-import type { Intervention } from '../../../trace/run-inputs.ts'
 import { missedFaultsNotice } from './missed-faults.ts'
 
 const lose = (target: string): Intervention => ({ time: 0, action: 'lose', target })

@@ -2,9 +2,13 @@
 
 import { ACTS, actWords, describeAction } from '../../../analysis/wording/describe-intervention.ts'
 import { moment, shortTime } from '../../../analysis/wording/numbers.ts'
-import { actsOn } from '../../../trace/actions.ts'
-import { isByHand } from '../../../trace/calls.ts'
-import { formatIntervention, type Intervention, isTyped } from '../../../trace/run-inputs.ts'
+import { actsOn } from '../../../simulation/trace/actions.ts'
+import { isByHand } from '../../../simulation/trace/calls.ts'
+import {
+  formatIntervention,
+  type Intervention,
+  isTyped,
+} from '../../../simulation/trace/run-inputs.ts'
 import type { RunView } from '../app-state.ts'
 
 /** The actions that had no effect. In a Sandbox, a fault on a disk’s next write still waits for the user to ask for one. */

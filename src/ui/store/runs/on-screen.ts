@@ -1,7 +1,7 @@
 /** The one or two runs that the cursor moves through. */
 
-import { hasMainCable } from '../../../trace/networks.ts'
-import type { Trace } from '../../../trace/trace.ts'
+import { hasMainCable } from '../../../simulation/trace/networks.ts'
+import type { Trace } from '../../../simulation/trace/trace.ts'
 import type { AppState, EventScale, RunView } from '../app-state.ts'
 
 export function runsOnScreen({ run, other }: Pick<AppState, 'run' | 'other'>): readonly RunView[] {

@@ -1,9 +1,9 @@
 /** How far a session with other users is simulated. They never rest, so its run ends a little ahead of the cursor. */
 
 import { NS_PER_SECOND } from '../../../base/time-units.ts'
-import { withHorizonOf } from '../../../document/horizon.ts'
-import { hasOtherUsers } from '../../../trace/other-users.ts'
-import type { Intervention, RunInputs } from '../../../trace/run-inputs.ts'
+import { withHorizonOf } from '../../../scenario/document/horizon.ts'
+import { hasOtherUsers } from '../../../simulation/trace/other-users.ts'
+import type { Intervention, RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState } from '../app-state.ts'
 import { hasTyped } from '../changes/faults.ts'
 import { isClocked, sandboxAnswerHere } from '../modes/mode.ts'

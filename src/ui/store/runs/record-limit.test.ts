@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { limitRecordsTo } from '../../../testing/harness/record-limit.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { mapRefusal } from '../changes/what-if.ts'

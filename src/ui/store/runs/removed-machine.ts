@@ -4,8 +4,8 @@ import type { StoreApi } from 'zustand/vanilla'
 import { actWords } from '../../../analysis/wording/describe-intervention.ts'
 import { entityTitle } from '../../../analysis/wording/names.ts'
 import { moment } from '../../../analysis/wording/numbers.ts'
-import { MAIN_NETWORK } from '../../../trace/networks.ts'
-import { type Intervention, isTyped, type RunInputs } from '../../../trace/run-inputs.ts'
+import { MAIN_NETWORK } from '../../../simulation/trace/networks.ts'
+import { type Intervention, isTyped, type RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import type { Notice, RunView, Store } from '../app-state.ts'
 
 type Named = readonly { readonly name: string }[]

@@ -1,11 +1,11 @@
 /** Puts a simulated run into the form that the page reads. */
 
-import { ownInterventions } from '../../../document/binding/placed-faults.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import type { Chunk } from '../../../trace/record.ts'
-import type { RunInputs } from '../../../trace/run-inputs.ts'
-import type { RunSetup, RunSummary } from '../../../trace/setup.ts'
-import { Trace } from '../../../trace/trace.ts'
+import { ownInterventions } from '../../../scenario/document/binding/placed-faults.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import type { Chunk } from '../../../simulation/trace/record.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import type { RunSetup, RunSummary } from '../../../simulation/trace/setup.ts'
+import { Trace } from '../../../simulation/trace/trace.ts'
 import type { RunListener } from '../../../worker/client.ts'
 import type { RunView } from '../app-state.ts'
 import { whenIdle, workOn } from './slices.ts'

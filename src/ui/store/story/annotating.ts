@@ -1,16 +1,22 @@
 /** Moves between a scenario, a teacher's draft of a challenge on top of it, and the finished challenge. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { annotatedInputs, annotatedRun } from '../../../document/annotation/annotated-runs.ts'
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { horizonOf } from '../../../document/horizon.ts'
-import { changedParameters } from '../../../document/parameters.ts'
-import type { AnnotatedChallenge, Annotation } from '../../../document/schema/annotation-schema.ts'
-import { budgetProblems, judge } from '../../../search/results/challenge.ts'
-import { isGiven, withPurpose } from '../../../share/students-challenge.ts'
-import { namesIn, renameInAction, renaming } from '../../../trace/machine-names.ts'
-import type { RunInputs } from '../../../trace/run-inputs.ts'
+import { budgetProblems, judge } from '../../../many-runs/search/results/challenge.ts'
+import {
+  annotatedInputs,
+  annotatedRun,
+} from '../../../scenario/document/annotation/annotated-runs.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { horizonOf } from '../../../scenario/document/horizon.ts'
+import { changedParameters } from '../../../scenario/document/parameters.ts'
+import type {
+  AnnotatedChallenge,
+  Annotation,
+} from '../../../scenario/document/schema/annotation-schema.ts'
+import { isGiven, withPurpose } from '../../../sharing/links/students-challenge.ts'
+import { namesIn, renameInAction, renaming } from '../../../simulation/trace/machine-names.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { withAnnotation } from '../links/link.ts'
 import { inStory } from '../modes/bookmark.ts'

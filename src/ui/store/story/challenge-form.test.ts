@@ -1,11 +1,11 @@
 // What the form of a teacher's challenge says about the run on screen.
 
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { ChallengeSearch } from '../../../search/challenge-search.ts'
+import { ChallengeSearch } from '../../../many-runs/search/challenge-search.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { pageUser, userOf } from '../../../testing/page/page-user.ts'
-import { ChallengeForm } from '../../annotate/challenge-form.tsx'
-import { ChallengePane, VerdictBox } from '../../challenge/challenge-pane.tsx'
+import { ChallengePane, VerdictBox } from '../../lesson/challenge/challenge-pane.tsx'
+import { ChallengeForm } from '../../teaching/annotate/challenge-form.tsx'
 import { linkOf } from '../links/link.ts'
 import '../links/own-document.ts'
 import { finishDraft } from './annotating.ts'

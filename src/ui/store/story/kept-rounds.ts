@@ -1,6 +1,6 @@
 /** Keeps each round's answers and each lesson's seen questions in the tab, so that they survive a reload and a visit to the lesson. */
 import type { StoreApi } from 'zustand/vanilla'
-import type { ScenarioDocument } from '../../../document/document.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import type { Answer, AppState, Store } from '../app-state.ts'
 import { INITIAL_VALUES } from '../fields.ts'
 import { recallPractice, rememberPractice } from '../memory.ts'

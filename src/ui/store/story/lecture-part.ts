@@ -1,17 +1,17 @@
 /** The part of a teacher's lecture that is on screen, and the pages that it shows. */
 
 import { cached } from '../../../base/cached.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import type { LectureContents, LecturePart } from '../../../share/lecture.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import type { LectureContents, LecturePart } from '../../../sharing/links/lecture.ts'
 import {
   adjacentPart,
   isOwnPageLink,
   isSameLesson,
   linkOfPart,
   shownPagesOf,
-} from '../../../share/lecture-pages.ts'
-import { decodeWith } from '../../../share/link-text.ts'
-import type { LinkState } from '../../../share/state.ts'
+} from '../../../sharing/links/lecture-pages.ts'
+import { decodeWith } from '../../../sharing/links/link-text.ts'
+import type { LinkState } from '../../../sharing/links/state.ts'
 import type { AppState } from '../app-state.ts'
 import { loadedCarrier } from '../links/carrier.ts'
 

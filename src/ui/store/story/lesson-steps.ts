@@ -1,5 +1,5 @@
 /** The steps that the user is told of. A lecture may have divided their lesson into parts, which must not show. */
-import { isSameLesson } from '../../../share/lecture-pages.ts'
+import { isSameLesson } from '../../../sharing/links/lecture-pages.ts'
 import type { AppState } from '../app-state.ts'
 import { partHere } from './lecture-part.ts'
 import { currentStep, stepOrder } from './steps.ts'

@@ -1,7 +1,7 @@
 /** The note of the step on screen, and the way to the run that answers a student's question. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import type { StoryStep, StudentQuestion } from '../../../document/document.ts'
+import type { StoryStep, StudentQuestion } from '../../../scenario/document/document.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { applySuggestion } from '../changes/interventions.ts'
 import { undoChanges } from '../changes/parameter-actions.ts'

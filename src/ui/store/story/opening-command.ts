@@ -1,5 +1,5 @@
 /** The one command that a step offers as a way round the tour. */
-import type { Suggestion } from '../../../document/document.ts'
+import type { Suggestion } from '../../../scenario/document/document.ts'
 import type { AppState } from '../app-state.ts'
 import { sideOfStep, stepHere } from './steps.ts'
 

@@ -2,10 +2,14 @@
 
 import { dequal } from 'dequal'
 import { cached } from '../../../base/cached.ts'
-import type { Prediction, ScenarioDocument, StoryStep } from '../../../document/document.ts'
-import { changedParameters, type Values } from '../../../document/parameters.ts'
-import type { LecturePart, PageWords } from '../../../share/lecture.ts'
-import { ownQuestion, rewordedStep, wordsOf } from '../../../share/lecture-words.ts'
+import type {
+  Prediction,
+  ScenarioDocument,
+  StoryStep,
+} from '../../../scenario/document/document.ts'
+import { changedParameters, type Values } from '../../../scenario/document/parameters.ts'
+import type { LecturePart, PageWords } from '../../../sharing/links/lecture.ts'
+import { ownQuestion, rewordedStep, wordsOf } from '../../../sharing/links/lecture-words.ts'
 import type { AppState, Caption } from '../app-state.ts'
 import { decodedPart, type InLecture, partHere } from './lecture-part.ts'
 

@@ -1,14 +1,14 @@
 /** Foresees the state at the end of the next page, as far as its picture depends on it. It starts no run. */
 
 import { stepCursors } from '../../../analysis/story/story-steps.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import {
   playsNothing,
   runKey,
   runOfStep,
   TAKEAWAY,
   takeawayPicture,
-} from '../../../document/story/pictures.ts'
+} from '../../../scenario/document/story/pictures.ts'
 import type { AppState } from '../app-state.ts'
 import { stepPlaces } from '../changes/values.ts'
 import { resetFor } from '../fields.ts'

@@ -3,9 +3,9 @@
 import { stepCursors } from '../../../analysis/story/story-steps.ts'
 import { literal } from '../../../analysis/wording/marks.ts'
 import { count, valueWords } from '../../../analysis/wording/numbers.ts'
-import { applicableParameters } from '../../../document/by-hand.ts'
-import { changedParameters, type Values } from '../../../document/parameters.ts'
-import { activeSteps } from '../../../document/story/active-steps.ts'
+import { applicableParameters } from '../../../scenario/document/by-hand.ts'
+import { changedParameters, type Values } from '../../../scenario/document/parameters.ts'
+import { activeSteps } from '../../../scenario/document/story/active-steps.ts'
 import type { AppState } from '../app-state.ts'
 import { startingValue } from '../changes/before.ts'
 import {

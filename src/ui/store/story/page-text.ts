@@ -5,10 +5,14 @@ import { wantsNumber } from '../../../analysis/story/predictions.ts'
 import { literal } from '../../../analysis/wording/marks.ts'
 import { valueWords } from '../../../analysis/wording/numbers.ts'
 import { cached } from '../../../base/cached.ts'
-import type { Prediction, ScenarioDocument, StoryStep } from '../../../document/document.ts'
-import { changedParameters } from '../../../document/parameters.ts'
-import { isPlain, runKey, TAKEAWAY } from '../../../document/story/pictures.ts'
-import { captionOfPassages, noteOfPage, wordsOf } from '../../../share/lecture-words.ts'
+import type {
+  Prediction,
+  ScenarioDocument,
+  StoryStep,
+} from '../../../scenario/document/document.ts'
+import { changedParameters } from '../../../scenario/document/parameters.ts'
+import { isPlain, runKey, TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
+import { captionOfPassages, noteOfPage, wordsOf } from '../../../sharing/links/lecture-words.ts'
 import type { AppState } from '../app-state.ts'
 import { needsCaption } from '../changes/experiment.ts'
 import { describesOwnRun } from '../changes/values.ts'

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { linkOf, readLink } from '../links/link.ts'
 import { linkToStep } from '../links/plain-links.ts'

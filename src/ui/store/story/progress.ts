@@ -1,7 +1,7 @@
 /** Records how far the student has come in the library's lessons. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { TAKEAWAY } from '../../../document/story/pictures.ts'
+import { TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { isAtTakeaway, isOnPage } from '../modes/mode.ts'
 import { rememberStep } from '../progress.ts'

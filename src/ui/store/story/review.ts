@@ -1,5 +1,5 @@
 /** The results of a round of practice, and the questions that its review asks again. */
-import type { StoryStep } from '../../../document/document.ts'
+import type { StoryStep } from '../../../scenario/document/document.ts'
 import type { AppState } from '../app-state.ts'
 import { isAtTakeaway } from '../modes/mode.ts'
 import { isRound } from '../scenario.ts'

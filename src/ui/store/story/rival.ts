@@ -1,8 +1,8 @@
 /** A step's rival is the second run that its author draws beside the first. Both take the user's values. */
 
-import type { Values } from '../../../document/parameters.ts'
-import { namedInputs, runKey } from '../../../document/story/pictures.ts'
-import type { RunInputs } from '../../../trace/run-inputs.ts'
+import type { Values } from '../../../scenario/document/parameters.ts'
+import { namedInputs, runKey } from '../../../scenario/document/story/pictures.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, RunView } from '../app-state.ts'
 import {
   appliedChanges,

@@ -4,10 +4,10 @@ import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN, compareCursors } from '../../../analysis/cursors.ts'
 import { rangeStart, stepCursors } from '../../../analysis/story/story-steps.ts'
 import { cached } from '../../../base/cached.ts'
-import { bindDocument } from '../../../document/binding/bind.ts'
-import { defaultInputs } from '../../../document/default-inputs.ts'
-import type { ScenarioDocument, StoryStep } from '../../../document/document.ts'
-import { stepIndex } from '../../../document/story/active-steps.ts'
+import { bindDocument } from '../../../scenario/document/binding/bind.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument, StoryStep } from '../../../scenario/document/document.ts'
+import { stepIndex } from '../../../scenario/document/story/active-steps.ts'
 import {
   isComposed,
   namedInputs,
@@ -15,10 +15,10 @@ import {
   runOfStep,
   TAKEAWAY,
   takeawayPicture,
-} from '../../../document/story/pictures.ts'
-import type { Cursor } from '../../../trace/cursor.ts'
-import { placeholderParts } from '../../../trace/placeholder.ts'
-import type { RunInputs } from '../../../trace/run-inputs.ts'
+} from '../../../scenario/document/story/pictures.ts'
+import type { Cursor } from '../../../simulation/trace/cursor.ts'
+import { placeholderParts } from '../../../simulation/trace/placeholder.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import type { Approach, AppState, RunView, Store } from '../app-state.ts'
 import { isAmongOtherUsers } from '../changes/other-users.ts'
 import {

@@ -3,9 +3,13 @@
 import { compareCursors } from '../../../analysis/cursors.ts'
 import { storyStepAt } from '../../../analysis/story/story-steps.ts'
 import { cached } from '../../../base/cached.ts'
-import type { Prediction, ScenarioDocument, StoryStep } from '../../../document/document.ts'
-import type { Values } from '../../../document/parameters.ts'
-import { activeSteps } from '../../../document/story/active-steps.ts'
+import type {
+  Prediction,
+  ScenarioDocument,
+  StoryStep,
+} from '../../../scenario/document/document.ts'
+import type { Values } from '../../../scenario/document/parameters.ts'
+import { activeSteps } from '../../../scenario/document/story/active-steps.ts'
 import {
   answerPicture,
   isComposed,
@@ -14,8 +18,8 @@ import {
   stepPicture,
   TAKEAWAY,
   takeawayPicture,
-} from '../../../document/story/pictures.ts'
-import type { Cursor } from '../../../trace/cursor.ts'
+} from '../../../scenario/document/story/pictures.ts'
+import type { Cursor } from '../../../simulation/trace/cursor.ts'
 import type { AppState, Caption } from '../app-state.ts'
 import { isChangedHere } from '../changes/faults.ts'
 import { describesOwnRun, isVaried } from '../changes/values.ts'

@@ -2,20 +2,24 @@
 
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
-import { BEGIN } from '../../analysis/cursors.ts'
-import type { Annotation } from '../../document/schema/annotation-schema.ts'
-import { startOf } from '../../search/results/challenge.ts'
-import { type LectureContents, type LecturePart, lecturePart } from '../../share/lecture.ts'
-import { encodeLink } from '../../share/link.ts'
-import { USUAL_VIEW } from '../../share/state.ts'
+import { BEGIN } from '../../../analysis/cursors.ts'
+import { startOf } from '../../../many-runs/search/results/challenge.ts'
+import type { Annotation } from '../../../scenario/document/schema/annotation-schema.ts'
+import {
+  type LectureContents,
+  type LecturePart,
+  lecturePart,
+} from '../../../sharing/links/lecture.ts'
+import { encodeLink } from '../../../sharing/links/link.ts'
+import { USUAL_VIEW } from '../../../sharing/links/state.ts'
+import type { AppState, Store } from '../../store/app-state.ts'
+import { withAnnotation } from '../../store/links/link.ts'
+import { finishedChallenge } from '../../store/story/annotating.ts'
+import { decodedPart } from '../../store/story/lecture-part.ts'
 import { historyOf, recordEdit } from '../lecture/edit-history.ts'
 import { save } from '../lecture/editing.ts'
 import { challengeTitle } from '../lecture/outline.ts'
 import { storedLectures } from '../lecture/stored-lecture.ts'
-import type { AppState, Store } from '../store/app-state.ts'
-import { withAnnotation } from '../store/links/link.ts'
-import { finishedChallenge } from '../store/story/annotating.ts'
-import { decodedPart } from '../store/story/lecture-part.ts'
 
 const challengeOf = (part: LecturePart): Annotation['challenge'] =>
   decodedPart(part)?.annotation?.challenge

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { userOf } from '../../testing/page/page-user.ts'
+import { userOf } from '../../../testing/page/page-user.ts'
 import { NEW_QUESTION } from './deciders.ts'
 import { GoalFields } from './goal-fields.tsx'
 import { QuestionForm } from './question-form.tsx'

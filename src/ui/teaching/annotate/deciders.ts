@@ -1,10 +1,13 @@
 /** What can decide a question: a metric, an invariant or a variable of the run on screen, or its author. */
 import { useMemo } from 'react'
-import { observedValue, variableNames } from '../../analysis/story/observed.ts'
-import type { Metrics } from '../../analysis/story/predictions.ts'
-import { type AnnotatedQuestion, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
-import { useApp } from '../store/context.ts'
-import { offersShell } from '../store/modes/shell.ts'
+import { observedValue, variableNames } from '../../../analysis/story/observed.ts'
+import type { Metrics } from '../../../analysis/story/predictions.ts'
+import {
+  type AnnotatedQuestion,
+  TEXT_LIMITS,
+} from '../../../scenario/document/schema/annotation-schema.ts'
+import { useApp } from '../../store/context.ts'
+import { offersShell } from '../../store/modes/shell.ts'
 import { offeredChecks } from './goals.ts'
 import { typedValue, useMetrics } from './metrics.ts'
 

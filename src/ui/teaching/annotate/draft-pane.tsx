@@ -1,18 +1,21 @@
 /** Where a teacher writes a challenge about the run on screen. */
 
 import { type ReactElement, useEffect } from 'react'
-import { applyFinishedParts } from '../../document/annotation/unfinished-steps.ts'
-import { type Annotation, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
-import { lessonOfDraft } from '../../upgrade/draft-steps.ts'
-import { MenuButton } from '../act/menu-button.tsx'
-import { Button } from '../controls/button.tsx'
-import { TextField } from '../controls/fields.tsx'
-import { useApp, useAppStore } from '../store/context.ts'
-import { linkOf, readLink } from '../store/links/link.ts'
-import { useKeepingSentence } from '../store/own-work/sentences.ts'
-import { draftOf } from '../store/scenario.ts'
-import { finishDraft } from '../store/story/annotating.ts'
-import { Done } from '../story/done.tsx'
+import { applyFinishedParts } from '../../../scenario/document/annotation/unfinished-steps.ts'
+import {
+  type Annotation,
+  TEXT_LIMITS,
+} from '../../../scenario/document/schema/annotation-schema.ts'
+import { lessonOfDraft } from '../../../sharing/upgrade/draft-steps.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { TextField } from '../../drawing/controls/fields.tsx'
+import { MenuButton } from '../../experimenting/act/menu-button.tsx'
+import { Done } from '../../lesson/story/done.tsx'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { linkOf, readLink } from '../../store/links/link.ts'
+import { useKeepingSentence } from '../../store/own-work/sentences.ts'
+import { draftOf } from '../../store/scenario.ts'
+import { finishDraft } from '../../store/story/annotating.ts'
 import { ChallengeForm } from './challenge-form.tsx'
 import {
   CHALLENGES,

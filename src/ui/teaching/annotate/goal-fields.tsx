@@ -1,12 +1,15 @@
 /** The fields that say when a challenge's goal is reached. */
 
 import { type ReactElement, useMemo, useState } from 'react'
-import { type AnnotatedChallenge, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
-import { isGiven } from '../../share/students-challenge.ts'
-import { isMetricError } from '../../trace/script.ts'
-import { Button } from '../controls/button.tsx'
-import { SelectField } from '../controls/fields.tsx'
-import { useApp } from '../store/context.ts'
+import {
+  type AnnotatedChallenge,
+  TEXT_LIMITS,
+} from '../../../scenario/document/schema/annotation-schema.ts'
+import { isGiven } from '../../../sharing/links/students-challenge.ts'
+import { isMetricError } from '../../../simulation/trace/script.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { SelectField } from '../../drawing/controls/fields.tsx'
+import { useApp } from '../../store/context.ts'
 import { FAILED, namedValues, offeredChecks, VIOLATED } from './goals.ts'
 import { COMPARISONS, typedValue, useMetrics } from './metrics.ts'
 import { ValueField } from './value-field.tsx'

@@ -1,12 +1,12 @@
 /** The goals that a teacher's challenge can have, and why a run does not reach one. */
 
-import { passes } from '../../analysis/story/predictions.ts'
-import { valueWords } from '../../analysis/wording/numbers.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { Challenge } from '../../document/schema/challenge-schema.ts'
-import { type Attempt, checksLeft } from '../../search/results/challenge.ts'
-import { NOT_EVALUABLE } from '../../trace/script.ts'
-import type { CheckSetup } from '../../trace/setup.ts'
+import { passes } from '../../../analysis/story/predictions.ts'
+import { valueWords } from '../../../analysis/wording/numbers.ts'
+import { type Attempt, checksLeft } from '../../../many-runs/search/results/challenge.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import type { Challenge } from '../../../scenario/document/schema/challenge-schema.ts'
+import { NOT_EVALUABLE } from '../../../simulation/trace/script.ts'
+import type { CheckSetup } from '../../../simulation/trace/setup.ts'
 import { COMPARISONS } from './metrics.ts'
 
 export const VIOLATED = 'Violated'

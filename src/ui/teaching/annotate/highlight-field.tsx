@@ -1,10 +1,10 @@
 /** The labels that a step or a tie highlights. A rule is shown by its number in the run on screen. */
 import type { ReactElement } from 'react'
-import { withRuleIds, withRuleLabels } from '../../document/rules/rule-highlights.ts'
-import { TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
-import { rulesIn } from '../../trace/run-rules.ts'
-import { TextField } from '../controls/fields.tsx'
-import { useApp } from '../store/context.ts'
+import { withRuleIds, withRuleLabels } from '../../../scenario/document/rules/rule-highlights.ts'
+import { TEXT_LIMITS } from '../../../scenario/document/schema/annotation-schema.ts'
+import { rulesIn } from '../../../simulation/trace/run-rules.ts'
+import { TextField } from '../../drawing/controls/fields.tsx'
+import { useApp } from '../../store/context.ts'
 
 interface Props {
   readonly label: string

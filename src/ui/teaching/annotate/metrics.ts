@@ -1,9 +1,9 @@
 /** The metrics that a question or goal can be about. */
 import { useMemo } from 'react'
-import { valueWords } from '../../analysis/wording/numbers.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import type { Metrics } from '../store/app-state.ts'
-import { useApp } from '../store/context.ts'
+import { valueWords } from '../../../analysis/wording/numbers.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import type { Metrics } from '../../store/app-state.ts'
+import { useApp } from '../../store/context.ts'
 
 export interface MetricChoices {
   /** Name, and label with this run's value. */

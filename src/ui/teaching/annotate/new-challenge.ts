@@ -1,9 +1,10 @@
 /** The challenge with which a teacher's form begins. */
-import type { AnnotatedChallenge } from '../../document/schema/annotation-schema.ts'
-import { faultsUsed } from '../../search/results/challenge.ts'
-import { type Intervention, isTyped } from '../../trace/run-inputs.ts'
-import { NOT_EVALUABLE } from '../../trace/script.ts'
-import type { AppState } from '../store/app-state.ts'
+
+import { faultsUsed } from '../../../many-runs/search/results/challenge.ts'
+import type { AnnotatedChallenge } from '../../../scenario/document/schema/annotation-schema.ts'
+import { type Intervention, isTyped } from '../../../simulation/trace/run-inputs.ts'
+import { NOT_EVALUABLE } from '../../../simulation/trace/script.ts'
+import type { AppState } from '../../store/app-state.ts'
 import { metricChoices, typedValue } from './metrics.ts'
 
 /** The smallest budget that allows these faults. */

@@ -1,10 +1,10 @@
 /** Offers an author their own lecture or challenge, when its students' edition has opened. */
 import type { StoreApi } from 'zustand/vanilla'
-import { decodeLink } from '../../share/link.ts'
+import { decodeLink } from '../../../sharing/links/link.ts'
+import type { AppState, Notice, Store } from '../../store/app-state.ts'
 import { openOwnLecture } from '../lecture/editing.ts'
 import { OPEN_ORIGINAL, originalLecture } from '../lecture/original.ts'
 import { storedLecture } from '../lecture/stored-lecture.ts'
-import type { AppState, Notice, Store } from '../store/app-state.ts'
 import { openChallenge, type StoredChallenge, storedChallenges } from './stored-challenges.ts'
 
 /** A student's answer, which a teacher opens to mark it, is not a way back to the form. */

@@ -1,9 +1,9 @@
 /** The gallery's list of the challenges that were written in this browser. */
 import type { ReactElement } from 'react'
-import { decodeLink } from '../../share/link.ts'
-import { Button } from '../controls/button.tsx'
-import { useAppStore } from '../store/context.ts'
-import { editedWords, notListed, useKeepingSentence } from '../store/own-work/sentences.ts'
+import { decodeLink } from '../../../sharing/links/link.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useAppStore } from '../../store/context.ts'
+import { editedWords, notListed, useKeepingSentence } from '../../store/own-work/sentences.ts'
 import { CHALLENGES, openChallenge, storedChallenges } from './stored-challenges.ts'
 
 function nameOf(link: string): string {

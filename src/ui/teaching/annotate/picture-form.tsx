@@ -1,11 +1,14 @@
 /** The fields that compose a step's picture. */
 import type { ReactElement } from 'react'
-import { capital } from '../../analysis/wording/names.ts'
-import { moment } from '../../analysis/wording/numbers.ts'
-import { type AnnotatedStep, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
-import { Button } from '../controls/button.tsx'
-import { SelectField, TextField } from '../controls/fields.tsx'
-import { useApp } from '../store/context.ts'
+import { capital } from '../../../analysis/wording/names.ts'
+import { moment } from '../../../analysis/wording/numbers.ts'
+import {
+  type AnnotatedStep,
+  TEXT_LIMITS,
+} from '../../../scenario/document/schema/annotation-schema.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { SelectField, TextField } from '../../drawing/controls/fields.tsx'
+import { useApp } from '../../store/context.ts'
 
 interface Props {
   readonly step: AnnotatedStep

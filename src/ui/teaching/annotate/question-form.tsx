@@ -2,17 +2,17 @@
 
 import { dequal } from 'dequal'
 import type { ReactElement } from 'react'
-import { passes } from '../../analysis/story/predictions.ts'
-import { moment, valueWords } from '../../analysis/wording/numbers.ts'
-import { testOf } from '../../document/annotation/annotation.ts'
+import { passes } from '../../../analysis/story/predictions.ts'
+import { moment, valueWords } from '../../../analysis/wording/numbers.ts'
+import { testOf } from '../../../scenario/document/annotation/annotation.ts'
 import {
   type AnnotatedQuestion,
   CHOICES_MAX,
   TEXT_LIMITS,
-} from '../../document/schema/annotation-schema.ts'
-import { Button } from '../controls/button.tsx'
-import { SelectField, TextField } from '../controls/fields.tsx'
-import { useApp } from '../store/context.ts'
+} from '../../../scenario/document/schema/annotation-schema.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { SelectField, TextField } from '../../drawing/controls/fields.tsx'
+import { useApp } from '../../store/context.ts'
 import { deciderOf, EMPTY_CHOICE, keyOf, suggestedChoices, useDeciders } from './deciders.ts'
 import { COMPARISONS } from './metrics.ts'
 import { ValueField } from './value-field.tsx'

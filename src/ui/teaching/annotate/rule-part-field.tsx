@@ -1,11 +1,11 @@
 /** Chooses the part of the rules that a step opens. */
 import type { ReactElement } from 'react'
-import { listOf, openPartOf, partsOf } from '../../analysis/rules/open-part.ts'
-import type { AnnotatedStep } from '../../document/schema/annotation-schema.ts'
-import { partTitle, RULES_FIGURE, type RulePart } from '../../trace/run-rules.ts'
-import { SelectField } from '../controls/fields.tsx'
-import { lessonModelOf } from '../picture/load-model.ts'
-import { useApp, useAppStore } from '../store/context.ts'
+import { listOf, openPartOf, partsOf } from '../../../analysis/rules/open-part.ts'
+import type { AnnotatedStep } from '../../../scenario/document/schema/annotation-schema.ts'
+import { partTitle, RULES_FIGURE, type RulePart } from '../../../simulation/trace/run-rules.ts'
+import { SelectField } from '../../drawing/controls/fields.tsx'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
 
 interface Props {
   readonly step: AnnotatedStep

@@ -1,12 +1,15 @@
 /** Ties the sentences of a step's caption to instants of the run. */
 import type { ReactElement } from 'react'
-import { withoutMarks } from '../../analysis/wording/marks.ts'
-import { moment } from '../../analysis/wording/numbers.ts'
-import { tieProblem } from '../../document/annotation/annotated-ties.ts'
-import { LIMITS } from '../../document/limits.ts'
-import type { AnnotatedStep, AnnotatedTie } from '../../document/schema/annotation-schema.ts'
-import { sentencesIn } from '../../document/story/ties.ts'
-import { Button } from '../controls/button.tsx'
+import { withoutMarks } from '../../../analysis/wording/marks.ts'
+import { moment } from '../../../analysis/wording/numbers.ts'
+import { tieProblem } from '../../../scenario/document/annotation/annotated-ties.ts'
+import { LIMITS } from '../../../scenario/document/limits.ts'
+import type {
+  AnnotatedStep,
+  AnnotatedTie,
+} from '../../../scenario/document/schema/annotation-schema.ts'
+import { sentencesIn } from '../../../scenario/document/story/ties.ts'
+import { Button } from '../../drawing/controls/button.tsx'
 import { HighlightField } from './highlight-field.tsx'
 
 interface Props {

@@ -1,11 +1,11 @@
 /** The value with which a goal or a choice compares a result. */
 import { type ReactElement, useState } from 'react'
-import { readNumber } from '../../base/typed-number.ts'
-import { TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
-import { unitOfMetric } from '../../lab/plot-plan.ts'
-import { metricsOf } from '../../lab/sweep.ts'
-import { TextField } from '../controls/fields.tsx'
-import { useApp } from '../store/context.ts'
+import { readNumber } from '../../../base/typed-number.ts'
+import { unitOfMetric } from '../../../many-runs/lab/plot-plan.ts'
+import { metricsOf } from '../../../many-runs/lab/sweep.ts'
+import { TEXT_LIMITS } from '../../../scenario/document/schema/annotation-schema.ts'
+import { TextField } from '../../drawing/controls/fields.tsx'
+import { useApp } from '../../store/context.ts'
 
 interface Props {
   readonly value: string

@@ -1,11 +1,11 @@
 /** Tells the page around an embedded lesson what a student has answered and solved; see docs/hosting.md. */
 import type { StoreApi } from 'zustand/vanilla'
-import { guessIsClose } from '../../analysis/story/predictions.ts'
-import { judge } from '../../search/results/challenge.ts'
-import type { RunView, Store } from '../store/app-state.ts'
-import { forHandingIn, linkOf } from '../store/links/link.ts'
-import { challengeHere } from '../store/scenario.ts'
-import { questionHere, runAnswer } from '../store/story/questions.ts'
+import { guessIsClose } from '../../../analysis/story/predictions.ts'
+import { judge } from '../../../many-runs/search/results/challenge.ts'
+import type { RunView, Store } from '../../store/app-state.ts'
+import { forHandingIn, linkOf } from '../../store/links/link.ts'
+import { challengeHere } from '../../store/scenario.ts'
+import { questionHere, runAnswer } from '../../store/story/questions.ts'
 
 function answerReport(state: Store, reported: WeakSet<object>): object | null {
   const question = questionHere(state)

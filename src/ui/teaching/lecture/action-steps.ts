@@ -1,14 +1,17 @@
 /** Makes a page of each action of a typed session. */
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { decisionSentence } from '../../analysis/lesson/work.ts'
-import { literal } from '../../analysis/wording/marks.ts'
-import { type AnnotatedStep, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
-import { loadActionResults } from '../../registry/views.ts'
-import { isTyped } from '../../trace/run-inputs.ts'
-import { lessonModelOf } from '../picture/load-model.ts'
-import type { AppState } from '../store/app-state.ts'
-import { actionsOf, restAfterNs, startOfReplay } from '../store/modes/replay.ts'
-import { shownTitle } from '../store/own-scenario.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { decisionSentence } from '../../../analysis/lesson/work.ts'
+import { literal } from '../../../analysis/wording/marks.ts'
+import {
+  type AnnotatedStep,
+  TEXT_LIMITS,
+} from '../../../scenario/document/schema/annotation-schema.ts'
+import { loadActionResults } from '../../../scenario/registry/views.ts'
+import { isTyped } from '../../../simulation/trace/run-inputs.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { actionsOf, restAfterNs, startOfReplay } from '../../store/modes/replay.ts'
+import { shownTitle } from '../../store/own-scenario.ts'
 import { captionOf, headingOf } from './new-steps.ts'
 import { shortened } from './outline.ts'
 import { eventsOf } from './step-events.ts'

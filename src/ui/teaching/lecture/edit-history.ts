@@ -1,8 +1,8 @@
 /** The versions of a lecture to which Undo and Redo lead. Each tab has its own, and keeps them through a reload. */
 
 import { create } from 'zustand'
-import type { LectureContents } from '../../share/lecture.ts'
-import { recallOfLecture, rememberOfLecture } from '../store/memory.ts'
+import type { LectureContents } from '../../../sharing/links/lecture.ts'
+import { recallOfLecture, rememberOfLecture } from '../../store/memory.ts'
 import { isLecture, versionOf } from './stored-lecture.ts'
 
 export type Direction = 'undo' | 'redo'

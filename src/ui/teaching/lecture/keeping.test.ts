@@ -1,9 +1,9 @@
 // Nothing that a lecturer has made is lost, wherever its versions meet.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { lecturePart } from '../../share/lecture.ts'
-import { lecturer, startLink } from '../../testing/page/lecturer.ts'
-import { linkOf } from '../store/links/link.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { lecturePart } from '../../../sharing/links/lecture.ts'
+import { lecturer, startLink } from '../../../testing/page/lecturer.ts'
+import { linkOf } from '../../store/links/link.ts'
 import { openLectureFile } from './adding.ts'
 import { recalledHistory, useEdits } from './edit-history.ts'
 import {

@@ -1,10 +1,10 @@
 /** A lecture as a file: what the browser stores, with each link in one piece. */
 
-import { slugOf } from '../../document/file-names.ts'
-import { withoutFence } from '../../document/loading/input-file.ts'
-import { orRefused, Refusal, type Refused } from '../../document/refusal.ts'
-import { list, objectOf, oneOf, text } from '../../document/schema/base-schemas.ts'
-import { parseWithSchema } from '../../document/schema/parse-with-schema.ts'
+import { slugOf } from '../../../scenario/document/file-names.ts'
+import { withoutFence } from '../../../scenario/document/loading/input-file.ts'
+import { orRefused, Refusal, type Refused } from '../../../scenario/document/refusal.ts'
+import { list, objectOf, oneOf, text } from '../../../scenario/document/schema/base-schemas.ts'
+import { parseWithSchema } from '../../../scenario/document/schema/parse-with-schema.ts'
 import {
   fileFields,
   type LectureContents,
@@ -13,9 +13,9 @@ import {
   PART_LINK_MAX,
   partFields,
   STORED_PARTS_MAX,
-} from '../../share/lecture.ts'
-import { withCurrentOrder } from '../../upgrade/former-order.ts'
-import { download } from '../controls/download.ts'
+} from '../../../sharing/links/lecture.ts'
+import { withCurrentOrder } from '../../../sharing/upgrade/former-order.ts'
+import { download } from '../../drawing/controls/download.ts'
 
 const FORMAT = 'one-machine-lecture-1'
 const schema = objectOf({

@@ -1,7 +1,7 @@
 /** Finds the stored lecture of which a link, such as a bookmark, holds the students' edition. */
-import type { LectureContents } from '../../share/lecture.ts'
+import type { LectureContents } from '../../../sharing/links/lecture.ts'
+import type { AppState } from '../../store/app-state.ts'
 import { studentsLecture } from '../share/students-work.ts'
-import type { AppState } from '../store/app-state.ts'
 import { LECTURES, storedLectures } from './stored-lecture.ts'
 
 export const OPEN_ORIGINAL = 'Open your lecture'

@@ -1,10 +1,10 @@
 /** Whether the outline is shown, and where. The lesson's screen needs only this file until it is. */
 import { useSyncExternalStore } from 'react'
 import { create } from 'zustand'
-import { isNarrowWindow, isWindow, watchWindow } from '../controls/use-narrow.ts'
-import type { AppState } from '../store/app-state.ts'
-import { useApp } from '../store/context.ts'
-import { draftOf } from '../store/scenario.ts'
+import { isNarrowWindow, isWindow, watchWindow } from '../../drawing/controls/use-narrow.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { useApp } from '../../store/context.ts'
+import { draftOf } from '../../store/scenario.ts'
 
 export type OutlineForm = 'closed' | 'column' | 'dialog'
 

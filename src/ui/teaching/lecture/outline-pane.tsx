@@ -1,13 +1,13 @@
 /** The outline beside the page, or in a dialog if the window has no room for that. */
 
 import { type KeyboardEvent, type ReactElement, useEffect, useRef } from 'react'
-import { count } from '../../analysis/wording/numbers.ts'
-import { TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
-import { Button } from '../controls/button.tsx'
-import { useKeptFocus } from '../controls/focus.ts'
-import { Dialog } from '../dialogs/dialog.tsx'
-import { useApp, useAppStore } from '../store/context.ts'
-import { useKeepingSentence } from '../store/own-work/sentences.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
+import { TEXT_LIMITS } from '../../../scenario/document/schema/annotation-schema.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useKeptFocus } from '../../drawing/controls/focus.ts'
+import { Dialog } from '../../site/dialogs/dialog.tsx'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { useKeepingSentence } from '../../store/own-work/sentences.ts'
 import { addAllPages, addWhatIsOnScreen } from './adding.ts'
 import { type Direction, historyOf, useEdits } from './edit-history.ts'
 import {

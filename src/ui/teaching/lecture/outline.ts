@@ -1,28 +1,28 @@
 /** A lecture as a list of pages. It is stored as parts, so each edit reads the parts as rows and joins the rows again. */
 
-import { LruCache } from '../../base/lru-cache.ts'
-import type { ScenarioDocument, StoryStep } from '../../document/document.ts'
-import { TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
-import { TAKEAWAY } from '../../document/story/pictures.ts'
-import { type OwnStep, ownStepsOf } from '../../share/annotated-steps.ts'
-import { checksum } from '../../share/encoding.ts'
-import type { LectureContents, LecturePart, PageWords } from '../../share/lecture.ts'
+import { LruCache } from '../../../base/lru-cache.ts'
+import type { ScenarioDocument, StoryStep } from '../../../scenario/document/document.ts'
+import { TEXT_LIMITS } from '../../../scenario/document/schema/annotation-schema.ts'
+import { TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
+import { type OwnStep, ownStepsOf } from '../../../sharing/links/annotated-steps.ts'
+import { checksum } from '../../../sharing/links/encoding.ts'
+import type { LectureContents, LecturePart, PageWords } from '../../../sharing/links/lecture.ts'
 import {
   isSkippedIn,
   linkOfPart,
   missingPagesNotice,
   pagesOfPart,
-} from '../../share/lecture-pages.ts'
-import { lackOf, needsCheck, pageOfWords, wordsOf } from '../../share/lecture-words.ts'
-import { inCurrentOrder } from '../../upgrade/former-order.ts'
-import { findScenario } from '../loading/library.ts'
-import type { Opening } from '../store/app-state.ts'
-import { lessonPages } from '../store/links/lecture.ts'
-import { readLink } from '../store/links/link.ts'
-import { isOwnPage } from '../store/story/lecture-part.ts'
-import { takeawayTitle } from '../store/story/page-text.ts'
+} from '../../../sharing/links/lecture-pages.ts'
+import { lackOf, needsCheck, pageOfWords, wordsOf } from '../../../sharing/links/lecture-words.ts'
+import { inCurrentOrder } from '../../../sharing/upgrade/former-order.ts'
+import { findScenario } from '../../site/loading/library.ts'
+import type { Opening } from '../../store/app-state.ts'
+import { lessonPages } from '../../store/links/lecture.ts'
+import { readLink } from '../../store/links/link.ts'
+import { isOwnPage } from '../../store/story/lecture-part.ts'
+import { takeawayTitle } from '../../store/story/page-text.ts'
 import { inPlayedOrder } from './played-order.ts'
-import '../store/links/own-document.ts'
+import '../../store/links/own-document.ts'
 
 /** The remark on a page that the library has changed since the lecturer did. */
 export const CHECK = 'Check'

@@ -1,9 +1,9 @@
 /** The teacher's own lectures, as entries of the gallery's menu. */
 import type { ReactElement } from 'react'
-import type { LectureContents } from '../../share/lecture.ts'
-import { Button } from '../controls/button.tsx'
-import { useAppStore } from '../store/context.ts'
-import { notListed } from '../store/own-work/sentences.ts'
+import type { LectureContents } from '../../../sharing/links/lecture.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useAppStore } from '../../store/context.ts'
+import { notListed } from '../../store/own-work/sentences.ts'
 import { openOwnLecture, save } from './editing.ts'
 import { LECTURES, storedLecture, useLecture } from './stored-lecture.ts'
 

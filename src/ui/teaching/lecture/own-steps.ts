@@ -1,15 +1,18 @@
 /** Edits a lecturer's own steps as rows, and stores them again in the annotations of their parts' links. */
 
 import { dequal } from 'dequal'
-import { usualRun } from '../../document/annotation/annotated-runs.ts'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import type { AnnotatedRun, Annotation } from '../../document/schema/annotation-schema.ts'
-import { TAKEAWAY } from '../../document/story/pictures.ts'
-import { type OwnStep, ownStepsOf, withSteps } from '../../share/annotated-steps.ts'
-import { lecturePart } from '../../share/lecture.ts'
-import { encodeLink } from '../../share/link.ts'
-import type { LinkState } from '../../share/state.ts'
-import { decodedPart } from '../store/story/lecture-part.ts'
+import { usualRun } from '../../../scenario/document/annotation/annotated-runs.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import type {
+  AnnotatedRun,
+  Annotation,
+} from '../../../scenario/document/schema/annotation-schema.ts'
+import { TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
+import { type OwnStep, ownStepsOf, withSteps } from '../../../sharing/links/annotated-steps.ts'
+import { lecturePart } from '../../../sharing/links/lecture.ts'
+import { encodeLink } from '../../../sharing/links/link.ts'
+import type { LinkState } from '../../../sharing/links/state.ts'
+import { decodedPart } from '../../store/story/lecture-part.ts'
 import { haveSameLesson, lessonId, type Row } from './outline.ts'
 import { insertRows, type RowEdit } from './row-edits.ts'
 

@@ -1,9 +1,9 @@
 /** The pages of an outline under the headings of their lessons. A click on one shows it. */
 
 import { type KeyboardEvent, type ReactElement, useEffect, useRef, useState } from 'react'
-import { TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
-import { Button } from '../controls/button.tsx'
-import { useApp, useAppStore } from '../store/context.ts'
+import { TEXT_LIMITS } from '../../../scenario/document/schema/annotation-schema.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useApp, useAppStore } from '../../store/context.ts'
 import { editLecture } from './editing.ts'
 import { CHECK, groupsOf, isRemovable, minutesOf, type Row, shownRows } from './outline.ts'
 import { useRewording } from './outline-form.ts'

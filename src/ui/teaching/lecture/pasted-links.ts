@@ -1,5 +1,5 @@
 /** Finds the links in pasted text. A mail program may have wrapped them, so lines do not separate them. */
-import { decodeLink } from '../../share/link.ts'
+import { decodeLink } from '../../../sharing/links/link.ts'
 
 /** A link of the greatest length has fewer lines, even if it is wrapped narrowly. */
 const LINES_MAX = 500

@@ -2,14 +2,14 @@
  * A scenario file may list its steps in another order than that in which they occur and are played. Only its run tells, and
  * the outline simulates nothing, so it learns each lesson's order when that lesson is on screen.
  */
-import { LruCache } from '../../base/lru-cache.ts'
-import { isComposed } from '../../document/story/pictures.ts'
-import type { LecturePart } from '../../share/lecture.ts'
-import { linkOfPart } from '../../share/lecture-pages.ts'
-import type { Store } from '../store/app-state.ts'
-import { isReady } from '../store/runs/when-ready.ts'
-import { partHere } from '../store/story/lecture-part.ts'
-import { occurringSteps, storyOf } from '../store/story/steps.ts'
+import { LruCache } from '../../../base/lru-cache.ts'
+import { isComposed } from '../../../scenario/document/story/pictures.ts'
+import type { LecturePart } from '../../../sharing/links/lecture.ts'
+import { linkOfPart } from '../../../sharing/links/lecture-pages.ts'
+import type { Store } from '../../store/app-state.ts'
+import { isReady } from '../../store/runs/when-ready.ts'
+import { partHere } from '../../store/story/lecture-part.ts'
+import { occurringSteps, storyOf } from '../../store/story/steps.ts'
 import { outlineHere } from './outline-here.ts'
 
 /** The ids of the steps that occur, by their lesson's link. */

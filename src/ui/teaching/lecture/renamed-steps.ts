@@ -1,9 +1,17 @@
 /** Makes a lecturer's own steps follow a machine that is renamed while their run is corrected. */
 
 import { dequal } from 'dequal'
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import type { AnnotatedRun, AnnotatedStep } from '../../document/schema/annotation-schema.ts'
-import { NO_NAMES, namesIn, renameInAction, renaming } from '../../trace/machine-names.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import type {
+  AnnotatedRun,
+  AnnotatedStep,
+} from '../../../scenario/document/schema/annotation-schema.ts'
+import {
+  NO_NAMES,
+  namesIn,
+  renameInAction,
+  renaming,
+} from '../../../simulation/trace/machine-names.ts'
 import { withEvents } from './step-events.ts'
 
 /** A quotation, which may be a line or a text, or else a word. `/north` and `north.c` are files, and so one word each. */

@@ -1,24 +1,24 @@
 // A lecturer's words reach every reader of the lecture, start no run, and outlast changes of the library.
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
-import { activeSteps } from '../../document/story/active-steps.ts'
-import { TAKEAWAY } from '../../document/story/pictures.ts'
-import { passagesOf } from '../../document/story/ties.ts'
-import { library, libraryDocument } from '../../registry/catalogue.ts'
-import { lecturePart } from '../../share/lecture.ts'
+import { activeSteps } from '../../../scenario/document/story/active-steps.ts'
+import { TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
+import { passagesOf } from '../../../scenario/document/story/ties.ts'
+import { library, libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { lecturePart } from '../../../sharing/links/lecture.ts'
 import {
   captionOfPassages,
   checksumOfPage,
   libraryWords,
   rewordedStep,
-} from '../../share/lecture-words.ts'
-import { lecturer, startLink } from '../../testing/page/lecturer.ts'
+} from '../../../sharing/links/lecture-words.ts'
+import { lecturer, startLink } from '../../../testing/page/lecturer.ts'
+import { entryLinksOf } from '../../store/links/entry-links.ts'
+import { linkOf } from '../../store/links/link.ts'
+import { figuresOfRun, pageText } from '../../store/story/page-text.ts'
+import { stepHere } from '../../store/story/steps.ts'
 import { cuesOf } from '../presenter/cues.ts'
 import { lessonSlides } from '../share/deck/lesson-slides.ts'
 import { textOf } from '../share/deck/slide.ts'
-import { entryLinksOf } from '../store/links/entry-links.ts'
-import { linkOf } from '../store/links/link.ts'
-import { figuresOfRun, pageText } from '../store/story/page-text.ts'
-import { stepHere } from '../store/story/steps.ts'
 import { openOwnLecture } from './editing.ts'
 import { lectureText, readLecture } from './lecture-file.ts'
 import {

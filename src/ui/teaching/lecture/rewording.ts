@@ -1,11 +1,15 @@
 /** Turns what a lecturer types into the words that are stored for a page. */
 
 import { dequal } from 'dequal'
-import { type Figures, fillKnownSentences } from '../../analysis/story/placeholders.ts'
-import { asPlainText } from '../../document/annotation/unfinished-steps.ts'
-import { sentencesIn } from '../../document/story/ties.ts'
-import type { PageWords } from '../../share/lecture.ts'
-import { captionOfPassages, checksumOfPage, libraryWords } from '../../share/lecture-words.ts'
+import { type Figures, fillKnownSentences } from '../../../analysis/story/placeholders.ts'
+import { asPlainText } from '../../../scenario/document/annotation/unfinished-steps.ts'
+import { sentencesIn } from '../../../scenario/document/story/ties.ts'
+import type { PageWords } from '../../../sharing/links/lecture.ts'
+import {
+  captionOfPassages,
+  checksumOfPage,
+  libraryWords,
+} from '../../../sharing/links/lecture-words.ts'
 import type { Row } from './outline.ts'
 import type { RowEdit } from './row-edits.ts'
 

@@ -1,21 +1,21 @@
 /** Ties the instants of an own step to events, so that it follows them when its run is corrected. */
 
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { decisionSentence, machineNamer } from '../../analysis/lesson/work.ts'
-import { actionWords } from '../../analysis/sandbox/event-lines.ts'
-import { withoutMarks } from '../../analysis/wording/marks.ts'
-import { capital } from '../../analysis/wording/names.ts'
-import { cached } from '../../base/cached.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { decisionSentence, machineNamer } from '../../../analysis/lesson/work.ts'
+import { actionWords } from '../../../analysis/sandbox/event-lines.ts'
+import { withoutMarks } from '../../../analysis/wording/marks.ts'
+import { capital } from '../../../analysis/wording/names.ts'
+import { cached } from '../../../base/cached.ts'
 import {
   type AnnotatedStep,
   type StepEvent,
   TEXT_LIMITS,
-} from '../../document/schema/annotation-schema.ts'
-import { checksum } from '../../share/encoding.ts'
-import { isCall } from '../../trace/calls.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import { isTyped } from '../../trace/run-inputs.ts'
+} from '../../../scenario/document/schema/annotation-schema.ts'
+import { checksum } from '../../../sharing/links/encoding.ts'
+import { isCall } from '../../../simulation/trace/calls.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
+import { NONE, type RecordIndex } from '../../../simulation/trace/record.ts'
+import { isTyped } from '../../../simulation/trace/run-inputs.ts'
 
 type Event = Omit<StepEvent, 'delay' | 'history'>
 

@@ -1,15 +1,18 @@
 /** The lectures that a teacher keeps in this browser. */
 
-import { orRefused } from '../../document/refusal.ts'
-import { objectOf } from '../../document/schema/base-schemas.ts'
-import { parseWithSchema } from '../../document/schema/parse-with-schema.ts'
-import { type LectureContents as Contents, lectureContents } from '../../share/lecture.ts'
-import { withCurrentOrder } from '../../upgrade/former-order.ts'
-import { SINGLE_KEY, singleLecture } from '../../upgrade/former-storage.ts'
-import { readPreference } from '../store/memory.ts'
-import { BrowserStore, type Kept } from '../store/own-work/browser-store.ts'
-import { notStored } from '../store/own-work/sentences.ts'
-import { titleAmong, versionOfData } from '../store/own-work/versions.ts'
+import { orRefused } from '../../../scenario/document/refusal.ts'
+import { objectOf } from '../../../scenario/document/schema/base-schemas.ts'
+import { parseWithSchema } from '../../../scenario/document/schema/parse-with-schema.ts'
+import {
+  type LectureContents as Contents,
+  lectureContents,
+} from '../../../sharing/links/lecture.ts'
+import { withCurrentOrder } from '../../../sharing/upgrade/former-order.ts'
+import { SINGLE_KEY, singleLecture } from '../../../sharing/upgrade/former-storage.ts'
+import { readPreference } from '../../store/memory.ts'
+import { BrowserStore, type Kept } from '../../store/own-work/browser-store.ts'
+import { notStored } from '../../store/own-work/sentences.ts'
+import { titleAmong, versionOfData } from '../../store/own-work/versions.ts'
 
 export type KeptLecture = Kept<Contents>
 

@@ -1,5 +1,5 @@
 import { type ComponentProps, type ReactElement, useState } from 'react'
-import { TextField } from '../controls/fields.tsx'
+import { TextField } from '../../drawing/controls/fields.tsx'
 
 /** Shows what is typed until the field is left. The stored text follows a moment later, which would move the caret to the end. */
 export function TypedField({

@@ -2,9 +2,9 @@
 
 import { useEffect } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
-import { characterOf } from '../keyboard/key-character.ts'
-import type { Store } from '../store/app-state.ts'
-import { useAppStore } from '../store/context.ts'
+import { characterOf } from '../../site/keyboard/key-character.ts'
+import type { Store } from '../../store/app-state.ts'
+import { useAppStore } from '../../store/context.ts'
 import type { Direction } from './edit-history.ts'
 import { undoOrRedo } from './editing.ts'
 

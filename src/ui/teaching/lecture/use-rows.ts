@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import type { LectureContents } from '../../share/lecture.ts'
-import { useApp, useAppStore } from '../store/context.ts'
+import type { LectureContents } from '../../../sharing/links/lecture.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
 import { type Row, readRows } from './outline.ts'
 import { outlineHere, rowHere } from './outline-here.ts'
 import { learnOrder, showsOrder } from './played-order.ts'

@@ -1,30 +1,33 @@
 /** The side column while a lecturer's outline is open: the words of the page on screen, to be typed over. */
 
 import { type ReactElement, useMemo, useState } from 'react'
-import { asPlainText } from '../../document/annotation/unfinished-steps.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { type AnnotatedQuestion, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
-import { TAKEAWAY } from '../../document/story/pictures.ts'
-import type { PageWords } from '../../share/lecture.ts'
+import { asPlainText } from '../../../scenario/document/annotation/unfinished-steps.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import {
+  type AnnotatedQuestion,
+  TEXT_LIMITS,
+} from '../../../scenario/document/schema/annotation-schema.ts'
+import { TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
+import type { PageWords } from '../../../sharing/links/lecture.ts'
 import {
   captionOfPassages,
   lackOf,
   libraryWords,
   needsCheck,
   wordsOf,
-} from '../../share/lecture-words.ts'
+} from '../../../sharing/links/lecture-words.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { movingFocus } from '../../drawing/controls/focus.ts'
+import { Progress } from '../../lesson/story/progress.tsx'
+import { Prose } from '../../lesson/story/prose.tsx'
+import { StoryPane } from '../../lesson/story/story-pane.tsx'
+import { isVaried } from '../../store/changes/values.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { hasValuesOfPart } from '../../store/story/own-words.ts'
+import { figuresOfRun } from '../../store/story/page-text.ts'
+import { questionHere } from '../../store/story/questions.ts'
 import { EMPTY_CHOICE } from '../annotate/deciders.ts'
 import { QuestionForm } from '../annotate/question-form.tsx'
-import { Button } from '../controls/button.tsx'
-import { movingFocus } from '../controls/focus.ts'
-import { isVaried } from '../store/changes/values.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { hasValuesOfPart } from '../store/story/own-words.ts'
-import { figuresOfRun } from '../store/story/page-text.ts'
-import { questionHere } from '../store/story/questions.ts'
-import { Progress } from '../story/progress.tsx'
-import { Prose } from '../story/prose.tsx'
-import { StoryPane } from '../story/story-pane.tsx'
 import { editLecture } from './editing.ts'
 import { followsSkippedPage, type Row } from './outline.ts'
 import { useRewording, useRoomForOutline } from './outline-form.ts'

@@ -1,7 +1,7 @@
 /** Takes the files that are dropped on the marking page. It is in the first load, because the page itself may still be loading. */
 import type { StoreApi } from 'zustand/vanilla'
-import type { Store } from '../store/app-state.ts'
-import { markedLinkIn } from '../store/links/plain-links.ts'
+import type { Store } from '../../store/app-state.ts'
+import { markedLinkIn } from '../../store/links/plain-links.ts'
 
 export function listenToClassFiles(store: StoreApi<Store>): void {
   const take = (event: DragEvent): void => {

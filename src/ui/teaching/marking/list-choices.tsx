@@ -1,9 +1,13 @@
 /** Says how the list was read, and lets the teacher change it. Each change marks the list again. */
 import type { ReactElement } from 'react'
-import { ATTEMPT_POLICIES, type AttemptPolicy } from '../../marking/attempts.ts'
-import { type ColumnChoice, type Columns, NO_COLUMN } from '../../marking/intake/columns.ts'
-import { ENCODINGS, type Encoding } from '../../marking/intake/encodings.ts'
-import { LAYOUTS, type Layout } from '../../marking/intake/layout.ts'
+import { ATTEMPT_POLICIES, type AttemptPolicy } from '../../../many-runs/marking/attempts.ts'
+import {
+  type ColumnChoice,
+  type Columns,
+  NO_COLUMN,
+} from '../../../many-runs/marking/intake/columns.ts'
+import { ENCODINGS, type Encoding } from '../../../many-runs/marking/intake/encodings.ts'
+import { LAYOUTS, type Layout } from '../../../many-runs/marking/intake/layout.ts'
 import { mark, useSession } from './session.ts'
 
 const HEADING_CHARS_MAX = 60

@@ -1,11 +1,11 @@
 /** The page on which a teacher marks a class's links. */
 import { type ReactElement, useEffect, useLayoutEffect } from 'react'
-import { count } from '../../analysis/wording/numbers.ts'
-import type { AttemptPolicy } from '../../marking/attempts.ts'
-import { summaryOf } from '../../marking/reports.ts'
-import { Home } from '../chrome/home.tsx'
-import { Button } from '../controls/button.tsx'
-import { useApp, useAppStore } from '../store/context.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
+import type { AttemptPolicy } from '../../../many-runs/marking/attempts.ts'
+import { summaryOf } from '../../../many-runs/marking/reports.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { Home } from '../../site/chrome/home.tsx'
+import { useApp, useAppStore } from '../../store/context.ts'
 import { ListChoices } from './list-choices.tsx'
 import { MarksTable } from './marks-table.tsx'
 import {
@@ -18,7 +18,7 @@ import {
   setList,
   useSession,
 } from './session.ts'
-import '../controls/fields.css'
+import '../../drawing/controls/fields.css'
 import './marking.css'
 
 export function Marking(): ReactElement {

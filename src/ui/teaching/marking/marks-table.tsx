@@ -1,14 +1,14 @@
 /** The marks of a class. On a narrow screen, each row is a card. */
 import type { ReactElement } from 'react'
-import { ACTS, targetName } from '../../analysis/wording/describe-intervention.ts'
-import { withoutMarks } from '../../analysis/wording/marks.ts'
-import { count, shortTime } from '../../analysis/wording/numbers.ts'
-import type { Mark } from '../../marking/mark.ts'
-import { marksCsv } from '../../marking/reports.ts'
-import { parseIntervention } from '../../share/interventions.ts'
-import { Button } from '../controls/button.tsx'
-import { download } from '../controls/download.ts'
-import { ROLE } from '../lab/table-roles.ts'
+import { ACTS, targetName } from '../../../analysis/wording/describe-intervention.ts'
+import { withoutMarks } from '../../../analysis/wording/marks.ts'
+import { count, shortTime } from '../../../analysis/wording/numbers.ts'
+import type { Mark } from '../../../many-runs/marking/mark.ts'
+import { marksCsv } from '../../../many-runs/marking/reports.ts'
+import { parseIntervention } from '../../../sharing/links/interventions.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { download } from '../../drawing/controls/download.ts'
+import { ROLE } from '../../experimenting/lab/table-roles.ts'
 import type { Results } from './session.ts'
 
 const VERDICTS: Readonly<Record<Mark['verdict'], string>> = {

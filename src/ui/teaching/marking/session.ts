@@ -1,21 +1,21 @@
 /** The marking page's inputs and results. They outlive the screen, but are never stored: they name students. */
 import { create } from 'zustand'
-import { sentenceOf } from '../../marking/assignment.ts'
-import type { AttemptPolicy } from '../../marking/attempts.ts'
-import { type ClassList, readClassList } from '../../marking/class-list.ts'
-import type { ColumnChoice } from '../../marking/intake/columns.ts'
-import type { Encoding } from '../../marking/intake/encodings.ts'
-import type { Layout } from '../../marking/intake/layout.ts'
+import { sentenceOf } from '../../../many-runs/marking/assignment.ts'
+import type { AttemptPolicy } from '../../../many-runs/marking/attempts.ts'
+import { type ClassList, readClassList } from '../../../many-runs/marking/class-list.ts'
+import type { ColumnChoice } from '../../../many-runs/marking/intake/columns.ts'
+import type { Encoding } from '../../../many-runs/marking/intake/encodings.ts'
+import type { Layout } from '../../../many-runs/marking/intake/layout.ts'
 import {
   FILE_BYTES_MAX,
   FILES_MAX,
   TOO_LARGE,
   TOO_MANY_FILES,
-} from '../../marking/intake/limits.ts'
-import type { ListFile } from '../../marking/intake/zip.ts'
-import { type Mark, markClass, openAssignment } from '../../marking/mark.ts'
+} from '../../../many-runs/marking/intake/limits.ts'
+import type { ListFile } from '../../../many-runs/marking/intake/zip.ts'
+import { type Mark, markClass, openAssignment } from '../../../many-runs/marking/mark.ts'
+import { readPreference } from '../../store/memory.ts'
 import { pageAddress, parseBase } from '../share/addresses.ts'
-import { readPreference } from '../store/memory.ts'
 import { pageSimulator } from './simulator.ts'
 
 export interface Results {

@@ -1,11 +1,11 @@
 /** Judges in one worker, which lives until the signal is aborted. */
 
-import type { Simulator } from '../../marking/assignment.ts'
-import { CHECK_RUNS } from '../../search/results/check.ts'
-import { checkInWorkers } from '../../worker/client-pool.ts'
-import type { FromSimulator, ToWorker } from '../../worker/messages.ts'
-import { startWorker } from '../../worker/start.ts'
-import { findScenario } from '../loading/library.ts'
+import type { Simulator } from '../../../many-runs/marking/assignment.ts'
+import { CHECK_RUNS } from '../../../many-runs/search/results/check.ts'
+import { checkInWorkers } from '../../../worker/client-pool.ts'
+import type { FromSimulator, ToWorker } from '../../../worker/messages.ts'
+import { startWorker } from '../../../worker/start.ts'
+import { findScenario } from '../../site/loading/library.ts'
 
 /** `failed` reports a worker that cannot start, which is no student's fault. */
 export function pageSimulator(signal: AbortSignal, failed: (sentence: string) => void): Simulator {

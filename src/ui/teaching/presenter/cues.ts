@@ -1,20 +1,21 @@
 /** What the presenter's window says about the page on screen. The class sees none of it. */
 
-import { filledText } from '../../analysis/story/placeholders.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { TAKEAWAY } from '../../document/story/pictures.ts'
-import type { LecturePart } from '../../share/lecture.ts'
-import { shownPagesOf } from '../../share/lecture-pages.ts'
-import { wordsOf } from '../../share/lecture-words.ts'
-import { withLineNumber } from '../../what-if/results/window-list.ts'
-import { harmSentence } from '../experiment/harms.tsx'
-import { placeInPath } from '../gallery/path.ts'
-import { gallery } from '../loading/library.ts'
-import type { AppState } from '../store/app-state.ts'
-import { experimentIndex, explanationHere, isAtResult } from '../store/changes/experiment.ts'
-import { mapChoice, mapLines } from '../store/changes/what-if.ts'
-import { type Bookmark, lastBookmark } from '../store/modes/bookmark.ts'
-import { staysInLesson, successorLabel } from '../store/modes/left-pages.ts'
+import { filledText } from '../../../analysis/story/placeholders.ts'
+import { withLineNumber } from '../../../many-runs/what-if/results/window-list.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
+import type { LecturePart } from '../../../sharing/links/lecture.ts'
+import { shownPagesOf } from '../../../sharing/links/lecture-pages.ts'
+import { wordsOf } from '../../../sharing/links/lecture-words.ts'
+import { harmSentence } from '../../experimenting/experiment/harms.tsx'
+import { textOf } from '../../experimenting/what-if/case-words.ts'
+import { placeInPath } from '../../site/gallery/path.ts'
+import { gallery } from '../../site/loading/library.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { experimentIndex, explanationHere, isAtResult } from '../../store/changes/experiment.ts'
+import { mapChoice, mapLines } from '../../store/changes/what-if.ts'
+import { type Bookmark, lastBookmark } from '../../store/modes/bookmark.ts'
+import { staysInLesson, successorLabel } from '../../store/modes/left-pages.ts'
 import {
   answerHere,
   experimentHere,
@@ -22,21 +23,20 @@ import {
   isOnPage,
   type Place,
   placeOf,
-} from '../store/modes/mode.ts'
-import { isReplayed } from '../store/modes/replay.ts'
-import { isLastPageOfPart } from '../store/modes/story.ts'
-import { shownLines } from '../store/pictures/experiment-focus.ts'
-import { decodedPart, isOnOwnPage, partBeside, partHere } from '../store/story/lecture-part.ts'
+} from '../../store/modes/mode.ts'
+import { isReplayed } from '../../store/modes/replay.ts'
+import { isLastPageOfPart } from '../../store/modes/story.ts'
+import { shownLines } from '../../store/pictures/experiment-focus.ts'
+import { decodedPart, isOnOwnPage, partBeside, partHere } from '../../store/story/lecture-part.ts'
 import {
   allFeedback,
   figuresOfRun,
   joinTexts,
   pageText,
   takeawayTitle,
-} from '../store/story/page-text.ts'
-import { missingAnswerReason, questionHere } from '../store/story/questions.ts'
-import { pageHere } from '../store/story/steps.ts'
-import { textOf } from '../what-if/case-words.ts'
+} from '../../store/story/page-text.ts'
+import { missingAnswerReason, questionHere } from '../../store/story/questions.ts'
+import { pageHere } from '../../store/story/steps.ts'
 
 /** Each field is text, so that the window is redrawn only when its words change. A part that is empty is not shown. */
 export interface Cues {

@@ -1,11 +1,11 @@
 /** A still picture of the next page. */
 
 import { memo, type ReactElement, useEffect, useState } from 'react'
-import { LessonSvg } from '../picture/lesson-svg.tsx'
-import type { AppState } from '../store/app-state.ts'
-import { withCauses } from '../store/pictures/experiment-focus.ts'
-import { loadPlotsHere, pictureRuns } from '../store/pictures/step-focus.ts'
-import { withCharts } from '../timeline/page-charts.ts'
+import { LessonSvg } from '../../drawing/picture/lesson-svg.tsx'
+import type { AppState } from '../../store/app-state.ts'
+import { withCauses } from '../../store/pictures/experiment-focus.ts'
+import { loadPlotsHere, pictureRuns } from '../../store/pictures/step-focus.ts'
+import { withCharts } from '../../views/timeline/page-charts.ts'
 
 /** It is laid out as on a projector of 1280 × 720 pixels, and then scaled. */
 const SIZE = { width: 930, height: 650 }

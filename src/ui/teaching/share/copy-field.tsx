@@ -1,6 +1,6 @@
 /** A text with the button that copies it. If the browser refuses, the text is selected instead. */
 import { type ReactElement, useRef, useState } from 'react'
-import { Button } from '../controls/button.tsx'
+import { Button } from '../../drawing/controls/button.tsx'
 
 interface CopyProps {
   readonly label: string

@@ -1,14 +1,14 @@
 /** The export buttons of Share, in a fold below the link. */
 
 import type { ReactElement } from 'react'
-import type { Edition } from '../../share/students-steps.ts'
-import { isTyped } from '../../trace/run-inputs.ts'
-import { Button } from '../controls/button.tsx'
-import { download } from '../controls/download.ts'
-import { IS_FULL_SITE, useOffline } from '../loading/offline.ts'
-import { useAppStore } from '../store/context.ts'
-import { titleHere } from '../store/own-scenario.ts'
-import { isAssessed } from '../store/scenario.ts'
+import type { Edition } from '../../../sharing/links/students-steps.ts'
+import { isTyped } from '../../../simulation/trace/run-inputs.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { download } from '../../drawing/controls/download.ts'
+import { IS_FULL_SITE, useOffline } from '../../site/loading/offline.ts'
+import { useAppStore } from '../../store/context.ts'
+import { titleHere } from '../../store/own-scenario.ts'
+import { isAssessed } from '../../store/scenario.ts'
 import { iframeCode } from './addresses.ts'
 import { CopyField } from './copy-field.tsx'
 import { FILES, failedToLoad, fileStem } from './files.ts'
@@ -17,7 +17,7 @@ import { PagesRow } from './pages-row.tsx'
 import { type Task, useTask } from './use-task.ts'
 
 const saveDissector: Task = async () => {
-  const { DISSECTOR, DISSECTOR_FILE } = await import('../../export/dissector.ts').catch(
+  const { DISSECTOR, DISSECTOR_FILE } = await import('../../../sharing/export/dissector.ts').catch(
     failedToLoad,
   )
   download(DISSECTOR_FILE, new Blob([DISSECTOR], { type: 'text/x-lua' }))

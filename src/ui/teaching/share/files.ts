@@ -1,13 +1,13 @@
 /** The files that Share saves. Each exporter loads when it is first used. */
 
-import { fileStemOf, slugOf } from '../../document/file-names.ts'
-import { DOCUMENT_BYTES_MAX } from '../../document/loading/load.ts'
-import { withSession } from '../../document/with-session.ts'
-import { type Edition, WITHOUT_NOTES } from '../../share/students-steps.ts'
-import { isTyped } from '../../trace/run-inputs.ts'
-import { scenarioFile } from '../own-scenario/scenario-file.ts'
-import type { AppState, RunView } from '../store/app-state.ts'
-import { loadFailure } from '../store/load-failure.ts'
+import { fileStemOf, slugOf } from '../../../scenario/document/file-names.ts'
+import { DOCUMENT_BYTES_MAX } from '../../../scenario/document/loading/load.ts'
+import { withSession } from '../../../scenario/document/with-session.ts'
+import { type Edition, WITHOUT_NOTES } from '../../../sharing/links/students-steps.ts'
+import { isTyped } from '../../../simulation/trace/run-inputs.ts'
+import { scenarioFile } from '../../authoring/own-scenario/scenario-file.ts'
+import type { AppState, RunView } from '../../store/app-state.ts'
+import { loadFailure } from '../../store/load-failure.ts'
 import { placeOfValues, workOnScreen } from './omitted-work.ts'
 import { studentsScenario } from './students-work.ts'
 
@@ -70,12 +70,14 @@ export const FILES = {
   },
   async pcapng(state) {
     const { trace, setup } = finishedRun(state)
-    const { pcapng } = await import('../../export/pcapng.ts').catch(failedToLoad)
+    const { pcapng } = await import('../../../sharing/export/pcapng.ts').catch(failedToLoad)
     return collect(pcapng(trace, setup), 'application/x-pcapng')
   },
   async 'trace.json'(state) {
     const { trace, setup } = finishedRun(state)
-    const { traceEvents } = await import('../../export/trace-events.ts').catch(failedToLoad)
+    const { traceEvents } = await import('../../../sharing/export/trace-events.ts').catch(
+      failedToLoad,
+    )
     return collect(traceEvents(trace, setup), 'application/json')
   },
   async json(state, edition = WITHOUT_NOTES) {

@@ -1,7 +1,8 @@
 /** Links that open a lesson or challenge at its start. */
-import { BEGIN } from '../../analysis/cursors.ts'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
+import { BEGIN } from '../../../analysis/cursors.ts'
+import { startOf } from '../../../many-runs/search/results/challenge.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import {
   isComposed,
   namedInputs,
@@ -9,13 +10,12 @@ import {
   runOfStep,
   TAKEAWAY,
   takeawayPicture,
-} from '../../document/story/pictures.ts'
-import { startOf } from '../../search/results/challenge.ts'
-import { type LinkState, USUAL_VIEW } from '../../share/state.ts'
-import type { Opening } from '../store/app-state.ts'
-import { mainOf } from '../store/links/link.ts'
-import { openedRun } from '../store/links/opening.ts'
-import { openedPage } from '../store/story/pages.ts'
+} from '../../../scenario/document/story/pictures.ts'
+import { type LinkState, USUAL_VIEW } from '../../../sharing/links/state.ts'
+import type { Opening } from '../../store/app-state.ts'
+import { mainOf } from '../../store/links/link.ts'
+import { openedRun } from '../../store/links/opening.ts'
+import { openedPage } from '../../store/story/pages.ts'
 
 /** Keeps the settings of the main run, but not the user's faults, which may be a solution. */
 export function fromStart(

@@ -1,12 +1,12 @@
 /** A “What if?” map on paper, with the text of every case. */
 
 import type { ReactElement } from 'react'
-import { directionOf } from '../../base/text-direction.ts'
-import { instantsNote } from '../../what-if/results/window-list.ts'
-import { RUNS_MAX } from '../../what-if/results/windows.ts'
-import { Bold } from '../controls/bold.tsx'
-import { MapSvg, mapPages } from '../what-if/map-pages.tsx'
-import { LineNumber } from '../what-if/window-marks.tsx'
+import { directionOf } from '../../../base/text-direction.ts'
+import { instantsNote } from '../../../many-runs/what-if/results/window-list.ts'
+import { RUNS_MAX } from '../../../many-runs/what-if/results/windows.ts'
+import { Bold } from '../../drawing/controls/bold.tsx'
+import { MapSvg, mapPages } from '../../experimenting/what-if/map-pages.tsx'
+import { LineNumber } from '../../experimenting/what-if/window-marks.tsx'
 import { type LessonMap, type MapCase, mappedRunSentence } from './lesson-maps.ts'
 
 const PICTURE = { width: 1100, height: 400 }

@@ -1,8 +1,8 @@
 /** The notes on a whole lesson, on paper: those to read before its steps, and those to read after them. */
 
 import { Fragment, type ReactElement } from 'react'
-import { Bold } from '../controls/bold.tsx'
-import { ReadingList } from '../story/reading-list.tsx'
+import { Bold } from '../../drawing/controls/bold.tsx'
+import { ReadingList } from '../../lesson/story/reading-list.tsx'
 import { type At, Text } from './handout-text.tsx'
 
 /** The problem's description often outlines its solution, so it is only in a handout that `isWhole`. */

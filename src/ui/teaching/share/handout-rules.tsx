@@ -1,11 +1,11 @@
 /** A picture shows one part of the rules, so a handout adds the parts that none of its steps shows. */
 import type { ReactElement } from 'react'
-import { openPartOf } from '../../analysis/rules/open-part.ts'
-import { linesOfPart } from '../../analysis/rules/plain-text.ts'
-import { directionOf } from '../../base/text-direction.ts'
-import { partTitle, RULE_PARTS } from '../../trace/run-rules.ts'
-import { drawsRules } from '../picture/draws-rules.ts'
-import { pictureRuns } from '../store/pictures/step-focus.ts'
+import { openPartOf } from '../../../analysis/rules/open-part.ts'
+import { linesOfPart } from '../../../analysis/rules/plain-text.ts'
+import { directionOf } from '../../../base/text-direction.ts'
+import { partTitle, RULE_PARTS } from '../../../simulation/trace/run-rules.ts'
+import { drawsRules } from '../../drawing/picture/draws-rules.ts'
+import { pictureRuns } from '../../store/pictures/step-focus.ts'
 import type { WalkedLesson } from './walk-lesson.ts'
 
 export function RemainingRules({ steps }: Pick<WalkedLesson, 'steps'>): ReactElement[] {

@@ -1,14 +1,14 @@
 /** Decides what a handout or a deck has of each step. There a student can read ahead, so later steps must not answer a question. */
 
-import type { Prediction, ScenarioDocument } from '../../document/document.ts'
-import { answeringInputs } from '../../document/story/pages.ts'
-import { playsNothing, runKey } from '../../document/story/pictures.ts'
-import type { AppState } from '../store/app-state.ts'
-import { figuresHere, secondRunOf } from '../store/pictures/step-focus.ts'
-import { isRound } from '../store/scenario.ts'
-import { pageText } from '../store/story/page-text.ts'
-import { isOfThisRun, questionHere } from '../store/story/questions.ts'
-import { stepHere } from '../store/story/steps.ts'
+import type { Prediction, ScenarioDocument } from '../../../scenario/document/document.ts'
+import { answeringInputs } from '../../../scenario/document/story/pages.ts'
+import { playsNothing, runKey } from '../../../scenario/document/story/pictures.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { figuresHere, secondRunOf } from '../../store/pictures/step-focus.ts'
+import { isRound } from '../../store/scenario.ts'
+import { pageText } from '../../store/story/page-text.ts'
+import { isOfThisRun, questionHere } from '../../store/story/questions.ts'
+import { stepHere } from '../../store/story/steps.ts'
 import { showsTakeaway, type WalkedLesson } from './walk-lesson.ts'
 
 type WalkedStep = WalkedLesson['steps'][number]

@@ -1,9 +1,9 @@
 /** A lesson's text on paper, with the values of its run. */
 
 import type { ReactElement } from 'react'
-import { Paragraphs } from '../controls/paragraphs.tsx'
-import type { AppState } from '../store/app-state.ts'
-import { filledHere } from '../store/story/page-text.ts'
+import { Paragraphs } from '../../drawing/controls/paragraphs.tsx'
+import type { AppState } from '../../store/app-state.ts'
+import { filledHere } from '../../store/story/page-text.ts'
 
 export interface At {
   readonly state: AppState

@@ -1,26 +1,26 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test, vi } from 'vitest'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import { isInRound } from '../../experiment/cases.ts'
-import { library, libraryDocument } from '../../registry/catalogue.ts'
-import { sampleOfLessons } from '../../testing/harness/sweep-size.ts'
-import { testPage } from '../../testing/page/page.ts'
-import { faultMapOf, tryPoint } from '../../what-if/fault-map.ts'
-import { secondRunOf } from '../store/pictures/step-focus.ts'
-import { questionHere } from '../store/story/questions.ts'
-import { stepHere } from '../store/story/steps.ts'
-import { mapPages } from '../what-if/map-pages.tsx'
+import { isInRound } from '../../../explanation/cases.ts'
+import { faultMapOf, tryPoint } from '../../../many-runs/what-if/fault-map.ts'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
+import { library, libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { sampleOfLessons } from '../../../testing/harness/sweep-size.ts'
+import { testPage } from '../../../testing/page/page.ts'
+import { mapPages } from '../../experimenting/what-if/map-pages.tsx'
+import { secondRunOf } from '../../store/pictures/step-focus.ts'
+import { questionHere } from '../../store/story/questions.ts'
+import { stepHere } from '../../store/story/steps.ts'
 import { Handout } from './handout.tsx'
 import { lessonMaps } from './lesson-maps.ts'
 import { walkLesson } from './walk-lesson.ts'
 
-vi.mock('../picture/lesson-svg.tsx', () => ({
+vi.mock('../../drawing/picture/lesson-svg.tsx', () => ({
   // Each picture is printed as the fingerprints of the runs that it draws.
   LessonSvg: ({ runs }) =>
     runs.map(({ model }) => `[picture ${fingerprints.get(model.trace)} end]`),
 }))
-vi.mock('../../worker/client-pool.ts', async (original) => ({
+vi.mock('../../../worker/client-pool.ts', async (original) => ({
   ...(await original()),
   runMap: ({ job }, listener) => {
     void faultMapOf(job.document, job.inputs, job.kind).then(async (map) => {

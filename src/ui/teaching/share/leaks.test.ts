@@ -1,26 +1,26 @@
 // Whatever a teacher does, and in whichever order, nothing that students get holds a private word.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { loadDocument } from '../../document/loading/load.ts'
-import { readClassList } from '../../marking/class-list.ts'
-import { markClass, openAssignment } from '../../marking/mark.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { WITHOUT_NOTES } from '../../share/students-steps.ts'
-import { marksIn } from '../../testing/fixtures/private-lecture.ts'
+import { readClassList } from '../../../many-runs/marking/class-list.ts'
+import { markClass, openAssignment } from '../../../many-runs/marking/mark.ts'
+import { loadDocument } from '../../../scenario/document/loading/load.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { WITHOUT_NOTES } from '../../../sharing/links/students-steps.ts'
+import { marksIn } from '../../../testing/fixtures/private-lecture.ts'
 import {
   emptyBrowser,
   TEACHERS_ACTIONS,
   teacherTab,
   walkAsTeacher,
-} from '../../testing/page/teacher-walk.ts'
-import { simulator } from '../../testing/samples/class-lists.ts'
+} from '../../../testing/page/teacher-walk.ts'
+import { simulator } from '../../../testing/samples/class-lists.ts'
+import { entryLinksOf } from '../../store/links/entry-links.ts'
+import { linkOf } from '../../store/links/link.ts'
 import { addAllPages, addToCurrentLecture } from '../lecture/adding.ts'
 import { lectureText } from '../lecture/lecture-file.ts'
 import { changeStep } from '../lecture/own-steps.ts'
 import { rewordRow } from '../lecture/rewording.ts'
 import { skipRow } from '../lecture/row-edits.ts'
 import { storedLectures } from '../lecture/stored-lecture.ts'
-import { entryLinksOf } from '../store/links/entry-links.ts'
-import { linkOf } from '../store/links/link.ts'
 import { FILES, textForEditor } from './files.ts'
 import { addressInLesson, addressOfPage } from './page-link.ts'
 import { LARGE_QR_MAX_LENGTH } from './qr-code.tsx'

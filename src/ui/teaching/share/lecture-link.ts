@@ -1,7 +1,7 @@
-import type { LectureContents } from '../../share/lecture.ts'
-import { encodeLink } from '../../share/link.ts'
-import { CARRIER } from '../../share/payloads.ts'
-import { startOfLecture } from '../../share/students-edition.ts'
+import type { LectureContents } from '../../../sharing/links/lecture.ts'
+import { encodeLink } from '../../../sharing/links/link.ts'
+import { CARRIER } from '../../../sharing/links/payloads.ts'
+import { startOfLecture } from '../../../sharing/links/students-edition.ts'
 
 /** The link that opens a lecture at its first page, in the edition that it is given. Null if the link of that part is damaged. */
 export function linkToStart({ title, lessons }: LectureContents): string | null {

@@ -1,26 +1,34 @@
 /** Makes a lesson's “What if?” maps away from the screen, for an export. `mapPages` draws them. */
 
-import { filledText } from '../../analysis/story/placeholders.ts'
-import { paragraphsOf } from '../../base/marked-text.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { FAULT_KINDS, type FaultKind } from '../../document/fault-kinds.ts'
-import type { CaseRound } from '../../document/schema/case-schema.ts'
-import { inputsOfRound, roundsInOrder } from '../../document/story/case-rounds.ts'
-import { runOfStep } from '../../document/story/pictures.ts'
-import { type FaultPoint, stretchOf } from '../../experiment/fault-points.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
-import { linesOf, type MapLine, type MapProgress } from '../../what-if/results/window-list.ts'
-import { type FaultOutcome, type MapJob, RUNS_MAX } from '../../what-if/results/windows.ts'
-import { SimulationClient } from '../../worker/client.ts'
-import { runMap } from '../../worker/client-pool.ts'
-import { loadLessonModel } from '../picture/load-model.ts'
-import type { RunView } from '../store/app-state.ts'
-import { collect } from '../store/runs/run-view.ts'
-import { figuresOfRun } from '../store/story/page-text.ts'
-import { textOf } from '../what-if/case-words.ts'
-import { KIND_QUESTIONS } from '../what-if/kinds.ts'
-import type { TriedMap } from '../what-if/map-pages.tsx'
-import { endOfPoints } from '../what-if/window-places.ts'
+import { filledText } from '../../../analysis/story/placeholders.ts'
+import { paragraphsOf } from '../../../base/marked-text.ts'
+import { type FaultPoint, stretchOf } from '../../../explanation/fault-points.ts'
+import {
+  linesOf,
+  type MapLine,
+  type MapProgress,
+} from '../../../many-runs/what-if/results/window-list.ts'
+import {
+  type FaultOutcome,
+  type MapJob,
+  RUNS_MAX,
+} from '../../../many-runs/what-if/results/windows.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { FAULT_KINDS, type FaultKind } from '../../../scenario/document/fault-kinds.ts'
+import type { CaseRound } from '../../../scenario/document/schema/case-schema.ts'
+import { inputsOfRound, roundsInOrder } from '../../../scenario/document/story/case-rounds.ts'
+import { runOfStep } from '../../../scenario/document/story/pictures.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import { SimulationClient } from '../../../worker/client.ts'
+import { runMap } from '../../../worker/client-pool.ts'
+import { loadLessonModel } from '../../drawing/picture/load-model.ts'
+import { textOf } from '../../experimenting/what-if/case-words.ts'
+import { KIND_QUESTIONS } from '../../experimenting/what-if/kinds.ts'
+import type { TriedMap } from '../../experimenting/what-if/map-pages.tsx'
+import { endOfPoints } from '../../experimenting/what-if/window-places.ts'
+import type { RunView } from '../../store/app-state.ts'
+import { collect } from '../../store/runs/run-view.ts'
+import { figuresOfRun } from '../../store/story/page-text.ts'
 
 export interface MapCase {
   readonly line: MapLine

@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react'
-import { IS_FULL_SITE } from '../loading/offline.ts'
-import { withPreview } from '../loading/preview-address.ts'
+import { IS_FULL_SITE } from '../../site/loading/offline.ts'
+import { withPreview } from '../../site/loading/preview-address.ts'
 import { CopyField } from './copy-field.tsx'
 
 /** Only the link that is copied may be pasted into a chat. A QR code, an embed and an export keep the shorter address. */

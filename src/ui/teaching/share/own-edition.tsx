@@ -1,9 +1,9 @@
 /** The teacher's edition in Share: a link, and for a lecture a file, that hold everything. */
 
 import type { ReactElement } from 'react'
-import { decodeLink } from '../../share/link.ts'
+import { decodeLink } from '../../../sharing/links/link.ts'
+import { useAppStore } from '../../store/context.ts'
 import { saveLecture } from '../lecture/lecture-file.ts'
-import { useAppStore } from '../store/context.ts'
 import { CopyField } from './copy-field.tsx'
 import { SaveButton } from './save-button.tsx'
 

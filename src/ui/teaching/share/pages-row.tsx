@@ -1,9 +1,9 @@
 /** The buttons of Share that export slides and a handout, the ticks that they share, and the progress of the slides. */
 import { type ReactElement, useEffect, useRef, useState } from 'react'
-import type { Edition } from '../../share/students-steps.ts'
-import { Button } from '../controls/button.tsx'
-import { canMap, showsMap } from '../store/changes/what-if.ts'
-import { useAppStore } from '../store/context.ts'
+import type { Edition } from '../../../sharing/links/students-steps.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { canMap, showsMap } from '../../store/changes/what-if.ts'
+import { useAppStore } from '../../store/context.ts'
 import { reachOf } from './addresses.ts'
 import { lectureHere } from './deck/deck-contents.ts'
 import { failedToLoad } from './files.ts'

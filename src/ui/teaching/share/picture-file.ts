@@ -1,8 +1,8 @@
 /** The picture on screen as a file that needs no style sheet. */
-import { instantsNote, lineText } from '../../what-if/results/window-list.ts'
-import type { AppState } from '../store/app-state.ts'
-import { isMapping, mapLines, showsMap } from '../store/changes/what-if.ts'
-import { KIND_QUESTIONS } from '../what-if/kinds.ts'
+import { instantsNote, lineText } from '../../../many-runs/what-if/results/window-list.ts'
+import { KIND_QUESTIONS } from '../../experimenting/what-if/kinds.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { isMapping, mapLines, showsMap } from '../../store/changes/what-if.ts'
 import { copyOfScreen } from './screen-copy.ts'
 
 const PNG_SCALE = 2

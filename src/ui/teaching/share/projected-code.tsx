@@ -1,8 +1,8 @@
 /** What the class sees of Share in Present: a QR code that can be scanned from the back row. */
 
 import type { ReactElement } from 'react'
-import { Button } from '../controls/button.tsx'
-import { Dialog } from '../dialogs/dialog.tsx'
+import { Button } from '../../drawing/controls/button.tsx'
+import { Dialog } from '../../site/dialogs/dialog.tsx'
 import { LinkField } from './link-field.tsx'
 import { QrCode } from './qr-code.tsx'
 

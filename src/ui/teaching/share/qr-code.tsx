@@ -1,6 +1,6 @@
 import { type ReactElement, useId } from 'react'
 import { encode } from 'uqr'
-import { Button } from '../controls/button.tsx'
+import { Button } from '../../drawing/controls/button.tsx'
 
 /** A denser code can be scanned only if it is large. */
 export const QR_MAX_LENGTH = 300

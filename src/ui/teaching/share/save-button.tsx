@@ -1,5 +1,5 @@
 import { type ReactElement, useState } from 'react'
-import { Button } from '../controls/button.tsx'
+import { Button } from '../../drawing/controls/button.tsx'
 
 interface Props {
   readonly label: string

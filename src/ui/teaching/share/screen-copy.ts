@@ -1,8 +1,8 @@
 /** Copies the drawings on screen into one SVG. They keep their size, because at another size a drawing has room for other events. */
-import { stillOf } from '../picture/lesson-svg.tsx'
-import { panelsIn } from '../picture/shown-panels.ts'
-import { FONT, textWidth } from '../picture/text.ts'
-import { plainWords } from '../picture/words/words.ts'
+import { stillOf } from '../../drawing/picture/lesson-svg.tsx'
+import { panelsIn } from '../../drawing/picture/shown-panels.ts'
+import { FONT, textWidth } from '../../drawing/picture/text.ts'
+import { plainWords } from '../../drawing/picture/words/words.ts'
 import { renderOffPage } from './render-off-page.ts'
 
 const SVG = 'http://www.w3.org/2000/svg'

@@ -1,10 +1,10 @@
 /** The links that open a typed session at its start, with its actions or without them. */
-import { BEGIN } from '../../analysis/cursors.ts'
-import type { LinkState } from '../../share/state.ts'
-import type { AppState } from '../store/app-state.ts'
-import { runModeOf } from '../store/modes/mode.ts'
-import { startOfReplay } from '../store/modes/replay.ts'
-import { openingLines } from '../store/modes/shell.ts'
+import { BEGIN } from '../../../analysis/cursors.ts'
+import type { LinkState } from '../../../sharing/links/state.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { runModeOf } from '../../store/modes/mode.ts'
+import { startOfReplay } from '../../store/modes/replay.ts'
+import { openingLines } from '../../store/modes/shell.ts'
 
 /** A session in a lecture, or among a teacher's steps, is shared with those. */
 export const isSession = (state: AppState): boolean =>

@@ -1,13 +1,13 @@
 /** The part of Share that chooses where the link opens. */
 import { type ReactElement, useId } from 'react'
-import { TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
-import { TextField } from '../controls/fields.tsx'
-import { reword } from '../own-scenario/keeping.ts'
-import { KeepingNote } from '../own-scenario/keeping-note.tsx'
-import type { AppState } from '../store/app-state.ts'
-import { userFaults } from '../store/changes/faults.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { offersTitle } from '../store/own-scenario.ts'
+import { TEXT_LIMITS } from '../../../scenario/document/schema/annotation-schema.ts'
+import { reword } from '../../authoring/own-scenario/keeping.ts'
+import { KeepingNote } from '../../authoring/own-scenario/keeping-note.tsx'
+import { TextField } from '../../drawing/controls/fields.tsx'
+import type { AppState } from '../../store/app-state.ts'
+import { userFaults } from '../../store/changes/faults.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { offersTitle } from '../../store/own-scenario.ts'
 import { isSession } from './session-link.ts'
 
 /** `start` leaves out the user's actions, and `replay` has them still to come. */

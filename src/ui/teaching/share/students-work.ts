@@ -1,17 +1,17 @@
 /** The students' edition of what is on screen, from which every link and export of Share is made. */
 
-import type { LectureContents } from '../../share/lecture.ts'
-import { CARRIER } from '../../share/payloads.ts'
-import type { LinkState } from '../../share/state.ts'
+import type { LectureContents } from '../../../sharing/links/lecture.ts'
+import { CARRIER } from '../../../sharing/links/payloads.ts'
+import type { LinkState } from '../../../sharing/links/state.ts'
 import {
   lectureForStudents,
   showsPrivatePage,
   studentsEdition,
-} from '../../share/students-edition.ts'
-import type { Edition } from '../../share/students-steps.ts'
-import type { AppState } from '../store/app-state.ts'
-import { linkStateOf, withAnnotation } from '../store/links/link.ts'
-import '../store/links/own-document.ts'
+} from '../../../sharing/links/students-edition.ts'
+import type { Edition } from '../../../sharing/links/students-steps.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { linkStateOf, withAnnotation } from '../../store/links/link.ts'
+import '../../store/links/own-document.ts'
 
 /** The teacher's edition. Null if no scenario is open. */
 export function linkOnScreen(state: AppState): LinkState | null {

@@ -1,19 +1,19 @@
 // Whatever a teacher does not mean as emphasis or as a placeholder appears as it was typed.
 
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
-import { declaredRules } from '../../document/rules/rule-runs.ts'
-import { library } from '../../registry/catalogue.ts'
-import { pageUser } from '../../testing/page/page-user.ts'
-import { withRuleNumbers } from '../../trace/rule-citations.ts'
-import { showStep } from '../store/story/step-runs.ts'
-import { Announcements } from '../story/announcements.tsx'
-import { NotesPane } from '../story/notes-pane.tsx'
+import { HOST_LIMITS, loadDocument } from '../../../scenario/document/loading/load.ts'
+import { declaredRules } from '../../../scenario/document/rules/rule-runs.ts'
+import { library } from '../../../scenario/registry/catalogue.ts'
+import { withRuleNumbers } from '../../../simulation/trace/rule-citations.ts'
+import { pageUser } from '../../../testing/page/page-user.ts'
+import { Announcements } from '../../lesson/story/announcements.tsx'
+import { NotesPane } from '../../lesson/story/notes-pane.tsx'
+import { showStep } from '../../store/story/step-runs.ts'
 import { lessonSlides } from './deck/lesson-slides.ts'
 import { textOf } from './deck/slide.ts'
 import { Handout } from './handout.tsx'
 import { lessonOpening, walkLesson } from './walk-lesson.ts'
-import '../store/links/own-document.ts'
+import '../../store/links/own-document.ts'
 
 const PARTS = { answers: true, notes: true, map: false }
 

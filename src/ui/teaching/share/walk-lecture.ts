@@ -1,15 +1,15 @@
 /** Goes through the parts of a lecture that are not skipped, for a deck or a handout. */
-import type { LectureContents, LecturePart } from '../../share/lecture.ts'
-import { isSameLesson, linkOfPart } from '../../share/lecture-pages.ts'
-import { findScenario } from '../loading/library.ts'
-import type { AppState, Opening } from '../store/app-state.ts'
-import { mainInputsOf } from '../store/links/lecture.ts'
-import { readLink } from '../store/links/link.ts'
-import { isRound } from '../store/scenario.ts'
-import { isOwnPage, lessonStarts } from '../store/story/lecture-part.ts'
-import { questionHere } from '../store/story/questions.ts'
+import type { LectureContents, LecturePart } from '../../../sharing/links/lecture.ts'
+import { isSameLesson, linkOfPart } from '../../../sharing/links/lecture-pages.ts'
+import { findScenario } from '../../site/loading/library.ts'
+import type { AppState, Opening } from '../../store/app-state.ts'
+import { mainInputsOf } from '../../store/links/lecture.ts'
+import { readLink } from '../../store/links/link.ts'
+import { isRound } from '../../store/scenario.ts'
+import { isOwnPage, lessonStarts } from '../../store/story/lecture-part.ts'
+import { questionHere } from '../../store/story/questions.ts'
 import { lessonOpening, type WalkedLesson, walkLesson } from './walk-lesson.ts'
-import '../store/links/own-document.ts'
+import '../../store/links/own-document.ts'
 
 export interface WalkedPart {
   readonly part: LecturePart

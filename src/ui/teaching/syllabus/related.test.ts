@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { lectures, searchable } from '../../registry/catalogue.ts'
+import { lectures, searchable } from '../../../scenario/registry/catalogue.ts'
 import { relatedLessons } from './related.ts'
 
 test('the lecture on replication refers to the lessons on replication in other lectures', () => {

@@ -1,9 +1,9 @@
 /** The page that maps syllabus topics to lessons. */
 import { type ReactElement, useLayoutEffect } from 'react'
-import { Home } from '../chrome/home.tsx'
-import { ScenarioLink } from '../gallery/cards.tsx'
-import { useRestoredPosition } from '../gallery/state.ts'
-import { cardsOf } from '../loading/library.ts'
+import { Home } from '../../site/chrome/home.tsx'
+import { ScenarioLink } from '../../site/gallery/cards.tsx'
+import { useRestoredPosition } from '../../site/gallery/state.ts'
+import { cardsOf } from '../../site/loading/library.ts'
 import { AREAS, type Area, NOT_TAUGHT, type Topic } from './topics.ts'
 import './syllabus.css'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { library } from '../../registry/catalogue.ts'
+import { library } from '../../../scenario/registry/catalogue.ts'
 import { AREAS } from './topics.ts'
 
 test('the syllabus lists every lesson of the library', () => {

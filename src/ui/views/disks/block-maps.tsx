@@ -8,22 +8,22 @@ import {
   useRef,
   useState,
 } from 'react'
-import { BLOCK_MARKS } from '../../analysis/disks/block-history.ts'
+import { BLOCK_MARKS } from '../../../analysis/disks/block-history.ts'
 import {
   type BlockMap,
   blockMapAt,
   MARK_WORDS,
   nextOtherPlace,
   placeSays,
-} from '../../analysis/disks/block-map.ts'
-import { diskIndexOf } from '../../analysis/disks/disk-index.ts'
-import { count, groupDigits } from '../../analysis/wording/numbers.ts'
-import type { DiskSetup } from '../../trace/setup.ts'
+} from '../../../analysis/disks/block-map.ts'
+import { diskIndexOf } from '../../../analysis/disks/disk-index.ts'
+import { count, groupDigits } from '../../../analysis/wording/numbers.ts'
+import type { DiskSetup } from '../../../simulation/trace/setup.ts'
+import { readPalette, sizeCanvas } from '../../drawing/theme/palette.ts'
+import { watchStyle } from '../../drawing/theme/watch-style.ts'
+import type { RunView } from '../../store/app-state.ts'
+import { useSelectHere } from '../../store/context.ts'
 import { ComparedRunLabel } from '../inspector/compared-run-label.tsx'
-import type { RunView } from '../store/app-state.ts'
-import { useSelectHere } from '../store/context.ts'
-import { readPalette, sizeCanvas } from '../theme/palette.ts'
-import { watchStyle } from '../theme/watch-style.ts'
 import {
   type Drawn,
   drawBlocks,

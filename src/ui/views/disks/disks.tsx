@@ -1,10 +1,10 @@
 /** Memory and disks of the machines, as tables: a row for each block that a program has named. */
 import { type ReactElement, type ReactNode, useState } from 'react'
-import { memoryOf, type Rack, type RackBlock, rackAt } from '../../analysis/disks/rack.ts'
+import { memoryOf, type Rack, type RackBlock, rackAt } from '../../../analysis/disks/rack.ts'
+import type { RunView } from '../../store/app-state.ts'
+import { useSelectHere } from '../../store/context.ts'
+import { useSelectedRun } from '../../store/pictures/use-selected-run.ts'
 import { ComparedRunLabel } from '../inspector/compared-run-label.tsx'
-import type { RunView } from '../store/app-state.ts'
-import { useSelectHere } from '../store/context.ts'
-import { useSelectedRun } from '../store/pictures/use-selected-run.ts'
 import { BlockMaps } from './block-maps.tsx'
 import './disks.css'
 

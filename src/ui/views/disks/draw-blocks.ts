@@ -2,9 +2,9 @@
  * A map of a disk on a canvas: a place for each block, row by row. Each mark is a small pattern of pixels, made once
  * for a theme, so that ten thousand of them are put down within a millisecond or two.
  */
-import { BLOCK_MARKS, type BlockMark } from '../../analysis/disks/block-history.ts'
-import type { BlockMap } from '../../analysis/disks/block-map.ts'
-import type { Palette } from '../theme/palette.ts'
+import { BLOCK_MARKS, type BlockMark } from '../../../analysis/disks/block-history.ts'
+import type { BlockMap } from '../../../analysis/disks/block-map.ts'
+import type { Palette } from '../../drawing/theme/palette.ts'
 
 export interface Grid {
   readonly columns: number

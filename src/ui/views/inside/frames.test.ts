@@ -1,14 +1,14 @@
 // The ways into a frame, and the signals of others within it.
 import { expect, test } from 'vitest'
-import { levelNamed } from '../../analysis/inside/levels.ts'
-import { levelOfPacket } from '../../analysis/inside/packet-level.ts'
-import { recordsOf } from '../../analysis/lesson/records.ts'
-import { drawnLevel } from '../../testing/library/frame-levels.ts'
-import { userOf } from '../../testing/page/page-user.ts'
-import { wordsOfSketch } from '../../testing/pictures/sketch-words.ts'
+import { levelNamed } from '../../../analysis/inside/levels.ts'
+import { levelOfPacket } from '../../../analysis/inside/packet-level.ts'
+import { recordsOf } from '../../../analysis/lesson/records.ts'
+import { drawnLevel } from '../../../testing/library/frame-levels.ts'
+import { userOf } from '../../../testing/page/page-user.ts'
+import { wordsOfSketch } from '../../../testing/pictures/sketch-words.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import { lookInside } from '../../store/inside/entering.ts'
 import { Inspector } from '../inspector/inspector.tsx'
-import { lessonModelOf } from '../picture/load-model.ts'
-import { lookInside } from '../store/inside/entering.ts'
 
 test.each(['ethernet-collision', 'reply-implosion'])(
   'in %s, the Details of a frame and of a collision offer to look inside',

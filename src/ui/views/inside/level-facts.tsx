@@ -1,9 +1,9 @@
 /** The figures of a level: what each machine has of a transaction, where a message's time went, and a frame's fields. */
 import { Fragment, type ReactElement } from 'react'
-import type { Level, LevelTable } from '../../analysis/inside/level.ts'
-import { chipText, chipTone } from '../../analysis/lesson/chip.ts'
-import { percentages, shortTime } from '../../analysis/wording/numbers.ts'
-import { inkOf, TONES } from '../picture/tones.ts'
+import type { Level, LevelTable } from '../../../analysis/inside/level.ts'
+import { chipText, chipTone } from '../../../analysis/lesson/chip.ts'
+import { percentages, shortTime } from '../../../analysis/wording/numbers.ts'
+import { inkOf, TONES } from '../../drawing/picture/tones.ts'
 import './inside.css'
 
 export function MachineTable({ columns, rows }: LevelTable): ReactElement {

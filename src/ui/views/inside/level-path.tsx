@@ -1,12 +1,12 @@
 /** The path above the chart. It names the open level and those around it, and each name leads there. */
 import type { ReactElement } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import type { AppState } from '../store/app-state.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { leaveTo, lookInside } from '../store/inside/entering.ts'
-import { pathOf, shownLevel } from '../store/inside/level-here.ts'
-import { placeOf } from '../store/modes/mode.ts'
-import { shownState } from '../store/runs/held.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { leaveTo, lookInside } from '../../store/inside/entering.ts'
+import { pathOf, shownLevel } from '../../store/inside/level-here.ts'
+import { placeOf } from '../../store/modes/mode.ts'
+import { shownState } from '../../store/runs/held.ts'
 import './inside.css'
 
 const outsideName = (state: AppState): string =>

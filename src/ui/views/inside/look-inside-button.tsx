@@ -1,11 +1,11 @@
 /** The one thing that the column offers to look inside. */
 import type { ReactElement } from 'react'
-import { Button } from '../controls/button.tsx'
-import { useApp, useAppStore } from '../store/context.ts'
-import { lookInside } from '../store/inside/entering.ts'
-import { offeredLevel } from '../store/inside/level-here.ts'
-import { shownState } from '../store/runs/held.ts'
-import { whenReady } from '../store/runs/when-ready.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { lookInside } from '../../store/inside/entering.ts'
+import { offeredLevel } from '../../store/inside/level-here.ts'
+import { shownState } from '../../store/runs/held.ts'
+import { whenReady } from '../../store/runs/when-ready.ts'
 import './inside.css'
 
 export function LookInsideButton({

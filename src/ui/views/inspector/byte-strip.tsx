@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react'
-import type { Strip } from '../../analysis/inspector/byte-strip.ts'
+import type { Strip } from '../../../analysis/inspector/byte-strip.ts'
 
 const WIDTH = 352
 /** Of a letter, in tick sizes (`--t-tick`); and that size, as a hand's breadth from the screen and across a room. */

@@ -1,8 +1,8 @@
 /** Of two runs, which one a panel speaks of: in words, with the number that the stage has over each. */
 import type { ReactElement } from 'react'
-import type { Mark } from '../store/app-state.ts'
-import { useComparedRun } from '../store/context.ts'
-import { useRunNames } from '../story/numbers.tsx'
+import { useRunNames } from '../../lesson/story/numbers.tsx'
+import type { Mark } from '../../store/app-state.ts'
+import { useComparedRun } from '../../store/context.ts'
 
 interface Props {
   /** Absent: the one that the selection is in. */

@@ -1,9 +1,9 @@
 /** What each stage costs, and where the number comes from. */
 import type { ReactElement } from 'react'
-import { stageName } from '../../analysis/wording/names.ts'
-import { length } from '../../analysis/wording/numbers.ts'
-import { isCalibrated, provenanceLabel } from '../../analysis/wording/provenance.ts'
-import type { CostRow } from '../../trace/setup.ts'
+import { stageName } from '../../../analysis/wording/names.ts'
+import { length } from '../../../analysis/wording/numbers.ts'
+import { isCalibrated, provenanceLabel } from '../../../analysis/wording/provenance.ts'
+import type { CostRow } from '../../../simulation/trace/setup.ts'
 
 export function CostCard({ costs }: { readonly costs: readonly CostRow[] }): ReactElement | null {
   if (costs.length === 0) return null

@@ -1,12 +1,12 @@
 /** Two runs: what differs, and from when. */
 import { type ReactElement, useMemo } from 'react'
-import { blockRows } from '../../analysis/disks/differing.ts'
-import { type MetricRow, metricRows } from '../../analysis/metrics-view.ts'
-import { moment } from '../../analysis/wording/numbers.ts'
-import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
-import { cursorIn } from '../store/pictures/other-cursor.ts'
-import { differenceNs } from '../store/runs/comparison.ts'
-import { Glyph } from '../theme/glyphs.tsx'
+import { blockRows } from '../../../analysis/disks/differing.ts'
+import { type MetricRow, metricRows } from '../../../analysis/metrics-view.ts'
+import { moment } from '../../../analysis/wording/numbers.ts'
+import { Glyph } from '../../drawing/theme/glyphs.tsx'
+import { useApp, useAppStore, useSettledCursor } from '../../store/context.ts'
+import { cursorIn } from '../../store/pictures/other-cursor.ts'
+import { differenceNs } from '../../store/runs/comparison.ts'
 
 export function Differences(): ReactElement | null {
   const store = useAppStore()

@@ -1,3 +1,3 @@
-import { part } from '../loading/part.tsx'
+import { part } from '../../site/loading/part.tsx'
 
 export const Inspector = part(() => import('./inspector.tsx').then((module) => module.Inspector))

@@ -1,8 +1,8 @@
 /** The buttons that open the scenario's own plots. */
 import type { ReactElement } from 'react'
-import type { SweepSpec } from '../../document/document.ts'
-import { Button } from '../controls/button.tsx'
-import { useApp, useAppStore } from '../store/context.ts'
+import type { SweepSpec } from '../../../scenario/document/document.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useApp, useAppStore } from '../../store/context.ts'
 
 export function Plots(): ReactElement | null {
   const store = useAppStore()

@@ -1,11 +1,11 @@
 /** The decisions that a selected event carries out, with their reasons. */
 
 import type { ReactElement } from 'react'
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { reasonsOf } from '../../analysis/lesson/own-reasons.ts'
-import { decisionSentence } from '../../analysis/lesson/work.ts'
-import type { RecordIndex } from '../../trace/record.ts'
-import { Bold } from '../controls/bold.tsx'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { reasonsOf } from '../../../analysis/lesson/own-reasons.ts'
+import { decisionSentence } from '../../../analysis/lesson/work.ts'
+import type { RecordIndex } from '../../../simulation/trace/record.ts'
+import { Bold } from '../../drawing/controls/bold.tsx'
 
 interface Props {
   readonly model: LessonModel | null | undefined

@@ -1,7 +1,7 @@
 // What a Result, the metrics and the events claim in particular runs of the library.
 import { expect, test } from 'vitest'
-import { signLink } from '../../share/signed.ts'
-import { pageUser } from '../../testing/page/page-user.ts'
+import { signLink } from '../../../sharing/links/signed.ts'
+import { pageUser } from '../../../testing/page/page-user.ts'
 import { EventList } from './event-list.tsx'
 import { RunPane } from './run-pane.tsx'
 

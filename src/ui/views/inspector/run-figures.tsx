@@ -1,14 +1,14 @@
 /** Puts any named figure of the run in place of the step's picture. */
 import type { ReactElement } from 'react'
-import { RULES_FIGURE } from '../../trace/run-rules.ts'
-import { Button } from '../controls/button.tsx'
-import { SelectField } from '../controls/fields.tsx'
-import { useIsNarrow } from '../controls/use-narrow.ts'
-import { lessonModelOf } from '../picture/load-model.ts'
-import { useLessonModel } from '../picture/use-lesson-model.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { tabHere } from '../store/pictures/tab.ts'
-import { scrollToPicture } from '../story/page-scrolling.ts'
+import { RULES_FIGURE } from '../../../simulation/trace/run-rules.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { SelectField } from '../../drawing/controls/fields.tsx'
+import { useIsNarrow } from '../../drawing/controls/use-narrow.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import { useLessonModel } from '../../drawing/picture/use-lesson-model.ts'
+import { scrollToPicture } from '../../lesson/story/page-scrolling.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { tabHere } from '../../store/pictures/tab.ts'
 
 /** Stands in the list while another tab than the Diagram is open. */
 const NO_FIGURE = 'choose a figure…'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { userOf } from '../../testing/page/page-user.ts'
+import { userOf } from '../../../testing/page/page-user.ts'
 import { RunPane } from './run-pane.tsx'
 
 const atStep = (lesson, step) => userOf(lesson, { page: { step } })

@@ -1,13 +1,13 @@
 /** Offers “Why?” for the selection, if its run gives a reason. */
 import { type ReactElement, useMemo } from 'react'
-import { stretchOf, subjectOf } from '../../analysis/lesson/why-subject.ts'
-import { givesReason } from '../../experiment/explanation.ts'
-import { NONE } from '../../trace/record.ts'
-import { lessonModelOf } from '../picture/load-model.ts'
-import type { Mark } from '../store/app-state.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { tryToExplain } from '../store/explanations/try-to-explain.ts'
-import { useSelectedRun } from '../store/pictures/use-selected-run.ts'
+import { stretchOf, subjectOf } from '../../../analysis/lesson/why-subject.ts'
+import { givesReason } from '../../../explanation/explanation.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import type { Mark } from '../../store/app-state.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { tryToExplain } from '../../store/explanations/try-to-explain.ts'
+import { useSelectedRun } from '../../store/pictures/use-selected-run.ts'
 
 export function WhyButton({ selection }: { readonly selection: Mark }): ReactElement | null {
   const { setPane } = useAppStore().getState()

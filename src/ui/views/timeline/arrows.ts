@@ -1,9 +1,9 @@
 /** Paints the arrows of every Timeline. Its callers choose the messages, say how far each has come, and place the labels. */
-import { describeItem } from '../../analysis/lesson/events.ts'
-import type { Item } from '../../analysis/lesson/model.ts'
-import type { Span } from '../../analysis/timeline/track.ts'
-import { moment as timeText } from '../../analysis/wording/numbers.ts'
-import { drawRay, pathOf, type Ray } from '../picture/sequence/arrows.ts'
+import { describeItem } from '../../../analysis/lesson/events.ts'
+import type { Item } from '../../../analysis/lesson/model.ts'
+import type { Span } from '../../../analysis/timeline/track.ts'
+import { moment as timeText } from '../../../analysis/wording/numbers.ts'
+import { drawRay, pathOf, type Ray } from '../../drawing/picture/sequence/arrows.ts'
 import {
   along,
   type Box,
@@ -11,8 +11,8 @@ import {
   type Paint,
   type Point,
   type Sketch,
-} from '../picture/sketch.ts'
-import { TONES } from '../picture/tones.ts'
+} from '../../drawing/picture/sketch.ts'
+import { TONES } from '../../drawing/picture/tones.ts'
 import type { Now } from './layers.ts'
 import { LABEL_HEIGHT, type Plot } from './plot.ts'
 import type { Row } from './rows.ts'

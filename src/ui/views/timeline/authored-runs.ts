@@ -1,9 +1,9 @@
 /** Gives the runs of a teacher's own scenario the rows that a library lesson leaves out, and its own axis. */
-import { withAllGroupRows } from '../../analysis/timeline/group-tracks.ts'
-import { namedMetrics } from '../../document/story/story-parameters.ts'
-import type { PictureRun } from '../picture/moment.ts'
-import type { AppState } from '../store/app-state.ts'
-import { hasWireTab } from '../store/runs/on-screen.ts'
+import { withAllGroupRows } from '../../../analysis/timeline/group-tracks.ts'
+import { namedMetrics } from '../../../scenario/document/story/story-parameters.ts'
+import type { PictureRun } from '../../drawing/picture/moment.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { hasWireTab } from '../../store/runs/on-screen.ts'
 import type { Settings } from './arrange.ts'
 
 export const withAuthorsRows = (

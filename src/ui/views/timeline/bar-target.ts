@@ -1,7 +1,7 @@
 /** Makes a bar, or one of its stretches, something that the user can select. */
-import type { Look, Span } from '../../analysis/timeline/track.ts'
-import { length, moment } from '../../analysis/wording/numbers.ts'
-import type { Box, Sketch } from '../picture/sketch.ts'
+import type { Look, Span } from '../../../analysis/timeline/track.ts'
+import { length, moment } from '../../../analysis/wording/numbers.ts'
+import type { Box, Sketch } from '../../drawing/picture/sketch.ts'
 import type { Now } from './layers.ts'
 import type { Plot } from './plot.ts'
 

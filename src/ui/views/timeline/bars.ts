@@ -1,5 +1,5 @@
 /** Draws a track: as labelled bars, or as a histogram where they are too many to tell apart. */
-import { type Intervals, latest } from '../../analysis/lesson/sorted.ts'
+import { type Intervals, latest } from '../../../analysis/lesson/sorted.ts'
 import {
   countBefore,
   coverageOf,
@@ -10,10 +10,10 @@ import {
   type Track,
   untilNext,
   workOf,
-} from '../../analysis/timeline/track.ts'
-import { groupBy } from '../../base/group-by.ts'
-import type { Box, Sketch } from '../picture/sketch.ts'
-import { TONES } from '../picture/tones.ts'
+} from '../../../analysis/timeline/track.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import type { Box, Sketch } from '../../drawing/picture/sketch.ts'
+import { TONES } from '../../drawing/picture/tones.ts'
 import { addTarget, type PlacedBar } from './bar-target.ts'
 import { drawCommitPoint, drawDeclared, THINNEST } from './declared-bars.ts'
 import { hasBegun, type Now } from './layers.ts'

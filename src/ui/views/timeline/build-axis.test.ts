@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { trial } from '../../testing/runs/trial.ts'
-import { loadLessonModel } from '../picture/load-model.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { trial } from '../../../testing/runs/trial.ts'
+import { loadLessonModel } from '../../drawing/picture/load-model.ts'
 import { timelineScenes } from './scene.ts'
 
 const document = libraryDocument('whole-system')

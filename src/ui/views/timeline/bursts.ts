@@ -1,8 +1,8 @@
 /** Groups the arrows that share a label, and words that label. */
-import type { Item } from '../../analysis/lesson/model.ts'
-import { isInBuild } from '../../analysis/timeline/detail.ts'
-import { groupBy } from '../../base/group-by.ts'
-import type { Moment } from '../picture/moment.ts'
+import type { Item } from '../../../analysis/lesson/model.ts'
+import { isInBuild } from '../../../analysis/timeline/detail.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import type { Moment } from '../../drawing/picture/moment.ts'
 import type { Arrow } from './arrows.ts'
 import { isLost, sendersOf } from './lost-labels.ts'
 import { formsOf, type Label, type Plot } from './plot.ts'

@@ -1,9 +1,9 @@
 import type { ReactElement } from 'react'
-import { Button } from '../controls/button.tsx'
-import { isAmongOtherUsers } from '../store/changes/other-users.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { shownLevel } from '../store/inside/level-here.ts'
-import { switchTimelineAxis } from '../store/pictures/timeline-zoom.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { isAmongOtherUsers } from '../../store/changes/other-users.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { shownLevel } from '../../store/inside/level-here.ts'
+import { switchTimelineAxis } from '../../store/pictures/timeline-zoom.ts'
 import './buttons.css'
 
 export function TimelineButtons(): ReactElement {

@@ -1,6 +1,6 @@
 /** Places the numbers of an explanation's causes on the Timeline. */
-import type { CauseMark } from '../picture/moment.ts'
-import type { Sketch } from '../picture/sketch.ts'
+import type { CauseMark } from '../../drawing/picture/moment.ts'
+import type { Sketch } from '../../drawing/picture/sketch.ts'
 import type { Now } from './layers.ts'
 import type { Plot } from './plot.ts'
 import type { Row } from './rows.ts'

@@ -5,12 +5,12 @@ import {
   duringQuestion,
   SIGNS,
   type Stretch,
-} from '../../analysis/lesson/declared-bar.ts'
-import { type Span, untilNext } from '../../analysis/timeline/track.ts'
-import { countWhile } from '../../base/search.ts'
-import type { RecordIndex } from '../../trace/record.ts'
-import { type Box, growBox } from '../picture/sketch.ts'
-import { TONES } from '../picture/tones.ts'
+} from '../../../analysis/lesson/declared-bar.ts'
+import { type Span, untilNext } from '../../../analysis/timeline/track.ts'
+import { countWhile } from '../../../base/search.ts'
+import type { RecordIndex } from '../../../simulation/trace/record.ts'
+import { type Box, growBox } from '../../drawing/picture/sketch.ts'
+import { TONES } from '../../drawing/picture/tones.ts'
 import { addTarget } from './bar-target.ts'
 import { hasBegun, type Now } from './layers.ts'
 import type { Plot } from './plot.ts'

@@ -1,6 +1,6 @@
 /** The buttons that unfold the Timeline's rows. */
 import type { ReactElement } from 'react'
-import { useAppStore } from '../store/context.ts'
+import { useAppStore } from '../../store/context.ts'
 import type { TimelineScene } from './scene.ts'
 
 /** The least height of a target, in px (WCAG 2.5.8). */

@@ -1,6 +1,6 @@
 /** Chooses the part of a run that is laid out. It changes seldom, so that playback can reuse the layout. */
 
-import { withSubject } from '../../analysis/lesson/subject.ts'
+import { withSubject } from '../../../analysis/lesson/subject.ts'
 import {
   buildFrame,
   frameAt,
@@ -8,14 +8,14 @@ import {
   growingFrame,
   isBuildAt,
   rangeOfTopic,
-} from '../../analysis/timeline/frames.ts'
-import type { TimeRange } from '../../analysis/timeline/track.ts'
-import { wirePage } from '../../analysis/wire/pages.ts'
-import { NS_PER_MS } from '../../base/time-units.ts'
-import type { ChosenRange } from '../../share/chosen-range.ts'
-import type { Cursor } from '../../trace/cursor.ts'
-import { hasMainCable } from '../../trace/networks.ts'
-import { forLayout, momentOf, type PictureRun } from '../picture/moment.ts'
+} from '../../../analysis/timeline/frames.ts'
+import type { TimeRange } from '../../../analysis/timeline/track.ts'
+import { wirePage } from '../../../analysis/wire/pages.ts'
+import { NS_PER_MS } from '../../../base/time-units.ts'
+import type { ChosenRange } from '../../../sharing/links/chosen-range.ts'
+import type { Cursor } from '../../../simulation/trace/cursor.ts'
+import { hasMainCable } from '../../../simulation/trace/networks.ts'
+import { forLayout, momentOf, type PictureRun } from '../../drawing/picture/moment.ts'
 import { axisOf, levelOf } from './level-view.ts'
 import { rangeOfStep } from './range.ts'
 import { padRange } from './scale.ts'

@@ -1,13 +1,13 @@
 /** What a folded lane shows of its machine's parts. */
 
-import type { LessonNode } from '../../analysis/lesson/model.ts'
-import { latest } from '../../analysis/lesson/sorted.ts'
-import { laneTracks } from '../../analysis/timeline/lane-tracks.ts'
-import type { MachineTracks } from '../../analysis/timeline/machine-tracks.ts'
-import { type Span, spansIn, type TimeRange, type Track } from '../../analysis/timeline/track.ts'
-import { Kind } from '../../trace/kinds.ts'
-import { NONE } from '../../trace/record.ts'
-import type { Moment } from '../picture/moment.ts'
+import type { LessonNode } from '../../../analysis/lesson/model.ts'
+import { latest } from '../../../analysis/lesson/sorted.ts'
+import { laneTracks } from '../../../analysis/timeline/lane-tracks.ts'
+import type { MachineTracks } from '../../../analysis/timeline/machine-tracks.ts'
+import { type Span, spansIn, type TimeRange, type Track } from '../../../analysis/timeline/track.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
+import type { Moment } from '../../drawing/picture/moment.ts'
 
 /** With more disk accesses or timers, a lane shows none. */
 const MOST_EXTRAS = 8

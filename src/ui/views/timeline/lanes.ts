@@ -1,7 +1,7 @@
 /** The rows of the Timeline on which the user can act. */
-import { LANE_DEPTH as depth, type Lane } from '../picture/lanes.ts'
-import type { PictureRun } from '../picture/moment.ts'
-import { type Box, overlap } from '../picture/sketch.ts'
+import { LANE_DEPTH as depth, type Lane } from '../../drawing/picture/lanes.ts'
+import type { PictureRun } from '../../drawing/picture/moment.ts'
+import { type Box, overlap } from '../../drawing/picture/sketch.ts'
 import type { Row } from './rows.ts'
 import type { TimelineScene } from './scene.ts'
 import { middleOf } from './shared-rows.ts'

@@ -1,8 +1,8 @@
 /** The Timeline is laid out once, as it looks at the end. The cursor then only uncovers its layers. */
-import type { Span } from '../../analysis/timeline/track.ts'
-import type { RecordIndex } from '../../trace/record.ts'
-import type { Moment } from '../picture/moment.ts'
-import { Sketch } from '../picture/sketch.ts'
+import type { Span } from '../../../analysis/timeline/track.ts'
+import type { RecordIndex } from '../../../simulation/trace/record.ts'
+import type { Moment } from '../../drawing/picture/moment.ts'
+import { Sketch } from '../../drawing/picture/sketch.ts'
 
 export type Now = Pick<Moment, 'prefix' | 'time'>
 export type Drawing = Pick<Sketch, 'width' | 'shapes' | 'highlights' | 'targets'>

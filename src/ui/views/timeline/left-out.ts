@@ -1,8 +1,8 @@
 /** Says which kinds of message a session's Timeline leaves out, so that no request looks unanswered. */
 
-import type { Item } from '../../analysis/lesson/model.ts'
-import type { Box } from '../picture/sketch.ts'
-import { textWidth } from '../picture/text.ts'
+import type { Item } from '../../../analysis/lesson/model.ts'
+import type { Box } from '../../drawing/picture/sketch.ts'
+import { textWidth } from '../../drawing/picture/text.ts'
 import type { Plot } from './plot.ts'
 import type { Row } from './rows.ts'
 

@@ -1,5 +1,5 @@
-import type { Ray } from '../picture/sequence/arrows.ts'
-import { boxAround, overlap, type Point, type Sketch } from '../picture/sketch.ts'
+import type { Ray } from '../../drawing/picture/sequence/arrows.ts'
+import { boxAround, overlap, type Point, type Sketch } from '../../drawing/picture/sketch.ts'
 import type { Arrow } from './arrows.ts'
 import { LABEL_HEIGHT } from './plot.ts'
 

@@ -1,12 +1,16 @@
 /** Places the label of a burst of arrows, and moves it with them while they travel. */
 
-import { kindOf } from '../../analysis/timeline/session-tracks.ts'
-import { clamp } from '../../base/arithmetic.ts'
-import { cached } from '../../base/cached.ts'
-import type { Ray } from '../picture/sequence/arrows.ts'
-import { crosses } from '../picture/sequence/grid.ts'
-import { touches } from '../picture/sequence/labels.ts'
-import { hasPassed, placeOnTheWay, placesAtTip } from '../picture/sequence/moving-label.ts'
+import { kindOf } from '../../../analysis/timeline/session-tracks.ts'
+import { clamp } from '../../../base/arithmetic.ts'
+import { cached } from '../../../base/cached.ts'
+import type { Ray } from '../../drawing/picture/sequence/arrows.ts'
+import { crosses } from '../../drawing/picture/sequence/grid.ts'
+import { touches } from '../../drawing/picture/sequence/labels.ts'
+import {
+  hasPassed,
+  placeOnTheWay,
+  placesAtTip,
+} from '../../drawing/picture/sequence/moving-label.ts'
 import {
   along,
   type Box,
@@ -15,8 +19,8 @@ import {
   growBox,
   overlap,
   type Point,
-} from '../picture/sketch.ts'
-import { TONES } from '../picture/tones.ts'
+} from '../../drawing/picture/sketch.ts'
+import { TONES } from '../../drawing/picture/tones.ts'
 import { areTight } from './arrows.ts'
 import { BURST_GAP, isUsersOwn, labelOf, type TiedArrow } from './bursts.ts'
 import { hasBegun, type Now } from './layers.ts'

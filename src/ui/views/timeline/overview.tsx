@@ -1,12 +1,12 @@
 /** A strip of the whole run, with a frame around the part in view. Pressing or dragging moves the view. */
 import { memo, type PointerEvent, type ReactElement } from 'react'
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import type { TimeRange } from '../../analysis/timeline/track.ts'
-import { moment } from '../../analysis/wording/numbers.ts'
-import { countBelow } from '../../base/search.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { panTimelineTo } from '../store/pictures/timeline-zoom.ts'
-import { isAsking } from '../store/story/questions.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import type { TimeRange } from '../../../analysis/timeline/track.ts'
+import { moment } from '../../../analysis/wording/numbers.ts'
+import { countBelow } from '../../../base/search.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { panTimelineTo } from '../../store/pictures/timeline-zoom.ts'
+import { isAsking } from '../../store/story/questions.ts'
 
 interface Props {
   readonly model: LessonModel

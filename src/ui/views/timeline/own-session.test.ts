@@ -1,8 +1,8 @@
 // What a lecturer must be able to read on the Timeline of their own scenario.
 import { describe, expect, test } from 'vitest'
-import { latest } from '../../analysis/lesson/sorted.ts'
-import { lastEventNs } from '../../analysis/sandbox/session-pace.ts'
-import { labelProblems } from '../../testing/audit/labels.ts'
+import { latest } from '../../../analysis/lesson/sorted.ts'
+import { lastEventNs } from '../../../analysis/sandbox/session-pace.ts'
+import { labelProblems } from '../../../testing/audit/labels.ts'
 import {
   drawn,
   fault,
@@ -11,8 +11,8 @@ import {
   modelOf,
   PHONE,
   type,
-} from '../../testing/page/session-chart.ts'
-import { overlap } from '../picture/sketch.ts'
+} from '../../../testing/page/session-chart.ts'
+import { overlap } from '../../drawing/picture/sketch.ts'
 
 const PARAMETERS = { pool: 4, printers: 0, fanOut: 'parallel', dirtyKBps: 80 }
 const PRESENTED = { width: 990, height: 400 }

@@ -1,6 +1,6 @@
-import type { PictureRun } from '../picture/moment.ts'
-import type { AppState } from '../store/app-state.ts'
-import { pictureHere } from '../store/story/steps.ts'
+import type { PictureRun } from '../../drawing/picture/moment.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { pictureHere } from '../../store/story/steps.ts'
 import { pageSettings, withAuthorsRows } from './authored-runs.ts'
 import { withChart } from './still-chart.ts'
 

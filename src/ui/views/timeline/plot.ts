@@ -1,12 +1,12 @@
 /** What the Timeline and the Wire share: the time axis, the playhead and the placing of labels. */
 
 import { scaleLinear } from 'd3-scale'
-import { type Axis, LINEAR, type Scale } from '../../analysis/timeline/axis.ts'
-import type { Look, TimeRange } from '../../analysis/timeline/track.ts'
-import { roughLength } from '../../analysis/wording/numbers.ts'
-import { clamp } from '../../base/arithmetic.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Moment } from '../picture/moment.ts'
+import { type Axis, LINEAR, type Scale } from '../../../analysis/timeline/axis.ts'
+import type { Look, TimeRange } from '../../../analysis/timeline/track.ts'
+import { roughLength } from '../../../analysis/wording/numbers.ts'
+import { clamp } from '../../../base/arithmetic.ts'
+import { NONE, type RecordIndex } from '../../../simulation/trace/record.ts'
+import type { Moment } from '../../drawing/picture/moment.ts'
 import {
   along,
   type Box,
@@ -15,8 +15,8 @@ import {
   overlap,
   type Point,
   type Sketch,
-} from '../picture/sketch.ts'
-import { textWidth } from '../picture/text.ts'
+} from '../../drawing/picture/sketch.ts'
+import { textWidth } from '../../drawing/picture/text.ts'
 import { Layers, type Now } from './layers.ts'
 
 export const MARGIN = 12

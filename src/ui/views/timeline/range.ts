@@ -1,16 +1,16 @@
 /** The range of time that the Timeline opens on. */
 
-import { nowAt } from '../../analysis/lesson/figure.ts'
-import type { Item } from '../../analysis/lesson/model.ts'
-import { isStep } from '../../analysis/lesson/picture-mode.ts'
-import { latest } from '../../analysis/lesson/sorted.ts'
-import { roundsOf } from '../../analysis/timeline/frames.ts'
-import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
-import { countBefore, spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
-import { clamp } from '../../base/arithmetic.ts'
-import { countBelow } from '../../base/search.ts'
-import { Kind } from '../../trace/kinds.ts'
-import type { Moment, PictureStep } from '../picture/moment.ts'
+import { nowAt } from '../../../analysis/lesson/figure.ts'
+import type { Item } from '../../../analysis/lesson/model.ts'
+import { isStep } from '../../../analysis/lesson/picture-mode.ts'
+import { latest } from '../../../analysis/lesson/sorted.ts'
+import { roundsOf } from '../../../analysis/timeline/frames.ts'
+import { messagesOf } from '../../../analysis/timeline/lane-tracks.ts'
+import { countBefore, spansIn, type TimeRange } from '../../../analysis/timeline/track.ts'
+import { clamp } from '../../../base/arithmetic.ts'
+import { countBelow } from '../../../base/search.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
+import type { Moment, PictureStep } from '../../drawing/picture/moment.ts'
 import { MOST_MESSAGES } from './rows.ts'
 
 /** A step without a range shows at least this many events. */

@@ -1,11 +1,11 @@
 /** The line from a message's sender to each of its receivers, as far as it has come. */
 
-import { fateOf, partitionsAt, sideOf } from '../../analysis/lesson/cable.ts'
-import type { Item, LessonNode } from '../../analysis/lesson/model.ts'
-import { clamp } from '../../base/arithmetic.ts'
-import { NONE } from '../../trace/record.ts'
-import { type Ray, SHORTEST_ARROW } from '../picture/sequence/arrows.ts'
-import { along, type Point } from '../picture/sketch.ts'
+import { fateOf, partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
+import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
+import { clamp } from '../../../base/arithmetic.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
+import { type Ray, SHORTEST_ARROW } from '../../drawing/picture/sequence/arrows.ts'
+import { along, type Point } from '../../drawing/picture/sketch.ts'
 import { SMALL_HEAD } from './arrows.ts'
 import type { Now } from './layers.ts'
 import type { Plot } from './plot.ts'

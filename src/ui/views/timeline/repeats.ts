@@ -1,11 +1,11 @@
 /** Finds the messages and marks that only repeat earlier ones in view. They get no room, and the first one's label counts them. */
-import { messageName, verbOfMark } from '../../analysis/lesson/label-names.ts'
-import type { Item } from '../../analysis/lesson/model.ts'
-import { foldRepeats } from '../../analysis/lesson/repeats.ts'
-import { commandOfItem } from '../../analysis/timeline/room.ts'
-import { groupBy } from '../../base/group-by.ts'
-import type { RecordIndex } from '../../trace/record.ts'
-import type { Moment } from '../picture/moment.ts'
+import { messageName, verbOfMark } from '../../../analysis/lesson/label-names.ts'
+import type { Item } from '../../../analysis/lesson/model.ts'
+import { foldRepeats } from '../../../analysis/lesson/repeats.ts'
+import { commandOfItem } from '../../../analysis/timeline/room.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import type { RecordIndex } from '../../../simulation/trace/record.ts'
+import type { Moment } from '../../drawing/picture/moment.ts'
 
 /** A request and its one retransmission are both drawn in full. */
 const FEWEST_ATTEMPTS = 3

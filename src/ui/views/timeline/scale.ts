@@ -1,12 +1,12 @@
 /** The axis that is to scale. It is linear, except that long idle gaps and waits are folded to a fixed width. */
 
 import { scaleLinear } from 'd3-scale'
-import type { Item } from '../../analysis/lesson/model.ts'
-import type { Axis } from '../../analysis/timeline/axis.ts'
-import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
-import { type Span, spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
-import { clamp, sum } from '../../base/arithmetic.ts'
-import type { Moment } from '../picture/moment.ts'
+import type { Item } from '../../../analysis/lesson/model.ts'
+import type { Axis } from '../../../analysis/timeline/axis.ts'
+import { messagesOf } from '../../../analysis/timeline/lane-tracks.ts'
+import { type Span, spansIn, type TimeRange } from '../../../analysis/timeline/track.ts'
+import { clamp, sum } from '../../../base/arithmetic.ts'
+import type { Moment } from '../../drawing/picture/moment.ts'
 import { MOST_MESSAGES, type Row } from './rows.ts'
 
 const FOLD_WIDTH = 58

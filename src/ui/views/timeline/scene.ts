@@ -1,16 +1,16 @@
 /** Lays out the Timeline or the Wire of one run, or of two on the same scale, and reveals it up to the cursor. */
 
-import { type Axis, LINEAR, rangeOn, type Scale, scaleOf } from '../../analysis/timeline/axis.ts'
-import type { TimeRange } from '../../analysis/timeline/track.ts'
-import { clamp, sum } from '../../base/arithmetic.ts'
-import { isZoomed } from '../../share/chosen-range.ts'
-import { highlightLabels } from '../picture/label-highlights.ts'
-import { keepLast } from '../picture/last-scene.ts'
-import type { PictureRun } from '../picture/moment.ts'
-import { withBeside } from '../picture/moment.ts'
-import type { Panel, Size } from '../picture/scene.ts'
-import { Sketch } from '../picture/sketch.ts'
-import { textWidth } from '../picture/text.ts'
+import { type Axis, LINEAR, rangeOn, type Scale, scaleOf } from '../../../analysis/timeline/axis.ts'
+import type { TimeRange } from '../../../analysis/timeline/track.ts'
+import { clamp, sum } from '../../../base/arithmetic.ts'
+import { isZoomed } from '../../../sharing/links/chosen-range.ts'
+import { highlightLabels } from '../../drawing/picture/label-highlights.ts'
+import { keepLast } from '../../drawing/picture/last-scene.ts'
+import type { PictureRun } from '../../drawing/picture/moment.ts'
+import { withBeside } from '../../drawing/picture/moment.ts'
+import type { Panel, Size } from '../../drawing/picture/scene.ts'
+import { Sketch } from '../../drawing/picture/sketch.ts'
+import { textWidth } from '../../drawing/picture/text.ts'
 import {
   arrangeAll,
   isAboutDuration,

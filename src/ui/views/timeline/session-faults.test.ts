@@ -1,13 +1,13 @@
 // The Timeline of a session in which faults stop messages, and of its explanation.
 import { describe, expect, test } from 'vitest'
-import { hasTransaction } from '../../analysis/timeline/hints.ts'
-import { explain } from '../../experiment/explain.ts'
-import { sessionBaseline } from '../../experiment/session-baseline.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { signLink } from '../../share/signed.ts'
-import { labelProblems } from '../../testing/audit/labels.ts'
-import { explainedRun } from '../../testing/experiments/experiments.ts'
-import { testPage } from '../../testing/page/page.ts'
+import { hasTransaction } from '../../../analysis/timeline/hints.ts'
+import { explain } from '../../../explanation/explain.ts'
+import { sessionBaseline } from '../../../explanation/session-baseline.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { signLink } from '../../../sharing/links/signed.ts'
+import { labelProblems } from '../../../testing/audit/labels.ts'
+import { explainedRun } from '../../../testing/experiments/experiments.ts'
+import { testPage } from '../../../testing/page/page.ts'
 import {
   BOXES,
   document,
@@ -18,14 +18,14 @@ import {
   modelOf,
   PHONE,
   type,
-} from '../../testing/page/session-chart.ts'
-import { trial } from '../../testing/runs/trial.ts'
-import { placeCauses } from '../picture/cause-places.ts'
-import { loadLessonModel } from '../picture/load-model.ts'
-import { centreOf } from '../picture/sketch.ts'
-import { readLink } from '../store/links/link.ts'
-import { explainFaults } from '../store/modes/shell.ts'
-import { pictureRuns } from '../store/pictures/step-focus.ts'
+} from '../../../testing/page/session-chart.ts'
+import { trial } from '../../../testing/runs/trial.ts'
+import { placeCauses } from '../../drawing/picture/cause-places.ts'
+import { loadLessonModel } from '../../drawing/picture/load-model.ts'
+import { centreOf } from '../../drawing/picture/sketch.ts'
+import { readLink } from '../../store/links/link.ts'
+import { explainFaults } from '../../store/modes/shell.ts'
+import { pictureRuns } from '../../store/pictures/step-focus.ts'
 import { timelineScenes } from './scene.ts'
 
 const build = await modelOf(MAKE)

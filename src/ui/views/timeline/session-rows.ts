@@ -1,25 +1,25 @@
 /** The rows of a shell session. They depend on the height and on the machines that take part, so none moves during a command. */
 
-import type { LessonNode } from '../../analysis/lesson/model.ts'
-import { hasAllUsers, hasOwners } from '../../analysis/lesson/owners.ts'
-import { USERS_DETAIL_NS } from '../../analysis/timeline/detail.ts'
-import { frameAt, hasBuild } from '../../analysis/timeline/frames.ts'
-import { commandBarsOf } from '../../analysis/timeline/own-session.ts'
-import { runTracks } from '../../analysis/timeline/run-tracks.ts'
+import type { LessonNode } from '../../../analysis/lesson/model.ts'
+import { hasAllUsers, hasOwners } from '../../../analysis/lesson/owners.ts'
+import { USERS_DETAIL_NS } from '../../../analysis/timeline/detail.ts'
+import { frameAt, hasBuild } from '../../../analysis/timeline/frames.ts'
+import { commandBarsOf } from '../../../analysis/timeline/own-session.ts'
+import { runTracks } from '../../../analysis/timeline/run-tracks.ts'
 import {
   jobTrack,
   kindOf,
   type MachineKind,
   namedGroupTracks,
   programTrack,
-} from '../../analysis/timeline/session-tracks.ts'
-import { spansIn, type TimeRange, type Track, trackOf } from '../../analysis/timeline/track.ts'
-import { clamp, sum } from '../../base/arithmetic.ts'
-import { groupBy } from '../../base/group-by.ts'
-import { NS_PER_MS } from '../../base/time-units.ts'
-import { networksOf } from '../../trace/networks.ts'
-import { NONE } from '../../trace/record.ts'
-import { rangeName } from '../picture/alike.ts'
+} from '../../../analysis/timeline/session-tracks.ts'
+import { spansIn, type TimeRange, type Track, trackOf } from '../../../analysis/timeline/track.ts'
+import { clamp, sum } from '../../../base/arithmetic.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { NS_PER_MS } from '../../../base/time-units.ts'
+import { networksOf } from '../../../simulation/trace/networks.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
+import { rangeName } from '../../drawing/picture/alike.ts'
 import { type Stack, stackOf } from './bars.ts'
 import {
   EVERYTHING,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { labelProblems } from '../../testing/audit/labels.ts'
+import { labelProblems } from '../../../testing/audit/labels.ts'
 import {
   BOXES,
   drawn,
@@ -9,10 +9,10 @@ import {
   modelOf,
   PHONE,
   type,
-} from '../../testing/page/session-chart.ts'
-import { isOnLane } from '../picture/lanes.ts'
-import { centreOf } from '../picture/sketch.ts'
-import { targetMeant } from '../picture/targets.tsx'
+} from '../../../testing/page/session-chart.ts'
+import { isOnLane } from '../../drawing/picture/lanes.ts'
+import { centreOf } from '../../drawing/picture/sketch.ts'
+import { targetMeant } from '../../drawing/picture/targets.tsx'
 import { lanesOfTimeline } from './lanes.ts'
 
 const CONFLICT = [

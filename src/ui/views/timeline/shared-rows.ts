@@ -1,7 +1,7 @@
 /** A row that several machines share. Each bar names its machine, and arrows lead to that bar. */
-import type { LessonNode } from '../../analysis/lesson/model.ts'
-import { laneTracks } from '../../analysis/timeline/lane-tracks.ts'
-import { programTrack } from '../../analysis/timeline/session-tracks.ts'
+import type { LessonNode } from '../../../analysis/lesson/model.ts'
+import { laneTracks } from '../../../analysis/timeline/lane-tracks.ts'
+import { programTrack } from '../../../analysis/timeline/session-tracks.ts'
 import {
   type Look,
   ownLook,
@@ -9,8 +9,8 @@ import {
   spansIn,
   type Track,
   trackOf,
-} from '../../analysis/timeline/track.ts'
-import type { EntityId, RecordIndex } from '../../trace/record.ts'
+} from '../../../analysis/timeline/track.ts'
+import type { EntityId, RecordIndex } from '../../../simulation/trace/record.ts'
 import { levelsInOrder, MOST_SPANS, type Stack } from './bars.ts'
 import type { Row, View } from './rows.ts'
 

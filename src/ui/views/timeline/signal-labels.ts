@@ -1,12 +1,12 @@
 /** Labels the Wire's signals. A signal crosses every row, so only its label tells who sends it to whom. */
 
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { outcomes } from '../../analysis/lesson/packets.ts'
-import { carriedArrow } from '../../analysis/timeline/run-tracks.ts'
-import type { Look } from '../../analysis/timeline/track.ts'
-import type { WireSignal } from '../../analysis/wire/signals.ts'
-import { count, moment as timeText } from '../../analysis/wording/numbers.ts'
-import { type Box, boxAround, type Point } from '../picture/sketch.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { outcomes } from '../../../analysis/lesson/packets.ts'
+import { carriedArrow } from '../../../analysis/timeline/run-tracks.ts'
+import type { Look } from '../../../analysis/timeline/track.ts'
+import type { WireSignal } from '../../../analysis/wire/signals.ts'
+import { count, moment as timeText } from '../../../analysis/wording/numbers.ts'
+import { type Box, boxAround, type Point } from '../../drawing/picture/sketch.ts'
 import { formsOf, LABEL_HEIGHT, type Plot, placeLabel } from './plot.ts'
 
 export const MOST_LABELLED = 40

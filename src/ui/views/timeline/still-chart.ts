@@ -1,8 +1,8 @@
 /** Lends the Timeline or the Wire to a still picture, such as a slide, whose step opens that tab or looks inside something. */
-import { levelNamed } from '../../analysis/inside/levels.ts'
-import type { PictureRun } from '../picture/moment.ts'
-import type { Panel } from '../picture/scene.ts'
-import type { Tab } from '../store/app-state.ts'
+import { levelNamed } from '../../../analysis/inside/levels.ts'
+import type { PictureRun } from '../../drawing/picture/moment.ts'
+import type { Panel } from '../../drawing/picture/scene.ts'
+import type { Tab } from '../../store/app-state.ts'
 import type { Settings } from './arrange.ts'
 import { timelineScenes } from './scene.ts'
 

@@ -1,9 +1,9 @@
 /** Labels the stretches of a declared bar. The latest one comes first, because a step often ends just as it begins. */
-import type { Stretch } from '../../analysis/lesson/declared-bar.ts'
-import { clamp } from '../../base/arithmetic.ts'
-import { type Box, centreOf, growBox, type Sketch } from '../picture/sketch.ts'
-import { textWidth } from '../picture/text.ts'
-import { inkOf, TONES } from '../picture/tones.ts'
+import type { Stretch } from '../../../analysis/lesson/declared-bar.ts'
+import { clamp } from '../../../base/arithmetic.ts'
+import { type Box, centreOf, growBox, type Sketch } from '../../drawing/picture/sketch.ts'
+import { textWidth } from '../../drawing/picture/text.ts'
+import { inkOf, TONES } from '../../drawing/picture/tones.ts'
 
 const PADDING = 5
 const SMALLEST_TYPE = 11

@@ -1,8 +1,8 @@
 /** A protocol's timers, as wedges under their lane that run out when the timer is due. */
 
-import { spansIn } from '../../analysis/timeline/track.ts'
-import { roughLength } from '../../analysis/wording/numbers.ts'
-import { type Point, pathThrough } from '../picture/sketch.ts'
+import { spansIn } from '../../../analysis/timeline/track.ts'
+import { roughLength } from '../../../analysis/wording/numbers.ts'
+import { type Point, pathThrough } from '../../drawing/picture/sketch.ts'
 import { INDENT, MARGIN, type Plot } from './plot.ts'
 import { machineOf, type Row } from './rows.ts'
 

@@ -1,18 +1,18 @@
 /** Gives each transaction in a range a row with its name, if there is room. */
 
-import type { DeclaredBar } from '../../analysis/lesson/declared-bar.ts'
-import { byRecord, latest } from '../../analysis/lesson/sorted.ts'
-import { declaredSpan } from '../../analysis/timeline/declared-tracks.ts'
+import type { DeclaredBar } from '../../../analysis/lesson/declared-bar.ts'
+import { byRecord, latest } from '../../../analysis/lesson/sorted.ts'
+import { declaredSpan } from '../../../analysis/timeline/declared-tracks.ts'
 import {
   ownLook,
   spansIn,
   type TimeRange,
   type Track,
   trackOf,
-} from '../../analysis/timeline/track.ts'
-import { groupBy } from '../../base/group-by.ts'
-import { NONE } from '../../trace/record.ts'
-import type { Moment } from '../picture/moment.ts'
+} from '../../../analysis/timeline/track.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
+import type { Moment } from '../../drawing/picture/moment.ts'
 import { MOST_SPANS } from './bars.ts'
 
 /** In a row of its own, an outcome goes on to the cursor, and so has room for its words. */

@@ -1,7 +1,7 @@
 /** Places the labels of the messages that a user's commands send. */
-import type { Ray } from '../picture/sequence/arrows.ts'
-import { crosses } from '../picture/sequence/grid.ts'
-import { along, type Box, type Point } from '../picture/sketch.ts'
+import type { Ray } from '../../drawing/picture/sequence/arrows.ts'
+import { crosses } from '../../drawing/picture/sequence/grid.ts'
+import { along, type Box, type Point } from '../../drawing/picture/sketch.ts'
 import type { TiedArrow } from './bursts.ts'
 import { costOf, findPlace, formsOf, LABEL_HEIGHT, type Label, type Plot } from './plot.ts'
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { labelsOf } from '../../document/annotation/labels.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
-import { slidesOf } from '../../testing/library/slides.ts'
-import { sceneOf } from '../picture/scene.ts'
+import { labelsOf } from '../../../scenario/document/annotation/labels.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { slidesOf } from '../../../testing/library/slides.ts'
+import { sceneOf } from '../../drawing/picture/scene.ts'
 import { withChart } from './still-chart.ts'
 import { highlightProblem } from './unmatched-highlights.ts'
 

@@ -1,10 +1,10 @@
 /** Tells an author which of a step's highlights match nothing in its picture. */
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { withRuleLabels } from '../../document/rules/rule-highlights.ts'
-import { rulesIn } from '../../trace/run-rules.ts'
-import type { PictureStep } from '../picture/moment.ts'
-import { sceneOf } from '../picture/scene.ts'
-import type { Tab } from '../store/app-state.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { withRuleLabels } from '../../../scenario/document/rules/rule-highlights.ts'
+import { rulesIn } from '../../../simulation/trace/run-rules.ts'
+import type { PictureStep } from '../../drawing/picture/moment.ts'
+import { sceneOf } from '../../drawing/picture/scene.ts'
+import type { Tab } from '../../store/app-state.ts'
 import { withChart } from './still-chart.ts'
 
 /** Large, so that a label is not reported because a small window leaves it out. */

@@ -1,8 +1,8 @@
 /** Tells the inspector which bar the selection is, also when the selection comes from a link. */
 import { type RefObject, useCallback, useLayoutEffect, useRef } from 'react'
-import type { PictureProps } from '../picture/lesson-svg.tsx'
-import type { Picked } from '../picture/targets.tsx'
-import { useAppStore } from '../store/context.ts'
+import type { PictureProps } from '../../drawing/picture/lesson-svg.tsx'
+import type { Picked } from '../../drawing/picture/targets.tsx'
+import { useAppStore } from '../../store/context.ts'
 import type { TimelineScene } from './scene.ts'
 
 // These two hooks keep their closures for good, so they must not share the variables of the first scene.

@@ -1,9 +1,9 @@
 /** When a step or command brings a new scale, the events slide to it from the old one. */
 
 import { type RefObject, useLayoutEffect, useRef } from 'react'
-import { clamp } from '../../base/arithmetic.ts'
-import { useAppStore } from '../store/context.ts'
-import { prefersNoAnimation } from '../store/playback/lesson-playback.ts'
+import { clamp } from '../../../base/arithmetic.ts'
+import { useAppStore } from '../../store/context.ts'
+import { prefersNoAnimation } from '../../store/playback/lesson-playback.ts'
 import type { TimelineScene } from './scene.ts'
 
 const TIMING = { duration: 350, easing: 'ease-out' }

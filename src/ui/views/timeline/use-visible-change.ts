@@ -1,9 +1,9 @@
 /** While a message crosses the stage, a session's playhead hardly moves, so most frames need not draw the Timeline again. */
 import { useRef } from 'react'
-import { countBelow } from '../../base/search.ts'
-import type { PictureRun } from '../picture/moment.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { drawnTimeline } from '../store/pictures/timeline-zoom.ts'
+import { countBelow } from '../../../base/search.ts'
+import type { PictureRun } from '../../drawing/picture/moment.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { drawnTimeline } from '../../store/pictures/timeline-zoom.ts'
 
 /** In px. */
 const LEAST_MOVE = 0.5

@@ -1,12 +1,12 @@
 /** The slider of a sandbox. It measures time as it is watched, and ends where the user has been, so it gives nothing away. */
 
 import type { ReactElement } from 'react'
-import { shortTime } from '../../analysis/wording/numbers.ts'
-import type { AppState } from '../store/app-state.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { shownCursor } from '../store/pictures/experiment-focus.ts'
-import { clockOf, isWaiting, reachedNs } from '../store/playback/sandbox-clock.ts'
-import { shownState } from '../store/runs/held.ts'
+import { shortTime } from '../../../analysis/wording/numbers.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { shownCursor } from '../../store/pictures/experiment-focus.ts'
+import { clockOf, isWaiting, reachedNs } from '../../store/playback/sandbox-clock.ts'
+import { shownState } from '../../store/runs/held.ts'
 import { FaultMarks } from './fault-marks.tsx'
 
 const STEPS_PER_SECOND = 5

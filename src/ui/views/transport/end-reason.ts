@@ -1,4 +1,4 @@
-import type { RunSummary } from '../../trace/setup.ts'
+import type { RunSummary } from '../../../simulation/trace/setup.ts'
 
 const REASONS: Readonly<Record<string, string>> = {
   quiescent: 'The run ends with no events left',

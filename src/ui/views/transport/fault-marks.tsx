@@ -1,16 +1,20 @@
 /** Where the user's operations, faults and repairs lie on the slider. The list of faults names them for a screen reader. */
 
 import type { ReactElement } from 'react'
-import { machineNamer } from '../../analysis/lesson/work.ts'
-import { actWords } from '../../analysis/wording/describe-intervention.ts'
-import { shortTime } from '../../analysis/wording/numbers.ts'
-import { isRepair, repairs, struckName } from '../../trace/actions.ts'
-import { isCall } from '../../trace/calls.ts'
-import { formatIntervention, type Intervention, isTyped } from '../../trace/run-inputs.ts'
-import { lessonModelOf } from '../picture/load-model.ts'
-import { userFaults } from '../store/changes/faults.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { shownState } from '../store/runs/held.ts'
+import { machineNamer } from '../../../analysis/lesson/work.ts'
+import { actWords } from '../../../analysis/wording/describe-intervention.ts'
+import { shortTime } from '../../../analysis/wording/numbers.ts'
+import { isRepair, repairs, struckName } from '../../../simulation/trace/actions.ts'
+import { isCall } from '../../../simulation/trace/calls.ts'
+import {
+  formatIntervention,
+  type Intervention,
+  isTyped,
+} from '../../../simulation/trace/run-inputs.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import { userFaults } from '../../store/changes/faults.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { shownState } from '../../store/runs/held.ts'
 import './fault-marks.css'
 
 /** The reboot of a running machine is a fault. */

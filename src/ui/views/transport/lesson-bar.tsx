@@ -1,24 +1,24 @@
 /** The playback bar. */
 
 import type { ReactElement } from 'react'
-import { shortTime } from '../../analysis/wording/numbers.ts'
-import { Button } from '../controls/button.tsx'
-import { useApp, useAppStore } from '../store/context.ts'
-import { levelHere, shownLevel } from '../store/inside/level-here.ts'
-import { isAtLevelEnd } from '../store/inside/level-playback.ts'
-import { shownCursor } from '../store/pictures/experiment-focus.ts'
-import { endOf, RATES, stopAt } from '../store/playback/lesson-playback.ts'
-import { stepsByRule } from '../store/playback/rule-steps.ts'
+import { shortTime } from '../../../analysis/wording/numbers.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { Glyph } from '../../drawing/theme/glyphs.tsx'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { levelHere, shownLevel } from '../../store/inside/level-here.ts'
+import { isAtLevelEnd } from '../../store/inside/level-playback.ts'
+import { shownCursor } from '../../store/pictures/experiment-focus.ts'
+import { endOf, RATES, stopAt } from '../../store/playback/lesson-playback.ts'
+import { stepsByRule } from '../../store/playback/rule-steps.ts'
 import {
   canAdvance,
   hasClock,
   isPaced,
   isRunning,
   skipToResult,
-} from '../store/playback/sandbox-clock.ts'
-import { shownState } from '../store/runs/held.ts'
-import { scaleOf } from '../store/runs/on-screen.ts'
-import { Glyph } from '../theme/glyphs.tsx'
+} from '../../store/playback/sandbox-clock.ts'
+import { shownState } from '../../store/runs/held.ts'
+import { scaleOf } from '../../store/runs/on-screen.ts'
 import { ClockSlider } from './clock-slider.tsx'
 import { FaultMarks } from './fault-marks.tsx'
 import { LevelSlider } from './level-slider.tsx'

@@ -1,13 +1,13 @@
 /** The slider inside a level. It spans the level as it is watched, and its time counts from the level's start. */
 
 import { type ReactElement, useState } from 'react'
-import type { Level } from '../../analysis/inside/level.ts'
-import { shortTime } from '../../analysis/wording/numbers.ts'
-import { clamp } from '../../base/arithmetic.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { grows, lastShownNs } from '../store/inside/level-here.ts'
-import { seekInLevel } from '../store/inside/level-playback.ts'
-import { shownState } from '../store/runs/held.ts'
+import type { Level } from '../../../analysis/inside/level.ts'
+import { shortTime } from '../../../analysis/wording/numbers.ts'
+import { clamp } from '../../../base/arithmetic.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { grows, lastShownNs } from '../../store/inside/level-here.ts'
+import { seekInLevel } from '../../store/inside/level-playback.ts'
+import { shownState } from '../../store/runs/held.ts'
 
 const STEPS_PER_SECOND = 10
 

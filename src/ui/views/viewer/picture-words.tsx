@@ -1,10 +1,10 @@
 /** “The picture in words” of the live page. Its heading takes no room until it has the focus or is opened. */
 import { type PropsWithChildren, type ReactElement, useCallback, useState } from 'react'
 import { createStore } from 'zustand/vanilla'
-import { part } from '../loading/part.tsx'
-import type { Panel } from '../picture/scene.ts'
-import { ShownPanels, type ShowPanels } from '../picture/shown-panels.ts'
-import { useWordsOpen } from '../store/pictures/words-open.ts'
+import type { Panel } from '../../drawing/picture/scene.ts'
+import { ShownPanels, type ShowPanels } from '../../drawing/picture/shown-panels.ts'
+import { part } from '../../site/loading/part.tsx'
+import { useWordsOpen } from '../../store/pictures/words-open.ts'
 import './picture-words.css'
 
 const RestingWords = part(() => import('./resting-words.tsx').then((its) => its.RestingWords))

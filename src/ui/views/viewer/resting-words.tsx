@@ -1,9 +1,9 @@
 /** The words of the drawings on the screen, once those have come to rest. */
 import { type ReactElement, useEffect, useState } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
-import type { Section } from '../picture/words/blocks.ts'
-import { wordsOf } from '../picture/words/words.ts'
-import { WordsHtml } from '../picture/words/words-html.tsx'
+import type { Section } from '../../drawing/picture/words/blocks.ts'
+import { wordsOf } from '../../drawing/picture/words/words.ts'
+import { WordsHtml } from '../../drawing/picture/words/words-html.tsx'
 import type { Drawings } from './picture-words.tsx'
 
 const REST_MS = 150

@@ -1,8 +1,8 @@
 /** Progress and Cancel for a run that takes long to simulate. */
 import { type ReactElement, useEffect, useState } from 'react'
-import { length } from '../../analysis/wording/numbers.ts'
-import { Button } from '../controls/button.tsx'
-import { useApp, useAppStore } from '../store/context.ts'
+import { length } from '../../../analysis/wording/numbers.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { useApp, useAppStore } from '../../store/context.ts'
 import './run-progress.css'
 
 /** Also the delay before it appears, so that short runs show nothing. */

@@ -1,11 +1,11 @@
 /** A phone has room for one of the runs of Compare, and switches between them. */
 import { type ReactElement, useState } from 'react'
-import { Button } from '../controls/button.tsx'
-import { isWindow, PHONE_WINDOW, useIsNarrow } from '../controls/use-narrow.ts'
-import type { PictureRun } from '../picture/moment.ts'
-import { titleUpTo } from '../picture/scene.ts'
-import type { Picked } from '../picture/targets.tsx'
-import type { AppState, Mark } from '../store/app-state.ts'
+import { Button } from '../../drawing/controls/button.tsx'
+import { isWindow, PHONE_WINDOW, useIsNarrow } from '../../drawing/controls/use-narrow.ts'
+import type { PictureRun } from '../../drawing/picture/moment.ts'
+import { titleUpTo } from '../../drawing/picture/scene.ts'
+import type { Picked } from '../../drawing/picture/targets.tsx'
+import type { AppState, Mark } from '../../store/app-state.ts'
 
 export interface DrawnRuns {
   readonly runs: readonly PictureRun[]

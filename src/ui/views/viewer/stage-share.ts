@@ -1,15 +1,15 @@
 /** Divides a shell's picture between its stage and its chart, and says whether the tabs stand between the two. */
-import { lessonModelOf } from '../picture/load-model.ts'
-import type { PictureRun } from '../picture/moment.ts'
-import { isHistoryFolded } from '../picture/stage/seating.ts'
-import type { AppState } from '../store/app-state.ts'
-import { useApp } from '../store/context.ts'
-import { isTimed } from '../store/pictures/chart.ts'
-import { secondRunOf, stepFocus } from '../store/pictures/step-focus.ts'
-import { tabHere } from '../store/pictures/tab.ts'
-import { useMagnifying } from '../store/pictures/use-magnifying.ts'
-import { shownState } from '../store/runs/held.ts'
-import { useSideTerminals, useTerminalTab } from '../story/system-panels.tsx'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import type { PictureRun } from '../../drawing/picture/moment.ts'
+import { isHistoryFolded } from '../../drawing/picture/stage/seating.ts'
+import { useSideTerminals, useTerminalTab } from '../../lesson/story/system-panels.tsx'
+import type { AppState } from '../../store/app-state.ts'
+import { useApp } from '../../store/context.ts'
+import { isTimed } from '../../store/pictures/chart.ts'
+import { secondRunOf, stepFocus } from '../../store/pictures/step-focus.ts'
+import { tabHere } from '../../store/pictures/tab.ts'
+import { useMagnifying } from '../../store/pictures/use-magnifying.ts'
+import { shownState } from '../../store/runs/held.ts'
 
 /** Beside the terminals the picture is high, and the stage leaves the Timeline room for a row for each machine. */
 const SHARE_BESIDE_TERMINALS = 0.44

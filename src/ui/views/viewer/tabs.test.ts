@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { signLink } from '../../share/signed.ts'
-import { pageUser } from '../../testing/page/page-user.ts'
-import { progressLabel } from '../story/step.tsx'
+import { signLink } from '../../../sharing/links/signed.ts'
+import { pageUser } from '../../../testing/page/page-user.ts'
+import { progressLabel } from '../../lesson/story/step.tsx'
 import { Tabs } from './tabs.tsx'
 
 const { follow, text, store, state } = pageUser()

@@ -1,11 +1,11 @@
 import { useSyncExternalStore } from 'react'
-import type { PicturePart } from '../../document/story/pictures.ts'
-import { useIsOneColumn, watchWindow } from '../controls/use-narrow.ts'
-import { usePrinting } from '../controls/use-printing.ts'
-import { PHONE_WIDTH } from '../picture/machines-room.ts'
-import { useApp } from '../store/context.ts'
-import { phonePartHere } from '../store/pictures/phone-part.ts'
-import { shownState } from '../store/runs/held.ts'
+import type { PicturePart } from '../../../scenario/document/story/pictures.ts'
+import { useIsOneColumn, watchWindow } from '../../drawing/controls/use-narrow.ts'
+import { usePrinting } from '../../drawing/controls/use-printing.ts'
+import { PHONE_WIDTH } from '../../drawing/picture/machines-room.ts'
+import { useApp } from '../../store/context.ts'
+import { phonePartHere } from '../../store/pictures/phone-part.ts'
+import { shownState } from '../../store/runs/held.ts'
 
 const hasPhoneWidth = (): boolean => globalThis.innerWidth < PHONE_WIDTH
 

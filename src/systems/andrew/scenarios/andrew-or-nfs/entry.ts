@@ -1,4 +1,4 @@
-import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
+import { type LibraryEntry, mutant } from '../../../../scenario/document/library-entry.ts'
 import { andrewOrNfs } from './document.ts'
 import { OVERTAKEN_STORE } from './overtaken-store.ts'
 

@@ -4,9 +4,9 @@ import {
   outcome,
   run,
   step,
-} from '../../../../document/authoring/lesson-parts.ts'
-import { atLeast, is, metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { Lesson } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/lesson-parts.ts'
+import { atLeast, is, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Lesson } from '../../../../scenario/document/document.ts'
 import { notes } from './notes.ts'
 
 const read = (nth: number) => ({ kind: 'contentsRead', entity: 'R.reader', nth })

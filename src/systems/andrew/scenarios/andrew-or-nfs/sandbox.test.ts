@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'
 import { textsAfter } from '../../../../testing/library/sandbox-frames.ts'
 import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
 import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'

@@ -1,4 +1,4 @@
-import type { ByHand } from '../../../../document/schema/sandbox-schema.ts'
+import type { ByHand } from '../../../../scenario/document/schema/sandbox-schema.ts'
 
 const WRITE = 'E:open; E:write new; E:close'
 const READ = 'R:open; R:read; R:close'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
 import { trialDoubled } from '../../../../testing/runs/two-instances.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { andrewOrNfs } from './document.ts'
 import { OVERTAKEN_STORE } from './overtaken-store.ts'
 

@@ -1,8 +1,8 @@
 /** The machines of `andrew-or-nfs` without its ratios, each of which would cost the lab another long run. */
 
-import { step } from '../../../../document/authoring/lesson-parts.ts'
-import { metric } from '../../../../document/authoring/shorthand.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
+import { step } from '../../../../scenario/document/authoring/lesson-parts.ts'
+import { metric } from '../../../../scenario/document/authoring/shorthand.ts'
+import { scenarioDocument } from '../../../../scenario/document/document.ts'
 import { machines } from '../andrew-or-nfs/document.ts'
 
 export const document = scenarioDocument({

@@ -8,8 +8,8 @@ import {
   whenLowered,
   whenRaised,
   whenSet,
-} from '../../../../document/authoring/effect-parts.ts'
-import { atMost } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
+import { atMost } from '../../../../scenario/document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

@@ -1,5 +1,5 @@
-import { cite } from '../../../../document/bibliography/cite.ts'
-import type { Notes } from '../../../../document/document.ts'
+import { cite } from '../../../../scenario/document/bibliography/cite.ts'
+import type { Notes } from '../../../../scenario/document/document.ts'
 
 export const notes: Notes = {
   problem:

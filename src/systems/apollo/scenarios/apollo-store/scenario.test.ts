@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
 import { textsOfSlide } from '../../../../testing/library/stage-texts.ts'
 import { failingExtremes } from '../../../../testing/runs/extremes.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
 import { trialDoubled } from '../../../../testing/runs/two-instances.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { apolloStore } from './document.ts'
 
 test.each([

@@ -5,7 +5,7 @@ import {
   type Program,
   ReceiveDatagram,
   type Step,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import type { Member } from './member.ts'
 import {
   checkForGap,

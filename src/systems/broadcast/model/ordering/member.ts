@@ -1,5 +1,5 @@
 /** The state of a member of a sequencer group, and how its packets and deliveries reach the network and the trace. */
-import type { Ground } from '../../../../kernel/api.ts'
+import type { Ground } from '../../../../simulation/kernel/api.ts'
 import {
   type About,
   Because,
@@ -8,8 +8,8 @@ import {
   Log,
   type Pid,
   type Step,
-} from '../../../../kernel/api.ts'
-import type { DatagramType } from '../../../../trace/kinds.ts'
+} from '../../../../simulation/kernel/api.ts'
+import type { DatagramType } from '../../../../simulation/trace/kinds.ts'
 import { type GroupMessage, messageKey } from './history.ts'
 import type { Packet } from './packet.ts'
 import { type HistoryOptions, Peer } from './peer.ts'

@@ -1,7 +1,7 @@
 /** How a member sends, receives and delivers in Amoeba's protocol. sequencer.ts has the overview. */
 
-import type { Step } from '../../../../kernel/api.ts'
-import { Because } from '../../../../kernel/api.ts'
+import type { Step } from '../../../../simulation/kernel/api.ts'
+import { Because } from '../../../../simulation/kernel/api.ts'
 import { type GroupMessage, messageKey } from './history.ts'
 import type { Member } from './member.ts'
 import type { Packet } from './packet.ts'

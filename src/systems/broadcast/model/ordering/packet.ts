@@ -1,5 +1,5 @@
 /** The header that all packets of the sequencer protocol share. */
-import type { Datagram } from '../../../../kernel/api.ts'
+import type { Datagram } from '../../../../simulation/kernel/api.ts'
 import type { GroupMessage } from './history.ts'
 
 export interface Packet {

@@ -9,8 +9,8 @@ import {
   type Step,
   Timers,
   Transmit,
-} from '../../../../kernel/api.ts'
-import type { DatagramType } from '../../../../trace/kinds.ts'
+} from '../../../../simulation/kernel/api.ts'
+import type { DatagramType } from '../../../../simulation/trace/kinds.ts'
 import type { LeaveReason } from '../../records.ts'
 import { type Entry, type GroupMessage, HistoryBuffer, messageKey } from './history.ts'
 

@@ -6,7 +6,7 @@
  *   candidate --INVITE--> all --VOTE(history length)--> candidate --RESULT(members, last sequence number)--> all
  */
 
-import { Because, Emit, machineOf, type Pid, type Step } from '../../../../kernel/api.ts'
+import { Because, Emit, machineOf, type Pid, type Step } from '../../../../simulation/kernel/api.ts'
 import { type Member, RETRANSMIT_MAX } from './member.ts'
 import type { Packet } from './packet.ts'
 import { membersIn } from './peer.ts'

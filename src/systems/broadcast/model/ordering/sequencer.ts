@@ -14,8 +14,8 @@
  * With resilience degree r > 0 a message is first TENTATIVE, and ACCEPT follows when r members have acknowledged it.
  */
 
-import type { Step } from '../../../../kernel/api.ts'
-import { Because } from '../../../../kernel/api.ts'
+import type { Step } from '../../../../simulation/kernel/api.ts'
+import { Because } from '../../../../simulation/kernel/api.ts'
 import type { GroupMessage } from './history.ts'
 import { type Member, RETRANSMIT_MAX } from './member.ts'
 import { suspect } from './reset.ts'

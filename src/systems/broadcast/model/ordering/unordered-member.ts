@@ -1,7 +1,14 @@
 /** A member of a V group that multicasts without an order: everybody delivers as it comes, its own at once. */
 
-import type { Pid, Program } from '../../../../kernel/api.ts'
-import { Because, Emit, JoinGroup, Log, ReceiveDatagram, Transmit } from '../../../../kernel/api.ts'
+import type { Pid, Program } from '../../../../simulation/kernel/api.ts'
+import {
+  Because,
+  Emit,
+  JoinGroup,
+  Log,
+  ReceiveDatagram,
+  Transmit,
+} from '../../../../simulation/kernel/api.ts'
 import { isSubmission, type Schedule } from './peer.ts'
 
 export function* unorderedMember(self: Pid, group: Pid, schedule: Schedule): Program {

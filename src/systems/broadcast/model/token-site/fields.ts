@@ -1,5 +1,5 @@
 /** Decodes packets. */
-import type { Datagram } from '../../../../kernel/api.ts'
+import type { Datagram } from '../../../../simulation/kernel/api.ts'
 import type { GroupMessage } from '../ordering/history.ts'
 import { NO_MESSAGE } from './site.ts'
 

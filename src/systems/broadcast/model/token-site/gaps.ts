@@ -1,7 +1,7 @@
 /** Gap detection, retransmission and probing. */
 
-import type { Step } from '../../../../kernel/api.ts'
-import { Because } from '../../../../kernel/api.ts'
+import type { Step } from '../../../../simulation/kernel/api.ts'
+import { Because } from '../../../../simulation/kernel/api.ts'
 import { messageKey } from '../ordering/history.ts'
 import { CATCHES_UP } from '../ordering/peer.ts'
 import type { Fields } from './fields.ts'

@@ -1,5 +1,5 @@
 /** Installs a new token list with the history of its first site. */
-import { Emit, type Step } from '../../../../kernel/api.ts'
+import { Emit, type Step } from '../../../../simulation/kernel/api.ts'
 import { messageKey } from '../ordering/history.ts'
 import type { Site } from './site.ts'
 

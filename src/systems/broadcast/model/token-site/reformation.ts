@@ -1,6 +1,13 @@
 /** Reformation: a site that suspects another collects a majority. The site with the longest history gets the token. */
 
-import { Because, count, Emit, machineOf, type Pid, type Step } from '../../../../kernel/api.ts'
+import {
+  Because,
+  count,
+  Emit,
+  machineOf,
+  type Pid,
+  type Step,
+} from '../../../../simulation/kernel/api.ts'
 import { membersIn } from '../ordering/peer.ts'
 
 import type { Fields } from './fields.ts'

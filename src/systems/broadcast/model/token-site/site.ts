@@ -1,6 +1,13 @@
 /** The state of one site of a token list. */
-import { type About, Because, Emit, Log, type Pid, type Step } from '../../../../kernel/api.ts'
-import type { DatagramType } from '../../../../trace/kinds.ts'
+import {
+  type About,
+  Because,
+  Emit,
+  Log,
+  type Pid,
+  type Step,
+} from '../../../../simulation/kernel/api.ts'
+import type { DatagramType } from '../../../../simulation/trace/kinds.ts'
 import { type GroupMessage, messageKey } from '../ordering/history.ts'
 import { Peer } from '../ordering/peer.ts'
 import type { TokenOptions } from './options.ts'

@@ -1,11 +1,11 @@
 /** The token list: counts, gaps, crashes, new lists, and what is kept over many seeds. */
 import { describe, expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../../../document/document.ts'
+import type { ScenarioDocument } from '../../../../scenario/document/document.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
 import { records, room, type Trial, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
 
 const CHECKS = [
   'prefix-logs',

@@ -2,8 +2,8 @@
  * The main loop of a site in Chang and Maxemchuk's protocol (1984). One acknowledgement gives a message its
  * timestamp and passes the token.
  */
-import type { Delivered, Pid, Program, Step } from '../../../../kernel/api.ts'
-import { Because, Emit, JoinGroup, ReceiveDatagram } from '../../../../kernel/api.ts'
+import type { Delivered, Pid, Program, Step } from '../../../../simulation/kernel/api.ts'
+import { Because, Emit, JoinGroup, ReceiveDatagram } from '../../../../simulation/kernel/api.ts'
 import type { Schedule } from '../ordering/peer.ts'
 import { messageOf, parse } from './fields.ts'
 import { questionOverdue, repair, seeGap, setAlive, takeStamp } from './gaps.ts'

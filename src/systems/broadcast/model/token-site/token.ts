@@ -1,5 +1,5 @@
 /** What the token site does: takes the token, acknowledges one message, and passes it on with the same packet. */
-import { Because, Emit, type Pid, type Step } from '../../../../kernel/api.ts'
+import { Because, Emit, type Pid, type Step } from '../../../../simulation/kernel/api.ts'
 import { type GroupMessage, messageKey } from '../ordering/history.ts'
 import { suspect } from './reformation.ts'
 import { isRoundDone } from './resilience.ts'

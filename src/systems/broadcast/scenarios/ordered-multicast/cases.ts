@@ -9,9 +9,9 @@ import {
   receives,
   sends,
   some,
-} from '../../../../document/authoring/case-parts.ts'
-import { is, metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { WhatIf } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { is, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { WhatIf } from '../../../../scenario/document/schema/case-schema.ts'
 import { LAST_DELIVERY } from '../shared.ts'
 
 const SENDERS = ['R2', 'R3']

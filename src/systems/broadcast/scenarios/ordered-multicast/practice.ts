@@ -1,13 +1,13 @@
-import { decision } from '../../../../document/authoring/rule-parts.ts'
-import { call, fault } from '../../../../document/authoring/shorthand.ts'
+import { decision } from '../../../../scenario/document/authoring/rule-parts.ts'
+import { call, fault } from '../../../../scenario/document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   type EndingQuestion,
   follows,
   not,
   type Practice,
-} from '../../../../document/story/practice.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+} from '../../../../scenario/document/story/practice.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 
 /** The members multicast in this order, 5 ms apart. R2's messages are called A1 and A2, and R3's B1 and B2. */
 const sendInTurn = (...members: string[]): Intervention[] =>

@@ -1,6 +1,15 @@
-import { decision, reworded, rule, struck } from '../../../../document/authoring/rule-parts.ts'
-import { atLeast, fault, is, isNot } from '../../../../document/authoring/shorthand.ts'
-import type { ProtocolRules, Rule, RuleChange } from '../../../../document/schema/rule-schema.ts'
+import {
+  decision,
+  reworded,
+  rule,
+  struck,
+} from '../../../../scenario/document/authoring/rule-parts.ts'
+import { atLeast, fault, is, isNot } from '../../../../scenario/document/authoring/shorthand.ts'
+import type {
+  ProtocolRules,
+  Rule,
+  RuleChange,
+} from '../../../../scenario/document/schema/rule-schema.ts'
 
 const UNORDERED = is('ordering', 'off')
 const ORDERED = [isNot('ordering', 'off')]

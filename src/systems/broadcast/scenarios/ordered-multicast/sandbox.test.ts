@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { reasonsOf } from '../../../../analysis/sandbox/deciding-reasons.ts'
 import { askedIn } from '../../../../analysis/sandbox/operation-rows.ts'
-import { parseFault } from '../../../../search/mutants.ts'
+import { parseFault } from '../../../../many-runs/search/mutants.ts'
 import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
 import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { orderedMulticast } from './document.ts'

@@ -1,10 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { recordsOf } from '../../../../analysis/lesson/records.ts'
+import type {
+  Intervention,
+  ParameterValue,
+  RunInputs,
+} from '../../../../simulation/trace/run-inputs.ts'
 import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { inputsOf } from '../../../../testing/library/slides.ts'
 import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
-import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { orderedMulticast } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

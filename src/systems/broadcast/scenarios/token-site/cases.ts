@@ -7,9 +7,9 @@ import {
   lossOf,
   sends,
   some,
-} from '../../../../document/authoring/case-parts.ts'
-import { metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { WhatIf } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { WhatIf } from '../../../../scenario/document/schema/case-schema.ts'
 
 const NONE_STUCK = { never: { kind: 'limit', entity: 'multicasts-delivered' } }
 const ALL_DELIVERED = every('R*', { state: 'done', result: 'delivered in order*' })

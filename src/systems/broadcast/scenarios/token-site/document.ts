@@ -1,4 +1,4 @@
-import { process, tolerated } from '../../../../document/authoring/machine-parts.ts'
+import { process, tolerated } from '../../../../scenario/document/authoring/machine-parts.ts'
 import {
   bound,
   faultWhen,
@@ -6,9 +6,9 @@ import {
   metric,
   parameter,
   referenceValue,
-} from '../../../../document/authoring/shorthand.ts'
-import type { Condition, PlacedFault } from '../../../../document/document.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Condition, PlacedFault } from '../../../../scenario/document/document.ts'
+import { scenarioDocument } from '../../../../scenario/document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

@@ -1,10 +1,14 @@
 import { describe, expect, test } from 'vitest'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type {
+  Intervention,
+  ParameterValue,
+  RunInputs,
+} from '../../../../simulation/trace/run-inputs.ts'
 import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { runOf } from '../../../../testing/library/lesson-pages.ts'
 import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { tokenSite } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

@@ -1,9 +1,9 @@
 /** What a directory server answers to what makes no sense, driven by hand on a disk that is all zero. */
 import { describe, expect, test } from 'vitest'
-import type { Program } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import { Memory } from '../../../../kernel/process/memory.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
+import type { Program } from '../../../../simulation/engine/program.ts'
+import { type Message, message, Result } from '../../../../simulation/kernel/message.ts'
+import { Memory } from '../../../../simulation/kernel/process/memory.ts'
+import type { Pid } from '../../../../simulation/kernel/process/pid.ts'
 import {
   AllocateCall,
   DiskReadCall,
@@ -12,7 +12,7 @@ import {
   MoveCall,
   ReceiveCall,
   ReplyCall,
-} from '../../../../kernel/process/system-calls.ts'
+} from '../../../../simulation/kernel/process/system-calls.ts'
 import { Request } from '../protocol.ts'
 import { Outcome } from './courier.ts'
 import { Refused } from './replies.ts'

@@ -1,5 +1,11 @@
 /** Names from a client's side: whichever of the servers answers will do. */
-import { Delay, message, type Pid, type Segment, type Step } from '../../../../kernel/api.ts'
+import {
+  Delay,
+  message,
+  type Pid,
+  type Segment,
+  type Step,
+} from '../../../../simulation/kernel/api.ts'
 import { ask, type Failure, type Got } from '../immutable-store/client.ts'
 import { Request } from '../protocol.ts'
 import { Refused } from './replies.ts'

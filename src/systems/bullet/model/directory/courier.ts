@@ -1,6 +1,14 @@
 /** Calls the partner on behalf of a directory server: two servers that called each other directly could deadlock. */
-import type { Message, Pid, Program, Step } from '../../../../kernel/api.ts'
-import { Allocate, Delay, message, Receive, Reply, Result, Send } from '../../../../kernel/api.ts'
+import type { Message, Pid, Program, Step } from '../../../../simulation/kernel/api.ts'
+import {
+  Allocate,
+  Delay,
+  message,
+  Receive,
+  Reply,
+  Result,
+  Send,
+} from '../../../../simulation/kernel/api.ts'
 import { Request } from '../protocol.ts'
 
 /** Room for all names of a directory. */

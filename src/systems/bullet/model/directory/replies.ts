@@ -1,5 +1,11 @@
-import type { Message, Pid, Step } from '../../../../kernel/api.ts'
-import { Executed, message, Reply, Result, recordRefusal } from '../../../../kernel/api.ts'
+import type { Message, Pid, Step } from '../../../../simulation/kernel/api.ts'
+import {
+  Executed,
+  message,
+  Reply,
+  Result,
+  recordRefusal,
+} from '../../../../simulation/kernel/api.ts'
 
 /** Why a directory server refuses something: the text of the reply. */
 export const Refused = {

@@ -3,7 +3,7 @@
  * and then acknowledged. After a timeout the server continues alone.
  */
 
-import type { Message, Pid, Program, Segment, Step } from '../../../../kernel/api.ts'
+import type { Message, Pid, Program, Segment, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Allocate,
   Because,
@@ -20,7 +20,7 @@ import {
   Result,
   Send,
   Show,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { DirectoryMode } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import { Outcome, ROOM_BYTES } from './courier.ts'

@@ -3,7 +3,7 @@
  * block commits an update. The name blocks follow, and recovery redoes them.
  */
 
-import type { Step } from '../../../../kernel/api.ts'
+import type { Step } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   DiskRead,
@@ -12,7 +12,7 @@ import {
   NameBlock,
   NameContent,
   Show,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { DirectoryMode, FIRST_BLOCKS } from '../../records.ts'
 import { versionName } from '../immutable-store/identifiers.ts'
 import { traceName } from '../immutable-store/names.ts'

@@ -1,9 +1,9 @@
 /** What a store answers to what makes no sense, driven by hand on a disk that is all zero. */
 import { describe, expect, test } from 'vitest'
-import type { Program } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import { Memory } from '../../../../kernel/process/memory.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
+import type { Program } from '../../../../simulation/engine/program.ts'
+import { type Message, message, Result } from '../../../../simulation/kernel/message.ts'
+import { Memory } from '../../../../simulation/kernel/process/memory.ts'
+import type { Pid } from '../../../../simulation/kernel/process/pid.ts'
 import {
   AllocateCall,
   DiskReadCall,
@@ -13,7 +13,7 @@ import {
   RandomCall,
   ReceiveCall,
   ReplyCall,
-} from '../../../../kernel/process/system-calls.ts'
+} from '../../../../simulation/kernel/process/system-calls.ts'
 import { Request } from '../protocol.ts'
 import { PART_BYTES } from './identifiers.ts'
 import { immutableStore, Refused, SAFE, type StoreServing } from './server.ts'

@@ -1,6 +1,6 @@
 /** Versions from a client's side: saved whole, in parts of what one request moves, and read whole. */
 
-import type { Message, Pid, Segment, Step } from '../../../../kernel/api.ts'
+import type { Message, Pid, Segment, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   Delay,
@@ -9,7 +9,7 @@ import {
   Result,
   Send,
   whyNoReply,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { PART_BYTES, partLength, partsOf } from './identifiers.ts'
 import { SAFE, waitForCall } from './server.ts'

@@ -1,7 +1,14 @@
 /** A file server's name table. Two blocks are written in turn, so that a torn write leaves the previous table. */
-import type { Step } from '../../../../kernel/api.ts'
-import { DiskRead, DiskWrite, Emit, NameBlock, NameContent, State } from '../../../../kernel/api.ts'
-import { Field } from '../../../../trace/fields.ts'
+import type { Step } from '../../../../simulation/kernel/api.ts'
+import {
+  DiskRead,
+  DiskWrite,
+  Emit,
+  NameBlock,
+  NameContent,
+  State,
+} from '../../../../simulation/kernel/api.ts'
+import { Field } from '../../../../simulation/trace/fields.ts'
 import { type Names, NO_NAMES, nameBlocks, namesMax, namesOf, readNames } from './disk-layout.ts'
 import { versionName } from './identifiers.ts'
 

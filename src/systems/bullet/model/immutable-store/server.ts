@@ -1,5 +1,5 @@
 /** Serves immutable files: create, write, commit, read. For comparison, it can also allow overwriting. */
-import type { Message, Pid, Program, Segment, Step } from '../../../../kernel/api.ts'
+import type { Message, Pid, Program, Segment, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Allocate,
   contentHash,
@@ -17,7 +17,7 @@ import {
   Result,
   recordRefusal,
   Send,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { type Layout, nameBlocks } from './disk-layout.ts'
 import { PART_BYTES, PARTS_MAX, partLength, partsOf, serverOf } from './identifiers.ts'

@@ -15,7 +15,7 @@ import {
   Random,
   Show,
   type Step,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import type { VersionEnd } from '../../records.ts'
 import { inodeOf, type Layout, readInode, slotBlock } from './disk-layout.ts'
 import { NUMBERS, PART_BYTES, partLength, partsOf, versionId, versionName } from './identifiers.ts'

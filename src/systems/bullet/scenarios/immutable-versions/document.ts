@@ -1,4 +1,4 @@
-import { process, tolerated } from '../../../../document/authoring/machine-parts.ts'
+import { process, tolerated } from '../../../../scenario/document/authoring/machine-parts.ts'
 import {
   above,
   bound,
@@ -7,8 +7,8 @@ import {
   metric,
   parameter,
   referenceValue,
-} from '../../../../document/authoring/shorthand.ts'
-import { type Condition, scenarioDocument } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import { type Condition, scenarioDocument } from '../../../../scenario/document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

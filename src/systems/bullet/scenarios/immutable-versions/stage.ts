@@ -1,4 +1,4 @@
-import type { StagePlan } from '../../../../trace/stage-plan.ts'
+import type { StagePlan } from '../../../../simulation/trace/stage-plan.ts'
 
 const PARTS = { as: 'cells', room: 3, large: true } as const
 const STATUS = { state: 'status' }

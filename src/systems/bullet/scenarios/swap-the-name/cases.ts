@@ -12,10 +12,14 @@ import {
   silenceOf,
   some,
   writes,
-} from '../../../../document/authoring/case-parts.ts'
-import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
-import { is, metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { Domain, WhatIf, WrittenCase } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../scenario/document/authoring/shared-cases.ts'
+import { is, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type {
+  Domain,
+  WhatIf,
+  WrittenCase,
+} from '../../../../scenario/document/schema/case-schema.ts'
 
 const ONE_SERVER = is('servers', 1)
 const TWO_SERVERS = is('servers', 2)

@@ -5,7 +5,7 @@ import {
   follows,
   whenChanged,
   whenSet,
-} from '../../../../document/authoring/effect-parts.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

@@ -2,7 +2,7 @@ import {
   choiceParameter,
   numberParameter,
   type Parameter,
-} from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
 
 export const parameters: readonly Parameter[] = [
   choiceParameter('comparison', 'Name update', {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { bindDocument } from '../../../../document/binding/bind.ts'
+import { bindDocument } from '../../../../scenario/document/binding/bind.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
 import { document } from './document.ts'
 

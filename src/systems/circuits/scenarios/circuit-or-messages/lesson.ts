@@ -1,11 +1,11 @@
-import { answer, outcome, run, step } from '../../../../document/authoring/lesson-parts.ts'
+import { answer, outcome, run, step } from '../../../../scenario/document/authoring/lesson-parts.ts'
 import {
   atLeast,
   below,
   is,
   type Lesson,
   metricIs,
-} from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
 import { notes } from './notes.ts'
 
 const LAST_READ = { kind: 'linkRead', entity: 'B.*', nth: -1 }

@@ -1,4 +1,9 @@
-import { breaks, type Effect, falls, whenSet } from '../../../../document/authoring/effect-parts.ts'
+import {
+  breaks,
+  type Effect,
+  falls,
+  whenSet,
+} from '../../../../scenario/document/authoring/effect-parts.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

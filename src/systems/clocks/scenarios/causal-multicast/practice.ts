@@ -1,12 +1,12 @@
-import { decision } from '../../../../document/authoring/rule-parts.ts'
-import { call } from '../../../../document/authoring/shorthand.ts'
+import { decision } from '../../../../scenario/document/authoring/rule-parts.ts'
+import { call } from '../../../../scenario/document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   follows,
   not,
   type Practice,
-} from '../../../../document/story/practice.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+} from '../../../../scenario/document/story/practice.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 import {
   byHand,
   changes,

@@ -1,11 +1,11 @@
-import { decision } from '../../../../document/authoring/rule-parts.ts'
-import { call, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { decision } from '../../../../scenario/document/authoring/rule-parts.ts'
+import { call, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
 import type {
   ActionQuestion,
   Practice,
   StateQuestion,
-} from '../../../../document/story/practice.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+} from '../../../../scenario/document/story/practice.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 import { byHand, delay, gets } from '../../../coordination/scenarios/practice-parts.ts'
 
 const run = byHand()

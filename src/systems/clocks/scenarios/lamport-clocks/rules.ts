@@ -4,9 +4,9 @@ import {
   rule,
   sending,
   struck,
-} from '../../../../document/authoring/rule-parts.ts'
-import { fault, is, isNot } from '../../../../document/authoring/shorthand.ts'
-import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
+} from '../../../../scenario/document/authoring/rule-parts.ts'
+import { fault, is, isNot } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { ProtocolRules, Rule } from '../../../../scenario/document/schema/rule-schema.ts'
 import { received, seed } from './shared.ts'
 
 const [PHYSICAL, VECTOR] = [is('clock', 'physical'), is('clock', 'vector')]

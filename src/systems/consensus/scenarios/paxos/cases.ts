@@ -11,9 +11,9 @@ import {
   sends,
   silenceOf,
   some,
-} from '../../../../document/authoring/case-parts.ts'
-import { metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { WhatIf } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { WhatIf } from '../../../../scenario/document/schema/case-schema.ts'
 
 const ONE_VALUE = metricIs('values_chosen', '=', 1)
 const ALL_DECIDE = metricIs('undecided', '=', 0)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Highlights } from '../../../../analysis/lesson/highlights.ts'
-import { libraryDocument } from '../../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'
 import { explainedRun } from '../../../../testing/experiments/experiments.ts'
 import { playSandbox } from '../../../../testing/sandbox/play-sandbox.ts'
 

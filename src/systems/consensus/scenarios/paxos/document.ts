@@ -1,4 +1,4 @@
-import { protocolDocument } from '../../../../document/protocol.ts'
+import { protocolDocument } from '../../../../scenario/document/protocol.ts'
 import protocolDisplay from './display.py?raw'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'

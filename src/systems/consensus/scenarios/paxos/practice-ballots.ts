@@ -1,13 +1,13 @@
 /** Questions about several ballots, each of which has reached only some acceptors. */
 
-import { call, fault, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { call, fault, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   follows,
   not,
   type StateQuestion,
-} from '../../../../document/story/practice.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+} from '../../../../scenario/document/story/practice.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 import {
   byHand,
   delay,

@@ -1,12 +1,12 @@
-import { decision } from '../../../../document/authoring/rule-parts.ts'
-import { fault } from '../../../../document/authoring/shorthand.ts'
+import { decision } from '../../../../scenario/document/authoring/rule-parts.ts'
+import { fault } from '../../../../scenario/document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   follows,
   not,
   type Practice,
-} from '../../../../document/story/practice.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+} from '../../../../scenario/document/story/practice.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 import { delay, gets, lose, ON_ARRIVAL } from '../../../coordination/scenarios/practice-parts.ts'
 import { onReports, whatIsChosen } from './practice-ballots.ts'
 import { IN_TURN, TOGETHER } from './shared.ts'

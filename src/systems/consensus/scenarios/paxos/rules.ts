@@ -4,9 +4,9 @@ import {
   rule,
   sending,
   struck,
-} from '../../../../document/authoring/rule-parts.ts'
-import { fault, is } from '../../../../document/authoring/shorthand.ts'
-import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
+} from '../../../../scenario/document/authoring/rule-parts.ts'
+import { fault, is } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { ProtocolRules, Rule } from '../../../../scenario/document/schema/rule-schema.ts'
 import { DECIDES, IN_TURN, TOGETHER } from './shared.ts'
 
 const ANY_ONE = struck(is('quorum', '1'), 'a majority', 'one acceptor')

@@ -10,9 +10,9 @@ import {
   sends,
   silenceOf,
   some,
-} from '../../../../document/authoring/case-parts.ts'
-import { metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { WhatIf } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { WhatIf } from '../../../../scenario/document/schema/case-schema.ts'
 import { handled } from '../../../coordination/scenarios/instants.ts'
 
 const ALL_ANSWERED = metricIs('waiting', '=', 0)

@@ -4,7 +4,7 @@ import {
   falls,
   rises,
   whenSet,
-} from '../../../../document/authoring/effect-parts.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

@@ -1,6 +1,6 @@
 /** The seed, the faults and the event that the lesson and its rules both use. */
-import { fault } from '../../../../document/authoring/shorthand.ts'
-import type { RecordPredicate } from '../../../../trace/predicate.ts'
+import { fault } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { RecordPredicate } from '../../../../simulation/trace/predicate.ts'
 import { handled } from '../../../coordination/scenarios/instants.ts'
 
 /** With this seed C1 writes at 7 ms and at about 45 ms, and C2 first reads at 92 ms. */

@@ -2,7 +2,7 @@ import {
   byHandParameter,
   choiceParameter,
   type Parameter,
-} from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
 
 const rule = (key: string, label: string, description: string): Parameter =>
   choiceParameter(key, label, { description })

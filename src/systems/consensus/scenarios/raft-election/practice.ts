@@ -1,7 +1,11 @@
-import { handling, sending } from '../../../../document/authoring/rule-parts.ts'
-import { fault } from '../../../../document/authoring/shorthand.ts'
-import { type ActionQuestion, not, type Practice } from '../../../../document/story/practice.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+import { handling, sending } from '../../../../scenario/document/authoring/rule-parts.ts'
+import { fault } from '../../../../scenario/document/authoring/shorthand.ts'
+import {
+  type ActionQuestion,
+  not,
+  type Practice,
+} from '../../../../scenario/document/story/practice.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 import {
   byHand,
   changes,

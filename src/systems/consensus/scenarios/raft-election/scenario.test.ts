@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { nowAt } from '../../../../analysis/lesson/figure.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
 import { slidesOf } from '../../../../testing/library/slides.ts'
 import { textsOfSlide } from '../../../../testing/library/stage-texts.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
 import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { document } from './document.ts'
 
 test.each([3, 5])('an uncontested election among %i servers takes 2(n − 1) messages', (n) => {

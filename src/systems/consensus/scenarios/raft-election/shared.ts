@@ -1,5 +1,5 @@
 /** The runs and the event that the lesson and its rules both use. */
-import { fault } from '../../../../document/authoring/shorthand.ts'
+import { fault } from '../../../../scenario/document/authoring/shorthand.ts'
 
 /** S2, the leader of term 1, is cut off until S4 has won term 2. */
 export const PARTITION = {

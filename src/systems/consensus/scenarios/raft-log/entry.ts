@@ -1,4 +1,8 @@
-import { type LibraryEntry, type Mutation, mutant } from '../../../../document/library-entry.ts'
+import {
+  type LibraryEntry,
+  type Mutation,
+  mutant,
+} from '../../../../scenario/document/library-entry.ts'
 import { document } from './document.ts'
 import { practice } from './practice.ts'
 

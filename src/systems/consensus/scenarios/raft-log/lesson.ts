@@ -1,5 +1,10 @@
-import { answer, outcome, step } from '../../../../document/authoring/lesson-parts.ts'
-import { is, isNot, type Lesson, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { answer, outcome, step } from '../../../../scenario/document/authoring/lesson-parts.ts'
+import {
+  is,
+  isNot,
+  type Lesson,
+  metricIs,
+} from '../../../../scenario/document/authoring/shorthand.ts'
 import { handled } from '../../../coordination/scenarios/instants.ts'
 import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'

@@ -1,9 +1,9 @@
 /** Questions about what the logs still allow. Each is answered by letting the servers stand for election, in one run each. */
 
-import { decision } from '../../../../document/authoring/rule-parts.ts'
-import { fault } from '../../../../document/authoring/shorthand.ts'
-import { not, type StateQuestion } from '../../../../document/story/practice.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+import { decision } from '../../../../scenario/document/authoring/rule-parts.ts'
+import { fault } from '../../../../scenario/document/authoring/shorthand.ts'
+import { not, type StateQuestion } from '../../../../scenario/document/story/practice.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 import { crashes, heals, ofFive, ofThree, stands, writes } from './practice-runs.ts'
 
 const LOGS = { figures: ['aligned-logs'], show: { cards: false } }

@@ -1,6 +1,6 @@
 /** Short forms for the runs of the practice questions. */
-import { call, fault } from '../../../../document/authoring/shorthand.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+import { call, fault } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 import { byHand } from '../../../coordination/scenarios/practice-parts.ts'
 
 export const stands = (ms: number, server: string): Intervention =>

@@ -1,11 +1,11 @@
-import { decision } from '../../../../document/authoring/rule-parts.ts'
-import { fault } from '../../../../document/authoring/shorthand.ts'
+import { decision } from '../../../../scenario/document/authoring/rule-parts.ts'
+import { fault } from '../../../../scenario/document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   type ActionSituation,
   not,
   type Practice,
-} from '../../../../document/story/practice.ts'
+} from '../../../../scenario/document/story/practice.ts'
 import { changes, delay, gets, ON_ARRIVAL } from '../../../coordination/scenarios/practice-parts.ts'
 import { canBeLost, whoCanWin } from './practice-futures.ts'
 import { crashes, heals, ofFive, ofThree, stands, writes } from './practice-runs.ts'

@@ -1,7 +1,7 @@
 /** The named runs. Their seeds decide who wins each election, so they depend on the protocol's timers. */
 
-import { fault, type Lesson } from '../../../../document/authoring/shorthand.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+import { fault, type Lesson } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 
 const pause = (ms: number, client: string, forMs: number): Intervention => ({
   ...fault(ms, 'pause', client),

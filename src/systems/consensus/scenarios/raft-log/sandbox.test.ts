@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { nowAt } from '../../../../analysis/lesson/figure.ts'
 import { NS_PER_MS } from '../../../../base/time-units.ts'
-import { parseFault } from '../../../../search/mutants.ts'
+import { parseFault } from '../../../../many-runs/search/mutants.ts'
 import { explainedOnce } from '../../../../testing/experiments/experiments.ts'
 import { sweepSize } from '../../../../testing/harness/sweep-size.ts'
 import { trial } from '../../../../testing/runs/trial.ts'

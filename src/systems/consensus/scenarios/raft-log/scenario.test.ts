@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { protocolDocument } from '../../../../document/protocol.ts'
+import { protocolDocument } from '../../../../scenario/document/protocol.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
 import { inputsOf } from '../../../../testing/library/slides.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { document } from './document.ts'
 
 function run(id, parameters = {}) {

@@ -8,9 +8,9 @@ import {
   restartOf,
   SAME_FATES,
   sends,
-} from '../../../../document/authoring/case-parts.ts'
-import { metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { WhatIf } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { WhatIf } from '../../../../scenario/document/schema/case-schema.ts'
 import { handled } from '../instants.ts'
 
 const ONE_LEADER = metricIs('leaders', '=', 1)

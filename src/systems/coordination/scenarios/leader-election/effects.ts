@@ -4,8 +4,8 @@ import {
   falls,
   rises,
   whenSet,
-} from '../../../../document/authoring/effect-parts.ts'
-import { metricIs } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
+import { metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

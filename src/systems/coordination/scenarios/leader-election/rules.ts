@@ -5,9 +5,9 @@ import {
   rule,
   sending,
   struck,
-} from '../../../../document/authoring/rule-parts.ts'
-import { fault, is } from '../../../../document/authoring/shorthand.ts'
-import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
+} from '../../../../scenario/document/authoring/rule-parts.ts'
+import { fault, is } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { ProtocolRules, Rule } from '../../../../scenario/document/schema/rule-schema.ts'
 import { handled } from '../instants.ts'
 import { BULLY, LEADER_CRASHES, RING } from './shared.ts'
 

@@ -1,5 +1,5 @@
 /** The runs that the lesson and its rules both use. */
-import { fault } from '../../../../document/authoring/shorthand.ts'
+import { fault } from '../../../../scenario/document/authoring/shorthand.ts'
 
 export const LEADER_CRASHES = fault(60, 'crash', 'P5')
 /** With this seed P1 starts the first election, and P2 the one after the crash. */

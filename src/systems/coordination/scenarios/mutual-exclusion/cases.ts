@@ -13,9 +13,9 @@ import {
   sends,
   silenceOf,
   some,
-} from '../../../../document/authoring/case-parts.ts'
-import { is } from '../../../../document/authoring/shorthand.ts'
-import type { WhatIf, WrittenCase } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { is } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { WhatIf, WrittenCase } from '../../../../scenario/document/schema/case-schema.ts'
 import { handled } from '../instants.ts'
 
 const EXCLUSIVE = { never: { kind: 'violation', entity: 'exclusion' } }

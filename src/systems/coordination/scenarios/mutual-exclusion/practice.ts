@@ -1,13 +1,13 @@
-import { decision, sending } from '../../../../document/authoring/rule-parts.ts'
-import { call, fault } from '../../../../document/authoring/shorthand.ts'
+import { decision, sending } from '../../../../scenario/document/authoring/rule-parts.ts'
+import { call, fault } from '../../../../scenario/document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   type EndingQuestion,
   follows,
   not,
   type Practice,
-} from '../../../../document/story/practice.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+} from '../../../../scenario/document/story/practice.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 import { handled } from '../instants.ts'
 import { byHand, delay, gets, lose, ON_ARRIVAL } from '../practice-parts.ts'
 

@@ -5,9 +5,13 @@ import {
   rule,
   sending,
   struck,
-} from '../../../../document/authoring/rule-parts.ts'
-import { call, fault, is, isNot } from '../../../../document/authoring/shorthand.ts'
-import type { ProtocolRules, Rule, RuleRun } from '../../../../document/schema/rule-schema.ts'
+} from '../../../../scenario/document/authoring/rule-parts.ts'
+import { call, fault, is, isNot } from '../../../../scenario/document/authoring/shorthand.ts'
+import type {
+  ProtocolRules,
+  Rule,
+  RuleRun,
+} from '../../../../scenario/document/schema/rule-schema.ts'
 import { byHand, delay } from '../practice-parts.ts'
 import { CENTRAL, ONCE, PEERS, RING } from './shared.ts'
 

@@ -9,9 +9,9 @@ import {
   restartOf,
   sends,
   some,
-} from '../../../../document/authoring/case-parts.ts'
-import { metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { WhatIf } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { WhatIf } from '../../../../scenario/document/schema/case-schema.ts'
 import { handled } from '../instants.ts'
 
 const RECORDS = sends('MARKER')

@@ -1,6 +1,6 @@
-import { metricIs } from '../../../../document/authoring/shorthand.ts'
-import { cite } from '../../../../document/bibliography/cite.ts'
-import type { Notes } from '../../../../document/document.ts'
+import { metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import { cite } from '../../../../scenario/document/bibliography/cite.ts'
+import type { Notes } from '../../../../scenario/document/document.ts'
 
 export const notes: Notes = {
   problem:

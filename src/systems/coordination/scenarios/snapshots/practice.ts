@@ -1,14 +1,14 @@
-import { every } from '../../../../document/authoring/case-parts.ts'
-import { decision, handling } from '../../../../document/authoring/rule-parts.ts'
-import { call, fault, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { every } from '../../../../scenario/document/authoring/case-parts.ts'
+import { decision, handling } from '../../../../scenario/document/authoring/rule-parts.ts'
+import { call, fault, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   type EndingQuestion,
   follows,
   not,
   type Practice,
-} from '../../../../document/story/practice.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+} from '../../../../scenario/document/story/practice.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 import { byHand, changes, delay, gets, ON_ARRIVAL } from '../practice-parts.ts'
 
 const run = byHand()

@@ -5,9 +5,9 @@ import {
   rule,
   sending,
   struck,
-} from '../../../../document/authoring/rule-parts.ts'
-import { call, fault, is } from '../../../../document/authoring/shorthand.ts'
-import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
+} from '../../../../scenario/document/authoring/rule-parts.ts'
+import { call, fault, is } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { ProtocolRules, Rule } from '../../../../scenario/document/schema/rule-schema.ts'
 import { handled } from '../instants.ts'
 import { END, ROUND, SLOW_MARKER, SMALL } from './shared.ts'
 

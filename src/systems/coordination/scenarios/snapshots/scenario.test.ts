@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../../analysis/lesson/records.ts'
-import { libraryDocument } from '../../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'
+import { RULES_FIGURE } from '../../../../simulation/trace/run-rules.ts'
 import { readExperiment } from '../../../../testing/experiments/experiment-text.ts'
 import { SLIDE_SIZES, slidesOf } from '../../../../testing/library/slides.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
-import { RULES_FIGURE } from '../../../../trace/run-rules.ts'
-import { sceneOf } from '../../../../ui/picture/scene.ts'
+import { sceneOf } from '../../../../ui/drawing/picture/scene.ts'
 
 test.each(['1', '2', '3'])('with %s initiators, each channel carries one marker', (initiators) => {
   for (const seed of [1, 2, 3])

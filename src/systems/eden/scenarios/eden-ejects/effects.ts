@@ -8,7 +8,7 @@ import {
   stays,
   whenChanged,
   whenSet,
-} from '../../../../document/authoring/effect-parts.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

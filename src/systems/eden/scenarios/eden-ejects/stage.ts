@@ -1,4 +1,4 @@
-import type { StagePlan } from '../../../../trace/stage-plan.ts'
+import type { StagePlan } from '../../../../simulation/trace/stage-plan.ts'
 
 const CLIENT = {
   shape: 'workstation',

@@ -1,5 +1,5 @@
-import { fault, metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { Challenge } from '../../../../document/schema/challenge-schema.ts'
+import { fault, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Challenge } from '../../../../scenario/document/schema/challenge-schema.ts'
 
 export const challenges: Challenge[] = [
   {

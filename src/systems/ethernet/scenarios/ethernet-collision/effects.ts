@@ -11,8 +11,8 @@ import {
   whenLowered,
   whenRaised,
   whenSet,
-} from '../../../../document/authoring/effect-parts.ts'
-import { atLeast, atMost, is, metricIs } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
+import { atLeast, atMost, is, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
 
 /** The check also fails if a collision is detected late. */
 const UNDETECTED = metricIs('silentLosses', '>', 0)

@@ -1,4 +1,4 @@
-import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
+import { type LibraryEntry, mutant } from '../../../../scenario/document/library-entry.ts'
 import { ethernetCollision } from './document.ts'
 import { practice } from './practice.ts'
 
@@ -7,9 +7,9 @@ export const entry: LibraryEntry = {
   lecture: { id: 'ethernet', position: 1 },
   document: ethernetCollision,
   code: [
-    '../hardware/ethernet/interface.ts',
-    '../hardware/ethernet/station.ts',
-    '../hardware/ethernet/cable.ts',
+    '../simulation/hardware/ethernet/interface.ts',
+    '../simulation/hardware/ethernet/station.ts',
+    '../simulation/hardware/ethernet/cable.ts',
   ],
   practice,
   terms: [

@@ -1,5 +1,10 @@
 /** What a single fault leads to. These are outcomes and not cases, because signals on a cable have no “What if?” map. */
-import { atMost, is, metricIs, type Outcome } from '../../../../document/authoring/shorthand.ts'
+import {
+  atMost,
+  is,
+  metricIs,
+  type Outcome,
+} from '../../../../scenario/document/authoring/shorthand.ts'
 
 const NO_SECOND_FAULT = { never: { kind: 'intervention', nth: 2 } }
 const ONE_FAULT = [NO_SECOND_FAULT, is('stations', 2), is('frames', 1), is('byHand', 'off')]

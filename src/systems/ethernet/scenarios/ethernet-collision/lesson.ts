@@ -1,5 +1,9 @@
-import { answer, outcome, run, step } from '../../../../document/authoring/lesson-parts.ts'
-import { atLeast, type Lesson, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { answer, outcome, run, step } from '../../../../scenario/document/authoring/lesson-parts.ts'
+import {
+  atLeast,
+  type Lesson,
+  metricIs,
+} from '../../../../scenario/document/authoring/shorthand.ts'
 import { challenges } from './challenges.ts'
 import { FAULT_OUTCOMES } from './fault-outcomes.ts'
 import { notes } from './notes.ts'

@@ -1,12 +1,12 @@
-import { call, fault } from '../../../../document/authoring/shorthand.ts'
+import { call, fault } from '../../../../scenario/document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   follows,
   not,
   type Practice,
   type StateQuestion,
-} from '../../../../document/story/practice.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+} from '../../../../scenario/document/story/practice.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 
 const run = (parameters: object, ...interventions: Intervention[]) => ({
   overrides: { byHand: 'on', ...parameters },

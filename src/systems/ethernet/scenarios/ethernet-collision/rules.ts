@@ -1,6 +1,6 @@
-import { reworded, rule, struck } from '../../../../document/authoring/rule-parts.ts'
-import { fault, is } from '../../../../document/authoring/shorthand.ts'
-import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
+import { reworded, rule, struck } from '../../../../scenario/document/authoring/rule-parts.ts'
+import { fault, is } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { ProtocolRules, Rule } from '../../../../scenario/document/schema/rule-schema.ts'
 
 const FIXED = is('backoff', 'off')
 const EXPERIMENTAL = is('network', 'eth3')

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { recordText } from '../../../../analysis/wording/describe-record.ts'
+import { EntityType } from '../../../../simulation/trace/entities.ts'
+import { DamageReason, FrameOutcome, Kind } from '../../../../simulation/trace/kinds.ts'
+import { NONE, type RecordIndex } from '../../../../simulation/trace/record.ts'
+import type { ParameterValue } from '../../../../simulation/trace/run-inputs.ts'
+import type { Trace } from '../../../../simulation/trace/trace.ts'
 import { causeChain } from '../../../../testing/runs/causes.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { EntityType } from '../../../../trace/entities.ts'
-import { DamageReason, FrameOutcome, Kind } from '../../../../trace/kinds.ts'
-import { NONE, type RecordIndex } from '../../../../trace/record.ts'
-import type { ParameterValue } from '../../../../trace/run-inputs.ts'
-import type { Trace } from '../../../../trace/trace.ts'
 import { ethernetCollision } from './document.ts'
 
 /** The chain in words behind the first record that is asked for. */

@@ -7,8 +7,8 @@ import {
   whenChanged,
   whenLowered,
   whenRaised,
-} from '../../../../document/authoring/effect-parts.ts'
-import { atLeast, atMost } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
+import { atLeast, atMost } from '../../../../scenario/document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenRaised(

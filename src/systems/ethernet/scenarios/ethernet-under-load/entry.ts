@@ -1,4 +1,4 @@
-import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
+import { type LibraryEntry, mutant } from '../../../../scenario/document/library-entry.ts'
 import { ethernetUnderLoad } from './document.ts'
 
 export const entry: LibraryEntry = {
@@ -6,9 +6,9 @@ export const entry: LibraryEntry = {
   lecture: { id: 'ethernet', position: 2 },
   document: ethernetUnderLoad,
   code: [
-    '../hardware/ethernet/interface.ts',
-    '../hardware/ethernet/station.ts',
-    '../hardware/ethernet/cable.ts',
+    '../simulation/hardware/ethernet/interface.ts',
+    '../simulation/hardware/ethernet/station.ts',
+    '../simulation/hardware/ethernet/cable.ts',
   ],
   terms: [
     'Ethernet performance',

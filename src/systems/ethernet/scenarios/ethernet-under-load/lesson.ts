@@ -4,8 +4,8 @@ import {
   outcome,
   run,
   step,
-} from '../../../../document/authoring/lesson-parts.ts'
-import { atMost, is, type Lesson } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/lesson-parts.ts'
+import { atMost, is, type Lesson } from '../../../../scenario/document/authoring/shorthand.ts'
 import { notes } from './notes.ts'
 
 const CONTENTION = { figures: ['channel'], show: { lanes: ['S1', 'S2', 'S3', 'S4'] } }

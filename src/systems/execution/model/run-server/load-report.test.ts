@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { message, Request } from '../../../../kernel/message.ts'
+import { message, Request } from '../../../../simulation/kernel/message.ts'
 import {
   encodeReport,
   hostFor,

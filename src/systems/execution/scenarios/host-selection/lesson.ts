@@ -4,8 +4,8 @@ import {
   outcome,
   run,
   step,
-} from '../../../../document/authoring/lesson-parts.ts'
-import { is, isNot, type Lesson } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/lesson-parts.ts'
+import { is, isNot, type Lesson } from '../../../../scenario/document/authoring/shorthand.ts'
 import { notes } from './notes.ts'
 
 const ASKED = { kind: 'sendOpen', entity: 'U1.user/send1' }

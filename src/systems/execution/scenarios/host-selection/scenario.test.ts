@@ -1,10 +1,14 @@
 import { describe, expect, test } from 'vitest'
+import { CHANGE, Field } from '../../../../simulation/trace/fields.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type {
+  Intervention,
+  ParameterValue,
+  RunInputs,
+} from '../../../../simulation/trace/run-inputs.ts'
 import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
 import { records, type Trial, trial } from '../../../../testing/runs/trial.ts'
-import { CHANGE, Field } from '../../../../trace/fields.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { hostSelection } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

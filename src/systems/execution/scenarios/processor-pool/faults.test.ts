@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { Highlights } from '../../../../analysis/lesson/highlights.ts'
-import { parseFault } from '../../../../search/mutants.ts'
+import { parseFault } from '../../../../many-runs/search/mutants.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
 import { trialDoubled } from '../../../../testing/runs/two-instances.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import { loadLessonModel } from '../../../../ui/picture/load-model.ts'
-import { cardView } from '../../../../ui/picture/machines/card-view.ts'
+import { loadLessonModel } from '../../../../ui/drawing/picture/load-model.ts'
+import { cardView } from '../../../../ui/drawing/picture/machines/card-view.ts'
 import { processorPool } from './document.ts'
 
 const run = (parameters, ...faults) =>

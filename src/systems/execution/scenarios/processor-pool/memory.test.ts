@@ -1,8 +1,8 @@
 // What each term of the run server's formula does to a run, and what memory a processor has.
 import { describe, expect, test } from 'vitest'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type { ParameterValue } from '../../../../simulation/trace/run-inputs.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import { JobRefusal } from '../../records.ts'
 import { processorPool } from './document.ts'
 

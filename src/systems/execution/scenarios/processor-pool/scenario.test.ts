@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { seedsUpTo } from '../../../../lab/run-request.ts'
+import { seedsUpTo } from '../../../../many-runs/lab/run-request.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type { ParameterValue, RunInputs } from '../../../../simulation/trace/run-inputs.ts'
 import { sweepSize } from '../../../../testing/harness/sweep-size.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { JobRefusal } from '../../records.ts'
 import { processorPool } from './document.ts'
 

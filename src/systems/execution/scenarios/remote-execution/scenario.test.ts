@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { faultMenu } from '../../../../analysis/faults/fault-menu.ts'
 import { resolveLook } from '../../../../analysis/lesson/look.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type { ParameterValue, RunInputs } from '../../../../simulation/trace/run-inputs.ts'
 import { records, type Trial, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { remoteExecution } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

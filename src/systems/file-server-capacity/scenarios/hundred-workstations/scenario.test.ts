@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { boundPoints, planPlot, plotRequests } from '../../../../lab/plot-plan.ts'
-import { keyOf } from '../../../../lab/run-request.ts'
+import { boundPoints, planPlot, plotRequests } from '../../../../many-runs/lab/plot-plan.ts'
+import { keyOf } from '../../../../many-runs/lab/run-request.ts'
+import { meanValueAnalysis } from '../../../../simulation/trace/server-load.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
 import { figureOf } from '../../../../testing/pictures/lesson-run.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
-import { meanValueAnalysis } from '../../../../trace/server-load.ts'
 import { hundredWorkstations } from './document.ts'
 
 test('mean-value analysis of the published demands', () => {

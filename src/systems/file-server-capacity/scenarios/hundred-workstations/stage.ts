@@ -1,4 +1,4 @@
-import type { StagePlan, Thing } from '../../../../trace/stage-plan.ts'
+import type { StagePlan, Thing } from '../../../../simulation/trace/stage-plan.ts'
 
 const SERVERS = [1, 2, 3, 4]
 

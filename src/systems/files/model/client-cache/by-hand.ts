@@ -1,7 +1,7 @@
 /** A user's own sessions on a cached file. Writes stay private until the close, which stores the whole file. */
-import { Because, type Operations, Show, type Step } from '../../../../kernel/api.ts'
-import type { Call } from '../../../../trace/calls.ts'
-import type { Fate } from '../../../../trace/work.ts'
+import { Because, type Operations, Show, type Step } from '../../../../simulation/kernel/api.ts'
+import type { Call } from '../../../../simulation/trace/calls.ts'
+import type { Fate } from '../../../../simulation/trace/work.ts'
 import type { ClientCache, Copy } from './cache.ts'
 import { HEADER_BYTES } from './versions.ts'
 

@@ -1,5 +1,5 @@
 /** A client’s whole-file cache: fetch on open, store on close. The policy decides when a copy is validated. */
-import type { Answer, Pid, Segment, Step } from '../../../../kernel/api.ts'
+import type { Answer, Pid, Segment, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   contentHash,
@@ -11,7 +11,7 @@ import {
   Send,
   SharedMemory,
   whyNoReply,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { INVALIDATED, restartNotices } from './callbacks.ts'
 import { fileAndVersion, HEADER_BYTES, versionIn, versionOf } from './versions.ts'

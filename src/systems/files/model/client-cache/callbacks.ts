@@ -1,5 +1,5 @@
 /** A workstation’s callbacks. This is a separate process, because invalidations arrive while the user is blocked. */
-import type { Message, Pid, Program, Step, Words } from '../../../../kernel/api.ts'
+import type { Message, Pid, Program, Step, Words } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   Emit,
@@ -11,7 +11,7 @@ import {
   Result,
   SharedMemory,
   Show,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { fileOf, versionOf } from './versions.ts'
 

@@ -8,7 +8,7 @@ import type {
   Segment,
   Step,
   Words,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import {
   Allocate,
   Because,
@@ -29,7 +29,7 @@ import {
   recordRefusal,
   Send,
   Show,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Files, type Refusal } from '../file-server/files.ts'
 import { Request } from '../protocol.ts'
 import { MAIN_PAGE, readFile, updateSpare } from './stored-files.ts'

@@ -1,5 +1,5 @@
 /** Files of one page on the server's disk. With a spare copy of that page, a file survives a torn write. */
-import { Because, contentHash, Result, type Step } from '../../../../kernel/api.ts'
+import { Because, contentHash, Result, type Step } from '../../../../simulation/kernel/api.ts'
 import type { Files, Refusal } from '../file-server/files.ts'
 import { versionIn } from './versions.ts'
 

@@ -1,5 +1,5 @@
 /** Disk blocks behind a write-through or delayed-write cache. */
-import type { Step, Words } from '../../../../kernel/api.ts'
+import type { Step, Words } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   count,
@@ -9,7 +9,7 @@ import {
   GetTime,
   Note,
   Show,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { BlockCache, type CachedBlock } from './block-cache.ts'
 
 export interface Caching {

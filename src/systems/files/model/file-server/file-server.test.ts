@@ -1,8 +1,8 @@
 /** A file server and its disk: bytes, read-ahead, power, and the sequential read of the measurements. */
 import { describe, expect, test } from 'vitest'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 import { records, room, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
 
 type Args = Record<string, string | number>
 interface Setting {

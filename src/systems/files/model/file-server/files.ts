@@ -1,6 +1,13 @@
 /** Files as pages on the local disk, found through their inodes. */
 
-import { DiskRead, P, Result, type Semaphore, type Step, V } from '../../../../kernel/api.ts'
+import {
+  DiskRead,
+  P,
+  Result,
+  type Semaphore,
+  type Step,
+  V,
+} from '../../../../simulation/kernel/api.ts'
 import { CachedBlocks, type Caching } from './cached-blocks.ts'
 import { FileMap, type Recovery } from './map.ts'
 

@@ -1,8 +1,8 @@
 /** The map of a file server's disk over power cuts at any instant, a full disk, and what is not there. */
 import { describe, expect, test } from 'vitest'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 import { records, room, type Trial, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
 
 type Args = Record<string, string | number>
 interface Setting {

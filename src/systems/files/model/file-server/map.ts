@@ -1,5 +1,5 @@
 /** The inode table. Each update is journalled first, so that a torn inode can be redone. */
-import { DiskRead, DiskWrite, Emit, Note, type Step } from '../../../../kernel/api.ts'
+import { DiskRead, DiskWrite, Emit, Note, type Step } from '../../../../simulation/kernel/api.ts'
 import {
   FILES_USUAL,
   firstDataBlock,

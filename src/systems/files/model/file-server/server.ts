@@ -1,6 +1,6 @@
 /** A file server that reads or writes one page per request. Several threads overlap processor, disk and network. */
 
-import type { Message, Pid, Program, Step } from '../../../../kernel/api.ts'
+import type { Message, Pid, Program, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Allocate,
   Compute,
@@ -18,7 +18,7 @@ import {
   Reply,
   Result,
   SetPid,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { sendPage } from '../../../ipc/model/send-page.ts'
 import { Request } from '../protocol.ts'
 import type { Caching } from './cached-blocks.ts'

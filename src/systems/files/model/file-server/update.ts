@@ -1,5 +1,5 @@
 /** The flush daemon. A server blocked in Receive cannot watch the clock, so this process prompts it. */
-import type { Pid, Program, Step } from '../../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Delay,
   message,
@@ -9,7 +9,7 @@ import {
   Reply,
   Result,
   Send,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Request } from '../protocol.ts'
 import type { CachedBlocks } from './cached-blocks.ts'
 

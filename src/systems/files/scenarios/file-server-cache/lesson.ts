@@ -4,9 +4,9 @@ import {
   outcome,
   run,
   step,
-} from '../../../../document/authoring/lesson-parts.ts'
-import { above, below, is, metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { Lesson, StoryStep } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/lesson-parts.ts'
+import { above, below, is, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Lesson, StoryStep } from '../../../../scenario/document/document.ts'
 import { notes } from './notes.ts'
 
 const SAVING = { kind: 'writeBegun', entity: 'S.saver' }

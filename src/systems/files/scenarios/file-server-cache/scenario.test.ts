@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest'
+import type {
+  Intervention,
+  ParameterValue,
+  RunInputs,
+} from '../../../../simulation/trace/run-inputs.ts'
 import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
 import { type Trial, trial } from '../../../../testing/runs/trial.ts'
-import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { fileServerCache } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

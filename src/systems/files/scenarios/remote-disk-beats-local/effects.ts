@@ -9,8 +9,8 @@ import {
   stays,
   whenChanged,
   whenSet,
-} from '../../../../document/authoring/effect-parts.ts'
-import { atLeast, is } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
+import { atLeast, is } from '../../../../scenario/document/authoring/shorthand.ts'
 
 /** The picture ends with W’s last page, so the effects measure D only until then. */
 export const effects: readonly Effect[] = [

@@ -4,10 +4,10 @@ import {
   outcome,
   run,
   step,
-} from '../../../../document/authoring/lesson-parts.ts'
-import { atLeast, is, metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { Lesson, StoryStep } from '../../../../document/document.ts'
-import type { RecordPredicate } from '../../../../trace/predicate.ts'
+} from '../../../../scenario/document/authoring/lesson-parts.ts'
+import { atLeast, is, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Lesson, StoryStep } from '../../../../scenario/document/document.ts'
+import type { RecordPredicate } from '../../../../simulation/trace/predicate.ts'
 import { notes } from './notes.ts'
 
 /** Pages in one pass through a file. */

@@ -1,11 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { defaultInputs } from '../../../../runner/run.ts'
-import { derivedMetrics } from '../../../../search/derive.ts'
+import { derivedMetrics } from '../../../../many-runs/search/derive.ts'
+import { defaultInputs } from '../../../../scenario/runner/run.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type {
+  Intervention,
+  ParameterValue,
+  RunInputs,
+} from '../../../../simulation/trace/run-inputs.ts'
 import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { remoteDiskBeatsLocal } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { inputsOfRound } from '../../../../document/story/case-rounds.ts'
-import { endingOf } from '../../../../experiment/ending.ts'
-import { pairsOf } from '../../../../experiment/operations.ts'
-import { libraryDocument } from '../../../../registry/catalogue.ts'
-import { faultMapOf, outcomeOf, runWith } from '../../../../what-if/fault-map.ts'
+import { endingOf } from '../../../../explanation/ending.ts'
+import { pairsOf } from '../../../../explanation/operations.ts'
+import { faultMapOf, outcomeOf, runWith } from '../../../../many-runs/what-if/fault-map.ts'
+import { inputsOfRound } from '../../../../scenario/document/story/case-rounds.ts'
+import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'
 
 // The second store has no cases, so a case that judged differently would give one outcome two colours.
 test('a case gives a crash the result that the operations would give it', async () => {

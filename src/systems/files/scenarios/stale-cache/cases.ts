@@ -14,10 +14,10 @@ import {
   silenceOf,
   some,
   writes,
-} from '../../../../document/authoring/case-parts.ts'
-import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
-import { metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { WhatIf, WrittenCase } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../scenario/document/authoring/shared-cases.ts'
+import { metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { WhatIf, WrittenCase } from '../../../../scenario/document/schema/case-schema.ts'
 
 /** The first fetches and W1's first store. The next opens, which show the result, follow it. */
 const ROUND = { to: { ms: 3000 } }

@@ -1,5 +1,5 @@
-import { fault } from '../../../../document/authoring/shorthand.ts'
-import type { Challenge } from '../../../../document/schema/challenge-schema.ts'
+import { fault } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Challenge } from '../../../../scenario/document/schema/challenge-schema.ts'
 
 const SECOND_STORE = { kind: 'fileCommitted', where: { version: 2 } }
 

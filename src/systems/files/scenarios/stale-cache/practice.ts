@@ -1,14 +1,14 @@
-import { decides } from '../../../../document/authoring/case-parts.ts'
-import { decision } from '../../../../document/authoring/rule-parts.ts'
-import { call, fault } from '../../../../document/authoring/shorthand.ts'
+import { decides } from '../../../../scenario/document/authoring/case-parts.ts'
+import { decision } from '../../../../scenario/document/authoring/rule-parts.ts'
+import { call, fault } from '../../../../scenario/document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   type EndingQuestion,
   follows,
   not,
   type Practice,
-} from '../../../../document/story/practice.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+} from '../../../../scenario/document/story/practice.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 
 /** The workstation opens the file, and closes it unchanged. */
 const opens = (seconds: number, machine = 'W2'): Intervention[] => [

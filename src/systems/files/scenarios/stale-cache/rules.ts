@@ -4,9 +4,9 @@ import {
   reworded,
   rule,
   struck,
-} from '../../../../document/authoring/rule-parts.ts'
-import { fault, is, isNot } from '../../../../document/authoring/shorthand.ts'
-import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
+} from '../../../../scenario/document/authoring/rule-parts.ts'
+import { fault, is, isNot } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { ProtocolRules, Rule } from '../../../../scenario/document/schema/rule-schema.ts'
 
 const NEVER = is('policy', 'none')
 const EXPIRES = is('policy', 'time-out')

@@ -1,11 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import { isTrue } from '../../../../analysis/story/facts.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type {
+  Intervention,
+  ParameterValue,
+  RunInputs,
+} from '../../../../simulation/trace/run-inputs.ts'
 import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
 import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
 import { records, type Trial, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { staleCache } from './document.ts'
 import { entry } from './entry.ts'
 

@@ -10,8 +10,8 @@ import {
   whenChanged,
   whenLowered,
   whenSet,
-} from '../../../../document/authoring/effect-parts.ts'
-import { atLeast, is, metricIs } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
+import { atLeast, is, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

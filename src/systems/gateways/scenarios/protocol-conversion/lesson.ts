@@ -4,8 +4,8 @@ import {
   outcome,
   run,
   step,
-} from '../../../../document/authoring/lesson-parts.ts'
-import { atLeast, is, type Lesson } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/lesson-parts.ts'
+import { atLeast, is, type Lesson } from '../../../../scenario/document/authoring/shorthand.ts'
 import { failures } from '../shared.ts'
 import { notes } from './notes.ts'
 

@@ -11,8 +11,8 @@ import {
   SAME_FATES,
   sends,
   some,
-} from '../../../../document/authoring/case-parts.ts'
-import type { WhatIf } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import type { WhatIf } from '../../../../scenario/document/schema/case-schema.ts'
 
 const FIRST_UPDATE = { to: { ms: 30 } }
 const APPLIED = { kind: 'updateApplied' }

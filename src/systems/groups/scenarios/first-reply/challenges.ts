@@ -1,6 +1,6 @@
-import { fault, metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { Challenge } from '../../../../document/schema/challenge-schema.ts'
-import type { RecordPredicate } from '../../../../trace/predicate.ts'
+import { fault, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Challenge } from '../../../../scenario/document/schema/challenge-schema.ts'
+import type { RecordPredicate } from '../../../../simulation/trace/predicate.ts'
 
 const lostAt = (receiver: string): RecordPredicate => ({
   kind: 'lost',

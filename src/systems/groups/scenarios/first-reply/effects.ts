@@ -5,8 +5,8 @@ import {
   opposes,
   whenChanged,
   whenLowered,
-} from '../../../../document/authoring/effect-parts.ts'
-import { atLeast, is } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
+import { atLeast, is } from '../../../../scenario/document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenLowered(

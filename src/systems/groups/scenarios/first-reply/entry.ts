@@ -1,4 +1,4 @@
-import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
+import { type LibraryEntry, mutant } from '../../../../scenario/document/library-entry.ts'
 import { firstReply } from './document.ts'
 import { practice } from './practice.ts'
 
@@ -27,8 +27,8 @@ export const entry: LibraryEntry = {
   code: [
     'groups/model/updater.ts',
     'groups/model/replica.ts',
-    '../kernel/groups/group-send.ts',
-    '../kernel/groups/group-reply.ts',
+    '../simulation/kernel/groups/group-send.ts',
+    '../simulation/kernel/groups/group-reply.ts',
   ],
   mutants: [
     mutant('the retransmission limit', 'queries-finish', {

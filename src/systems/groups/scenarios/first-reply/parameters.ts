@@ -2,8 +2,8 @@ import {
   byHandParameter,
   choiceParameter,
   numberParameter,
-} from '../../../../document/authoring/shorthand.ts'
-import type { Parameter } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Parameter } from '../../../../scenario/document/document.ts'
 
 export const parameters: readonly Parameter[] = [
   numberParameter('members', 'Replicas', [1, 5, 16], {

@@ -1,12 +1,12 @@
-import { call, fault } from '../../../../document/authoring/shorthand.ts'
+import { call, fault } from '../../../../scenario/document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   type EndingQuestion,
   follows,
   not,
   type Practice,
-} from '../../../../document/story/practice.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+} from '../../../../scenario/document/story/practice.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 
 const run = (...interventions: Intervention[]) => ({
   overrides: { byHand: 'on', members: 2, lossPercent: 0 },

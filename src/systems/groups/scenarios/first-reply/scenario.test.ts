@@ -1,10 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { parseFault } from '../../../../search/mutants.ts'
+import { parseFault } from '../../../../many-runs/search/mutants.ts'
+import { Kind, SendResult } from '../../../../simulation/trace/kinds.ts'
+import type {
+  Intervention,
+  ParameterValue,
+  RunInputs,
+} from '../../../../simulation/trace/run-inputs.ts'
 import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Kind, SendResult } from '../../../../trace/kinds.ts'
-import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { firstReply, UPDATES } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

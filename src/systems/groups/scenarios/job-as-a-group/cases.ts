@@ -9,9 +9,9 @@ import {
   receives,
   SAME_FATES,
   sends,
-} from '../../../../document/authoring/case-parts.ts'
-import { metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { WhatIf } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { WhatIf } from '../../../../scenario/document/schema/case-schema.ts'
 
 const FROM_DESTROY = { from: { kind: 'controlAsked', entity: 'O.operator/end*' } }
 const END = { kind: 'runEnd' }

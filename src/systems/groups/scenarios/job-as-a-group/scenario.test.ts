@@ -1,12 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import { hostName } from '../../../../analysis/api.ts'
 import { packetsOf } from '../../../../analysis/lesson/packets.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type {
+  Intervention,
+  ParameterValue,
+  RunInputs,
+} from '../../../../simulation/trace/run-inputs.ts'
 import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { runOf } from '../../../../testing/library/lesson-pages.ts'
 import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
 import { records, type Trial, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { shortestOfAll } from '../../checks/same-optimum.ts'
 import { jobAsAGroup } from './document.ts'
 

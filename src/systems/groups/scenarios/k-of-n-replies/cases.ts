@@ -11,9 +11,9 @@ import {
   SAME_FATES,
   sends,
   silenceOf,
-} from '../../../../document/authoring/case-parts.ts'
-import { is, metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { WhatIf } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { is, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { WhatIf } from '../../../../scenario/document/schema/case-schema.ts'
 
 const RESULT = { kind: 'change:text', entity: 'A.client/outcome' }
 const NEXT_SEND = { kind: 'sendOpen', entity: 'A.client/send*', after: RESULT }

@@ -1,4 +1,4 @@
-import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
+import { type LibraryEntry, mutant } from '../../../../scenario/document/library-entry.ts'
 import { kOfNReplies } from './document.ts'
 
 export const entry: LibraryEntry = {
@@ -21,7 +21,11 @@ export const entry: LibraryEntry = {
     step: 'enough',
     says: 'The kernel guarantees one reply; the application collects the rest.',
   },
-  code: ['groups/model/updater.ts', 'groups/model/replica.ts', '../kernel/groups/get-reply.ts'],
+  code: [
+    'groups/model/updater.ts',
+    'groups/model/replica.ts',
+    '../simulation/kernel/groups/get-reply.ts',
+  ],
   mutants: [
     mutant('the retransmission limit', 'queries-finish', {
       kernel: { retriesMax: 100 },

@@ -4,8 +4,13 @@ import {
   outcome,
   run,
   step,
-} from '../../../../document/authoring/lesson-parts.ts'
-import { is, isNot, type Lesson, metricIs } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/lesson-parts.ts'
+import {
+  is,
+  isNot,
+  type Lesson,
+  metricIs,
+} from '../../../../scenario/document/authoring/shorthand.ts'
 import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'
 import { rules } from './rules.ts'

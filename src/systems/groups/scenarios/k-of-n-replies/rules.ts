@@ -1,6 +1,11 @@
-import { decision, reworded, rule, struck } from '../../../../document/authoring/rule-parts.ts'
-import { fault, is, isNot } from '../../../../document/authoring/shorthand.ts'
-import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
+import {
+  decision,
+  reworded,
+  rule,
+  struck,
+} from '../../../../scenario/document/authoring/rule-parts.ts'
+import { fault, is, isNot } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { ProtocolRules, Rule } from '../../../../scenario/document/schema/rule-schema.ts'
 
 const [NONE, ONE, K, ALL] = [
   is('class', '0'),

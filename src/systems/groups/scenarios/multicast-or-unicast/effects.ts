@@ -7,8 +7,8 @@ import {
   stays,
   whenChanged,
   whenSet,
-} from '../../../../document/authoring/effect-parts.ts'
-import { is } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
+import { is } from '../../../../scenario/document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

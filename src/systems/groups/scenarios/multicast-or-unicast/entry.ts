@@ -1,4 +1,4 @@
-import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
+import { type LibraryEntry, mutant } from '../../../../scenario/document/library-entry.ts'
 import { multicastOrUnicast } from './document.ts'
 
 export const entry: LibraryEntry = {
@@ -26,8 +26,8 @@ export const entry: LibraryEntry = {
   },
   code: [
     'groups/model/questioner.ts',
-    '../kernel/groups/group-send.ts',
-    '../kernel/groups/group-deliver.ts',
+    '../simulation/kernel/groups/group-send.ts',
+    '../simulation/kernel/groups/group-deliver.ts',
   ],
   claims: [
     {

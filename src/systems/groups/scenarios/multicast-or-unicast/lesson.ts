@@ -4,9 +4,9 @@ import {
   outcome,
   run,
   step,
-} from '../../../../document/authoring/lesson-parts.ts'
-import { atLeast, is } from '../../../../document/authoring/shorthand.ts'
-import type { Lesson } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/lesson-parts.ts'
+import { atLeast, is } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Lesson } from '../../../../scenario/document/document.ts'
 import { notes } from './notes.ts'
 
 const SMALL = { members: 4, bystanders: 3 }

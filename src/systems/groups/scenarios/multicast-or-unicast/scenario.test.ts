@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
+import type { ParameterValue } from '../../../../simulation/trace/run-inputs.ts'
 import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
-import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import { multicastOrUnicast } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

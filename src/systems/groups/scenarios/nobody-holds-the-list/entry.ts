@@ -1,4 +1,4 @@
-import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
+import { type LibraryEntry, mutant } from '../../../../scenario/document/library-entry.ts'
 import { nobodyHoldsTheList } from './document.ts'
 
 export const entry: LibraryEntry = {
@@ -23,7 +23,7 @@ export const entry: LibraryEntry = {
     step: 'problem',
     says: 'Each kernel lists only the members on its own host.',
   },
-  code: ['../kernel/groups/membership.ts', 'groups/model/founder.ts'],
+  code: ['../simulation/kernel/groups/membership.ts', 'groups/model/founder.ts'],
   claims: [
     {
       section: 'v-abstract',

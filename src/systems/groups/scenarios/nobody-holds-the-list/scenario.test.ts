@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type { Intervention, ParameterValue } from '../../../../simulation/trace/run-inputs.ts'
 import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { textsOfSlide } from '../../../../testing/library/stage-texts.ts'
 import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'
 import { nobodyHoldsTheList } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

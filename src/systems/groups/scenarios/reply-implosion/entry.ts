@@ -1,4 +1,4 @@
-import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
+import { type LibraryEntry, mutant } from '../../../../scenario/document/library-entry.ts'
 import { replyImplosion } from './document.ts'
 
 export const entry: LibraryEntry = {
@@ -23,7 +23,11 @@ export const entry: LibraryEntry = {
     step: 'taken',
     says: 'Replies arrive faster than the client can empty its buffers.',
   },
-  code: ['groups/model/group.ts', '../hardware/network/net-device.ts', '../kernel/v/reply.ts'],
+  code: [
+    'groups/model/group.ts',
+    '../simulation/hardware/network/net-device.ts',
+    '../simulation/kernel/v/reply.ts',
+  ],
   mutants: [
     mutant('the retransmission limit', 'queries-finish', {
       kernel: { retriesMax: 100 },

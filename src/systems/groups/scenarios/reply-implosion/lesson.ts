@@ -4,14 +4,14 @@ import {
   outcome,
   run,
   step,
-} from '../../../../document/authoring/lesson-parts.ts'
+} from '../../../../scenario/document/authoring/lesson-parts.ts'
 import {
   above,
   atLeast,
   is,
   type Lesson,
   metricIs,
-} from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
 import { notes } from './notes.ts'
 
 const END = { kind: 'runEnd' }

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type { Intervention, ParameterValue } from '../../../../simulation/trace/run-inputs.ts'
 import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'
 import { replyImplosion } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

@@ -1,4 +1,4 @@
-import type { StagePlan } from '../../../../trace/stage-plan.ts'
+import type { StagePlan } from '../../../../simulation/trace/stage-plan.ts'
 
 const MEMBER = { shape: 'processor', width: 86, inside: [{ state: 'status', width: 84 }] } as const
 

@@ -10,10 +10,14 @@ import {
   restartOf,
   SAME_FATES,
   sends,
-} from '../../../../document/authoring/case-parts.ts'
-import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
-import { is, metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { Domain, WhatIf, WrittenCase } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../scenario/document/authoring/shared-cases.ts'
+import { is, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type {
+  Domain,
+  WhatIf,
+  WrittenCase,
+} from '../../../../scenario/document/schema/case-schema.ts'
 
 const FILTERED = is('duplicateTable', 'kept')
 const UNFILTERED = is('duplicateTable', 'off')

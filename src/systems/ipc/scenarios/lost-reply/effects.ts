@@ -10,8 +10,8 @@ import {
   whenLowered,
   whenRaised,
   whenSet,
-} from '../../../../document/authoring/effect-parts.ts'
-import { is, metricIs } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
+import { is, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
 
 const returns = (balance: number) => metricIs('returnedBalance', '=', balance)
 

@@ -1,4 +1,4 @@
-import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
+import { type LibraryEntry, mutant } from '../../../../scenario/document/library-entry.ts'
 import { withoutTimeout } from '../shared.ts'
 import { lostReply } from './document.ts'
 import { exercise } from './exercise.ts'
@@ -47,9 +47,9 @@ export const entry: LibraryEntry = {
     says: 'Without a duplicate filter, the server executes the retransmission too.',
   },
   code: [
-    '../kernel/v/send.ts',
-    '../kernel/v/retransmit.ts',
-    '../kernel/v/aliens.ts',
+    '../simulation/kernel/v/send.ts',
+    '../simulation/kernel/v/retransmit.ts',
+    '../simulation/kernel/v/aliens.ts',
     'ipc/model/account.ts',
   ],
   mutants: [

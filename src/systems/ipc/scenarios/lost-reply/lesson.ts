@@ -1,4 +1,4 @@
-import { answer, outcome, run, step } from '../../../../document/authoring/lesson-parts.ts'
+import { answer, outcome, run, step } from '../../../../scenario/document/authoring/lesson-parts.ts'
 import {
   atMost,
   fault,
@@ -6,7 +6,7 @@ import {
   isNot,
   type Lesson,
   metricIs,
-} from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
 import { whatIf } from './cases.ts'
 import { challenges } from './challenges.ts'
 import { notes } from './notes.ts'

@@ -1,13 +1,13 @@
-import { decision } from '../../../../document/authoring/rule-parts.ts'
-import { call, fault, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { decision } from '../../../../scenario/document/authoring/rule-parts.ts'
+import { call, fault, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   type EndingQuestion,
   follows,
   not,
   type Practice,
-} from '../../../../document/story/practice.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+} from '../../../../scenario/document/story/practice.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 
 const add = (ms: number): Intervention => call(ms, 'A', 'add 5')
 const lose = (frame: string): Intervention => fault(0, 'lose', `A.client/${frame}`)

@@ -1,11 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { bindDocument } from '../../../../document/binding/bind.ts'
+import { bindDocument } from '../../../../scenario/document/binding/bind.ts'
+import { Field } from '../../../../simulation/trace/fields.ts'
+import { Kind, SendResult } from '../../../../simulation/trace/kinds.ts'
+import type {
+  Intervention,
+  ParameterValue,
+  RunInputs,
+} from '../../../../simulation/trace/run-inputs.ts'
 import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Field } from '../../../../trace/fields.ts'
-import { Kind, SendResult } from '../../../../trace/kinds.ts'
-import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { lostReply } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

@@ -1,8 +1,8 @@
 /** Documents without a card are documents like the others: they load, run to their end and satisfy their invariants. */
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../../../../document/loading/load.ts'
-import { measured } from '../../../../registry/catalogue.ts'
-import { knownNames } from '../../../../runner/known.ts'
+import { HOST_LIMITS, loadDocument } from '../../../../scenario/document/loading/load.ts'
+import { measured } from '../../../../scenario/registry/catalogue.ts'
+import { knownNames } from '../../../../scenario/runner/known.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
 
 test.each(measured.map((document) => [document.id, document] as const))('%s', (_, document) => {

@@ -1,14 +1,14 @@
 /** The request rate at which one file server saturates. */
 
-import { step } from '../../../../document/authoring/lesson-parts.ts'
-import { process } from '../../../../document/authoring/machine-parts.ts'
+import { step } from '../../../../scenario/document/authoring/lesson-parts.ts'
+import { process } from '../../../../scenario/document/authoring/machine-parts.ts'
 import {
   metric,
   numberParameter,
   parameter,
   referenceValue,
-} from '../../../../document/authoring/shorthand.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import { scenarioDocument } from '../../../../scenario/document/document.ts'
 
 export const document = scenarioDocument({
   id: 'server-mix',

@@ -1,7 +1,7 @@
 /** The transfers that Cheriton and Zwaenepoel (1983) timed, on each of their machines and networks. */
 
-import { step } from '../../../../document/authoring/lesson-parts.ts'
-import { process } from '../../../../document/authoring/machine-parts.ts'
+import { step } from '../../../../scenario/document/authoring/lesson-parts.ts'
+import { process } from '../../../../scenario/document/authoring/machine-parts.ts'
 import {
   choiceParameter,
   is,
@@ -9,8 +9,8 @@ import {
   metric,
   numberParameter,
   parameter,
-} from '../../../../document/authoring/shorthand.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import { scenarioDocument } from '../../../../scenario/document/document.ts'
 
 const processor = parameter('clock', { 8: 'sun8', 10: 'sun10' })
 const SERVER = { host: parameter('place', { local: 'W', remote: 'F' }) }

@@ -8,8 +8,8 @@ import {
   stays,
   whenChanged,
   whenSet,
-} from '../../../../document/authoring/effect-parts.ts'
-import { metricIs } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
+import { metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

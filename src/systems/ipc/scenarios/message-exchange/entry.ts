@@ -1,4 +1,4 @@
-import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
+import { type LibraryEntry, mutant } from '../../../../scenario/document/library-entry.ts'
 import { withoutTimeout } from '../shared.ts'
 import { messageExchange } from './document.ts'
 
@@ -33,9 +33,9 @@ export const entry: LibraryEntry = {
   code: [
     'ipc/model/client.ts',
     'ipc/model/server.ts',
-    '../kernel/v/send.ts',
-    '../kernel/v/receive.ts',
-    '../kernel/v/reply.ts',
+    '../simulation/kernel/v/send.ts',
+    '../simulation/kernel/v/receive.ts',
+    '../simulation/kernel/v/reply.ts',
   ],
   claims: [
     {

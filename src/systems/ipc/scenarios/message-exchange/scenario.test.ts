@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
+import { Kind, SendResult } from '../../../../simulation/trace/kinds.ts'
+import type { ParameterValue } from '../../../../simulation/trace/run-inputs.ts'
 import { failingExtremes } from '../../../../testing/runs/extremes.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Kind, SendResult } from '../../../../trace/kinds.ts'
-import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import { messageExchange } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { causeOf } from '../../../../analysis/inspector/why.ts'
+import { EntityType } from '../../../../simulation/trace/entities.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import { NONE, type RecordIndex } from '../../../../simulation/trace/record.ts'
+import type { Trace } from '../../../../simulation/trace/trace.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
-import { EntityType } from '../../../../trace/entities.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import { NONE, type RecordIndex } from '../../../../trace/record.ts'
-import type { Trace } from '../../../../trace/trace.ts'
 import { messageExchange } from './document.ts'
 
 /** The processes whose Sends stand in the chain of causes behind a record. */

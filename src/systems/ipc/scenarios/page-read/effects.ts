@@ -11,8 +11,8 @@ import {
   whenChanged,
   whenRaised,
   whenSet,
-} from '../../../../document/authoring/effect-parts.ts'
-import { atLeast, atMost, is } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
+import { atLeast, atMost, is } from '../../../../scenario/document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

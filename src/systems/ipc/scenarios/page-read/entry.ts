@@ -1,4 +1,4 @@
-import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
+import { type LibraryEntry, mutant } from '../../../../scenario/document/library-entry.ts'
 import { withoutTimeout } from '../shared.ts'
 import { pageRead } from './document.ts'
 
@@ -30,8 +30,8 @@ export const entry: LibraryEntry = {
     'ipc/model/page-client.ts',
     'ipc/model/page-server.ts',
     'ipc/model/send-page.ts',
-    '../kernel/v/retransmit.ts',
-    '../kernel/v/grants.ts',
+    '../simulation/kernel/v/retransmit.ts',
+    '../simulation/kernel/v/grants.ts',
   ],
   mutants: [
     mutant('access check', 'segment-bounds', { parameters: { grantCheck: 'off' } }),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { callMarks } from '../../../../analysis/sandbox/drawn-model.ts'
-import { parseFault } from '../../../../search/mutants.ts'
+import { parseFault } from '../../../../many-runs/search/mutants.ts'
 import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { pageRead } from './document.ts'
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
+import { Kind, MoveRefusal } from '../../../../simulation/trace/kinds.ts'
+import type { ParameterValue, RunInputs } from '../../../../simulation/trace/run-inputs.ts'
 import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Kind, MoveRefusal } from '../../../../trace/kinds.ts'
-import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { pageRead } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

@@ -1,4 +1,4 @@
-import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
+import { type LibraryEntry, mutant } from '../../../../scenario/document/library-entry.ts'
 import { withoutTimeout } from '../shared.ts'
 import { programLoad } from './document.ts'
 
@@ -29,7 +29,11 @@ export const entry: LibraryEntry = {
     step: 'selective',
     says: 'The receiver keeps what follows a lost packet, so only that one is sent again.',
   },
-  code: ['ipc/model/program-loader.ts', 'ipc/model/move-image.ts', '../kernel/v/train.ts'],
+  code: [
+    'ipc/model/program-loader.ts',
+    'ipc/model/move-image.ts',
+    '../simulation/kernel/v/train.ts',
+  ],
   mutants: [
     mutant.withoutFaults('cumulative acknowledgement', 'one-acknowledgement', {
       kernel: { bulk: 'stop-and-wait' },

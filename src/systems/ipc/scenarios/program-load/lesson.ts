@@ -4,8 +4,8 @@ import {
   outcome,
   run,
   step,
-} from '../../../../document/authoring/lesson-parts.ts'
-import { is, type Lesson, metricIs } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/lesson-parts.ts'
+import { is, type Lesson, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
 import { UNDISTURBED } from '../shared.ts'
 import { notes } from './notes.ts'
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
+import { Kind, MoveResult, SendResult } from '../../../../simulation/trace/kinds.ts'
+import type { ParameterValue, RunInputs } from '../../../../simulation/trace/run-inputs.ts'
 import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Kind, MoveResult, SendResult } from '../../../../trace/kinds.ts'
-import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { programLoad } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

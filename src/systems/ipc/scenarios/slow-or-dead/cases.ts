@@ -11,10 +11,10 @@ import {
   SAME_FATES,
   sends,
   some,
-} from '../../../../document/authoring/case-parts.ts'
-import { lostReply } from '../../../../document/authoring/shared-cases.ts'
-import { is } from '../../../../document/authoring/shorthand.ts'
-import type { WhatIf } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { lostReply } from '../../../../scenario/document/authoring/shared-cases.ts'
+import { is } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { WhatIf } from '../../../../scenario/document/schema/case-schema.ts'
 
 const CALL = {
   from: { kind: 'sendOpen', entity: 'A.client/send1' },

@@ -1,4 +1,4 @@
-import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
+import { type LibraryEntry, mutant } from '../../../../scenario/document/library-entry.ts'
 import { withoutTimeout } from '../shared.ts'
 import { slowOrDead } from './document.ts'
 
@@ -35,10 +35,10 @@ export const entry: LibraryEntry = {
     says: 'The heartbeats stop, so the client suspects a crash and gives up.',
   },
   code: [
-    '../kernel/v/retransmit.ts',
-    '../kernel/v/send.ts',
-    '../kernel/migration/deferral.ts',
-    '../kernel/v/orphans.ts',
+    '../simulation/kernel/v/retransmit.ts',
+    '../simulation/kernel/v/send.ts',
+    '../simulation/kernel/migration/deferral.ts',
+    '../simulation/kernel/v/orphans.ts',
     'ipc/model/job.ts',
   ],
   claims: [

@@ -1,5 +1,5 @@
-import { answer, outcome, run, step } from '../../../../document/authoring/lesson-parts.ts'
-import { is, type Lesson } from '../../../../document/authoring/shorthand.ts'
+import { answer, outcome, run, step } from '../../../../scenario/document/authoring/lesson-parts.ts'
+import { is, type Lesson } from '../../../../scenario/document/authoring/shorthand.ts'
 import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'
 

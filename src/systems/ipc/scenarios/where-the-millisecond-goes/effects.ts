@@ -3,7 +3,7 @@ import {
   follows,
   measured,
   whenChanged,
-} from '../../../../document/authoring/effect-parts.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
 
 export const effects: readonly Effect[] = [
   whenChanged(

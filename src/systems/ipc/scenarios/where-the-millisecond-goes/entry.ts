@@ -1,4 +1,4 @@
-import type { LibraryEntry } from '../../../../document/library-entry.ts'
+import type { LibraryEntry } from '../../../../scenario/document/library-entry.ts'
 import { withoutTimeout } from '../shared.ts'
 import { whereTheMillisecondGoes } from './document.ts'
 

@@ -1,4 +1,7 @@
-import { numberParameter, type Parameter } from '../../../../document/authoring/shorthand.ts'
+import {
+  numberParameter,
+  type Parameter,
+} from '../../../../scenario/document/authoring/shorthand.ts'
 
 export const parameters: readonly Parameter[] = [
   numberParameter('protocolMicros', 'Protocol', [50, 250, 4000], {

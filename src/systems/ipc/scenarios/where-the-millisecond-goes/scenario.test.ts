@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import type { ParameterValue } from '../../../../simulation/trace/run-inputs.ts'
 import { textsOfSlide } from '../../../../testing/library/stage-texts.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
-import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import { whereTheMillisecondGoes } from './document.ts'
 
 function metrics(

@@ -1,4 +1,4 @@
-import { process } from '../../../../document/authoring/machine-parts.ts'
+import { process } from '../../../../scenario/document/authoring/machine-parts.ts'
 import {
   atLeast,
   below,
@@ -6,8 +6,8 @@ import {
   is,
   isNot,
   metric,
-} from '../../../../document/authoring/shorthand.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import { scenarioDocument } from '../../../../scenario/document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

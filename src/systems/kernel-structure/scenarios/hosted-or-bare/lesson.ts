@@ -1,5 +1,10 @@
-import { answer, outcome, run, step } from '../../../../document/authoring/lesson-parts.ts'
-import { above, is, type Lesson, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { answer, outcome, run, step } from '../../../../scenario/document/authoring/lesson-parts.ts'
+import {
+  above,
+  is,
+  type Lesson,
+  metricIs,
+} from '../../../../scenario/document/authoring/shorthand.ts'
 import { notes } from './notes.ts'
 
 const DONE = { kind: 'lookupEnded' }

@@ -1,6 +1,11 @@
-import { process } from '../../../../document/authoring/machine-parts.ts'
-import { is, metric, parameter, referenceValue } from '../../../../document/authoring/shorthand.ts'
-import { type Condition, scenarioDocument } from '../../../../document/document.ts'
+import { process } from '../../../../scenario/document/authoring/machine-parts.ts'
+import {
+  is,
+  metric,
+  parameter,
+  referenceValue,
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import { type Condition, scenarioDocument } from '../../../../scenario/document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { LESSON_MAKEFILE } from './lesson-makefile.ts'

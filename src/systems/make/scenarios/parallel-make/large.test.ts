@@ -1,6 +1,6 @@
 // A makefile of ten thousand targets on 256 machines: it is made, and each target once.
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../../../../document/loading/load.ts'
+import { HOST_LIMITS, loadDocument } from '../../../../scenario/document/loading/load.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
 import { largeMake } from '../../../../testing/samples/large-make.ts'
 

@@ -1,5 +1,5 @@
 /** The makefile of the lesson: a table that a program writes, a library, one file that is larger than the others, a link. */
-import { parameter } from '../../../../document/authoring/shorthand.ts'
+import { parameter } from '../../../../scenario/document/authoring/shorthand.ts'
 
 const NAMES = Array.from({ length: 62 }, (_, i) => `m${i + 1}`).join(' ')
 

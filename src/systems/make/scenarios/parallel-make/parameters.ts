@@ -2,7 +2,7 @@ import {
   choiceParameter,
   numberParameter,
   type Parameter,
-} from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
 import { placements } from '../../../execution/scenarios/shared.ts'
 
 export const VIRTUAL_MAX = 64

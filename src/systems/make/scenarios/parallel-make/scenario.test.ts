@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../../../document/document.ts'
+import type { ScenarioDocument } from '../../../../scenario/document/document.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type {
+  Intervention,
+  ParameterValue,
+  RunInputs,
+} from '../../../../simulation/trace/run-inputs.ts'
 import { type Trial, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { makeGraph } from '../../makefile/graph.ts'
 import { parallelMake } from './document.ts'
 import { LUA_FILES, LUA_MAKEFILE } from './lua-graph.ts'

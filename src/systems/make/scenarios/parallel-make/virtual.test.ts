@@ -1,9 +1,13 @@
 // The other world: make keeps some virtual processors going, and a run server names a machine for each.
 import { describe, expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../../../document/document.ts'
+import type { ScenarioDocument } from '../../../../scenario/document/document.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type {
+  Intervention,
+  ParameterValue,
+  RunInputs,
+} from '../../../../simulation/trace/run-inputs.ts'
 import { type Trial, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { NoMachine } from '../../records.ts'
 import { parallelMake } from './document.ts'
 

@@ -11,9 +11,9 @@ import {
   restartOf,
   SAME_FATES,
   sends,
-} from '../../../../document/authoring/case-parts.ts'
-import { metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { WhatIf } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { WhatIf } from '../../../../scenario/document/schema/case-schema.ts'
 
 const HANDED_OVER = { kind: 'countHeard', after: { kind: 'migrationEnded' } }
 const RESUMED = { kind: 'guestThawed', where: { hasMoved: true } }

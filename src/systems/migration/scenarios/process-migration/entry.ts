@@ -1,4 +1,4 @@
-import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
+import { type LibraryEntry, mutant } from '../../../../scenario/document/library-entry.ts'
 import { processMigration } from './document.ts'
 
 export const entry: LibraryEntry = {
@@ -33,8 +33,8 @@ export const entry: LibraryEntry = {
   code: [
     'migration/model/mover.ts',
     'migration/model/hand-over.ts',
-    '../kernel/migration/migration.ts',
-    '../kernel/migration/deferral.ts',
+    '../simulation/kernel/migration/migration.ts',
+    '../simulation/kernel/migration/deferral.ts',
   ],
   claims: [
     {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { bindDocument } from '../../../../document/binding/bind.ts'
-import { parseFault } from '../../../../search/mutants.ts'
+import { parseFault } from '../../../../many-runs/search/mutants.ts'
+import { bindDocument } from '../../../../scenario/document/binding/bind.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
 import { trialDoubled } from '../../../../testing/runs/two-instances.ts'
 import { processMigration } from './document.ts'

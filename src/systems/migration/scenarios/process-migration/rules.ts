@@ -4,9 +4,9 @@ import {
   reworded,
   rule,
   struck,
-} from '../../../../document/authoring/rule-parts.ts'
-import { fault, is } from '../../../../document/authoring/shorthand.ts'
-import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
+} from '../../../../scenario/document/authoring/rule-parts.ts'
+import { fault, is } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { ProtocolRules, Rule } from '../../../../scenario/document/schema/rule-schema.ts'
 
 const STOP_AND_COPY = is('method', 'freeze-and-copy')
 const ended = (outcome: string) => ({ kind: 'migrationEnded', where: { outcome } })

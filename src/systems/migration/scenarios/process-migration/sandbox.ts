@@ -1,4 +1,4 @@
-import type { ByHand } from '../../../../document/schema/sandbox-schema.ts'
+import type { ByHand } from '../../../../scenario/document/schema/sandbox-schema.ts'
 
 export const byHand: ByHand = {
   layout: { typeSize: 12 },

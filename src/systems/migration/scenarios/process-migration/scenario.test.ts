@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { parseFault } from '../../../../search/mutants.ts'
+import { parseFault } from '../../../../many-runs/search/mutants.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import { kindNumber } from '../../../../simulation/trace/named-record.ts'
+import type { ParameterValue, RunInputs } from '../../../../simulation/trace/run-inputs.ts'
 import { records, type Trial, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import { kindNumber } from '../../../../trace/named-record.ts'
-import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { processMigration } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

@@ -1,4 +1,4 @@
-import type { StagePlan } from '../../../../trace/stage-plan.ts'
+import type { StagePlan } from '../../../../simulation/trace/stage-plan.ts'
 
 const MEMORY = [1, 2, 3].map((row) => ({ state: `Memory ${row}`, as: 'cells', room: 12 }) as const)
 

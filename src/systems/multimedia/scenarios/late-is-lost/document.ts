@@ -1,6 +1,12 @@
-import { process, tolerated } from '../../../../document/authoring/machine-parts.ts'
-import { atLeast, bound, is, metric, parameter } from '../../../../document/authoring/shorthand.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
+import { process, tolerated } from '../../../../scenario/document/authoring/machine-parts.ts'
+import {
+  atLeast,
+  bound,
+  is,
+  metric,
+  parameter,
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import { scenarioDocument } from '../../../../scenario/document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

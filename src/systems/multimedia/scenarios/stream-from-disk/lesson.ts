@@ -4,14 +4,14 @@ import {
   outcome,
   run,
   step,
-} from '../../../../document/authoring/lesson-parts.ts'
+} from '../../../../scenario/document/authoring/lesson-parts.ts'
 import {
   above,
   atLeast,
   atMost,
   is,
   type Lesson,
-} from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
 import { notes } from './notes.ts'
 
 const SHARED = { streams: 2, streamKbps: 2400, bulk: 'on' }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
 import { figureOf } from '../../../../testing/pictures/lesson-run.ts'
 import { failingExtremes } from '../../../../testing/runs/extremes.ts'
 import { records, room, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { SnoopingCaches } from '../../model/caches.ts'
 import { computerRoom } from './document.ts'
 

@@ -12,10 +12,10 @@ import {
   sends,
   silenceOf,
   some,
-} from '../../../../document/authoring/case-parts.ts'
-import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
-import { is } from '../../../../document/authoring/shorthand.ts'
-import type { WhatIf, WrittenCase } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../scenario/document/authoring/shared-cases.ts'
+import { is } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { WhatIf, WrittenCase } from '../../../../scenario/document/schema/case-schema.ts'
 
 const FAILED = { kind: 'nameOpened', where: { outcome: 'failed' } }
 const MOVED = { kind: 'nameHeld', entity: 'F2.manager', where: { entry: 0, isManager: true } }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { signLink } from '../../../../share/signed.ts'
+import { signLink } from '../../../../sharing/links/signed.ts'
 import { pageUser } from '../../../../testing/page/page-user.ts'
 import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
 import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'

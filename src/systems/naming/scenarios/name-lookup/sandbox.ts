@@ -1,4 +1,4 @@
-import type { ByHand } from '../../../../document/schema/sandbox-schema.ts'
+import type { ByHand } from '../../../../scenario/document/schema/sandbox-schema.ts'
 
 const OPEN = 'C1:open n0'
 

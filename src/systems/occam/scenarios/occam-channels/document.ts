@@ -1,4 +1,4 @@
-import { process } from '../../../../document/authoring/machine-parts.ts'
+import { process } from '../../../../scenario/document/authoring/machine-parts.ts'
 import {
   atLeast,
   bound,
@@ -6,9 +6,9 @@ import {
   isNot,
   metric,
   parameter,
-} from '../../../../document/authoring/shorthand.ts'
-import type { Condition, ScenarioDocument } from '../../../../document/document.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Condition, ScenarioDocument } from '../../../../scenario/document/document.ts'
+import { scenarioDocument } from '../../../../scenario/document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

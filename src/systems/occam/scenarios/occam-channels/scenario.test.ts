@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
 import { textsOfSlide } from '../../../../testing/library/stage-texts.ts'
 import { failingExtremes } from '../../../../testing/runs/extremes.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { occamChannels } from './document.ts'
 
 test.each([{ order: 'par' }, { order: 'one-reversed' }, { order: 'output-first', buffers: 'one' }])(

@@ -1,12 +1,12 @@
-import { process, tolerated } from '../../../../document/authoring/machine-parts.ts'
+import { process, tolerated } from '../../../../scenario/document/authoring/machine-parts.ts'
 import {
   bound,
   is,
   metric,
   parameter,
   referenceValue,
-} from '../../../../document/authoring/shorthand.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import { scenarioDocument } from '../../../../scenario/document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { applyMutation, parseFault } from '../../../../search/mutants.ts'
+import { applyMutation, parseFault } from '../../../../many-runs/search/mutants.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
 import { trialDoubled } from '../../../../testing/runs/two-instances.ts'
 import { pipeline } from './document.ts'

@@ -1,9 +1,9 @@
 // A stage, its machine or the cable to it is gone, at many instants: whoever is left comes to an end and says why.
 import { describe, expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../../../document/document.ts'
+import type { ScenarioDocument } from '../../../../scenario/document/document.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type { Intervention, ParameterValue } from '../../../../simulation/trace/run-inputs.ts'
 import { records, type Trial, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'
 import { pipeline } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { explain } from '../../../../experiment/explain.ts'
-import { NO_CHANGE } from '../../../../experiment/headline.ts'
-import { parseFault } from '../../../../search/mutants.ts'
+import { explain } from '../../../../explanation/explain.ts'
+import { NO_CHANGE } from '../../../../explanation/headline.ts'
+import { parseFault } from '../../../../many-runs/search/mutants.ts'
 import { explainedRun } from '../../../../testing/experiments/experiments.ts'
 import { pipeline as document } from './document.ts'
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../../../document/document.ts'
+import type { ScenarioDocument } from '../../../../scenario/document/document.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type { ParameterValue, RunInputs } from '../../../../simulation/trace/run-inputs.ts'
 import { type Trial, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { pipeline } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

@@ -1,5 +1,5 @@
 /** Sends a request to replicas until enough have answered. */
-import type { Answer, Ground } from '../../../../kernel/api.ts'
+import type { Answer, Ground } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   type FanOut,
@@ -13,7 +13,7 @@ import {
   Show,
   type Step,
   whyNoReply,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { type Copy, inMessage, ORIGINAL } from './copy.ts'
 

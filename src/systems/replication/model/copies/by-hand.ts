@@ -1,7 +1,7 @@
 /** A user's own reads and writes, which name the replicas to ask first. */
-import type { Operations, Pid, Step } from '../../../../kernel/api.ts'
-import type { Call, OfferedArgument } from '../../../../trace/calls.ts'
-import type { Fate } from '../../../../trace/work.ts'
+import type { Operations, Pid, Step } from '../../../../simulation/kernel/api.ts'
+import type { Call, OfferedArgument } from '../../../../simulation/trace/calls.ts'
+import type { Fate } from '../../../../simulation/trace/work.ts'
 import { type Reading, readFile } from './reader.ts'
 import { mustAnswer, mustStore, writeFile } from './writer.ts'
 

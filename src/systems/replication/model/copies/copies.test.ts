@@ -1,10 +1,10 @@
 /** Copies of a file on real machines: what they cost, what each fault leaves, and what each mutant breaks. */
 import { describe, expect, test } from 'vitest'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
 import { records, room, type Trial, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
 
 const CHECKS = ['reads-latest', 'serves-only-when-current', 'versions-monotone', 'minority-refuses']
 const METRICS = [

@@ -2,8 +2,15 @@
  * A replica's copy on disk. Odd and even versions use different blocks. A version is written before it is
  * acknowledged.
  */
-import { DiskRead, DiskWrite, Emit, Show, State, type Step } from '../../../../kernel/api.ts'
-import { Field } from '../../../../trace/fields.ts'
+import {
+  DiskRead,
+  DiskWrite,
+  Emit,
+  Show,
+  State,
+  type Step,
+} from '../../../../simulation/kernel/api.ts'
+import { Field } from '../../../../simulation/trace/fields.ts'
 import { logBlock, readLogBlock } from '../../../storage/model/log/log-block.ts'
 import { COPY, type Copy, ORIGINAL, type Version } from './copy.ts'
 

@@ -1,6 +1,6 @@
 /** What servers, clients and the writer of a replicated file have in common: its versions, and what they are called. */
-import type { Message, Pid, Step, TracedObject } from '../../../../kernel/api.ts'
-import { message, Reply } from '../../../../kernel/api.ts'
+import type { Message, Pid, Step, TracedObject } from '../../../../simulation/kernel/api.ts'
+import { message, Reply } from '../../../../simulation/kernel/api.ts'
 
 /** 0 is the file as every server had it at the beginning; what the writer stores is numbered from 1. */
 export type Version = number

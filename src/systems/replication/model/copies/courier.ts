@@ -2,8 +2,16 @@
  * Makes remote calls for a replica: catch-up and lazy propagation. The writer reports the committed version between
  * two writes, so no write in progress can skip the recovering replica.
  */
-import type { Pid, Program, Step } from '../../../../kernel/api.ts'
-import { Delay, message, Note, Receive, Reply, Result, Send } from '../../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../../simulation/kernel/api.ts'
+import {
+  Delay,
+  message,
+  Note,
+  Receive,
+  Reply,
+  Result,
+  Send,
+} from '../../../../simulation/kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { type Copy, inMessage, type Version } from './copy.ts'
 import { ERRAND } from './replica.ts'

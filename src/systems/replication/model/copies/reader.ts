@@ -8,7 +8,7 @@ import {
   type Pid,
   SharedMemory,
   type Step,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { type Asking, askCopies, type CopyAnswers, have } from './ask-copies.ts'
 import { type Copy, FILE } from './copy.ts'

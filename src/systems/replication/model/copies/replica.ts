@@ -1,5 +1,5 @@
 /** A replica. Its courier process makes all remote calls, so the replica never blocks on another machine. */
-import type { Pid, Program, Step, Words } from '../../../../kernel/api.ts'
+import type { Pid, Program, Step, Words } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   Emit,
@@ -11,8 +11,8 @@ import {
   Send,
   Show,
   State,
-} from '../../../../kernel/api.ts'
-import { COPY_STATES, type CopyState, Field } from '../../../../trace/fields.ts'
+} from '../../../../simulation/kernel/api.ts'
+import { COPY_STATES, type CopyState, Field } from '../../../../simulation/trace/fields.ts'
 import { Request } from '../protocol.ts'
 import { COPY, type Copy, inMessage, reply } from './copy.ts'
 import { CopyStore } from './copy-store.ts'

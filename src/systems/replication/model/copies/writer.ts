@@ -3,7 +3,7 @@
  * stores a higher one on w of them. Of available copies it writes all that answer; lazily, one.
  */
 
-import type { Pid, Program, Step } from '../../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   Emit,
@@ -15,7 +15,7 @@ import {
   Send,
   Show,
   whyNoReply,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { type Asking, askCopies, have } from './ask-copies.ts'
 import { FILE, ORIGINAL, reply, type Scheme, type Version } from './copy.ts'

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { bindDocument } from '../../../../document/binding/bind.ts'
-import { parseFault } from '../../../../search/mutants.ts'
+import { parseFault } from '../../../../many-runs/search/mutants.ts'
+import { bindDocument } from '../../../../scenario/document/binding/bind.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type { ParameterValue } from '../../../../simulation/trace/run-inputs.ts'
 import { textsOfSlide } from '../../../../testing/library/stage-texts.ts'
 import { machinesInDetails } from '../../../../testing/pictures/details-picture.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import { priceOfConsistency } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

@@ -9,9 +9,9 @@ import {
   restartOf,
   sends,
   silenceOf,
-} from '../../../../document/authoring/case-parts.ts'
-import { is, metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { WhatIf } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { is, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { WhatIf } from '../../../../scenario/document/schema/case-schema.ts'
 
 const BROADCAST = { from: { ms: 4190 }, to: { ms: 4260 } }
 /** The inner nodes and the leaves of the tree that the next hops form. */

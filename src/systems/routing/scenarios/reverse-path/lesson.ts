@@ -1,5 +1,10 @@
-import { answer, outcome, run, step } from '../../../../document/authoring/lesson-parts.ts'
-import { is, isNot, type Lesson, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { answer, outcome, run, step } from '../../../../scenario/document/authoring/lesson-parts.ts'
+import {
+  is,
+  isNot,
+  type Lesson,
+  metricIs,
+} from '../../../../scenario/document/authoring/shorthand.ts'
 import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'
 

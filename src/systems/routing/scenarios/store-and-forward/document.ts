@@ -1,4 +1,4 @@
-import { process } from '../../../../document/authoring/machine-parts.ts'
+import { process } from '../../../../scenario/document/authoring/machine-parts.ts'
 import {
   atLeast,
   is,
@@ -6,9 +6,9 @@ import {
   NOT_BY_HAND,
   parameter,
   referenceValue,
-} from '../../../../document/authoring/shorthand.ts'
-import type { Condition, ProcessSpec } from '../../../../document/document.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Condition, ProcessSpec } from '../../../../scenario/document/document.ts'
+import { scenarioDocument } from '../../../../scenario/document/document.ts'
 import { host } from '../shared.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'

@@ -1,6 +1,6 @@
 /** Generates the client and server stubs of a signature. */
 
-import type { Pid, Program, Segment, Step } from '../../../../kernel/api.ts'
+import type { Pid, Program, Segment, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   Compute,
@@ -13,8 +13,8 @@ import {
   Reply,
   Result,
   Send,
-} from '../../../../kernel/api.ts'
-import { resultWords } from '../../../../trace/send-results.ts'
+} from '../../../../simulation/kernel/api.ts'
+import { resultWords } from '../../../../simulation/trace/send-results.ts'
 import { hexOf } from '../../records.ts'
 import { receiveBytes, replyBytes, sendBytes } from '../buffers.ts'
 import { Code } from '../protocol.ts'

@@ -1,6 +1,12 @@
 /** One procedure, called both locally and through generated stubs. */
 
-import type { Arguments, Pid, Program, ProgramDefinition, Step } from '../../../../kernel/api.ts'
+import type {
+  Arguments,
+  Pid,
+  Program,
+  ProgramDefinition,
+  Step,
+} from '../../../../simulation/kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -10,7 +16,7 @@ import {
   defineProgram,
   Emit,
   fromMs,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { parseSignature } from './signature.ts'
 import { clientStub, type StubContext, serverStub, type Variable } from './stubs.ts'
 

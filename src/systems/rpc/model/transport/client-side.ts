@@ -1,13 +1,13 @@
 /** The client's kernel: locates the server, sends the request, probes, and collects the reply. */
 
-import { logicalHostOf, type Message, type Pid } from '../../../../kernel/api.ts'
-import type { Kernel } from '../../../../kernel/kernel.ts'
-import type { Awaiting, Process } from '../../../../kernel/process/process.ts'
-import { finishSend } from '../../../../kernel/v/awaiting.ts'
-import { placeSegment } from '../../../../kernel/v/grants.ts'
-import { segmentCarried } from '../../../../kernel/v/packets.ts'
-import { Timeout } from '../../../../kernel/v/timeout.ts'
-import type { SendResultName } from '../../../../trace/kinds.ts'
+import { logicalHostOf, type Message, type Pid } from '../../../../simulation/kernel/api.ts'
+import type { Kernel } from '../../../../simulation/kernel/kernel.ts'
+import type { Awaiting, Process } from '../../../../simulation/kernel/process/process.ts'
+import { finishSend } from '../../../../simulation/kernel/v/awaiting.ts'
+import { placeSegment } from '../../../../simulation/kernel/v/grants.ts'
+import { segmentCarried } from '../../../../simulation/kernel/v/packets.ts'
+import { Timeout } from '../../../../simulation/kernel/v/timeout.ts'
+import type { SendResultName } from '../../../../simulation/trace/kinds.ts'
 import {
   type Body,
   type CallId,

@@ -3,10 +3,10 @@ import {
   frameBits,
   NETWORK_PRESETS,
   type NetworkPreset,
-} from '../../../../hardware/ethernet/network-presets.ts'
-import { AMOEBA } from '../../../../kernel/costs/amoeba-costs.ts'
-import type { Origin, ProcessorPreset } from '../../../../kernel/costs/costs.ts'
-import { presetFromBudget } from '../../../../kernel/costs/survey-costs.ts'
+} from '../../../../simulation/hardware/ethernet/network-presets.ts'
+import { AMOEBA } from '../../../../simulation/kernel/costs/amoeba-costs.ts'
+import type { Origin, ProcessorPreset } from '../../../../simulation/kernel/costs/costs.ts'
+import { presetFromBudget } from '../../../../simulation/kernel/costs/survey-costs.ts'
 import { AMOEBA_DIALECT, BIRRELL_NELSON_DIALECT } from './dialect.ts'
 
 const ETH10 = NETWORK_PRESETS.eth10 as NetworkPreset

@@ -1,7 +1,7 @@
 /** What distinguishes the two protocols, and their packets. */
-import { type Message, type Pid, packetFormat } from '../../../../kernel/api.ts'
-import type { PacketFormat } from '../../../../kernel/network/packet-format.ts'
-import type { Exchange } from '../../../../kernel/v/exchange.ts'
+import { type Message, type Pid, packetFormat } from '../../../../simulation/kernel/api.ts'
+import type { PacketFormat } from '../../../../simulation/kernel/network/packet-format.ts'
+import type { Exchange } from '../../../../simulation/kernel/v/exchange.ts'
 
 const SHARED_TYPES = {
   locate: 'LOCATE',

@@ -1,12 +1,12 @@
 /** MoveFrom and MoveTo without packets of their own: the request has brought the data, and the reply will carry it. */
-import { costOf } from '../../../../kernel/costs/costs.ts'
-import { handle, type SystemCallEntry } from '../../../../kernel/extension.ts'
-import type { Kernel } from '../../../../kernel/kernel.ts'
-import type { Responder } from '../../../../kernel/network/transport.ts'
-import { resume } from '../../../../kernel/process/run-process.ts'
-import { MoveCall } from '../../../../kernel/process/system-calls.ts'
-import { outsideGrant, refusalOf, refuse } from '../../../../kernel/v/grants.ts'
-import { move } from '../../../../kernel/v/moves.ts'
+import { costOf } from '../../../../simulation/kernel/costs/costs.ts'
+import { handle, type SystemCallEntry } from '../../../../simulation/kernel/extension.ts'
+import type { Kernel } from '../../../../simulation/kernel/kernel.ts'
+import type { Responder } from '../../../../simulation/kernel/network/transport.ts'
+import { resume } from '../../../../simulation/kernel/process/run-process.ts'
+import { MoveCall } from '../../../../simulation/kernel/process/system-calls.ts'
+import { outsideGrant, refusalOf, refuse } from '../../../../simulation/kernel/v/grants.ts'
+import { move } from '../../../../simulation/kernel/v/moves.ts'
 
 export interface Write {
   readonly address: number

@@ -1,13 +1,13 @@
 /** Amoeba's ports. A server listens with a secret get-port G; clients address the put-port F(G). */
-import { type Outcome, SystemCall } from '../../../../engine/program.ts'
-import { logicalHostOf, type Pid } from '../../../../kernel/api.ts'
-import { handle, type SystemCallEntry } from '../../../../kernel/extension.ts'
-import type { Kernel } from '../../../../kernel/kernel.ts'
-import { pidOf } from '../../../../kernel/process/pid.ts'
-import type { Process } from '../../../../kernel/process/process.ts'
-import { GetPidCall, SetPidCall } from '../../../../kernel/process/system-calls.ts'
-import { getPid, setPid } from '../../../../kernel/v/naming.ts'
-import { hex48, oneWay } from '../../../../trace/one-way.ts'
+import { type Outcome, SystemCall } from '../../../../simulation/engine/program.ts'
+import { logicalHostOf, type Pid } from '../../../../simulation/kernel/api.ts'
+import { handle, type SystemCallEntry } from '../../../../simulation/kernel/extension.ts'
+import type { Kernel } from '../../../../simulation/kernel/kernel.ts'
+import { pidOf } from '../../../../simulation/kernel/process/pid.ts'
+import type { Process } from '../../../../simulation/kernel/process/process.ts'
+import { GetPidCall, SetPidCall } from '../../../../simulation/kernel/process/system-calls.ts'
+import { getPid, setPid } from '../../../../simulation/kernel/v/naming.ts'
+import { hex48, oneWay } from '../../../../simulation/trace/one-way.ts'
 
 /** No machine has this logical host, so a Send to a handle reaches the transport. */
 const HANDLE_HOST = 0xffff

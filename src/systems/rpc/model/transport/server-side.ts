@@ -1,15 +1,15 @@
 /** The server's kernel: filters duplicates by sequence number, and keeps each reply until it is acknowledged. */
 
 import { concatenate } from '../../../../base/concatenate.ts'
-import { type EventHandle, NO_EVENT } from '../../../../engine/simulation.ts'
-import type { Frame } from '../../../../hardware/ethernet/frame.ts'
-import type { Pid } from '../../../../kernel/api.ts'
-import type { Kernel } from '../../../../kernel/kernel.ts'
-import { acceptRequest, type Responder } from '../../../../kernel/network/transport.ts'
-import type { Process } from '../../../../kernel/process/process.ts'
-import { resume, wake } from '../../../../kernel/process/run-process.ts'
-import type { SavedReply } from '../../../../kernel/v/aliens.ts'
-import { hex48 } from '../../../../trace/one-way.ts'
+import { type EventHandle, NO_EVENT } from '../../../../simulation/engine/simulation.ts'
+import type { Frame } from '../../../../simulation/hardware/ethernet/frame.ts'
+import type { Pid } from '../../../../simulation/kernel/api.ts'
+import type { Kernel } from '../../../../simulation/kernel/kernel.ts'
+import { acceptRequest, type Responder } from '../../../../simulation/kernel/network/transport.ts'
+import type { Process } from '../../../../simulation/kernel/process/process.ts'
+import { resume, wake } from '../../../../simulation/kernel/process/run-process.ts'
+import type { SavedReply } from '../../../../simulation/kernel/v/aliens.ts'
+import { hex48 } from '../../../../simulation/trace/one-way.ts'
 import {
   type Body,
   type CallId,

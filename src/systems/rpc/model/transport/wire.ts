@@ -1,5 +1,5 @@
-import type { Kernel } from '../../../../kernel/kernel.ts'
-import { sendFrame } from '../../../../kernel/network/frames.ts'
+import type { Kernel } from '../../../../simulation/kernel/kernel.ts'
+import { sendFrame } from '../../../../simulation/kernel/network/frames.ts'
 import {
   type CallId,
   type Dialect,

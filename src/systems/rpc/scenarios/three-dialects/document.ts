@@ -1,4 +1,4 @@
-import { process } from '../../../../document/authoring/machine-parts.ts'
+import { process } from '../../../../scenario/document/authoring/machine-parts.ts'
 import {
   atLeast,
   bound,
@@ -7,9 +7,14 @@ import {
   metric,
   parameter,
   referenceValue,
-} from '../../../../document/authoring/shorthand.ts'
-import type { Condition, Figure, HostSpec, ProcessSpec } from '../../../../document/document.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import type {
+  Condition,
+  Figure,
+  HostSpec,
+  ProcessSpec,
+} from '../../../../scenario/document/document.ts'
+import { scenarioDocument } from '../../../../scenario/document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

@@ -10,8 +10,8 @@ import {
   whenChanged,
   whenRaised,
   whenSet,
-} from '../../../../document/authoring/effect-parts.ts'
-import { atLeast, atMost, is, isNot } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
+import { atLeast, atMost, is, isNot } from '../../../../scenario/document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

@@ -1,4 +1,4 @@
-import { answer, outcome, run, step } from '../../../../document/authoring/lesson-parts.ts'
+import { answer, outcome, run, step } from '../../../../scenario/document/authoring/lesson-parts.ts'
 import {
   atLeast,
   atMost,
@@ -6,7 +6,7 @@ import {
   type Lesson,
   metricIs,
   type Outcome,
-} from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
 import { notes } from './notes.ts'
 
 const END = { kind: 'runEnd' }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../../analysis/lesson/records.ts'
-import { libraryDocument } from '../../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
 
 test('in V, the next SEND frees a saved reply, and only the last one waits for a timeout', () => {

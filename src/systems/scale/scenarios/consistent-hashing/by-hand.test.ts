@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { valuesOf } from '../../../../document/parameters.ts'
-import { parseFault } from '../../../../search/mutants.ts'
+import { parseFault } from '../../../../many-runs/search/mutants.ts'
+import { valuesOf } from '../../../../scenario/document/parameters.ts'
 import { readExperiment } from '../../../../testing/experiments/experiment-text.ts'
 import { figureOf } from '../../../../testing/pictures/lesson-run.ts'
 import { trial } from '../../../../testing/runs/trial.ts'

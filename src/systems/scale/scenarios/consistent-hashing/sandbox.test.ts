@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { trial } from '../../../../testing/runs/trial.ts'
 import { playSandbox } from '../../../../testing/sandbox/play-sandbox.ts'
-import { buttonsOf } from '../../../../ui/sandbox/presses.ts'
+import { buttonsOf } from '../../../../ui/experimenting/sandbox/presses.ts'
 import { document } from './document.ts'
 
 test('the ring names and marks the keys that a departure has moved', async () => {

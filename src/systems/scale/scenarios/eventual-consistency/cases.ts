@@ -8,9 +8,9 @@ import {
   SAME_FATES,
   sends,
   silenceOf,
-} from '../../../../document/authoring/case-parts.ts'
-import { metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { WhatIf } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { WhatIf } from '../../../../scenario/document/schema/case-schema.ts'
 
 const CONVERGES = every('*: agreement on the cart', { state: 'done', result: 'tea, eggs' })
 const OTHERS_AGREE = [

@@ -1,5 +1,11 @@
-import { answer, outcome, run, step } from '../../../../document/authoring/lesson-parts.ts'
-import { call, fault, is, type Lesson, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { answer, outcome, run, step } from '../../../../scenario/document/authoring/lesson-parts.ts'
+import {
+  call,
+  fault,
+  is,
+  type Lesson,
+  metricIs,
+} from '../../../../scenario/document/authoring/shorthand.ts'
 import { handled } from '../../../coordination/scenarios/instants.ts'
 import { figuresWithoutCards } from '../shared.ts'
 import { whatIf } from './cases.ts'

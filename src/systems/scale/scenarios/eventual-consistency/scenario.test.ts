@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { namedInputs } from '../../../../document/story/pictures.ts'
+import { namedInputs } from '../../../../scenario/document/story/pictures.ts'
 import { figureOf } from '../../../../testing/pictures/lesson-run.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
 import { document } from './document.ts'

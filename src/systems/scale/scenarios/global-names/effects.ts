@@ -6,7 +6,7 @@ import {
   rises,
   whenChanged,
   whenSet,
-} from '../../../../document/authoring/effect-parts.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

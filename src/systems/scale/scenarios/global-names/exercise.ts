@@ -1,5 +1,5 @@
-import type { ScenarioDocument } from '../../../../document/document.ts'
-import { exerciseDocument } from '../../../../document/protocol.ts'
+import type { ScenarioDocument } from '../../../../scenario/document/document.ts'
+import { exerciseDocument } from '../../../../scenario/document/protocol.ts'
 import starter from './exercise.py?raw'
 
 export const exercise: ScenarioDocument = exerciseDocument('repair-name-cache-2', {

@@ -1,4 +1,7 @@
-import { choiceParameter, type Parameter } from '../../../../document/authoring/shorthand.ts'
+import {
+  choiceParameter,
+  type Parameter,
+} from '../../../../scenario/document/authoring/shorthand.ts'
 
 export const parameters: readonly Parameter[] = [
   choiceParameter('resolution', 'Resolution', {

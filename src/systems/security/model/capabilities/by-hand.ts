@@ -1,5 +1,13 @@
 /** What a user can do with a capability: use it, pass on a restricted one, edit its rights, or revoke all. */
-import type { Arguments, Call, Fate, Offer, Operations, Pid, Step } from '../../../../kernel/api.ts'
+import type {
+  Arguments,
+  Call,
+  Fate,
+  Offer,
+  Operations,
+  Pid,
+  Step,
+} from '../../../../simulation/kernel/api.ts'
 import {
   Allocate,
   done,
@@ -9,7 +17,7 @@ import {
   optional,
   Refuse,
   StableMemory,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import type { USER } from '../arguments.ts'
 import { Code } from '../protocol.ts'
 import { type Capability, Rights, WIRE_BYTES } from './capability.ts'

@@ -1,6 +1,6 @@
 /** Amoeba's capability: port, object, rights and check, in 48, 24, 8 and 48 bits. */
-import { logicalHostOf, type Pid } from '../../../../kernel/api.ts'
-import { hex48, mix, oneWay } from '../../../../trace/one-way.ts'
+import { logicalHostOf, type Pid } from '../../../../simulation/kernel/api.ts'
+import { hex48, mix, oneWay } from '../../../../simulation/trace/one-way.ts'
 import { hexOf } from '../../../rpc/records.ts'
 import { bytesOf, seal, unseal, wordsOf } from '../toy-cipher.ts'
 

@@ -1,6 +1,6 @@
 /** A file server that keeps one secret per file and no list of users. A file holds one number. */
 
-import type { Arguments, Pid, Program, Step } from '../../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Allocate,
   Because,
@@ -12,8 +12,8 @@ import {
   Reply,
   Result,
   StableMemory,
-} from '../../../../kernel/api.ts'
-import { hex48, oneWay } from '../../../../trace/one-way.ts'
+} from '../../../../simulation/kernel/api.ts'
+import { hex48, oneWay } from '../../../../simulation/trace/one-way.ts'
 import { type Incoming, receiveBytes, replyBytes } from '../../../rpc/model/buffers.ts'
 import { ListenOnPort } from '../../../rpc/model/transport/ports.ts'
 import type { CAPABILITY_SERVER_ARGS } from '../arguments.ts'

@@ -1,6 +1,13 @@
 /** The owner shares a read-only capability with a friend and with Mallory, who wants more. */
 
-import type { Answer, Arguments, Pid, Program, Segment, Step } from '../../../../kernel/api.ts'
+import type {
+  Answer,
+  Arguments,
+  Pid,
+  Program,
+  Segment,
+  Step,
+} from '../../../../simulation/kernel/api.ts'
 import {
   Allocate,
   Because,
@@ -13,8 +20,8 @@ import {
   Reply,
   Result,
   StableMemory,
-} from '../../../../kernel/api.ts'
-import { resultWords } from '../../../../trace/send-results.ts'
+} from '../../../../simulation/kernel/api.ts'
+import { resultWords } from '../../../../simulation/trace/send-results.ts'
 import { receiveBytes, sendBytes } from '../../../rpc/model/buffers.ts'
 import { AMOEBA_DIALECT, type RpcPacket } from '../../../rpc/model/transport/dialect.ts'
 import { ListenOnPort, PortHandle } from '../../../rpc/model/transport/ports.ts'

@@ -1,5 +1,13 @@
-import type { Arguments, Pid, Program, Step } from '../../../../kernel/api.ts'
-import { Because, Emit, GetTime, hashText, Listen, NEVER, Random } from '../../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../../simulation/kernel/api.ts'
+import {
+  Because,
+  Emit,
+  GetTime,
+  hashText,
+  Listen,
+  NEVER,
+  Random,
+} from '../../../../simulation/kernel/api.ts'
 import type { SECURE_CLIENT_ARGS } from '../arguments.ts'
 import type { Words } from '../toy-cipher.ts'
 import {

@@ -1,7 +1,7 @@
 /** Eve has no keys. She hears every frame on the simulated cable, and can send any frame. */
 
-import type { Arguments, Pid, Program } from '../../../../kernel/api.ts'
-import { Because, Emit, GetTime, Listen, NEVER } from '../../../../kernel/api.ts'
+import type { Arguments, Pid, Program } from '../../../../simulation/kernel/api.ts'
+import { Because, Emit, GetTime, Listen, NEVER } from '../../../../simulation/kernel/api.ts'
 import { hexOf } from '../../../rpc/records.ts'
 import type { EAVESDROPPER_ARGS } from '../arguments.ts'
 import { bytesOf, type Words } from '../toy-cipher.ts'

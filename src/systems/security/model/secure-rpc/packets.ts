@@ -1,6 +1,6 @@
 /** Packets of the secure protocol. Anyone can read or forge a header; only sealed words are protected. */
 
-import type { Pid, Step } from '../../../../kernel/api.ts'
+import type { Pid, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   Emit,
@@ -10,7 +10,7 @@ import {
   packetFormat,
   ReceiveFrame,
   SendFrame,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { hexOf } from '../../../rpc/records.ts'
 import { bytesOf, seal, unseal, type Words } from '../toy-cipher.ts'
 

@@ -1,7 +1,15 @@
 /** The authentication service, and the server that executes payments. */
 
-import type { Arguments, Pid, Program, Step } from '../../../../kernel/api.ts'
-import { Because, Compute, Emit, hashText, IfLost, Listen, Random } from '../../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../../simulation/kernel/api.ts'
+import {
+  Because,
+  Compute,
+  Emit,
+  hashText,
+  IfLost,
+  Listen,
+  Random,
+} from '../../../../simulation/kernel/api.ts'
 import type { KEY_AUTHORITY_ARGS, SECURE_SERVER_ARGS } from '../arguments.ts'
 import { seal, unseal, type Words } from '../toy-cipher.ts'
 import {

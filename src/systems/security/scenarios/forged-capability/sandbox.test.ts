@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseFault } from '../../../../search/mutants.ts'
+import { parseFault } from '../../../../many-runs/search/mutants.ts'
 import { explainedRun } from '../../../../testing/experiments/experiments.ts'
 import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
 import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'

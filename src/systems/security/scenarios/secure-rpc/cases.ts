@@ -13,9 +13,9 @@ import {
   sends,
   silenceOf,
   some,
-} from '../../../../document/authoring/case-parts.ts'
-import { metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { Domain, WhatIf } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Domain, WhatIf } from '../../../../scenario/document/schema/case-schema.ts'
 
 const UNTIL_REPLAY = { to: { kind: 'attackTried' } }
 const END = { kind: 'runEnd' }

@@ -1,6 +1,11 @@
-import { process } from '../../../../document/authoring/machine-parts.ts'
-import { bound, is, metric, referenceValue } from '../../../../document/authoring/shorthand.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
+import { process } from '../../../../scenario/document/authoring/machine-parts.ts'
+import {
+  bound,
+  is,
+  metric,
+  referenceValue,
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import { scenarioDocument } from '../../../../scenario/document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

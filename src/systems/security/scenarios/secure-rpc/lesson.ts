@@ -1,6 +1,6 @@
-import { answer, outcome, run, step } from '../../../../document/authoring/lesson-parts.ts'
-import { is, metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { Lesson } from '../../../../document/document.ts'
+import { answer, outcome, run, step } from '../../../../scenario/document/authoring/lesson-parts.ts'
+import { is, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Lesson } from '../../../../scenario/document/document.ts'
 import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'
 

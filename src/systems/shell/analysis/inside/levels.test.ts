@@ -3,11 +3,11 @@ import { chipText, recordsOf } from '../../../../analysis/api.ts'
 import { levelNamed } from '../../../../analysis/inside/levels.ts'
 import { Highlights } from '../../../../analysis/lesson/highlights.ts'
 import { latest } from '../../../../analysis/lesson/sorted.ts'
-import { libraryDocument } from '../../../../registry/catalogue.ts'
+import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'
 import { checkLevel, drawnLevel } from '../../../../testing/library/frame-levels.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
 import { at, typed } from '../../../../testing/shell/session.ts'
-import { loadLessonModel } from '../../../../ui/picture/load-model.ts'
+import { loadLessonModel } from '../../../../ui/drawing/picture/load-model.ts'
 
 const document = libraryDocument('whole-system')
 const SAVE = typed(0.039, 'echo draft 1 > note')

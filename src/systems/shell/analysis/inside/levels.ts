@@ -2,7 +2,7 @@
 import type { Lesson } from '../../../../analysis/api.ts'
 import { countWhile } from '../../../../analysis/api.ts'
 import { levelName, type MovedData } from '../../../../analysis/inside/level.ts'
-import { isSimulatedCommand } from '../../../../trace/other-users.ts'
+import { isSimulatedCommand } from '../../../../simulation/trace/other-users.ts'
 import { startOf } from '../transactions.ts'
 import { commandTopic } from '../work.ts'
 import { commandLevel, firstTransactionOf } from './command.ts'

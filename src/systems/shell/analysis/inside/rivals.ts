@@ -4,7 +4,7 @@ import { cached, groupBy, NONE, recordsOf } from '../../../../analysis/api.ts'
 import { barOn } from '../../../../analysis/inside/chart.ts'
 import type { Clause } from '../../../../analysis/inside/clauses.ts'
 import type { Item } from '../../../../analysis/lesson/model.ts'
-import { Kind } from '../../../../trace/kinds.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
 import { lockName } from '../../records.ts'
 import { isRefusal } from '../message-names.ts'
 import {

@@ -1,7 +1,7 @@
 /** A stand-in for the C compiler: it takes time in proportion to its input, and writes a checksum of every byte that it read. */
 
-import { contentHash, NS_PER_MS, type Step } from '../../../../kernel/api.ts'
-import { resolvePath } from '../../../../trace/terminal.ts'
+import { contentHash, NS_PER_MS, type Step } from '../../../../simulation/kernel/api.ts'
+import { resolvePath } from '../../../../simulation/trace/terminal.ts'
 import { writeWhole } from '../../../files/model/file-client.ts'
 import { toUtf8 } from '../encoding.ts'
 import { baseName, directoryOf } from '../files/store.ts'

@@ -1,6 +1,6 @@
 /** Commands that list, copy and remove files. */
-import type { Step } from '../../../../kernel/api.ts'
-import { resolvePath } from '../../../../trace/terminal.ts'
+import type { Step } from '../../../../simulation/kernel/api.ts'
+import { resolvePath } from '../../../../simulation/trace/terminal.ts'
 import type { FileStatus, FileSystem } from '../../../files/model/file-client.ts'
 import { FileError, readWhole, writeWhole } from '../../../files/model/file-client.ts'
 import { isMistake } from '../faults.ts'

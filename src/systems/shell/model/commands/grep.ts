@@ -1,5 +1,5 @@
 /** grep: searches files or standard input. */
-import type { Step } from '../../../../kernel/api.ts'
+import type { Step } from '../../../../simulation/kernel/api.ts'
 import type { FileSystem } from '../../../files/model/file-client.ts'
 import { linesOf } from '../encoding.ts'
 import { NULL_DEVICE, parseOptions, Refusal, unsupportedSyntax } from '../syntax.ts'

@@ -1,6 +1,6 @@
 /** Named process groups. Each kernel knows only its own members, so a command learns of them from their replies. */
 
-import type { Pid, Step } from '../../../../kernel/api.ts'
+import type { Pid, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   count,
@@ -12,14 +12,14 @@ import {
   NS_PER_MS,
   Send,
   withStandardNames,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import {
   FILE_SERVERS_GROUP,
   GROUP_ACTIONS,
   groupNameProblem,
   groupTextProblem,
   NAME_OF_MACHINE,
-} from '../../../../trace/shell-commands.ts'
+} from '../../../../simulation/trace/shell-commands.ts'
 import { FAILS, FAULT, Rule } from '../../records.ts'
 import { announceEffect } from '../files/fences.ts'
 import { MEMBERS_PER_HOST_MAX, Membership } from '../jobs/member.ts'

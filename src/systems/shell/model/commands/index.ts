@@ -1,4 +1,4 @@
-import { USAGE, USAGE_BY_PURPOSE } from '../../../../trace/shell-commands.ts'
+import { USAGE, USAGE_BY_PURPOSE } from '../../../../simulation/trace/shell-commands.ts'
 import { CommandError } from '../syntax.ts'
 import { compiler } from './compiler.ts'
 import { diff } from './diff.ts'

@@ -1,13 +1,13 @@
 /** What a command can use: its arguments, its three standard streams, and the files. */
 
-import type { Pid, Step } from '../../../../kernel/api.ts'
+import type { Pid, Step } from '../../../../simulation/kernel/api.ts'
 import {
   computeInTurns,
   LONG_TURN_NS,
   PAGE_BYTES,
   Store as StoreWord,
-} from '../../../../kernel/api.ts'
-import { resolvePath } from '../../../../trace/terminal.ts'
+} from '../../../../simulation/kernel/api.ts'
+import { resolvePath } from '../../../../simulation/trace/terminal.ts'
 import type { FileSystem } from '../../../files/model/file-client.ts'
 import { FileError, readWhole, writeWhole } from '../../../files/model/file-client.ts'
 import { fromUtf8, joinLines, toUtf8 } from '../encoding.ts'

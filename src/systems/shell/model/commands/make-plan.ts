@@ -1,5 +1,5 @@
 /** Lets the makefile reader see the simulated files, and decides for each target what has to run. */
-import type { Step } from '../../../../kernel/api.ts'
+import type { Step } from '../../../../simulation/kernel/api.ts'
 import type { FileStatus, FileSystem } from '../../../files/model/file-client.ts'
 import {
   Build,

@@ -1,7 +1,7 @@
 /** Parallel make: the make service plans the build, and worker processes run each recipe on a pool processor. */
 
-import type { GuestProcess, Pid, Program, Step } from '../../../../kernel/api.ts'
-import { Because, Destroy } from '../../../../kernel/api.ts'
+import type { GuestProcess, Pid, Program, Step } from '../../../../simulation/kernel/api.ts'
+import { Because, Destroy } from '../../../../simulation/kernel/api.ts'
 import { Board } from '../../../make/model/board.ts'
 import type { RecipeCommand } from '../../../make/model/project-graph.ts'
 import { FAULT, Rule } from '../../records.ts'

@@ -1,5 +1,5 @@
 /** From the names that a user types to paths: wildcards, `.`, `..` and trailing slashes. */
-import type { Step } from '../../../../kernel/api.ts'
+import type { Step } from '../../../../simulation/kernel/api.ts'
 import { FileError, type FileSystem } from '../../../files/model/file-client.ts'
 import { isMistake } from '../faults.ts'
 import type { SimpleCommand } from '../syntax.ts'

@@ -1,6 +1,6 @@
 /** Commands about processes, replicas and devices. */
 
-import type { Message, Pid, Step } from '../../../../kernel/api.ts'
+import type { Message, Pid, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   Delay,
@@ -11,8 +11,8 @@ import {
   NO_PROCESS,
   NS_PER_MS,
   Send,
-} from '../../../../kernel/api.ts'
-import { CLEAR_SCREEN } from '../../../../trace/terminal.ts'
+} from '../../../../simulation/kernel/api.ts'
+import { CLEAR_SCREEN } from '../../../../simulation/trace/terminal.ts'
 import { FileError } from '../../../files/model/file-client.ts'
 import { MigrationEnd } from '../../../migration/records.ts'
 import { FAILS } from '../../records.ts'

@@ -1,5 +1,5 @@
 /** Filters: they read files or standard input and write text. */
-import type { Step } from '../../../../kernel/api.ts'
+import type { Step } from '../../../../simulation/kernel/api.ts'
 import type { FileSystem } from '../../../files/model/file-client.ts'
 import { endedLines, joinLines, linesOf, toUtf8 } from '../encoding.ts'
 import { NULL_DEVICE, parseOptions, unsupportedSyntax } from '../syntax.ts'

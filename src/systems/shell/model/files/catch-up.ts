@@ -1,6 +1,6 @@
 /** Copies committed versions between servers: after a reboot, and when an administrator moves a replica. */
 
-import type { Pid, Program, Step } from '../../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   CreateSemaphore,
@@ -13,7 +13,7 @@ import {
   NS_PER_MS,
   P,
   V,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { BUFFER_BYTES, type CallResult, gather, Rpc } from '../rpc.ts'
 import type { ReplicaReply } from './quorum-store.ts'

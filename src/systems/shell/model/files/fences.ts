@@ -3,8 +3,8 @@
  * the fences: the workstation's coordinator, or the transaction server while a transaction is open. The terminal server
  * has a copy, because a late message would contradict what the user has been told.
  */
-import type { Message, Pid, Received, Step } from '../../../../kernel/api.ts'
-import { message, Result, Send } from '../../../../kernel/api.ts'
+import type { Message, Pid, Received, Step } from '../../../../simulation/kernel/api.ts'
+import { message, Result, Send } from '../../../../simulation/kernel/api.ts'
 import { FileError } from '../../../files/model/file-client.ts'
 import { Request } from '../protocol.ts'
 import { replyError, replyOk } from '../rpc.ts'

@@ -1,6 +1,14 @@
 /** A workstation's coordinator. It also dates commits, holds the fences, and can recover from a damaged log. */
-import type { Pid, Program, Received, Step } from '../../../../kernel/api.ts'
-import { Because, GetTime, message, Note, NS_PER_MS, Reply, Send } from '../../../../kernel/api.ts'
+import type { Pid, Program, Received, Step } from '../../../../simulation/kernel/api.ts'
+import {
+  Because,
+  GetTime,
+  message,
+  Note,
+  NS_PER_MS,
+  Reply,
+  Send,
+} from '../../../../simulation/kernel/api.ts'
 import { RepairableLog } from '../../../storage/model/log/repairable-log.ts'
 import { type Answers, askAll } from '../../../transactions/model/commitment/ask-all.ts'
 import {

@@ -1,6 +1,6 @@
 /** The file interface on top of a transaction. Paths are absolute. */
 
-import type { Step } from '../../../../kernel/api.ts'
+import type { Step } from '../../../../simulation/kernel/api.ts'
 import { byteString, bytesOf } from '../../../files/model/byte-string.ts'
 import type { FileSystem } from '../../../files/model/file-client.ts'
 import {

@@ -1,5 +1,5 @@
 /** Values of any size in the write-ahead log, split into records that fit a block. */
-import type { Step } from '../../../../kernel/api.ts'
+import type { Step } from '../../../../simulation/kernel/api.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import type { LogRecord } from '../../../storage/model/log/log-block.ts'
 import type { RepairableLog } from '../../../storage/model/log/repairable-log.ts'

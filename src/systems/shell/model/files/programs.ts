@@ -1,6 +1,11 @@
 /** The processes of the file service, as a document names them. */
 
-import type { Arguments, Pid, Program, ProgramDefinition } from '../../../../kernel/api.ts'
+import type {
+  Arguments,
+  Pid,
+  Program,
+  ProgramDefinition,
+} from '../../../../simulation/kernel/api.ts'
 import {
   arg,
   BadInput,
@@ -11,8 +16,8 @@ import {
   NO_PROCESS,
   Note,
   NS_PER_MS,
-} from '../../../../kernel/api.ts'
-import { resolvePath } from '../../../../trace/terminal.ts'
+} from '../../../../simulation/kernel/api.ts'
+import { resolvePath } from '../../../../simulation/trace/terminal.ts'
 import { byteString } from '../../../files/model/byte-string.ts'
 import { RepairableLog } from '../../../storage/model/log/repairable-log.ts'
 import { runSite } from '../../../transactions/model/commitment/participant.ts'

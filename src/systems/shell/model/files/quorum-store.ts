@@ -1,6 +1,6 @@
 /** The client of the file servers: majority reads, and writes committed on a majority by two-phase commit (Gifford 1979). */
 
-import type { LateReply, Pid, Step } from '../../../../kernel/api.ts'
+import type { LateReply, Pid, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   Delay,
@@ -11,7 +11,7 @@ import {
   Random,
   Result,
   Send,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { FileError, type FileErrorCode } from '../../../files/model/file-client.ts'
 import { sitesText, withSite } from '../../../transactions/model/commitment/transaction.ts'
 import { FAILS, Rule } from '../../records.ts'

@@ -1,7 +1,7 @@
 /** A file server is a two-phase-commit participant whose items are files. Their bytes are in its write-ahead log. */
 
-import type { Pid, Received, Step } from '../../../../kernel/api.ts'
-import { Because, Emit, JoinGroup, message, Reply } from '../../../../kernel/api.ts'
+import type { Pid, Received, Step } from '../../../../simulation/kernel/api.ts'
+import { Because, Emit, JoinGroup, message, Reply } from '../../../../simulation/kernel/api.ts'
 import { FileError } from '../../../files/model/file-client.ts'
 import type { RepairableLog } from '../../../storage/model/log/repairable-log.ts'
 import { type Branch, Site } from '../../../transactions/model/commitment/site.ts'

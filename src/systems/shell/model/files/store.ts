@@ -1,5 +1,5 @@
 /** The versioned store under the file interface. Replicas and open transactions both implement it, which lets transactions nest. */
-import type { Step } from '../../../../kernel/api.ts'
+import type { Step } from '../../../../simulation/kernel/api.ts'
 
 export interface EntryVersion {
   readonly path: string

@@ -7,7 +7,7 @@ import {
   NS_PER_MS,
   type Program,
   type Step,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { FileError } from '../../../files/model/file-client.ts'
 import { FAILS } from '../../records.ts'
 import { Request } from '../protocol.ts'

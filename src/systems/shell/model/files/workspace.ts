@@ -1,6 +1,6 @@
 /** A transaction's private workspace: reads are remembered and writes are held back until it commits to its parent. */
 
-import type { Step } from '../../../../kernel/api.ts'
+import type { Step } from '../../../../simulation/kernel/api.ts'
 import { FileError } from '../../../files/model/file-client.ts'
 import {
   type Change,

@@ -1,7 +1,13 @@
 /** A job on its workstation: a leader, one process that waits for each stage, and the pipes between stages. */
 
-import type { GuestProcess, Pid, Program, Step } from '../../../../kernel/api.ts'
-import { ClearEnvironment, GetTime, message, NO_PROCESS, Send } from '../../../../kernel/api.ts'
+import type { GuestProcess, Pid, Program, Step } from '../../../../simulation/kernel/api.ts'
+import {
+  ClearEnvironment,
+  GetTime,
+  message,
+  NO_PROCESS,
+  Send,
+} from '../../../../simulation/kernel/api.ts'
 import { FAULT } from '../../records.ts'
 import { COMMANDS } from '../commands/index.ts'
 import { exitStatusOf } from '../faults.ts'

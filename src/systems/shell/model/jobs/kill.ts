@@ -1,7 +1,13 @@
 /** Destroys jobs and programs, and finds out which hosts did not answer. */
 
-import type { Pid, Step } from '../../../../kernel/api.ts'
-import { Because, DestroyAll, message, Send, withStandardNames } from '../../../../kernel/api.ts'
+import type { Pid, Step } from '../../../../simulation/kernel/api.ts'
+import {
+  Because,
+  DestroyAll,
+  message,
+  Send,
+  withStandardNames,
+} from '../../../../simulation/kernel/api.ts'
 import { Rule } from '../../records.ts'
 import { fence } from '../files/fences.ts'
 import { Request } from '../protocol.ts'

@@ -1,6 +1,6 @@
 /** The interface for starting programs, used by the shell, pipelines and make: choose a host, create the process, wait for it. */
 
-import type { Pid, Step } from '../../../../kernel/api.ts'
+import type { Pid, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   Emit,
@@ -9,7 +9,7 @@ import {
   message,
   NO_PROCESS,
   Send,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { FAILS, Rule } from '../../records.ts'
 import { SystemFault } from '../faults.ts'
 import { fence, NO_EFFECT } from '../files/fences.ts'

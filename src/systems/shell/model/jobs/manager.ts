@@ -1,6 +1,6 @@
 /** Each host's program manager: creates an environment per program, reports its load, and takes part in migration. */
 
-import type { Pid, Program, Step } from '../../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../../simulation/kernel/api.ts'
 import {
   arg,
   ClearEnvironment,
@@ -17,7 +17,7 @@ import {
   P,
   SetPid,
   V,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { type Incoming, Rpc, replyError, replyOk } from '../rpc.ts'
 import { BeganAt, HostName, IsFrozenHere, RunsHere } from '../system-calls.ts'

@@ -1,7 +1,7 @@
 /** A member of a named group. It is resident and belongs to no job, so nothing waits for it and the run comes to rest. */
 
-import type { GuestProcess, Pid, Program } from '../../../../kernel/api.ts'
-import { Emit, JoinGroup, Receive, SetPriority } from '../../../../kernel/api.ts'
+import type { GuestProcess, Pid, Program } from '../../../../simulation/kernel/api.ts'
+import { Emit, JoinGroup, Receive, SetPriority } from '../../../../simulation/kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { replyOk } from '../rpc.ts'
 import { HostName } from '../system-calls.ts'

@@ -1,6 +1,6 @@
 /** The helper processes that run the migration service's pre-copy protocol for one program. */
 
-import type { GuestProcess, Pid, Program } from '../../../../kernel/api.ts'
+import type { GuestProcess, Pid, Program } from '../../../../simulation/kernel/api.ts'
 import {
   Allocate,
   Emit,
@@ -9,7 +9,7 @@ import {
   NS_PER_MS,
   Receive,
   Send,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { taker } from '../../../migration/model/hand-over.ts'
 import { type Moving, moveTo, room } from '../../../migration/model/mover.ts'
 import { Request } from '../protocol.ts'

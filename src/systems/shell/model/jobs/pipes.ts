@@ -1,5 +1,12 @@
 /** Text through the pipeline service's bounded buffer. */
-import { message, type Pid, type Program, Result, Send, type Step } from '../../../../kernel/api.ts'
+import {
+  message,
+  type Pid,
+  type Program,
+  Result,
+  Send,
+  type Step,
+} from '../../../../simulation/kernel/api.ts'
 import { pipe } from '../../../pipeline/model/pipe.ts'
 import { marshal, unmarshal } from '../encoding.ts'
 import { SystemFault } from '../faults.ts'

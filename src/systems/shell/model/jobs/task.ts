@@ -1,7 +1,7 @@
 /** The life of one program: wait for RUN, run the command with its redirections, report the exit status. */
 
-import type { GuestProcess, Pid, Program, Step } from '../../../../kernel/api.ts'
-import { Emit, GetPid, message, Send } from '../../../../kernel/api.ts'
+import type { GuestProcess, Pid, Program, Step } from '../../../../simulation/kernel/api.ts'
+import { Emit, GetPid, message, Send } from '../../../../simulation/kernel/api.ts'
 import { FileError } from '../../../files/model/file-client.ts'
 import { COMMANDS } from '../commands/index.ts'
 import { type Ending, Io } from '../commands/io.ts'

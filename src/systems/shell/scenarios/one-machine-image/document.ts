@@ -1,5 +1,5 @@
-import { is, metric, parameter } from '../../../../document/authoring/shorthand.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
+import { is, metric, parameter } from '../../../../scenario/document/authoring/shorthand.ts'
+import { scenarioDocument } from '../../../../scenario/document/document.ts'
 import {
   deviceProcess,
   fileServerProcesses,

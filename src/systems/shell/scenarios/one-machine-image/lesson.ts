@@ -1,6 +1,11 @@
-import { answer, outcome, run, step } from '../../../../document/authoring/lesson-parts.ts'
-import { fault, is, type Lesson, metricIs } from '../../../../document/authoring/shorthand.ts'
-import type { RecordPredicate } from '../../../../trace/predicate.ts'
+import { answer, outcome, run, step } from '../../../../scenario/document/authoring/lesson-parts.ts'
+import {
+  fault,
+  is,
+  type Lesson,
+  metricIs,
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import type { RecordPredicate } from '../../../../simulation/trace/predicate.ts'
 import { notes } from './notes.ts'
 
 const USED = { machines: ['W', 'F*', 'L', 'T', 'N1'] }

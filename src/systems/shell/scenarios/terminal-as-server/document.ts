@@ -1,5 +1,11 @@
-import { above, bound, is, metric, parameter } from '../../../../document/authoring/shorthand.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
+import {
+  above,
+  bound,
+  is,
+  metric,
+  parameter,
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import { scenarioDocument } from '../../../../scenario/document/document.ts'
 import { MACHINE, SHELL_TOLERATES, service } from '../shared.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'

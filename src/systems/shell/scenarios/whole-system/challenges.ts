@@ -1,6 +1,6 @@
-import { outcome } from '../../../../document/authoring/lesson-parts.ts'
-import { fault, type Outcome } from '../../../../document/authoring/shorthand.ts'
-import type { Challenge } from '../../../../document/schema/challenge-schema.ts'
+import { outcome } from '../../../../scenario/document/authoring/lesson-parts.ts'
+import { fault, type Outcome } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Challenge } from '../../../../scenario/document/schema/challenge-schema.ts'
 
 const F2_IS_DOWN = 'F2 crashes before make begins, and stays down.'
 const BUILD = { entity: 'W1*', where: { command: 4 } }

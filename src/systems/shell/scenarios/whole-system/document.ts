@@ -1,5 +1,11 @@
-import { above, atLeast, is, metric, parameter } from '../../../../document/authoring/shorthand.ts'
-import { type Condition, scenarioDocument } from '../../../../document/document.ts'
+import {
+  above,
+  atLeast,
+  is,
+  metric,
+  parameter,
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import { type Condition, scenarioDocument } from '../../../../scenario/document/document.ts'
 import {
   deviceProcess,
   fileServerProcesses,

@@ -9,7 +9,7 @@ import {
   whenLowered,
   whenRaised,
   whenSet,
-} from '../../../../document/authoring/effect-parts.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
 
 export const effects: readonly Effect[] = [
   whenLowered(

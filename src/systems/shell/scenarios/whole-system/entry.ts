@@ -1,4 +1,4 @@
-import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
+import { type LibraryEntry, mutant } from '../../../../scenario/document/library-entry.ts'
 import { wholeSystem } from './document.ts'
 
 /** A retransmission arrives after P1's kernel has forgotten the request. */

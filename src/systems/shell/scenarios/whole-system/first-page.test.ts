@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { defaultInputs } from '../../../../document/default-inputs.ts'
-import { libraryDocument } from '../../../../registry/catalogue.ts'
+import { defaultInputs } from '../../../../scenario/document/default-inputs.ts'
+import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'
 import { testPage } from '../../../../testing/page/page.ts'
 import { pageUser } from '../../../../testing/page/page-user.ts'
 import { command } from '../../../../testing/runs/command.ts'

@@ -1,9 +1,9 @@
 /** What the other users teach: a step of the lesson, and three questions for the Sandbox. A test compares each figure with its run. */
 
-import { run, step } from '../../../../document/authoring/lesson-parts.ts'
-import { is } from '../../../../document/authoring/shorthand.ts'
-import type { StoryStep } from '../../../../document/document.ts'
-import type { AnsweredQuestion } from '../../../../document/schema/sandbox-schema.ts'
+import { run, step } from '../../../../scenario/document/authoring/lesson-parts.ts'
+import { is } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { StoryStep } from '../../../../scenario/document/document.ts'
+import type { AnsweredQuestion } from '../../../../scenario/document/schema/sandbox-schema.ts'
 import { ON_TOUR } from '../shared.ts'
 
 const BUSY = { otherUsers: 'on', workstations: 4 }

@@ -1,5 +1,5 @@
 /** The files on the servers at the start: a small calculator in C. */
-import { parameter } from '../../../../document/authoring/shorthand.ts'
+import { parameter } from '../../../../scenario/document/authoring/shorthand.ts'
 
 const source = (name: string, ...lines: string[]): { path: string; lines: string[] } => ({
   path: `/src/${name}`,

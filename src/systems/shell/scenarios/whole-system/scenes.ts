@@ -1,8 +1,8 @@
 /** Sessions that show the system at its best. Their faults are timed for the session’s parameters. */
 
-import { fault } from '../../../../document/authoring/shorthand.ts'
-import type { Scene } from '../../../../document/story/scenes.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+import { fault } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Scene } from '../../../../scenario/document/story/scenes.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 
 const type = (ms: number, target: string, text: string): Intervention => ({
   time: ms * 1e6,

@@ -1,7 +1,7 @@
 /** Three steps that go down from a build to one frame. */
 
-import { run, step } from '../../../../document/authoring/lesson-parts.ts'
-import type { Lesson } from '../../../../document/document.ts'
+import { run, step } from '../../../../scenario/document/authoring/lesson-parts.ts'
+import type { Lesson } from '../../../../scenario/document/document.ts'
 import { ON_TOUR } from '../shared.ts'
 
 /** It begins a little later than a user's first command, so that no link to a Sandbox is taken for this run. */

@@ -2,7 +2,7 @@
  * A log block: magic number, record count, first record number, checksum, records. Blocks are never rewritten, so a
  * torn write cannot damage durable records.
  */
-import { contentHash } from '../../../../kernel/api.ts'
+import { contentHash } from '../../../../simulation/kernel/api.ts'
 
 export interface LogRecord {
   /** 1 to 255, defined by the writer. */

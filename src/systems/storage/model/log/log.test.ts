@@ -1,9 +1,9 @@
 /** The log on a fake disk that can crash at any write. */
 import { describe, expect, test } from 'vitest'
-import type { Step, SystemCall } from '../../../../engine/program.ts'
-import { EmitCall } from '../../../../kernel/process/observer-calls.ts'
-import { DiskReadCall, DiskWriteCall } from '../../../../kernel/process/system-calls.ts'
-import { recordName } from '../../../../trace/named-record.ts'
+import type { Step, SystemCall } from '../../../../simulation/engine/program.ts'
+import { EmitCall } from '../../../../simulation/kernel/process/observer-calls.ts'
+import { DiskReadCall, DiskWriteCall } from '../../../../simulation/kernel/process/system-calls.ts'
+import { recordName } from '../../../../simulation/trace/named-record.ts'
 import { Log, type LogPlace } from './log.ts'
 import type { LogRecord } from './log-block.ts'
 

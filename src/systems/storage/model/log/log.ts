@@ -1,6 +1,6 @@
 /** A write-ahead log. Appended records are volatile; a force makes its record and all earlier ones durable. */
 
-import type { Semaphore, Step, TracedObject } from '../../../../kernel/api.ts'
+import type { Semaphore, Step, TracedObject } from '../../../../simulation/kernel/api.ts'
 import {
   CreateSemaphore,
   Delay,
@@ -10,8 +10,8 @@ import {
   P,
   State,
   V,
-} from '../../../../kernel/api.ts'
-import { Field } from '../../../../trace/fields.ts'
+} from '../../../../simulation/kernel/api.ts'
+import { Field } from '../../../../simulation/trace/fields.ts'
 import { countFittingRecords, type LogRecord, logBlock, readLogBlock } from './log-block.ts'
 
 /** The log's extent on disk. */

@@ -2,8 +2,8 @@
  * A log that does not assume stable storage. Recovery reads past damaged blocks and reports them, so that its owner can
  * get what they held from other machines. A write that a power failure tore looks the same as any other damage.
  */
-import type { Step } from '../../../../kernel/api.ts'
-import { DiskRead, DiskWrite, Emit, GetTime, NS_PER_MS } from '../../../../kernel/api.ts'
+import type { Step } from '../../../../simulation/kernel/api.ts'
+import { DiskRead, DiskWrite, Emit, GetTime, NS_PER_MS } from '../../../../simulation/kernel/api.ts'
 import { type DescribeRecord, LOG, Log } from './log.ts'
 import { type LogRecord, logBlock, readLogBlock } from './log-block.ts'
 

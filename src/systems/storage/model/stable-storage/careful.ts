@@ -1,5 +1,10 @@
 /** Lampson and Sturgis's careful operations: verify each write, and retry a bad read. */
-import { type DiskAnswer, DiskRead, DiskWrite, type Step } from '../../../../kernel/api.ts'
+import {
+  type DiskAnswer,
+  DiskRead,
+  DiskWrite,
+  type Step,
+} from '../../../../simulation/kernel/api.ts'
 
 /** Our choice: the paper gives no number. */
 export const READS_MAX = 3

@@ -1,6 +1,6 @@
 /** Lampson and Sturgis's stable storage: a page has a copy on each of two disks, written one after the other. */
-import type { DiskAnswer, Step, Words } from '../../../../kernel/api.ts'
-import { Because, DiskWriteAll, Emit, OpenSpan } from '../../../../kernel/api.ts'
+import type { DiskAnswer, Step, Words } from '../../../../simulation/kernel/api.ts'
+import { Because, DiskWriteAll, Emit, OpenSpan } from '../../../../simulation/kernel/api.ts'
 import type { CleanupRule } from '../../records.ts'
 import { CarefulGet, CarefulPut, holds } from './careful.ts'
 

@@ -7,14 +7,14 @@ import {
   every,
   restartOf,
   writes,
-} from '../../../../document/authoring/case-parts.ts'
-import { is, isNot } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { is, isNot } from '../../../../scenario/document/authoring/shorthand.ts'
 import type {
   CaseCondition,
   Domain,
   WhatIf,
   WrittenCase,
-} from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/schema/case-schema.ts'
 
 const SECOND_PUT = { kind: 'stablePutOpen', nth: 2 }
 const OLD = every('S: balance', { state: 'done', result: 'reads 100' })

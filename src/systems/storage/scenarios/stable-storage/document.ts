@@ -1,4 +1,4 @@
-import { process, tolerated } from '../../../../document/authoring/machine-parts.ts'
+import { process, tolerated } from '../../../../scenario/document/authoring/machine-parts.ts'
 import {
   above,
   bound,
@@ -8,8 +8,12 @@ import {
   NOT_BY_HAND,
   parameter,
   referenceValue,
-} from '../../../../document/authoring/shorthand.ts'
-import { type Condition, scenarioDocument, type Term } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import {
+  type Condition,
+  scenarioDocument,
+  type Term,
+} from '../../../../scenario/document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

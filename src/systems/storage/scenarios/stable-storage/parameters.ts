@@ -3,7 +3,7 @@ import {
   choiceParameter,
   numberParameter,
   type Parameter,
-} from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
 
 export const parameters: readonly Parameter[] = [
   choiceParameter('copies', 'The two copies are written', {

@@ -1,13 +1,13 @@
-import { every } from '../../../../document/authoring/case-parts.ts'
-import { decision } from '../../../../document/authoring/rule-parts.ts'
-import { call, fault } from '../../../../document/authoring/shorthand.ts'
+import { every } from '../../../../scenario/document/authoring/case-parts.ts'
+import { decision } from '../../../../scenario/document/authoring/rule-parts.ts'
+import { call, fault } from '../../../../scenario/document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   type EndingQuestion,
   follows,
   type Practice,
-} from '../../../../document/story/practice.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+} from '../../../../scenario/document/story/practice.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 
 const decay = (ms: number, disk: number): Intervention => ({
   ...fault(ms, 'decay', `S/disk${disk}`),

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { namedInputs } from '../../../../document/story/pictures.ts'
+import { faultMapOf, runWith } from '../../../../many-runs/what-if/fault-map.ts'
+import { namedInputs } from '../../../../scenario/document/story/pictures.ts'
 import { decides, testReasons } from '../../../../testing/experiments/experiment-text.ts'
 import { readScreen } from '../../../../testing/experiments/screen-text.ts'
-import { faultMapOf, runWith } from '../../../../what-if/fault-map.ts'
 import { stableStorage } from './document.ts'
 
 testReasons(

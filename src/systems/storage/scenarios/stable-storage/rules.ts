@@ -1,6 +1,11 @@
-import { decision, reworded, rule, struck } from '../../../../document/authoring/rule-parts.ts'
-import { above, fault, is } from '../../../../document/authoring/shorthand.ts'
-import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
+import {
+  decision,
+  reworded,
+  rule,
+  struck,
+} from '../../../../scenario/document/authoring/rule-parts.ts'
+import { above, fault, is } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { ProtocolRules, Rule } from '../../../../scenario/document/schema/rule-schema.ts'
 
 const cleanupFinds = (rule: string) => ({ kind: 'cleanupRule', where: { rule } })
 const LAST_READ = { kind: 'stableGetClose', nth: -1 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { instantWords } from '../../../../analysis/lesson/lane-events.ts'
-import { signLink } from '../../../../share/signed.ts'
+import { signLink } from '../../../../sharing/links/signed.ts'
 import { pausedSandbox } from '../../../../testing/library/sandbox-tests.ts'
 import { pageUser } from '../../../../testing/page/page-user.ts'
 import { columnAfter, columnOf } from '../../../../testing/sandbox/sandbox-column.ts'

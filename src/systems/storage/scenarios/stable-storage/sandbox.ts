@@ -1,4 +1,4 @@
-import type { ByHand, DeadEnd } from '../../../../document/schema/sandbox-schema.ts'
+import type { ByHand, DeadEnd } from '../../../../scenario/document/schema/sandbox-schema.ts'
 
 const LOST: Omit<DeadEnd, 'when'> = {
   until: 'S writes disk',

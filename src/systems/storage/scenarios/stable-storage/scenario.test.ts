@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { defaultInputs } from '../../../../runner/run.ts'
-import { enumerate, tryCrashPoints } from '../../../../search/crash-points.ts'
+import { enumerate, tryCrashPoints } from '../../../../many-runs/search/crash-points.ts'
+import { defaultInputs } from '../../../../scenario/runner/run.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type { Intervention, ParameterValue } from '../../../../simulation/trace/run-inputs.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'
 import { CleanupRule } from '../../records.ts'
 import { stableStorage } from './document.ts'
 

@@ -1,4 +1,4 @@
-import type { MachineSet, StagePlan } from '../../../../trace/stage-plan.ts'
+import type { MachineSet, StagePlan } from '../../../../simulation/trace/stage-plan.ts'
 
 const disk = (number: number, column: number): MachineSet => ({
   names: ['S'],

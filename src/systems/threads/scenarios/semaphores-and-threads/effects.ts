@@ -13,8 +13,8 @@ import {
   whenLowered,
   whenRaised,
   whenSet,
-} from '../../../../document/authoring/effect-parts.ts'
-import { atLeast, atMost, is, metricIs } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
+import { atLeast, atMost, is, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

@@ -1,4 +1,4 @@
-import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
+import { type LibraryEntry, mutant } from '../../../../scenario/document/library-entry.ts'
 import { document } from './document.ts'
 
 export const entry: LibraryEntry = {
@@ -19,7 +19,7 @@ export const entry: LibraryEntry = {
     'P and V',
   ],
   moment: { step: 'p', says: 'A semaphore keeps a second thread out of the critical section.' },
-  code: ['threads/model/server.ts', '../kernel/process/semaphores.ts'],
+  code: ['threads/model/server.ts', '../simulation/kernel/process/semaphores.ts'],
   claims: [
     {
       section: 'structure',

@@ -1,11 +1,16 @@
-import { answerBetween, outcome, run, step } from '../../../../document/authoring/lesson-parts.ts'
+import {
+  answerBetween,
+  outcome,
+  run,
+  step,
+} from '../../../../scenario/document/authoring/lesson-parts.ts'
 import {
   atLeast,
   atMost,
   is,
   isNot,
   type Lesson,
-} from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
 import { notes } from './notes.ts'
 
 const delivered = (nth: number) => ({ kind: 'bulkDelivered', entity: 'R1.receiver', nth })

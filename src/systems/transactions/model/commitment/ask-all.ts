@@ -1,6 +1,13 @@
 /** Sends a request to several participants, by unicast or multicast. Those that miss a multicast get a unicast. */
-import type { FanOut, Ground, Message, Pid, Step } from '../../../../kernel/api.ts'
-import { GetReply, GetTime, Here, inParallel, NO_PROCESS, Send } from '../../../../kernel/api.ts'
+import type { FanOut, Ground, Message, Pid, Step } from '../../../../simulation/kernel/api.ts'
+import {
+  GetReply,
+  GetTime,
+  Here,
+  inParallel,
+  NO_PROCESS,
+  Send,
+} from '../../../../simulation/kernel/api.ts'
 import { except, hasSite, NO_SITES, type Sites, withSite } from './transaction.ts'
 
 export interface Recipients {

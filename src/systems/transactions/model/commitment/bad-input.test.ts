@@ -1,8 +1,8 @@
 /** Replies of the coordinator and participant to invalid requests. */
 import { expect, test } from 'vitest'
-import type { Program } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import { NO_PROCESS, type Pid } from '../../../../kernel/process/pid.ts'
+import type { Program } from '../../../../simulation/engine/program.ts'
+import { type Message, message, Result } from '../../../../simulation/kernel/message.ts'
+import { NO_PROCESS, type Pid } from '../../../../simulation/kernel/process/pid.ts'
 import {
   DiskReadCall,
   DiskWriteCall,
@@ -10,8 +10,8 @@ import {
   ReceiveCall,
   ReplyCall,
   SendCall,
-} from '../../../../kernel/process/system-calls.ts'
-import { SharedMemoryCall } from '../../../../kernel/process/user-calls.ts'
+} from '../../../../simulation/kernel/process/system-calls.ts'
+import { SharedMemoryCall } from '../../../../simulation/kernel/process/user-calls.ts'
 import { Request } from '../protocol.ts'
 import { coordinator } from './coordinator.ts'
 import { participant } from './participant.ts'

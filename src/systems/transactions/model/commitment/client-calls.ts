@@ -1,7 +1,14 @@
 /** The client's side of a distributed transaction. */
 
-import type { Message, Pid, Step } from '../../../../kernel/api.ts'
-import { Delay, Emit, logicalHostOf, message, Result, Send } from '../../../../kernel/api.ts'
+import type { Message, Pid, Step } from '../../../../simulation/kernel/api.ts'
+import {
+  Delay,
+  Emit,
+  logicalHostOf,
+  message,
+  Result,
+  Send,
+} from '../../../../simulation/kernel/api.ts'
 import type { ClientOutcome } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import type { Sites, Tid } from './transaction.ts'

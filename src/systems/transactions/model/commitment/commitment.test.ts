@@ -1,10 +1,10 @@
 /** Two-phase commit: costs, crash points and mutants. */
 import { describe, expect, test } from 'vitest'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 import { sweepCases, sweepSize } from '../../../../testing/harness/sweep-size.ts'
 import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
 import { records, room, type Trial, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
 
 const CHECKS = [
   'one-decision',

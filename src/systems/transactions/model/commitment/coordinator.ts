@@ -13,7 +13,14 @@
  * abort is never logged. A participant that misses the decision asks for it with DECISION?
  */
 
-import type { Message, Pid, Program, Reason, Received, Step } from '../../../../kernel/api.ts'
+import type {
+  Message,
+  Pid,
+  Program,
+  Reason,
+  Received,
+  Step,
+} from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   Emit,
@@ -25,7 +32,7 @@ import {
   Reply,
   Result,
   recordRefusal,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Log } from '../../../storage/model/log/log.ts'
 import { CommitRecord, DecidedBy } from '../../records.ts'
 import { Request } from '../protocol.ts'

@@ -1,5 +1,5 @@
 /** A participant's shared and exclusive locks. A release serves the earliest requests that no longer conflict. */
-import type { Ground } from '../../../../kernel/api.ts'
+import type { Ground } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   Emit,
@@ -9,8 +9,8 @@ import {
   State,
   type Step,
   type TracedObject,
-} from '../../../../kernel/api.ts'
-import { Field } from '../../../../trace/fields.ts'
+} from '../../../../simulation/kernel/api.ts'
+import { Field } from '../../../../simulation/trace/fields.ts'
 import { branchOf, type Tid } from './transaction.ts'
 
 /** A queued request. `tid` is 0 for a read outside any transaction. */

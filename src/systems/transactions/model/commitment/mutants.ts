@@ -1,6 +1,6 @@
 /** Faulty forms of two-phase commit, each of which a check must catch. */
 
-import { Because, message, Reply, type Step } from '../../../../kernel/api.ts'
+import { Because, message, Reply, type Step } from '../../../../simulation/kernel/api.ts'
 import { DecidedBy } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import { Coordinator } from './coordinator.ts'

@@ -5,7 +5,7 @@
  * writes to the log, and is then in doubt, holding its locks, until it learns the decision. Every message may arrive
  * twice, and gets the same reply. Timeouts and DECISION? messages are in watcher.ts, the log and the locks in site.ts.
  */
-import type { Message, Pid, Program, Step } from '../../../../kernel/api.ts'
+import type { Message, Pid, Program, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   GetTime,
@@ -17,7 +17,7 @@ import {
   Result,
   Send,
   SharedMemory,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Log } from '../../../storage/model/log/log.ts'
 import { DecidedBy } from '../../records.ts'
 import { Request } from '../protocol.ts'

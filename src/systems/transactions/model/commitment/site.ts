@@ -1,5 +1,5 @@
 /** A participant's items, locks and transactions. */
-import type { Pid, Received, Step, Words } from '../../../../kernel/api.ts'
+import type { Pid, Received, Step, Words } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   IfLost,
@@ -9,7 +9,7 @@ import {
   Result,
   recordRefusal,
   Show,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import type { LogRecord } from '../../../storage/model/log/log-block.ts'
 import { CommitRecord, DecidedBy } from '../../records.ts'

@@ -6,8 +6,8 @@ import {
   State,
   type Step,
   type TracedObject,
-} from '../../../../kernel/api.ts'
-import { BRANCH_STATES, type BranchState, Field } from '../../../../trace/fields.ts'
+} from '../../../../simulation/kernel/api.ts'
+import { BRANCH_STATES, type BranchState, Field } from '../../../../simulation/trace/fields.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import type { LogRecord } from '../../../storage/model/log/log-block.ts'
 import { CommitRecord, type DecidedBy, type Vote } from '../../records.ts'

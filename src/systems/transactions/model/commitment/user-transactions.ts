@@ -3,8 +3,16 @@
  * on while another waits.
  */
 
-import type { Call, Fate, Offer, Operations, Pid, Step } from '../../../../kernel/api.ts'
-import { Because, Emit, machineOf, message, Refuse, Result, Send } from '../../../../kernel/api.ts'
+import type { Call, Fate, Offer, Operations, Pid, Step } from '../../../../simulation/kernel/api.ts'
+import {
+  Because,
+  Emit,
+  machineOf,
+  message,
+  Refuse,
+  Result,
+  Send,
+} from '../../../../simulation/kernel/api.ts'
 import { isWholeTransaction, itemsAmong, participantOfItem } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import { beginAt, endAt, itemKey } from './client-calls.ts'

@@ -1,6 +1,12 @@
 /** Runs a participant's timeouts and inquiries, so that the participant never blocks on another machine. */
 
-import type { Arguments, Pid, ProcessLookup, Program, Step } from '../../../../kernel/api.ts'
+import type {
+  Arguments,
+  Pid,
+  ProcessLookup,
+  Program,
+  Step,
+} from '../../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -14,7 +20,7 @@ import {
   Result,
   Send,
   SharedMemory,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { ASK_AT_ONCE, LEARNED, oldestBranch } from './participant.ts'
 import { branchOf, hasSite, type Tid } from './transaction.ts'

@@ -9,7 +9,7 @@ import {
   Send,
   type Step,
   whyNoReply,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Request } from '../protocol.ts'
 
 /** Ids start at 1, and after a restart at the boot time in ms. */

@@ -2,7 +2,7 @@
  * The stable pages: commit flag, intentions list and accounts. An account stores its difference from the opening
  * balance, so an all-zero disk is valid.
  */
-import { NameBlock, NameContent, type Step } from '../../../../kernel/api.ts'
+import { NameBlock, NameContent, type Step } from '../../../../simulation/kernel/api.ts'
 
 export const INTENTIONS_MAX = 8
 export const FLAG_PAGE = 1

@@ -1,8 +1,8 @@
 /** Crash recovery, and the commit steps that it may redo. */
 
-import type { Shown, Step } from '../../../../kernel/api.ts'
-import { Because, Emit, GetTime, Note, OpenSpan, Show } from '../../../../kernel/api.ts'
-import { EntityType } from '../../../../trace/entities.ts'
+import type { Shown, Step } from '../../../../simulation/kernel/api.ts'
+import { Because, Emit, GetTime, Note, OpenSpan, Show } from '../../../../simulation/kernel/api.ts'
+import { EntityType } from '../../../../simulation/trace/entities.ts'
 import { Cleanup } from '../../../storage/model/stable-storage/stable.ts'
 import type { RecoveryFound } from '../../records.ts'
 import { traceState } from '../commitment/transaction.ts'

@@ -3,7 +3,7 @@
  * flag.
  */
 
-import type { Message, Pid, Program, Shown, Step } from '../../../../kernel/api.ts'
+import type { Message, Pid, Program, Shown, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   Emit,
@@ -18,8 +18,8 @@ import {
   Result,
   recordRefusal,
   Show,
-} from '../../../../kernel/api.ts'
-import { EntityType } from '../../../../trace/entities.ts'
+} from '../../../../simulation/kernel/api.ts'
+import { EntityType } from '../../../../simulation/trace/entities.ts'
 import { traceState } from '../commitment/transaction.ts'
 import { Request } from '../protocol.ts'
 import { readOperation } from './interface.ts'

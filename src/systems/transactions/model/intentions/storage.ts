@@ -1,7 +1,7 @@
 /** Stable storage as the transaction server uses it: losing both copies of a page is fatal. */
 
-import type { Step } from '../../../../kernel/api.ts'
-import { Because } from '../../../../kernel/api.ts'
+import type { Step } from '../../../../simulation/kernel/api.ts'
+import { Because } from '../../../../simulation/kernel/api.ts'
 import {
   StableGet,
   type StableOptions,

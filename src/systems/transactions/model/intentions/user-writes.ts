@@ -1,5 +1,5 @@
 /** A user's transactions at a server with an intentions list. A write begins one if none is open. */
-import type { Call, Fate, Operations, Pid, Step, Turn } from '../../../../kernel/api.ts'
+import type { Call, Fate, Operations, Pid, Step, Turn } from '../../../../simulation/kernel/api.ts'
 import {
   done,
   Emit,
@@ -11,7 +11,7 @@ import {
   Refuse,
   Settle,
   Show,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Abort, Begin, Commit, Operate, type TransactionId } from './interface.ts'
 
 const BALANCE = optional('balance', 5, { range: [0, 9999] })

@@ -1,7 +1,15 @@
 /** A booking server with Moss's locking rules. A subtransaction is named by its path: `T50.2.1`. */
 
-import type { Message, Pid, Received, Step } from '../../../../kernel/api.ts'
-import { Because, Emit, GetTime, message, Receive, Reply, Result } from '../../../../kernel/api.ts'
+import type { Message, Pid, Received, Step } from '../../../../simulation/kernel/api.ts'
+import {
+  Because,
+  Emit,
+  GetTime,
+  message,
+  Receive,
+  Reply,
+  Result,
+} from '../../../../simulation/kernel/api.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import type { LogRecord } from '../../../storage/model/log/log-block.ts'
 import { CommitRecord, DecidedBy } from '../../records.ts'

@@ -1,7 +1,7 @@
 /** The programs of nested transactions. The top level commits through `commit-coordinator`. */
 
-import type { ProgramDefinition } from '../../../../kernel/api.ts'
-import { arg, defineProgram, NO_PROCESS } from '../../../../kernel/api.ts'
+import type { ProgramDefinition } from '../../../../simulation/kernel/api.ts'
+import { arg, defineProgram, NO_PROCESS } from '../../../../simulation/kernel/api.ts'
 import { USUAL_PLACE } from '../../../storage/model/log/log.ts'
 import { participant } from '../commitment/participant.ts'
 import { recordInWords } from '../commitment/transaction.ts'

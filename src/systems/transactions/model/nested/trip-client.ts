@@ -1,6 +1,6 @@
 /** Books a flight, a hotel and a car in one transaction, flat or nested. */
 
-import type { Arguments, Pid, Program, Reason, Step } from '../../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Reason, Step } from '../../../../simulation/kernel/api.ts'
 import {
   arg,
   Because,
@@ -13,7 +13,7 @@ import {
   NO_PROCESS,
   Result,
   Send,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { beginAt, endAt, itemKey, type Outcome, sendLocking } from '../commitment/client-calls.ts'
 import { hasSite, type Sites, type Tid, withSite } from '../commitment/transaction.ts'
 import { Request } from '../protocol.ts'

@@ -1,6 +1,6 @@
 /** A user's nested transactions, named as in textbooks: T12 is the second child of T1, the first child of T. */
 
-import type { Call, Fate, Operations, Step, Turn } from '../../../../kernel/api.ts'
+import type { Call, Fate, Operations, Step, Turn } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   Delay,
@@ -11,7 +11,7 @@ import {
   Refuse,
   Settle,
   SharedMemory,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { beginAt, endAt } from '../commitment/client-calls.ts'
 import { Attempt, type TripOptions } from './trip-client.ts'
 

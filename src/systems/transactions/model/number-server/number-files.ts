@@ -7,7 +7,7 @@ import {
   Emit,
   Show,
   type Step,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { type Label, readInode, readLabel } from '../../../files/model/file-server/inode.ts'
 import {
   type Intention,

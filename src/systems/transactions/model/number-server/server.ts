@@ -1,5 +1,5 @@
 /** A server of numbers in files. A write inside a transaction is buffered until the commit. */
-import type { Message, Program, Step, Words } from '../../../../kernel/api.ts'
+import type { Message, Program, Step, Words } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   count,
@@ -13,7 +13,7 @@ import {
   recordRefusal,
   SetPid,
   Show,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { INTENTIONS_MAX, type Intention } from './number-blocks.ts'
 import { type FileOptions, NumberFiles } from './number-files.ts'

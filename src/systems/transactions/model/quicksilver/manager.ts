@@ -3,7 +3,7 @@
  * and its subordinates, and passes the commit protocol down that tree.
  */
 
-import type { Message, Pid, Program, Reason, Step } from '../../../../kernel/api.ts'
+import type { Message, Pid, Program, Reason, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   Delay,
@@ -17,7 +17,7 @@ import {
   Reply,
   Result,
   Send,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Log } from '../../../storage/model/log/log.ts'
 import { type ClientOutcome, CommitRecord, DecidedBy, Participation } from '../../records.ts'
 

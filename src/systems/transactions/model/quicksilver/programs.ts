@@ -1,7 +1,7 @@
 /** The programs of QuickSilver's recovery management. */
 
-import type { Pid, ProcessLookup, ProgramDefinition } from '../../../../kernel/api.ts'
-import { arg, defineProgram, logicalHostOf, NO_PROCESS } from '../../../../kernel/api.ts'
+import type { Pid, ProcessLookup, ProgramDefinition } from '../../../../simulation/kernel/api.ts'
+import { arg, defineProgram, logicalHostOf, NO_PROCESS } from '../../../../simulation/kernel/api.ts'
 import { Participation } from '../../records.ts'
 import { idSpace } from '../commitment.ts'
 import { recoveryManager } from './manager.ts'

@@ -1,6 +1,6 @@
 /** Servers that tag what they hand out with a transaction id, and the client that owns the transaction. */
 
-import type { Pid, Program, Step } from '../../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Emit,
   GetTime,
@@ -13,7 +13,7 @@ import {
   Send,
   Show,
   sleepUntil,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Participation } from '../../records.ts'
 import { beginAt, endAt } from '../commitment/client-calls.ts'
 import type { Tid } from '../commitment/transaction.ts'

@@ -1,6 +1,13 @@
 /** Writes dirty pages to the data disk in the background, committed or not (steal, no force). */
 
-import { DiskRead, DiskWrite, Emit, Fork, type Program, type Step } from '../../../../kernel/api.ts'
+import {
+  DiskRead,
+  DiskWrite,
+  Emit,
+  Fork,
+  type Program,
+  type Step,
+} from '../../../../simulation/kernel/api.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import { numberBlock, readNumber } from '../number-server/number-blocks.ts'
 

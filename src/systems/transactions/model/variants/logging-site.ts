@@ -1,6 +1,6 @@
 /** A participant's data under undo/redo logging. Each item is one page. */
 
-import { Emit, message, Reply, Result, type Step } from '../../../../kernel/api.ts'
+import { Emit, message, Reply, Result, type Step } from '../../../../simulation/kernel/api.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import { CommitRecord, DecidedBy } from '../../records.ts'
 import type { Waiting } from '../commitment/locks.ts'

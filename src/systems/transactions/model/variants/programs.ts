@@ -1,6 +1,11 @@
 /** The programs that compare commit protocols. */
 
-import type { Arguments, Pid, Program, ProgramDefinition } from '../../../../kernel/api.ts'
+import type {
+  Arguments,
+  Pid,
+  Program,
+  ProgramDefinition,
+} from '../../../../simulation/kernel/api.ts'
 import {
   arg,
   defineProgram,
@@ -11,7 +16,7 @@ import {
   NO_PROCESS,
   Note,
   Result,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { USUAL_PLACE } from '../../../storage/model/log/log.ts'
 import { beginAt, endAt, itemKey, sendLocking } from '../commitment/client-calls.ts'
 import { countSites } from '../commitment/transaction.ts'

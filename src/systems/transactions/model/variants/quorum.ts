@@ -3,7 +3,7 @@
  * preabort, never between the two. The quorums intersect, so any number of sites may run this at once.
  */
 
-import { Because, message, type Step } from '../../../../kernel/api.ts'
+import { Because, message, type Step } from '../../../../simulation/kernel/api.ts'
 import { askAll, type Recipients } from '../commitment/ask-all.ts'
 import { countSites, type Sites, type Tid } from '../commitment/transaction.ts'
 import { Request } from '../protocol.ts'

@@ -1,6 +1,6 @@
 /** A multithreaded coordinator for every commit variant. It really forgets, so a wrong presumption does harm. */
 
-import type { Program, Step } from '../../../../kernel/api.ts'
+import type { Program, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   Delay,
@@ -9,7 +9,7 @@ import {
   IfLost,
   Note,
   ReceiveDatagram,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Log } from '../../../storage/model/log/log.ts'
 import { CommitRecord, DecidedBy } from '../../records.ts'
 import { Answers, type Recipients } from '../commitment/ask-all.ts'

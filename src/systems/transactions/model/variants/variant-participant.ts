@@ -1,6 +1,6 @@
 /** A multithreaded participant for every commit variant. Threads let concurrent transactions share a log write. */
 
-import type { Message, Pid, Program, Step } from '../../../../kernel/api.ts'
+import type { Message, Pid, Program, Step } from '../../../../simulation/kernel/api.ts'
 import {
   Because,
   Delay,
@@ -13,7 +13,7 @@ import {
   ReceiveDatagram,
   Reply,
   Send,
-} from '../../../../kernel/api.ts'
+} from '../../../../simulation/kernel/api.ts'
 import { Log } from '../../../storage/model/log/log.ts'
 import { DecidedBy } from '../../records.ts'
 import { type ParticipantOptions, serveParticipant } from '../commitment/participant.ts'

@@ -1,6 +1,6 @@
 /** How the commit protocols differ. */
 
-import { type Pid, type Step, Transmit } from '../../../../kernel/api.ts'
+import { type Pid, type Step, Transmit } from '../../../../simulation/kernel/api.ts'
 import type { datagrams } from '../../records.ts'
 import type { Recipients } from '../commitment/ask-all.ts'
 import type { Tid } from '../commitment/transaction.ts'

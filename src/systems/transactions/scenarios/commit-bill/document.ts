@@ -1,12 +1,12 @@
-import { process } from '../../../../document/authoring/machine-parts.ts'
+import { process } from '../../../../scenario/document/authoring/machine-parts.ts'
 import {
   bound,
   is,
   metric,
   parameter,
   referenceValue,
-} from '../../../../document/authoring/shorthand.ts'
-import { type Figure, scenarioDocument } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import { type Figure, scenarioDocument } from '../../../../scenario/document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

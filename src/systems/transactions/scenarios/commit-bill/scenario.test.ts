@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { applyMutation } from '../../../../search/mutants.ts'
+import { applyMutation } from '../../../../many-runs/search/mutants.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { commitBill } from './document.ts'
 
 const at = (ms, action, target, amount?) => ({ time: ms * 1e6, action, target, amount })

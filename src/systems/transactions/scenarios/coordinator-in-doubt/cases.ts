@@ -12,9 +12,9 @@ import {
   SAME_FATES,
   sends,
   silenceOf,
-} from '../../../../document/authoring/case-parts.ts'
-import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
-import type { WhatIf, WrittenCase } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../scenario/document/authoring/shared-cases.ts'
+import type { WhatIf, WrittenCase } from '../../../../scenario/document/schema/case-schema.ts'
 
 const CRASH = { kind: 'crash' }
 const CLIENTS = ['A', 'B']

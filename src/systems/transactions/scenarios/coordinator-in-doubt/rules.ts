@@ -1,7 +1,11 @@
 /** The rules of two-phase commit, with this lesson's parameters and runs, and those of cooperative termination. */
-import { decision, rule } from '../../../../document/authoring/rule-parts.ts'
-import { fault, is } from '../../../../document/authoring/shorthand.ts'
-import type { ProtocolRules, Rule, RuleChange } from '../../../../document/schema/rule-schema.ts'
+import { decision, rule } from '../../../../scenario/document/authoring/rule-parts.ts'
+import { fault, is } from '../../../../scenario/document/authoring/shorthand.ts'
+import type {
+  ProtocolRules,
+  Rule,
+  RuleChange,
+} from '../../../../scenario/document/schema/rule-schema.ts'
 import { rules as twoPhaseCommit } from '../two-phase-commit/rules.ts'
 import { parameters } from './parameters.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type { ParameterValue, RunInputs } from '../../../../simulation/trace/run-inputs.ts'
 import { records, type Trial, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { DecidedBy } from '../../records.ts'
 import { coordinatorInDoubt } from './document.ts'
 

@@ -12,15 +12,15 @@ import {
   restartOf,
   sends,
   writes,
-} from '../../../../document/authoring/case-parts.ts'
-import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
-import { above, is } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../scenario/document/authoring/shared-cases.ts'
+import { above, is } from '../../../../scenario/document/authoring/shorthand.ts'
 import type {
   CaseCondition,
   Domain,
   WhatIf,
   WrittenCase,
-} from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/schema/case-schema.ts'
 
 const BEGUN = { kind: 'workBegun' }
 const TRANSACTION = is('atomic', 'on')

@@ -1,4 +1,4 @@
-import { process } from '../../../../document/authoring/machine-parts.ts'
+import { process } from '../../../../scenario/document/authoring/machine-parts.ts'
 import {
   above,
   bound,
@@ -6,9 +6,9 @@ import {
   is,
   metric,
   parameter,
-} from '../../../../document/authoring/shorthand.ts'
-import { type PlacedFault, scenarioDocument } from '../../../../document/document.ts'
-import type { ActionName } from '../../../../trace/kinds.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import { type PlacedFault, scenarioDocument } from '../../../../scenario/document/document.ts'
+import type { ActionName } from '../../../../simulation/trace/kinds.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

@@ -1,15 +1,15 @@
 // The state counts come from enumerating crash points.
 import { describe, expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../../../document/document.ts'
-import { defaultInputs } from '../../../../runner/run.ts'
-import { enumerate, tryCrashPoints } from '../../../../search/crash-points.ts'
-import { derivedMetrics } from '../../../../search/derive.ts'
-import { columnsOf, crashPointOf } from '../../../../search/results/crash-points.ts'
+import { enumerate, tryCrashPoints } from '../../../../many-runs/search/crash-points.ts'
+import { derivedMetrics } from '../../../../many-runs/search/derive.ts'
+import { columnsOf, crashPointOf } from '../../../../many-runs/search/results/crash-points.ts'
+import type { ScenarioDocument } from '../../../../scenario/document/document.ts'
+import { defaultInputs } from '../../../../scenario/runner/run.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import type { ParameterValue } from '../../../../simulation/trace/run-inputs.ts'
 import { onlyInFull } from '../../../../testing/harness/sweep-size.ts'
 import { panelsOf, slidesOfStep } from '../../../../testing/library/lesson-pages.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import { halfDoneWork } from './document.ts'
 
 type ParameterValues = Readonly<Record<string, ParameterValue>>

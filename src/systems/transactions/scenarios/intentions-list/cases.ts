@@ -11,9 +11,9 @@ import {
   restartOf,
   sends,
   writes,
-} from '../../../../document/authoring/case-parts.ts'
-import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
-import type { CaseCondition, WhatIf } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../scenario/document/authoring/shared-cases.ts'
+import type { CaseCondition, WhatIf } from '../../../../scenario/document/schema/case-schema.ts'
 
 const transfer = (result: string): CaseCondition => every('Client: transfer', { result })
 const FAILS = every('Client: transfer', { state: 'failed' })

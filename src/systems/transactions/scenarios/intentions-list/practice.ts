@@ -1,5 +1,5 @@
-import { every } from '../../../../document/authoring/case-parts.ts'
-import { fault, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { every } from '../../../../scenario/document/authoring/case-parts.ts'
+import { fault, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   type EndingQuestion,
@@ -7,8 +7,8 @@ import {
   follows,
   not,
   type Practice,
-} from '../../../../document/story/practice.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+} from '../../../../scenario/document/story/practice.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 
 const TRANSFER = 'The client tries once to move $5 from A = 10 to B = 15.'
 const since = (ms: number) => ({ picture: { from: { ms } } })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseFault } from '../../../../search/mutants.ts'
+import { parseFault } from '../../../../many-runs/search/mutants.ts'
 import { statedReason, testReasons } from '../../../../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../../../../testing/experiments/experiments.ts'
 import { intentionsList } from './document.ts'

@@ -1,6 +1,11 @@
-import { decision, reworded, rule, struck } from '../../../../document/authoring/rule-parts.ts'
-import { fault, is, NOT_BY_HAND } from '../../../../document/authoring/shorthand.ts'
-import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
+import {
+  decision,
+  reworded,
+  rule,
+  struck,
+} from '../../../../scenario/document/authoring/rule-parts.ts'
+import { fault, is, NOT_BY_HAND } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { ProtocolRules, Rule } from '../../../../scenario/document/schema/rule-schema.ts'
 
 const EARLY_FLAG = is('flag', 'before')
 const UPDATES = ['* +*', '* −*', '* := *']

@@ -1,4 +1,4 @@
-import type { StagePlan } from '../../../../trace/stage-plan.ts'
+import type { StagePlan } from '../../../../simulation/trace/stage-plan.ts'
 
 const PAGES = { as: 'cells', room: 2, large: true } as const
 

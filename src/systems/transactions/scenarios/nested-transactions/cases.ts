@@ -10,9 +10,13 @@ import {
   sends,
   silenceOf,
   writes,
-} from '../../../../document/authoring/case-parts.ts'
-import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
-import type { CaseCondition, WhatIf, WrittenCase } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../scenario/document/authoring/shared-cases.ts'
+import type {
+  CaseCondition,
+  WhatIf,
+  WrittenCase,
+} from '../../../../scenario/document/schema/case-schema.ts'
 
 const TO_THE_END = { to: { kind: 'forgotten' } }
 const SERVERS = ['A', 'B', 'C', 'D']

@@ -1,4 +1,4 @@
-import type { ByHand } from '../../../../document/schema/sandbox-schema.ts'
+import type { ByHand } from '../../../../scenario/document/schema/sandbox-schema.ts'
 
 const TIMEOUT = 'aborts alone*PREPARE has not come in time'
 

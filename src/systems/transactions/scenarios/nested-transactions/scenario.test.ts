@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { nestedTransactions } from './document.ts'
 
 const at = (ms, action, target, amount?) => ({ time: ms * 1e6, action, target, amount })

@@ -1,4 +1,4 @@
-import type { MachineSet, StagePlan } from '../../../../trace/stage-plan.ts'
+import type { MachineSet, StagePlan } from '../../../../simulation/trace/stage-plan.ts'
 
 const STATUS_AND_LOG = [{ state: 'status' }, { state: 'Log', as: 'cells', label: 'Log' }] as const
 

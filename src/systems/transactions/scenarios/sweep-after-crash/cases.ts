@@ -13,10 +13,10 @@ import {
   sends,
   silenceOf,
   writes,
-} from '../../../../document/authoring/case-parts.ts'
-import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
-import { is } from '../../../../document/authoring/shorthand.ts'
-import type { WhatIf, WrittenCase } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../scenario/document/authoring/shared-cases.ts'
+import { is } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { WhatIf, WrittenCase } from '../../../../scenario/document/schema/case-schema.ts'
 
 const NOTHING_ELSE_FAILS = is('failure', 'none')
 const W_HAS_CRASHED = is('failure', 'crash')

@@ -1,4 +1,4 @@
-import { process } from '../../../../document/authoring/machine-parts.ts'
+import { process } from '../../../../scenario/document/authoring/machine-parts.ts'
 import {
   bound,
   faultWhen,
@@ -6,10 +6,10 @@ import {
   metric,
   parameter,
   referenceValue,
-} from '../../../../document/authoring/shorthand.ts'
-import type { PlacedFault, ProcessSpec } from '../../../../document/document.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
-import type { ActionName } from '../../../../trace/kinds.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import type { PlacedFault, ProcessSpec } from '../../../../scenario/document/document.ts'
+import { scenarioDocument } from '../../../../scenario/document/document.ts'
+import type { ActionName } from '../../../../simulation/trace/kinds.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

@@ -11,9 +11,13 @@ import {
   sends,
   silenceOf,
   writes,
-} from '../../../../document/authoring/case-parts.ts'
-import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
-import type { Domain, WhatIf, WrittenCase } from '../../../../document/schema/case-schema.ts'
+} from '../../../../scenario/document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../scenario/document/authoring/shared-cases.ts'
+import type {
+  Domain,
+  WhatIf,
+  WrittenCase,
+} from '../../../../scenario/document/schema/case-schema.ts'
 
 const ABORTS = every('C: transaction', { state: 'failed', result: 'aborted' })
 const COMMITS = every('C: transaction', { state: 'done', result: 'committed' })

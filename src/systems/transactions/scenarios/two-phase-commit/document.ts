@@ -1,4 +1,4 @@
-import { process } from '../../../../document/authoring/machine-parts.ts'
+import { process } from '../../../../scenario/document/authoring/machine-parts.ts'
 import {
   faultWhen,
   is,
@@ -6,8 +6,12 @@ import {
   NOT_BY_HAND,
   parameter,
   referenceValue,
-} from '../../../../document/authoring/shorthand.ts'
-import { type PlacedFault, scenarioDocument, type Term } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import {
+  type PlacedFault,
+  scenarioDocument,
+  type Term,
+} from '../../../../scenario/document/document.ts'
 import { COMMIT_PHASES, COMMIT_TOLERATES } from '../shared.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'

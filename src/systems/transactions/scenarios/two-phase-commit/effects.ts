@@ -9,8 +9,8 @@ import {
   whenChanged,
   whenRaised,
   whenSet,
-} from '../../../../document/authoring/effect-parts.ts'
-import { atLeast, metricIs } from '../../../../document/authoring/shorthand.ts'
+} from '../../../../scenario/document/authoring/effect-parts.ts'
+import { atLeast, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

@@ -1,4 +1,4 @@
-import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
+import { type LibraryEntry, mutant } from '../../../../scenario/document/library-entry.ts'
 import { twoPhaseCommit } from './document.ts'
 import { exercise } from './exercise.ts'
 import { practice } from './practice.ts'

@@ -1,4 +1,4 @@
-import { answer, outcome, run, step } from '../../../../document/authoring/lesson-parts.ts'
+import { answer, outcome, run, step } from '../../../../scenario/document/authoring/lesson-parts.ts'
 import {
   atLeast,
   fault,
@@ -6,8 +6,8 @@ import {
   type Lesson,
   metricIs,
   NOT_BY_HAND,
-} from '../../../../document/authoring/shorthand.ts'
-import type { Suggestion } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Suggestion } from '../../../../scenario/document/document.ts'
 import { recoveryOutcomes } from '../shared.ts'
 import { whatIf } from './cases.ts'
 import { challenges } from './challenges.ts'

@@ -1,11 +1,11 @@
-import { every } from '../../../../document/authoring/case-parts.ts'
-import { fault, metricIs } from '../../../../document/authoring/shorthand.ts'
+import { every } from '../../../../scenario/document/authoring/case-parts.ts'
+import { fault, metricIs } from '../../../../scenario/document/authoring/shorthand.ts'
 import type {
   EndingQuestion,
   EndingSituation,
   Practice,
-} from '../../../../document/story/practice.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
+} from '../../../../scenario/document/story/practice.ts'
+import type { Intervention } from '../../../../simulation/trace/run-inputs.ts'
 
 const C_COMMITS = { kind: 'decided', entity: 'C/T*', where: { decision: 'commit' } }
 const ONE_DECIDES = { kind: 'decided', entity: 'P*' }

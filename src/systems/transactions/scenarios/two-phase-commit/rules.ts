@@ -1,6 +1,11 @@
-import { decision, reworded, rule, struck } from '../../../../document/authoring/rule-parts.ts'
-import { call, fault, is } from '../../../../document/authoring/shorthand.ts'
-import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
+import {
+  decision,
+  reworded,
+  rule,
+  struck,
+} from '../../../../scenario/document/authoring/rule-parts.ts'
+import { call, fault, is } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { ProtocolRules, Rule } from '../../../../scenario/document/schema/rule-schema.ts'
 
 const decided = (where: Record<string, string>) => ({ kind: 'decided', where })
 const voted = (vote: string) => ({ kind: 'voted', where: { vote } })

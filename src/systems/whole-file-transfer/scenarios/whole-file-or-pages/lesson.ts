@@ -4,9 +4,9 @@ import {
   outcome,
   run,
   step,
-} from '../../../../document/authoring/lesson-parts.ts'
-import { atLeast, is } from '../../../../document/authoring/shorthand.ts'
-import type { Lesson, StoryStep } from '../../../../document/document.ts'
+} from '../../../../scenario/document/authoring/lesson-parts.ts'
+import { atLeast, is } from '../../../../scenario/document/authoring/shorthand.ts'
+import type { Lesson, StoryStep } from '../../../../scenario/document/document.ts'
 import { notes } from './notes.ts'
 
 const OPENING = { kind: 'sampleOpening' }

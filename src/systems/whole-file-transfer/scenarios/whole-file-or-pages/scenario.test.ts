@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
 import {
   panelsOf,
   slideOf,
@@ -7,7 +8,6 @@ import {
 } from '../../../../testing/library/lesson-pages.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
 import { trialDoubled } from '../../../../testing/runs/two-instances.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { wholeFileOrPages } from './document.ts'
 
 test.each([

@@ -1,7 +1,7 @@
 /** The boxes and captions of which structures are built. */
 
-import type { Tone } from '../../../analysis/lesson/figure.ts'
-import { clamp } from '../../../base/arithmetic.ts'
+import type { Tone } from '../../../../analysis/lesson/figure.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
 import { type Box, boxAround, centreOf, type Point } from '../sketch.ts'
 import { fits, textWidth } from '../text.ts'
 import { inkOf, TONES } from '../tones.ts'

@@ -1,9 +1,9 @@
 /** Bar charts. */
 
 import { scaleLinear } from 'd3-scale'
-import type { Bars } from '../../../analysis/lesson/figure.ts'
-import { brief, figure } from '../../../analysis/wording/numbers.ts'
-import { sum } from '../../../base/arithmetic.ts'
+import type { Bars } from '../../../../analysis/lesson/figure.ts'
+import { brief, figure } from '../../../../analysis/wording/numbers.ts'
+import { sum } from '../../../../base/arithmetic.ts'
 import { centreOf } from '../sketch.ts'
 import { fits, widest } from '../text.ts'
 import { seriesTone, TONES } from '../tones.ts'

@@ -1,6 +1,6 @@
 /** Shows how the events of a figure are related to one that the user has chosen. */
-import type { Events } from '../../../analysis/lesson/figure.ts'
-import { joinWithAnd } from '../../../base/words.ts'
+import type { Events } from '../../../../analysis/lesson/figure.ts'
+import { joinWithAnd } from '../../../../base/words.ts'
 
 type Event = Events['events'][number]
 type Link = readonly [from: string, to: string]

@@ -1,7 +1,7 @@
 /** A listing, with a marker for each thread and the variables below. */
 
-import { type Code, chipText, chipTone, type Tone } from '../../../analysis/lesson/figure.ts'
-import { sum } from '../../../base/arithmetic.ts'
+import { type Code, chipText, chipTone, type Tone } from '../../../../analysis/lesson/figure.ts'
+import { sum } from '../../../../base/arithmetic.ts'
 import type { Box } from '../sketch.ts'
 import { monoWidth, textWidth } from '../text.ts'
 import { inkOf, TONES } from '../tones.ts'

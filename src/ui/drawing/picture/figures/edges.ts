@@ -1,5 +1,5 @@
 /** Labelled arrows between boxes. They curve around other boxes and around each other. */
-import type { Edge } from '../../../analysis/lesson/figure.ts'
+import type { Edge } from '../../../../analysis/lesson/figure.ts'
 import { drawFailure } from '../failures.ts'
 import {
   along,

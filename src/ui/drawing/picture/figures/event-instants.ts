@@ -1,8 +1,8 @@
 /** Finds when each event of a figure happened, since the figure's own axis need not be time. */
 
-import { nowAt } from '../../../analysis/lesson/figure.ts'
-import { cached } from '../../../base/cached.ts'
-import { countWhile } from '../../../base/search.ts'
+import { nowAt } from '../../../../analysis/lesson/figure.ts'
+import { cached } from '../../../../base/cached.ts'
+import { countWhile } from '../../../../base/search.ts'
 import type { PictureRun } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'
 import { type Instant, orderedScale, type TimeScale } from '../time-scale.ts'

@@ -1,6 +1,6 @@
 /** Lamport's space-time diagram: a line for each process, its events, the messages between them, and cuts. */
 import { scaleLinear } from 'd3-scale'
-import { chipText, chipTone, type Events } from '../../../analysis/lesson/figure.ts'
+import { chipText, chipTone, type Events } from '../../../../analysis/lesson/figure.ts'
 import { type Box, boxAround, growBox, overlap, type Point, pathThrough } from '../sketch.ts'
 import { textWidth, widest } from '../text.ts'
 import { TONES } from '../tones.ts'

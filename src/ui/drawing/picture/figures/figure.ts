@@ -1,5 +1,5 @@
 /** Draws a figure under its title, as large as its panel allows. */
-import type { Figure } from '../../../analysis/lesson/figure.ts'
+import type { Figure } from '../../../../analysis/lesson/figure.ts'
 import { wrap } from '../machines/card-size.ts'
 import type { Moment } from '../moment.ts'
 import { type Box, Sketch } from '../sketch.ts'

@@ -1,7 +1,7 @@
 /** The bars of a Gantt chart. A bar that is too short for its label has it above, below or beside itself. */
 
-import type { Tone } from '../../../analysis/lesson/figure.ts'
-import { clamp } from '../../../base/arithmetic.ts'
+import type { Tone } from '../../../../analysis/lesson/figure.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
 import { drawOpenBar } from '../open-bar.ts'
 import { splitInTwoLines } from '../sequence/grid.ts'
 import { type Box, boxAround, centreOf, growBox, overlap, RING, type Sketch } from '../sketch.ts'

@@ -1,5 +1,5 @@
 /** Small graphs: in fixed places, in layers, on a ring or on a torus. */
-import type { Graph } from '../../../analysis/lesson/figure.ts'
+import type { Graph } from '../../../../analysis/lesson/figure.ts'
 import { type Box, boxAround, centreOf, growBox, overlap, type Point } from '../sketch.ts'
 import {
   captionBox,

@@ -1,7 +1,7 @@
 /** Columns of boxes, with boundaries between their rows and a cable below. */
 
-import { type Edge, EVERYONE, type Layers } from '../../../analysis/lesson/figure.ts'
-import { clamp, sum } from '../../../base/arithmetic.ts'
+import { type Edge, EVERYONE, type Layers } from '../../../../analysis/lesson/figure.ts'
+import { clamp, sum } from '../../../../base/arithmetic.ts'
 import { type Box, boxAround, centreOf, type Point } from '../sketch.ts'
 import {
   captionBox,

@@ -1,9 +1,9 @@
 /** Makes a figure's machines and messages selectable, and names the failures that its own text does not. */
 
-import { describeItem } from '../../../analysis/lesson/events.ts'
-import type { Edge, Figure } from '../../../analysis/lesson/figure.ts'
-import { type LiveMachine, machineAt } from '../../../analysis/lesson/live.ts'
-import { progressAt } from '../../../analysis/sandbox/progress.ts'
+import { describeItem } from '../../../../analysis/lesson/events.ts'
+import type { Edge, Figure } from '../../../../analysis/lesson/figure.ts'
+import { type LiveMachine, machineAt } from '../../../../analysis/lesson/live.ts'
+import { progressAt } from '../../../../analysis/sandbox/progress.ts'
 import { type Moment, progressOf } from '../moment.ts'
 import {
   type Box,

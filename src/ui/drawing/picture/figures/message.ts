@@ -1,7 +1,7 @@
 /** An opened message: fields in rows, inside their envelopes. */
 
-import type { Field, Message } from '../../../analysis/lesson/figure.ts'
-import { sum } from '../../../base/arithmetic.ts'
+import type { Field, Message } from '../../../../analysis/lesson/figure.ts'
+import { sum } from '../../../../base/arithmetic.ts'
 import type { Point } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { TONES } from '../tones.ts'

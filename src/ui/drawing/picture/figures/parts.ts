@@ -6,8 +6,8 @@ import {
   chipTone,
   type Marker,
   type Tone,
-} from '../../../analysis/lesson/figure.ts'
-import type { Highlights } from '../../../analysis/lesson/highlights.ts'
+} from '../../../../analysis/lesson/figure.ts'
+import type { Highlights } from '../../../../analysis/lesson/highlights.ts'
 import { along, type Box, boxAround, growBox, overlap, type Point, type Sketch } from '../sketch.ts'
 import { NOTE_TYPE, textWidth, widest } from '../text.ts'
 import { TONES } from '../tones.ts'

@@ -2,9 +2,9 @@
 
 import { type ScaleContinuousNumeric, scaleLinear, scaleLog } from 'd3-scale'
 import { curveLinear, curveStepAfter, line } from 'd3-shape'
-import type { Plot, Tone } from '../../../analysis/lesson/figure.ts'
-import { figure } from '../../../analysis/wording/numbers.ts'
-import { clamp, distinctAscending } from '../../../base/arithmetic.ts'
+import type { Plot, Tone } from '../../../../analysis/lesson/figure.ts'
+import { figure } from '../../../../analysis/wording/numbers.ts'
+import { clamp, distinctAscending } from '../../../../base/arithmetic.ts'
 import { type Box, boxAround, centreOf, type Point, type Sketch } from '../sketch.ts'
 import { textWidth, widest } from '../text.ts'
 import { seriesTone, TONES } from '../tones.ts'

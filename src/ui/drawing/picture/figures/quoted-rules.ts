@@ -1,6 +1,6 @@
 /** The few rules that a demonstration is about, as a strip above its picture. */
 
-import { joinWithAnd } from '../../../base/words.ts'
+import { joinWithAnd } from '../../../../base/words.ts'
 import {
   RULES_FIGURE,
   type RulePiece,
@@ -8,7 +8,7 @@ import {
   ruleLabel,
   rulesIn,
   ruleText,
-} from '../../../trace/run-rules.ts'
+} from '../../../../simulation/trace/run-rules.ts'
 import { cacheLayout } from '../layout-cache.ts'
 import type { Moment } from '../moment.ts'
 import { Sketch } from '../sketch.ts'

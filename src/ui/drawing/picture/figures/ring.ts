@@ -1,5 +1,5 @@
 /** An identifier circle: nodes on it, keys around it, and arrows as chords. */
-import { chipText, chipTone, type Ring } from '../../../analysis/lesson/figure.ts'
+import { chipText, chipTone, type Ring } from '../../../../analysis/lesson/figure.ts'
 import { type Box, boxAround, centreOf, overlap, type Point, pathThrough } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import {

@@ -1,10 +1,10 @@
 /** The row of buttons that open the parts of the rules. Each shows the tags, the light and the changes that its part hides. */
 
-import type { PlacedRule, Rules } from '../../../analysis/rules/figure.ts'
-import { type OpenPart, partsOf, placedRules } from '../../../analysis/rules/open-part.ts'
-import { sum } from '../../../base/arithmetic.ts'
-import { joinWithAnd } from '../../../base/words.ts'
-import { partTitle, type RulePart } from '../../../trace/run-rules.ts'
+import type { PlacedRule, Rules } from '../../../../analysis/rules/figure.ts'
+import { type OpenPart, partsOf, placedRules } from '../../../../analysis/rules/open-part.ts'
+import { sum } from '../../../../base/arithmetic.ts'
+import { joinWithAnd } from '../../../../base/words.ts'
+import { partTitle, type RulePart } from '../../../../simulation/trace/run-rules.ts'
 import { SIGN_LAYER } from '../footnote.ts'
 import { type Box, growBox, Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'

@@ -1,9 +1,9 @@
 /** Breaks the sentences of a rule into lines, in any script. */
 
-import { figuresIn } from '../../../analysis/wording/numbers.ts'
-import { sum } from '../../../base/arithmetic.ts'
-import { cached } from '../../../base/cached.ts'
-import type { RulePiece } from '../../../trace/run-rules.ts'
+import { figuresIn } from '../../../../analysis/wording/numbers.ts'
+import { sum } from '../../../../base/arithmetic.ts'
+import { cached } from '../../../../base/cached.ts'
+import type { RulePiece } from '../../../../simulation/trace/run-rules.ts'
 import type { Span } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { inkOf } from '../tones.ts'

@@ -1,7 +1,7 @@
 /** Draws one rule or detail, with its heading. A row whose words run from right to left is mirrored. */
-import type { PlacedRule } from '../../../analysis/rules/figure.ts'
-import { directionOf } from '../../../base/text-direction.ts'
-import { type RulePiece, ruleLabel, ruleText } from '../../../trace/run-rules.ts'
+import type { PlacedRule } from '../../../../analysis/rules/figure.ts'
+import { directionOf } from '../../../../base/text-direction.ts'
+import { type RulePiece, ruleLabel, ruleText } from '../../../../simulation/trace/run-rules.ts'
 import { SIGN_LAYER } from '../footnote.ts'
 import {
   type Box,

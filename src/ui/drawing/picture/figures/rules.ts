@@ -1,18 +1,18 @@
 /** One part of a protocol's rules, with each machine's tag beside the rule that it last followed. */
 
-import type { LessonModel } from '../../../analysis/lesson/model.ts'
-import type { PlacedRule, Rules } from '../../../analysis/rules/figure.ts'
+import type { LessonModel } from '../../../../analysis/lesson/model.ts'
+import type { PlacedRule, Rules } from '../../../../analysis/rules/figure.ts'
 import {
   highlightsOfRule,
   listOf,
   type OpenPart,
   openPartOf,
   placedRules,
-} from '../../../analysis/rules/open-part.ts'
-import { cached } from '../../../base/cached.ts'
-import { LruCache } from '../../../base/lru-cache.ts'
-import { ruleText } from '../../../trace/run-rules.ts'
-import type { RunSetup } from '../../../trace/setup.ts'
+} from '../../../../analysis/rules/open-part.ts'
+import { cached } from '../../../../base/cached.ts'
+import { LruCache } from '../../../../base/lru-cache.ts'
+import { ruleText } from '../../../../simulation/trace/run-rules.ts'
+import type { RunSetup } from '../../../../simulation/trace/setup.ts'
 import { forLayout, type Moment } from '../moment.ts'
 import type { Size } from '../scene.ts'
 import { growBox, RING, Sketch } from '../sketch.ts'

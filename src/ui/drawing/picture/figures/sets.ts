@@ -1,5 +1,5 @@
 /** Machines in a row, with labelled outlines around some of them. */
-import type { Sets } from '../../../analysis/lesson/figure.ts'
+import type { Sets } from '../../../../analysis/lesson/figure.ts'
 import { type Box, boxAround, centreOf, type Point } from '../sketch.ts'
 import { widest } from '../text.ts'
 import { seriesTone } from '../tones.ts'

@@ -1,5 +1,5 @@
 /** Charts of two runs can be compared only on the same axes. */
-import type { Axis, Figure } from '../../../analysis/lesson/figure.ts'
+import type { Axis, Figure } from '../../../../analysis/lesson/figure.ts'
 import { totalOf } from './charts.ts'
 import { extentOf } from './plot.ts'
 

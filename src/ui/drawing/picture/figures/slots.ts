@@ -1,7 +1,7 @@
 /** Rows of cells, with outlines above them and pointers and captions below. */
 
-import type { CellRange, Chip, Slots } from '../../../analysis/lesson/figure.ts'
-import { clamp, sum } from '../../../base/arithmetic.ts'
+import type { CellRange, Chip, Slots } from '../../../../analysis/lesson/figure.ts'
+import { clamp, sum } from '../../../../base/arithmetic.ts'
 import { type Box, boxAround, centreOf, type Point } from '../sketch.ts'
 import { textWidth, widest } from '../text.ts'
 import {

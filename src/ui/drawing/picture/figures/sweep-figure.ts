@@ -1,8 +1,13 @@
 /** The first metric of a scenario's sweep, as a figure. */
-import type { Figure, Plot } from '../../../analysis/lesson/figure.ts'
-import { boundPoints, type PlotPlan, plotSeries, unitOfMetric } from '../../../lab/plot-plan.ts'
-import type { RunResults } from '../../../lab/run-request.ts'
-import { detailsOf } from '../../../lab/sweep.ts'
+import type { Figure, Plot } from '../../../../analysis/lesson/figure.ts'
+import {
+  boundPoints,
+  type PlotPlan,
+  plotSeries,
+  unitOfMetric,
+} from '../../../../many-runs/lab/plot-plan.ts'
+import type { RunResults } from '../../../../many-runs/lab/run-request.ts'
+import { detailsOf } from '../../../../many-runs/lab/sweep.ts'
 import { seriesTone } from '../tones.ts'
 
 /** Some labels state their own unit. */

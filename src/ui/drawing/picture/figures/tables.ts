@@ -6,9 +6,9 @@ import {
   chipTone,
   type Grid,
   type Table,
-} from '../../../analysis/lesson/figure.ts'
-import { pushTo } from '../../../analysis/lesson/sorted.ts'
-import { sum } from '../../../base/arithmetic.ts'
+} from '../../../../analysis/lesson/figure.ts'
+import { pushTo } from '../../../../analysis/lesson/sorted.ts'
+import { sum } from '../../../../base/arithmetic.ts'
 import { type Box, boxAround, growBox } from '../sketch.ts'
 import { fits, widest } from '../text.ts'
 import {

@@ -1,9 +1,9 @@
 /** Figures with time across, to scale: Gantt charts and space-time diagrams. */
 
 import { type ScaleLinear, scaleLinear } from 'd3-scale'
-import type { Gantt, GanttBar, SpaceTime, Tone } from '../../../analysis/lesson/figure.ts'
-import { areaOf, clipPolygon } from '../../../analysis/wire/polygons.ts'
-import { countWhile } from '../../../base/search.ts'
+import type { Gantt, GanttBar, SpaceTime, Tone } from '../../../../analysis/lesson/figure.ts'
+import { areaOf, clipPolygon } from '../../../../analysis/wire/polygons.ts'
+import { countWhile } from '../../../../base/search.ts'
 import { rangeName } from '../alike.ts'
 import { type Box, boxAround, type Point, pathThrough } from '../sketch.ts'
 import { textWidth, widest } from '../text.ts'

@@ -1,6 +1,6 @@
 /** How much room a machine needs. Sizes hold for the whole run, so that cards do not move as it plays. */
-import { chipText } from '../../../analysis/lesson/figure.ts'
-import type { LessonNode, Row } from '../../../analysis/lesson/model.ts'
+import { chipText } from '../../../../analysis/lesson/figure.ts'
+import type { LessonNode, Row } from '../../../../analysis/lesson/model.ts'
 import { textWidth } from '../text.ts'
 
 /** A full card, a name with one line of state, a name alone, or a dot. */

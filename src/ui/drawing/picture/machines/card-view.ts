@@ -1,17 +1,17 @@
 /** What a machine has to show at one instant, whatever the room. */
-import { isCutOff } from '../../../analysis/lesson/cable.ts'
-import { type Chip, chipText, type Tone } from '../../../analysis/lesson/figure.ts'
+import { isCutOff } from '../../../../analysis/lesson/cable.ts'
+import { type Chip, chipText, type Tone } from '../../../../analysis/lesson/figure.ts'
 import type {
   CardChip,
   LessonNode,
   Membership,
   Row,
   Status,
-} from '../../../analysis/lesson/model.ts'
-import { type Intervals, latest, type Timed } from '../../../analysis/lesson/sorted.ts'
-import { capital } from '../../../analysis/wording/names.ts'
-import { EntityType } from '../../../trace/entities.ts'
-import { NONE } from '../../../trace/record.ts'
+} from '../../../../analysis/lesson/model.ts'
+import { type Intervals, latest, type Timed } from '../../../../analysis/lesson/sorted.ts'
+import { capital } from '../../../../analysis/wording/names.ts'
+import { EntityType } from '../../../../simulation/trace/entities.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
 import type { Moment } from '../moment.ts'
 
 export interface RowView {

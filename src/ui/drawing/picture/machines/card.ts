@@ -1,8 +1,8 @@
 /** One machine: its name, its status, its rows of state and its chips. */
 
-import { type Chip, chipText, chipTone, type Tone } from '../../../analysis/lesson/figure.ts'
-import type { LessonNode } from '../../../analysis/lesson/model.ts'
-import { NONE } from '../../../trace/record.ts'
+import { type Chip, chipText, chipTone, type Tone } from '../../../../analysis/lesson/figure.ts'
+import type { LessonNode } from '../../../../analysis/lesson/model.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
 import { drawInformationSign } from '../footnote.ts'
 import type { Moment } from '../moment.ts'
 import { type Box, centreOf, type Listed, type Sketch } from '../sketch.ts'

@@ -1,8 +1,8 @@
 /** The line under the machines: the names of the marked groups, and the way to hidden state. */
-import type { LessonModel } from '../../../analysis/lesson/model.ts'
-import { pushTo } from '../../../analysis/lesson/sorted.ts'
-import { count } from '../../../analysis/wording/numbers.ts'
-import { NONE } from '../../../trace/record.ts'
+import type { LessonModel } from '../../../../analysis/lesson/model.ts'
+import { pushTo } from '../../../../analysis/lesson/sorted.ts'
+import { count } from '../../../../analysis/wording/numbers.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
 import { drawFootnote, FOOTNOTE_WIDTH } from '../footnote.ts'
 import type { Moment } from '../moment.ts'
 import type { Listed, Sketch } from '../sketch.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { buildLessonModel } from '../../../analysis/lesson/build.ts'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { LAPTOP, machinesAt, ofType, textsOf } from '../../../testing/library/machine-tests.ts'
-import { exchange, trial } from '../../../testing/runs/trial.ts'
+import { buildLessonModel } from '../../../../analysis/lesson/build.ts'
+import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'
+import { LAPTOP, machinesAt, ofType, textsOf } from '../../../../testing/library/machine-tests.ts'
+import { exchange, trial } from '../../../../testing/runs/trial.ts'
 import { loadLessonModel } from '../load-model.ts'
 import { sceneOf } from '../scene.ts'
 

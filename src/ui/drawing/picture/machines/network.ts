@@ -5,14 +5,14 @@ import {
   partitionsAt,
   passesSignals,
   sideOf,
-} from '../../../analysis/lesson/cable.ts'
-import type { Partition } from '../../../analysis/lesson/model.ts'
-import { hasLeftOutline } from '../../../analysis/lesson/process-groups.ts'
-import { latest, pushTo } from '../../../analysis/lesson/sorted.ts'
-import { betweenSides } from '../../../analysis/wording/member-lists.ts'
-import { count } from '../../../analysis/wording/numbers.ts'
-import { clamp } from '../../../base/arithmetic.ts'
-import type { NetworkSetup } from '../../../trace/networks.ts'
+} from '../../../../analysis/lesson/cable.ts'
+import type { Partition } from '../../../../analysis/lesson/model.ts'
+import { hasLeftOutline } from '../../../../analysis/lesson/process-groups.ts'
+import { latest, pushTo } from '../../../../analysis/lesson/sorted.ts'
+import { betweenSides } from '../../../../analysis/wording/member-lists.ts'
+import { count } from '../../../../analysis/wording/numbers.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
+import type { NetworkSetup } from '../../../../simulation/trace/networks.ts'
 import type { Moment } from '../moment.ts'
 import { along, type Box, boxAround, centreOf, growBox, overlap, type Sketch } from '../sketch.ts'
 import { fits, textWidth } from '../text.ts'

@@ -1,8 +1,8 @@
 /** Draws one run's machines on cards that were sized for another, so that no action resizes them. */
 
-import type { LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
-import { cached } from '../../../base/cached.ts'
-import { type NetworkSetup, networksOf } from '../../../trace/networks.ts'
+import type { LessonModel, LessonNode } from '../../../../analysis/lesson/model.ts'
+import { cached } from '../../../../base/cached.ts'
+import { type NetworkSetup, networksOf } from '../../../../simulation/trace/networks.ts'
 import type { Placement } from './placement.ts'
 import type { Topology } from './topology-placement.ts'
 

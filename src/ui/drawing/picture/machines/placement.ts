@@ -2,8 +2,8 @@
  * Places cards along one network. Their order and widths follow from the machines and the picture's width, and only
  * their heights from what they hold, so that a machine is found in the same place at every step and in every run.
  */
-import type { Group, LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
-import { bisect } from '../../../base/search.ts'
+import type { Group, LessonModel, LessonNode } from '../../../../analysis/lesson/model.ts'
+import { bisect } from '../../../../base/search.ts'
 import { alikeSets, rangeName } from '../alike.ts'
 import type { Box, Point } from '../sketch.ts'
 import { textWidth } from '../text.ts'

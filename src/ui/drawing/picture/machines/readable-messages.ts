@@ -1,6 +1,6 @@
 /** Cards take the place of a session's stage in a narrow picture, and their labels must last as long. */
-import type { Item } from '../../../analysis/lesson/model.ts'
-import { choosesLabels, labelledRounds } from '../../../analysis/sandbox/labelled-rounds.ts'
+import type { Item } from '../../../../analysis/lesson/model.ts'
+import { choosesLabels, labelledRounds } from '../../../../analysis/sandbox/labelled-rounds.ts'
 import type { Moment } from '../moment.ts'
 
 const MOST_UNDER_WAY = 32

@@ -1,10 +1,10 @@
 /** Chooses between the bus layout and the graph layout, or stacks both. */
 
-import type { LessonModel } from '../../../analysis/lesson/model.ts'
-import { Intervals } from '../../../analysis/lesson/sorted.ts'
-import { cached } from '../../../base/cached.ts'
-import { LruCache } from '../../../base/lru-cache.ts'
-import { type NetworkSetup, networksOf } from '../../../trace/networks.ts'
+import type { LessonModel } from '../../../../analysis/lesson/model.ts'
+import { Intervals } from '../../../../analysis/lesson/sorted.ts'
+import { cached } from '../../../../base/cached.ts'
+import { LruCache } from '../../../../base/lru-cache.ts'
+import { type NetworkSetup, networksOf } from '../../../../simulation/trace/networks.ts'
 import type { Moment } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'
 import { drawNetwork } from './network.ts'

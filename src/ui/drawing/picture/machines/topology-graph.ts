@@ -1,7 +1,7 @@
 /** Arranges machines and shared networks in columns, by their distance from the first machine. */
-import type { LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
-import { cached } from '../../../base/cached.ts'
-import { type NetworkSetup, networksOf } from '../../../trace/networks.ts'
+import type { LessonModel, LessonNode } from '../../../../analysis/lesson/model.ts'
+import { cached } from '../../../../base/cached.ts'
+import { type NetworkSetup, networksOf } from '../../../../simulation/trace/networks.ts'
 import { graphLayout } from './graph-layout.ts'
 
 /** A card, or the hub that stands for a bus or a ring. */

@@ -1,8 +1,8 @@
 /** Fits a topology into the picture, with as much detail on the cards as there is room for. */
 
-import type { LessonModel } from '../../../analysis/lesson/model.ts'
-import { clamp } from '../../../base/arithmetic.ts'
-import type { NetworkSetup } from '../../../trace/networks.ts'
+import type { LessonModel } from '../../../../analysis/lesson/model.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
+import type { NetworkSetup } from '../../../../simulation/trace/networks.ts'
 import { type Box, boxAround, centreOf, type Point } from '../sketch.ts'
 import type { Card } from './card.ts'
 import { type Form, fullHeight, LOWEST_CARD, leastWidth, TILE } from './card-size.ts'

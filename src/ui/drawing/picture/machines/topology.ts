@@ -1,13 +1,17 @@
 /** Draws buses, rings and lines, with each message on the network that carries it. */
 
-import { fateOf, hasFailed, partitionsAt, trafficAt } from '../../../analysis/lesson/cable.ts'
-import { describeItem } from '../../../analysis/lesson/events.ts'
-import type { Item } from '../../../analysis/lesson/model.ts'
-import { Intervals } from '../../../analysis/lesson/sorted.ts'
-import { brief, length as duration } from '../../../analysis/wording/numbers.ts'
-import { EntityType } from '../../../trace/entities.ts'
-import { Kind } from '../../../trace/kinds.ts'
-import { MAIN_NETWORK, type NetworkSetup, networkOfFrame } from '../../../trace/networks.ts'
+import { fateOf, hasFailed, partitionsAt, trafficAt } from '../../../../analysis/lesson/cable.ts'
+import { describeItem } from '../../../../analysis/lesson/events.ts'
+import type { Item } from '../../../../analysis/lesson/model.ts'
+import { Intervals } from '../../../../analysis/lesson/sorted.ts'
+import { brief, length as duration } from '../../../../analysis/wording/numbers.ts'
+import { EntityType } from '../../../../simulation/trace/entities.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import {
+  MAIN_NETWORK,
+  type NetworkSetup,
+  networkOfFrame,
+} from '../../../../simulation/trace/networks.ts'
 import { drawFailure, reachOf } from '../failures.ts'
 import { type Moment, matchesOf, progressOf } from '../moment.ts'
 import {

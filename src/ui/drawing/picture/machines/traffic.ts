@@ -7,14 +7,14 @@ import {
   signalsAt,
   trafficAt,
   type Waiting,
-} from '../../../analysis/lesson/cable.ts'
-import { describeItem } from '../../../analysis/lesson/events.ts'
-import type { Tone } from '../../../analysis/lesson/figure.ts'
-import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
-import { pushTo } from '../../../analysis/lesson/sorted.ts'
-import { packetType } from '../../../analysis/wording/names.ts'
-import { clamp, mean } from '../../../base/arithmetic.ts'
-import { PACKET_NAMES } from '../../../trace/kinds.ts'
+} from '../../../../analysis/lesson/cable.ts'
+import { describeItem } from '../../../../analysis/lesson/events.ts'
+import type { Tone } from '../../../../analysis/lesson/figure.ts'
+import type { Item, LessonNode } from '../../../../analysis/lesson/model.ts'
+import { pushTo } from '../../../../analysis/lesson/sorted.ts'
+import { packetType } from '../../../../analysis/wording/names.ts'
+import { clamp, mean } from '../../../../base/arithmetic.ts'
+import { PACKET_NAMES } from '../../../../simulation/trace/kinds.ts'
 import { type Moment, progressOf } from '../moment.ts'
 import { along, type Box, boxAround, centreOf, growBox, type Sketch } from '../sketch.ts'
 import { fits, textWidth } from '../text.ts'

@@ -5,8 +5,8 @@ import {
   isCutShort,
   partitionsAt,
   sideOf,
-} from '../../../analysis/lesson/cable.ts'
-import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
+} from '../../../../analysis/lesson/cable.ts'
+import type { Item, LessonNode } from '../../../../analysis/lesson/model.ts'
 import { drawFailure } from '../failures.ts'
 import type { Moment } from '../moment.ts'
 import {

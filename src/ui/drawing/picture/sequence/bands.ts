@@ -4,8 +4,8 @@
  * Lane n is band 2n, and the gap below it is band 2n + 1.
  */
 
-import type { Cycle } from '../../../analysis/lesson/model.ts'
-import { clamp } from '../../../base/arithmetic.ts'
+import type { Cycle } from '../../../../analysis/lesson/model.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
 import { boxAround } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import {

@@ -1,8 +1,8 @@
 /** The room that the rings of highlights, the signs of failures and the marks within a bar need in a diagram. */
 
-import type { Item } from '../../../analysis/lesson/model.ts'
-import { clamp } from '../../../base/arithmetic.ts'
-import { NONE } from '../../../trace/record.ts'
+import type { Item } from '../../../../analysis/lesson/model.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
 import { RING } from '../sketch.ts'
 import { HEAD, OVERLAP } from './band-sizes.ts'
 import type { Grid, Slot, Style, Tick, WaitBand } from './grid.ts'

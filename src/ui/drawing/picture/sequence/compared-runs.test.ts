@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { diagramsOf } from '../../../testing/library/drawn-diagram.ts'
-import { panelsOf, slidesOfStep } from '../../../testing/library/lesson-pages.ts'
+import { diagramsOf } from '../../../../testing/library/drawn-diagram.ts'
+import { panelsOf, slidesOfStep } from '../../../../testing/library/lesson-pages.ts'
 
 async function pairOf(lesson, step) {
   const [slide] = await slidesOfStep(lesson, step)

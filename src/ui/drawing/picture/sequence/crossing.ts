@@ -1,5 +1,5 @@
 /** The bands that a message's arrows cross, and how far to the right they have come in each. */
-import type { Item } from '../../../analysis/lesson/model.ts'
+import type { Item } from '../../../../analysis/lesson/model.ts'
 import { SIGN } from './band-sizes.ts'
 import type { Grid } from './grid.ts'
 

@@ -1,10 +1,10 @@
 /** The sequence diagram: lanes, phases, partitions and the playhead around the items in view. */
 
-import { latest } from '../../../analysis/lesson/sorted.ts'
-import { capital } from '../../../analysis/wording/names.ts'
-import { count } from '../../../analysis/wording/numbers.ts'
-import { countWhile } from '../../../base/search.ts'
-import { NONE } from '../../../trace/record.ts'
+import { latest } from '../../../../analysis/lesson/sorted.ts'
+import { capital } from '../../../../analysis/wording/names.ts'
+import { count } from '../../../../analysis/wording/numbers.ts'
+import { countWhile } from '../../../../base/search.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
 import { drawFootnote, FOOTNOTE_WIDTH, PRINTED_SIZE } from '../footnote.ts'
 import { forLayout, type Moment } from '../moment.ts'
 import { boxAround, overlap, type Sketch } from '../sketch.ts'

@@ -1,6 +1,6 @@
 /** Compresses or stretches a selection of items until it fills the width. */
 
-import { clamp } from '../../../base/arithmetic.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
 import type { Grid, Spacing, Style } from './grid.ts'
 import { entriesOf, type Selection, type Sharing } from './groups.ts'
 import { settleLabels } from './labels.ts'

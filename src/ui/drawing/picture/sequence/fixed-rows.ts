@@ -1,10 +1,10 @@
 /** Keeps a session's rows in place. Its sections share one set of rows for as long as that fits, and only then change it. */
 
-import type { Item, LessonModel, LessonNode, Status } from '../../../analysis/lesson/model.ts'
-import { Intervals, latest } from '../../../analysis/lesson/sorted.ts'
-import { among } from '../../../analysis/lesson/subject.ts'
-import { countWhile } from '../../../base/search.ts'
-import { NONE } from '../../../trace/record.ts'
+import type { Item, LessonModel, LessonNode, Status } from '../../../../analysis/lesson/model.ts'
+import { Intervals, latest } from '../../../../analysis/lesson/sorted.ts'
+import { among } from '../../../../analysis/lesson/subject.ts'
+import { countWhile } from '../../../../base/search.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
 import { alikeSets } from '../alike.ts'
 import { cacheLayout } from '../layout-cache.ts'
 import type { Moment } from '../moment.ts'

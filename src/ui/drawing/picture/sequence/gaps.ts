@@ -1,7 +1,7 @@
 /** Finds where the diagram of an explanation leaves items out. */
-import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
-import { groupBy } from '../../../base/group-by.ts'
-import { countWhile } from '../../../base/search.ts'
+import type { Item, LessonNode } from '../../../../analysis/lesson/model.ts'
+import { groupBy } from '../../../../base/group-by.ts'
+import { countWhile } from '../../../../base/search.ts'
 import type { Gap } from './groups.ts'
 import { nodesOf } from './lanes.ts'
 

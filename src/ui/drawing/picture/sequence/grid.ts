@@ -1,7 +1,7 @@
 /** The geometry that both axes produce: where every arrow, mark, bar and label is. */
-import type { Cycle, Item, LessonNode, Status } from '../../../analysis/lesson/model.ts'
-import { latest } from '../../../analysis/lesson/sorted.ts'
-import { NONE } from '../../../trace/record.ts'
+import type { Cycle, Item, LessonNode, Status } from '../../../../analysis/lesson/model.ts'
+import { latest } from '../../../../analysis/lesson/sorted.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
 import { along, type Box, type Point } from '../sketch.ts'
 import { textWidth, widest } from '../text.ts'
 import { type Entry, type Gap, labelOf } from './groups.ts'

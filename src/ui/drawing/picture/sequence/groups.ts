@@ -1,10 +1,10 @@
 /** Decides which arrows share a label: a fan, and the sheaf of a burst. Arrows from different lanes never do. */
-import { isReply } from '../../../analysis/lesson/exchanges.ts'
-import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
-import { countedLabel } from '../../../analysis/lesson/repeats.ts'
-import { byRecord } from '../../../analysis/lesson/sorted.ts'
-import { countWhile } from '../../../base/search.ts'
-import { NONE } from '../../../trace/record.ts'
+import { isReply } from '../../../../analysis/lesson/exchanges.ts'
+import type { Item, LessonNode } from '../../../../analysis/lesson/model.ts'
+import { countedLabel } from '../../../../analysis/lesson/repeats.ts'
+import { byRecord } from '../../../../analysis/lesson/sorted.ts'
+import { countWhile } from '../../../../base/search.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
 import { transitOf, type Wait } from './timing.ts'
 
 export interface Group {

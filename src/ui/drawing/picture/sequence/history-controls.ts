@@ -1,5 +1,5 @@
 /** The buttons of a complete history: one on each fold, and one at each edge beyond which it goes on. */
-import { countWhile } from '../../../base/search.ts'
+import { countWhile } from '../../../../base/search.ts'
 import { FOOTNOTE_WIDTH, SIGN_LAYER } from '../footnote.ts'
 import type { Moment } from '../moment.ts'
 import { boxAround, type Sketch, type Target } from '../sketch.ts'

@@ -3,12 +3,12 @@
  * between its edges. Only exact repeats are folded, and no edge cuts a folded round. The work does not grow with the run,
  * apart from folding it once.
  */
-import type { Item } from '../../../analysis/lesson/model.ts'
-import type { History } from '../../../analysis/lesson/picture-mode.ts'
-import { foldRepeats } from '../../../analysis/lesson/repeats.ts'
-import { byRecord, Intervals } from '../../../analysis/lesson/sorted.ts'
-import { countWhile } from '../../../base/search.ts'
-import { NONE, type RecordIndex } from '../../../trace/record.ts'
+import type { Item } from '../../../../analysis/lesson/model.ts'
+import type { History } from '../../../../analysis/lesson/picture-mode.ts'
+import { foldRepeats } from '../../../../analysis/lesson/repeats.ts'
+import { byRecord, Intervals } from '../../../../analysis/lesson/sorted.ts'
+import { countWhile } from '../../../../base/search.ts'
+import { NONE, type RecordIndex } from '../../../../simulation/trace/record.ts'
 import { cacheLayout } from '../layout-cache.ts'
 import type { Moment } from '../moment.ts'
 import type { Size } from '../scene.ts'

@@ -1,9 +1,9 @@
 // Bars, marks and arrows begin and end where their events do.
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { footnotesOf } from '../../../testing/audit/evidence.ts'
-import { diagramsOf } from '../../../testing/library/drawn-diagram.ts'
-import { slidesOf } from '../../../testing/library/slides.ts'
+import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'
+import { footnotesOf } from '../../../../testing/audit/evidence.ts'
+import { diagramsOf } from '../../../../testing/library/drawn-diagram.ts'
+import { slidesOf } from '../../../../testing/library/slides.ts'
 import { sceneOf } from '../scene.ts'
 import { along, boxAround, overlap } from '../sketch.ts'
 import { xAtTime } from './time-axis.ts'

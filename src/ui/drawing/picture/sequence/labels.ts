@@ -1,5 +1,5 @@
 /** Finds places for the labels of arrows. */
-import { clamp } from '../../../base/arithmetic.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
 import {
   along,
   type Box,

@@ -1,10 +1,10 @@
 /** Gives every participant a lane. If room is short, idle lanes shrink, then go, and then similar machines share one. */
 
-import { sideOf } from '../../../analysis/lesson/cable.ts'
-import type { Item, LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
-import { pushTo } from '../../../analysis/lesson/sorted.ts'
-import { clamp, sum } from '../../../base/arithmetic.ts'
-import { NONE } from '../../../trace/record.ts'
+import { sideOf } from '../../../../analysis/lesson/cable.ts'
+import type { Item, LessonModel, LessonNode } from '../../../../analysis/lesson/model.ts'
+import { pushTo } from '../../../../analysis/lesson/sorted.ts'
+import { clamp, sum } from '../../../../base/arithmetic.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
 import { alikeSets, rangeName } from '../alike.ts'
 import type { Moment } from '../moment.ts'
 

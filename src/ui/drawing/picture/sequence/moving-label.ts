@@ -1,5 +1,5 @@
 /** A message's label travels beside its arrowhead until the arrow has passed the label's own place. */
-import { clamp } from '../../../base/arithmetic.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
 import { type Box, boxAround, centreOf, type Point } from '../sketch.ts'
 import type { Ray } from './arrows.ts'
 

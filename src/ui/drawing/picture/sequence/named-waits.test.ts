@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { diagramsOf } from '../../../testing/library/drawn-diagram.ts'
-import { panelsOf, slidesOfStep } from '../../../testing/library/lesson-pages.ts'
-import { slidesOf } from '../../../testing/library/slides.ts'
-import { textsOfSlide } from '../../../testing/library/stage-texts.ts'
-import { records } from '../../../testing/runs/trial.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import { diagramsOf } from '../../../../testing/library/drawn-diagram.ts'
+import { panelsOf, slidesOfStep } from '../../../../testing/library/lesson-pages.ts'
+import { slidesOf } from '../../../../testing/library/slides.ts'
+import { textsOfSlide } from '../../../../testing/library/stage-texts.ts'
+import { records } from '../../../../testing/runs/trial.ts'
 
 const [run] = (await slidesOfStep('k-of-n-replies', 'end'))[1].runs
 

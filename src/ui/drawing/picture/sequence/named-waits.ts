@@ -1,12 +1,12 @@
 /** The waits of a step: those that it names, and those that end in a timeout. Each is a bar on the waiting machine's lane. */
-import { isReply } from '../../../analysis/lesson/exchanges.ts'
-import type { Item, LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
-import { foldRepeats } from '../../../analysis/lesson/repeats.ts'
-import { byRecord } from '../../../analysis/lesson/sorted.ts'
-import { findRecord } from '../../../analysis/matching.ts'
-import { shortTime } from '../../../analysis/wording/numbers.ts'
-import { Kind } from '../../../trace/kinds.ts'
-import { NONE } from '../../../trace/record.ts'
+import { isReply } from '../../../../analysis/lesson/exchanges.ts'
+import type { Item, LessonModel, LessonNode } from '../../../../analysis/lesson/model.ts'
+import { foldRepeats } from '../../../../analysis/lesson/repeats.ts'
+import { byRecord } from '../../../../analysis/lesson/sorted.ts'
+import { shortTime } from '../../../../analysis/wording/numbers.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import { findRecord } from '../../../../simulation/trace/matching.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
 import type { Range } from '../moment.ts'
 
 /** The bar states the time from the record `since`, but only once it has ended. */

@@ -1,7 +1,7 @@
 /** What a page of a history draws: its own items, and those that reach into it from the left. */
-import type { Item } from '../../../analysis/lesson/model.ts'
-import { byRecord, type Intervals } from '../../../analysis/lesson/sorted.ts'
-import { NONE, type RecordIndex } from '../../../trace/record.ts'
+import type { Item } from '../../../../analysis/lesson/model.ts'
+import { byRecord, type Intervals } from '../../../../analysis/lesson/sorted.ts'
+import { NONE, type RecordIndex } from '../../../../simulation/trace/record.ts'
 import type { Moment } from '../moment.ts'
 import type { Selection } from './groups.ts'
 import { waitsOnPage } from './timing.ts'

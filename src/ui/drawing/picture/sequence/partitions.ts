@@ -1,6 +1,6 @@
 /** Partitions in the sequence diagram. A line means that nothing gets across, so no delivered message may cross it. */
-import { sideOf } from '../../../analysis/lesson/cable.ts'
-import type { Partition } from '../../../analysis/lesson/model.ts'
+import { sideOf } from '../../../../analysis/lesson/cable.ts'
+import type { Partition } from '../../../../analysis/lesson/model.ts'
 import type { Moment } from '../moment.ts'
 import { type Box, centreOf, growBox, overlap, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'

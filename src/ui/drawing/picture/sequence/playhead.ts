@@ -1,6 +1,6 @@
 /** Where the cursor stands in the sequence diagram. Arrows in flight end there. */
-import { clamp } from '../../../base/arithmetic.ts'
-import { countWhile } from '../../../base/search.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
+import { countWhile } from '../../../../base/search.ts'
 import type { Moment } from '../moment.ts'
 import { SHORTEST_BAR, type Tick } from './grid.ts'
 import type { Layout } from './layout.ts'

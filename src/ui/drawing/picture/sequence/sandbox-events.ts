@@ -1,12 +1,12 @@
 /** Folds each run of repeats in a sandbox's Diagram into one band. */
 
-import type { Item, LessonModel } from '../../../analysis/lesson/model.ts'
-import { sentenceMatcher } from '../../../analysis/sandbox/named-events.ts'
-import { partiesOf } from '../../../analysis/sandbox/repeats.ts'
-import { routineOf } from '../../../analysis/sandbox/routine.ts'
-import { cached } from '../../../base/cached.ts'
-import { countWhile } from '../../../base/search.ts'
-import type { RecordIndex } from '../../../trace/record.ts'
+import type { Item, LessonModel } from '../../../../analysis/lesson/model.ts'
+import { sentenceMatcher } from '../../../../analysis/sandbox/named-events.ts'
+import { partiesOf } from '../../../../analysis/sandbox/repeats.ts'
+import { routineOf } from '../../../../analysis/sandbox/routine.ts'
+import { cached } from '../../../../base/cached.ts'
+import { countWhile } from '../../../../base/search.ts'
+import type { RecordIndex } from '../../../../simulation/trace/record.ts'
 
 export const bandName = (at: number): string => `fold-${at}`
 

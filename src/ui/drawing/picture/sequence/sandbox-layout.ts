@@ -2,13 +2,13 @@
  * Lays out the Diagram of a sandbox from the past alone. Events keep one size and their distances, so the picture only
  * scrolls. Each run of repeats, such as heartbeats, is one band. The work does not grow with the run.
  */
-import type { Item, LessonModel } from '../../../analysis/lesson/model.ts'
-import { lanesAt } from '../../../analysis/sandbox/drawn-model.ts'
-import { obstacleAt, progressAt } from '../../../analysis/sandbox/progress.ts'
-import { routineOf } from '../../../analysis/sandbox/routine.ts'
-import { shortTime } from '../../../analysis/wording/numbers.ts'
-import { countWhile } from '../../../base/search.ts'
-import { NONE, type RecordIndex } from '../../../trace/record.ts'
+import type { Item, LessonModel } from '../../../../analysis/lesson/model.ts'
+import { lanesAt } from '../../../../analysis/sandbox/drawn-model.ts'
+import { obstacleAt, progressAt } from '../../../../analysis/sandbox/progress.ts'
+import { routineOf } from '../../../../analysis/sandbox/routine.ts'
+import { shortTime } from '../../../../analysis/wording/numbers.ts'
+import { countWhile } from '../../../../base/search.ts'
+import { NONE, type RecordIndex } from '../../../../simulation/trace/record.ts'
 import { cacheLayout } from '../layout-cache.ts'
 import type { Moment } from '../moment.ts'
 import type { Size } from '../scene.ts'

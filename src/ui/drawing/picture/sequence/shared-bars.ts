@@ -1,6 +1,6 @@
 /** A lane has room for one bar, so one program would hide another, and seem to send its messages. */
-import type { Item } from '../../../analysis/lesson/model.ts'
-import { groupBy } from '../../../base/group-by.ts'
+import type { Item } from '../../../../analysis/lesson/model.ts'
+import { groupBy } from '../../../../base/group-by.ts'
 
 const MOST_NAMED = 2
 

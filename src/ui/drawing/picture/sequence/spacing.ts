@@ -1,7 +1,7 @@
 /** Spaces events by order: lists what happens, and gives each happening its room in the bands. */
-import { byRecord } from '../../../analysis/lesson/sorted.ts'
-import { groupBy } from '../../../base/group-by.ts'
-import { countWhile } from '../../../base/search.ts'
+import { byRecord } from '../../../../analysis/lesson/sorted.ts'
+import { groupBy } from '../../../../base/group-by.ts'
+import { countWhile } from '../../../../base/search.ts'
 import { Bands } from './bands.ts'
 import type { Grid, Slot, Spacing, Style } from './grid.ts'
 import type { Entry, Gap, Selection } from './groups.ts'

@@ -1,9 +1,9 @@
 /** Spaces events by simulated time. Their places are given, so the labels must find room around them. */
 
 import { scaleLinear } from 'd3-scale'
-import { brief } from '../../../analysis/wording/numbers.ts'
-import { clamp } from '../../../base/arithmetic.ts'
-import type { Trace } from '../../../trace/trace.ts'
+import { brief } from '../../../../analysis/wording/numbers.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
+import type { Trace } from '../../../../simulation/trace/trace.ts'
 import { type Box, boxAround, centreOf, type Point, type Sketch } from '../sketch.ts'
 import { NOTE_TYPE, textWidth } from '../text.ts'
 import {

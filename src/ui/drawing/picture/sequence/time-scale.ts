@@ -1,5 +1,5 @@
 /** The time scale of a sequence diagram, which all its lanes share. */
-import type { RecordIndex } from '../../../trace/record.ts'
+import type { RecordIndex } from '../../../../simulation/trace/record.ts'
 import type { PictureRun } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'
 import { orderedScale, proportionalScale, type TimeScale } from '../time-scale.ts'

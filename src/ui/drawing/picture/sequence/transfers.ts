@@ -1,5 +1,5 @@
 /** A message of several frames is a ribbon from its first frame to its last. Its arrow is one edge of the ribbon. */
-import { clipPolygon } from '../../../analysis/wire/polygons.ts'
+import { clipPolygon } from '../../../../analysis/wire/polygons.ts'
 import { type Point, pathThrough, type Sketch } from '../sketch.ts'
 import { TONES } from '../tones.ts'
 import { linesOf, type Slot } from './grid.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { PICTURE_SIZE } from '../../../testing/library/sampled-runs.ts'
-import { causesGoLast } from '../../../testing/library/sequence-requirements.ts'
-import { trial } from '../../../testing/runs/trial.ts'
+import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'
+import { PICTURE_SIZE } from '../../../../testing/library/sampled-runs.ts'
+import { causesGoLast } from '../../../../testing/library/sequence-requirements.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { loadLessonModel } from '../load-model.ts'
 import { sceneOf } from '../scene.ts'
 

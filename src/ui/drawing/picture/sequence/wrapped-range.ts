@@ -1,7 +1,7 @@
 /** A range that is too wide for a phone continues in further diagrams below, as a text does on further lines. */
-import { writeEndOf } from '../../../analysis/lesson/lane-events.ts'
-import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
-import { countWhile } from '../../../base/search.ts'
+import { writeEndOf } from '../../../../analysis/lesson/lane-events.ts'
+import type { Item, LessonNode } from '../../../../analysis/lesson/model.ts'
+import { countWhile } from '../../../../base/search.ts'
 import { cacheLayout } from '../layout-cache.ts'
 import { forLayout, type Moment, type Range } from '../moment.ts'
 import type { Size } from '../scene.ts'

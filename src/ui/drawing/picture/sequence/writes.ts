@@ -1,6 +1,6 @@
 /** A forced write is a mark that lasts: its box reaches from the write's start to its completion. */
-import { writeEndOf } from '../../../analysis/lesson/lane-events.ts'
-import type { Trace } from '../../../trace/trace.ts'
+import { writeEndOf } from '../../../../analysis/lesson/lane-events.ts'
+import type { Trace } from '../../../../simulation/trace/trace.ts'
 import type { Box } from '../sketch.ts'
 import type { Slot } from './grid.ts'
 import type { Layout } from './layout.ts'

@@ -1,5 +1,5 @@
 /** Places the label of a message that has arrived or failed, clear of the other messages. */
-import { clamp } from '../../../base/arithmetic.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
 import { type Box, boxAround, distanceTo, overlap, type Point, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import type { Flight } from './flights.ts'

@@ -1,7 +1,7 @@
 /** The outline of each kind of machine. */
 import { arc } from 'd3-shape'
-import type { Tone } from '../../../analysis/lesson/figure.ts'
-import type { MachineShape } from '../../../trace/stage-plan.ts'
+import type { Tone } from '../../../../analysis/lesson/figure.ts'
+import type { MachineShape } from '../../../../simulation/trace/stage-plan.ts'
 import { type Box, centreOf, type Paint, type Point, pathThrough, type Sketch } from '../sketch.ts'
 import { TONES } from '../tones.ts'
 

@@ -3,10 +3,10 @@
  * the machines then stay in place, and that machine's drop bends to reach its piece.
  */
 
-import { isCutOff, partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
-import { clamp } from '../../../base/arithmetic.ts'
-import { groupBy } from '../../../base/group-by.ts'
-import { networksOf } from '../../../trace/networks.ts'
+import { isCutOff, partitionsAt, sideOf } from '../../../../analysis/lesson/cable.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
+import { groupBy } from '../../../../base/group-by.ts'
+import { networksOf } from '../../../../simulation/trace/networks.ts'
 import { gapOf } from '../machines/network.ts'
 import type { Moment } from '../moment.ts'
 import {

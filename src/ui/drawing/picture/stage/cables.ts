@@ -1,6 +1,6 @@
 /** The cable of each site. They lie on one line, which is the layout's `bus`, and meet at the gateway. */
-import type { LessonModel } from '../../../analysis/lesson/model.ts'
-import { runsShell } from '../../../trace/terminal.ts'
+import type { LessonModel } from '../../../../analysis/lesson/model.ts'
+import { runsShell } from '../../../../simulation/trace/terminal.ts'
 import type { Box, Point } from '../sketch.ts'
 import type { PlacedMachine, StageLayout } from './layout.ts'
 

@@ -1,11 +1,11 @@
 /** Inside a frame, the cable shows the signals that it defers to and collides with, until it travels as a message. */
 
-import { levelName } from '../../../analysis/inside/level.ts'
-import { partitionsAt, signalsAt } from '../../../analysis/lesson/cable.ts'
-import { ofKind } from '../../../analysis/lesson/packets.ts'
-import { Kind } from '../../../trace/kinds.ts'
-import { networkOfFrame, networksOf } from '../../../trace/networks.ts'
-import { NONE } from '../../../trace/record.ts'
+import { levelName } from '../../../../analysis/inside/level.ts'
+import { partitionsAt, signalsAt } from '../../../../analysis/lesson/cable.ts'
+import { ofKind } from '../../../../analysis/lesson/packets.ts'
+import { Kind } from '../../../../simulation/trace/kinds.ts'
+import { networkOfFrame, networksOf } from '../../../../simulation/trace/networks.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
 import { drawSignals, nameSignals } from '../machines/traffic.ts'
 import type { Moment } from '../moment.ts'
 import type { Box, Sketch } from '../sketch.ts'

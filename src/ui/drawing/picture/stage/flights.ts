@@ -7,13 +7,13 @@ import {
   sideOf,
   signedArrivals,
   trafficAt,
-} from '../../../analysis/lesson/cable.ts'
-import type { Item } from '../../../analysis/lesson/model.ts'
-import { byRecord } from '../../../analysis/lesson/sorted.ts'
-import { transitNs } from '../../../analysis/sandbox/progress.ts'
-import { acrossNs } from '../../../analysis/wire/signal.ts'
-import { clamp } from '../../../base/arithmetic.ts'
-import { NONE } from '../../../trace/record.ts'
+} from '../../../../analysis/lesson/cable.ts'
+import type { Item } from '../../../../analysis/lesson/model.ts'
+import { byRecord } from '../../../../analysis/lesson/sorted.ts'
+import { transitNs } from '../../../../analysis/sandbox/progress.ts'
+import { acrossNs } from '../../../../analysis/wire/signal.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
 import { reachOf } from '../failures.ts'
 import { gapOf } from '../machines/network.ts'
 import type { Moment } from '../moment.ts'

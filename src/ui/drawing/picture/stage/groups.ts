@@ -1,19 +1,19 @@
 /** The outline of a process group: a band with its name, from which a pocket reaches around each run of neighbours. */
 
-import type { Tone } from '../../../analysis/lesson/figure.ts'
-import type { LessonNode } from '../../../analysis/lesson/model.ts'
-import { isOwnerTone } from '../../../analysis/lesson/owners.ts'
+import type { Tone } from '../../../../analysis/lesson/figure.ts'
+import type { LessonNode } from '../../../../analysis/lesson/model.ts'
+import { isOwnerTone } from '../../../../analysis/lesson/owners.ts'
 import {
   hasLeftOutline,
   jobsAt,
   membersAt,
   namedGroupsIn,
   type ProcessGroup,
-} from '../../../analysis/lesson/process-groups.ts'
-import { latest, pushTo } from '../../../analysis/lesson/sorted.ts'
-import { identityMatcher } from '../../../analysis/matching.ts'
-import { clamp } from '../../../base/arithmetic.ts'
-import type { Side } from '../../../trace/stage-plan.ts'
+} from '../../../../analysis/lesson/process-groups.ts'
+import { latest, pushTo } from '../../../../analysis/lesson/sorted.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
+import { identityMatcher } from '../../../../simulation/trace/matching.ts'
+import type { Side } from '../../../../simulation/trace/stage-plan.ts'
 import { current } from '../machines/card-view.ts'
 import type { Moment } from '../moment.ts'
 import {

@@ -1,8 +1,8 @@
 /** Finds the machines that a stage would leave out although a step names them or highlights their state. */
-import { chipText, nowAt } from '../../../analysis/lesson/figure.ts'
-import { textsOfFigure, thingsOfCard } from '../../../analysis/lesson/keyword-tone.ts'
-import type { LessonNode } from '../../../analysis/lesson/model.ts'
-import type { StagePlan } from '../../../trace/stage-plan.ts'
+import { chipText, nowAt } from '../../../../analysis/lesson/figure.ts'
+import { textsOfFigure, thingsOfCard } from '../../../../analysis/lesson/keyword-tone.ts'
+import type { LessonNode } from '../../../../analysis/lesson/model.ts'
+import type { StagePlan } from '../../../../simulation/trace/stage-plan.ts'
 import { cardView } from '../machines/card-view.ts'
 import { forLayout, type Moment } from '../moment.ts'
 import { actorsOf } from './slots.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { parseFault } from '../../../search/mutants.ts'
-import { trial } from '../../../testing/runs/trial.ts'
+import { parseFault } from '../../../../many-runs/search/mutants.ts'
+import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { loadLessonModel } from '../load-model.ts'
 import { sceneOf } from '../scene.ts'
 

@@ -1,11 +1,11 @@
 /** While a run plays, most of its stage is the same from frame to frame, and so it is not drawn again. */
 
-import type { LessonNode } from '../../../analysis/lesson/model.ts'
-import type { ProcessGroup } from '../../../analysis/lesson/process-groups.ts'
-import { latest } from '../../../analysis/lesson/sorted.ts'
-import { clamp } from '../../../base/arithmetic.ts'
-import { cached } from '../../../base/cached.ts'
-import { countBelow } from '../../../base/search.ts'
+import type { LessonNode } from '../../../../analysis/lesson/model.ts'
+import type { ProcessGroup } from '../../../../analysis/lesson/process-groups.ts'
+import { latest } from '../../../../analysis/lesson/sorted.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
+import { cached } from '../../../../base/cached.ts'
+import { countBelow } from '../../../../base/search.ts'
 import type { Moment } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'
 

@@ -1,5 +1,5 @@
 /** The things as which state is drawn. Their sizes follow from the declaration alone, so nothing moves as a run plays. */
-import type { Thing, ThingKind } from '../../../trace/stage-plan.ts'
+import type { Thing, ThingKind } from '../../../../simulation/trace/stage-plan.ts'
 import { wrap } from '../machines/card-size.ts'
 import { type Box, boxAround, centreOf, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { SLIDE_SIZES, slidesOf } from '../../../testing/library/slides.ts'
+import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'
+import { SLIDE_SIZES, slidesOf } from '../../../../testing/library/slides.ts'
 import { sceneOf } from '../scene.ts'
 import { along, centreOf } from '../sketch.ts'
 

@@ -1,8 +1,8 @@
 /** In a graph of several networks, each network that joins just two machines is a line between them. */
 
-import { partitionsAt } from '../../../analysis/lesson/cable.ts'
-import { duration } from '../../../analysis/wording/durations.ts'
-import { type NetworkSetup, networksOf } from '../../../trace/networks.ts'
+import { partitionsAt } from '../../../../analysis/lesson/cable.ts'
+import { duration } from '../../../../analysis/wording/durations.ts'
+import { type NetworkSetup, networksOf } from '../../../../simulation/trace/networks.ts'
 import { patternsOf, rateOf } from '../machines/topology.ts'
 import type { Moment } from '../moment.ts'
 import { along, boxAround, centreOf, type Point, pathThrough, type Sketch } from '../sketch.ts'

@@ -1,7 +1,7 @@
 /** One machine on the stage: its shape, its name and its state. */
-import { capital } from '../../../analysis/wording/names.ts'
-import { NONE } from '../../../trace/record.ts'
-import type { MachineSet } from '../../../trace/stage-plan.ts'
+import { capital } from '../../../../analysis/wording/names.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
+import type { MachineSet } from '../../../../simulation/trace/stage-plan.ts'
 import type { DrawnMachine } from '../drawn.ts'
 import { type CardView, cardView } from '../machines/card-view.ts'
 import type { Moment } from '../moment.ts'

@@ -1,10 +1,10 @@
 /** Messages on the stage: a trail from the sender, and a labelled token at its end. */
 
-import type { Fate } from '../../../analysis/lesson/cable.ts'
-import { describeItem } from '../../../analysis/lesson/events.ts'
-import type { Tone } from '../../../analysis/lesson/figure.ts'
-import { clamp } from '../../../base/arithmetic.ts'
-import { NONE } from '../../../trace/record.ts'
+import type { Fate } from '../../../../analysis/lesson/cable.ts'
+import { describeItem } from '../../../../analysis/lesson/events.ts'
+import type { Tone } from '../../../../analysis/lesson/figure.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
 import { drawFailure } from '../failures.ts'
 import type { Moment } from '../moment.ts'
 import {

@@ -1,5 +1,5 @@
 /** A stage without a history numbers its arrows, because nothing else tells the order of their messages. */
-import { joinWithAnd } from '../../../base/words.ts'
+import { joinWithAnd } from '../../../../base/words.ts'
 import type { Moment } from '../moment.ts'
 import type { Flight } from './flights.ts'
 

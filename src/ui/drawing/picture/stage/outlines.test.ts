@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { isCutOff, ONLY_FRAMES_BLOCKED } from '../../../analysis/lesson/cable.ts'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { sandboxRun } from '../../../testing/sandbox/sandbox-run.ts'
+import { isCutOff, ONLY_FRAMES_BLOCKED } from '../../../../analysis/lesson/cable.ts'
+import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { sceneOf } from '../scene.ts'
 
 async function pictureAfter(fault: string, width: number) {

@@ -5,10 +5,10 @@ import {
   partitionsAt,
   passesSignals,
   sideOf,
-} from '../../../analysis/lesson/cable.ts'
-import { betweenSides } from '../../../analysis/wording/member-lists.ts'
-import { clamp } from '../../../base/arithmetic.ts'
-import { groupBy } from '../../../base/group-by.ts'
+} from '../../../../analysis/lesson/cable.ts'
+import { betweenSides } from '../../../../analysis/wording/member-lists.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
+import { groupBy } from '../../../../base/group-by.ts'
 import { rangeName } from '../alike.ts'
 import { breakX, drawBreak, gapOf } from '../machines/network.ts'
 import type { Moment } from '../moment.ts'

@@ -1,7 +1,7 @@
 /** Processes as circles inside their machines. The members of a group stand in the upper row, within its outline. */
-import { isCutOff, partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
-import { capital } from '../../../analysis/wording/names.ts'
-import { groupBy } from '../../../base/group-by.ts'
+import { isCutOff, partitionsAt, sideOf } from '../../../../analysis/lesson/cable.ts'
+import { capital } from '../../../../analysis/wording/names.ts'
+import { groupBy } from '../../../../base/group-by.ts'
 import { type ChipView, cardView, current } from '../machines/card-view.ts'
 import type { Moment } from '../moment.ts'
 import { type Box, boxAround, centreOf, type Sketch } from '../sketch.ts'

@@ -1,6 +1,6 @@
 /** Divides a run's part of the picture between its declared stage and its history. */
-import { networksOf } from '../../../trace/networks.ts'
-import type { StagePlan } from '../../../trace/stage-plan.ts'
+import { networksOf } from '../../../../simulation/trace/networks.ts'
+import type { StagePlan } from '../../../../simulation/trace/stage-plan.ts'
 import type { Shown } from '../division.ts'
 import { legibleRulesHeight } from '../figures/rules.ts'
 import { patternsOf } from '../machines/topology.ts'

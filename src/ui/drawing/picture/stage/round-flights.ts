@@ -1,10 +1,10 @@
 /** Where the labelled rounds of a session are on its cable. Each keeps its label and its trails until it has ended. */
 
-import { partitionsAt } from '../../../analysis/lesson/cable.ts'
-import type { Item } from '../../../analysis/lesson/model.ts'
-import { type LabelledRound, labelledRounds } from '../../../analysis/sandbox/labelled-rounds.ts'
-import { clamp } from '../../../base/arithmetic.ts'
-import { NS_PER_MS } from '../../../base/time-units.ts'
+import { partitionsAt } from '../../../../analysis/lesson/cable.ts'
+import type { Item } from '../../../../analysis/lesson/model.ts'
+import { type LabelledRound, labelledRounds } from '../../../../analysis/sandbox/labelled-rounds.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
+import { NS_PER_MS } from '../../../../base/time-units.ts'
 import type { Moment } from '../moment.ts'
 import { asOneFrame, type Flight, flightsAt, flightsOf, withOneSign } from './flights.ts'
 import type { StageLayout } from './layout.ts'

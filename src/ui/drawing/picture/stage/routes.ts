@@ -1,5 +1,5 @@
 /** The ways between the machines of a stage. */
-import { clamp, sum } from '../../../base/arithmetic.ts'
+import { clamp, sum } from '../../../../base/arithmetic.ts'
 import { along, type Box, centreOf, growBox, type Point } from '../sketch.ts'
 import { cornerOf } from './bodies.ts'
 import { dropOf } from './cables.ts'

@@ -1,13 +1,13 @@
 /** Where each message is on the stage of a sandbox. Nothing of a message's fate shows before it has happened. */
-import { fateOf, partitionsAt, sideOf, signedArrivals } from '../../../analysis/lesson/cable.ts'
-import type { Item } from '../../../analysis/lesson/model.ts'
+import { fateOf, partitionsAt, sideOf, signedArrivals } from '../../../../analysis/lesson/cable.ts'
+import type { Item } from '../../../../analysis/lesson/model.ts'
 import {
   doomedAt,
   obstacleAt,
   partsAhead,
   progressAt,
   transmissionOf,
-} from '../../../analysis/sandbox/progress.ts'
+} from '../../../../analysis/sandbox/progress.ts'
 import { reachOf } from '../failures.ts'
 import type { Moment } from '../moment.ts'
 import { asOneFrame, type Flight, opacityOf, withOneSign } from './flights.ts'

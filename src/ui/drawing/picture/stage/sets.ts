@@ -1,8 +1,8 @@
 /** Draws the sets of a `sets` figure, such as two majorities, around their machines on the stage. */
 
-import { nowAt, type Sets } from '../../../analysis/lesson/figure.ts'
-import { Highlights } from '../../../analysis/lesson/highlights.ts'
-import { clamp } from '../../../base/arithmetic.ts'
+import { nowAt, type Sets } from '../../../../analysis/lesson/figure.ts'
+import { Highlights } from '../../../../analysis/lesson/highlights.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
 import type { Moment } from '../moment.ts'
 import { boxAround, centreOf, growBox, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'

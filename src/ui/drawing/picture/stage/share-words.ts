@@ -1,5 +1,5 @@
 /** How full a bar or a ring is, in the words of a picture and of a machine's button. */
-import { clamp } from '../../../base/arithmetic.ts'
+import { clamp } from '../../../../base/arithmetic.ts'
 
 /** In tenths, so that a button's name seldom changes. Only a full bar has 100 %, and only an empty one 0 %. */
 export function roughShare(part: number): string {

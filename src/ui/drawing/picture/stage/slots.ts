@@ -1,7 +1,7 @@
 /** Matches a stage's declaration with a run's machines, and measures the room that each needs. */
-import type { LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
-import { identityMatcher } from '../../../analysis/matching.ts'
-import type { MachineSet, Side, StagePlan, Thing } from '../../../trace/stage-plan.ts'
+import type { LessonModel, LessonNode } from '../../../../analysis/lesson/model.ts'
+import { identityMatcher } from '../../../../simulation/trace/matching.ts'
+import type { MachineSet, Side, StagePlan, Thing } from '../../../../simulation/trace/stage-plan.ts'
 import { type Box, boxAround, centreOf, growBox, type Point } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { BODIES, TIMER_RING } from './bodies.ts'

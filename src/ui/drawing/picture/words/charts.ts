@@ -12,10 +12,10 @@ import {
   type Plot,
   type Slots,
   type Table,
-} from '../../../analysis/lesson/figure.ts'
-import { count, length, moment } from '../../../analysis/wording/numbers.ts'
-import { groupBy } from '../../../base/group-by.ts'
-import { joinWithAnd } from '../../../base/words.ts'
+} from '../../../../analysis/lesson/figure.ts'
+import { count, length, moment } from '../../../../analysis/wording/numbers.ts'
+import { groupBy } from '../../../../base/group-by.ts'
+import { joinWithAnd } from '../../../../base/words.ts'
 import { short, totalOf } from '../figures/charts.ts'
 import { type Block, EMPTY, joined, list, named, sentence, withDetails } from './blocks.ts'
 import { chipWords, LOOKS, looksAmong, looksOfChips } from './looks.ts'

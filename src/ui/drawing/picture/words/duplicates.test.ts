@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../../registry/catalogue.ts'
-import { signLink } from '../../../share/signed.ts'
-import { panelsOf } from '../../../testing/library/lesson-pages.ts'
-import { pageUser } from '../../../testing/page/page-user.ts'
-import { pictureRuns } from '../../store/pictures/step-focus.ts'
+import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'
+import { signLink } from '../../../../sharing/links/signed.ts'
+import { panelsOf } from '../../../../testing/library/lesson-pages.ts'
+import { pageUser } from '../../../../testing/page/page-user.ts'
+import { pictureRuns } from '../../../store/pictures/step-focus.ts'
 import { plainWords } from './words.ts'
 
 test('a duplicate is told as a second copy, on its way and when it arrives', async () => {

@@ -1,5 +1,5 @@
 /** What a step's highlights outline, each with the machine, lane or row to which it belongs. */
-import type { Item } from '../../../analysis/lesson/model.ts'
+import type { Item } from '../../../../analysis/lesson/model.ts'
 import type { Drawn } from '../drawn.ts'
 import { type Box, boxAround, centreOf, overlap, type Sketch } from '../sketch.ts'
 import { type Block, named } from './blocks.ts'

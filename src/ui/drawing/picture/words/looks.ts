@@ -1,6 +1,6 @@
 /** Dashes and colours in words. */
-import { type Chip, chipTone, type Tone } from '../../../analysis/lesson/figure.ts'
-import { groupBy } from '../../../base/group-by.ts'
+import { type Chip, chipTone, type Tone } from '../../../../analysis/lesson/figure.ts'
+import { groupBy } from '../../../../base/group-by.ts'
 import { EMPTY, withDetails } from './blocks.ts'
 
 export const LOOKS: Readonly<Record<Tone, string>> = {

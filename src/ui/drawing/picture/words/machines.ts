@@ -1,7 +1,7 @@
 /** The machines in words. A stage's machine has only the state that is drawn on it, which may be less than its card has. */
-import type { Tone } from '../../../analysis/lesson/figure.ts'
-import { groupBy } from '../../../base/group-by.ts'
-import { count, joinWithAnd } from '../../../base/words.ts'
+import type { Tone } from '../../../../analysis/lesson/figure.ts'
+import { groupBy } from '../../../../base/group-by.ts'
+import { count, joinWithAnd } from '../../../../base/words.ts'
 import { rangeName } from '../alike.ts'
 import type { DrawnLink, DrawnMachine } from '../drawn.ts'
 import { type Shape, Sketch, type Target } from '../sketch.ts'

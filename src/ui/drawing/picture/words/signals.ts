@@ -1,7 +1,7 @@
 /** The signals on a cable, in words. */
-import type { SpaceTime } from '../../../analysis/lesson/figure.ts'
-import { metresWords, moment } from '../../../analysis/wording/numbers.ts'
-import { groupBy } from '../../../base/group-by.ts'
+import type { SpaceTime } from '../../../../analysis/lesson/figure.ts'
+import { metresWords, moment } from '../../../../analysis/wording/numbers.ts'
+import { groupBy } from '../../../../base/group-by.ts'
 import type { Point } from '../sketch.ts'
 import { type Block, list, named } from './blocks.ts'
 

@@ -11,7 +11,7 @@ import {
   type Message,
   type Ring,
   type Sets,
-} from '../../../analysis/lesson/figure.ts'
+} from '../../../../analysis/lesson/figure.ts'
 import { isRefused } from '../figures/edges.ts'
 import { hex } from '../figures/message.ts'
 import { type Block, joined, list, named, sentence, withDetails } from './blocks.ts'

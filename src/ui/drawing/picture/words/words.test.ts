@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { panelsOf, slideOf, slidesOfStep } from '../../../testing/library/lesson-pages.ts'
-import { withChart } from '../../timeline/still-chart.ts'
+import { panelsOf, slideOf, slidesOfStep } from '../../../../testing/library/lesson-pages.ts'
+import { withChart } from '../../../views/timeline/still-chart.ts'
 import { timerWords } from '../stage/share-words.ts'
 import { plainText } from './blocks.ts'
 import { ganttWords } from './charts.ts'

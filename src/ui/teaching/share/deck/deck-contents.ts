@@ -1,12 +1,16 @@
 /** What a deck or a handout can be made of: the lesson on screen, or the lecture that it belongs to. */
 import { lectures } from 'virtual:library'
-import { type LectureContents, type LecturePart, lecturePart } from '../../../share/lecture.ts'
-import { isSameLesson } from '../../../share/lecture-pages.ts'
-import { lessonsOf, usePath } from '../../gallery/path.ts'
-import { cardsOf } from '../../loading/library.ts'
-import type { AppState } from '../../store/app-state.ts'
-import { linkTo } from '../../store/links/plain-links.ts'
-import { decodedPart, isOwnPage, partHere } from '../../store/story/lecture-part.ts'
+import {
+  type LectureContents,
+  type LecturePart,
+  lecturePart,
+} from '../../../../sharing/links/lecture.ts'
+import { isSameLesson } from '../../../../sharing/links/lecture-pages.ts'
+import { lessonsOf, usePath } from '../../../site/gallery/path.ts'
+import { cardsOf } from '../../../site/loading/library.ts'
+import type { AppState } from '../../../store/app-state.ts'
+import { linkTo } from '../../../store/links/plain-links.ts'
+import { decodedPart, isOwnPage, partHere } from '../../../store/story/lecture-part.ts'
 
 export interface DeckLecture extends LectureContents {
   /** The id of a lecture of the library. Null for a teacher's own. */

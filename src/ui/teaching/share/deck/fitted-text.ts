@@ -2,8 +2,8 @@
  * Chooses the type size at which text fits its box. PowerPoint shrinks text only when somebody edits it, so the size must be
  * right in the file. All lengths are in points.
  */
-import type { Size } from '../../picture/scene.ts'
-import { monoWidth, textWidth } from '../../picture/text.ts'
+import type { Size } from '../../../drawing/picture/scene.ts'
+import { monoWidth, textWidth } from '../../../drawing/picture/text.ts'
 import { type Paragraph, textOf } from './slide.ts'
 
 /** The following three are multiples of the type size. */

@@ -1,5 +1,5 @@
 /** A lesson does not state its language, so a paragraph gets the commonest one of its script. */
-import { directionOf } from '../../../base/text-direction.ts'
+import { directionOf } from '../../../../base/text-direction.ts'
 
 /** Only these scripts need a tag, for their punctuation and their line breaks. Others keep the library's English. */
 export function languageOf(text: string): string | undefined {

@@ -1,22 +1,22 @@
 /** The slides of one lesson: its title, each step, each answer and the takeaway. */
 
-import { ruleLines } from '../../../analysis/rules/plain-text.ts'
-import { literal, withoutMarks } from '../../../analysis/wording/marks.ts'
-import { paragraphsOf } from '../../../base/marked-text.ts'
-import type { Reading } from '../../../document/document.ts'
-import { readingAddress } from '../../../document/story/reading-address.ts'
-import { panelText } from '../../../registry/handout.ts'
-import { drawsRules } from '../../picture/draws-rules.ts'
-import type { AppState } from '../../store/app-state.ts'
-import { pictureRuns } from '../../store/pictures/step-focus.ts'
+import { ruleLines } from '../../../../analysis/rules/plain-text.ts'
+import { literal, withoutMarks } from '../../../../analysis/wording/marks.ts'
+import { paragraphsOf } from '../../../../base/marked-text.ts'
+import type { Reading } from '../../../../scenario/document/document.ts'
+import { readingAddress } from '../../../../scenario/document/story/reading-address.ts'
+import { panelText } from '../../../../scenario/registry/handout.ts'
+import { drawsRules } from '../../../drawing/picture/draws-rules.ts'
+import { inksHere } from '../../../lesson/story/caption.tsx'
+import type { AppState } from '../../../store/app-state.ts'
+import { pictureRuns } from '../../../store/pictures/step-focus.ts'
 import {
   allFeedback,
   filledHere,
   joinTexts,
   pageText,
   type QuestionText,
-} from '../../store/story/page-text.ts'
-import { inksHere } from '../../story/caption.tsx'
+} from '../../../store/story/page-text.ts'
 import { type HandoutStep, handoutSteps, keepsAnswers, omitsTakeaway } from '../handout-steps.ts'
 import { addressInLesson, addressOfPage } from '../page-link.ts'
 import { shownValues, showsTakeaway, type WalkedLesson } from '../walk-lesson.ts'

@@ -1,9 +1,9 @@
 /** Lays slides out, and writes them as a PowerPoint file. Lengths are in points. */
 import PptxGenJS from 'pptxgenjs'
-import { directionOf } from '../../../base/text-direction.ts'
-import { decodeLink } from '../../../share/link.ts'
-import type { Size } from '../../picture/scene.ts'
-import { fitText } from '../../picture/text.ts'
+import { directionOf } from '../../../../base/text-direction.ts'
+import { decodeLink } from '../../../../sharing/links/link.ts'
+import type { Size } from '../../../drawing/picture/scene.ts'
+import { fitText } from '../../../drawing/picture/text.ts'
 import {
   dividedText,
   fittedSize,

@@ -3,7 +3,7 @@
  * The list of notes masters stays out of the schema's order, because the library's source says that PowerPoint otherwise complains.
  */
 import { strFromU8, strToU8, type Unzipped, unzipSync, type Zippable, zipSync } from 'fflate'
-import { directionOf } from '../../../base/text-direction.ts'
+import { directionOf } from '../../../../base/text-direction.ts'
 import { languageOf } from './language.ts'
 
 /** The library declares a slide master for each slide, although the file has only one. */

@@ -1,9 +1,9 @@
 /** A slide of a deck, before it is laid out. */
 
-import { asTyped } from '../../../analysis/wording/marks.ts'
-import { boldParts, paragraphsOf } from '../../../base/marked-text.ts'
-import type { Piece } from '../../glossary/find-terms.ts'
-import { type Inks, withInks } from '../../glossary/keyword-pieces.ts'
+import { asTyped } from '../../../../analysis/wording/marks.ts'
+import { boldParts, paragraphsOf } from '../../../../base/marked-text.ts'
+import type { Piece } from '../../../lesson/glossary/find-terms.ts'
+import { type Inks, withInks } from '../../../lesson/glossary/keyword-pieces.ts'
 
 export interface Paragraph {
   readonly pieces: readonly Piece[]

@@ -1,11 +1,11 @@
 /** The window of a sandbox's Timeline, and its axis. */
 
-import type { SandboxView } from '../../../analysis/lesson/picture-mode.ts'
-import { type Axis, LINEAR, rangeOn, withInverse } from '../../../analysis/timeline/axis.ts'
-import type { TimeRange } from '../../../analysis/timeline/track.ts'
-import { cached } from '../../../base/cached.ts'
-import { countWhile } from '../../../base/search.ts'
-import { type ChosenRange, isZoomed } from '../../../share/chosen-range.ts'
+import type { SandboxView } from '../../../../analysis/lesson/picture-mode.ts'
+import { type Axis, LINEAR, rangeOn, withInverse } from '../../../../analysis/timeline/axis.ts'
+import type { TimeRange } from '../../../../analysis/timeline/track.ts'
+import { cached } from '../../../../base/cached.ts'
+import { countWhile } from '../../../../base/search.ts'
+import { type ChosenRange, isZoomed } from '../../../../sharing/links/chosen-range.ts'
 import { type Plot, spacedOut, type Tick } from '../plot.ts'
 import { type Stretch, type Strip, stripUntil } from './strip.ts'
 

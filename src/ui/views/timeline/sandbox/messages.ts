@@ -1,13 +1,13 @@
 /** The arrows of a sandbox's Timeline. Repeats, such as heartbeats, are faint lines behind those that bring something new. */
-import { fateOf, signedArrivals } from '../../../analysis/lesson/cable.ts'
-import type { Item } from '../../../analysis/lesson/model.ts'
-import { progressAt } from '../../../analysis/sandbox/progress.ts'
-import { routineOf } from '../../../analysis/sandbox/routine.ts'
-import { messagesOf } from '../../../analysis/timeline/lane-tracks.ts'
-import { drawFailure, reachOf } from '../../picture/failures.ts'
-import type { Ray } from '../../picture/sequence/arrows.ts'
-import { crosses, type Line } from '../../picture/sequence/grid.ts'
-import { touches } from '../../picture/sequence/labels.ts'
+import { fateOf, signedArrivals } from '../../../../analysis/lesson/cable.ts'
+import type { Item } from '../../../../analysis/lesson/model.ts'
+import { progressAt } from '../../../../analysis/sandbox/progress.ts'
+import { routineOf } from '../../../../analysis/sandbox/routine.ts'
+import { messagesOf } from '../../../../analysis/timeline/lane-tracks.ts'
+import { drawFailure, reachOf } from '../../../drawing/picture/failures.ts'
+import type { Ray } from '../../../drawing/picture/sequence/arrows.ts'
+import { crosses, type Line } from '../../../drawing/picture/sequence/grid.ts'
+import { touches } from '../../../drawing/picture/sequence/labels.ts'
 import {
   along,
   type Box,
@@ -16,8 +16,8 @@ import {
   growBox,
   overlap,
   type Point,
-} from '../../picture/sketch.ts'
-import { textWidth } from '../../picture/text.ts'
+} from '../../../drawing/picture/sketch.ts'
+import { textWidth } from '../../../drawing/picture/text.ts'
 import { type Arrow, addTarget, arrowsOf, drawArrows, drawLines } from '../arrows.ts'
 import type { Now } from '../layers.ts'
 import { formsOf, type Plot } from '../plot.ts'

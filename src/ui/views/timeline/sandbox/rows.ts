@@ -1,22 +1,22 @@
 /** The rows of a sandbox's Timeline. A row appears with its first event at the latest, and then stays. */
 
-import type { Item, LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
-import { byRecord } from '../../../analysis/lesson/sorted.ts'
-import { isUsed, lanesAt } from '../../../analysis/sandbox/drawn-model.ts'
-import { groupTracks, multicastTrack } from '../../../analysis/timeline/group-tracks.ts'
-import { laneTracks } from '../../../analysis/timeline/lane-tracks.ts'
-import { isTrack, runTracks } from '../../../analysis/timeline/run-tracks.ts'
+import type { Item, LessonModel, LessonNode } from '../../../../analysis/lesson/model.ts'
+import { byRecord } from '../../../../analysis/lesson/sorted.ts'
+import { isUsed, lanesAt } from '../../../../analysis/sandbox/drawn-model.ts'
+import { groupTracks, multicastTrack } from '../../../../analysis/timeline/group-tracks.ts'
+import { laneTracks } from '../../../../analysis/timeline/lane-tracks.ts'
+import { isTrack, runTracks } from '../../../../analysis/timeline/run-tracks.ts'
 import {
   type Look,
   ownLook,
   type Span,
   type Track,
   trackOf,
-} from '../../../analysis/timeline/track.ts'
-import { cached } from '../../../base/cached.ts'
-import { groupBy } from '../../../base/group-by.ts'
-import { NONE } from '../../../trace/record.ts'
-import type { Moment } from '../../picture/moment.ts'
+} from '../../../../analysis/timeline/track.ts'
+import { cached } from '../../../../base/cached.ts'
+import { groupBy } from '../../../../base/group-by.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
+import type { Moment } from '../../../drawing/picture/moment.ts'
 import { levelsInOrder, MOST_DECLARED_LEVELS, type Stack, stackOf } from '../bars.ts'
 import type { Plot } from '../plot.ts'
 import {

@@ -2,13 +2,13 @@
  * The long strip on which a sandbox's Timeline lies. Its unit is about a second of watching. The place of an instant depends only
  * on what precedes it, so the strip scrolls and nothing on it ever moves.
  */
-import type { LessonModel } from '../../../analysis/lesson/model.ts'
-import { indexesOf } from '../../../analysis/lesson/records.ts'
-import { transitNs } from '../../../analysis/sandbox/progress.ts'
-import { routineOf } from '../../../analysis/sandbox/routine.ts'
-import { type Scale, withInverse } from '../../../analysis/timeline/axis.ts'
-import { countWhile } from '../../../base/search.ts'
-import { NS_PER_MS } from '../../../base/time-units.ts'
+import type { LessonModel } from '../../../../analysis/lesson/model.ts'
+import { indexesOf } from '../../../../analysis/lesson/records.ts'
+import { transitNs } from '../../../../analysis/sandbox/progress.ts'
+import { routineOf } from '../../../../analysis/sandbox/routine.ts'
+import { type Scale, withInverse } from '../../../../analysis/timeline/axis.ts'
+import { countWhile } from '../../../../base/search.ts'
+import { NS_PER_MS } from '../../../../base/time-units.ts'
 
 /** A stretch with one scale. It lasts until the next. */
 export interface Stretch {
