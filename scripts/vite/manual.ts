@@ -39,6 +39,7 @@ const MOVED = {
 
 /** Released pages of which some sections are now in another file. Their anchors lead there. */
 const SPLIT: Readonly<Record<string, string>> = {
+  'ARCHITECTURE.md': 'docs/recipes.md',
   'docs/figures.md': 'bench/README.md',
   'docs/protocols.md': 'docs/exercises.md',
   'docs/writing-a-system.md': 'docs/pictures.md',
@@ -106,6 +107,7 @@ export function manual(): Plugin {
         'README.md',
         'CHANGELOG.md',
         'ARCHITECTURE.md',
+        'src/README.md',
         'bench/README.md',
         EXAMPLE,
         ...pages,

@@ -17,7 +17,7 @@ export const AHEAD_NS = {
 export const SECONDS_BEHIND = {
   /** A fault on a message is dated when the message was sent, which is about a second before the click. */
   far: 3,
-  /** Only among other users, whose seconds are costly. A line that it serves leaves the far run for the next line. */
+  /** Only among other users, where a second is slow to simulate. A typed line continues this run, so the far one is still there if another line follows at once. */
   near: 0.5,
 }
 
