@@ -136,7 +136,7 @@ function describeStage(name) {
       : 'Biome checks style and common mistakes'
   const which = { fast: 'the fast', slow: 'the slow', '': 'the' }[chosenTier]
   return name === 'unit'
-    ? `Vitest runs ${which} tests in src/`
+    ? `Vitest runs ${which} unit tests`
     : `Playwright runs ${which} tests in e2e/`
 }
 

@@ -30,8 +30,8 @@ import { trial } from '../runs/trial.ts'
 
 const root = new URL('../../../', import.meta.url)
 const docs = readdirSync(new URL('docs/', root)).map((name) => `docs/${name}`)
-const pages = ['README.md', 'ARCHITECTURE.md', 'src/README.md', 'bench/README.md', ...docs].filter((name) =>
-  name.endsWith('.md'),
+const pages = ['README.md', 'ARCHITECTURE.md', 'src/README.md', 'bench/README.md', ...docs].filter(
+  (name) => name.endsWith('.md'),
 )
 
 // Links ----------------------------------------------------------------------------------------------
