@@ -9,6 +9,7 @@ import { challengeHere, maySearch } from '../../store/scenario.ts'
 import { draftChallenge } from '../../store/story/annotating.ts'
 import { stepHere } from '../../store/story/steps.ts'
 import { addWhatIsOnScreen } from '../../teaching/lecture/adding.ts'
+import { changeStep } from '../../teaching/lecture/own-steps.ts'
 import { editCode, loadCode, openCode, useCode } from './session.ts'
 
 const lesson = libraryDocument('leader-election')
@@ -54,6 +55,20 @@ test('own pages and their notes outlast an edit, and return after one that they 
   expect(marksIn(entryLinksOf(tab.state()).address)).toEqual([])
   await type(tab, EDITED)
   expect([tab.state().annotation.title, tab.state().notice]).toEqual(['Mine', null])
+})
+
+test('a new note leaves an edit of the code on screen, and out of the stored lecture', async () => {
+  const tab = teacherTab()
+  await tab.add(startLink(lesson.id, { annotation: STEPS }))
+  const [row] = await tab.rows()
+  await tab.jump(row)
+  await type(tab, EDITED)
+  await tab.edit(changeStep(row.key, { ...row.step, note: 'NOTEsecond' }))
+  await tab.act(() => openCode(tab.store))
+  expect([tab.state().document.protocol, useCode.getState().text]).toEqual([EDITED, EDITED])
+  expect(stepHere(tab.state()).note).toBe('NOTEsecond')
+  expect((await tab.rows())[0].opening.document.protocol).toBe(lesson.protocol)
+  expect(marksIn(entryLinksOf(tab.state()).address)).toEqual([])
 })
 
 test.each([

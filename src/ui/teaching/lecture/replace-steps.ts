@@ -7,6 +7,7 @@ import type { OwnLecture } from '../../../sharing/links/lecture.ts'
 import type { AppState, Store } from '../../store/app-state.ts'
 import { stepPlaces } from '../../store/changes/values.ts'
 import { turnToPage } from '../../store/links/lecture.ts'
+import { withAnnotation } from '../../store/links/link.ts'
 import { leaveAnswer } from '../../store/modes/answer.ts'
 import { isOnPage } from '../../store/modes/mode.ts'
 import { isReady } from '../../store/runs/when-ready.ts'
@@ -23,6 +24,14 @@ function runsIn({ annotation, base }: Partial<Pick<AppState, 'annotation' | 'bas
 const decidersOf = (document: AppState['document']): unknown =>
   document?.predictions.map(({ id, run, metric }) => [id, run, metric])
 
+/** The lecturer may be trying an edit of the code, which new words for the page must not take back. */
+function withCodeOnScreen({ base }: AppState, { opening }: Row): Row['opening'] {
+  if (!base || !opening?.annotation || base.document.protocol === opening.document.protocol)
+    return opening
+  const edited = withAnnotation(base, opening.annotation)
+  return edited.ok ? { ...opening, ...edited.source } : opening
+}
+
 /** `former` is the row that was on screen. False if the runs differ, so that the part must be opened. */
 export function replaceSteps(
   store: StoreApi<Store>,
@@ -30,8 +39,9 @@ export function replaceSteps(
   row: Row,
   former: Row | undefined,
 ): boolean {
-  const { opening, page } = row
   const before = store.getState()
+  const { page } = row
+  const opening = former?.key === row.key ? withCodeOnScreen(before, row) : row.opening
   const isAtHand = isOnPage(before) && isReady(before) && before.refused === null
   if (!opening?.annotation || !page || !isAtHand || !dequal(runsIn(before), runsIn(opening)))
     return false
