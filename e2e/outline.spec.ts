@@ -141,6 +141,14 @@ test('a lecturer rewords a page and adds a question, which students then get as 
   await app.answer(2)
 })
 
+test('Reword shows a page’s fields, also from the Sandbox', async ({ app, page }) => {
+  await app.openLesson('two-phase-commit')
+  await button(page, 'Sandbox').click()
+  await button(page, 'Outline').click()
+  await button(page, 'Reword').click()
+  await expect(page.getByLabel('Heading')).toHaveValue(titles[0])
+})
+
 test('the usual keys undo and redo a lecturer’s edits, also after a reload', async ({
   app,
   page,

@@ -4,6 +4,7 @@ import { type KeyboardEvent, type ReactElement, useEffect, useRef, useState } fr
 import { TEXT_LIMITS } from '../../../scenario/document/schema/annotation-schema.ts'
 import { Button } from '../../drawing/controls/button.tsx'
 import { useApp, useAppStore } from '../../store/context.ts'
+import { isOnPage } from '../../store/modes/mode.ts'
 import { editLecture } from './editing.ts'
 import { CHECK, groupsOf, isRemovable, minutesOf, type Row, shownRows } from './outline.ts'
 import { useRewording } from './outline-form.ts'
@@ -156,6 +157,8 @@ function PageRow({
   const after = (): void => {
     useRewording.setState(onJump !== undefined, true)
     onJump?.()
+    // A Sandbox or an experiment has the side column, so the page itself must open.
+    if (!isOnPage(store.getState())) void showRow(store, row)
   }
   const hasFields = isOwn && !onJump
   const commands = isEditable
