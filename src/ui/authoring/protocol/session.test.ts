@@ -10,6 +10,7 @@ import { draftChallenge } from '../../store/story/annotating.ts'
 import { stepHere } from '../../store/story/steps.ts'
 import { addWhatIsOnScreen } from '../../teaching/lecture/adding.ts'
 import { changeStep } from '../../teaching/lecture/own-steps.ts'
+import { linkContents } from '../../teaching/share/share-dialog.tsx'
 import { editCode, loadCode, openCode, useCode } from './session.ts'
 
 const lesson = libraryDocument('leader-election')
@@ -55,6 +56,15 @@ test('own pages and their notes outlast an edit, and return after one that they 
   expect(marksIn(entryLinksOf(tab.state()).address)).toEqual([])
   await type(tab, EDITED)
   expect([tab.state().annotation.title, tab.state().notice]).toEqual(['Mine', null])
+})
+
+test('the page and Share say that an edit of the code is not in the lecture', async () => {
+  const tab = teacherTab()
+  await tab.add(startLink(lesson.id))
+  expect(linkContents(tab.state(), true, false)).not.toContain('code')
+  await type(tab, EDITED)
+  expect(tab.state().notice.sentence).toContain('Your lecture keeps its code')
+  expect(linkContents(tab.state(), true, false)).toContain('the code with which it was added')
 })
 
 test('a new note leaves an edit of the code on screen, and out of the stored lecture', async () => {

@@ -37,6 +37,8 @@ import '../../store/links/own-document.ts'
 const PAUSE_MS = 500
 const STEPS_LEFT_OUT = 'The teacher’s pages do not fit this code, and are left out until they do.'
 const CHALLENGE_LEFT_OUT = 'The challenge does not fit this code, and is left out until it does.'
+const NOT_IN_LECTURE =
+  'Your lecture keeps its code, and this edit is under Drafts. To give it to students, choose Add what is on screen in the outline.'
 
 type Teaching = Pick<AppState, 'annotation' | 'challenge'>
 
@@ -148,7 +150,8 @@ export function loadCode(store: StoreApi<Store>): boolean {
   const { document } = source
   const earlier = state.refused === null && !leftOut ? state.notice : null
   const sentence = teaching.challenge === null ? STEPS_LEFT_OUT : CHALLENGE_LEFT_OUT
-  const notice = taught ? earlier : { sentence }
+  const leavesLecture = lecture?.id !== undefined && sourceOf(state)?.document === original
+  const notice = !taught ? { sentence } : leavesLecture ? { sentence: NOT_IN_LECTURE } : earlier
   leftOut = taught ? null : teaching
   const follows = isAtOutcome(state)
   shown = document

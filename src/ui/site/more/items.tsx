@@ -88,8 +88,12 @@ function linkToMark(state: Store): string {
 const COPY_OF_STEPS =
   'This copy has your pages as students get them. Your notes and skipped pages stay in your lecture.'
 
+const COPY_OF_SCENARIO =
+  'This copy has the scenario alone. What you have written, moved or skipped stays in your lecture.'
+
 function openInEditor(state: Store): void {
-  const sentence = state.lecture?.id && state.annotation?.steps[0] && COPY_OF_STEPS
+  const sentence =
+    state.lecture?.id && (state.annotation?.steps[0] ? COPY_OF_STEPS : COPY_OF_SCENARIO)
   try {
     editText(state, `${fileStem(state)}.json`, textForEditor(state), sentence)
   } catch (error) {

@@ -76,6 +76,7 @@ export function linkToReplay(state: AppState): string {
 const LATER_EDITS = 'A later edit needs a new link.'
 const ONLY_THIS_PAGE =
   'The lecture is too long for a QR code, so this one opens the page on screen, and not the whole lecture.'
+const CODE_OF_LECTURE = 'Each page has the code with which it was added, and no later edit of that.'
 const PRIVATE_PAGE = 'Students do not get the page on screen.'
 const REPLAY = `Students begin before your first action, go through the actions with Next, and can then act themselves. ${LATER_EDITS}`
 const OWN_LESSON = 'your lesson, with its steps, parameters and faults'
@@ -103,8 +104,9 @@ function challengeContents({ annotation }: AppState): string {
 }
 
 export function linkContents(state: AppState, isFromStart: boolean, isPage: boolean): string {
+  const code = state.authored && state.document?.protocol !== undefined ? `${CODE_OF_LECTURE} ` : ''
   if (state.lecture && (isFromStart || isPrivatePage(state)))
-    return `${isFromStart ? '' : `${PRIVATE_PAGE} `}The link holds the lecture, and opens it at its first page. ${LATER_EDITS}`
+    return `${isFromStart ? '' : `${PRIVATE_PAGE} `}The link holds the lecture, and opens it at its first page. ${code}${LATER_EDITS}`
   if (isAuthorsChallenge(state))
     return `${challengeContents(state)}${state.lecture ? ' It also holds the lecture.' : ''}`
   const faults = state.inputs?.interventions ?? []
