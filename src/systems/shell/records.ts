@@ -16,6 +16,9 @@ export const FAULT = 75
 /** The exit status after Ctrl-C. */
 export const INTERRUPTED = 130
 
+/** Sent with the exit status of a pipeline's last stage, which is that of its job. */
+export const LAST_STAGE = 'last'
+
 export const FILE_BYTES_MAX = 8192
 
 /** The rules under which programs state their decisions. */

@@ -5,16 +5,28 @@ import type {
   Fate,
   Lesson,
   LessonRecord,
+  LessonRun,
   RecordIndex,
   Trace,
   WorkDraft,
 } from '../../../analysis/api.ts'
-import { done, duration, failed, groupBy, indexesOf, NONE, waiting } from '../../../analysis/api.ts'
+import {
+  done,
+  duration,
+  failed,
+  groupBy,
+  indexesOf,
+  NONE,
+  programsOf,
+  waiting,
+} from '../../../analysis/api.ts'
+import { requestOf } from '../../../analysis/lesson/packets.ts'
 import type { Wait } from '../../../simulation/trace/work.ts'
-import { FAILS, INTERRUPTED, Rule, UNREACHABLE } from '../records.ts'
+import { FAILS, INTERRUPTED, LAST_STAGE, Rule, UNREACHABLE } from '../records.ts'
 import { commitPointOf } from './command-reasons.ts'
 import { effectOnGroup } from './group-words.ts'
 import { type Job, jobsOfCommand, membersOf, runsFrom } from './jobs.ts'
+import { Code } from './message-codes.ts'
 import { inDoubt, type Transaction, transactionsOf } from './transactions.ts'
 import {
   atSiteOf,
@@ -33,34 +45,47 @@ const LONGEST_ERROR = 44
 
 interface Command {
   readonly begun: LessonRecord<'commandBegun'>
-  /** A job that ends under `fg` reports no status. */
-  readonly end: { readonly index: RecordIndex; readonly status?: number } | undefined
+  readonly end: { readonly index: RecordIndex; readonly status: number } | undefined
   readonly decisions: readonly Decision[]
   readonly transactions: readonly Transaction[]
   readonly reads: readonly RecordIndex[]
 }
 
+/** The exit status that a job's last stage has sent to its leader. Under `fg`, the terminal prints none. */
+function reportedStatus(run: LessonRun, { members }: Job): number | undefined {
+  return members
+    .filter(({ process }) => programsOf(run.trace).get(process) === 'sh-stage')
+    .flatMap(({ process }) => run.trace.childrenOf(process))
+    .map((exchange) => requestOf(run, exchange))
+    .find((request) => request.number('code') === Code.exited && request.text === LAST_STAGE)
+    ?.number('value')
+}
+
 /** A background job ends with its leader, which clears its own environment unless it is killed. */
-function endOfJob(trace: Trace, { notice, members: [{ process, to }] }: Job): Command['end'] {
+function endOfJob(run: LessonRun, job: Job): Command['end'] {
+  const { trace } = run
+  const { notice, members } = job
+  const [{ process, to }] = members
   if (notice || to === NONE || trace.read(to).type === 'crash') return notice
   const isFinished = trace
     .recordsOf(process)
     .some((at) => trace.read(at).type === 'environmentCleared')
-  return isFinished ? { index: to } : { index: to, status: INTERRUPTED }
+  return { index: to, status: (isFinished ? reportedStatus(run, job) : undefined) ?? INTERRUPTED }
 }
 
 /** A line lasts until the jobs that it has left in the background have ended, and fails if one of them does. */
-function endOf(trace: Trace, ended: LessonRecord<'commandEnded'>): Command['end'] {
+function endOf(run: LessonRun, ended: LessonRecord<'commandEnded'>): Command['end'] {
+  const { trace } = run
   const ends = jobsOfCommand(trace, ended.command)
     .filter(
       ({ number, members: [leader] }) =>
         number && (leader.to > ended.index || /&\s*$/.test(lineOf(trace, ended.command))),
     )
-    .map((job) => endOfJob(trace, job))
+    .map((job) => endOfJob(run, job))
   if (ended.status !== 0 || ends.length === 0) return ended
   if (!ends.every((end) => end !== undefined)) return undefined
-  const decisive = ends.find(({ status }) => status) ?? ends.find(({ status }) => status !== 0)
-  return { ...(decisive ?? { status: 0 }), index: Math.max(...ends.map(({ index }) => index)) }
+  const status = ends.find((end) => end.status)?.status ?? 0
+  return { status, index: Math.max(...ends.map(({ index }) => index)) }
 }
 
 /** The stale read of a transaction, and the commit that made it stale. */
@@ -240,16 +265,14 @@ function describeCommand(
   } else {
     const grounds = successOf(command)
     describeReads(work, grounds)
-    const result = end.status === undefined ? 'ends' : 'succeeds'
-    const doneWords = ofTransaction ?? (ns > 0 ? `done in ${time}` : 'done')
     const restsOn = [
       ...grounds,
       ...moves.filter((each) => index < each.index && each.index < end.index),
     ]
     work.operation(begun, end, host, {
       ...names,
-      ...done(result, `${label} ${result}`),
-      words: end.status === undefined ? `ended after ${time}` : doneWords,
+      ...done('succeeds', `${label} succeeds`),
+      words: ofTransaction ?? (ns > 0 ? `done in ${time}` : 'done'),
       restsOn,
     })
   }
@@ -278,7 +301,7 @@ export function describeCommandWork(lesson: Lesson, work: WorkDraft): void {
     const { command, line } = begun
     if (line.trim() === '') continue
     const [ended] = ends.get(command) ?? []
-    const end = ended && endOf(trace, ended)
+    const end = ended && endOf(lesson, ended)
     const own = moves.filter(
       ({ entity, index }) =>
         runsProgram(trace, command, 'migrate') || commandOf(trace, entity, index) === command,

@@ -86,10 +86,25 @@ test('a program is not said to run on its workstation while it is placed elsewhe
 
 test.each([
   ['kill %1', 'failed', /^stopped after/],
-  ['fg', 'done', /^ended after/],
+  ['fg', 'done', /^done in/],
 ])('a background job’s row after “%s” is %s', async (line, state, words) => {
   const model = await modelOf([typed(1, 'sleep 2 @ P2 &'), typed(2, line)])
   expect(model.work().operations[0]).toMatchObject({ state, words: expect.stringMatching(words) })
+})
+
+test.each([
+  ['meets an error', 'make -B main.o nothing &', []],
+  ['ends a pipeline with status 1', 'sleep 2 | grep x &', []],
+  ['loses its program', 'sleep 2 @ P2 &', [at(1.5, 'crash', 'P2')]],
+])('a background job that %s fails under fg too', async (_, line, faults) => {
+  const rowAfter = async (next) =>
+    (await modelOf([typed(1, line), typed(1.01, next), ...faults])).work().operations[0]
+  const { words } = await rowAfter('wait')
+  const cause = words.replace(/^fails after .*?:/, '')
+  expect(await rowAfter('fg; true')).toMatchObject({
+    state: 'failed',
+    words: expect.stringContaining(cause),
+  })
 })
 
 test('a command is interrupted as soon as its workstation crashes', async () => {

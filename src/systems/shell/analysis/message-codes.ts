@@ -10,6 +10,7 @@ export const Code = {
   inquire: 126,
   putRecords: 203,
   getRecords: 204,
+  exited: 246,
   readyForPages: 253,
   takeOver: 254,
   failed: 309,

@@ -8,7 +8,7 @@ import {
   NO_PROCESS,
   Send,
 } from '../../../../simulation/kernel/api.ts'
-import { FAULT } from '../../records.ts'
+import { FAULT, LAST_STAGE } from '../../records.ts'
 import { COMMANDS } from '../commands/index.ts'
 import { exitStatusOf } from '../faults.ts'
 import { failTransaction } from '../files/transaction-server.ts'
@@ -52,7 +52,7 @@ function* waitForStage(task: Task, leader: Pid, others: readonly SimpleCommand[]
   // A stage that crashed cannot close its pipes itself.
   if (pipeOut) yield* Send(pipeOut, message(Request.streamCut))
   if (pipeIn) yield* Send(pipeIn, message(Request.readerGone))
-  yield* Send(leader, message(Request.exited, status, pipeOut ? '' : 'last'))
+  yield* Send(leader, message(Request.exited, status, pipeOut ? '' : LAST_STAGE))
 }
 
 function* lead(self: Pid, job: ParsedJob, session: Session, number: number): Program {
@@ -68,7 +68,7 @@ function* lead(self: Pid, job: ParsedJob, session: Session, number: number): Pro
       continue
     }
     running--
-    if (request.message.text === 'last') status = request.message.value
+    if (request.message.text === LAST_STAGE) status = request.message.value
     yield* replyOk(request)
   }
   if (job.isTimed) yield* display(rpc, session, yield* elapsedSince(startNs))
