@@ -32,7 +32,6 @@ export const shortLabel = (line: string): string =>
   line
     .replace(/^cc -c /, 'cc ')
     .replace(/^(cc -o \S+)[^(]*/, '$1 ')
-    .replace(/\w+:/g, '')
     .trim()
 
 const indexOf = cached((trace: Trace) => {
