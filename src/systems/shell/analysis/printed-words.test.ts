@@ -1,6 +1,7 @@
 // A program can print any words, and a line can mention any command. Neither may change what the pictures say has happened.
 import { expect, test } from 'vitest'
 import { fault, modelOf, type } from '../../../testing/page/session-chart.ts'
+import { session, typed } from '../../../testing/shell/session.ts'
 import { captionAt } from './captions.ts'
 import { jobsOf } from './jobs.ts'
 
@@ -55,4 +56,15 @@ test('a multicast is quoted by the text that it carries', async () => {
     expect.stringContaining('received “-a hello”'),
     expect.stringContaining('received “ hi”'),
   ])
+})
+
+test('only make retries a recipe', () => {
+  const { summary } = session([typed(1, "echo '(retry)'")])
+  expect(summary.metrics).toMatchObject({ commandsRun: 1, recipesRetried: 0 })
+})
+
+test('a line keeps its colons in a caption and on its bar', async () => {
+  const model = await after('echo note: 12:30 @ P1')
+  expect(lastCaption(model)).toContain('“echo note: 12:30 @ P1”')
+  expect(model.unfolded.all.map(({ label }) => label)).toContain('job “echo note: 12:30 @ P1”')
 })

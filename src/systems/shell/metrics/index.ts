@@ -68,7 +68,7 @@ export const metrics: readonly Metric[] = [
 
     commandsFailed,
     /** Recipes that make started again after losing contact. */
-    recipesRetried: countOf('taskBegun', ({ line }) => line.endsWith('(retry)')),
+    recipesRetried: countOf('taskBegun', ({ isRetry }) => isRetry),
     /** Host names in command lines. */
     hostNamesTyped: totalOf(
       'commandBegun',

@@ -53,6 +53,7 @@ function* main(self: Pid, task: Task, dirtyKBps: number): Program {
   yield* Emit('taskBegun', {
     command: session.command,
     line: `${words.join(' ')}${task.isRetry ? ' (retry)' : ''}`,
+    isRetry: task.isRetry ?? false,
   })
   let status: number
   try {
