@@ -44,6 +44,10 @@ const memberChangesOf = cached((model: LessonModel): number[] =>
     .map((record) => model.trace.time(record)),
 )
 
+const faultTimesOf = cached(({ trace }: LessonModel): number[] =>
+  recordsOf(trace, ['intervention']).flatMap(({ action, time }) => (action === 'type' ? [] : time)),
+)
+
 /** Commands that overlap count as one. */
 function commandsOf({ trace }: LessonModel): TimeRange[] {
   const ends = new Map(recordsOf(trace, ['commandEnded']).map((each) => [each.command, each.time]))
@@ -120,7 +124,9 @@ export function framesWithRoom(
   if (!overview || model.setup.otherUsers) return undefined
   const { from: start, to: end } = frameAt(model, time)
   const last = commandFramesOf(model).findLast(({ since }) => since <= time)
-  const to = Math.max(end, last?.to ?? 0)
+  // A fault that has no effect draws nothing, but the cursor rests at it.
+  const fault = faultTimesOf(model).findLast((each) => each <= time)
+  const to = Math.max(end, last?.to ?? 0, fault ?? 0)
   const fits = (from: number, each?: number): boolean =>
     !hasBuild(model, { from, to }) &&
     haveRoom(model, newsOf(model)(overview), { from, to }, width, each)

@@ -1,7 +1,7 @@
 // What a lecturer must be able to read on the Timeline of their own scenario.
 import { describe, expect, test } from 'vitest'
 import { latest } from '../../../analysis/lesson/sorted.ts'
-import { lastEventNs } from '../../../analysis/sandbox/session-pace.ts'
+import { lastEventNs, sessionPaceOf } from '../../../analysis/sandbox/session-pace.ts'
 import { labelProblems } from '../../../testing/audit/labels.ts'
 import {
   drawn,
@@ -180,6 +180,14 @@ describe('an action that sends no packet', () => {
   test.each(['echo hi', 'cd /', 'begin'])('“%s” keeps the cursor on the axis', async (line) => {
     const model = await modelOf([...JOINS, type(900, line)], PARAMETERS)
     const restNs = lastEventNs(model)
+    const chart = drawn(model, restNs / 1e6)
+    expect(chart.range.to).toBeGreaterThanOrEqual(restNs)
+    expect(chart.text).toContain('JOIN workers')
+  })
+
+  test('a fault that has no effect keeps the cursor on the axis', async () => {
+    const model = await modelOf([...JOINS, fault(900, 'heal', 'cable')], PARAMETERS)
+    const { restNs } = sessionPaceOf(model)
     const chart = drawn(model, restNs / 1e6)
     expect(chart.range.to).toBeGreaterThanOrEqual(restNs)
     expect(chart.text).toContain('JOIN workers')
