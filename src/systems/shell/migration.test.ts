@@ -42,6 +42,19 @@ describe('a job that is killed while it migrates', () => {
       outputs([typed(1, 'sleep 5 @ P2 &'), typed(2, `${moves}; kill ${number()}`, 'W2')])[0],
     ).toContain(`sleep: ${report}; it changed no files`),
   )
+  test('is not reported as killed if its host is cut off before the request arrives', () => {
+    const lines = [...moving('sleep 5 @ P2 &'), typed(3, `kill ${number()}`, 'W2')]
+    const { trace } = trial(wholeSystem, { parameters: { tour: 'off' }, interventions: lines })
+    const ended = recordsOf(trace, ['processDestroyed']).find(
+      ({ host, time }) => host === 'P3' && time > 3e9,
+    )
+    const request = recordsOf(trace, ['sendOpen']).findLast(
+      ({ host, index }) => host === 'W2' && index < ended.index,
+    )
+    const [job, , kill] = outputs([...lines, at(request.time / 1e9, 'isolate', 'P3')])
+    expect(kill).toBe('kill: P3 did not answer')
+    expect(job).toContain('sleep: lost contact with the program started on P2')
+  })
   test('just after the handover leaves migrate its answer', () => {
     const kill = `kill ${number()}`
     for (const time of instants(2.394, 0.002, 5)) {
@@ -108,6 +121,11 @@ describe('a fault during a migration', () => {
     expect(answers).toContain('migrate: sleep 2 was not moved\n')
     expect(answers).toContain('migrate: lost contact during the migration\n')
   })
+
+  test('cannot destroy the mover, which alone can unfreeze the program', () =>
+    expect(() => session([...LINES, at(1, 'destroy', 'P1.mover')], SYSTEM)).toThrow(
+      'names no process of this scenario',
+    ))
 
   test('that holds up the source for a long time does not leave the program frozen', () => {
     const lines = [typed(0.5, 'sleep 2 &'), ...LINES.slice(1)]

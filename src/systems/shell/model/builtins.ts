@@ -51,11 +51,11 @@ function* killListed(shell: Shell, word: string): Step<string> {
   if (!program && own) return yield* killJob(shell, own)
   const tasks = program ? [program] : found
   for (const task of tasks) {
-    // The parent will ask the host on which it started the program, so that must know first.
-    if (!(yield* BeganAt(task.pid, task.manager)))
-      yield* Send(session.managers, message(Request.noteKilled, task.pid))
     const silent = yield* killAt(rpc, [task], task.pid)
     if (silent.length > 0) throw new CommandError(`${silent.join(', ')} did not answer`)
+    // The parent asks the host on which it started the program. That is told only once the kill is certain.
+    if (!(yield* BeganAt(task.pid, task.manager)))
+      yield* Send(session.managers, message(Request.noteKilled, task.pid))
     if (/^make\b/.test(task.text)) yield* killPrograms(rpc, session.managers, task.job)
   }
   return tasks.map(({ text, group }) => (group ? `${text} of ${group}` : text)).join(', ')
