@@ -99,9 +99,9 @@ export const records = {
   }),
   commandJoined: point(1013, 'message', 'process that works for a command', { command: number() }),
   taskBegun: point(1014, 'transaction', 'process, a program', {
-    command: stored(number(), 'a', 1, 2 ** 30),
+    command: stored(number(), 'a', 1, 1 << 30),
     line: text('its command line'),
-    isRetry: stored(flag('whether make runs it again after losing contact'), 'a', 2 ** 30, 2),
+    isRetry: stored(flag('whether make runs it again after losing contact'), 'a', 1 << 30, 2),
   }),
   taskEnded: point(1015, 'transaction', 'process, a program', {
     command: number(),
