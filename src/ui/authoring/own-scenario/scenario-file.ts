@@ -70,7 +70,7 @@ export function scenarioOfFile(
   const read = orRefused(() => ({ ok: true, ...contentsOf(file, lesson) }) as const)
   if (!read.ok) return null
   // A file of an earlier release lacks the checks that the lesson has gained since. They change no run.
-  const checks = lesson.checks.filter((id) => file.checks.includes(id))
+  const checks = (lesson.checks ?? []).filter((id) => file.checks?.includes(id))
   const text = JSON.stringify(scenarioFile({ ...lesson, checks }, read.inputs, read.ownScenario))
   const again = loadDocument(text, { hosts: HOST_LIMITS.file })
   return again.ok && dequal(again.document, file) ? read : null
