@@ -10,7 +10,7 @@ import type {
   ScenarioDocument,
 } from '../scenario/document/document.ts'
 import { valuesOf } from '../scenario/document/parameters.ts'
-import { formatIntervention, type RunInputs } from '../simulation/trace/run-inputs.ts'
+import { interventionName, type RunInputs } from '../simulation/trace/run-inputs.ts'
 import type { RunSummary } from '../simulation/trace/setup.ts'
 import type { Trace } from '../simulation/trace/trace.ts'
 import type { Context } from './context.ts'
@@ -76,7 +76,7 @@ function holds(comparison: Comparison, { document, before, after, sign }: Change
 /** The author has seen the faults of the lesson's own runs, and none of the user's. */
 function haveOwnFaults({ runs = [] }: ScenarioDocument, both: readonly ComparedRun[]): boolean {
   const keyOf = (faults: RunInputs['interventions'] = []): string =>
-    faults.map(formatIntervention).sort().join()
+    faults.map(interventionName).sort().join()
   const [before, after] = both.map(({ inputs }) => keyOf(inputs.interventions))
   return (
     before === after && (after === '' || runs.some((each) => keyOf(each.interventions) === after))

@@ -24,7 +24,7 @@ import { length } from '../analysis/wording/numbers.ts'
 import { NS_PER_US } from '../base/time-units.ts'
 import { EntityType } from '../simulation/trace/entities.ts'
 import { NONE, type RecordIndex } from '../simulation/trace/record.ts'
-import { formatIntervention, type Intervention, isTyped } from '../simulation/trace/run-inputs.ts'
+import { type Intervention, interventionName, isTyped } from '../simulation/trace/run-inputs.ts'
 import type { PictureEvent } from './events.ts'
 import type { ExplainedRun } from './explanation.ts'
 import { messageName, messageSubject, namesOf } from './sentences.ts'
@@ -44,9 +44,9 @@ type WithInputs = Pick<ExplainedRun, 'inputs'>
 
 export function addedTo(baseline: WithInputs | null | undefined, run: WithInputs): Intervention[] {
   // The user may repeat one of the baseline's faults exactly.
-  const known = (baseline?.inputs.interventions ?? []).map(formatIntervention)
+  const known = (baseline?.inputs.interventions ?? []).map(interventionName)
   return run.inputs.interventions.filter((each) => {
-    const index = known.indexOf(formatIntervention(each))
+    const index = known.indexOf(interventionName(each))
     if (index >= 0) known.splice(index, 1)
     return index < 0
   })
@@ -283,7 +283,7 @@ function inGeneral(
 }
 
 const countOf = (faults: readonly Intervention[], fault: Intervention): number =>
-  faults.filter((each) => formatIntervention(each) === formatIntervention(fault)).length
+  faults.filter((each) => interventionName(each) === interventionName(fault)).length
 
 /** The faults that had an effect, in the order in which the picture shows them. */
 export function faultsOf(run: ExplainedRun, baseline: ExplainedRun | null | undefined): Fault[] {
@@ -304,7 +304,7 @@ export function faultsOf(run: ExplainedRun, baseline: ExplainedRun | null | unde
     const { record, index, intervention } = injected
     // Of equal faults, such as two heals, it is the later ones that have no effect.
     const idle = summary.didNotApply.filter(
-      (text) => text === formatIntervention(intervention),
+      (text) => text === interventionName(intervention),
     ).length
     if (idle > 0 && idle >= countOf(interventions.slice(index), intervention)) return []
     const isChange = !isKnown(intervention, index) && !isMoved(intervention, index)

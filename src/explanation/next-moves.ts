@@ -4,7 +4,7 @@ import { ACTION_TABLE, repairOf, repairs } from '../simulation/trace/actions.ts'
 import { isHeldAt, releasedAt } from '../simulation/trace/calls.ts'
 import { EntityType } from '../simulation/trace/entities.ts'
 import { NONE } from '../simulation/trace/record.ts'
-import { formatIntervention, type Intervention } from '../simulation/trace/run-inputs.ts'
+import { type Intervention, interventionName } from '../simulation/trace/run-inputs.ts'
 import { isMadeByHand } from './by-hand.ts'
 import type { Context } from './context.ts'
 import type { NextMove } from './explanation.ts'
@@ -85,7 +85,7 @@ export function movedFault({ run, baseline, faults }: Context): NextMove[] {
   const { model } = baseline ?? run
   const { trace } = model
   const fault = faults.find(
-    (each) => formatIntervention(each.intervention) === formatIntervention(replaces),
+    (each) => interventionName(each.intervention) === interventionName(replaces),
   )
   const host = fault?.node?.host ?? trace.find(replaces.target)
   const { operations } = model.work()

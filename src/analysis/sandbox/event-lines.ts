@@ -6,11 +6,7 @@ import { actsOn } from '../../simulation/trace/actions.ts'
 import { isCall, offersOf } from '../../simulation/trace/calls.ts'
 import type { Cursor } from '../../simulation/trace/cursor.ts'
 import { NONE } from '../../simulation/trace/record.ts'
-import {
-  formatIntervention,
-  type Intervention,
-  isTyped,
-} from '../../simulation/trace/run-inputs.ts'
+import { type Intervention, interventionName, isTyped } from '../../simulation/trace/run-inputs.ts'
 import { withDiagramNames } from '../lesson/diagram-names.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { injectedIn } from '../lesson/records.ts'
@@ -70,7 +66,7 @@ function faultSentences(model: LessonModel, { all, given, missed }: Actions): [n
   return injectedIn(model.trace, all).flatMap((injected): [number, string][] => {
     const { record, index, intervention: action } = injected
     if (index < given || isCall(action) || isTyped(action)) return []
-    const effect = missed.includes(formatIntervention(action)) ? ', which has no effect' : ''
+    const effect = missed.includes(interventionName(action)) ? ', which has no effect' : ''
     return [[record, `${capital(actionWords(model, action), model.trace)}${effect}.`]]
   })
 }

@@ -1,7 +1,7 @@
 /** The user's operations as a sandbox lists them at one instant: each with its result, or with what it waits for. */
 import { isCall } from '../../simulation/trace/calls.ts'
 import { NONE } from '../../simulation/trace/record.ts'
-import { formatIntervention, type Intervention } from '../../simulation/trace/run-inputs.ts'
+import { type Intervention, interventionName } from '../../simulation/trace/run-inputs.ts'
 import { type Operation, QUEUED } from '../../simulation/trace/work.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { LONG_WAIT_NS } from '../lesson/waiting.ts'
@@ -30,7 +30,7 @@ export function askedIn(
     work().operations.filter(({ host }) => !setup.otherUsers?.hosts.includes(trace.nameOf(host))),
   )
   const calls = entries.filter(isCall).map((call, i, all): Asked => {
-    const host = missed.includes(formatIntervention(call)) ? NONE : trace.find(call.target)
+    const host = missed.includes(interventionName(call)) ? NONE : trace.find(call.target)
     const later = [...free].filter(
       (each) => each.host === host && trace.time(each.start) >= call.time,
     )

@@ -18,7 +18,7 @@ import { recordName } from '../../simulation/trace/named-record.ts'
 import type { JoinRefusal, LeaveReason } from '../../simulation/trace/outcomes.ts'
 import { partitionMetre } from '../../simulation/trace/partition-place.ts'
 import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
-import { formatIntervention, type Intervention } from '../../simulation/trace/run-inputs.ts'
+import { type Intervention, interventionName } from '../../simulation/trace/run-inputs.ts'
 import type { RunSetup } from '../../simulation/trace/setup.ts'
 import type { Trace } from '../../simulation/trace/trace.ts'
 import { groupOf } from '../sent-to.ts'
@@ -158,7 +158,7 @@ function intervention({
   const isTarget = trace.typeOf(entity) !== EntityType.intervention
   const target = what ? targetName(trace, what) : isTarget ? entityTitle(trace, entity) : 'it'
   const act = ACTS[action]?.(target, what?.amount ?? amount)
-  const isOfLesson = what && lessonFaults.map(formatIntervention).includes(formatIntervention(what))
+  const isOfLesson = what && lessonFaults.map(interventionName).includes(interventionName(what))
   const who = isOfLesson || (number > 0 && number <= given) ? 'the scenario' : 'you'
   return act ? `${describeAction(who, act)}.` : 'you injected a fault.'
 }

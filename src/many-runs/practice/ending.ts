@@ -9,7 +9,7 @@ import { FAULT_KINDS, type FaultKind } from '../../scenario/document/fault-kinds
 import { roundOf } from '../../scenario/document/story/case-rounds.ts'
 import type { EndingQuestion } from '../../scenario/document/story/practice.ts'
 import { withNames } from '../../simulation/trace/placeholder.ts'
-import { formatIntervention, type Intervention } from '../../simulation/trace/run-inputs.ts'
+import { type Intervention, interventionName } from '../../simulation/trace/run-inputs.ts'
 import { type Instance, rightChoice } from './instance.ts'
 
 const TITLES: Readonly<Record<FaultKind, string>> = {
@@ -28,8 +28,8 @@ export function pointOf(
 ): FaultPoint {
   const kind = FAULT_KINDS.find((each) => each === fault.action)
   const points = kind ? faultPointsOf(model, kind, stretchOf(model, roundOf(document, inputs))) : []
-  const point = points.find((each) => formatIntervention(each.fault) === formatIntervention(fault))
-  if (!point) throw new Error(`The map does not try ${formatIntervention(fault)}.`)
+  const point = points.find((each) => interventionName(each.fault) === interventionName(fault))
+  if (!point) throw new Error(`The map does not try ${interventionName(fault)}.`)
   return point
 }
 

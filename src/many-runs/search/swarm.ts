@@ -5,7 +5,7 @@ import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { defaultInputs, type RunOptions, runScenario } from '../../scenario/runner/run.ts'
 import type { FoldContext } from '../../simulation/trace/fold.ts'
 import {
-  formatIntervention,
+  interventionName,
   type ParameterValue,
   type RunInputs,
 } from '../../simulation/trace/run-inputs.ts'
@@ -133,7 +133,7 @@ function struck(hits: readonly Hit[], inputs: RunInputs, summary: RunSummary): S
   const own = Math.max(0, given - interventions.length)
   return hits.flatMap(({ place, phase }) => {
     const what = interventions[place - own]
-    if (!what || missed.has(formatIntervention(what))) return []
+    if (!what || missed.has(interventionName(what))) return []
     return [{ fault: what.action, phase }]
   })
 }

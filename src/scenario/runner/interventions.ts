@@ -19,7 +19,7 @@ import { MAIN_NETWORK } from '../../simulation/trace/networks.ts'
 import { typingRefusal } from '../../simulation/trace/other-users.ts'
 import type { EntityId, RecordIndex } from '../../simulation/trace/record.ts'
 import type { Intervention } from '../../simulation/trace/run-inputs.ts'
-import { formatIntervention, isTyped, machinesIn } from '../../simulation/trace/run-inputs.ts'
+import { interventionName, isTyped, machinesIn } from '../../simulation/trace/run-inputs.ts'
 import { TYPED_LINES_MAX, TYPING_TIME_MAX } from '../../simulation/trace/terminal.ts'
 import { faultLine } from '../../simulation/trace/typed-faults.ts'
 import { type Machine, type Machines, powerOf } from './build-machines.ts'
@@ -79,7 +79,7 @@ export class Interventions {
   private calling(what: Intervention, index: number): Act {
     const refuse = (says: string, isInvalid: boolean): void => {
       this.missing.add(index)
-      this.refused.push({ call: formatIntervention(what), says, isInvalid })
+      this.refused.push({ call: interventionName(what), says, isInvalid })
     }
     const call = parseCall(offersIn(this.room), what)
     if (typeof call === 'string') {

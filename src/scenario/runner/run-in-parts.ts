@@ -17,8 +17,8 @@ import {
   type RecordingLevel,
 } from '../../simulation/trace/record.ts'
 import {
-  formatIntervention,
   type Intervention,
+  interventionName,
   type ParameterValue,
   type RunInputs,
   scriptEnd,
@@ -250,7 +250,7 @@ export function* finish(running: Running, inputs: RunInputs): Generator<void, Ru
     ...(watching.limits.length > 0 ? { limits: watching.limits } : {}),
     ...(notJudged.length > 0 ? { notJudged } : {}),
     exercised: watching.exercised,
-    didNotApply: [...missing].map((i) => formatIntervention(all[i] as Intervention)),
+    didNotApply: [...missing].map((i) => interventionName(all[i] as Intervention)),
     ...system.summary(
       { limits: watching.limits, metrics },
       reason === EndReason.time && limits.untilNs === null && !goesOn,

@@ -2,7 +2,7 @@
 
 import { NS_PER_MS } from '../../base/time-units.ts'
 import { isCall } from '../../simulation/trace/calls.ts'
-import { formatIntervention, type Intervention } from '../../simulation/trace/run-inputs.ts'
+import { type Intervention, interventionName } from '../../simulation/trace/run-inputs.ts'
 import type { RunSummary } from '../../simulation/trace/setup.ts'
 
 const inMs = (ns: number): string => `${Math.round(ns / 1000) / (NS_PER_MS / 1000)} ms`
@@ -25,17 +25,17 @@ export function withUnreached(given: RunSummary, entries: readonly Intervention[
   const summary = withCutShort(given, entries)
   const { simulatedNs, didNotApply, refusedCalls = [] } = summary
   const late = entries.filter(
-    (each) => each.time > simulatedNs && !didNotApply.includes(formatIntervention(each)),
+    (each) => each.time > simulatedNs && !didNotApply.includes(interventionName(each)),
   )
   if (late.length === 0) return summary
   const refused = late.filter(isCall).map((call) => ({
-    call: formatIntervention(call),
+    call: interventionName(call),
     says: `The run ends at ${inMs(simulatedNs)}, before ${call.target} is asked for “${call.text}” at ${inMs(call.time)}. Ask earlier.`,
     isInvalid: false,
   }))
   return {
     ...summary,
-    didNotApply: [...didNotApply, ...late.map(formatIntervention)],
+    didNotApply: [...didNotApply, ...late.map(interventionName)],
     ...(refused.length > 0 && { refusedCalls: [...refusedCalls, ...refused] }),
   }
 }

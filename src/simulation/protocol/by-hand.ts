@@ -9,7 +9,7 @@ import {
   parseCall,
   type RefusedCall,
 } from '../trace/calls.ts'
-import { formatIntervention, type Intervention, type RunInputs } from '../trace/run-inputs.ts'
+import { type Intervention, interventionName, type RunInputs } from '../trace/run-inputs.ts'
 import type { Cluster, Machine } from './cluster.ts'
 import { runLengthNs } from './long-outage.ts'
 import { LATEST_NS, type Protocol, type Service } from './model.ts'
@@ -89,7 +89,7 @@ export class ByHand {
   }
 
   private refuse(what: Intervention, says: string, isInvalid: boolean): false {
-    this.refused.push({ call: formatIntervention(what), says, isInvalid })
+    this.refused.push({ call: interventionName(what), says, isInvalid })
     return false
   }
 }

@@ -21,7 +21,7 @@ export interface Intervention {
 }
 
 /** As a summary names an intervention that found nothing to act on. */
-export function formatIntervention({ time, action, target, text }: Intervention): string {
+export function interventionName({ time, action, target, text }: Intervention): string {
   return `${time}ns:${action}:${target}${action === 'call' ? `:${text}` : ''}`
 }
 

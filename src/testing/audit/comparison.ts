@@ -9,8 +9,8 @@ import { isByHand } from '../../simulation/trace/calls.ts'
 import { Kind } from '../../simulation/trace/kinds.ts'
 import { NONE } from '../../simulation/trace/record.ts'
 import {
-  formatIntervention,
   type Intervention,
+  interventionName,
   isFromTerminal,
 } from '../../simulation/trace/run-inputs.ts'
 import type { Decision, Operation } from '../../simulation/trace/work.ts'
@@ -145,9 +145,9 @@ function messagesOf({ model, inputs }: ExplainedRun): Item[] {
 
 export function compare({ document, run, baseline }: Runs): Comparison {
   // The user may repeat one of the baseline's faults exactly.
-  const known = groupBy(baseline?.inputs.interventions ?? [], formatIntervention)
+  const known = groupBy(baseline?.inputs.interventions ?? [], interventionName)
   const entries = run.inputs.interventions.filter(
-    (each) => !known.get(formatIntervention(each))?.pop(),
+    (each) => !known.get(interventionName(each))?.pop(),
   )
   const valuesOf = ({ inputs }: ExplainedRun): string =>
     JSON.stringify([inputs.seed, Object.entries(inputs.parameters).sort()])

@@ -3,7 +3,7 @@ import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { Kind } from '../../simulation/trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
-import { formatIntervention } from '../../simulation/trace/run-inputs.ts'
+import { interventionName } from '../../simulation/trace/run-inputs.ts'
 import { isGood } from './comparison.ts'
 import type { Given, Requirement } from './evidence.ts'
 
@@ -132,7 +132,7 @@ export const LIST_REQUIREMENTS: readonly Requirement[] = [
     name: 'entry-is-listed',
     says: 'Each of the user’s entries that takes effect has one line. Only a new value can bring further ones.',
     check: ({ entries, run, screen, hasNewValue }) => {
-      const applied = surplusOf(entries.map(formatIntervention), run.summary.didNotApply).length
+      const applied = surplusOf(entries.map(interventionName), run.summary.didNotApply).length
       const { length } = screen.lines.filter(({ isFault }) => isFault)
       return length === applied || (hasNewValue && length > applied)
         ? []

@@ -11,7 +11,7 @@ import { roundOf } from '../../scenario/document/story/case-rounds.ts'
 import { namedInputs, runKey } from '../../scenario/document/story/pictures.ts'
 import {
   type Episode,
-  formatIntervention,
+  interventionName,
   type RunInputs,
   withFault,
 } from '../../simulation/trace/run-inputs.ts'
@@ -61,7 +61,7 @@ export async function* runsAndFaults(
     yield { ...run, name: `${document.id} ${id}` }
     for (const [kind, all] of faultsOf(document, run).entries())
       for (const episode of spreadCases(all, sizes, `${id} ${kind}`)) {
-        const name = [document.id, id, ...episode.map(formatIntervention)].join(' ')
+        const name = [document.id, id, ...episode.map(interventionName)].join(' ')
         const lastNs = Math.max(...[...run.interventions, ...episode].map(({ time }) => time))
         const untilNs = aftermathNs && lastNs + aftermathNs
         const faulty = episode.reduce(withFault, inputs)

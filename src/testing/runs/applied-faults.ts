@@ -1,6 +1,6 @@
 /** Lets a sweep assert that its faults took effect. A fault that matches nothing, or comes after the run's end, tests nothing. */
 import { expect } from 'vitest'
-import { formatIntervention, type Intervention } from '../../simulation/trace/run-inputs.ts'
+import { type Intervention, interventionName } from '../../simulation/trace/run-inputs.ts'
 import type { RunSummary } from '../../simulation/trace/setup.ts'
 
 export const appliedFaults = (
@@ -8,7 +8,7 @@ export const appliedFaults = (
   { didNotApply, simulatedNs }: RunSummary,
 ): Intervention[] =>
   faults.filter(
-    (fault) => fault.time <= simulatedNs && !didNotApply.includes(formatIntervention(fault)),
+    (fault) => fault.time <= simulatedNs && !didNotApply.includes(interventionName(fault)),
   )
 
 /** A pattern is part of the kind, because it would silently match nothing once its frames were renamed. */

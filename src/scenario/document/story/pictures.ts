@@ -1,6 +1,6 @@
 /** The run and the picture of each page of a lesson. See "Composing a picture" in docs/writing-a-scenario.md. */
 
-import { formatIntervention, type RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import { interventionName, type RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import { defaultInputs } from '../default-inputs.ts'
 import type { Prediction, ScenarioDocument, StoryStep } from '../document.ts'
 import { horizonOf } from '../horizon.ts'
@@ -160,16 +160,16 @@ export function runKey(
   { seed, parameters, interventions, horizonNs }: RunInputs,
 ): string {
   const changed = Object.entries(changedParameters(document, parameters)).sort()
-  const faults = interventions.map((each) => [formatIntervention(each), each.amount, each.text])
+  const faults = interventions.map((each) => [interventionName(each), each.amount, each.text])
   return JSON.stringify([seed, changed, faults, ...(horizonNs === undefined ? [] : [horizonNs])])
 }
 
 /** Whether the inputs are those of a named run, apart from the user's faults and parameters. */
 export function extendsRun(document: ScenarioDocument, inputs: RunInputs, id: string): boolean {
   const named = namedInputs(document, id)
-  const given = named.interventions.map(formatIntervention)
+  const given = named.interventions.map(interventionName)
   const interventions = inputs.interventions.filter((fault) =>
-    given.includes(formatIntervention(fault)),
+    given.includes(interventionName(fault)),
   )
   return (
     runKey(document, { ...named, seed: inputs.seed, interventions }) === runKey(document, named)

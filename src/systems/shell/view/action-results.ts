@@ -9,8 +9,8 @@ import { countWhile } from '../../../base/search.ts'
 import { actsOn } from '../../../simulation/trace/actions.ts'
 import { NONE, type RecordIndex } from '../../../simulation/trace/record.ts'
 import {
-  formatIntervention,
   type Intervention,
+  interventionName,
   isTyped,
 } from '../../../simulation/trace/run-inputs.ts'
 import { INTERRUPT } from '../../../simulation/trace/terminal.ts'
@@ -78,7 +78,7 @@ function resultsOf(run: RunView, model: LessonModel): Map<Intervention, ResultAt
     injectedIn(model.trace, run.interventions ?? []).map(({ record, intervention: action }) => {
       // A line reaches the keyboard in the record after its action.
       const typed = isTyped(action) ? ofLine(record + 1) : undefined
-      const isMissed = isTyped(action) || missed.has(formatIntervention(action))
+      const isMissed = isTyped(action) || missed.has(interventionName(action))
       const own = typed ?? (() => (isMissed ? missedResult(action) : DONE))
       return [action, (instant) => (record < instant.prefix ? own(instant) : LATER)]
     }),

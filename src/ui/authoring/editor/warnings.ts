@@ -8,7 +8,7 @@ import { runKey, runOfStep } from '../../../scenario/document/story/pictures.ts'
 import { gatewayWarnings } from '../../../scenario/document/validate/gateway-warnings.ts'
 import { sliderWarnings } from '../../../scenario/document/validate/slider-warnings.ts'
 import type { UpgradedScenario } from '../../../scenario/upgrade/scenario.ts'
-import { formatIntervention, type RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import { interventionName, type RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import { stepOfPicture } from '../../drawing/picture/composition.ts'
 import { loadLessonModel } from '../../drawing/picture/load-model.ts'
 import type { AppState, RunView } from '../../store/app-state.ts'
@@ -35,7 +35,7 @@ export function warningsOf(text: string, state: Shown): readonly Problem[] {
     .map(({ id }) => warn(`story "${id}": at`, 'This step does not occur: no event matches it.'))
   const faults = interventions
     .slice(0, given)
-    .filter((fault) => summary.didNotApply.includes(formatIntervention(fault)))
+    .filter((fault) => summary.didNotApply.includes(interventionName(fault)))
     .map(({ target }) => warn('interventions', `The fault on “${target}” has no effect.`))
   const unanswered = summary.unanswered?.length ? [warn('until', `${endedWords(summary)}.`)] : []
   const mistakes = [

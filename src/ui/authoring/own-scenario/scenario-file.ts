@@ -11,7 +11,7 @@ import { orRefused } from '../../../scenario/document/refusal.ts'
 import { TEXT_LIMITS } from '../../../scenario/document/schema/annotation-schema.ts'
 import { SAVED_SCENARIO, withSession } from '../../../scenario/document/with-session.ts'
 import type { OwnScenario } from '../../../sharing/links/state.ts'
-import { formatIntervention, type RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import { interventionName, type RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import { shownTitle, UNTITLED } from '../../store/own-scenario.ts'
 
 const NO_INSTRUCTIONS = 'All saved actions have run. Type to continue.'
@@ -42,9 +42,9 @@ function contentsOf(file: ScenarioDocument, lesson: ScenarioDocument): SavedScen
     ...(file.names && { names: file.names }),
   })
   // A session that was begun in the Lesson has the first lines of its script.
-  const script = ownInterventions(lesson, parameters).map(formatIntervention)
+  const script = ownInterventions(lesson, parameters).map(interventionName)
   const all = ownInterventions(file, {})
-  const first = all.findIndex((each, i) => formatIntervention(each) !== script[i])
+  const first = all.findIndex((each, i) => interventionName(each) !== script[i])
   const { seed } = defaultInputs(file)
   const text = asTyped(file.story[0]?.text ?? '')
   return {

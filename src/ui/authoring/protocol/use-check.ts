@@ -18,7 +18,7 @@ import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { changedParameters } from '../../../scenario/document/parameters.ts'
 import { isCall } from '../../../simulation/trace/calls.ts'
 import { NONE } from '../../../simulation/trace/record.ts'
-import { formatIntervention, type RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import { interventionName, type RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import { runCheck } from '../../../worker/client-pool.ts'
 import type { CheckRequest } from '../../../worker/messages.ts'
 import type { AppState, Store } from '../../store/app-state.ts'
@@ -61,7 +61,7 @@ const parametersOf = ({ document, inputs }: AppState): string =>
 const callsOf = ({ inputs }: AppState): string[] =>
   inputs?.interventions
     .filter(isCall)
-    .map((call) => `${call.time} ${formatIntervention(call)} ${call.text}`) ?? []
+    .map((call) => `${call.time} ${interventionName(call)} ${call.text}`) ?? []
 
 /** A counterexample or an example may come from the protocol's own workload, and then has none of the calls. */
 const isAbout = (check: CheckState | null, state: AppState): boolean =>
@@ -109,7 +109,7 @@ export function keepCounterexample({ document, run }: AppState, edited: Scenario
 export function repeatsCounterexample({ document, inputs }: AppState): boolean {
   const last = document && lastCounterexamples.get(document)
   const faultsOf = ({ interventions }: RunInputs): string =>
-    interventions.map(formatIntervention).join()
+    interventions.map(interventionName).join()
   return !!last && !!inputs && faultsOf(last) === faultsOf(inputs)
 }
 

@@ -12,7 +12,7 @@ import {
 import { countWhile } from '../../../base/search.ts'
 import type { ByHand } from '../../../scenario/document/schema/sandbox-schema.ts'
 import { isCall } from '../../../simulation/trace/calls.ts'
-import { formatIntervention, type Intervention } from '../../../simulation/trace/run-inputs.ts'
+import { type Intervention, interventionName } from '../../../simulation/trace/run-inputs.ts'
 import { lessonModelOf } from '../../drawing/picture/load-model.ts'
 import type { AppState, RunView } from '../../store/app-state.ts'
 import { placeOf, sandboxAnswerHere } from '../../store/modes/mode.ts'
@@ -128,7 +128,7 @@ function rowAt(
 ): Omit<PressRow, 'age'> {
   const parts = press.asked.map((each): Part => {
     const { call, operation } = each
-    const isMissed = !!call && !!run.summary?.didNotApply.includes(formatIntervention(call))
+    const isMissed = !!call && !!run.summary?.didNotApply.includes(interventionName(call))
     const machine = operation ? run.trace.nameOf(operation.host) : (call?.target ?? '')
     const instant = { prefix, isSettled }
     const isBlocked = !!operation && isBlockedAt(model, operation, instant)

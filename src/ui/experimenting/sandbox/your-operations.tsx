@@ -8,8 +8,8 @@ import { linesNotBegun } from '../../../analysis/sandbox/typed-commands.ts'
 import { shortTime } from '../../../analysis/wording/numbers.ts'
 import { isHeldAt, releasedAt } from '../../../simulation/trace/calls.ts'
 import {
-  formatIntervention,
   type Intervention,
+  interventionName,
   isTyped,
 } from '../../../simulation/trace/run-inputs.ts'
 import { Bold } from '../../drawing/controls/bold.tsx'
@@ -217,11 +217,7 @@ export function HeldMessages(): ReactElement | null {
   return (
     <div className="suggestions">
       {heldMessages(store.getState()).map((held) => (
-        <Button
-          key={formatIntervention(held)}
-          look="line"
-          onClick={movingFocus(() => release(held))}
-        >
+        <Button key={interventionName(held)} look="line" onClick={movingFocus(() => release(held))}>
           Release {heldName(model, held)}
         </Button>
       ))}

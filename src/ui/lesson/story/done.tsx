@@ -7,8 +7,8 @@ import { shortTime } from '../../../analysis/wording/numbers.ts'
 import { actsOn, isRepair } from '../../../simulation/trace/actions.ts'
 import { isCall } from '../../../simulation/trace/calls.ts'
 import {
-  formatIntervention,
   type Intervention,
+  interventionName,
   isTyped,
 } from '../../../simulation/trace/run-inputs.ts'
 import { faultLine } from '../../../simulation/trace/typed-faults.ts'
@@ -51,9 +51,9 @@ export function useOwnActions(): OwnAction[] {
     return {
       what,
       index,
-      key: `${formatIntervention(what)} ${what.amount ?? ''} ${timesBefore(list, index)}`,
+      key: `${interventionName(what)} ${what.amount ?? ''} ${timesBefore(list, index)}`,
       sentence: `${preposition} ${shortTime(what.time)} ${words}`,
-      isMissed: missed.includes(formatIntervention(what)),
+      isMissed: missed.includes(interventionName(what)),
     }
   })
 }
@@ -124,6 +124,6 @@ export function Done({ isFolded = false, least = 1 }: Props): ReactElement | nul
 
 /** The same may have been done twice. */
 function timesBefore(list: readonly Intervention[], at: number): number {
-  const its = formatIntervention(list[at] as Intervention)
-  return list.slice(0, at).filter((each) => formatIntervention(each) === its).length
+  const its = interventionName(list[at] as Intervention)
+  return list.slice(0, at).filter((each) => interventionName(each) === its).length
 }

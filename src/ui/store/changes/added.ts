@@ -5,8 +5,8 @@ import { shortTime } from '../../../analysis/wording/numbers.ts'
 import { LIMITS } from '../../../scenario/document/limits.ts'
 import { fitsLink } from '../../../sharing/links/interventions.ts'
 import {
-  formatIntervention,
   type Intervention,
+  interventionName,
   type RunInputs,
 } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
@@ -24,7 +24,7 @@ export function withAdded(
   const { inputs } = store.getState()
   if (!inputs) return null
   const kept = inputs.interventions.filter(
-    (each) => !replaced || formatIntervention(each) !== formatIntervention(replaced),
+    (each) => !replaced || interventionName(each) !== interventionName(replaced),
   )
   const interventions = sortedByTime([...kept, ...added])
   if (!fitsLink(kept) || fitsLink(interventions)) return { ...inputs, interventions }

@@ -4,7 +4,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { readyNs } from '../../../scenario/document/by-hand.ts'
 import { ACTION_TABLE } from '../../../simulation/trace/actions.ts'
 import { isByHand } from '../../../simulation/trace/calls.ts'
-import { formatIntervention, type Intervention } from '../../../simulation/trace/run-inputs.ts'
+import { type Intervention, interventionName } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { showResult } from '../playback/experiment-playback.ts'
@@ -78,7 +78,7 @@ export function editIntervention(
 /** Dragging an arrowhead again lengthens its entry in the list. */
 export function delayFurther(state: Store, delay: Intervention): void {
   const earlier = userFaults(state).filter(
-    (each) => formatIntervention(each) === formatIntervention(delay),
+    (each) => interventionName(each) === interventionName(delay),
   )
   const total = [...earlier, delay].reduce((sum, { amount = 0 }) => sum + amount, 0)
   state.intervene(

@@ -1,7 +1,7 @@
 import { namedInputs } from '../../../scenario/document/story/pictures.ts'
 import {
-  formatIntervention,
   type Intervention,
+  interventionName,
   isFromTerminal,
 } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState } from '../app-state.ts'
@@ -18,17 +18,14 @@ export const lessonFaults = (state: AppState): readonly Intervention[] =>
 
 /** Compared by value, because a link holds copies. */
 export const isGivenFault = (state: AppState, fault: Intervention): boolean =>
-  givenFaults(state).some((given) => formatIntervention(given) === formatIntervention(fault))
+  givenFaults(state).some((given) => interventionName(given) === interventionName(fault))
 
 /** The user's faults that took effect. Those of a revealed question are not the user's. */
 export function userFaults(state: AppState): readonly Intervention[] {
   const { run } = state
   if (!run || answerHere(state)) return []
-  const others = [
-    ...givenFaults(state).map(formatIntervention),
-    ...(run.summary?.didNotApply ?? []),
-  ]
-  return run.inputs.interventions.filter((fault) => !others.includes(formatIntervention(fault)))
+  const others = [...givenFaults(state).map(interventionName), ...(run.summary?.didNotApply ?? [])]
+  return run.inputs.interventions.filter((fault) => !others.includes(interventionName(fault)))
 }
 
 export const hasTyped = (state: AppState): boolean =>

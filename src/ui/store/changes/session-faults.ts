@@ -5,7 +5,7 @@ import type { Item, LessonModel } from '../../../analysis/lesson/model.ts'
 import { recordsOf } from '../../../analysis/lesson/records.ts'
 import { actsOn } from '../../../simulation/trace/actions.ts'
 import { NONE } from '../../../simulation/trace/record.ts'
-import { formatIntervention, type Intervention } from '../../../simulation/trace/run-inputs.ts'
+import { type Intervention, interventionName } from '../../../simulation/trace/run-inputs.ts'
 import { lessonModelOf } from '../../drawing/picture/load-model.ts'
 import type { Store } from '../app-state.ts'
 import { stayingInside } from '../inside/entering.ts'
@@ -75,14 +75,14 @@ function aimAgain(
   const model = lessonModelOf(run)
   if (!inputs || !model || refused !== null || runsLeft === 0) return then()
   const aimed = inputs.interventions.map((fault) => {
-    const text = formatIntervention(fault)
+    const text = interventionName(fault)
     const aim = aims.get(text)
     const same = aim?.find(model)
     const isMissed = run?.summary?.didNotApply.includes(text)
     if (!aim || !same || (!isMissed && struckItem(model, fault) === same)) return fault
     const { cut: _cut, ...moved } = aimedAt(aim.fault, aim.sentNs, model, same)
-    aims.set(formatIntervention(moved), aim)
-    return formatIntervention(moved) === text ? fault : moved
+    aims.set(interventionName(moved), aim)
+    return interventionName(moved) === text ? fault : moved
   })
   if (aimed.every((fault, i) => fault === inputs.interventions[i])) return then()
   const along = { back, waiting, announcement, ...stayingInside(state) }
@@ -98,7 +98,7 @@ export function followMessages(store: StoreApi<Store>): (then: () => void) => vo
   const aims = userFaults(state)
     .filter(({ action, target }) => actsOn(action, 'message') && !target.includes('*'))
     .flatMap((fault) => (model && aimOf(fault, model)) ?? [])
-  const byFault = new Map(aims.map((aim) => [formatIntervention(aim.fault), aim]))
+  const byFault = new Map(aims.map((aim) => [interventionName(aim.fault), aim]))
   // A fault that has struck another message has disturbed the run in which its own is sought, and so needs a second run.
   return (then) => aimAgain(store, byFault, 2 * aims.length, then)
 }

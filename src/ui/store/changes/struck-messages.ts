@@ -7,7 +7,7 @@ import { shortTime } from '../../../analysis/wording/numbers.ts'
 import { actsOn } from '../../../simulation/trace/actions.ts'
 import { EntityType } from '../../../simulation/trace/entities.ts'
 import { type EntityId, NONE } from '../../../simulation/trace/record.ts'
-import { formatIntervention, type Intervention } from '../../../simulation/trace/run-inputs.ts'
+import { type Intervention, interventionName } from '../../../simulation/trace/run-inputs.ts'
 import { lessonModelOf } from '../../drawing/picture/load-model.ts'
 import type { Notice, RunView } from '../app-state.ts'
 
@@ -67,7 +67,7 @@ export function aimedAt(
 /** Undefined if the fault has no effect, or acts on no message. */
 export function struckMessage(run: RunView | null, fault: Intervention): string | undefined {
   const model = lessonModelOf(run)
-  if (!model || run?.summary?.didNotApply.includes(formatIntervention(fault))) return undefined
+  if (!model || run?.summary?.didNotApply.includes(interventionName(fault))) return undefined
   const item = struckItem(model, fault)
   const receivers = [...new Set(item?.arrivals.map(({ to }) => to.name))].sort()
   // A fault may strike only one receiver's copy.
@@ -82,7 +82,7 @@ export function otherTargetNotice(
   old: string | undefined,
 ): Notice | null {
   const struck = struckMessage(run, fault)
-  const isMissed = run?.summary?.didNotApply.includes(formatIntervention(fault))
+  const isMissed = run?.summary?.didNotApply.includes(interventionName(fault))
   if (!old || old === struck || !(struck || isMissed)) return null
   const change = struck
     ? `now strikes ${struck} instead of ${old}`

@@ -4,8 +4,8 @@ import { actionWords } from '../../../analysis/sandbox/event-lines.ts'
 import { withoutMarks } from '../../../analysis/wording/marks.ts'
 import { count, joinWithAnd } from '../../../base/words.ts'
 import {
-  formatIntervention,
   type Intervention,
+  interventionName,
   isOpeningLine,
 } from '../../../simulation/trace/run-inputs.ts'
 import { lessonModelOf } from '../../drawing/picture/load-model.ts'
@@ -22,9 +22,7 @@ const actionsOf = (state: AppState): Intervention[] =>
 function undoneSentence(before: AppState, after: AppState): string {
   const [removed, kept] = [actionsOf(before), actionsOf(after)]
   for (const action of kept) {
-    const index = removed.findIndex(
-      (each) => formatIntervention(each) === formatIntervention(action),
-    )
+    const index = removed.findIndex((each) => interventionName(each) === interventionName(action))
     if (index >= 0) removed.splice(index, 1)
   }
   const model = lessonModelOf(shownState(before).run)

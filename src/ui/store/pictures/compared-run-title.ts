@@ -17,8 +17,8 @@ import { EntityType } from '../../../simulation/trace/entities.ts'
 import type { ActionName } from '../../../simulation/trace/kinds.ts'
 import { NONE } from '../../../simulation/trace/record.ts'
 import {
-  formatIntervention,
   type Intervention,
+  interventionName,
   isTyped,
 } from '../../../simulation/trace/run-inputs.ts'
 import { lessonModelOf } from '../../drawing/picture/load-model.ts'
@@ -115,7 +115,7 @@ function nounFor(entry: Intervention): string {
 /** Names a run by what it has and the other lacks. */
 export function comparedRunTitle(run: RunView, other: RunView, document: ScenarioDocument): string {
   const key = (fault: Intervention): string =>
-    `${formatIntervention(fault)} ${fault.amount} ${fault.text}`
+    `${interventionName(fault)} ${fault.amount} ${fault.text}`
   const onlyIn = (a: RunView, b: RunView): Intervention[] =>
     a.inputs.interventions.filter(
       (own) => !isEmptyLine(own) && !b.inputs.interventions.map(key).includes(key(own)),
@@ -123,7 +123,7 @@ export function comparedRunTitle(run: RunView, other: RunView, document: Scenari
   const values = describeValues(document, differingValues(document, run.inputs, other.inputs))
   const [first, ...more] = onlyIn(run, other)
   if (first) {
-    if (run.summary?.didNotApply.includes(formatIntervention(first)) && more.length === 0)
+    if (run.summary?.didNotApply.includes(interventionName(first)) && more.length === 0)
       return 'The fault had no effect'
     const what = `${nameOf(run, first)} ${doneWords(first)}${whenWords(first)}`
     const all = more.length > 0 ? `${what}, and ${count(more.length, 'more action')}` : what

@@ -5,8 +5,8 @@ import { moment, shortTime } from '../../../analysis/wording/numbers.ts'
 import { actsOn } from '../../../simulation/trace/actions.ts'
 import { isByHand } from '../../../simulation/trace/calls.ts'
 import {
-  formatIntervention,
   type Intervention,
+  interventionName,
   isTyped,
 } from '../../../simulation/trace/run-inputs.ts'
 import type { RunView } from '../app-state.ts'
@@ -16,7 +16,7 @@ export function missedActions({ inputs, summary }: RunView): string[] {
   const goesOn = isByHand(inputs.parameters) || inputs.interventions.some(isTyped)
   const waiting = inputs.interventions
     .filter(({ action }) => goesOn && (action === 'tear' || action === 'interrupt'))
-    .map(formatIntervention)
+    .map(interventionName)
   return (summary?.didNotApply ?? []).filter((each) => !waiting.includes(each))
 }
 
@@ -29,13 +29,12 @@ export function missedFaultsNotice(
   const { inputs, summary, interventions = [], given = 0 } = run
   const names = missedActions(run)
   const missed = (all: readonly Intervention[]) =>
-    all.filter((fault) => names.includes(formatIntervention(fault)))
+    all.filter((fault) => names.includes(interventionName(fault)))
   const isUsers = (fault: Intervention): boolean =>
-    !isTyped(fault) &&
-    !ofLesson.some((each) => formatIntervention(each) === formatIntervention(fault))
+    !isTyped(fault) && !ofLesson.some((each) => interventionName(each) === interventionName(fault))
   const own = missed(inputs.interventions.filter(isUsers))
   for (const { call, says, isInvalid } of summary?.refusedCalls ?? []) {
-    const time = own.find((each) => formatIntervention(each) === call)?.time
+    const time = own.find((each) => interventionName(each) === call)?.time
     if (time === undefined) continue
     // The machine was down at the time of the call, which need not be the instant on screen.
     const wasDown = !isInvalid && time <= (summary?.simulatedNs ?? 0)

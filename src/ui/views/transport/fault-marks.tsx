@@ -7,8 +7,8 @@ import { shortTime } from '../../../analysis/wording/numbers.ts'
 import { isRepair, repairs, struckName } from '../../../simulation/trace/actions.ts'
 import { isCall } from '../../../simulation/trace/calls.ts'
 import {
-  formatIntervention,
   type Intervention,
+  interventionName,
   isTyped,
 } from '../../../simulation/trace/run-inputs.ts'
 import { lessonModelOf } from '../../drawing/picture/load-model.ts'
@@ -30,7 +30,7 @@ export function FaultMarks({ shareAt }: { shareAt(time: number): number }): Reac
   const store = useAppStore()
   const model = lessonModelOf(useApp((s) => shownState(s).run))
   const faults = userFaults(shownState(store.getState())).filter((each) => !isTyped(each))
-  const distinct = new Map(faults.map((fault) => [formatIntervention(fault), fault]))
+  const distinct = new Map(faults.map((fault) => [interventionName(fault), fault]))
   return (
     <span className="fault-marks" aria-hidden="true">
       {[...distinct].map(([key, fault]) => {
