@@ -64,7 +64,7 @@ function taskOf(link = ''): Task {
     return decoded.ok ? `${decoded.state.inputs.scenario} ${decoded.state.challenge}` : null
   }
   const subject = handedOut && subjectOf(handedOut)
-  // The teacher may have given their own copy, whose students' edition is what the class received.
+  // The teacher may have given their own copy, whose students' copy is what the class received.
   const own = decodeLink(handedOut ?? '')
   const forStudents = own.ok && encodeLink(challengeForStudents(own.state))
   return {

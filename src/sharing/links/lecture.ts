@@ -80,7 +80,7 @@ export const lectureContents = {
 }
 
 export const fileFields = {
-  /** The file has the students' edition, which opens for reading and is not stored. */
+  /** The file has the students' copy, which opens for reading and is not stored. */
   isForStudents: v.exactOptional(v.literal(true, 'must be true')),
 }
 

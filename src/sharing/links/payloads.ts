@@ -22,7 +22,7 @@ import { lecture, type OwnLecture } from './lecture.ts'
 import { formatPacked, INFLATED_MAX, OWN_INFLATED_MAX, parsePacked } from './packed.ts'
 import type { NamedStep, PackedRaw, Raw, Unpacked } from './raw.ts'
 import type { LessonEdit } from './state.ts'
-import { studentsEdition } from './students-edition.ts'
+import { studentsCopy } from './students-copy.ts'
 
 export interface Carrier {
   format(raw: Raw): string
@@ -34,7 +34,7 @@ export interface Carrier {
   readonly carried: typeof documentForLink
   readonly editsCurrent: typeof editsCurrent
   readonly withFormerRun: typeof withFormerRun
-  readonly studentsEdition: typeof studentsEdition
+  readonly studentsCopy: typeof studentsCopy
   readonly withLesson: typeof withLesson
 }
 
@@ -90,6 +90,6 @@ export const CARRIER: Carrier = {
   carried: documentForLink,
   editsCurrent,
   withFormerRun,
-  studentsEdition,
+  studentsCopy,
   withLesson,
 }

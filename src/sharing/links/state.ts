@@ -73,7 +73,7 @@ export interface LinkState {
 
 /** What makes a shell's Sandbox a user's own scenario. */
 export interface OwnScenario {
-  /** Its name in its author's browser. The students' edition has none, so nothing that is done there is stored. */
+  /** Its name in its author's browser. The students' copy has none, so nothing that is done there is stored. */
   readonly id?: string
   readonly title: string
   readonly instructions: string

@@ -1,4 +1,4 @@
-/** The students' edition of a teacher's challenge, which holds nothing that gives its solution away. */
+/** The students' copy of a teacher's challenge, which holds nothing that gives its solution away. */
 
 import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { horizonOf } from '../../scenario/document/horizon.ts'
@@ -99,7 +99,7 @@ export function documentForStudents(document: ScenarioDocument): ScenarioDocumen
 }
 
 /**
- * The author's edition, which is a draft or has an id, opens at its start, because the faults on screen may be the solution.
+ * The author's copy, which is a draft or has an id, opens at its start, because the faults on screen may be the solution.
  * Any other link keeps its attempt. Returns `link` itself if there is nothing to leave out.
  */
 export function challengeForStudents(given: LinkState): LinkState {

@@ -1,4 +1,4 @@
-/** The students' edition of each part of a lecture. */
+/** The students' copy of each part of a lecture. */
 
 import type { Annotation } from '../../scenario/document/schema/annotation-schema.ts'
 import { type LecturePart, lecturePart, type PageWords } from './lecture.ts'
@@ -8,7 +8,7 @@ import { decodePart, encodeWith, isSameText } from './link-text.ts'
 import type { Carrier } from './payloads.ts'
 import type { LinkState } from './state.ts'
 import { challengeForStudents } from './students-challenge.ts'
-import { type Edition, pagesOfSteps, stepsForStudents } from './students-steps.ts'
+import { type Disclosure, pagesOfSteps, stepsForStudents } from './students-steps.ts'
 
 export interface StudentsPart {
   readonly part: LecturePart
@@ -16,7 +16,7 @@ export interface StudentsPart {
   readonly pages?: ReadonlyMap<string, string>
 }
 
-function wordsForStudents(written: PageWords, { hasNotes }: Edition): PageWords | [] {
+function wordsForStudents(written: PageWords, { hasNotes }: Disclosure): PageWords | [] {
   const { note, ...withoutNote } = written
   const words: PageWords = hasNotes ? written : withoutNote
   const { question, ...withoutQuestion } = words
@@ -26,16 +26,16 @@ function wordsForStudents(written: PageWords, { hasNotes }: Edition): PageWords 
 }
 
 /** Leaves out the notes, and all that the teacher has written on skipped pages. */
-function withoutPrivateWords(written: LecturePart, edition: Edition): LecturePart {
+function withoutPrivateWords(written: LecturePart, disclosure: Disclosure): LecturePart {
   const { words: all = [], note, ...part } = written
   const words = all.flatMap((each) =>
-    isSkippedIn(written, each.page) ? [] : wordsForStudents(each, edition),
+    isSkippedIn(written, each.page) ? [] : wordsForStudents(each, disclosure),
   )
-  if (isSameText(words, all) && (edition.hasNotes || note === undefined)) return written
+  if (isSameText(words, all) && (disclosure.hasNotes || note === undefined)) return written
   return {
     ...part,
     ...(words.length > 0 && { words }),
-    ...(edition.hasNotes && note !== undefined && { note }),
+    ...(disclosure.hasNotes && note !== undefined && { note }),
   }
 }
 
@@ -79,11 +79,11 @@ export function partForStudents(
   carrier: Carrier,
   written: LecturePart,
   lessons: readonly LecturePart[],
-  edition: Edition,
+  disclosure: Disclosure,
 ): StudentsPart | null {
   const own = decodePart(carrier, written)
   if (!own || (written.isSkipped && !isOfLibrary(own))) return null
-  const part = withoutPrivateWords(written, edition)
+  const part = withoutPrivateWords(written, disclosure)
   const withLink = (link: LinkState): LecturePart =>
     link === own ? part : { ...part, ...lecturePart(part.title, encodeWith(carrier, link)) }
   const link = challengeForStudents(own)
@@ -92,12 +92,12 @@ export function partForStudents(
   if (isOwnPageLink(link)) {
     // Its link holds the whole lesson in which it was made. Only Compare has the words of its step.
     const shown = step && link.view.compare && link.experiment === undefined ? [step] : []
-    const { annotation, pages } = stepsForStudents(steps, shown, edition, step)
+    const { annotation, pages } = stepsForStudents(steps, shown, disclosure, step)
     return { part: withLink(atRenamedStep({ ...link, annotation }, pages)), pages }
   }
   const parts = lessons.filter((each) => linkOfPart(each) === linkOfPart(written))
   const shown = parts.flatMap((each) => shownSteps(steps, each))
-  const { annotation, pages } = stepsForStudents(steps, shown, edition)
+  const { annotation, pages } = stepsForStudents(steps, shown, disclosure)
   const here = shownSteps(steps, written).flatMap((page) => pages.get(page) ?? [])
   if (here.length === 0) return null
   if (annotation === steps) return { part: withLink(link), pages }

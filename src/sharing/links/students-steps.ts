@@ -1,4 +1,4 @@
-/** The students' edition of a teacher's own steps: those that are shown, with only their runs. */
+/** The students' copy of a teacher's own steps: those that are shown, with only their runs. */
 
 import type {
   AnnotatedQuestion,
@@ -9,12 +9,12 @@ import { type OwnStep, ownStepsOf, withSteps } from './annotated-steps.ts'
 import { lackOf } from './lecture-words.ts'
 import { isSameText } from './link-text.ts'
 
-export interface Edition {
+export interface Disclosure {
   /** The teacher has chosen to give students their notes. */
   readonly hasNotes: boolean
 }
 
-export const WITHOUT_NOTES: Edition = { hasNotes: false }
+export const WITHOUT_NOTES: Disclosure = { hasNotes: false }
 
 /** The ids of an annotation's pages, which follow from their places. */
 export const pagesOfSteps = ({ steps }: Annotation): string[] => [
@@ -28,7 +28,7 @@ function isAsked(question: AnnotatedQuestion): boolean {
   return lackOf(isDecidedByRun ? { ...question, correct: 0 } : question) === null
 }
 
-function stepForStudents(written: OwnStep, { hasNotes }: Edition): OwnStep {
+function stepForStudents(written: OwnStep, { hasNotes }: Disclosure): OwnStep {
   const { note, ...withoutNote } = written
   const step = hasNotes ? written : withoutNote
   const { question, ...withoutQuestion } = step
@@ -56,7 +56,7 @@ export interface StudentsSteps {
 export function stepsForStudents(
   written: Annotation,
   shown: readonly string[],
-  edition: Edition,
+  disclosure: Disclosure,
   origin?: string,
 ): StudentsSteps {
   const former = pagesOfSteps(written)
@@ -64,7 +64,7 @@ export function stepsForStudents(
   const borrowed = [origin, hasTakeaway ? former[written.takeawayStep ?? -1] : undefined]
   const kept = ownStepsOf(written).flatMap((step, i) => {
     const page = former[i] as string
-    if (shown.includes(page)) return { page, step: stepForStudents(step, edition) }
+    if (shown.includes(page)) return { page, step: stepForStudents(step, disclosure) }
     return borrowed.includes(page) ? { page, step: withoutWords(step) } : []
   })
   const steps = kept.length > 0 ? kept.map(({ step }) => step) : [EMPTY_STEP]

@@ -129,7 +129,7 @@ export interface AppState {
   readonly origin: {
     readonly title: string
     readonly link: string
-    /** The students' edition of `link`, which may be copied from the page. */
+    /** The students' copy of `link`, which may be copied from the page. */
     readonly address: string
     readonly mode: Mode
   } | null

@@ -38,7 +38,7 @@ export function apartFromLecture<T extends AppState>(state: T): T {
 export const challengeHere = ({ document, challenge }: AppState): Challenge | undefined =>
   document?.challenges?.find(({ id }) => id === challenge)
 
-/** Whether the challenge is a teacher's own edition, which may be a draft. */
+/** Whether the challenge is a teacher's own copy, which may be a draft. */
 export const isAuthorsChallenge = ({ annotation }: AppState): boolean =>
   annotation?.challenge?.id !== undefined
 

@@ -124,11 +124,11 @@ const step = objectOf({
 const interventions = list(intervention, LIMITS.actions + TYPED_LINES_MAX)
 
 const challenge = objectOf({
-  /** Its name in its author's browser. The students' edition has none. */
+  /** Its name in its author's browser. The students' copy has none. */
   id: v.exactOptional(kebab),
   /** For credit, students get neither “Show me” nor the explanation, and cannot edit it. */
   purpose: v.exactOptional(oneOf(['credit', 'practice'] as const)),
-  /** All faults and commands of the run on which its author finished it. The students' edition has none. */
+  /** All faults and commands of the run on which its author finished it. The students' copy has none. */
   trial: v.exactOptional(interventions),
   goal: sentence,
   hint: sentence,

@@ -45,7 +45,7 @@ function Return({
   title,
 }: {
   readonly to: string
-  /** What a click opens, if `to` is only the students' edition of it. */
+  /** What a click opens, if `to` is only the students' copy of it. */
   readonly teachersLink?: string
   readonly label: string
   readonly title?: string

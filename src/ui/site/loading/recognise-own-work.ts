@@ -1,9 +1,9 @@
-/** A bookmark holds only the students' edition. If this browser has stored work, it may have the original. */
+/** A bookmark holds only the students' copy. If this browser has stored work, it may have the original. */
 import type { StoreApi } from 'zustand/vanilla'
 import type { AppState, Store } from '../../store/app-state.ts'
 import { preferenceKeys } from '../../store/memory.ts'
 
-/** The students' edition on screen, which has no id. */
+/** The students' copy on screen, which has no id. */
 function studentsWork({ lecture, annotation, presenting, embed }: AppState): object | undefined {
   if (presenting || embed) return undefined
   if (lecture) return lecture.id === undefined ? lecture.lessons : undefined
@@ -21,7 +21,7 @@ export function recogniseOwnWork(store: StoreApi<Store>): void {
     if (hasStoredWork())
       import('../../teaching/annotate/offer-original.ts').then(
         ({ offerOriginal }) => work === studentsWork(store.getState()) && offerOriginal(store),
-        // The students' edition works without it.
+        // The students' copy works without it.
         () => undefined,
       )
   })

@@ -79,7 +79,7 @@ function runItems(state: Store): Item[] {
   ]
 }
 
-/** The marking page has this link in its address, so it is the students' edition. */
+/** The marking page has this link in its address, so it is the students' copy. */
 function linkToMark(state: Store): string {
   const link = linkOnScreen(apartFromLecture(state))
   return link ? encodeLink(withoutLecture(forStudents(link, WITHOUT_NOTES))) : ''

@@ -152,7 +152,7 @@ export class AddressWriter {
     this.keepPending()
   }
 
-  /** The address loses the teacher's edition only if the entry keeps it, because a reload must bring it back. */
+  /** The address loses the teacher's copy only if the entry keeps it, because a reload must bring it back. */
   private record(entry: Entry, { address, teachersLink }: EntryLinks, isNew: boolean): boolean {
     if (tryWriting({ ...entry, teachersLink }, address, isNew)) return true
     if (!teachersLink || !tryWriting({ ...entry, teachersLink: undefined }, teachersLink, isNew))

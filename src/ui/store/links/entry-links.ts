@@ -1,4 +1,4 @@
-/** The two links of a history entry: the whole one, and the students' edition, which the address bar shows. */
+/** The two links of a history entry: the whole one, and the students' copy, which the address bar shows. */
 
 import { decodeWith, encodeWith } from '../../../sharing/links/link-text.ts'
 import type { Carrier } from '../../../sharing/links/payloads.ts'
@@ -21,7 +21,7 @@ export function entryLinksOf(state: AppState): EntryLinks {
 }
 
 function linksOf(carrier: Carrier, own: LinkState): EntryLinks {
-  const students = carrier.studentsEdition(carrier, own, { hasNotes: false })
+  const students = carrier.studentsCopy(carrier, own, { hasNotes: false })
   const link = encodeWith(carrier, own)
   const address = students === own ? link : encodeWith(carrier, students)
   return { address, teachersLink: address === link ? undefined : link }

@@ -14,7 +14,7 @@ export interface Entry {
   readonly id?: number
   /** This page wrote the address. */
   readonly own?: boolean
-  /** The teacher's edition, if the address has only the students'. A reload, Back and Forward open this. */
+  /** The teacher's copy, if the address has only the students'. A reload, Back and Forward open this. */
   readonly teachersLink?: string | undefined
   /** The entries just before this one through which the user has reached its level, outermost first. */
   readonly outer?: readonly OuterEntry[]

@@ -120,7 +120,7 @@ describe.each(Object.entries(KINDS))(
       expect([storedVersions(), shown(tab.state()).title]).toEqual([before, 'First'])
     })
 
-    test('is offered when a bookmark opens its students’ edition', async () => {
+    test('is offered when a bookmark opens its students’ copy', async () => {
       const tab = await author()
       const [before, other] = [storedVersions(), teacherTab()]
       recogniseOwnWork(other.store)

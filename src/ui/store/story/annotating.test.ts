@@ -82,7 +82,7 @@ test('a challenge refuses a fault that it forbids', () => {
   expect(store.getState().inputs.interventions).toHaveLength(1)
 })
 
-test('students get a challenge without the steps that its author’s edition keeps', async () => {
+test('students get a challenge without the steps that its author’s copy keeps', async () => {
   const lesson = { steps: [asking('aborted', 'committed')], takeaway: 'Crash C.' }
   const store = drafting({ ...lesson, ...reaching('in-doubt') })
   expect(finishDraft(store)).toBe(true)

@@ -40,7 +40,7 @@ export function inputsOfBase(state: AppState, inputs: RunInputs): RunInputs {
   }
 }
 
-/** Opens the form of the teacher's challenge on screen, or else of `blank`, on the run on screen. A students' edition opens as a copy. */
+/** Opens the form of the teacher's challenge on screen, or else of `blank`, on the run on screen. A students' copy opens as a copy. */
 export function draftChallenge(store: StoreApi<Store>, blank: AnnotatedChallenge): void {
   const state = store.getState()
   const { document, authored } = state.base ?? state

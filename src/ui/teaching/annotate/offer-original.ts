@@ -1,4 +1,4 @@
-/** Offers an author their own lecture or challenge, when its students' edition has opened. */
+/** Offers an author their own lecture or challenge, when its students' copy has opened. */
 import type { StoreApi } from 'zustand/vanilla'
 import { decodeLink } from '../../../sharing/links/link.ts'
 import type { AppState, Notice, Store } from '../../store/app-state.ts'
@@ -23,7 +23,7 @@ function offerOf(store: StoreApi<Store>): Notice | undefined {
   const [lecture, challenge] = [originalLecture(state), originalChallenge(state)]
   if (lecture)
     return {
-      sentence: `This is the students’ edition. This browser has your own lecture “${lecture.title || 'Untitled'}”, with your notes.`,
+      sentence: `This is the students’ copy. This browser has your own lecture “${lecture.title || 'Untitled'}”, with your notes.`,
       action: {
         label: OPEN_ORIGINAL,
         run: () => openOwnLecture(store, storedLecture(lecture.id) ?? lecture),
@@ -31,7 +31,7 @@ function offerOf(store: StoreApi<Store>): Notice | undefined {
     }
   return (
     challenge && {
-      sentence: 'This is the students’ edition. This browser has your own challenge.',
+      sentence: 'This is the students’ copy. This browser has your own challenge.',
       action: { label: 'Open your challenge', run: () => openChallenge(store, challenge.id) },
     }
   )

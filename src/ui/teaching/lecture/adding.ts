@@ -7,7 +7,7 @@ import { type LectureContents, lecturePart, PARTS_MAX } from '../../../sharing/l
 import { atFirstPart, isOwnPageLink } from '../../../sharing/links/lecture-pages.ts'
 import { decodeLink, encodeLink } from '../../../sharing/links/link.ts'
 import type { LinkState } from '../../../sharing/links/state.ts'
-import { withoutScenarioId } from '../../../sharing/links/students-edition.ts'
+import { withoutScenarioId } from '../../../sharing/links/students-copy.ts'
 import { isByHand } from '../../../simulation/trace/calls.ts'
 import { isTyped } from '../../../simulation/trace/run-inputs.ts'
 import { findScenario } from '../../site/loading/library.ts'

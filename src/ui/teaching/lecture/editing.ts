@@ -141,7 +141,7 @@ async function apply(store: StoreApi<Store>, edit: Edit): Promise<string | null>
   return null
 }
 
-/** A teacher's edition from another browser keeps its id and its title, so that it is recognised when it is taken back. */
+/** A teacher's copy from another browser keeps its id and its title, so that it is recognised when it is taken back. */
 export const editingLabel = ({ lecture }: AppState): string =>
   lecture?.id === undefined ? 'Edit a copy' : 'Edit in this browser'
 
@@ -181,7 +181,7 @@ const keepCopy = (store: StoreApi<Store>, lecture: LectureContents, source: Sour
   )
 
 /**
- * Shows a teacher's edition that a link or a file has brought. An earlier version of a stored lecture gives way to that
+ * Shows a teacher's copy that a link or a file has brought. An earlier version of a stored lecture gives way to that
  * lecture. One with edits that the storage lacks is kept beside it, and overwrites it only if the user then asks for that.
  */
 export async function receiveLecture(

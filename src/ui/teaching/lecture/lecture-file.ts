@@ -36,11 +36,11 @@ function saveText(stem: string, content: string): string {
   return name
 }
 
-/** Saves the teacher's edition, and returns the file's name. */
+/** Saves the teacher's copy, and returns the file's name. */
 export const saveLecture = (lecture: LectureContents): string =>
   saveText(slugOf(lecture.title), lectureText(lecture))
 
-/** `lecture` is the students' edition. Returns the file's name, which tells it from the teacher's. */
+/** `lecture` is the students' copy. Returns the file's name, which tells it from the teacher's. */
 export const saveStudentsLecture = (lecture: LectureContents): string =>
   saveText(`${slugOf(lecture.title)}-for-students`, lectureText(lecture, true))
 

@@ -1,4 +1,4 @@
-/** Finds the stored lecture of which a link, such as a bookmark, holds the students' edition. */
+/** Finds the stored lecture of which a link, such as a bookmark, holds the students' copy. */
 import type { LectureContents } from '../../../sharing/links/lecture.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { studentsLecture } from '../share/students-work.ts'

@@ -1,7 +1,7 @@
 /** The export buttons of Share, in a fold below the link. */
 
 import type { ReactElement } from 'react'
-import type { Edition } from '../../../sharing/links/students-steps.ts'
+import type { Disclosure } from '../../../sharing/links/students-steps.ts'
 import { isTyped } from '../../../simulation/trace/run-inputs.ts'
 import { Button } from '../../drawing/controls/button.tsx'
 import { download } from '../../drawing/controls/download.ts'
@@ -29,12 +29,12 @@ interface Props {
   readonly page: string
   /** The link that is shared. */
   readonly url: string
-  readonly edition: Edition
+  readonly disclosure: Disclosure
   /** Whether the fold is open at first. */
   readonly isOpen: boolean
 }
 
-export function Exports({ page, url, edition, isOpen }: Props): ReactElement {
+export function Exports({ page, url, disclosure, isOpen }: Props): ReactElement {
   const { getState } = useAppStore()
   const tasks = useTask()
   const { status, start } = tasks
@@ -48,7 +48,7 @@ export function Exports({ page, url, edition, isOpen }: Props): ReactElement {
     (extension: keyof typeof FILES): Task =>
     async () => {
       const name = `${fileStem(getState())}.${extension}`
-      download(name, await FILES[extension](getState(), edition))
+      download(name, await FILES[extension](getState(), disclosure))
       return `${name} was sent to your downloads.`
     }
   const subject =
@@ -64,7 +64,7 @@ export function Exports({ page, url, edition, isOpen }: Props): ReactElement {
         {button('Save as PNG', save('png'))}
       </div>
       <p className="share-warning">{omittedFromPages(getState())}</p>
-      <PagesRow page={page} edition={edition} tasks={tasks} />
+      <PagesRow page={page} disclosure={disclosure} tasks={tasks} />
       <p className="share-warning">{omittedFromFile(getState())}</p>
       {isAssessed(getState()) ? null : (
         <div className="row">

@@ -3,7 +3,7 @@
 import { fileStemOf, slugOf } from '../../../scenario/document/file-names.ts'
 import { DOCUMENT_BYTES_MAX } from '../../../scenario/document/loading/load.ts'
 import { withSession } from '../../../scenario/document/with-session.ts'
-import { type Edition, WITHOUT_NOTES } from '../../../sharing/links/students-steps.ts'
+import { type Disclosure, WITHOUT_NOTES } from '../../../sharing/links/students-steps.ts'
 import { isTyped } from '../../../simulation/trace/run-inputs.ts'
 import { scenarioFile } from '../../authoring/own-scenario/scenario-file.ts'
 import type { AppState, RunView } from '../../store/app-state.ts'
@@ -80,10 +80,10 @@ export const FILES = {
     )
     return collect(traceEvents(trace, setup), 'application/json')
   },
-  async json(state, edition = WITHOUT_NOTES) {
-    return collect([scenarioText(studentsScenario(state, edition))], 'application/json')
+  async json(state, disclosure = WITHOUT_NOTES) {
+    return collect([scenarioText(studentsScenario(state, disclosure))], 'application/json')
   },
-} satisfies Record<string, (state: AppState, edition: Edition) => Promise<Blob>>
+} satisfies Record<string, (state: AppState, disclosure: Disclosure) => Promise<Blob>>
 
 export const fileStem = ({ document, ownScenario }: AppState): string =>
   ownScenario || !document ? slugOf(ownScenario?.title ?? '') : fileStemOf(document)

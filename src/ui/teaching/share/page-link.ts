@@ -2,7 +2,7 @@
 import { TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
 import type { OwnLecture } from '../../../sharing/links/lecture.ts'
 import { encodeLink } from '../../../sharing/links/link.ts'
-import type { Edition } from '../../../sharing/links/students-steps.ts'
+import type { Disclosure } from '../../../sharing/links/students-steps.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { partHere } from '../../store/story/lecture-part.ts'
 import { pageOnScreen } from '../lecture/outline-here.ts'
@@ -10,27 +10,27 @@ import { editedLessonHere } from './deck/deck-contents.ts'
 import { LARGE_QR_MAX_LENGTH } from './qr-code.tsx'
 import { forStudents, isPrivatePage, linkOnScreen, withoutLecture } from './students-work.ts'
 
-/** An export turns the pages of the students' edition, so it has only those notes that the teacher has chosen to give. */
-const AS_WALKED: Edition = { hasNotes: true }
+/** An export turns the pages of the students' copy, so it has only those notes that the teacher has chosen to give. */
+const AS_WALKED: Disclosure = { hasNotes: true }
 
-function linkWith(state: AppState, lecture: OwnLecture | null, edition: Edition): string {
+function linkWith(state: AppState, lecture: OwnLecture | null, disclosure: Disclosure): string {
   // Only the lecture knows which own steps are skipped, so it is left out last.
   const own = linkOnScreen({ ...state, lecture: lecture ?? state.lecture })
   if (!own) return ''
-  const link = forStudents(own, edition)
+  const link = forStudents(own, disclosure)
   return encodeLink(lecture ? link : withoutLecture(link))
 }
 
 /** Opens what is on screen, in its lesson as the lecturer has trimmed and reworded it. `site` is the site's address. */
-export function addressInLesson(site: string, state: AppState, edition = AS_WALKED): string {
+export function addressInLesson(site: string, state: AppState, disclosure = AS_WALKED): string {
   const [lessons = [], here] = [editedLessonHere(state)?.lessons, partHere(state)]
   const index = here ? lessons.indexOf(here) : -1
-  return site + linkWith(state, index < 0 ? null : { title: '', lessons, index }, edition)
+  return site + linkWith(state, index < 0 ? null : { title: '', lessons, index }, disclosure)
 }
 
 /** The same, unless that is too long for a QR code. It then opens a lecture of this one page, with the lecturer's words, if students get that page. */
-export function addressOfPage(site: string, state: AppState, edition = AS_WALKED): string {
-  const whole = addressInLesson(site, state, edition)
+export function addressOfPage(site: string, state: AppState, disclosure = AS_WALKED): string {
+  const whole = addressInLesson(site, state, disclosure)
   const [part, from] = [partHere(state), pageOnScreen(state)]
   if (whole.length <= LARGE_QR_MAX_LENGTH || !part || !from || !editedLessonHere(state))
     return whole
@@ -39,5 +39,5 @@ export function addressOfPage(site: string, state: AppState, edition = AS_WALKED
   const before = pages[pages.indexOf(from) + 1]
   const words = (part.words ?? []).filter(({ page }) => page === from)
   const page = { title: part.title, link: part.link, from, ...(before && { before }), words }
-  return site + linkWith(state, { title: '', lessons: [page], index: 0 }, edition)
+  return site + linkWith(state, { title: '', lessons: [page], index: 0 }, disclosure)
 }

@@ -1,6 +1,6 @@
 /** The buttons of Share that export slides and a handout, the ticks that they share, and the progress of the slides. */
 import { type ReactElement, useEffect, useRef, useState } from 'react'
-import type { Edition } from '../../../sharing/links/students-steps.ts'
+import type { Disclosure } from '../../../sharing/links/students-steps.ts'
 import { Button } from '../../drawing/controls/button.tsx'
 import { canMap, showsMap } from '../../store/changes/what-if.ts'
 import { useAppStore } from '../../store/context.ts'
@@ -11,11 +11,11 @@ import type { Task, Tasks } from './use-task.ts'
 
 interface Props {
   readonly page: string
-  readonly edition: Edition
+  readonly disclosure: Disclosure
   readonly tasks: Tasks
 }
 
-export function PagesRow({ page, edition: given, tasks }: Props): ReactElement {
+export function PagesRow({ page, disclosure: given, tasks }: Props): ReactElement {
   const { getState } = useAppStore()
   const [progress, setProgress] = useState<{ message: string; share: number } | null>(null)
   const [parts, setParts] = useState(() => ({
@@ -32,7 +32,7 @@ export function PagesRow({ page, edition: given, tasks }: Props): ReactElement {
   }, [isExporting])
   const lecture = lectureHere(getState())
   const whole = parts.lecture ? lecture : null
-  const edition = { hasNotes: parts.notes && given.hasNotes }
+  const disclosure = { hasNotes: parts.notes && given.hasNotes }
   const end = (): void => {
     // Cancel is about to disappear, and must not take the focus with it.
     if (bar.current?.contains(document.activeElement)) pressed.current?.focus()
@@ -51,7 +51,7 @@ export function PagesRow({ page, edition: given, tasks }: Props): ReactElement {
           failedToLoad,
         )
         const contents = { hasCases: parts.map, hasAnswers: parts.answers, hasNotes: parts.notes }
-        const request = { page, edition, ...contents, signal, report }
+        const request = { page, disclosure, ...contents, signal, report }
         return await (whole ? exportLecture(whole, request) : exportLesson(getState(), request))
       } finally {
         if (!signal.aborted) end()
@@ -60,7 +60,7 @@ export function PagesRow({ page, edition: given, tasks }: Props): ReactElement {
   const print: Task = async (signal) => {
     const { printHandout } = await import('./print-handout.tsx').catch(failedToLoad)
     const { answers, map } = parts
-    await printHandout(whole ?? getState(), { page, edition, ...parts }, signal)
+    await printHandout(whole ?? getState(), { page, disclosure, ...parts }, signal)
     const lacksMap = map && !answers && getState().document?.story.some(({ ask }) => ask)
     const reason = lacksMap ? ' It has no cases, because they would answer its questions.' : ''
     const gaps = answers ? '' : ' It marks any step that it leaves out to protect an answer.'

@@ -5,7 +5,7 @@ import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import type { LectureContents } from '../../../sharing/links/lecture.ts'
 import { linkOfPart } from '../../../sharing/links/lecture-pages.ts'
-import type { Edition } from '../../../sharing/links/students-steps.ts'
+import type { Disclosure } from '../../../sharing/links/students-steps.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { loadPlotsHere } from '../../store/pictures/step-focus.ts'
 import { lessonStarts } from '../../store/story/lecture-part.ts'
@@ -25,12 +25,12 @@ import { type WalkedLesson, walkLesson } from './walk-lesson.ts'
 interface Request extends HandoutParts {
   /** The address of the site. */
   readonly page: string
-  readonly edition: Edition
+  readonly disclosure: Disclosure
 }
 
 async function lessonSection(
   lesson: WalkedLesson,
-  { page, edition: _, ...parts }: Request,
+  { page, disclosure: _, ...parts }: Request,
   signal: AbortSignal,
   { kind }: AppState['whatIf'] = lesson.start.whatIf,
 ): Promise<ReactElement> {
@@ -113,7 +113,7 @@ async function lessonSections(
   request: Request,
   signal: AbortSignal,
 ): Promise<ReactElement[]> {
-  const source = await studentsLesson(state, request.edition)
+  const source = await studentsLesson(state, request.disclosure)
   if ('lessons' in source) return sectionsOf(source, request, signal)
   const lesson = await walkLesson(source, request.answers, signal)
   return [await lessonSection(lesson, request, signal, state.whatIf)]
@@ -127,7 +127,7 @@ export async function printHandout(
 ): Promise<void> {
   const isLecture = 'lessons' in subject
   const sections = await (isLecture
-    ? lectureSections(studentsLecture(subject, request.edition), request, signal)
+    ? lectureSections(studentsLecture(subject, request.disclosure), request, signal)
     : lessonSections(subject, request, signal))
   signal.throwIfAborted()
   const holder = document.body.appendChild(document.createElement('article'))

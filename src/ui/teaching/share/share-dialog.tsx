@@ -3,8 +3,8 @@
 import { type ReactElement, useId, useMemo, useState } from 'react'
 import { fitsLink, tooManyFaults } from '../../../sharing/links/interventions.ts'
 import { decodeLink, encodeLink } from '../../../sharing/links/link.ts'
-import { withoutScenarioId } from '../../../sharing/links/students-edition.ts'
-import { type Edition, WITHOUT_NOTES } from '../../../sharing/links/students-steps.ts'
+import { withoutScenarioId } from '../../../sharing/links/students-copy.ts'
+import { type Disclosure, WITHOUT_NOTES } from '../../../sharing/links/students-steps.ts'
 import { ShareNote } from '../../authoring/protocol/share-note.tsx'
 import { Dialog } from '../../site/dialogs/dialog.tsx'
 import type { AppState } from '../../store/app-state.ts'
@@ -22,7 +22,7 @@ import { Exports } from './exports.tsx'
 import { fromStart } from './from-start.ts'
 import { linkToStart } from './lecture-link.ts'
 import { LinkField } from './link-field.tsx'
-import { OwnEdition } from './own-edition.tsx'
+import { OwnCopy } from './own-copy.tsx'
 import { addressOfPage } from './page-link.ts'
 import { ProjectedCode } from './projected-code.tsx'
 import { LARGE_QR_MAX_LENGTH, ShareCode } from './qr-code.tsx'
@@ -58,14 +58,14 @@ export const sharedState = (state: AppState): AppState =>
   isAuthorsChallenge(state) || isPrivatePage(state) ? state : forHandingIn(state)
 
 /** The link for students. */
-export function sharedLink(state: AppState, isFromStart: boolean, edition: Edition): string {
+export function sharedLink(state: AppState, isFromStart: boolean, disclosure: Disclosure): string {
   const [{ document, lecture }, here] = [state, linkOnScreen(state)]
   if (!document || !here) return ''
   if (isFromStart && isSession(state))
-    return encodeLink(forStudents(emptySessionLink(state, here), edition))
-  const ofLecture = isFromStart && lecture && linkToStart(studentsLecture(lecture, edition))
+    return encodeLink(forStudents(emptySessionLink(state, here), disclosure))
+  const ofLecture = isFromStart && lecture && linkToStart(studentsLecture(lecture, disclosure))
   const link = isFromStart ? fromStart(here, document, mainInputs(state, document)) : here
-  return ofLecture || encodeLink(forStudents(link, edition))
+  return ofLecture || encodeLink(forStudents(link, disclosure))
 }
 
 export function linkToReplay(state: AppState): string {
@@ -121,7 +121,7 @@ export function linkContents(state: AppState, isFromStart: boolean, isPage: bool
   return `${problem}${contents}${state.lecture ? ` It also holds the lecture. ${LATER_EDITS}` : ''}`
 }
 
-/** `ownLink` is the teacher's edition, or null if students get the same. */
+/** `ownLink` is the teacher's copy, or null if students get the same. */
 function privatePartsOf(state: AppState): { ownLink: string | null; hasNotes: boolean } {
   // A scenario's id is of no use in another browser.
   const here = linkOnScreen(state)
@@ -146,11 +146,11 @@ export function ShareDialog(): ReactElement {
   // biome-ignore lint/correctness/useExhaustiveDependencies: an edit may load after the dialog has opened
   const state = useMemo(() => sharedState(getState()), [getState, document, ownScenario])
   const [start, setStart] = useState(() => usualStart(state))
-  const [edition, setEdition] = useState<Edition>(WITHOUT_NOTES)
+  const [disclosure, setDisclosure] = useState<Disclosure>(WITHOUT_NOTES)
   const link = useMemo(
     () =>
-      start === 'replay' ? linkToReplay(state) : sharedLink(state, start === 'start', edition),
-    [state, start, edition],
+      start === 'replay' ? linkToReplay(state) : sharedLink(state, start === 'start', disclosure),
+    [state, start, disclosure],
   )
   const { ownLink, hasNotes } = useMemo(() => privatePartsOf(state), [state])
   const decoded = useMemo(() => decodeLink(link), [link])
@@ -162,7 +162,7 @@ export function ShareDialog(): ReactElement {
   const [isForClass, setForClass] = useState(state.presenting)
   const { lecture } = state
   const isOnePage = state.lecture !== null && url.length > LARGE_QR_MAX_LENGTH
-  const projected = isOnePage && isForClass ? addressOfPage(page, state, edition) : url
+  const projected = isOnePage && isForClass ? addressOfPage(page, state, disclosure) : url
   // If no code can open this run, the whole dialog says why.
   if (isForClass && fits && (decoded.ok || isOnePage) && projected.length <= LARGE_QR_MAX_LENGTH)
     return (
@@ -193,8 +193,8 @@ export function ShareDialog(): ReactElement {
             <label className="tick">
               <input
                 type="checkbox"
-                checked={edition.hasNotes}
-                onChange={({ target }) => setEdition({ hasNotes: target.checked })}
+                checked={disclosure.hasNotes}
+                onChange={({ target }) => setDisclosure({ hasNotes: target.checked })}
               />
               Give students your notes
             </label>
@@ -207,15 +207,15 @@ export function ShareDialog(): ReactElement {
           {lecture && (!decoded.ok || url.length > LONG_LINK) ? (
             <SaveButton
               label="Save the students’ file"
-              save={() => saveStudentsLecture(studentsLecture(lecture, edition))}
+              save={() => saveStudentsLecture(studentsLecture(lecture, disclosure))}
             />
           ) : null}
         </div>
         <ShareCode url={url} warning={WARNINGS[reachOf(page)]} />
       </div>
       {/* In Present, the lecturer has already asked for the exports. */}
-      <Exports page={page} url={url} edition={edition} isOpen={state.presenting} />
-      {ownLink === null ? null : <OwnEdition page={page} link={ownLink} />}
+      <Exports page={page} url={url} disclosure={disclosure} isOpen={state.presenting} />
+      {ownLink === null ? null : <OwnCopy page={page} link={ownLink} />}
     </Dialog>
   )
 }

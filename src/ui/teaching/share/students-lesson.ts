@@ -1,6 +1,6 @@
 import { type LectureContents, lecturePart } from '../../../sharing/links/lecture.ts'
 import { encodeLink } from '../../../sharing/links/link.ts'
-import type { Edition } from '../../../sharing/links/students-steps.ts'
+import type { Disclosure } from '../../../sharing/links/students-steps.ts'
 import type { AppState, Opening } from '../../store/app-state.ts'
 import { stepsOfActions } from '../lecture/action-steps.ts'
 import { rowsOfSteps } from '../lecture/new-steps.ts'
@@ -19,7 +19,7 @@ import { openingOnScreen } from './walk-lesson.ts'
 /** The lesson on screen as students get it: its parts if a lecture has changed it, or else its start. A teacher's challenge is one part. */
 export async function studentsLesson(
   own: AppState,
-  edition: Edition,
+  disclosure: Disclosure,
 ): Promise<LectureContents | Opening> {
   if (own.ownScenario && !own.lecture) {
     const rows = await rowsOfSteps(own, await stepsOfActions(own))
@@ -27,12 +27,14 @@ export async function studentsLesson(
     return { title: rows[0].part.title, lessons: runsOfRows(rows).map(partOfRun) }
   }
   const edited = lessonWithOwnPages(own)
-  if (edited) return studentsLecture(edited, edition)
-  const state = studentsScenario(own, edition)
+  if (edited) return studentsLecture(edited, disclosure)
+  const state = studentsScenario(own, disclosure)
   const link = linkOnScreen(own)
   if (!state.document || !link) throw new Error('No lesson is open.')
   if (state.annotation?.challenge && link.challenge !== undefined) {
-    const start = withoutLecture(fromStart(forStudents(link, edition), state.document, undefined))
+    const start = withoutLecture(
+      fromStart(forStudents(link, disclosure), state.document, undefined),
+    )
     const { title } = state.document
     return { title, lessons: [lecturePart(title, encodeLink(start))] }
   }

@@ -1,4 +1,4 @@
-/** The students' edition of what is on screen, from which every link and export of Share is made. */
+/** The students' copy of what is on screen, from which every link and export of Share is made. */
 
 import type { LectureContents } from '../../../sharing/links/lecture.ts'
 import { CARRIER } from '../../../sharing/links/payloads.ts'
@@ -6,21 +6,21 @@ import type { LinkState } from '../../../sharing/links/state.ts'
 import {
   lectureForStudents,
   showsPrivatePage,
-  studentsEdition,
-} from '../../../sharing/links/students-edition.ts'
-import type { Edition } from '../../../sharing/links/students-steps.ts'
+  studentsCopy,
+} from '../../../sharing/links/students-copy.ts'
+import type { Disclosure } from '../../../sharing/links/students-steps.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { linkStateOf, withAnnotation } from '../../store/links/link.ts'
 import '../../store/links/own-document.ts'
 
-/** The teacher's edition. Null if no scenario is open. */
+/** The teacher's copy. Null if no scenario is open. */
 export function linkOnScreen(state: AppState): LinkState | null {
   const { document, inputs } = state
   return document && inputs && linkStateOf({ ...state, document, inputs })
 }
 
-export const forStudents = (link: LinkState, edition: Edition): LinkState =>
-  studentsEdition(CARRIER, link, edition)
+export const forStudents = (link: LinkState, disclosure: Disclosure): LinkState =>
+  studentsCopy(CARRIER, link, disclosure)
 
 export function isPrivatePage(state: AppState): boolean {
   const link = linkOnScreen(state)
@@ -29,14 +29,14 @@ export function isPrivatePage(state: AppState): boolean {
 
 export const studentsLecture = <Lecture extends LectureContents>(
   { id, ...lecture }: Lecture,
-  edition: Edition,
-): Omit<Lecture, 'id'> => ({ ...lecture, ...lectureForStudents(CARRIER, lecture, edition) })
+  disclosure: Disclosure,
+): Omit<Lecture, 'id'> => ({ ...lecture, ...lectureForStudents(CARRIER, lecture, disclosure) })
 
 const PRIVATE_PAGE =
   'Students do not get this page, so it cannot be copied or exported. Go to another page first.'
 
-/** The state with the students' edition of its scenario, for an export that begins the scenario again. */
-export function studentsScenario(state: AppState, edition: Edition): AppState {
+/** The state with the students' copy of its scenario, for an export that begins the scenario again. */
+export function studentsScenario(state: AppState, disclosure: Disclosure): AppState {
   const own = linkOnScreen(state)
   if (!own || !state.document || !(own.annotation ?? own.document)) return state
   if (own.annotation && showsPrivatePage(CARRIER, own)) throw new Error(PRIVATE_PAGE)
@@ -44,7 +44,7 @@ export function studentsScenario(state: AppState, edition: Edition): AppState {
     document,
     annotation = null,
     inputs,
-  } = forStudents(own.annotation ? own : withoutLecture(own), edition)
+  } = forStudents(own.annotation ? own : withoutLecture(own), disclosure)
   const base = state.base ?? { document: state.document, authored: state.authored }
   const result = withAnnotation({ ...base, ...(document && { document }) }, annotation)
   if (!result.ok) throw new Error(result.sentence)

@@ -6,7 +6,7 @@ import { paragraphsOf } from '../../../../base/marked-text.ts'
 import { slugOf } from '../../../../scenario/document/file-names.ts'
 import type { LectureContents, LecturePart } from '../../../../sharing/links/lecture.ts'
 import { linkOfPart } from '../../../../sharing/links/lecture-pages.ts'
-import type { Edition } from '../../../../sharing/links/students-steps.ts'
+import type { Disclosure } from '../../../../sharing/links/students-steps.ts'
 import { download } from '../../../drawing/controls/download.ts'
 import type { AppState } from '../../../store/app-state.ts'
 import { titleHere } from '../../../store/own-scenario.ts'
@@ -35,7 +35,7 @@ export interface DeckRequest {
   readonly hasAnswers: boolean
   /** Whether the slides have speaker's notes. */
   readonly hasNotes: boolean
-  readonly edition: Edition
+  readonly disclosure: Disclosure
   readonly signal: AbortSignal
   /** `share` is the part of the work that is done, from 0 to 1. */
   readonly report: (message: string, share: number) => void
@@ -130,7 +130,7 @@ export async function exportLesson(state: AppState, request: DeckRequest): Promi
   const { document } = state
   if (!document) throw new Error('No lesson is open.')
   const deck = new Deck(titleHere(state) ?? document.title, colourOf)
-  const source = await studentsLesson(state, request.edition)
+  const source = await studentsLesson(state, request.disclosure)
   if ('lessons' in source)
     return save(deck, fileStem(state), await addParts(deck, source, request), request)
   const report = (share: number): void => request.report('Making the slides…', share)
@@ -158,7 +158,7 @@ function contentsSlide(lecture: DeckLecture, page: string): Slide {
 }
 
 export async function exportLecture(own: DeckLecture, request: DeckRequest): Promise<string> {
-  const lecture = studentsLecture(own, request.edition)
+  const lecture = studentsLecture(own, request.disclosure)
   const { path: _, ...contents } = lecture
   const page = pageOf(lecture, request.page)
   const deck = new Deck(lecture.title, colourOf)

@@ -1,5 +1,5 @@
 /**
- * A teacher's work has two editions. The teacher's is what the browser stores. The students' has no notes, no skipped page of
+ * A teacher's work has two copies. The teacher's is what the browser stores. The students' has no notes, no skipped page of
  * the teacher's own and nothing that gives a challenge away, and is what every link and export holds by default.
  */
 
@@ -11,7 +11,7 @@ import type { Carrier } from './payloads.ts'
 import { type LinkState, USUAL_VIEW } from './state.ts'
 import { challengeForStudents } from './students-challenge.ts'
 import { atRenamedStep, partForStudents, type StudentsPart } from './students-lecture.ts'
-import { type Edition, pagesOfSteps, stepsForStudents } from './students-steps.ts'
+import { type Disclosure, pagesOfSteps, stepsForStudents } from './students-steps.ts'
 
 type Parts = readonly (StudentsPart | null)[]
 
@@ -21,13 +21,13 @@ const knownParts = cached((_: readonly LecturePart[]) => new Map<boolean, Parts>
 function partsForStudents(
   carrier: Carrier,
   lessons: readonly LecturePart[],
-  edition: Edition,
+  disclosure: Disclosure,
 ): Parts {
   const known = knownParts(lessons)
   const parts =
-    known.get(edition.hasNotes) ??
-    lessons.map((part) => partForStudents(carrier, part, lessons, edition))
-  known.set(edition.hasNotes, parts)
+    known.get(disclosure.hasNotes) ??
+    lessons.map((part) => partForStudents(carrier, part, lessons, disclosure))
+  known.set(disclosure.hasNotes, parts)
   return parts
 }
 
@@ -37,8 +37,8 @@ const partsOf = (parts: Parts): LecturePart[] => parts.flatMap((each) => each?.p
 export const lectureForStudents = (
   carrier: Carrier,
   { title, lessons }: LectureContents,
-  edition: Edition,
-): LectureContents => ({ title, lessons: partsOf(partsForStudents(carrier, lessons, edition)) })
+  disclosure: Disclosure,
+): LectureContents => ({ title, lessons: partsOf(partsForStudents(carrier, lessons, disclosure)) })
 
 /** The link that opens a lecture at its first page. Null if the link of that part is damaged. */
 export function startOfLecture(carrier: Carrier, contents: LectureContents): LinkState | null {
@@ -59,10 +59,10 @@ export function showsPrivatePage(carrier: Carrier, link: LinkState): boolean {
   return !isOwnPageLink(own) && isSkippedIn(part, page?.step ?? step ?? '')
 }
 
-function withoutNotes(link: LinkState, edition: Edition): LinkState {
+function withoutNotes(link: LinkState, disclosure: Disclosure): LinkState {
   const { annotation: written } = link
   if (!written || written.challenge) return link
-  const { annotation } = stepsForStudents(written, pagesOfSteps(written), edition)
+  const { annotation } = stepsForStudents(written, pagesOfSteps(written), disclosure)
   return annotation === written ? link : { ...link, annotation }
 }
 
@@ -85,12 +85,16 @@ export function withoutScenarioId(link: LinkState): LinkState {
 }
 
 /** A link to a page that students do not get leads to the lecture's first page instead. */
-export function studentsEdition(carrier: Carrier, given: LinkState, edition: Edition): LinkState {
+export function studentsCopy(
+  carrier: Carrier,
+  given: LinkState,
+  disclosure: Disclosure,
+): LinkState {
   const link = challengeForStudents(withoutScenarioId(given))
-  if (!link.lecture) return withoutNotes(link, edition)
+  if (!link.lecture) return withoutNotes(link, disclosure)
   const { lessons, index } = link.lecture
-  const parts = partsForStudents(carrier, lessons, edition)
-  const contents = lectureForStudents(carrier, link.lecture, edition)
+  const parts = partsForStudents(carrier, lessons, disclosure)
+  const contents = lectureForStudents(carrier, link.lecture, disclosure)
   const here = parts[index]
   const hasSteps = link.annotation !== undefined && !link.annotation.challenge
   const hasLostStep = hasSteps && link.step !== undefined && !here?.pages?.has(link.step)

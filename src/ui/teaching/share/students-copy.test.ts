@@ -133,7 +133,7 @@ async function tabOfTeacher(prepare = () => undefined) {
   return { ...user, browser, turn }
 }
 
-test('the address has the students’ edition, and a reload or Back restores the teacher’s', async () => {
+test('the address has the students’ copy, and a reload or Back restores the teacher’s', async () => {
   const tab = await tabOfTeacher()
   await tab.turn()
   await tab.turn()
@@ -151,7 +151,7 @@ test('the address has the students’ edition, and a reload or Back restores the
   expect(storedLectures()).toEqual([])
 })
 
-test('a history that refuses the teacher’s edition leaves it in the address, and the page says so', async () => {
+test('a history that refuses the teacher’s copy leaves it in the address, and the page says so', async () => {
   const tab = await tabOfTeacher(() => {
     for (const name of ['pushState', 'replaceState']) {
       const write = history[name]
@@ -175,7 +175,7 @@ test('the way back from another screen can be copied without giving anything awa
   expect(marksIn(teacher.state().origin.link)).toContain('SECRETexplanation')
 })
 
-test('a teacher’s edition that is edited in another browser keeps its id and its title', async () => {
+test('a teacher’s copy that is edited in another browser keeps its id and its title', async () => {
   const teacher = await teacherAt(1)
   await teacher.edit((rows) => rows)
   expect(storedLectures()).toMatchObject([{ id: 'private', title: 'Week 7' }])

@@ -8,7 +8,7 @@ import { code, codeText } from './protocol-page.ts'
 
 test.use({ reducedMotion: 'reduce' })
 
-test('on a borrowed computer, every way out gives the students’ edition, and a reload the teacher’s', async ({
+test('on a borrowed computer, every way out gives the students’ copy, and a reload the teacher’s', async ({
   app,
   page,
 }) => {

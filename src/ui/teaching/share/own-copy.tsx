@@ -1,4 +1,4 @@
-/** The teacher's edition in Share: a link, and for a lecture a file, that hold everything. */
+/** The teacher's copy in Share: a link, and for a lecture a file, that hold everything. */
 
 import type { ReactElement } from 'react'
 import { decodeLink } from '../../../sharing/links/link.ts'
@@ -13,7 +13,7 @@ interface Props {
   readonly link: string
 }
 
-export function OwnEdition({ page, link }: Props): ReactElement {
+export function OwnCopy({ page, link }: Props): ReactElement {
   const { lecture } = useAppStore().getState()
   return (
     <details className="drawer share-exports">
