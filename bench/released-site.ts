@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 
 /** The release that the benchmarks compare with. */
-export const RELEASE = { version: '1.9.0', commit: '9fa5958c' }
+export const RELEASE = { version: '1.10.0', commit: '5e2909d0' }
 
 /** A temporary copy of the release from Git's history, or of the working tree. It has today's packages, and no caches. */
 export function checkout(source: 'release' | 'working tree'): string {
