@@ -13,14 +13,8 @@ import { CHALLENGES, openChallenge } from '../../ui/teaching/annotate/stored-cha
 import { recalledHistory, useEdits } from '../../ui/teaching/lecture/edit-history.ts'
 import { followStorage, openOwnLecture, undoOrRedo } from '../../ui/teaching/lecture/editing.ts'
 import { LECTURES } from '../../ui/teaching/lecture/stored-lecture.ts'
-import {
-  type Action,
-  fakeStorage,
-  type Tab,
-  TEACHERS_ACTIONS,
-  teacherTab,
-  type Walk,
-} from './teacher-walk.ts'
+import { newStorage } from './storage.ts'
+import { type Action, type Tab, TEACHERS_ACTIONS, teacherTab, type Walk } from './teacher-walk.ts'
 
 /** The version of everything that is stored, by its id. */
 export const storedVersions = (): Record<string, string> =>
@@ -55,7 +49,7 @@ const visited = new WeakMap<Walk, { own: string; address: string }[]>()
 async function switchTabs(walk: Walk): Promise<void> {
   const other = otherTabs.get(walk)
   otherTabs.set(walk, { tab: walk.tab, storage: sessionStorage })
-  globalThis.sessionStorage = other?.storage ?? fakeStorage()
+  globalThis.sessionStorage = other?.storage ?? newStorage()
   useEdits.setState(recalledHistory(), true)
   walk.tab = other?.tab ?? (await reloaded(walk.tab))
   await walk.tab.finish(followStorage(walk.tab.store))

@@ -1,4 +1,5 @@
 /** The address bar, the history and the session storage of one tab, for tests that have no browser. */
+import { newStorage } from './storage.ts'
 
 type Install = (name: string, value: unknown) => unknown
 
@@ -25,17 +26,12 @@ export class FakeBrowser {
     }
     // A browser moves only after the script that asks for it has ended.
     const go = (by: number): unknown => setTimeout(() => this.go(by), 10)
-    const stored = new Map<string, string>()
     install('location', { pathname: '/', search: '', hash: '' })
     install('history', { state: null, pushState, replaceState, go })
     install('addEventListener', (type, listener) => {
       this.listeners[type] = listener
     })
-    install('sessionStorage', {
-      getItem: (key) => stored.get(key) ?? null,
-      setItem: (key, value) => stored.set(key, value),
-      removeItem: (key) => stored.delete(key),
-    })
+    install('sessionStorage', newStorage())
   }
 
   send(type: string): void {

@@ -7,12 +7,6 @@ import { readLink } from '../../ui/store/links/link.ts'
 import { revisit } from '../../ui/store/links/revisiting.ts'
 import { testPage } from './page.ts'
 
-export function newStorage() {
-  const items = new Map()
-  const getItem = (key) => items.get(key) ?? null
-  return { getItem, setItem: items.set.bind(items), removeItem: items.delete.bind(items) }
-}
-
 export function scenarioTab({ plays = true } = {}) {
   const page = testPage(libraryDocument, { plays })
   const { store, state, act, finish } = page

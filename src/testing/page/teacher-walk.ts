@@ -20,24 +20,12 @@ import { describeOwnPage, rewordRow } from '../../ui/teaching/lecture/rewording.
 import { moveRow, skipRow } from '../../ui/teaching/lecture/row-edits.ts'
 import { useLecture } from '../../ui/teaching/lecture/stored-lecture.ts'
 import { lecturer } from './lecturer.ts'
-
-export function fakeStorage() {
-  const items = new Map<string, string>()
-  return {
-    getItem: (key) => items.get(key) ?? null,
-    setItem: (key, value) => void items.set(key, value),
-    removeItem: (key) => void items.delete(key),
-    key: (index) => [...items.keys()][index] ?? null,
-    get length() {
-      return items.size
-    },
-  }
-}
+import { newStorage } from './storage.ts'
 
 /** Gives the test a browser that has stored nothing. `install` is `vi.stubGlobal`. */
 export function emptyBrowser(install): void {
-  install('localStorage', fakeStorage())
-  install('sessionStorage', fakeStorage())
+  install('localStorage', newStorage())
+  install('sessionStorage', newStorage())
   install('matchMedia', () => ({ matches: false }))
   useLecture.setState(useLecture.getInitialState())
 }

@@ -6,6 +6,7 @@ import { readLink } from '../../ui/store/links/link.ts'
 import { readLecture } from '../../ui/teaching/lecture/lecture-file.ts'
 import { storedLectures } from '../../ui/teaching/lecture/stored-lecture.ts'
 import { testPage } from '../page/page.ts'
+import { storageWith } from '../page/storage.ts'
 import { assignmentFacts, markFacts } from './assignment-facts.ts'
 import { corpus } from './corpus.ts'
 import { giveLecture, outlineOf } from './lecture-facts.ts'
@@ -28,7 +29,7 @@ describe.for(corpus('outlines'))('the lecture “$title” of $release', (entry)
     address: async () => (await openingOf(entry.address)).lecture,
     file: () => readLecture(entry.file).lecture,
     storage() {
-      vi.stubGlobal('localStorage', { getItem: (key) => entry.localStorage[key] ?? null })
+      vi.stubGlobal('localStorage', storageWith(entry.localStorage))
       return storedLectures().find(({ title }) => title === entry.title)
     },
   }

@@ -8,6 +8,7 @@ import { readLink } from '../../ui/store/links/link.ts'
 import { readPreference, wasPresenting } from '../../ui/store/memory.ts'
 import { readProgress } from '../../ui/store/progress.ts'
 import { createAppStore } from '../../ui/store/store.ts'
+import { storageWith } from '../page/storage.ts'
 import { corpus, findMissing, recordsHash } from './corpus.ts'
 import { drawnIn, factsOf, keptSandboxAfter, stateAt } from './screen-facts.ts'
 
@@ -20,11 +21,8 @@ vi.unstubAllGlobals()
 afterEach(() => vi.unstubAllGlobals())
 
 function restore(entry) {
-  for (const name of ['localStorage', 'sessionStorage']) {
-    const keys = Object.keys(entry[name])
-    const getItem = (key) => entry[name][key] ?? null
-    vi.stubGlobal(name, { getItem, key: (i) => keys[i], length: keys.length })
-  }
+  for (const name of ['localStorage', 'sessionStorage'])
+    vi.stubGlobal(name, storageWith(entry[name]))
 }
 
 test.each(corpus('preferences'))('the preferences of $release are restored: $state', (entry) => {

@@ -3,6 +3,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { readLecture } from '../../ui/teaching/lecture/lecture-file.ts'
 import { testPage } from '../page/page.ts'
+import { storageWith } from '../page/storage.ts'
 import { corpus, findMissing } from './corpus.ts'
 import { pageAt, stateAt } from './screen-facts.ts'
 import { lecturePart, teachersPages, toNextPart } from './teaching-facts.ts'
@@ -66,7 +67,7 @@ describe.for(corpus('lectures'))('the lecture of $release', (entry) => {
   })
 
   test('it is read from the storage beside the other lectures, and opens every part', async () => {
-    vi.stubGlobal('localStorage', { getItem: (key) => entry.localStorage[key] ?? null })
+    vi.stubGlobal('localStorage', storageWith(entry.localStorage))
     listeners.get('storage')({ key: 'lectures' })
     const { entries: lectures, contents } = useLecture.getState()
     expect(lectures.map(({ title }) => title)).toEqual(entry.titles)

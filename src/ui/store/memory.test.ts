@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { fixtureDocument } from '../../testing/fixtures/scenarios.ts'
+import { newStorage } from '../../testing/page/storage.ts'
 import { wasPresenting } from './memory.ts'
 import { createAppStore } from './store.ts'
 
@@ -9,12 +10,7 @@ afterEach(() => vi.unstubAllGlobals())
 test.each(['gallery', 'openLab'] as const)(
   'who leaves for the %s presents no more, also when the page is loaded anew',
   (leave) => {
-    const kept = new Map<string, string>()
-    vi.stubGlobal('sessionStorage', {
-      getItem: (key: string) => kept.get(key) ?? null,
-      setItem: (key: string, value: string) => kept.set(key, value),
-      removeItem: (key: string) => kept.delete(key),
-    })
+    vi.stubGlobal('sessionStorage', newStorage())
     const { present, [leave]: go } = createAppStore(fixtureDocument).getState()
     present(true)
     expect(wasPresenting()).toBe(true)

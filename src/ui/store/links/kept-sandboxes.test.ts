@@ -3,6 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { signLink } from '../../../sharing/links/signed.ts'
 import { testPage } from '../../../testing/page/page.ts'
+import { newStorage } from '../../../testing/page/storage.ts'
 import { press } from '../../experimenting/sandbox/pressing.ts'
 import { startAgain } from '../modes/places.ts'
 import { showAnswer } from '../modes/sandbox-answer.ts'
@@ -13,11 +14,7 @@ const stored = new Map<string, string>()
 
 beforeEach(() => {
   stored.clear()
-  vi.stubGlobal('sessionStorage', {
-    getItem: (key: string) => stored.get(key) ?? null,
-    setItem: (key: string, value: string) => stored.set(key, value),
-    removeItem: (key: string) => stored.delete(key),
-  })
+  vi.stubGlobal('sessionStorage', newStorage(stored))
 })
 afterEach(() => vi.unstubAllGlobals())
 

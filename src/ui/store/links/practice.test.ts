@@ -5,6 +5,7 @@ import { entries, libraryDocument } from '../../../scenario/registry/catalogue.t
 import { signLink } from '../../../sharing/links/signed.ts'
 import { answeringRun, cachedPool } from '../../../testing/library/practice-problems.ts'
 import { pageUser, userOf } from '../../../testing/page/page-user.ts'
+import { newStorage } from '../../../testing/page/storage.ts'
 import { command } from '../../../testing/runs/command.ts'
 import { momentOf } from '../../drawing/picture/moment.ts'
 import { Announcements } from '../../lesson/story/announcements.tsx'
@@ -28,11 +29,7 @@ const stored = new Map<string, string>()
 
 beforeEach(() => {
   stored.clear()
-  vi.stubGlobal('sessionStorage', {
-    getItem: (key: string) => stored.get(key) ?? null,
-    setItem: (key: string, value: string) => stored.set(key, value),
-    removeItem: (key: string) => stored.delete(key),
-  })
+  vi.stubGlobal('sessionStorage', newStorage(stored))
 })
 afterEach(() => vi.unstubAllGlobals())
 

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { testPage } from '../../../testing/page/page.ts'
+import { newStorage } from '../../../testing/page/storage.ts'
 import { linkOf, readLink } from '../links/link.ts'
 import { linkToStep } from '../links/plain-links.ts'
 import { isAtTakeaway } from '../modes/mode.ts'
@@ -14,10 +15,7 @@ const KEY = 'one-machine.progress'
 
 beforeEach(() => {
   stored.clear()
-  vi.stubGlobal('localStorage', {
-    getItem: (key) => stored.get(key) ?? null,
-    setItem: (key, value) => stored.set(key, value),
-  })
+  vi.stubGlobal('localStorage', newStorage(stored))
 })
 afterEach(() => vi.unstubAllGlobals())
 

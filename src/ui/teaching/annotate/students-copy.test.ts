@@ -7,7 +7,7 @@ import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { decodeLink, encodeLink } from '../../../sharing/links/link.ts'
 import { challengeForStudents } from '../../../sharing/links/students-challenge.ts'
 import { pageUser, userOf } from '../../../testing/page/page-user.ts'
-import { newStorage } from '../../../testing/page/scenario-author.ts'
+import { newStorage } from '../../../testing/page/storage.ts'
 import { simulator } from '../../../testing/samples/class-lists.ts'
 import { ChallengePane } from '../../lesson/challenge/challenge-pane.tsx'
 import { Items } from '../../site/more/items.tsx'
@@ -43,18 +43,13 @@ beforeEach(() => {
   isFull = false
   vi.stubGlobal('sessionStorage', newStorage())
   vi.stubGlobal('matchMedia', () => ({ matches: false }))
-  vi.stubGlobal('localStorage', {
-    getItem: (key) => items.get(key) ?? null,
-    setItem: (key, value) => {
-      if (isFull) throw new Error('The quota is exceeded.')
-      items.set(key, value)
-    },
-    removeItem: (key) => items.delete(key),
-    key: (index) => [...items.keys()][index],
-    get length() {
-      return items.size
-    },
-  })
+  const storage = newStorage(items)
+  const { setItem } = storage
+  storage.setItem = (key, value) => {
+    if (isFull) throw new Error('The quota is exceeded.')
+    setItem(key, value)
+  }
+  vi.stubGlobal('localStorage', storage)
 })
 afterEach(() => vi.unstubAllGlobals())
 

@@ -8,15 +8,14 @@ import { lecturePart } from '../../../sharing/links/lecture.ts'
 import { checksumOfPage } from '../../../sharing/links/lecture-words.ts'
 import { RandomStream } from '../../../simulation/engine/random.ts'
 import { lecturer, startLink } from '../../../testing/page/lecturer.ts'
+import { newStorage } from '../../../testing/page/storage.ts'
 import { undoChanges } from '../../store/changes/parameter-actions.ts'
 import { isAnswerShown, questionHere } from '../../store/story/questions.ts'
 import { pageHere, pictureHere } from '../../store/story/steps.ts'
 import { openOwnLecture } from './editing.ts'
 
 beforeEach(() => {
-  const items = new Map()
-  const getItem = (key) => items.get(key) ?? null
-  vi.stubGlobal('localStorage', { getItem, setItem: (key, value) => items.set(key, value) })
+  vi.stubGlobal('localStorage', newStorage())
 })
 afterAll(() => vi.unstubAllGlobals())
 

@@ -8,6 +8,7 @@ import { lecturePart } from '../../../sharing/links/lecture.ts'
 import { checksumOfPage } from '../../../sharing/links/lecture-words.ts'
 import { FakeBrowser } from '../../../testing/page/fake-browser.ts'
 import { lecturer, startLink } from '../../../testing/page/lecturer.ts'
+import { newStorage } from '../../../testing/page/storage.ts'
 import { sceneOf } from '../../drawing/picture/scene.ts'
 import { Address } from '../../store/links/address.ts'
 import { pictureRuns } from '../../store/pictures/step-focus.ts'
@@ -31,9 +32,7 @@ import { pageOnScreen } from './outline-here.ts'
 import { moveRow } from './row-edits.ts'
 
 beforeEach(() => {
-  const items = new Map()
-  const getItem = (key) => items.get(key) ?? null
-  vi.stubGlobal('localStorage', { getItem, setItem: (key, value) => items.set(key, value) })
+  vi.stubGlobal('localStorage', newStorage())
 })
 afterEach(() => {
   vi.useRealTimers()

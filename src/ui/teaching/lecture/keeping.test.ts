@@ -3,6 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { lecturePart } from '../../../sharing/links/lecture.ts'
 import { lecturer, startLink } from '../../../testing/page/lecturer.ts'
+import { newStorage } from '../../../testing/page/storage.ts'
 import { linkOf } from '../../store/links/link.ts'
 import { openLectureFile } from './adding.ts'
 import { recalledHistory, useEdits } from './edit-history.ts'
@@ -18,12 +19,6 @@ import { PageList } from './page-list.tsx'
 import { rewordRow } from './rewording.ts'
 import { moveRow, skipRow } from './row-edits.ts'
 import { keepLecture, storedLectures } from './stored-lecture.ts'
-
-function newStorage() {
-  const items = new Map()
-  const getItem = (key) => items.get(key) ?? null
-  return { getItem, setItem: items.set.bind(items), removeItem: items.delete.bind(items) }
-}
 
 beforeEach(() => {
   vi.stubGlobal('localStorage', newStorage())

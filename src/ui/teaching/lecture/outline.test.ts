@@ -7,6 +7,7 @@ import { lecturePart, PARTS_MAX } from '../../../sharing/links/lecture.ts'
 import { decodeLink } from '../../../sharing/links/link.ts'
 import { sweepSize } from '../../../testing/harness/sweep-size.ts'
 import { lecturer, startLink } from '../../../testing/page/lecturer.ts'
+import { newStorage } from '../../../testing/page/storage.ts'
 import { progressLabel } from '../../lesson/story/step.tsx'
 import { entryLinksOf } from '../../store/links/entry-links.ts'
 import { linkOf } from '../../store/links/link.ts'
@@ -26,9 +27,7 @@ import { moveGroup, moveRow, removeRow, skipRow } from './row-edits.ts'
 import { keepLecture, storedLectures } from './stored-lecture.ts'
 
 beforeEach(() => {
-  const items = new Map()
-  const getItem = (key) => items.get(key) ?? null
-  vi.stubGlobal('localStorage', { getItem, setItem: (key, value) => items.set(key, value) })
+  vi.stubGlobal('localStorage', newStorage())
 })
 afterAll(() => vi.unstubAllGlobals())
 

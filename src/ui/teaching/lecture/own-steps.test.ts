@@ -4,6 +4,7 @@ import { TAKEAWAY } from '../../../scenario/document/story/pictures.ts'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { decodeLink, encodeLink } from '../../../sharing/links/link.ts'
 import { lecturer, startLink } from '../../../testing/page/lecturer.ts'
+import { newStorage } from '../../../testing/page/storage.ts'
 import { editIntervention } from '../../store/changes/by-hand.ts'
 import { linkOf } from '../../store/links/link.ts'
 import { openAccount } from '../../store/modes/account.ts'
@@ -20,9 +21,7 @@ import { changeStep } from './own-steps.ts'
 import { moveRow, removeRow } from './row-edits.ts'
 
 beforeEach(() => {
-  const items = new Map()
-  const getItem = (key) => items.get(key) ?? null
-  vi.stubGlobal('localStorage', { getItem, setItem: (key, value) => items.set(key, value) })
+  vi.stubGlobal('localStorage', newStorage())
 })
 afterAll(() => vi.unstubAllGlobals())
 

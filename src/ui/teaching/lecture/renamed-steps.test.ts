@@ -1,5 +1,6 @@
 import { afterAll, expect, test, vi } from 'vitest'
 import { lecturer, startLink } from '../../../testing/page/lecturer.ts'
+import { newStorage } from '../../../testing/page/storage.ts'
 import { typed } from '../../../testing/shell/session.ts'
 import { offersRename, renameMachine } from '../../experimenting/act/rename.ts'
 import { addWhatIsOnScreen } from './adding.ts'
@@ -9,9 +10,7 @@ import { changeStep } from './own-steps.ts'
 afterAll(() => vi.unstubAllGlobals())
 
 test('own pages follow a machine that is renamed in their run', async () => {
-  const items = new Map()
-  const getItem = (key) => items.get(key) ?? null
-  vi.stubGlobal('localStorage', { getItem, setItem: (key, value) => items.set(key, value) })
+  vi.stubGlobal('localStorage', newStorage())
   const user = lecturer()
   const inputs = {
     parameters: { names: 'W1:alice' },

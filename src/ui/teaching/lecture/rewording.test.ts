@@ -12,6 +12,7 @@ import {
   rewordedStep,
 } from '../../../sharing/links/lecture-words.ts'
 import { lecturer, startLink } from '../../../testing/page/lecturer.ts'
+import { newStorage } from '../../../testing/page/storage.ts'
 import { entryLinksOf } from '../../store/links/entry-links.ts'
 import { linkOf } from '../../store/links/link.ts'
 import { figuresOfRun, pageText } from '../../store/story/page-text.ts'
@@ -31,9 +32,7 @@ import {
 import { moveRow } from './row-edits.ts'
 
 beforeEach(() => {
-  const items = new Map()
-  const getItem = (key) => items.get(key) ?? null
-  vi.stubGlobal('localStorage', { getItem, setItem: (key, value) => items.set(key, value) })
+  vi.stubGlobal('localStorage', newStorage())
 })
 afterAll(() => vi.unstubAllGlobals())
 

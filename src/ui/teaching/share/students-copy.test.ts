@@ -12,6 +12,7 @@ import {
 } from '../../../testing/fixtures/private-lecture.ts'
 import { FakeBrowser } from '../../../testing/page/fake-browser.ts'
 import { lecturer, startLink } from '../../../testing/page/lecturer.ts'
+import { newStorage } from '../../../testing/page/storage.ts'
 import { Home } from '../../site/chrome/home.tsx'
 import { Address } from '../../store/links/address.ts'
 import { entryLinksOf } from '../../store/links/entry-links.ts'
@@ -32,9 +33,7 @@ const PLAIN = { hasNotes: false }
 const NOTED = { hasNotes: true }
 
 beforeEach(() => {
-  const items = new Map()
-  const getItem = (key) => items.get(key) ?? null
-  vi.stubGlobal('localStorage', { getItem, setItem: (key, value) => items.set(key, value) })
+  vi.stubGlobal('localStorage', newStorage())
 })
 afterEach(() => {
   vi.useRealTimers()
