@@ -41,9 +41,11 @@ const data = [
   'simulation/python',
   'simulation/protocol',
   'scenario/document',
+  'scenario/text',
   'analysis',
   'many-runs/lab',
   'many-runs/search/results',
+  'many-runs/text/results',
   'many-runs/what-if/results',
   'explanation',
   'scenario/upgrade',
@@ -160,6 +162,7 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
     ],
     packages: ['valibot'],
   },
+  'scenario/text': { imports: ['simulation/trace', 'scenario/document'] },
   'simulation/checks': { imports: ['simulation/trace'] },
   'simulation/metrics': { imports: ['simulation/trace'] },
   analysis: {
@@ -185,6 +188,10 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
     imports: ['simulation/trace', 'scenario/document', 'analysis'],
     types: ['explanation'],
   },
+  'many-runs/text/results': {
+    imports: ['simulation/trace', 'scenario/document', 'scenario/text', 'analysis'],
+    types: ['explanation'],
+  },
   'many-runs/search/random': {
     imports: ['simulation/trace', 'simulation/engine', 'scenario/document', 'analysis'],
   },
@@ -193,6 +200,7 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
       'simulation/trace',
       'simulation/engine',
       'scenario/document',
+      'scenario/text',
       'simulation/protocol/load',
       'simulation/python/errors',
       'scenario/upgrade',
@@ -240,8 +248,22 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
   },
   'many-runs/what-if': { imports: [...runner, 'many-runs/search', 'scenario/registry/lessons'] },
   'many-runs/practice': { imports: [...runner, 'many-runs/what-if'] },
+  'many-runs/text': {
+    imports: [
+      ...runner,
+      'many-runs/what-if',
+      'scenario/registry/simulation',
+      'scenario/registry/lessons',
+    ],
+  },
   worker: {
-    imports: [...runner, 'many-runs/search', 'many-runs/what-if', 'scenario/registry/simulation'],
+    imports: [
+      ...runner,
+      'many-runs/search',
+      'many-runs/what-if',
+      'many-runs/text',
+      'scenario/registry/simulation',
+    ],
   },
   cli: {
     imports: [
@@ -249,6 +271,7 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
       'many-runs/search',
       'many-runs/what-if',
       'many-runs/practice',
+      'many-runs/text',
       ...makefile,
       'scenario/registry',
     ],
@@ -310,7 +333,7 @@ export const NOT_IN_PAGE = [
   'scenario/registry/generated/scenarios.ts',
 ]
 export const PAGE = ['ui', 'systems/*/view', 'scenario/registry/views.ts']
-/** All other code must be deterministic. `what-if` and `practice` wait for the systems' descriptions, and an old answer for the editions or the library, which are loaded on demand. */
+/** All other code must be deterministic. `what-if`, `practice` and `text` wait for the systems' descriptions, and an old answer for the editions or the library, which are loaded on demand. */
 export const IMPURE = [
   ...PAGE,
   'worker',
@@ -318,6 +341,7 @@ export const IMPURE = [
   'many-runs/marking',
   'many-runs/what-if',
   'many-runs/practice',
+  'many-runs/text',
   'sharing/upgrade/current-exercise.ts',
   'sharing/upgrade/former-opening.ts',
 ]
