@@ -8,8 +8,7 @@ import { applyFinishedParts } from '../../scenario/document/annotation/unfinishe
 import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
 import type { Plain } from '../../scenario/document/loading/plain.ts'
 import { Refusal } from '../../scenario/document/refusal.ts'
-import { TEXT_LIMITS } from '../../scenario/document/schema/annotation-schema.ts'
-import { kebab, objectOf, text } from '../../scenario/document/schema/base-schemas.ts'
+import { objectOf, text } from '../../scenario/document/schema/base-schemas.ts'
 import { parseWithSchema } from '../../scenario/document/schema/parse-with-schema.ts'
 import type { UpgradedScenario } from '../../scenario/upgrade/scenario.ts'
 import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
@@ -19,9 +18,10 @@ import { withFormerRun } from '../upgrade/former-opening.ts'
 import { atPageInCurrentOrder } from '../upgrade/former-order.ts'
 import { documentForLink, editsCurrent, withLesson } from './edited-lesson.ts'
 import { lecture, type OwnLecture } from './lecture.ts'
+import { readScenario, writeScenario } from './own-scenario.ts'
 import { formatPacked, INFLATED_MAX, OWN_INFLATED_MAX, parsePacked } from './packed.ts'
 import type { NamedStep, PackedRaw, Raw, Unpacked } from './raw.ts'
-import type { LessonEdit } from './state.ts'
+import type { LessonEdit, OwnScenario } from './state.ts'
 import { studentsCopy } from './students-copy.ts'
 
 export interface Carrier {
@@ -55,12 +55,6 @@ const edit = objectOf({
   interventions: v.exactOptional(v.unknown()),
 })
 
-const ownScenario = objectOf({
-  id: v.exactOptional(kebab),
-  title: text(TEXT_LIMITS.title, 0),
-  instructions: text(TEXT_LIMITS.prose, 0),
-})
-
 function lectureOf(raw: object, page: string | undefined): OwnLecture {
   const parsed = parseWithSchema(lecture, raw as Plain)
   if (parsed.index >= parsed.lessons.length) throw new Refusal('its lecture', 'has no such lesson')
@@ -77,12 +71,13 @@ function load(raw: PackedRaw & NamedStep, inputs: RunInputs, isOwn: boolean): Un
     ...(raw.edit ? { edit: parseWithSchema(edit, raw.edit as Plain) as LessonEdit } : {}),
     ...(raw.annotation ? { annotation: upgradeAnnotation(raw.annotation, inputs, document) } : {}),
     ...(raw.lecture ? { lecture: lectureOf(raw.lecture, raw.page ?? raw.step) } : {}),
-    ...(raw.own ? { ownScenario: parseWithSchema(ownScenario, raw.own as Plain) } : {}),
+    ...(raw.own ? { ownScenario: readScenario(raw.own) } : {}),
   }
 }
 
 export const CARRIER: Carrier = {
-  format: formatPacked,
+  format: (raw) =>
+    formatPacked(raw.own ? { ...raw, own: writeScenario(raw.own as OwnScenario) } : raw),
   parse: (text, isOwn) => parsePacked(text, isOwn ? OWN_INFLATED_MAX : INFLATED_MAX),
   load,
   annotated: applyFinishedParts,

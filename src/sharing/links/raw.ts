@@ -318,7 +318,7 @@ function readOther(
   return { parameters: changed ?? {}, interventions: readInterventions(interventionTexts) }
 }
 
-function readInterventions(
+export function readInterventions(
   interventionTexts: readonly string[] | undefined,
 ): readonly Intervention[] {
   const all = interventionTexts ?? []

@@ -4,6 +4,7 @@ import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import type { FaultKind } from '../../scenario/document/fault-kinds.ts'
 import type { Annotation } from '../../scenario/document/schema/annotation-schema.ts'
 import type { LessonPage } from '../../scenario/document/story/pages.ts'
+import type { ResolvedText } from '../../scenario/text/resolved-text.ts'
 import type { Cursor } from '../../simulation/trace/cursor.ts'
 import type { Layer } from '../../simulation/trace/record.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../simulation/trace/run-inputs.ts'
@@ -71,12 +72,21 @@ export interface LinkState {
   readonly ignored?: readonly string[]
 }
 
-/** What makes a shell's Sandbox a user's own scenario. */
+/** What makes a Sandbox a user's own scenario. `withText` gives one another text. */
 export interface OwnScenario {
   /** Its name in its author's browser. The students' copy has none, so nothing that is done there is stored. */
   readonly id?: string
+  /** If it has a text, these two are copies from that, so that a reader needs no parser for them. */
   readonly title: string
   readonly instructions: string
+  /** As its author has typed it, which may be ahead of `resolved`. It is absent until the scenario is edited as text. */
+  readonly text?: string
+  readonly resolved?: ResolvedScenario
+}
+
+export interface ResolvedScenario extends ResolvedText {
+  /** The last text that had a run, without its comments. Students get this one. */
+  readonly text: string
 }
 
 /** A run that shows a rule being followed, the harm without the rule, or the same faults with it. */

@@ -7,6 +7,7 @@ import { cached } from '../../base/cached.ts'
 import type { LectureContents, LecturePart } from './lecture.ts'
 import { atFirstPart, isOwnPageLink, isSkippedIn } from './lecture-pages.ts'
 import { decodePart, isSameText } from './link-text.ts'
+import { withStudentsScenario } from './own-scenario.ts'
 import type { Carrier } from './payloads.ts'
 import { type LinkState, USUAL_VIEW } from './state.ts'
 import { challengeForStudents } from './students-challenge.ts'
@@ -90,7 +91,7 @@ export function studentsCopy(
   given: LinkState,
   disclosure: Disclosure,
 ): LinkState {
-  const link = challengeForStudents(withoutScenarioId(given))
+  const link = challengeForStudents(withStudentsScenario(given))
   if (!link.lecture) return withoutNotes(link, disclosure)
   const { lessons, index } = link.lecture
   const parts = partsForStudents(carrier, lessons, disclosure)

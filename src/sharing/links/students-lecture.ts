@@ -5,6 +5,7 @@ import { type LecturePart, lecturePart, type PageWords } from './lecture.ts'
 import { isOwnPageLink, isSkippedIn, linkOfPart } from './lecture-pages.ts'
 import { lackOf } from './lecture-words.ts'
 import { decodePart, encodeWith, isSameText } from './link-text.ts'
+import { withStudentsScenario } from './own-scenario.ts'
 import type { Carrier } from './payloads.ts'
 import type { LinkState } from './state.ts'
 import { challengeForStudents } from './students-challenge.ts'
@@ -86,7 +87,7 @@ export function partForStudents(
   const part = withoutPrivateWords(written, disclosure)
   const withLink = (link: LinkState): LecturePart =>
     link === own ? part : { ...part, ...lecturePart(part.title, encodeWith(carrier, link)) }
-  const link = challengeForStudents(own)
+  const link = challengeForStudents(withStudentsScenario(own))
   const { annotation: steps, step } = link
   if (!steps || steps.challenge) return { part: withLink(link) }
   if (isOwnPageLink(link)) {

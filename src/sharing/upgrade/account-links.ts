@@ -16,5 +16,5 @@ export function opensAccount(link: LinkState): boolean {
   // Editing the code removes a Sandbox's horizon, so such a link of 1.4.0 looks like one from before the Sandbox existed.
   // It opens the Sandbox, unless it points to the account's second step or a later one, which no link to a Sandbox did.
   const mayBeEditedSandbox = (edit ?? document?.protocol) !== undefined && experiment === 1
-  return showsAccount ?? (mayPredateSandbox(inputs) && !mayBeEditedSandbox)
+  return showsAccount ?? (mayPredateSandbox(inputs) && !mayBeEditedSandbox && !link.ownScenario)
 }

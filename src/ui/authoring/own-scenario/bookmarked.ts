@@ -2,7 +2,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Store } from '../../store/app-state.ts'
 import { firstVersion } from '../../store/modes/places.ts'
-import { shownTitle } from '../../store/own-scenario.ts'
+import { isSameScenario, shownTitle } from '../../store/own-scenario.ts'
 import { openStored } from './opening.ts'
 import { replaceScenario } from './renaming.ts'
 import { linkToStore, SCENARIOS, storedScenario } from './stored-scenarios.ts'
@@ -11,7 +11,7 @@ export function offerStored(store: StoreApi<Store>): void {
   const state = store.getState()
   const { ownScenario: own, notify, presenting, embed } = state
   if (!own || own.id || presenting || embed) return
-  const opened = linkToStore({ ...state, inputs: firstVersion(state).inputs })
+  const opened = linkToStore({ ...state, ...firstVersion(state) })
   const base = storedScenario(own, opened)
   const { id, title = '' } =
     SCENARIOS.latestOf(base) ??
@@ -20,7 +20,7 @@ export function offerStored(store: StoreApi<Store>): void {
   if (id === undefined) return
   const keep = (): void => {
     notify(null)
-    if (store.getState().ownScenario === own) replaceScenario(store, { ...own, id }, base)
+    if (isSameScenario(store.getState().ownScenario, own)) replaceScenario(store, { id }, base)
   }
   notify({
     sentence: `This is the students’ link to your scenario “${shownTitle({ title })}”, so changes here are not stored.`,

@@ -6,13 +6,16 @@ import type { StoreApi } from 'zustand/vanilla'
 import { decodeLink } from '../../../sharing/links/link.ts'
 import type { OwnScenario } from '../../../sharing/links/state.ts'
 import type { AppState, Store } from '../../store/app-state.ts'
+import { placeOf } from '../../store/modes/mode.ts'
 import { isEmptySandbox } from '../../store/modes/operations.ts'
-import { newScenario, shownTitle } from '../../store/own-scenario.ts'
+import { newId } from '../../store/new-id.ts'
+import { shownTitle } from '../../store/own-scenario.ts'
 import { notStored } from '../../store/own-work/sentences.ts'
 import { offerStored } from './bookmarked.ts'
 import { keepUndo } from './kept-undo.ts'
 import { openStored } from './opening.ts'
 import { replaceScenario } from './renaming.ts'
+import type { Words } from './scenario-text.ts'
 import { linkToStore, SCENARIOS, storedScenario } from './stored-scenarios.ts'
 import { versions } from './versions.ts'
 
@@ -30,6 +33,10 @@ function noteOpening(store: StoreApi<Store>, own: OwnScenario, link: string): vo
   })
 }
 
+/** The page writes the lines `system` and `set` by itself. */
+const hasWords = ({ title, instructions, text = '' }: OwnScenario): boolean =>
+  title + instructions + text.replace(/^(system|set)\b[^#\n]*$/gm, '').trim() !== ''
+
 function keepEdit(
   store: StoreApi<Store>,
   state: AppState,
@@ -40,7 +47,7 @@ function keepEdit(
   const { notify } = store.getState()
   if (!decodeLink(link).ok) return notify({ sentence: TOO_LARGE })
   const base = versions.get(own)?.stored
-  if (isEmptySandbox(state) && own.title === '' && own.instructions === '') {
+  if (isEmptySandbox(state) && !hasWords(own)) {
     versions.set(own, { shown: link, stored: base })
     if (!SCENARIOS.hasOtherThan(id, base)) SCENARIOS.delete(id)
     return
@@ -52,7 +59,7 @@ function keepEdit(
     notify({
       sentence: `This browser has another version of this scenario, so your edit is kept as “${kept.title}”.`,
     })
-    replaceScenario(store, { ...own, id: kept.id, title: kept.title }, kept)
+    replaceScenario(store, { id: kept.id, title: kept.title }, kept)
   }
   if (wasSaved && !SCENARIOS.latest().isSaved) notify({ sentence: notStored(SCENARIOS) })
 }
@@ -68,7 +75,7 @@ export function keepScenarios(store: StoreApi<Store>, opened = store.getState())
   function follow(state: AppState): void {
     const { ownScenario: own, inputs, mode, refused } = state
     // The fault that “What if?” adds is no edit.
-    if (!own || mode.kind !== 'shell' || refused !== null) return
+    if (!own || placeOf({ mode }) !== 'sandbox' || refused !== null) return
     if (own === last.ownScenario && inputs === last.inputs) return
     last = { ownScenario: own, inputs }
     if (!own.id) return offerStored(store)
@@ -83,9 +90,9 @@ export function keepScenarios(store: StoreApi<Store>, opened = store.getState())
 }
 
 /** A scenario from somebody's link becomes the user's own copy. */
-export function reword(store: StoreApi<Store>, words: Partial<Omit<OwnScenario, 'id'>>): void {
+export function reword(store: StoreApi<Store>, words: Partial<Words>): void {
   keepScenarios(store)
   const own = store.getState().ownScenario
   const stored = own ? versions.get(own)?.stored : undefined
-  replaceScenario(store, { ...newScenario(), ...own, ...words }, stored)
+  replaceScenario(store, { id: own?.id ?? newId(), ...words }, stored)
 }

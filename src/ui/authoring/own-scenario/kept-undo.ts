@@ -9,9 +9,10 @@ import type { AppState, Store } from '../../store/app-state.ts'
 import { isSameRun } from '../../store/changes/values.ts'
 import { recallSandbox, rememberSandbox } from '../../store/memory.ts'
 import { type Bookmark, bookmarkOf } from '../../store/modes/bookmark.ts'
-import { shellMode } from '../../store/modes/mode.ts'
+import { isClocked } from '../../store/modes/mode.ts'
+import { asVersionOf, isSameScenario, openingOf } from '../../store/own-scenario.ts'
 
-type Version = Pick<Bookmark, 'inputs' | 'changes' | 'cursor'>
+type Version = Pick<Bookmark, 'inputs' | 'changes' | 'cursor' | 'ownScenario'>
 
 /** The tab's storage must keep room for other scenarios and for unsaved edits. */
 const KEPT_VERSIONS_MAX = 30
@@ -20,11 +21,12 @@ const KEPT_VERSIONS_MAX = 30
 const nameOf = ({ id, title, instructions }: OwnScenario): string =>
   `undo/${id ?? checksum(title + instructions)}`
 
-const linkOf = cached(({ inputs, changes, cursor }: Version): string =>
+const linkOf = cached(({ inputs, changes, cursor, ownScenario }: Version): string =>
   inputs
     ? encodeLink({
         inputs,
         changes,
+        ...(ownScenario?.text !== undefined && { ownScenario }),
         cursor: { ...cursor, time: Math.round(cursor.time) },
         selection: null,
         view: USUAL_VIEW,
@@ -35,7 +37,11 @@ const linkOf = cached(({ inputs, changes, cursor }: Version): string =>
 /** Oldest first, and ending with the one on screen. */
 function versionsOf(state: AppState): Version[] {
   const all: Version[] = [state]
-  for (let { back } = state; back?.ownScenario === state.ownScenario; back = back.back)
+  for (
+    let { back } = state;
+    back && isSameScenario(back.ownScenario, state.ownScenario);
+    back = back.back
+  )
     // The explanation of a fault has a bookmark in the same run.
     if (back.inputs !== all[0]?.inputs) all.unshift(back)
   // The first stays, because a student's Start again returns to it.
@@ -46,8 +52,13 @@ function recalledVersions(own: OwnScenario): Version[] {
   return (recallSandbox(nameOf(own))?.split('\n') ?? []).flatMap((link) => {
     const decoded = decodeLink(link, 'ourselves')
     if (!decoded.ok) return []
-    const { inputs, changes = {}, cursor } = decoded.state
-    return { inputs, changes, cursor }
+    const { inputs, changes = {}, cursor, ownScenario } = decoded.state
+    return {
+      inputs,
+      changes,
+      cursor,
+      ownScenario: ownScenario ? asVersionOf(own, ownScenario) : own,
+    }
   })
 }
 
@@ -63,7 +74,7 @@ function recalledBookmark(
     const inputs = plain(each)
     return inputs && shown && isSameRun(document, inputs, shown)
   })
-  const here = { ...bookmarkOf(state), mode: shellMode(null), comparison: null }
+  const here = { ...bookmarkOf(state), comparison: null }
   return versions
     .slice(0, Math.max(0, index))
     .reduce<Bookmark | null>((back, version) => ({ ...here, ...version, back }), null)
@@ -77,11 +88,11 @@ export function keepUndo(store: StoreApi<Store>): void {
     const state = store.getState()
     const { document, ownScenario: own, inputs, back, mode, embed, refused } = state
     // A frame would share the tab's storage with the other frames of its deck.
-    if (!document || !own || mode.kind !== 'shell' || embed || refused !== null) return
+    if (!document || !own || !isClocked(mode) || embed || refused !== null) return
     if (own === last.ownScenario && inputs === last.inputs && back === last.back) return
     last = { ownScenario: own, inputs, back }
-    const isOpening = !opened.has(own) && back === null
-    opened.add(own)
+    const isOpening = !opened.has(openingOf(own)) && back === null
+    opened.add(openingOf(own))
     if (!isOpening)
       return void rememberSandbox(nameOf(own), versionsOf(state).map(linkOf).join('\n'))
     const recalled = recalledBookmark(state, document, own)

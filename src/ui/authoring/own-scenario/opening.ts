@@ -8,20 +8,14 @@ import { readLink } from '../../store/links/link.ts'
 import { notLoaded } from '../../store/load-failure.ts'
 import { newScenario, shownTitle } from '../../store/own-scenario.ts'
 import { titleAmong } from '../../store/own-work/versions.ts'
-import { endOf } from '../../store/playback/lesson-playback.ts'
-import { afterRun } from '../../store/runs/when-ready.ts'
 import { scenarioOfFile } from './scenario-file.ts'
+import { reworded } from './scenario-text.ts'
+import { openAtEnd } from './showing.ts'
 import { linkToStore, SCENARIOS, storedLink, storedScenario } from './stored-scenarios.ts'
 import { versions } from './versions.ts'
 
 const SYSTEM = 'whole-system'
 const MACHINES = { workstations: 2, pool: 4, fileServers: 3, printers: 0 }
-
-/** The next action follows the last one. */
-function openAtEnd(store: StoreApi<Store>, opening: Opening): void {
-  store.getState().openRun({ ...opening, tab: 'timeline' })
-  afterRun(store, () => store.setState((state) => ({ cursor: endOf(state) })))
-}
 
 export async function beginScenario(store: StoreApi<Store>): Promise<void> {
   const document = await Promise.resolve(findScenario(SYSTEM)).catch(() => undefined)
@@ -62,11 +56,8 @@ export async function openScenarioFile(
   if (known?.id) return openStored(store, known.id).then(() => true)
   const { title } = saved.ownScenario
   const isTaken = title !== '' && all.some((each) => each.title === title)
-  const ownScenario = {
-    ...newScenario(),
-    ...saved.ownScenario,
-    ...(isTaken && { title: titleAmong(title, 'from the file', all) }),
-  }
+  const words = isTaken ? { title: titleAmong(title, 'from the file', all) } : {}
+  const ownScenario = { ...newScenario(), ...reworded(saved.ownScenario, words) }
   versions.set(ownScenario, { shown: '' })
   openAtEnd(store, { ...opening, ownScenario })
   return true

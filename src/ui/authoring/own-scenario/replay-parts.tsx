@@ -4,7 +4,7 @@ import { Button } from '../../drawing/controls/button.tsx'
 import { part } from '../../site/loading/part.tsx'
 import type { AppState } from '../../store/app-state.ts'
 import { useApp, useAppStore } from '../../store/context.ts'
-import { experimentHere } from '../../store/modes/mode.ts'
+import { isClocked } from '../../store/modes/mode.ts'
 import { isEmptySandbox } from '../../store/modes/operations.ts'
 import { actionsOf, isReplayed, replay, startOfReplay } from '../../store/modes/replay.ts'
 import { whenReady } from '../../store/runs/when-ready.ts'
@@ -26,7 +26,7 @@ export const hasReplayButtons = (state: AppState): boolean =>
   !isEmptySandbox(state) &&
   (!state.ownScenario?.id ||
     state.presenting ||
-    (state.mode.kind === 'shell' && state.mode.isReplayed === true))
+    (isClocked(state.mode) && state.mode.isReplayed === true))
 
 /** A projected column has room for them only before the first action. */
 const showsInstructions = (state: AppState): boolean =>
@@ -42,7 +42,7 @@ export const Instructions = (): ReactElement | null =>
 export function ReplayButton(): ReactElement | null {
   const store = useAppStore()
   const isEmpty = useApp(isEmptySandbox)
-  if (useApp((s) => experimentHere(s) !== null)) return null
+  if (!useApp((s) => isClocked(s.mode))) return null
   return (
     <Button
       look="line"

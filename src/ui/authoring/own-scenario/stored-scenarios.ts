@@ -10,6 +10,7 @@ import { SCENARIO_KEYS, shownTitle } from '../../store/own-scenario.ts'
 import { BrowserStore } from '../../store/own-work/browser-store.ts'
 import { titleAmong, versionOfLink } from '../../store/own-work/versions.ts'
 import { isLecture } from '../../teaching/lecture/stored-lecture.ts'
+import { reworded } from './scenario-text.ts'
 import '../../store/links/own-document.ts'
 
 export type StoredScenario = LectureContents
@@ -29,8 +30,8 @@ export const storedScenario = (
 function withTitle(link: string, title: string): string {
   const decoded = decodeLink(link, 'ourselves')
   if (!decoded.ok) return link
-  const { instructions = '' } = decoded.state.ownScenario ?? {}
-  return encodeLink({ ...decoded.state, ownScenario: { title, instructions } })
+  const { ownScenario = { title, instructions: '' } } = decoded.state
+  return encodeLink({ ...decoded.state, ownScenario: reworded(ownScenario, { title }) })
 }
 
 export const SCENARIOS = new BrowserStore<StoredScenario>({
@@ -54,11 +55,11 @@ export function linkToStore({
   ownScenario,
 }: Pick<AppState, 'document' | 'authored' | 'inputs' | 'ownScenario'>): string {
   if (!document || !inputs || !ownScenario) return ''
-  const { horizonNs, parameters, ...run } = inputs
+  const [{ horizonNs, parameters, ...run }, { id, ...own }] = [inputs, ownScenario]
   return encodeLink({
     inputs: { ...run, parameters: changedParameters(document, parameters) },
     ...(authored && { document }),
-    ownScenario: { title: ownScenario.title, instructions: ownScenario.instructions },
+    ownScenario: own,
     cursor: BEGIN,
     selection: null,
     view: { ...USUAL_VIEW, tab: 'timeline' },

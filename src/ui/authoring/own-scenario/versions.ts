@@ -1,4 +1,5 @@
 import type { OwnScenario } from '../../../sharing/links/state.ts'
+import { openingOf } from '../../store/own-scenario.ts'
 import type { StoredScenario } from './stored-scenarios.ts'
 
 interface Version {
@@ -8,5 +9,10 @@ interface Version {
   readonly stored?: StoredScenario | undefined
 }
 
-/** Each opening of a scenario makes a new key, whereas its actions and bookmarks keep the one that they have. */
-export const versions = new WeakMap<OwnScenario, Version>()
+const byOpening = new WeakMap<OwnScenario, Version>()
+
+/** Each opening of a scenario has its own entry, which its edits and bookmarks share. */
+export const versions = {
+  get: (own: OwnScenario): Version | undefined => byOpening.get(openingOf(own)),
+  set: (own: OwnScenario, version: Version): void => void byOpening.set(openingOf(own), version),
+}

@@ -50,6 +50,8 @@ export interface ClockState {
   readonly pausesAtNs?: number | undefined
   /** The furthest instant from which the user has gone back. */
   readonly seenNs: number
+  /** The user is going through the actions with Next and Back. */
+  readonly isReplayed?: boolean
   /** The session is the author's answer to a question, until the user changes it. It comes to rest at `endNs`. */
   readonly answer?: { readonly question: AnsweredQuestion; readonly endNs: number }
 }
@@ -64,8 +66,6 @@ export interface OperationsMode extends ClockState {
 export interface ShellMode extends ClockState {
   readonly kind: 'shell'
   readonly experiment: Experiment | null
-  /** The user is going through its actions with Next and Back. */
-  readonly isReplayed?: boolean
 }
 
 /** The modes that show a run at a cursor. */

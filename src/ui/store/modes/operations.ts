@@ -29,6 +29,7 @@ import { holdsKeys, resumeStory } from './experiment.ts'
 import { returnTo } from './go.ts'
 import { leaveOwnPage, leavePage } from './left-pages.ts'
 import { newExperiment, operationsMode, sandboxAnswerHere } from './mode.ts'
+import { isReplayed, replayTargetNs, stepReplay } from './replay.ts'
 import { showText } from './story.ts'
 
 /** Opens the main run without its workload. */
@@ -131,6 +132,7 @@ export const OPERATIONS: Behaviour = {
     const state = store.getState()
     if (leavesEmptySandbox(store, turn)) return
     showText(store)
+    if (isReplayed(state)) return stepReplay(store, turn) ? undefined : reachEdge(store, turn)
     if (turn.direction < 0) return turn.isDirect ? state.undo() : goBack(store, turn)
     if (hasShownAll(state) && leaveOwnPage(store, 1)) return
     if (hasShownAll(state) && !holdsKeys(state, turn)) leavePage(store, state.resume)
@@ -138,8 +140,10 @@ export const OPERATIONS: Behaviour = {
     else skipToResult(store)
   },
   isAtEdge: (state, turn) =>
-    holdsKeys(state, turn) &&
-    (turn.direction > 0 ? isAtEnd(state) : state.cursor.time <= (clockOf(state)?.readyNs ?? 0)),
+    isReplayed(state)
+      ? replayTargetNs(state, turn.direction) === undefined
+      : holdsKeys(state, turn) &&
+        (turn.direction > 0 ? isAtEnd(state) : state.cursor.time <= (clockOf(state)?.readyNs ?? 0)),
   play: (store) => setPaused(store, false),
   showAction(store, { shownNs, at }) {
     // A fault of a message takes effect when that was sent, but the clock does not go back for it.

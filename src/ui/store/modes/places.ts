@@ -5,7 +5,7 @@ import { hasSandbox } from '../../../scenario/document/by-hand.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { offersMap } from '../changes/what-if.ts'
 import { resetFor } from '../fields.ts'
-import { newScenario } from '../own-scenario.ts'
+import { isSameScenario, newScenario } from '../own-scenario.ts'
 import { finishApproach } from '../playback/lesson-playback.ts'
 import { afterRun, whenReady } from '../runs/when-ready.ts'
 import { hasStory, isRound } from '../scenario.ts'
@@ -55,7 +55,7 @@ export function isOpeningSandbox(state: AppState): boolean {
 /** The scenario on screen as it was opened, which is as far as Undo leads in it. */
 export function firstVersion(state: AppState): Bookmark {
   let first = bookmarkOf(state)
-  while (first.back?.ownScenario === state.ownScenario) first = first.back
+  while (first.back && isSameScenario(first.back.ownScenario, state.ownScenario)) first = first.back
   return first
 }
 
@@ -68,7 +68,8 @@ export function givenScenario(state: AppState): Bookmark | null {
 function replayGiven(store: StoreApi<Store>, given: Bookmark): void {
   const state = store.getState()
   const back = given.inputs === state.inputs ? state.back : undoBookmark(state)
-  returnTo(store, given, { ...ARRIVAL, ...resetFor('sandbox'), mode: shellMode(null), back })
+  const mode = given.mode.kind === 'operations' ? given.mode : shellMode(null)
+  returnTo(store, given, { ...ARRIVAL, ...resetFor('sandbox'), mode, back })
   afterRun(store, () => replay(store))
 }
 

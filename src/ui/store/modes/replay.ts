@@ -5,9 +5,11 @@ import type { Cursor } from '../../../simulation/trace/cursor.ts'
 import { type Intervention, isOpeningLine } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { prefersNoAnimation } from '../playback/lesson-playback.ts'
-import { clockOf } from '../playback/sandbox-clock.ts'
+import { clockOf, restAfter } from '../playback/sandbox-clock.ts'
+import { resolvedRunHere } from '../resolved-run.ts'
 import type { Turn } from './behaviour.ts'
 import { updateMode } from './go.ts'
+import { isClocked } from './mode.ts'
 
 export const actionsOf = ({ inputs }: Pick<AppState, 'inputs'>): Intervention[] =>
   inputs?.interventions.filter((each) => !isOpeningLine(each)) ?? []
@@ -20,13 +22,26 @@ export const startOfReplay = (state: AppState): Cursor => ({
   ordinal: -1,
 })
 
+/** The instant of the final picture. Heartbeats may go on after it. */
+export function replayEndNs(state: AppState): number {
+  const clock = clockOf(state)
+  if (!clock) return state.cursor.time
+  const lastNs = actionsOf(state).at(-1)?.time ?? clock.readyNs
+  const restNs = (): number =>
+    state.mode.kind === 'shell' ? Infinity : restAfter(state, clock, lastNs)
+  return Math.min(resolvedRunHere(state)?.endNs ?? restNs(), clock.stopNs)
+}
+
 /** Where the replay rests after an instant: before the next action, or else at the end. */
 export const restAfterNs = (state: AppState, ns: number): number =>
-  Math.min(restsOf(state).find((time) => time > ns) ?? Infinity, clockOf(state)?.stopNs ?? ns)
+  Math.min(
+    restsOf(state).find((time) => time > ns) ?? replayEndNs(state),
+    clockOf(state)?.stopNs ?? ns,
+  )
 
 /** A session without a title is gone through only after Replay. Until then, Next skips to its result. */
 export const isReplayed = ({ mode, ownScenario }: AppState): boolean =>
-  mode.kind === 'shell' && !mode.experiment && (ownScenario !== null || mode.isReplayed === true)
+  isClocked(mode) && (ownScenario !== null || mode.isReplayed === true)
 
 /** Where this press leads, or undefined at either end. A press during the motion completes it. */
 export function replayTargetNs(state: AppState, direction: 1 | -1): number | undefined {
@@ -49,7 +64,7 @@ function moveTo(store: StoreApi<Store>, time: number, plays: boolean): void {
   updateMode(
     store,
     (mode) =>
-      mode.kind === 'shell'
+      isClocked(mode)
         ? { ...mode, ...clock, isReplayed: true, seenNs: Math.max(mode.seenNs, state.cursor.time) }
         : mode,
     {

@@ -96,7 +96,8 @@ const pausesAtNs = ({ mode }: AppState): number =>
 /** How far the clock goes by itself. Only the user takes it past a timer that measures their idleness. */
 function runsToNs(state: AppState): number {
   const [clock, passed] = [clockOf(state), passedNs(state)]
-  const wait = idleWaitAfter(clock, passed)
+  // A replay passes such a timer if its author has.
+  const wait = pausesAtNs(state) === Infinity ? idleWaitAfter(clock, passed) : undefined
   return Math.min(pausesAtNs(state), wait ? Math.max(wait.fromNs, passed) : (clock?.stopNs ?? 0))
 }
 

@@ -26,7 +26,7 @@ import { experimentIndex, explanationHere } from '../../store/changes/experiment
 import { hasTyped } from '../../store/changes/faults.ts'
 import { demonstrationHere, isOnPage, placeOf } from '../../store/modes/mode.ts'
 import { isEmptySandbox } from '../../store/modes/operations.ts'
-import { actionsOf } from '../../store/modes/replay.ts'
+import { actionsOf, isReplayed } from '../../store/modes/replay.ts'
 import { shownTitle, titleHere } from '../../store/own-scenario.ts'
 import { chartHere, pictureOfNewStep } from '../../store/pictures/chart.ts'
 import { listHere } from '../../store/pictures/experiment-focus.ts'
@@ -56,10 +56,10 @@ export function isOwnStepHere(state: AppState): boolean {
 export const canCopyExplanation = (state: AppState): boolean =>
   canBeStep(state) && state.mode.kind !== 'map' && explanationHere(state) !== null
 
-/** A typed session has a page for each action, unless its explanation is open. */
+/** A typed session or a scenario has a page for each action, unless its explanation is open. */
 export const canAddAllPages = (state: AppState): boolean =>
   canCopyExplanation(state) ||
-  (canBeStep(state) && state.mode.kind === 'shell' && !isEmptySandbox(state))
+  (canBeStep(state) && (state.mode.kind === 'shell' || isReplayed(state)) && !isEmptySandbox(state))
 
 /** As many of the paragraphs as a caption holds. */
 export function captionOf(paragraphs: readonly string[]): string {

@@ -1,4 +1,4 @@
-/** The links that open a typed session at its start, with its actions or without them. */
+/** The links that open a typed session or a scenario at its start, with its actions or without them. */
 import { BEGIN } from '../../../analysis/cursors.ts'
 import type { LinkState } from '../../../sharing/links/state.ts'
 import type { AppState } from '../../store/app-state.ts'
@@ -8,7 +8,9 @@ import { openingLines } from '../../store/modes/shell.ts'
 
 /** A session in a lecture, or among a teacher's steps, is shared with those. */
 export const isSession = (state: AppState): boolean =>
-  runModeOf(state).kind === 'shell' && !state.lecture && !state.annotation
+  (runModeOf(state).kind === 'shell' || state.ownScenario !== null) &&
+  !state.lecture &&
+  !state.annotation
 
 export function replayLink(state: AppState, here: LinkState): LinkState {
   const { inputs, document, fingerprint, ownScenario } = here
@@ -28,5 +30,11 @@ export function replayLink(state: AppState, here: LinkState): LinkState {
 export function emptySessionLink(state: AppState, here: LinkState): LinkState {
   const { fingerprint, inputs, ...link } = replayLink(state, here)
   const { horizonNs, ...run } = inputs
-  return { ...link, inputs: { ...run, interventions: openingLines(state) }, cursor: BEGIN }
+  const { title = '', instructions = '' } = link.ownScenario ?? {}
+  return {
+    ...link,
+    inputs: { ...run, interventions: openingLines(state) },
+    ownScenario: { title, instructions },
+    cursor: BEGIN,
+  }
 }

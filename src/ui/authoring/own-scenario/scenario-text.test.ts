@@ -1,0 +1,29 @@
+// A scenario's title and instruction are lines of its text.
+import { expect, test } from 'vitest'
+import { reworded, withText, withWords } from './scenario-text.ts'
+
+test.each([
+  ['system x\nA get', { title: 'T' }, 'title T\nsystem x\nA get'],
+  ['title A # why\nsystem x', { title: 'B' }, '# why\ntitle B\nsystem x'],
+  ['title A\nsystem x', { title: ' ' }, 'system x'],
+  ['system x\n\nA get', { title: 'T', instructions: 'I' }, 'title T\nsystem x\ncaption I\n\nA get'],
+  [
+    'system x\nset a=1\ncaption Old\n# mine\ncaption Older\nA get\ncaption Stays',
+    { instructions: 'One.\n\nTwo #a #2' },
+    'system x\nset a=1\ncaption One.\ncaption Two ＃a #2\n# mine\nA get\ncaption Stays',
+  ],
+])('%j with %j', (text, words, expected) => {
+  expect(withWords(text, words)).toBe(expected)
+})
+
+test('students get the last text that had a run, with the latest title', () => {
+  const resolution = { main: { inputs: { interventions: [] }, lines: [], endNs: 0 } }
+  const own = withText({ title: '', instructions: '' }, 'system x # a\ncaption Look.', resolution)
+  expect(own).toMatchObject({ title: '', instructions: 'Look.' })
+  const ahead = reworded(withText(own, `${own.text}\ndro`), { title: 'A title ' })
+  expect(ahead).toMatchObject({
+    title: 'A title ',
+    text: 'title A title\nsystem x # a\ncaption Look.\ndro',
+    resolved: { text: 'title A title\nsystem x\ncaption Look.' },
+  })
+})

@@ -1,0 +1,69 @@
+/** Gives a scenario another text, or other words in its text. The title and the instruction always follow from the text. */
+import { TEXT_MAX } from '../../../scenario/document/loading/plain.ts'
+import { parseText, withoutComments } from '../../../scenario/text/parse.ts'
+import type { ResolvedText } from '../../../scenario/text/resolved-text.ts'
+import type { OwnScenario } from '../../../sharing/links/state.ts'
+import { isFromTerminal } from '../../../simulation/trace/run-inputs.ts'
+import { asVersionOf } from '../../store/own-scenario.ts'
+
+export type Words = Pick<OwnScenario, 'title' | 'instructions'>
+
+export const isTypedSession = ({ main }: ResolvedText): boolean =>
+  main.inputs.interventions.some(isFromTerminal)
+
+function wordsOf(text: string): Words {
+  const { title, instruction } = parseText(text)
+  return { title: title?.text ?? '', instructions: instruction.slice(0, TEXT_MAX) }
+}
+
+/** The full-width sign stands for a `#` that would begin a comment. */
+const linesOf = (keyword: string, words: string): string[] =>
+  words
+    .replace(/(?<=^|\s)#(?!\d)/g, '＃')
+    .split('\n')
+    .flatMap((line) => (line.trim() ? `${keyword} ${line.trim()}` : []))
+
+/** Replaces the `title` line, or the captions before the first action. Their comments stay. */
+export function withWords(text: string, words: Partial<Words>): string {
+  const { lines, title, system, set, compare, steps } = parseText(text)
+  // The first row is the place above the text, so a line's number is its index.
+  const rows = [[], ...lines.map(({ from, to }) => [text.slice(from, to)])]
+  const replace = (old: typeof lines, added: string[], below: number): void => {
+    for (const { number, comment } of old) rows[number] = comment ? [comment] : []
+    rows[old[0]?.number ?? below]?.push(...added)
+  }
+  if (words.title !== undefined)
+    replace(title ? [title.line] : [], linesOf('title', words.title), 0)
+  if (words.instructions !== undefined) {
+    const above = lines.slice(0, (steps.find((each) => !each.isSetup)?.line.number ?? Infinity) - 1)
+    const headings = [title, system, set, compare].flatMap((each) => each?.line ?? [])
+    const captions = above.filter((line) => /^caption\b/i.test(line.text))
+    const below = above.findLast((line) => headings.includes(line))?.number ?? 0
+    replace(captions, linesOf('caption', words.instructions), below)
+  }
+  return rows.flat().join('\n')
+}
+
+/**
+ * The same scenario with another text. Without `resolution`, the text is ahead of the run, as it is while a line is wrong or
+ * unfinished. Students then get the last text that had a run.
+ */
+export function withText(own: OwnScenario, text: string, resolution?: ResolvedText): OwnScenario {
+  const words = wordsOf(text)
+  const hasNewWords = words.title !== own.title || words.instructions !== own.instructions
+  const resolved = resolution
+    ? {
+        text: withoutComments(text, isTypedSession(resolution)),
+        main: resolution.main,
+        ...(resolution.compared && { compared: resolution.compared }),
+      }
+    : own.resolved && hasNewWords
+      ? { ...own.resolved, text: withWords(own.resolved.text, words) }
+      : own.resolved
+  return asVersionOf(own, { ...own, ...words, text, ...(resolved && { resolved }) })
+}
+
+/** The words stay as they are typed, although their lines lose the spaces at either end. */
+export function reworded(own: OwnScenario, words: Partial<Words>): OwnScenario {
+  return { ...(own.text === undefined ? own : withText(own, withWords(own.text, words))), ...words }
+}
