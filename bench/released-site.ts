@@ -1,20 +1,13 @@
 import { execFileSync } from 'node:child_process'
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  rmSync,
-  symlinkSync,
-} from 'node:fs'
+import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
+import { npmCommand } from '../scripts/lib/project.mjs'
 
 /** The release that the benchmarks compare with. */
 export const RELEASE = { version: '1.10.0', commit: '5e2909d0' }
 
-/** A temporary copy of the release from Git's history, or of the working tree. It has today's packages, and no caches. */
+/** A temporary copy of the release from Git's history, or of the working tree. It has its own packages, and no caches. */
 export function checkout(source: 'release' | 'working tree'): string {
   const cwd = mkdtempSync(join(tmpdir(), 'one-machine-'))
   if (source === 'release') {
@@ -30,12 +23,7 @@ export function checkout(source: 'release' | 'working tree'): string {
     ])
     for (const file of String(files).split('\0').filter(existsSync)) cpSync(file, join(cwd, file))
   }
-  mkdirSync(join(cwd, 'node_modules'))
-  // With its own lock, a release would reinstall its packages.
-  for (const file of ['package-lock.json', 'node_modules/.package-lock.json'])
-    cpSync(file, join(cwd, file))
-  for (const name of readdirSync('node_modules').filter((each) => !each.startsWith('.')))
-    symlinkSync(resolve('node_modules', name), join(cwd, 'node_modules', name), 'junction')
+  execFileSync(...npmCommand('ci', '--prefer-offline', '--no-audit', '--no-fund'), { cwd })
   return cwd
 }
 
@@ -45,14 +33,7 @@ function releasedSite(): string {
   if (existsSync(kept)) return kept
   const cwd = checkout('release')
   try {
-    const args = [
-      resolve('node_modules/vite/bin/vite.js'),
-      'build',
-      '--mode',
-      'site',
-      '--logLevel',
-      'error',
-    ]
+    const args = ['node_modules/vite/bin/vite.js', 'build', '--mode', 'site', '--logLevel', 'error']
     const env = { ...process.env, ONE_MACHINE_THUMBNAILS: 'off' }
     execFileSync(process.execPath, args, { cwd, env })
     cpSync(join(cwd, 'dist'), kept, { recursive: true })
