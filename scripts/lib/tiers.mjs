@@ -112,6 +112,7 @@ export const SLOW = [
 export const QUICK = [
   'src/explanation/harms.',
   'src/many-runs/search/crash-points.',
+  'src/many-runs/text/textbook.',
   'src/systems/rpc/library.',
   'src/testing/release/default-runs.',
   'src/ui/store/runs/comparison.',

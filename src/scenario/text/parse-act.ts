@@ -51,7 +51,7 @@ function readAmount(reader: LineReader, action: FaultName): { amount?: string } 
   return typeof ns === 'string' ? ns : { amount: `${written.startsWith('-') ? '-' : ''}${ns}ns` }
 }
 
-export const incomplete = (action: FaultName): string =>
+const incomplete = (action: FaultName): string =>
   `this line is incomplete; write it as in “${FAULT_EXAMPLES[action]}”`
 
 function readFault(reader: LineReader, action: FaultName): Act | string {

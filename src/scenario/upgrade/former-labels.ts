@@ -142,3 +142,12 @@ export function annotationWithCurrentLabels(
   }))
   return { ...annotation, steps }
 }
+
+/** What the words of a text may be called today. A text file has no version, so every rewording of its system may apply. */
+export function todaysLabels(lesson: string, words: string): string[] {
+  return rowsFor(0, lesson).flatMap((row) => {
+    const [former = '', today = ''] = row.map((label) => label.replace(/[…*]/, '').trim())
+    const at = ` ${words} `.toLowerCase().indexOf(` ${former.toLowerCase()} `)
+    return at < 0 ? [] : words.slice(0, at) + today + words.slice(at + former.length)
+  })
+}

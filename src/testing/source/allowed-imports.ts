@@ -189,7 +189,13 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
     types: ['explanation'],
   },
   'many-runs/text/results': {
-    imports: ['simulation/trace', 'scenario/document', 'scenario/text', 'analysis'],
+    imports: [
+      'simulation/trace',
+      'scenario/document',
+      'scenario/text',
+      'analysis',
+      'sharing/links',
+    ],
     types: ['explanation'],
   },
   'many-runs/search/random': {

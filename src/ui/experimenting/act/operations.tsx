@@ -1,16 +1,12 @@
 /** What machines can be asked to do: those of one machine in its menu, and those of all beside a challenge. */
 
 import { type ReactElement, type ReactNode, useState } from 'react'
-import type { LessonModel } from '../../../analysis/lesson/model.ts'
-import { rowOf } from '../../../analysis/lesson/row-of.ts'
-import { latest } from '../../../analysis/lesson/sorted.ts'
+import { ringTimerAt } from '../../../analysis/sandbox/ring-timer.ts'
 import { shortTime } from '../../../analysis/wording/numbers.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { isByHand, type Offer, offersOf } from '../../../simulation/trace/calls.ts'
-import { identityMatcher } from '../../../simulation/trace/matching.ts'
 import { pendingTimers } from '../../../simulation/trace/timers.ts'
 import { lessonModelOf } from '../../drawing/picture/load-model.ts'
-import { ringTimerOf } from '../../drawing/picture/stage/slots.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { isByHandHere, presentOf } from '../../store/changes/by-hand.ts'
 import { useApp, useAppStore } from '../../store/context.ts'
@@ -106,24 +102,12 @@ function ItemPerReceiver({ machine, offer, time }: PlaceProps & { offer: Offer }
   )
 }
 
-/** The name of the timer that the stage draws as a ring around a machine. */
-function ringAround(model: LessonModel | null, machine: string, prefix: number): string | null {
-  const set = model?.stage?.machines.find(({ names }) =>
-    names.some((name) => identityMatcher(name)(machine)),
-  )
-  const ring = set && ringTimerOf(set)
-  if (!ring?.while) return ring?.state ?? null
-  const node = model?.cards.find(({ id }) => id === machine)
-  const row = node && rowOf(node, ring.while)
-  return row && latest(row.history, prefix)?.total ? ring.state : null
-}
-
 /** In a run by hand, the timer that the user sees running can be fired from the first menu. */
 export function RingTimer({ machine, time }: PlaceProps): ReactElement | null {
   const state = useAppStore().getState()
   const trace = state.run?.trace
   const prefix = trace?.prefix({ time, ordinal: -1 }) ?? 0
-  const name = ringAround(lessonModelOf(state.run), machine, prefix)
+  const name = ringTimerAt(lessonModelOf(state.run), machine, prefix)
   const isPending = pendingTimers(trace?.notes?.timers, machine, prefix).some(
     (timer) => timer.name === name,
   )

@@ -1,6 +1,7 @@
 /** The user's operations and faults, each of which can be moved or removed. */
 
 import type { ReactElement } from 'react'
+import { missedActions } from '../../../analysis/sandbox/action-results.ts'
 import { actionWords } from '../../../analysis/sandbox/event-lines.ts'
 import { actWords } from '../../../analysis/wording/describe-intervention.ts'
 import { shortTime } from '../../../analysis/wording/numbers.ts'
@@ -19,7 +20,6 @@ import { lessonModelOf } from '../../drawing/picture/load-model.ts'
 import { isGivenFault } from '../../store/changes/faults.ts'
 import { awaitsMessage } from '../../store/changes/struck-messages.ts'
 import { useApp, useAppStore } from '../../store/context.ts'
-import { missedActions } from '../../store/runs/missed-faults.ts'
 import { MoveForm } from './move-form.tsx'
 
 export interface OwnAction {

@@ -1,6 +1,7 @@
 /** The sandbox of operations: the lesson's system without its workload, which does what the user asks. */
 
 import type { StoreApi } from 'zustand/vanilla'
+import { comesToRest, restAfter } from '../../../many-runs/text/results/instants.ts'
 import { type Intervention, isOpeningLine } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { isGivenFault } from '../changes/faults.ts'
@@ -11,11 +12,9 @@ import { jump } from '../playback/lesson-playback.ts'
 import {
   canAdvance,
   clockOf,
-  comesToRest,
   goOnFrom,
   hasClock,
   isPaused,
-  restAfter,
   setPaused,
   showConsequences,
   skipToResult,
@@ -104,9 +103,9 @@ function hasShownAll(state: AppState): boolean {
   const { run, cursor } = state
   const clock = clockOf(state)
   if (!run || !clock || !canAdvance(state) || cursor.time >= clock.settledNs) return true
-  if (comesToRest(state, clock)) return false
+  if (comesToRest(run, clock)) return false
   const { readyNs, secondsAt } = clock
-  const lastNs = restAfter(state, clock, run.inputs.interventions.at(-1)?.time ?? readyNs)
+  const lastNs = restAfter(run, clock, run.inputs.interventions.at(-1)?.time ?? readyNs)
   return secondsAt(cursor.time) >= secondsAt(lastNs) + ENDLESS_WORK_SECONDS
 }
 

@@ -1,11 +1,12 @@
 /** Goes through a session one action at a time. It rests just before each action, and actions at one instant go together. */
 
 import type { StoreApi } from 'zustand/vanilla'
+import { restAfter } from '../../../many-runs/text/results/instants.ts'
 import type { Cursor } from '../../../simulation/trace/cursor.ts'
 import { type Intervention, isOpeningLine } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { prefersNoAnimation } from '../playback/lesson-playback.ts'
-import { clockOf, restAfter } from '../playback/sandbox-clock.ts'
+import { clockOf } from '../playback/sandbox-clock.ts'
 import { resolvedRunHere } from '../resolved-run.ts'
 import type { Turn } from './behaviour.ts'
 import { updateMode } from './go.ts'
@@ -28,7 +29,7 @@ export function replayEndNs(state: AppState): number {
   if (!clock) return state.cursor.time
   const lastNs = actionsOf(state).at(-1)?.time ?? clock.readyNs
   const restNs = (): number =>
-    state.mode.kind === 'shell' ? Infinity : restAfter(state, clock, lastNs)
+    state.mode.kind === 'shell' ? Infinity : restAfter(state.run, clock, lastNs)
   return Math.min(resolvedRunHere(state)?.endNs ?? restNs(), clock.stopNs)
 }
 

@@ -1,7 +1,8 @@
 /** Plays the session that answers one of a sandbox's questions, in place of the user's own. */
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../../analysis/cursors.ts'
-import { NS_PER_US } from '../../../base/time-units.ts'
+import { type PlacedStep, placeStep } from '../../../many-runs/text/results/answer-steps.ts'
+import { firstNs, justAfter, restAfter } from '../../../many-runs/text/results/instants.ts'
 import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import type { AnsweredQuestion } from '../../../scenario/document/schema/sandbox-schema.ts'
@@ -12,10 +13,9 @@ import type { AppState, Store } from '../app-state.ts'
 import { sortedByTime } from '../changes/added.ts'
 import { isAmongOtherUsers } from '../changes/other-users.ts'
 import { describeValues, differingValues } from '../changes/values.ts'
-import { type PlacedStep, placeStep } from '../changes/written-steps.ts'
 import { resetFor } from '../fields.ts'
 import { prefersNoAnimation } from '../playback/lesson-playback.ts'
-import { clockOf, restAfter } from '../playback/sandbox-clock.ts'
+import { clockOf } from '../playback/sandbox-clock.ts'
 import { withHorizonAt } from '../runs/horizon.ts'
 import type { Bookmark } from './bookmark.ts'
 import { changeRun, undoBookmark } from './change-run.ts'
@@ -106,13 +106,12 @@ export function showAnswer(store: StoreApi<Store>, question: AnsweredQuestion): 
     if (state.inputs?.interventions !== inputs.interventions) return
     if (!clock || state.refused !== null) return refuse(state.refused ?? 'its run has no picture')
     const isShell = mode.kind === 'shell'
-    const startNs = isShell && !hasOthers ? clock.model.trace.simulatedNs : clock.readyNs
+    const startNs = firstNs(clock, isShell)
     const previous = placed.at(-1) ?? { ns: startNs, actions: [] }
-    const restNs = hasOthers ? previous.ns : restAfter(state, clock, previous.ns)
+    const restNs = hasOthers ? previous.ns : restAfter(state.run, clock, previous.ns)
     const step = question.steps[placed.length]
     if (!step) return play(placed[0]?.ns ?? startNs, restNs)
-    // A step has an instant of its own, as a press has.
-    const next = placeStep(clock.model, step, previous, placed[0] ? restNs + NS_PER_US : startNs)
+    const next = placeStep(clock.model, step, previous, placed[0] ? justAfter(restNs) : startNs)
     if (typeof next === 'string') return refuse(next)
     const interventions = sortedByTime([...inputs.interventions, ...next.actions])
     const longer = { ...(isShell ? inputs : withHorizonAt(state, inputs, next.ns)), interventions }

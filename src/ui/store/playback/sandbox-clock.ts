@@ -1,18 +1,19 @@
 /** The one clock of every sandbox. It runs unless the user has paused it, and waits when nothing is pending. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { LONG_WAIT_NS, waitsAt } from '../../../analysis/lesson/waiting.ts'
 import type { IdleWait } from '../../../analysis/sandbox/idle-waits.ts'
 import { askedIn } from '../../../analysis/sandbox/operation-rows.ts'
-import { type Pace, paceOf } from '../../../analysis/sandbox/pace.ts'
-import { hasOnlyJobsAt, nextStopNs, sessionPaceOf } from '../../../analysis/sandbox/session-pace.ts'
+import { hasOnlyJobsAt, nextStopNs } from '../../../analysis/sandbox/session-pace.ts'
 import { groupBy } from '../../../base/group-by.ts'
-import { readyNs } from '../../../scenario/document/by-hand.ts'
-import { LIMITS } from '../../../scenario/document/limits.ts'
+import {
+  type Clock,
+  clockOfRun,
+  comesToRest,
+  idleWaitAfter,
+} from '../../../many-runs/text/results/instants.ts'
 import type { Cursor } from '../../../simulation/trace/cursor.ts'
 import { NONE } from '../../../simulation/trace/record.ts'
-import { isFromTerminal } from '../../../simulation/trace/run-inputs.ts'
 import type { Operation } from '../../../simulation/trace/work.ts'
 import { lessonModelOf } from '../../drawing/picture/load-model.ts'
 import type { AppState, Store } from '../app-state.ts'
@@ -29,39 +30,10 @@ import { prefersNoAnimation } from './lesson-playback.ts'
 /** How much watching Skip ahead passes over where only repeats remain. */
 const SKIPPED_SECONDS = 10
 
-export interface Clock extends Pace {
-  readonly model: LessonModel
-  /** Where the user's part of the run begins. */
-  readonly readyNs: number
-  /** Where the sandbox has been watched for as long as it lasts; infinite if the run does not get there. */
-  readonly limitNs: number
-  /** The furthest instant to which the clock can go in this run. */
-  readonly stopNs: number
-}
-
-const clocks = new WeakMap<LessonModel, Clock>()
-
 /** Null until the run on screen has its model. */
 export function clockOf({ document, run }: AppState): Clock | null {
   const model = lessonModelOf(run)
-  if (!document || !run || !model) return null
-  const known = clocks.get(model)
-  if (known) return known
-  const actions = run.inputs.interventions.map(({ time }) => time).sort((a, b) => a - b)
-  const isCutOff = run.summary?.endReason === 'time'
-  const isSession = run.inputs.interventions.some(isFromTerminal)
-  const pace = isSession
-    ? sessionPaceOf(model)
-    : paceOf(model, { ...document.byHand, actions, isCutOff })
-  const ready = readyNs(document, run.inputs)
-  const lastSecond = pace.secondsAt(ready) + LIMITS.sandboxSeconds
-  // A session is limited by its number of lines instead.
-  const isTooLong = !isSession && pace.secondsAt(pace.restNs) > lastSecond
-  const limitNs = isTooLong ? Math.floor(pace.timeAt(lastSecond)) : Number.POSITIVE_INFINITY
-  const stopNs = Math.max(ready, Math.min(pace.restNs, limitNs))
-  const clock = { ...pace, model, readyNs: ready, limitNs, stopNs }
-  clocks.set(model, clock)
-  return clock
+  return document && run && model ? clockOfRun(document, run, model) : null
 }
 
 export const hasClock = ({ mode }: AppState): boolean => isClocked(mode)
@@ -86,9 +58,6 @@ export const canAdvance = (state: AppState): boolean =>
 /** The furthest instant that has been shown, or that an answer is going to show. */
 const passedNs = ({ mode, cursor }: AppState): number =>
   isClocked(mode) ? Math.max(cursor.time, mode.seenNs, mode.answer?.endNs ?? 0) : Infinity
-
-const idleWaitAfter = (clock: Clock | null, ns: number): IdleWait | undefined =>
-  clock?.idleWaits.find(({ expiresNs }) => ns < expiresNs && expiresNs <= clock.stopNs)
 
 const pausesAtNs = ({ mode }: AppState): number =>
   (isClocked(mode) ? mode.pausesAtNs : undefined) ?? Infinity
@@ -185,26 +154,6 @@ export function keepClockRunning(store: StoreApi<Store>): void {
   })
 }
 
-/** In a run that goes on, work that is still new late in the run is periodic, and never settles. */
-export function comesToRest({ run }: AppState, { model, settledNs, goesOn }: Clock): boolean {
-  const lastAction = run?.inputs.interventions.at(-1)?.time ?? 0
-  return !goesOn || 2 * settledNs <= model.trace.simulatedNs + lastAction
-}
-
-/** Where the run comes to rest after an instant. If its work never ends, that is at the last result of a call. */
-export function restAfter(state: AppState, clock: Clock, ns: number): number {
-  const { model, goesOn, settledNs, stopNs } = clock
-  const wait = idleWaitAfter(clock, ns)
-  if (wait) return Math.max(ns, wait.fromNs)
-  if (comesToRest(state, clock)) return Math.max(ns, goesOn ? settledNs : stopNs)
-  const { inputs, summary } = state.run ?? {}
-  const results = askedIn(model, inputs?.interventions ?? [], summary?.didNotApply ?? []).flatMap(
-    ({ call, operation }) =>
-      call && operation && operation.end !== NONE ? model.trace.time(operation.end) : [],
-  )
-  return Math.max(ns, ...results)
-}
-
 /**
  * The next instant at which an operation ends, a safety property is violated, or a long wait begins. The last result
  * includes the work that follows it, such as the arrival of a message that has been sent, but no later timeout.
@@ -215,7 +164,7 @@ function nextResultNs(state: AppState, clock: Clock, host?: string): number {
   const { cursor, run } = state
   const lastAction = run?.inputs.interventions.at(-1)?.time ?? 0
   if (hasTyped(state)) return nextStopNs(model, lastAction, cursor.time, host) ?? restNs
-  const settles = comesToRest(state, clock)
+  const settles = comesToRest(run, clock)
   // A result that the side column does not list would be a stop without a reason.
   const listed = askedIn(model, run?.inputs.interventions ?? [], run?.summary?.didNotApply ?? [])
   const endOf = (operation?: Operation): number[] =>

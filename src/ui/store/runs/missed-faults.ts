@@ -1,24 +1,15 @@
 /** The notice about faults that had no effect. */
 
+import { missedActions } from '../../../analysis/sandbox/action-results.ts'
 import { ACTS, actWords, describeAction } from '../../../analysis/wording/describe-intervention.ts'
 import { moment, shortTime } from '../../../analysis/wording/numbers.ts'
 import { actsOn } from '../../../simulation/trace/actions.ts'
-import { isByHand } from '../../../simulation/trace/calls.ts'
 import {
   type Intervention,
   interventionName,
   isTyped,
 } from '../../../simulation/trace/run-inputs.ts'
 import type { RunView } from '../app-state.ts'
-
-/** The actions that had no effect. In a Sandbox, a fault on a disk’s next write still waits for the user to ask for one. */
-export function missedActions({ inputs, summary }: RunView): string[] {
-  const goesOn = isByHand(inputs.parameters) || inputs.interventions.some(isTyped)
-  const waiting = inputs.interventions
-    .filter(({ action }) => goesOn && (action === 'tear' || action === 'interrupt'))
-    .map(interventionName)
-  return (summary?.didNotApply ?? []).filter((each) => !waiting.includes(each))
-}
 
 /** Reports the user's faults, and those in the user's own file if its run is unchanged. */
 export function missedFaultsNotice(

@@ -1,4 +1,6 @@
 /** One machine on the stage: its shape, its name and its state. */
+
+import { ringTimerOf } from '../../../../analysis/sandbox/ring-timer.ts'
 import { capital } from '../../../../analysis/wording/names.ts'
 import { NONE } from '../../../../simulation/trace/record.ts'
 import type { MachineSet } from '../../../../simulation/trace/stage-plan.ts'
@@ -20,7 +22,7 @@ import { boltOn, cornerOf, drawBody, drawBolt, drawTimerRing, TIMER_RING } from 
 import { type Drawing, drawThing, LARGE_TYPE, TYPE } from './kit.ts'
 import type { PlacedMachine } from './layout.ts'
 import { roughShare, timerWords } from './share-words.ts'
-import { nameOf, ringTimerOf } from './slots.ts'
+import { nameOf } from './slots.ts'
 import { stateOf, stateOfThing, type Value } from './state.ts'
 
 /** Two lines of this type fit in a member of a crowd. */

@@ -1,5 +1,6 @@
 /** Matches a stage's declaration with a run's machines, and measures the room that each needs. */
 import type { LessonModel, LessonNode } from '../../../../analysis/lesson/model.ts'
+import { ringTimerOf } from '../../../../analysis/sandbox/ring-timer.ts'
 import { identityMatcher } from '../../../../simulation/trace/matching.ts'
 import type { MachineSet, Side, StagePlan, Thing } from '../../../../simulation/trace/stage-plan.ts'
 import { type Box, boxAround, centreOf, growBox, type Point } from '../sketch.ts'
@@ -109,10 +110,6 @@ export function withCrowds(plan: StagePlan, actors: readonly Actor[]): StagePlan
   })
   return { ...plan, machines }
 }
-
-/** The first timer inside a node is a ring around it. */
-export const ringTimerOf = ({ shape = 'node', inside = [] }: MachineSet): Thing | undefined =>
-  shape === 'node' ? inside.find(({ as }) => as === 'timer') : undefined
 
 const heightOf = (things: readonly Thing[]): number =>
   things.reduce((sum, thing) => sum + thingHeight(thing), 0)

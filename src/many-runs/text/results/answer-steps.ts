@@ -5,19 +5,18 @@ import { NS_PER_MS } from '../../../base/time-units.ts'
 import { ACTIONS } from '../../../scenario/document/schema/base-schemas.ts'
 import type { AnswerStep } from '../../../scenario/document/schema/sandbox-schema.ts'
 import { parseIntervention } from '../../../sharing/links/interventions.ts'
-import { EntityType } from '../../../simulation/trace/entities.ts'
 import { NONE } from '../../../simulation/trace/record.ts'
 import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
+import { isSince, type MessageTarget, type Since, targetOf } from './instants.ts'
 
 const MESSAGE = '{message}'
 
-interface Message {
-  readonly name: string
-  readonly sentNs: number
-}
-
 /** Reads a text such as `crash:S1; C:write 4`. Returns the actions, or what is wrong with one. */
-export function parseActions(text: string, ns: number, message?: Message): Intervention[] | string {
+export function parseActions(
+  text: string,
+  ns: number,
+  message?: MessageTarget,
+): Intervention[] | string {
   const actions: Intervention[] = []
   for (const part of text.split(';').map((each) => each.trim())) {
     const struck = part.includes(MESSAGE) ? message : undefined
@@ -31,28 +30,18 @@ export function parseActions(text: string, ns: number, message?: Message): Inter
 }
 
 /** The message that is sent or received at an event. */
-function messageOf({ trace, unfolded }: LessonModel, event: NamedEvent): Message | undefined {
-  const { entity = NONE } =
-    unfolded.all.find(
-      ({ type, at, label, arrivals }) =>
-        type === 'message' &&
-        event.sentence.endsWith(label) &&
-        (at === event.at || arrivals.some((each) => each.at === event.at)),
-    ) ?? {}
-  if (entity === NONE) return undefined
-  const frame = trace.within(entity, EntityType.frame)
-  const message = frame === NONE ? entity : frame
-  return {
-    name: trace.nameOf(message),
-    sentNs: trace.time(trace.recordsOf(message)[0] ?? event.at),
-  }
+function messageOf(model: LessonModel, event: NamedEvent): MessageTarget | undefined {
+  const item = model.unfolded.all.find(
+    ({ type, at, label, arrivals }) =>
+      type === 'message' &&
+      event.sentence.endsWith(label) &&
+      (at === event.at || arrivals.some((each) => each.at === event.at)),
+  )
+  return item && item.entity !== NONE ? targetOf(model, item) : undefined
 }
 
-export interface PlacedStep {
-  readonly ns: number
+export interface PlacedStep extends Since {
   readonly actions: readonly Intervention[]
-  /** The sentence of the event that it follows, which the next step must not find again. */
-  readonly event?: string | undefined
 }
 
 /** Places a step in the run of the earlier ones, which comes to rest at `restNs`. Returns the problem if it cannot. */
@@ -64,9 +53,9 @@ export function placeStep(
 ): PlacedStep | string {
   const fields: Exclude<AnswerStep, string> = typeof step === 'string' ? { do: step } : step
   const { after, afterMs } = fields
-  const follows = ({ at, sentence }: NamedEvent): boolean =>
-    model.trace.time(at) >= previous.ns + (sentence === previous.event ? 1 : 0)
-  const event = after ? eventsLike(model, after).find(follows) : undefined
+  const event = after
+    ? eventsLike(model, after).find((each) => isSince(model, each, previous))
+    : undefined
   if (after && !event) return `the event “${after}” does not occur`
   const fromNs = event?.doneNs ?? (afterMs === undefined ? restNs : previous.ns)
   const ns = fromNs + Math.round((afterMs ?? 0) * NS_PER_MS)

@@ -1,0 +1,152 @@
+/** Finds a message or an event by the words with which the picture names it. */
+import { laneEventsOf } from '../../analysis/lesson/lane-events.ts'
+import type { Item, LessonModel, LessonNode } from '../../analysis/lesson/model.ts'
+import { eventSentences } from '../../analysis/sandbox/named-events.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { count, joinWithAnd } from '../../base/words.ts'
+import type { Phrase } from '../../scenario/text/parsed-text.ts'
+import { todaysLabels } from '../../scenario/upgrade/former-labels.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import { isSince, type MessageTarget, type Since, targetOf } from './results/instants.ts'
+import { machineNamed, type System } from './system.ts'
+
+/** A lane of the picture. */
+export interface Party {
+  readonly shown: string
+  /** Its machine's name in links. */
+  readonly machine: string
+}
+
+export interface Named {
+  /** A message's label, or an event's sentence. */
+  readonly words: string
+  readonly ns: number
+  /** When it is complete. A crash before then would cut a frame or a write short. */
+  readonly doneNs: number
+  readonly from?: Party | undefined
+  readonly to: readonly Party[]
+}
+
+export interface NamedMessage extends Named, MessageTarget {}
+
+const partyOf = ({ trace }: LessonModel, { name, host }: LessonNode): Party => ({
+  shown: name,
+  machine: host === NONE ? name : trace.nameOf(host),
+})
+
+function partiesOf(model: LessonModel, item: Item): Pick<Named, 'from' | 'to'> {
+  const receivers = [...item.arrivals.map(({ to }) => to), ...(item.underWayTo ?? [])]
+  return {
+    from: partyOf(model, item.node),
+    to: [...new Set(receivers)].map((node) => partyOf(model, node)),
+  }
+}
+
+const messagesIn = ({ unfolded }: LessonModel): Item[] =>
+  unfolded.all.filter(({ type, entity }) => type === 'message' && entity !== NONE)
+
+/** In the order in which they are sent. */
+export function messagesSince(model: LessonModel, ns: number): NamedMessage[] {
+  const { trace } = model
+  const sendings = new Map(
+    laneEventsOf(model).flatMap(({ event, at, done }) => (event === 'sends' ? [[at, done]] : [])),
+  )
+  return messagesIn(model)
+    .filter(({ at }) => trace.time(at) >= ns)
+    .map((item) => ({
+      words: item.label,
+      ns: trace.time(item.at),
+      doneNs: sendings.get(item.at) ?? trace.time(item.at),
+      ...partiesOf(model, item),
+      ...targetOf(model, item),
+    }))
+}
+
+export function eventsSince(model: LessonModel, since: Since): Named[] {
+  const ends = messagesIn(model).flatMap((item) =>
+    [item, ...item.arrivals].map(({ at }) => ({ at, item })),
+  )
+  const messagesAt = groupBy(ends, ({ at }) => at)
+  return eventSentences(model)
+    .filter((event) => isSince(model, event, since))
+    .map(({ at, sentence, doneNs }) => {
+      const item = messagesAt.get(at)?.find((each) => sentence.endsWith(each.item.label))?.item
+      return {
+        words: sentence,
+        ns: model.trace.time(at),
+        doneNs,
+        ...(item ? partiesOf(model, item) : { to: [] }),
+      }
+    })
+}
+
+/** In lower case and without punctuation, with a space on both sides of each word. */
+const wordsOf = (text: string): string =>
+  ` ${text
+    .toLowerCase()
+    .replace(/['’]s\b/g, '')
+    .replace(/[,:;()"'“”‘’]|\.(?!\w)/g, ' ')} `.replace(/\s+/g, ' ')
+
+export const isParty = (system: System, word: string, { shown, machine }: Party): boolean =>
+  shown.toLowerCase() === word.toLowerCase() || machineNamed(system, word)?.name === machine
+
+/** A whole label wins: `x=1` is not `write x=1`. */
+function withWords<One extends Named>(all: readonly One[], words: string): One[] {
+  const wanted = wordsOf(words)
+  const found = all.filter((each) => wordsOf(each.words).includes(wanted))
+  const whole = found.filter((each) => wordsOf(each.words) === wanted)
+  return whole.length > 0 ? whole : found
+}
+
+export interface Matches<One> {
+  readonly all: readonly One[]
+  /** The receiver that the phrase names. */
+  readonly to?: string | undefined
+}
+
+/** All that the phrase may mean, in order, whatever its ordinal. */
+export function matching<One extends Named>(
+  system: System,
+  named: readonly One[],
+  phrase: Phrase,
+): Matches<One> {
+  const { words, from, to, whole } = phrase
+  const between = named.filter(
+    (each) =>
+      (!from || (each.from && isParty(system, from, each.from))) &&
+      (!to || each.to.some((party) => isParty(system, to, party))),
+  )
+  // An event begins with its machine, which the picture may call otherwise.
+  const shown = words.replace(/^\S+(?= )/, (first) => machineNamed(system, first)?.shown ?? first)
+  const readings = [words, shown, ...todaysLabels(system.setup.scenario.id, words)]
+  for (const reading of new Set(readings)) {
+    const all = withWords(between, reading)
+    if (all.length > 0) return { all, to }
+  }
+  return { all: whole === words ? [] : withWords(named, whole) }
+}
+
+const LISTED_MAX = 8
+
+/** Says what occurs instead. `matches` have the phrase's words, but are too few. */
+export function absence(
+  noun: 'message' | 'event',
+  named: readonly Named[],
+  matches: number,
+  { whole, from, to }: Phrase,
+): string {
+  if (matches > 0)
+    return `After the line above, “${whole}” occurs only ${matches > 1 ? count(matches, 'time') : 'once'}.`
+  if (named.length === 0) return `No ${noun} occurs after the line above.`
+  const subject = wordsOf(whole).replace(/^( \S+ ).*/, '$1')
+  const own =
+    noun === 'event' ? named.filter(({ words }) => wordsOf(words).startsWith(subject)) : []
+  const labels = (own.length > 0 ? own : named).map((each) => {
+    const sender = from && each.from ? ` from ${each.from.shown}` : ''
+    const receiver = to && each.to[0] ? ` to ${joinWithAnd(each.to.map(({ shown }) => shown))}` : ''
+    return `“${each.words.replace(/, because .*|\.$/, '')}${sender}${receiver}”`
+  })
+  const distinct = [...new Set(labels)]
+  const more = distinct.length > LISTED_MAX ? [`${distinct.length - LISTED_MAX} more`] : []
+  return `No such ${noun} occurs after the line above, but there ${distinct.length > 1 ? 'are' : 'is'} ${joinWithAnd([...distinct.slice(0, LISTED_MAX), ...more])}.`
+}

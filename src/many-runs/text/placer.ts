@@ -1,0 +1,233 @@
+/** Gives each line its instant, in the run of the lines before it. */
+import { ringTimerAt } from '../../analysis/sandbox/ring-timer.ts'
+import { joinWithAnd } from '../../base/words.ts'
+import type { Phrase, Step } from '../../scenario/text/parsed-text.ts'
+import { spelledAs } from '../../sharing/links/assignments.ts'
+import { releasedAt, waitsForRelease } from '../../simulation/trace/calls.ts'
+import type { Intervention } from '../../simulation/trace/run-inputs.ts'
+import { pendingTimers } from '../../simulation/trace/timers.ts'
+import {
+  absence,
+  eventsSince,
+  isParty,
+  matching,
+  messagesSince,
+  type NamedMessage,
+} from './naming.ts'
+import type { Plan } from './plan.ts'
+import { restNs } from './rest.ts'
+import { justAfter, type Since } from './results/instants.ts'
+import type { System } from './system.ts'
+import type { Past, TextRuns } from './text-runs.ts'
+
+export interface PlannedStep {
+  readonly start: Step['start']
+  readonly plan: Plan
+}
+
+export interface Placed {
+  readonly ns: number
+  /** From where the next line counts. After a fault on a message, that is the end of its sending. */
+  readonly nextNs: number
+  /** From where the next line looks for its message or event. */
+  readonly since: Since
+  readonly action?: Intervention
+  /** The message that it strikes, with only the receivers at which it does. */
+  readonly message?: NamedMessage
+  /** The index of the line whose hold it ends. */
+  readonly releases?: number
+  readonly missing?: string
+}
+
+/** Among other users, a message or an event is looked for during this many seconds. */
+const SEARCHED_SECONDS = 16
+
+const isStillMissing = (found: unknown, _: unknown, seconds: number): boolean =>
+  typeof found === 'string' && seconds < SEARCHED_SECONDS
+
+const at = (ns: number): Placed => ({ ns, nextNs: ns, since: { ns } })
+
+export class Placer {
+  /** By the index of their steps. A timed line may be placed before those above it. */
+  readonly lines: (Placed | undefined)[]
+  readonly system: System
+  readonly runs: TextRuns
+  private readonly steps: readonly PlannedStep[]
+  private readonly begun = new Set<number>()
+
+  constructor(system: System, runs: TextRuns, steps: readonly PlannedStep[]) {
+    this.system = system
+    this.runs = runs
+    this.steps = steps
+    this.lines = steps.map(() => undefined)
+  }
+
+  /** The action of each line that has been placed. A hold that has been released has its length. */
+  actions(): (Intervention | undefined)[] {
+    const actions = this.lines.map((line) => line?.action)
+    for (const line of this.lines) {
+      const hold = actions[line?.releases ?? -1]
+      if (hold && line?.releases !== undefined) actions[line.releases] = releasedAt(hold, line.ns)
+    }
+    return actions
+  }
+
+  past(actions = this.actions()): Past {
+    return {
+      actions: actions.filter((each) => each !== undefined).sort((a, b) => a.time - b.time),
+      latestNs: Math.max(0, ...this.lines.map((line) => (line && !line.missing ? line.nextNs : 0))),
+    }
+  }
+
+  /** A timed line acts wherever it stands, so any that comes earlier than this line is placed first. */
+  async place(index: number): Promise<void> {
+    if (this.begun.has(index)) return
+    this.begun.add(index)
+    for (;;) {
+      const line = await this.candidate(index)
+      const waiting = this.steps
+        .flatMap(({ start }, i) =>
+          typeof start === 'number' && !this.begun.has(i) ? { start, i } : [],
+        )
+        .sort((a, b) => a.start - b.start)[0]
+      if (waiting && waiting.start < (line.missing ? await this.rest() : line.ns))
+        await this.place(waiting.i)
+      else {
+        this.lines[index] = line
+        return
+      }
+    }
+  }
+
+  /** Where a plain line would start after those that have been placed. */
+  async rest(): Promise<number> {
+    if (this.lines.every((line) => !line || line.missing)) return this.system.firstNs
+    const past = this.past()
+    const ns = await this.runs.ask(
+      past,
+      ['rest', past.latestNs],
+      (run) => restNs(this.runs.document, run, past.latestNs),
+      (found, run) => found >= run.summary.simulatedNs,
+    )
+    return justAfter(ns)
+  }
+
+  /** The line from which the one at this index counts. */
+  above(index: number): Placed {
+    const { start } = this.steps[index] ?? {}
+    return typeof start === 'number'
+      ? at(start)
+      : (this.lines[index - 1] ?? at(this.system.firstNs))
+  }
+
+  /** Whether no line has struck the message yet, at this receiver or else at all of them. */
+  isFree({ name, to: receivers }: NamedMessage, to?: string): boolean {
+    const struck = this.lines.flatMap((line) =>
+      line?.message?.name === name ? line.message.to : [],
+    )
+    const left = receivers.filter(({ machine }) => !struck.some((each) => each.machine === machine))
+    const isUnstruck = !this.lines.some((line) => line?.message?.name === name)
+    return isUnstruck || left.some((party) => !to || isParty(this.system, to, party))
+  }
+
+  private async candidate(index: number): Promise<Placed> {
+    const { start, plan } = this.steps[index] as PlannedStep
+    const above = this.above(index)
+    const orMissing = (line: Placed | string): Placed =>
+      typeof line === 'string'
+        ? { ns: above.nextNs, nextNs: above.nextNs, since: above.since, missing: line }
+        : line
+    if (plan.kind === 'strike')
+      return orMissing(await this.strike(plan.action, plan.message, above.since.ns))
+    if (plan.kind === 'until') return orMissing(await this.event(plan.event, above))
+    const followsWait = ['wait', 'until'].includes(this.steps[index - 1]?.plan.kind ?? '')
+    const isAtRest = above.missing || (start === 'plain' && plan.kind !== 'wait' && !followsWait)
+    const ns = isAtRest ? await this.rest() : above.nextNs
+    if (plan.kind === 'wait') return at(ns + plan.ns)
+    const since = ns === above.nextNs ? above.since : { ns }
+    const line = { ns, nextNs: ns, since }
+    if (plan.kind === 'release') return orMissing(this.release(line, plan.message))
+    const action = { ...plan.action, time: ns }
+    return plan.kind === 'act'
+      ? { ...line, action }
+      : orMissing(await this.timeout(line, action, plan.timer))
+  }
+
+  private strike(fault: Intervention, phrase: Phrase, sinceNs: number): Promise<Placed | string> {
+    const struck = this.lines.flatMap((line) => line?.message ?? [])
+    return this.runs.ask(
+      this.past(),
+      [fault, phrase, sinceNs, struck],
+      ({ model }) => {
+        const free = messagesSince(model, sinceNs).filter((each) => this.isFree(each, phrase.to))
+        const { all, to } = matching(this.system, free, phrase)
+        const found = all[phrase.nth - 1]
+        if (!found) return absence('message', free, all.length, phrase)
+        const receivers = found.to.filter((party) => !to || isParty(this.system, to, party))
+        const isPartial = receivers.length < found.to.length
+        const target = isPartial ? `${found.name}@${receivers[0]?.machine}` : found.name
+        return {
+          ns: found.sentNs,
+          nextNs: found.doneNs,
+          since: { ns: found.ns },
+          action: { ...fault, time: found.sentNs, target },
+          message: { ...found, to: receivers },
+        }
+      },
+      isStillMissing,
+    )
+  }
+
+  private event(phrase: Phrase, { since }: Placed): Promise<Placed | string> {
+    return this.runs.ask(
+      this.past(),
+      [phrase, since],
+      ({ model }) => {
+        const events = eventsSince(model, since)
+        const { all } = matching(this.system, events, phrase)
+        const found = all[phrase.nth - 1]
+        if (!found) return absence('event', events, all.length, phrase)
+        return { ...at(found.doneNs), since: { ns: found.ns, event: found.words } }
+      },
+      isStillMissing,
+    )
+  }
+
+  private release(line: Placed, phrase: Phrase): Placed | string {
+    const actions = this.actions()
+    const held = this.lines.flatMap((each, index) => {
+      const hold = actions[index]
+      if (!hold || !waitsForRelease(hold) || hold.time > line.ns) return []
+      return { ...(each?.message ?? { words: hold.target, ns: 0, doneNs: 0, to: [] }), index }
+    })
+    const found = (phrase.whole ? matching(this.system, held, phrase).all : held)[phrase.nth - 1]
+    if (found) return { ...line, releases: found.index }
+    const labels = held.map(({ words }) => `“${words}”`)
+    return held[0]
+      ? `No such message is held, but only ${joinWithAnd(labels)}.`
+      : 'No message is held.'
+  }
+
+  /** Without a name, it is the timer that the picture draws around the machine, or else its only one. */
+  private timeout(line: Placed, action: Intervention, timer: string): Promise<Placed | string> {
+    const { target: machine } = action
+    return this.runs.ask(
+      { ...this.past(), latestNs: Math.max(this.past().latestNs, line.ns) },
+      [line, action, timer],
+      ({ model }) => {
+        const prefix = model.trace.prefix({ time: line.ns, ordinal: -1 })
+        const names = pendingTimers(model.trace.notes?.timers, machine, prefix).map(
+          ({ name }) => name,
+        )
+        const name = spelledAs(
+          timer || (ringTimerAt(model, machine, prefix) ?? names.join()),
+          names,
+        )
+        if (names.includes(name))
+          return { ...line, action: { ...action, target: `${machine}/${name}` } }
+        if (names.length === 0) return `${machine} has no timer running.`
+        return `Name a timer of ${machine} that is running: ${joinWithAnd(names.map((each) => `“timeout ${machine} ${each}”`))}.`
+      },
+    )
+  }
+}

@@ -1,0 +1,77 @@
+/** What a text may name in its system. */
+import { machineNamer } from '../../analysis/lesson/work.ts'
+import { nearest } from '../../base/nearest.ts'
+import type { ExplainedRun } from '../../explanation/explanation.ts'
+import { runsShell } from '../../scenario/document/by-hand.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { spelledAs } from '../../sharing/links/assignments.ts'
+import { NO_NAMES, namesIn, renaming } from '../../simulation/trace/machine-names.ts'
+import { networksOf } from '../../simulation/trace/networks.ts'
+import type { RunSetup } from '../../simulation/trace/setup.ts'
+import { SHELL_PROGRAM } from '../../simulation/trace/terminal.ts'
+import { clockOfRun, firstNs, justAfter } from './results/instants.ts'
+
+export interface Machine {
+  readonly name: string
+  /** What the picture calls it. */
+  readonly shown: string
+  readonly disks: readonly string[]
+}
+
+export interface System {
+  readonly setup: RunSetup
+  readonly machines: readonly Machine[]
+  readonly networks: readonly string[]
+  /** The machines that run a shell, including those of the other users. */
+  readonly terminals: readonly string[]
+  /** A machine that has been given a name is also known by its standard one. */
+  readonly givenName: (word: string) => string
+  /** Where the first line starts. It is never 0, because a replay shows the instant before it. */
+  readonly firstNs: number
+}
+
+/** `run` has no lines. */
+export function systemOf(document: ScenarioDocument, run: ExplainedRun): System {
+  const { model } = run
+  const { setup, trace } = model
+  return {
+    setup,
+    machines: setup.hosts.map(({ name, disks = [] }) => ({
+      name,
+      shown: machineNamer(model)(name),
+      disks: disks.map(({ entity }) => trace.nameOf(entity)),
+    })),
+    networks: networksOf(setup).map(({ entity }) => trace.nameOf(entity)),
+    terminals: Object.entries(setup.programs ?? {}).flatMap(([identity, { program }]) =>
+      program === SHELL_PROGRAM ? identity.split('.', 1) : [],
+    ),
+    givenName: renaming(
+      NO_NAMES,
+      namesIn({ names: document.names ?? '', ...run.inputs.parameters }),
+    ),
+    firstNs: firstNs(clockOfRun(document, run, model), runsShell(document)) || justAfter(0),
+  }
+}
+
+export function machineNamed({ machines, givenName }: System, word: string): Machine | undefined {
+  const name = spelledAs(
+    givenName(word),
+    machines.map((each) => each.name),
+  )
+  return (
+    machines.find((each) => each.name === name) ??
+    machines.find(({ shown }) => shown.toLowerCase() === word.toLowerCase())
+  )
+}
+
+/** `others` are the words that could stand there instead of a machine. */
+export function noSuchMachine(
+  { machines }: System,
+  word: string,
+  others: readonly string[] = [],
+): string {
+  const names = machines.map(({ name }) => name)
+  const near = nearest(word, [...names, ...machines.map(({ shown }) => shown), ...others])
+  const what = others.length > 0 ? 'machine or keyword' : 'machine'
+  return `there is no ${what} “${word}”${near || `; the machines are ${names.join(' ')}`}`
+}
