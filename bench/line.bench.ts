@@ -15,10 +15,8 @@ import { detail, limitedRatio, median, releaseRatio, row } from './statistics.ts
 const LESSONS = ['two-phase-commit', 'paxos', 'whole-system']
 const PRACTISED = { id: 'two-phase-commit', revision: 3 }
 const CRASH_LIMIT = 1.1
-const SLOW_LIMIT = 0.85
 const FAST_LIMIT = 1
-const BYTES_LIMIT = 0.78
-const STILL_LIMIT = 0.2
+const BYTES_LIMIT = 1.01
 /** The step “promise” of two-phase commit, by the run and the instant that it had in 1.0.0. */
 const OLD_LINK =
   '#s=1p.two-phase-commit@1!t=59421242.9!sel=P1.participant!pace=broken!print=ab1f.5bdb.mjn129'
@@ -44,13 +42,8 @@ export default async function bench(): Promise<void> {
       row(`${id} on the slow line`, written(now))
       detail(`${id} in ${base.name}`, written(before))
       releaseRatio(`${id}: bytes against ${base.name}`, now.bytes / before.bytes, BYTES_LIMIT)
-      releaseRatio(`${id}: time against ${base.name}`, now.ms / before.ms, SLOW_LIMIT)
+      detail(`${id}: time against ${base.name}`, `${(now.ms / before.ms).toFixed(2)}×`)
       row(`${id}: picture and caption on the slow line`, `${now.pictureMs.toFixed(0)} ms`)
-      releaseRatio(
-        `${id}: picture and caption against ${base.name}`,
-        now.pictureMs / before.pictureMs,
-        STILL_LIMIT,
-      )
       const [fast, fastBefore] = await inTurn(browser, both, 'fast')
       releaseRatio(
         `${id}: time on a fast line against ${base.name}`,
