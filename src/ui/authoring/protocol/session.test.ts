@@ -10,6 +10,7 @@ import { draftChallenge } from '../../store/story/annotating.ts'
 import { stepHere } from '../../store/story/steps.ts'
 import { addWhatIsOnScreen } from '../../teaching/lecture/adding.ts'
 import { changeStep } from '../../teaching/lecture/own-steps.ts'
+import { rewordRow } from '../../teaching/lecture/rewording.ts'
 import { linkContents } from '../../teaching/share/share-dialog.tsx'
 import { editCode, loadCode, openCode, useCode } from './session.ts'
 
@@ -65,6 +66,18 @@ test('the page and Share say that an edit of the code is not in the lecture', as
   await type(tab, EDITED)
   expect(tab.state().notice.sentence).toContain('Your lecture keeps its code')
   expect(linkContents(tab.state(), true, false)).toContain('the code with which it was added')
+})
+
+test('a page that is added with edited code keeps its lecturer’s words', async () => {
+  const tab = teacherTab()
+  await tab.add(startLink(lesson.id))
+  const [row] = await tab.rows()
+  await tab.edit(rewordRow(row.key, (old) => ({ ...old, title: 'Mine', note: 'NOTEmine' })))
+  await type(tab, EDITED)
+  await tab.finish(addWhatIsOnScreen(tab.store))
+  const { title, opening } = await tab.here()
+  expect([title, opening.document.protocol]).toEqual(['Mine', EDITED])
+  expect(marksIn(entryLinksOf(tab.state()).address)).toEqual([])
 })
 
 test('a new note leaves an edit of the code on screen, and out of the stored lecture', async () => {

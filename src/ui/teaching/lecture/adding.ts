@@ -166,9 +166,11 @@ const hasCodeOf = ({ document }: Store, { opening }: Row): boolean =>
 async function rowsOnScreen(state: Store, here: Row | undefined): Promise<Row[] | string> {
   const [lesson, page] = [lessonOnScreen(state), pageOnScreen(state)]
   if (lesson && isOnPage(state) && !state.comparison) {
-    const isUnchanged = Object.keys(state.changes).length === 0 && here && hasCodeOf(state, here)
-    if (isUnchanged && here.page === page) return [{ ...here, isSkipped: false }]
-    const rows = await readRows({ lessons: [lesson] })
+    const isSamePage =
+      Object.keys(state.changes).length === 0 && here !== undefined && here.page === page
+    if (isSamePage && hasCodeOf(state, here)) return [{ ...here, isSkipped: false }]
+    const words = isSamePage ? here.words : []
+    const rows = await readRows({ lessons: [{ ...lesson, ...(words[0] && { words }) }] })
     return [rows.find((row) => row.page === page) ?? rows.slice(0, 1)].flat()
   }
   const added = await partsOfScreensLink(state)
