@@ -91,9 +91,16 @@ const COPY_OF_STEPS =
 const COPY_OF_SCENARIO =
   'This copy has the scenario alone. What you have written, moved or skipped stays in your lecture.'
 
+const COPY_FOR_CREDIT =
+  'This copy lacks your explanation, and students could edit it. For credit, share the challenge itself, from Test yourself in the gallery.'
+
+function whatCopyLacks({ annotation, lecture }: Store): string | undefined {
+  if (annotation?.challenge?.purpose === 'credit') return COPY_FOR_CREDIT
+  return lecture?.id && (annotation?.steps[0] ? COPY_OF_STEPS : COPY_OF_SCENARIO)
+}
+
 function openInEditor(state: Store): void {
-  const sentence =
-    state.lecture?.id && (state.annotation?.steps[0] ? COPY_OF_STEPS : COPY_OF_SCENARIO)
+  const sentence = whatCopyLacks(state)
   try {
     editText(state, `${fileStem(state)}.json`, textForEditor(state), sentence)
   } catch (error) {
@@ -142,7 +149,10 @@ export function teachingItems(store: StoreApi<Store>): Item[] {
         addsAllPages(state) ? 'Add all pages to your lecture' : 'Add to your lecture',
         () => addToCurrentLecture(store),
       ],
-    isFinished && !isAssessed(state) && ['Open in the editor', () => openInEditor(state)],
+    // A user's own scenario is edited as its lines. Its JSON would be the whole lesson, with that lesson's challenges.
+    isFinished &&
+      !isAssessed(state) &&
+      !state.ownScenario && ['Open in the editor', () => openInEditor(state)],
     (isAssignment || isAuthorsChallenge(state)) && ['Mark a class', mark],
   ]
 }

@@ -35,7 +35,7 @@ const withId = (draft: Annotation, id: string): Annotation =>
 
 export const CHALLENGES = new BrowserStore<StoredChallenge>({
   noun: 'challenge',
-  advice: 'To be safe, keep your own link, from Share.',
+  advice: 'The gallery lists it under Test yourself. To be safe, keep your own link, from Share.',
   key: 'challenges',
   unsavedKey: 'unsaved-challenges',
   read(stored) {

@@ -10,7 +10,7 @@ import { pageUser, userOf } from '../../../testing/page/page-user.ts'
 import { newStorage } from '../../../testing/page/storage.ts'
 import { simulator } from '../../../testing/samples/class-lists.ts'
 import { ChallengePane } from '../../lesson/challenge/challenge-pane.tsx'
-import { Items } from '../../site/more/items.tsx'
+import { Items, teachingItems } from '../../site/more/items.tsx'
 import { linkOf, linkStateOf } from '../../store/links/link.ts'
 import { draftChallenge, finishDraft, finishedChallenge } from '../../store/story/annotating.ts'
 import { addToCurrentLecture } from '../lecture/adding.ts'
@@ -143,6 +143,15 @@ test.each([
   expect(page).not.toMatch(/Edit your challenge|Make a challenge/)
   for (const help of ['Show me', 'SECRET', 'Edit this challenge', 'Open in the editor'])
     expect(page.includes(help), help).toBe(helps)
+})
+
+test('the editor’s copy of a challenge for credit says what it lacks', async () => {
+  const { store, state, act } = await author({})
+  await act(() => finishDraft(store))
+  await act(() =>
+    teachingItems(store).find((item) => item && item[0] === 'Open in the editor')[1](),
+  )
+  expect(state().notice.sentence).toContain('lacks your explanation')
 })
 
 test('a new challenge is not solved without a fault', async () => {
