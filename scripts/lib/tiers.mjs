@@ -37,6 +37,7 @@ export const SLOW = [
   'src/many-runs/marking/layout.',
   'src/many-runs/marking/long-outage.',
   'src/many-runs/search/',
+  'src/many-runs/text/textbook.',
   'src/many-runs/what-if/',
   'src/scenario/document/annotation/annotation.',
   'src/scenario/document/loading/load-anything.',
@@ -112,7 +113,6 @@ export const SLOW = [
 export const QUICK = [
   'src/explanation/harms.',
   'src/many-runs/search/crash-points.',
-  'src/many-runs/text/textbook.',
   'src/systems/rpc/library.',
   'src/testing/release/default-runs.',
   'src/ui/store/runs/comparison.',

@@ -72,7 +72,7 @@ export async function check(argv: readonly string[]): Promise<Printed> {
   const runs = given === undefined ? CHECK_RUNS : wholeNumber('--runs', given)
   if (runs === 0) throw new BadInput('--runs must be at least 1.')
   const pool = new Pool(workersOf(parsed.values.workers))
-  const { document, inputs } = select(parsed, CHECK_USAGE)
+  const { document, inputs } = await select(parsed, CHECK_USAGE)
   const added = at ? inputs.interventions.slice(-at.length) : []
   if (
     type ||

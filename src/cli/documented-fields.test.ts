@@ -48,6 +48,7 @@ const EXAMPLES = {
     ['lamport-clocks', '--challenge=raise-a-timestamp', '--at=2ms:delay:P1/message.1=12ms'],
     ['--file', CUT_SHORT],
     ['--file', FAILING],
+    ['--file', file('text', 'system lost-reply\ncompare duplicateTable=off\nA add 5\ndrop YES')],
   ],
   check: [
     ['paxos', '--set=byHand=on', '--set=adopt=off', '--workers=1', '--runs=2000'],

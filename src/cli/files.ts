@@ -31,6 +31,7 @@ import { BadInput } from '../simulation/engine/assert.ts'
 import { withMakefile } from '../systems/make/intake/own-makefile.ts'
 import { neededVariables, packMakefile } from '../systems/make/intake/pack.ts'
 import { type Folder, folderPath } from '../systems/make/makefile/folder.ts'
+import { TextFile } from './text-file.ts'
 
 const REASONS: Readonly<Record<string, string>> = {
   ENOENT: 'no such file or directory',
@@ -119,13 +120,18 @@ export function loadFile(
   path: string,
   goal = '',
   variables: ReadonlyMap<string, string> = new Map(),
-): ScenarioDocument {
+): ScenarioDocument | TextFile {
   if (accessFile(path, 'read', () => statSync(path).isDirectory())) {
     const name = makefileAmong(readdirSync(path))
     if (!name) throw new BadInput(`${path} is a directory without a Makefile.`)
     return loadFile(join(path, name), goal, variables)
   }
   const text = readText(path)
+  const lines = TextFile.read(path, text)
+  if (lines) {
+    requireNoMakeOptions(path, goal, variables)
+    return lines
+  }
   const problem = formatProblem(basename(path), text)
   if (problem) throw new BadInput(problem, path)
   if (isLecture(text))
@@ -140,10 +146,18 @@ export function loadFile(
       throw new BadInput(`${load.sentence} Or give ${needed.join(' ')}.`)
     return loaded(load)
   }
-  if (goal !== '' || variables.size > 0)
-    throw new BadInput(`--goal and --var need a makefile, and ${path} is a scenario.`)
+  requireNoMakeOptions(path, goal, variables)
   const input = isProtocol(basename(path), text) ? protocolFile(text) : text
   return loaded(loadDocument(input, { hosts: HOST_LIMITS.file }, knownNames()))
+}
+
+function requireNoMakeOptions(
+  path: string,
+  goal: string,
+  variables: ReadonlyMap<string, string>,
+): void {
+  if (goal !== '' || variables.size > 0)
+    throw new BadInput(`--goal and --var need a makefile, and ${path} is a scenario.`)
 }
 
 /** `--var` is split at its first `=`, which leaves the rest of a make operator on the name. */

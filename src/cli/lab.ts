@@ -7,17 +7,20 @@ import { runsOf } from '../many-runs/lab/measure.ts'
 import { type PlotPlan, planPlot, plotRequests, plotSeries } from '../many-runs/lab/plot-plan.ts'
 import { type LabRow, rowRequests } from '../many-runs/lab/row.ts'
 import { labRows } from '../many-runs/lab/rows.ts'
-import type { RunRequest, RunResults } from '../many-runs/lab/run-request.ts'
-import { runRequests } from '../many-runs/lab/run-requests.ts'
+import { keyOf, type RunRequest, type RunResults } from '../many-runs/lab/run-request.ts'
+import { runRequest, runRequests } from '../many-runs/lab/run-requests.ts'
+import { failedResult, type RunResult } from '../many-runs/lab/run-result.ts'
 import { planSweep, type SweepPoint, seriesOf, sweepRequests } from '../many-runs/lab/sweep.ts'
 import { tableRow } from '../many-runs/lab/table.ts'
 import { tableCsv } from '../many-runs/lab/table-csv.ts'
 import type { ScenarioDocument } from '../scenario/document/document.ts'
+import { valuesOf } from '../scenario/document/parameters.ts'
 import { library, libraryDocument, measured } from '../scenario/registry/catalogue.ts'
 import { BadInput } from '../simulation/engine/assert.ts'
 import type { ParameterValue } from '../simulation/trace/run-inputs.ts'
 import { parseArguments, wholeNumber } from './arguments.ts'
 import { progressReporter } from './progress.ts'
+import { TextFile } from './text-file.ts'
 import { LAB_USAGE, SWEEP_USAGE } from './usage.ts'
 
 export interface Printed {
@@ -61,6 +64,8 @@ export function lab(argv: readonly string[]): Printed {
 
 interface SweepArguments {
   scenario: ScenarioDocument | null
+  /** The scenario's lines, which are resolved for each run. */
+  text: TextFile | undefined
   key: string | null
   values: string
   metric: string | null
@@ -78,17 +83,24 @@ export interface Reading {
     word: string,
     document: ScenarioDocument | null,
   ) => void
-  readonly load: (file: string) => ScenarioDocument
+  readonly load: (file: string) => ScenarioDocument | TextFile
 }
 
-export function sweep(argv: readonly string[], reading: Reading): Printed {
+export async function sweep(argv: readonly string[], reading: Reading): Promise<Printed> {
   const words = parseSweepArguments(argv, reading)
-  const { scenario, key, metric } = words
+  const { scenario, key, metric, text: file } = words
+  if (file && words.plot !== null)
+    throw new BadInput(
+      'A plot measures the lesson’s own work. For a scenario’s text, give --switch and --metric.',
+    )
   if (scenario && words.plot !== null) return namedSweep(scenario, words.plot, words)
   if (!scenario || key === null || metric === null) throw new BadInput(`Usage: ${SWEEP_USAGE}`)
   const { values, seeds } = { ...words, seeds: words.seeds ?? DEFAULT_SEEDS }
-  const plan = planSweep(scenario, { key, values, metric, seeds, set: words.set })
-  const results = runSweep(scenario, sweepRequests(plan))
+  const own = await file?.resolved({ values: { parameters: words.set }, compares: false })
+  const set = own?.main.inputs.parameters ?? words.set
+  const plan = planSweep(scenario, { key, values, metric, seeds, set })
+  const requests = sweepRequests(plan)
+  const results = file ? await sweepText(file, requests) : runSweep(scenario, requests)
   if (words.csv) return { text: chartCsv(sweepChart(scenario, plan), results), status: 0 }
   const text = json({
     scenario: plan.scenario,
@@ -110,6 +122,21 @@ function runSweep(scenario: ScenarioDocument, requests: readonly RunRequest[]): 
     () => scenario,
     (done, all) => report(`Finished ${done} of ${count(all, 'run')}`),
   )
+}
+
+async function sweepText(file: TextFile, requests: readonly RunRequest[]): Promise<RunResults> {
+  const report = progressReporter()
+  const results = new Map<string, RunResult>()
+  for (const [done, request] of requests.entries()) {
+    report(`Finished ${done} of ${count(requests.length, 'run')}`)
+    const values = { seed: request.seed, parameters: valuesOf(file.document, request.parameters) }
+    const resolution = await file.resolution({ values, compares: false })
+    const result = resolution.ok
+      ? runRequest(request, file.document, resolution.resolved.main.inputs)
+      : failedResult('refused', resolution.problems[0]?.sentence ?? '')
+    results.set(keyOf(request), result)
+  }
+  return results
 }
 
 function pointOf({ x, spread, values, sentence }: SweepPoint): object {
@@ -151,9 +178,10 @@ function plotJson(plan: PlotPlan, results: RunResults): object {
 
 function parseSweepArguments(argv: readonly string[], { set, load }: Reading): SweepArguments {
   const { values, positionals } = parseArguments(argv, SWEEP_OPTIONS, SWEEP_USAGE)
+  const files = (values.file ?? []).map((file) => load(file))
   const [scenario = null, second] = [
     ...positionals.map(scenarioNamed),
-    ...(values.file ?? []).map((file) => load(file)),
+    ...files.map((each) => (each instanceof TextFile ? each.document : each)),
   ]
   if (second) throw new BadInput(`One scenario at a time: ${scenario?.id} or ${second.id}.`)
   const [key = null, ...range] = values.switch?.split('=').map((part) => part.trim()) ?? []
@@ -161,6 +189,7 @@ function parseSweepArguments(argv: readonly string[], { set, load }: Reading): S
   for (const assignment of values.set ?? []) set(fixed, assignment, scenario)
   return {
     scenario,
+    text: files.find((each) => each instanceof TextFile),
     key,
     values: range.join('='),
     metric: values.metric ?? null,

@@ -26,9 +26,10 @@ export async function main(argv: readonly string[], program = 'sim'): Promise<nu
     if (command === 'what-if') return printed(await whatIf(rest))
     if (command === 'rules') return printed(await rules(rest))
     if (command === 'practice') return printed(await practice(rest))
-    if (command === 'cuts') return printed(everyCrashPoint(rest))
+    if (command === 'cuts') return printed(await everyCrashPoint(rest))
     if (command === 'lab') return printed(lab(rest))
-    if (command === 'sweep') return printed(sweep(rest, { set: setParameter, load: loadFile }))
+    if (command === 'sweep')
+      return printed(await sweep(rest, { set: setParameter, load: loadFile }))
     if (command === 'mark') return printed(await (await import('./mark.ts')).mark(rest))
     const strange = command === undefined ? 'Name a command' : `There is no command “${command}”`
     throw new BadInput(
@@ -92,13 +93,13 @@ function describeParameter(item: Parameter): Record<string, unknown> {
   }
 }
 
-function everyCrashPoint(argv: readonly string[]): Printed {
+async function everyCrashPoint(argv: readonly string[]): Promise<Printed> {
   const parsed = parseArguments(
     argv,
     { ...SELECTION_OPTIONS, keep: { type: 'boolean' } },
     CRASH_POINTS_USAGE,
   )
-  const { document, inputs } = select(parsed, CRASH_POINTS_USAGE)
+  const { document, inputs } = await select(parsed, CRASH_POINTS_USAGE)
   const { keep = false, json = false } = parsed.values
   return crashPoints(document, inputs, { keep, json })
 }

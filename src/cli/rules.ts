@@ -31,7 +31,7 @@ function followedIn(model: LessonModel): Followed[] {
 
 export async function rules(argv: readonly string[]): Promise<Printed> {
   const parsed = parseArguments(argv, OPTIONS, RULES_USAGE)
-  const { document, inputs } = select(parsed, RULES_USAGE)
+  const { document, inputs } = await select(parsed, RULES_USAGE)
   const { model } = await recordRun(document, inputs)
   const stated = model.setup.rules
   if (!stated) throw new BadInput(`“${document.title}” states no rules.`)

@@ -30,7 +30,7 @@ import { parseArguments } from './arguments.ts'
 import { challengeReport } from './challenge.ts'
 import { writeParts } from './files.ts'
 import type { Printed } from './lab.ts'
-import { SELECTION_OPTIONS, select } from './selection.ts'
+import { SELECTION_OPTIONS, type Selection, select } from './selection.ts'
 import { RUN_USAGE } from './usage.ts'
 
 const OPTIONS = {
@@ -48,7 +48,8 @@ export async function run(argv: readonly string[]): Promise<Printed> {
   const { derived = false, explain, pcap, dissector, trace: json, file } = parsed.values
   const outputs = [pcap, json].filter((path) => path !== undefined)
   requireDistinct([...outputs, dissector, file])
-  const { document, inputs, challenge } = select(parsed, RUN_USAGE, parsed.values.challenge)
+  const selection = await select(parsed, RUN_USAGE, parsed.values.challenge)
+  const { document, inputs, challenge } = selection
   const trace = new Trace()
   const setups: RunSetup[] = []
   let missingSteps: ReturnType<typeof watchSteps> = () => []
@@ -82,9 +83,7 @@ export async function run(argv: readonly string[]): Promise<Printed> {
   const text = JSON.stringify({
     scenario: document.id,
     revision: document.revision,
-    seed: inputs.seed,
-    parameters: valuesOf(document, inputs.parameters),
-    interventions: inputs.interventions.map(formatIntervention),
+    ...inputFields(document, inputs),
     fingerprint,
     simulatedNs,
     events,
@@ -105,12 +104,39 @@ export async function run(argv: readonly string[]): Promise<Printed> {
     challenge:
       challenge && setup && challengeReport(document, challenge, { inputs, setup, summary, trace }),
     ...(explain && (await explained(document, inputs))),
+    ...(await textFields(selection)),
     ...makefile,
     notes: [...(makefile?.notes ?? []), ...notes()],
     warnings: warningsOf(document, inputs, summary, await warningsOfLesson(document, setup)),
   })
   reportOutput(summary)
   return { text: `${text}\n`, status: statusOf(summary) }
+}
+
+const inputFields = (document: ScenarioDocument, inputs: RunInputs): object => ({
+  seed: inputs.seed,
+  parameters: valuesOf(document, inputs.parameters),
+  interventions: inputs.interventions.map(formatIntervention),
+})
+
+/** The compared run also gets the faults and lines of `--at` and `--type`. */
+async function textFields({ document, inputs, text }: Selection): Promise<object> {
+  if (!text) return {}
+  const { main, compared } = text.resolved
+  const own = await text.file.report(main, inputs)
+  if (!compared) return own
+  const added = inputs.interventions.slice(main.inputs.interventions.length)
+  const other = { ...compared.inputs, interventions: [...compared.inputs.interventions, ...added] }
+  const { fingerprint, metrics, violations } = runScenario(document, other, {
+    level: 'nothing',
+    checks: true,
+    derived: false,
+  })
+  const lines = await text.file.report(compared, other)
+  return {
+    ...own,
+    compared: { ...inputFields(document, other), fingerprint, metrics, violations, ...lines },
+  }
 }
 
 const withReadableTime = (intervention: string): string =>

@@ -21,6 +21,7 @@ import {
 } from '../scenario/document/story/pages.ts'
 import { library, libraryDocument, practices } from '../scenario/registry/catalogue.ts'
 import { runScenario } from '../scenario/runner/run.ts'
+import type { ResolvedText } from '../scenario/text/resolved-text.ts'
 import { readAssignment, readPair } from '../sharing/links/assignments.ts'
 import { withLesson } from '../sharing/links/edited-lesson.ts'
 import {
@@ -45,6 +46,7 @@ import { typedFault } from '../simulation/trace/typed-faults.ts'
 import { type Parsed, wholeNumber } from './arguments.ts'
 import { challengeNamed } from './challenge.ts'
 import { loadFile } from './files.ts'
+import { TextFile } from './text-file.ts'
 
 export const SELECTION_OPTIONS = {
   link: { type: 'string' },
@@ -58,19 +60,24 @@ export const SELECTION_OPTIONS = {
   json: { type: 'boolean' },
 } as const
 
-interface Selection {
+export interface Selection {
   readonly document: ScenarioDocument
   readonly inputs: RunInputs
   readonly challenge?: Challenge | undefined
+  /** Present if the file is a scenario's text. The inputs then begin with those of its main run. */
+  readonly text?: { readonly file: TextFile; readonly resolved: ResolvedText }
 }
 
 /** `named` is a challenge to attempt; it supplies the parameters and the seed, unless a link has its own. */
-export function select(
+export async function select(
   parsed: Parsed<typeof SELECTION_OPTIONS>,
   usage: string,
   named?: string,
-): Selection {
-  const { document, inputs, challenge: linkedChallenge } = source(parsed, usage)
+): Promise<Selection> {
+  const { challenge: linkedChallenge, ...found } = await source(parsed, usage)
+  const { document, inputs } = found
+  if (found.text && named !== undefined)
+    throw new BadInput('--challenge needs the lesson’s own run, which a scenario’s text replaces.')
   const challenge = named === undefined ? linkedChallenge : challengeNamed(document, named)
   const { seed, set = [], at = [], type = [] } = parsed.values
   const given = parsed.values.link === undefined ? challenge : undefined
@@ -92,7 +99,7 @@ export function select(
     ...withTypedFaults(type.map(parseTypedLine).map(interventionOf), document, parameters),
   ]
   return {
-    document,
+    ...found,
     challenge,
     inputs: {
       ...inputs,
@@ -119,10 +126,10 @@ function withTypedFaults(
   })
 }
 
-function source(
+async function source(
   { values, positionals }: Parsed<typeof SELECTION_OPTIONS>,
   usage: string,
-): Selection {
+): Promise<Selection> {
   const { file, link, goal, var: variables } = values
   if (positionals.length > 1)
     throw new BadInput(`One scenario at a time: ${positionals.join(' or ')}.`)
@@ -135,7 +142,17 @@ function source(
     file === undefined
       ? scenarioNamed(positionals[0] ?? '')
       : loadFile(file, goal, new Map(variables?.map((each) => orBadInput(readPair('--var', each)))))
-  return { document, inputs: defaultInputs(document) }
+  if (!(document instanceof TextFile)) return { document, inputs: defaultInputs(document) }
+  const parameters = {}
+  for (const assignment of values.set ?? []) setParameter(parameters, assignment, document.document)
+  const seed = values.seed === undefined ? {} : { seed: wholeNumber('--seed', values.seed) }
+  const resolved = await document.resolved({ values: { parameters, ...seed } })
+  for (const sentence of document.absences(resolved.main)) process.stderr.write(`${sentence}\n`)
+  return {
+    document: document.document,
+    inputs: resolved.main.inputs,
+    text: { file: document, resolved },
+  }
 }
 
 function scenarioNamed(word: string): ScenarioDocument {

@@ -24,7 +24,7 @@ const OPTIONS = {
 export async function whatIf(argv: readonly string[]): Promise<Printed> {
   const parsed = parseArguments(argv, OPTIONS, WHAT_IF_USAGE)
   const { fault, from } = parsed.values
-  const { document, inputs } = select(parsed, WHAT_IF_USAGE)
+  const { document, inputs } = await select(parsed, WHAT_IF_USAGE)
   const kind = FAULT_KINDS.find((each) => each === fault?.toLowerCase())
   if (!kind) {
     const given = fault === undefined ? '' : `, not “${fault}”`

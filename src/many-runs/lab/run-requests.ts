@@ -7,10 +7,13 @@ import type { RunRequest, RunResults } from './run-request.ts'
 import { distinct, keyOf, runInputsOf } from './run-request.ts'
 import { failedResult, type RunResult, resultOfRun } from './run-result.ts'
 
-export function runRequest(request: RunRequest, document: ScenarioDocument): RunResult {
+export function runRequest(
+  request: RunRequest,
+  document: ScenarioDocument,
+  inputs = runInputsOf(request, document),
+): RunResult {
   const { checks = false } = request
   try {
-    const inputs = runInputsOf(request, document)
     return resultOfRun(runScenario(document, inputs, { level: 'nothing', checks }))
   } catch (error) {
     if (error instanceof BadInput) return failedResult('refused', error.message)

@@ -35,6 +35,8 @@ export interface ResolveOptions {
   readonly present?: RunInputs | undefined
   /** They override those of the `set` line. */
   readonly values?: Partial<Values> | undefined
+  /** False leaves out the run of the `compare` line. */
+  readonly compares?: boolean | undefined
   readonly beforeRun?: BeforeRun | undefined
 }
 
@@ -96,7 +98,7 @@ function readingsOf(document: ScenarioDocument, text: string, options: ResolveOp
     const empty = must(emptyInputs(document, values, session), line)
     return { parsed, context, runs: new TextRuns(document, empty, memory, beforeRun) }
   }
-  if (!compare) return [reading(main)]
+  if (!compare || options.compares === false) return [reading(main)]
   const compared = must(withAssignments(document, main, compare.text), compare.line)
   return [reading(main), reading(compared, compare.line, 'with the compared values: ')]
 }

@@ -63,7 +63,7 @@ function readExact(reader: LineReader): Statement | string | undefined {
   return typeof start === 'string' ? start : { start, isSetup: false, act: { kind: 'exact', text } }
 }
 
-function readStep(reader: LineReader, { isShell, names }: Context): Statement | string {
+function readStep(reader: LineReader, { isShell, names, headings }: Context): Statement | string {
   const isMachine = (): boolean => names.includes(reader.word)
   const takes = (word: string): boolean =>
     reader.word === word && !isMachine() && reader.takeWord('keyword') !== ''
@@ -79,6 +79,9 @@ function readStep(reader: LineReader, { isShell, names }: Context): Statement | 
   if (!keepsComment) takeComment(reader, isOperation)
   const start = when === undefined ? (isMeanwhile ? 'meanwhile' : 'plain') : readDuration(when)
   if (when !== undefined && typeof start === 'string') return start
+  // Lines that are copied with their numbers must not be read as timed ones.
+  if (headings.system && when && !/\p{L}/u.test(when))
+    return `give the time its unit, as in “${Number.parseFloat(when)} ms”, or remove the number`
   if (when !== undefined && isMeanwhile) return 'a line has either a time or “meanwhile”'
   if (!reader.rest) return 'this line is incomplete; add a machine and an operation, or a fault'
   const isUntilInstant = /^wait\s+until\s+[\d.]/i.test(reader.rest)
@@ -120,7 +123,11 @@ function readLine(
   const plain = withPlainSpaces(written)
   const reader = new LineReader(plain, place.from)
   if (reader.rest.startsWith('#')) takeComment(reader, false)
-  const read = reader.rest ? { statement: readStatement(reader, context) } : {}
+  // Text that is copied from Markdown may come with the lines around its block.
+  const read =
+    reader.rest && !reader.rest.startsWith('```')
+      ? { statement: readStatement(reader, context) }
+      : {}
   const tokens = reader.tokens.sort((a, b) => a.from - b.from)
   const to = place.from + written.length
   const end = (tokens.find(({ kind }) => kind === 'comment')?.from ?? to) - place.from
