@@ -34,12 +34,13 @@ test('index.html has no preload, whose failure WebKit would keep across reloads'
   expect(readFileSync('dist/index.html', 'utf8')).not.toContain('modulepreload')
 })
 
-test('the map’s worker holds no second copy of the simulator', () => {
+test('the workers of the map and of the text hold no second copy of the simulator', () => {
   const sizeOf = (worker) => {
     const name = readdirSync('dist/assets').find((each) => each.startsWith(`${worker}.worker`))
     return readFileSync(`dist/assets/${name}`).length
   }
-  expect(sizeOf('what-if')).toBeLessThan(sizeOf('simulation'))
+  for (const worker of ['what-if', 'text'])
+    expect(sizeOf(worker), worker).toBeLessThan(sizeOf('simulation'))
 })
 
 test('the site carries the licence notices of its packages', () => {

@@ -110,7 +110,7 @@ test('npm start serves the page and the workers as bundles, and builds the page 
   server.watcher.emit('change', normalizePath(source))
   await expect.poll(script, { timeout: 60_000 }).toContain('edited')
   // A classic script, as which the worker starts, cannot import anything.
-  for (const name of ['simulation', 'what-if']) {
+  for (const name of ['simulation', 'what-if', 'text']) {
     const worker = await get(`${name}.worker.js`)
     expect(() => new Script(worker), name).not.toThrow()
     expect(worker, name).toContain('self.onmessage')

@@ -5,7 +5,7 @@ import type { Plugin } from 'vite'
 import { bundle } from '../lib/project.mjs'
 import { fromSources } from './evaluated.ts'
 
-export const WORKERS = ['simulation', 'what-if']
+export const WORKERS = ['simulation', 'what-if', 'text']
 export const WORKER_IMPORT = /([\w-]+)\.worker\.ts\?worker&url$/
 const moduleOf = (name: string | undefined): string => `virtual:${name}-worker-url`
 export const workerModule = (id: string): string => moduleOf(WORKER_IMPORT.exec(id)?.[1])

@@ -1,4 +1,4 @@
-/** Builds the whole simulator, and a second file with only what the map's worker adds to it. src/worker/start.ts joins the two. */
+/** Builds the whole simulator, and for each other worker a file with only what that adds to it. src/worker/start.ts joins the two. */
 import { rolldown } from 'rolldown'
 import type { Plugin } from 'vite'
 import { root } from '../lib/project.mjs'
@@ -17,11 +17,18 @@ async function workerTexts(target: string | string[]): Promise<Record<string, st
     groups: [{ name: 'simulator', test: /simulation\.worker\.ts$/ }],
   })
   const simulator = closure(chunks, ['simulation'])
-  const added = chunks.filter((chunk) => !simulator.includes(chunk))
-  return {
-    simulation: [LOADER, ...simulator.map(definition), startCall('simulation')].join(''),
-    'what-if': [...added.map(definition), startCall('what-if')].join(''),
+  // The systems' descriptions are imported on demand, and both further workers need them.
+  const onDemand = chunks.filter((each) => each.isDynamicEntry).map(({ fileName }) => fileName)
+  const textOf = (name: string): string => {
+    const own =
+      name === 'simulation'
+        ? [LOADER, ...simulator.map(definition)]
+        : closure(chunks, [name, ...onDemand])
+            .filter((chunk) => !simulator.includes(chunk))
+            .map(definition)
+    return [...own, startCall(name)].join('')
   }
+  return Object.fromEntries(WORKERS.map((name) => [name, textOf(name)]))
 }
 
 export function wholeWorkers(): Plugin {

@@ -2,9 +2,10 @@
 import { cached } from '../base/cached.ts'
 import { lessonWorkerUrls } from './client-lesson.ts'
 import simulationUrl from './simulation.worker.ts?worker&url'
+import textUrl from './text.worker.ts?worker&url'
 import whatIfUrl from './what-if.worker.ts?worker&url'
 
-const WORKER_URLS = { simulation: simulationUrl, 'what-if': whatIfUrl }
+const WORKER_URLS = { simulation: simulationUrl, 'what-if': whatIfUrl, text: textUrl }
 export type WorkerName = keyof typeof WORKER_URLS | 'lesson' | 'lesson-what-if'
 
 export const SERVICE_WORKER_URL = './sw.js'
@@ -26,10 +27,11 @@ export function trustedScriptUrl(url: string): string {
 const wholePart = (name: keyof typeof WORKER_URLS): string | Promise<Blob> =>
   document.getElementById(`${name}-worker`)?.textContent ?? loadFile(WORKER_URLS[name])
 
-/** The map's files have only what they add to a simulator. */
+/** The files of the map and of the text have only what they add to a simulator. */
 const PARTS: Readonly<Record<WorkerName, () => (string | Promise<Blob>)[]>> = {
   simulation: () => [wholePart('simulation')],
   'what-if': () => [codeOf('simulation'), wholePart('what-if')],
+  text: () => [codeOf('simulation'), wholePart('text')],
   lesson: () => lessonWorkerUrls('simulator').map(loadFile),
   'lesson-what-if': () => [codeOf('lesson'), ...lessonWorkerUrls('map').map(loadFile)],
 }
@@ -64,6 +66,7 @@ const spares: Record<WorkerName, Promise<Worker | null>[]> = {
   simulation: [],
   lesson: [],
   'what-if': [],
+  text: [],
   'lesson-what-if': [],
 }
 

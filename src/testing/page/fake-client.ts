@@ -7,7 +7,10 @@ import { requireWithinLimit } from '../../scenario/runner/record-limit.ts'
 import { runScenario } from '../../scenario/runner/run.ts'
 import { BadInput } from '../../simulation/engine/assert.ts'
 import { type RunJob, type RunListener, SimulationClient } from '../../worker/client.ts'
+import { textWorker } from '../../worker/client-text.ts'
+import { answerTo } from '../../worker/text-requests.ts'
 import { fileCleanups } from '../harness/file-cleanups.ts'
+import { trackImport } from '../harness/pending-imports.ts'
 import { cachedDerivedMetrics, pageRecording } from '../library/cached-runs.ts'
 
 /** The latest request of each client. */
@@ -24,7 +27,10 @@ const fake: Pick<SimulationClient, 'isIdle' | 'run'> = {
   },
 }
 
+const { send } = textWorker
+
 export function restoreClient(): void {
+  textWorker.send = send
   Object.defineProperties(SimulationClient.prototype, real)
   requests.clear()
 }
@@ -32,6 +38,8 @@ export function restoreClient(): void {
 /** It stays installed until the test file ends. */
 export function installFakeClient(): void {
   Object.defineProperties(SimulationClient.prototype, Object.getOwnPropertyDescriptors(fake))
+  // A page settles only after its imports, and so after these answers too.
+  textWorker.send = (request) => trackImport(answerTo(request))
   fileCleanups.add(restoreClient)
 }
 

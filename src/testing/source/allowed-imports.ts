@@ -64,6 +64,7 @@ const workerClients = [
   'worker/client-early-runs',
   'worker/client-lesson',
   'worker/client-pool',
+  'worker/client-text',
   'worker/messages',
   'worker/start',
 ]
