@@ -37,6 +37,7 @@ export const SLOW = [
   'src/many-runs/marking/layout.',
   'src/many-runs/marking/long-outage.',
   'src/many-runs/search/',
+  'src/many-runs/text/random-sessions.',
   'src/many-runs/text/textbook.',
   'src/many-runs/what-if/',
   'src/scenario/document/annotation/annotation.',

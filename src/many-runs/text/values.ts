@@ -34,7 +34,8 @@ export function withAssignments(
       parameter?.kind === 'choice' ? parameter.values.map((each) => `${each.value}`) : []
     const near = nearest(`${value}`, choices)
     if (near && !choices.includes(`${value}`)) return `${key} has no value “${value}”${near}`
-    if (parameter) parameters = { ...parameters, [key]: value }
+    const isNames = key === 'names' && document.names !== undefined
+    if (parameter || isNames) parameters = { ...parameters, [key]: value }
     else if (key.toLowerCase() !== 'seed') {
       const keys = [...document.switches.map((each) => each.key), 'seed']
       return `there is no parameter “${key}”${nearest(key, keys) || `; the parameters are ${keys.join(', ')}`}`

@@ -1,0 +1,19 @@
+/** Edits single lines of a scenario's text, and keeps all others as they were typed. */
+import type { Values } from '../document/parameters.ts'
+import { parseText } from './parse.ts'
+import type { TextLine } from './parsed-text.ts'
+
+/** The line with other words before its comment. */
+export const reworded = ({ comment }: TextLine, words: string): string =>
+  [words, comment].filter(Boolean).join(' ')
+
+/** The text with these values on its `set` or `compare` line. Without any, it has no such line. */
+export function withValues(text: string, word: 'set' | 'compare', values: Values): string {
+  const { lines, title, system, set, [word]: old } = parseText(text)
+  const pairs = Object.entries(values).map((pair) => pair.join('='))
+  const words = pairs.length > 0 ? [word, ...pairs].join(' ') : ''
+  const typed = lines.map(({ from, to }) => text.slice(from, to))
+  const added = [old ? reworded(old.line, words) : words].filter(Boolean)
+  const above = (set ?? system ?? title)?.line.number ?? 0
+  return typed.toSpliced(old ? old.line.number - 1 : above, old ? 1 : 0, ...added).join('\n')
+}
