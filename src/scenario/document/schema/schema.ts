@@ -7,6 +7,7 @@ import * as v from 'valibot'
 import { TYPED_LINES_MAX } from '../../../simulation/trace/terminal.ts'
 import { FORMAT } from '../format.ts'
 import { LIMITS } from '../limits.ts'
+import { TEXT_MAX } from '../loading/plain.ts'
 import {
   actionFields,
   type Bound,
@@ -224,6 +225,13 @@ export const documentSchema = objectOf({
   horizonNs: optional(
     wholeNumber(0, LIMITS.horizonNs),
     'The instant, in ns, before which no time limit ends the run. A lesson that is made in the Sandbox has one.',
+  ),
+  saved: optional(
+    objectOf({
+      checksum: required(text(6), 'Shows that the rest of the file has not been edited.'),
+      link: optional(list(text(TEXT_MAX), 256, 1), 'The link that holds its text, in pieces.'),
+    }),
+    'Share writes this into the file of your own scenario, so that the gallery can open it as one again. It changes no run.',
   ),
   seed: optional(
     wholeNumber(0, Number.MAX_SAFE_INTEGER),

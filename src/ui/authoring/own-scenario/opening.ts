@@ -8,7 +8,7 @@ import { readLink } from '../../store/links/link.ts'
 import { notLoaded } from '../../store/load-failure.ts'
 import { newScenario, shownTitle } from '../../store/own-scenario.ts'
 import { titleAmong } from '../../store/own-work/versions.ts'
-import { scenarioOfFile } from './scenario-file.ts'
+import { type SavedScenario, scenarioOfFile } from './scenario-file.ts'
 import { reworded } from './scenario-text.ts'
 import { openAtEnd } from './showing.ts'
 import { linkToStore, SCENARIOS, storedLink, storedScenario } from './stored-scenarios.ts'
@@ -41,26 +41,35 @@ export async function openStored(store: StoreApi<Store>, id: string): Promise<vo
   if (sentence) notify({ sentence })
 }
 
-/** Keeps a file's scenario beside any other version. Returns false if the file can only be opened as a saved session. */
+/** Returns false if the file can only be opened as a saved session. */
 export async function openScenarioFile(
   store: StoreApi<Store>,
   file: ScenarioDocument,
+  json: string,
 ): Promise<boolean> {
   const document = await Promise.resolve(findScenario(file.id)).catch(() => undefined)
-  const saved = document && scenarioOfFile(file, document)
-  if (!saved) return false
+  const saved = document && scenarioOfFile(file, json, document)
+  if (saved) await openImported(store, document, saved)
+  return Boolean(saved)
+}
+
+/** Keeps a file's scenario beside any other version. */
+export async function openImported(
+  store: StoreApi<Store>,
+  document: ScenarioDocument,
+  saved: SavedScenario,
+): Promise<void> {
   const opening = { document, authored: false, inputs: saved.inputs }
   const { entries: all } = SCENARIOS.latest()
   const link = linkToStore({ ...opening, ownScenario: saved.ownScenario })
   const known = all.find((each) => SCENARIOS.isSame(each, storedScenario(saved.ownScenario, link)))
-  if (known?.id) return openStored(store, known.id).then(() => true)
+  if (known?.id) return openStored(store, known.id)
   const { title } = saved.ownScenario
   const isTaken = title !== '' && all.some((each) => each.title === title)
   const words = isTaken ? { title: titleAmong(title, 'from the file', all) } : {}
   const ownScenario = { ...newScenario(), ...reworded(saved.ownScenario, words) }
   versions.set(ownScenario, { shown: '' })
   openAtEnd(store, { ...opening, ownScenario })
-  return true
 }
 
 export function deleteStored(store: StoreApi<Store>, id: string): void {

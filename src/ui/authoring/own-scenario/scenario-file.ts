@@ -1,33 +1,59 @@
 /** A scenario's file is a saved session with its title, and with its instructions as the text of its only step. */
-import { dequal } from 'dequal'
 import { asTyped, literal } from '../../../analysis/wording/marks.ts'
 import { ownInterventions } from '../../../scenario/document/binding/placed-faults.ts'
+import { runsShell } from '../../../scenario/document/by-hand.ts'
 import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { horizonOf } from '../../../scenario/document/horizon.ts'
-import { HOST_LIMITS, loadDocument } from '../../../scenario/document/loading/load.ts'
 import { changedParameters } from '../../../scenario/document/parameters.ts'
 import { orRefused } from '../../../scenario/document/refusal.ts'
 import { TEXT_LIMITS } from '../../../scenario/document/schema/annotation-schema.ts'
 import { SAVED_SCENARIO, withSession } from '../../../scenario/document/with-session.ts'
+import { lecturePart } from '../../../sharing/links/lecture.ts'
+import { decodeLink } from '../../../sharing/links/link.ts'
+import { scenarioForStudents } from '../../../sharing/links/own-scenario.ts'
 import type { OwnScenario } from '../../../sharing/links/state.ts'
+import { UNMARKED_FILE_CHECKSUM } from '../../../sharing/upgrade/scenario-files.ts'
 import { interventionName, type RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import type { Source } from '../../store/app-state.ts'
 import { shownTitle, UNTITLED } from '../../store/own-scenario.ts'
+import { versionOfData } from '../../store/own-work/versions.ts'
+import { reworded } from './scenario-text.ts'
+import { linkToStore } from './stored-scenarios.ts'
 
-const NO_INSTRUCTIONS = 'All saved actions have run. Type to continue.'
+const NO_INSTRUCTIONS = 'All saved actions have run.'
+const NO_TYPED_INSTRUCTIONS = `${NO_INSTRUCTIONS} Type to continue.`
 
+/** Covers all but the words, values and actions, which are read from the file. */
+function systemChecksum(file: ScenarioDocument): string {
+  const { saved, title, names, interventions, seed, horizonNs, protocolDefaults, ...system } = file
+  return versionOfData({
+    ...system,
+    switches: file.switches.map(({ default: _value, ...each }) => each),
+    story: file.story.map(({ text, ...each }) => each),
+  })
+}
+
+const instructionsInFile = ({ instructions }: OwnScenario): string =>
+  instructions.trim().slice(0, TEXT_LIMITS.prose)
+
+/** It is the students' copy. A system that is not the library's gets no checksum, because only its file has it. */
 export function scenarioFile(
-  document: ScenarioDocument,
+  { document, authored }: Source,
   inputs: RunInputs,
   own: OwnScenario,
 ): ScenarioDocument {
-  const session = withSession(document, inputs)
-  const words = { title: SAVED_SCENARIO, text: literal(own.instructions.trim()) || NO_INSTRUCTIONS }
-  return {
+  const { saved: _earlier, ...session } = withSession(document, inputs)
+  const text = literal(instructionsInFile(own)) || (runsShell(document) ? NO_TYPED_INSTRUCTIONS : NO_INSTRUCTIONS)
+  const file = {
     ...session,
     title: shownTitle(own),
-    story: session.story.map((step) => ({ ...step, ...words })),
+    story: session.story.map((step) => ({ ...step, title: SAVED_SCENARIO, text })),
   }
+  if (authored) return file
+  const ownScenario = scenarioForStudents(own)
+  const { link } = lecturePart('', linkToStore({ document, authored, inputs, ownScenario }))
+  return { ...file, saved: { checksum: systemChecksum(file), ...(own.resolved && { link }) } }
 }
 
 export interface SavedScenario {
@@ -53,25 +79,44 @@ function contentsOf(file: ScenarioDocument, lesson: ScenarioDocument): SavedScen
       parameters,
       seed,
       ...horizonOf(file),
-      interventions: all.slice(first),
+      interventions: first < 0 ? [] : all.slice(first),
     },
     ownScenario: {
       title: file.title === UNTITLED ? '' : file.title,
-      instructions: text === NO_INSTRUCTIONS ? '' : text.slice(0, TEXT_LIMITS.prose),
+      instructions: [NO_INSTRUCTIONS, NO_TYPED_INSTRUCTIONS].includes(text) ? '' : text.slice(0, TEXT_LIMITS.prose),
     },
   }
 }
 
-/** The scenario that gives exactly this file. Null if the file has been edited, or its lesson has changed since. */
+/** The text that the file's link holds, with the words that the file has now. */
+function withTextOf(file: ScenarioDocument, words: OwnScenario): OwnScenario {
+  const decoded = file.saved?.link && decodeLink(file.saved.link.join(''), 'ourselves')
+  const own = decoded?.ok ? decoded.state.ownScenario : undefined
+  if (!own) return words
+  const isAsSaved =
+    own.title.trim() === words.title && instructionsInFile(own) === words.instructions
+  return isAsSaved ? own : reworded(own, words)
+}
+
+function checksumAsWritten(json: string): string | null {
+  try {
+    return systemChecksum(JSON.parse(json))
+  } catch {
+    return null
+  }
+}
+
+/**
+ * The scenario of a file, in today's lesson. `json` is the file as it was read, before any upgrade. Null if its system has
+ * been edited, or the lesson's run has been corrected since, because then only the file itself gives its run.
+ */
 export function scenarioOfFile(
   file: ScenarioDocument,
+  json: string,
   lesson: ScenarioDocument,
 ): SavedScenario | null {
+  const isUnedited = checksumAsWritten(json) === (file.saved?.checksum ?? UNMARKED_FILE_CHECKSUM)
+  if (!isUnedited || file.revision !== lesson.revision) return null
   const read = orRefused(() => ({ ok: true, ...contentsOf(file, lesson) }) as const)
-  if (!read.ok) return null
-  // A file of an earlier release lacks the checks that the lesson has gained since. They change no run.
-  const checks = (lesson.checks ?? []).filter((id) => file.checks?.includes(id))
-  const text = JSON.stringify(scenarioFile({ ...lesson, checks }, read.inputs, read.ownScenario))
-  const again = loadDocument(text, { hosts: HOST_LIMITS.file })
-  return again.ok && dequal(again.document, file) ? read : null
+  return read.ok ? { inputs: read.inputs, ownScenario: withTextOf(file, read.ownScenario) } : null
 }

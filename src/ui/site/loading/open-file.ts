@@ -65,7 +65,7 @@ async function openScenario(store: StoreApi<Store>, name: string, text: string):
   const { document, ignored } = load
   if (isSavedScenario(document)) {
     const scenarios = await import('../../authoring/own-scenario/opening.ts').catch(() => null)
-    if (await scenarios?.openScenarioFile(store, document)) return
+    if (await scenarios?.openScenarioFile(store, document, text)) return
   }
   openRun(ownOpening(document))
   const warnings = new Set(ignored?.map(({ says }) => says))

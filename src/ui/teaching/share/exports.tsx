@@ -8,6 +8,7 @@ import { download } from '../../drawing/controls/download.ts'
 import { IS_FULL_SITE, useOffline } from '../../site/loading/offline.ts'
 import { useAppStore } from '../../store/context.ts'
 import { titleHere } from '../../store/own-scenario.ts'
+import { resolvedRunHere } from '../../store/resolved-run.ts'
 import { isAssessed } from '../../store/scenario.ts'
 import { iframeCode } from './addresses.ts'
 import { CopyField } from './copy-field.tsx'
@@ -70,6 +71,7 @@ export function Exports({ page, url, disclosure, isOpen }: Props): ReactElement 
         <div className="row">
           <h3>Scenario</h3>
           {button(`Save the ${subject} as a file`, save('json'))}
+          {resolvedRunHere(getState()) ? button('Save its text', save('txt')) : null}
         </div>
       )}
       {IS_FULL_SITE ? (

@@ -37,7 +37,7 @@ async function collect(parts: Iterable<BlobPart>, type: string): Promise<Blob> {
 function savedScenario(state: AppState): AppState['document'] {
   const { document, inputs } = state
   if (!document || !inputs) return document
-  if (state.ownScenario) return scenarioFile(document, inputs, state.ownScenario)
+  if (state.ownScenario) return scenarioFile({ ...state, document }, inputs, state.ownScenario)
   const hasWork =
     placeOfValues(state) === 'on screen' ||
     workOnScreen(state) !== null ||
@@ -55,6 +55,9 @@ function scenarioText(state: AppState): string {
 /** A teacher's steps or challenge become ordinary fields there, so they go as students get them. An author's own file goes whole. */
 export const textForEditor = (state: AppState): string =>
   scenarioText(state.annotation ? studentsScenario(state, WITHOUT_NOTES) : state)
+
+export const textFile = (text: string): Blob =>
+  new Blob([text.replace(/\n?$/, '\n')], { type: 'text/plain;charset=utf-8' })
 
 /** By file extension. */
 export const FILES = {
@@ -82,6 +85,9 @@ export const FILES = {
   },
   async json(state, disclosure = WITHOUT_NOTES) {
     return collect([scenarioText(studentsScenario(state, disclosure))], 'application/json')
+  },
+  async txt({ ownScenario }) {
+    return textFile(ownScenario?.resolved?.text ?? '')
   },
 } satisfies Record<string, (state: AppState, disclosure: Disclosure) => Promise<Blob>>
 

@@ -1,10 +1,12 @@
-/** The teacher's copy in Share: a link, and for a lecture a file, that hold everything. */
+/** The teacher's copy in Share: a link, and for a lecture or a scenario's text a file, that hold everything. */
 
 import type { ReactElement } from 'react'
 import { decodeLink } from '../../../sharing/links/link.ts'
+import { download } from '../../drawing/controls/download.ts'
 import { useAppStore } from '../../store/context.ts'
 import { saveLecture } from '../lecture/lecture-file.ts'
 import { CopyField } from './copy-field.tsx'
+import { fileStem, textFile } from './files.ts'
 import { SaveButton } from './save-button.tsx'
 
 interface Props {
@@ -14,7 +16,14 @@ interface Props {
 }
 
 export function OwnCopy({ page, link }: Props): ReactElement {
-  const { lecture } = useAppStore().getState()
+  const state = useAppStore().getState()
+  const { lecture, ownScenario } = state
+  const saveText = (): string => {
+    const name = `${fileStem(state)}-own-copy.txt`
+    download(name, textFile(ownScenario?.text ?? ''))
+    return name
+  }
+  const save = lecture ? () => saveLecture(lecture) : ownScenario?.text !== undefined && saveText
   return (
     <details className="drawer share-exports">
       <summary>Your own copy, not for students</summary>
@@ -24,7 +33,7 @@ export function OwnCopy({ page, link }: Props): ReactElement {
       ) : (
         <p>It is too large for a link.</p>
       )}
-      {lecture ? <SaveButton label="Save your own copy" save={() => saveLecture(lecture)} /> : null}
+      {save ? <SaveButton label="Save your own copy" save={save} /> : null}
     </details>
   )
 }
