@@ -33,9 +33,9 @@ async function editAgainstLine(page: Page): Promise<void> {
     lines.push(await costOfEnter(page, prompt, `echo line ${round} > main.c`))
     await button('Undo').click()
     await page.locator('.action-rows th button').first().click()
-    edits.push(
-      await costOfEnter(page, page.getByLabel('Line', { exact: true }), `echo ${round} > main.c`),
-    )
+    const time = page.getByLabel('Time', { exact: true })
+    const ms = Number.parseFloat(await time.inputValue())
+    edits.push(await costOfEnter(page, time, `${(ms + (round + 1) / 1000).toFixed(3)} ms`))
     for (const _ of ['edit', 'line']) await button('Undo').click()
     await page.locator(SETTLED).waitFor()
   }

@@ -18,7 +18,7 @@ test('in Present, keys only move through the Sandbox, which outlasts the Lesson 
   await app.openLink(linkToCalls('lamport-clocks', calls))
   await app.press('p')
   const entries = app.story.getByRole('button', { name: 'All 2 actions' })
-  const results = app.story.getByRole('table', { name: 'Your operations' })
+  const results = app.story.getByRole('table', { name: 'Your actions' })
   // The press after this offer would return to the lesson.
   const toEnd = async (key) => {
     const offer = page.getByText(`Press ${key === 'ArrowLeft' ? 'Back' : 'Next'} again to return`)
@@ -66,7 +66,7 @@ test('Check finds a bug while the lesson is run by hand, and the staged run can 
   await button(app, 'Back to your experiment').click()
   await expect(page).toHaveURL(/call:P1:propose/)
   await button(app, 'Skip ahead').click()
-  await expect(page.getByRole('table', { name: 'Your operations' })).toContainText('**y**')
+  await expect(page.getByRole('table', { name: 'Your actions' })).toContainText('**y**')
 })
 
 test('Check shows no tick if no run does any work', async ({ app, page }) => {

@@ -1,4 +1,5 @@
 // A lecturer makes a scenario and returns to it, and a student replays it.
+import { readFileSync } from 'node:fs'
 import { expect, test } from './page.ts'
 
 const TITLE = 'Savings <b>& a crash'
@@ -118,4 +119,45 @@ test('a draft stays with its own scenario, also when that gets a title', async (
   await button('Edit as text').click()
   const [{ x, width }, apply] = [await notice.boundingBox(), await button('Apply').boundingBox()]
   expect(x + width).toBeLessThan(apply.x)
+})
+
+test('a text file is shared without its comments, and replayed by keyboard on a phone', async ({
+  app,
+  page,
+}) => {
+  const caption = 'The <img src=x> reply is lost.'
+  const text = `title ${TITLE}\nsystem lost-reply\nset duplicateTable=off\ncaption ${INSTRUCTIONS}
+A add 5 # private\ndrop REPLY\ncaption ${caption}\n`
+  await page.goto('./')
+  await page
+    .locator('input[type=file]')
+    .first()
+    .setInputFiles({ name: 'notes.md', mimeType: 'text/plain', buffer: Buffer.from(text) })
+  await expect(page.getByLabel('The scenario’s title')).toHaveValue(TITLE)
+  await app.settled()
+  await page.getByRole('button', { name: 'Share', exact: true }).click()
+  for (const [fold, label, saved] of [
+    ['Export or embed', 'Save its text', text.replace(' # private', '')],
+    ['Your own copy, not for students', 'Save your own copy', text],
+  ]) {
+    await page.getByText(fold).click()
+    const download = page.waitForEvent('download')
+    await page.getByRole('button', { name: label }).click()
+    expect(readFileSync(await (await download).path(), 'utf8')).toBe(saved)
+  }
+  const link = await page.getByLabel('The link', { exact: true }).inputValue()
+  await page.evaluate('localStorage.clear()')
+  await page.goto('/blank')
+  await page.setViewportSize({ width: 390, height: 664 })
+  await page.goto(link)
+  await expect(page.getByText(INSTRUCTIONS)).toBeInViewport({ ratio: 0.99 })
+  await app.settled()
+  await page.getByRole('button', { name: 'Next', exact: true }).focus()
+  for (let i = 0; i < 2; i++) await page.keyboard.press('Enter')
+  const told = page.getByRole('region', { name: 'Caption' })
+  await expect(told).toContainText(`${caption}A add 5 → 110 (executed twice)drop REPLY → lost`)
+  await expect(told).toBeInViewport({ ratio: 0.99 })
+  await expect(page.locator('.announcements')).toContainText(`${caption} A add 5: 110`)
+  expect(await app.findings()).toEqual([])
+  expect(await page.evaluate('Object.keys(localStorage).join()')).not.toContain('scenarios')
 })

@@ -3,14 +3,10 @@
 export const loadTerminal = (): Promise<typeof import('../../systems/shell/view/terminal.tsx')> =>
   import('../../systems/shell/view/terminal.tsx')
 
-export const loadActionList = (): Promise<
-  typeof import('../../systems/shell/view/action-list.tsx')
-> => import('../../systems/shell/view/action-list.tsx')
+export const loadSessionActions = (): Promise<
+  typeof import('../../systems/shell/view/session-actions.tsx')
+> => import('../../systems/shell/view/session-actions.tsx')
 
 export const loadMakefile = (): Promise<
   typeof import('../../systems/make/view/makefile-dialog.tsx')
 > => import('../../systems/make/view/makefile-dialog.tsx')
-
-export const loadActionResults = (): Promise<
-  typeof import('../../systems/shell/view/action-results.ts')
-> => import('../../systems/shell/view/action-results.ts')

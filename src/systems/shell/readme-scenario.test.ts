@@ -7,9 +7,9 @@ import { formatIntervention } from '../../sharing/links/interventions.ts'
 import { isOpeningLine } from '../../simulation/trace/run-inputs.ts'
 import { scenarioTab } from '../../testing/page/scenario-author.ts'
 import { newStorage } from '../../testing/page/storage.ts'
+import { resultsHere } from '../../ui/experimenting/sandbox/action-results.ts'
 import { SCENES } from './scenarios/whole-system/scenes.ts'
 import { applyText } from './view/action-edits.ts'
-import { resultsHere } from './view/action-results.ts'
 
 const README = read('README.md')
 const [, TEXT] = /```text\n(.*?)```/s.exec(README)

@@ -1,18 +1,22 @@
 /** What an author does besides the teacher's walk: scenarios, reloads, a second tab and bookmarks, and a check that nothing is lost. */
 import { expect } from 'vitest'
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { decodeLink } from '../../sharing/links/link.ts'
 import { reword } from '../../ui/authoring/own-scenario/keeping.ts'
 import { openStored } from '../../ui/authoring/own-scenario/opening.ts'
-import { SCENARIOS } from '../../ui/authoring/own-scenario/stored-scenarios.ts'
+import { withText } from '../../ui/authoring/own-scenario/scenario-text.ts'
+import { SCENARIOS, storedLink } from '../../ui/authoring/own-scenario/stored-scenarios.ts'
 import { entryLinksOf } from '../../ui/store/links/entry-links.ts'
 import { readLink } from '../../ui/store/links/link.ts'
 import { revisit } from '../../ui/store/links/revisiting.ts'
+import { isClocked } from '../../ui/store/modes/mode.ts'
 import { startAgain } from '../../ui/store/modes/places.ts'
 import { actionsOf } from '../../ui/store/modes/replay.ts'
 import { CHALLENGES, openChallenge } from '../../ui/teaching/annotate/stored-challenges.ts'
 import { recalledHistory, useEdits } from '../../ui/teaching/lecture/edit-history.ts'
 import { followStorage, openOwnLecture, undoOrRedo } from '../../ui/teaching/lecture/editing.ts'
 import { LECTURES } from '../../ui/teaching/lecture/stored-lecture.ts'
+import { marksIn } from '../fixtures/private-lecture.ts'
 import { newStorage } from './storage.ts'
 import { type Action, type Tab, TEACHERS_ACTIONS, teacherTab, type Walk } from './teacher-walk.ts'
 
@@ -61,12 +65,17 @@ const inScenario =
   (work, fits = (_state): unknown => true): Action['offer'] =>
   (walk) => {
     const state = walk.tab.state()
-    const isOffered = state.ownScenario && state.mode.kind === 'shell' && fits(state)
+    const isOffered = state.ownScenario && isClocked(state.mode) && fits(state)
     return isOffered && (() => walk.tab.act((now) => work(now, walk)))
   }
 
+const hasText = ({ ownScenario }): boolean => ownScenario.text !== undefined
+
 const SCENARIO_EDITS: Record<string, Action['offer']> = {
-  'type a line': inScenario((state, { done }) => state.typeLine('W1', `echo ${done.length}`)),
+  'type a line': inScenario(
+    (state, { done }) => state.typeLine('W1', `echo ${done.length}`),
+    (state) => state.mode.kind === 'shell',
+  ),
   'remove an action': inScenario(
     (state, { pick }) =>
       state.removeIntervention(state.inputs.interventions.indexOf(pick(actionsOf(state)))),
@@ -138,6 +147,15 @@ export const SCENARIO_ACTIONS: Record<string, Action> = {
     isEdit: true,
     offer: inScenario((_, { tab, done }) => reword(tab.store, { title: `Title ${done.length}` })),
   },
+  'type an unfinished line': {
+    isEdit: true,
+    weight: 2,
+    offer: inScenario(({ ownScenario: own }, { tab, done }) => {
+      tab.store.setState({
+        ownScenario: withText(own, `${own.text}\n# SECRETnote\n${done.length}`),
+      })
+    }, hasText),
+  },
   Undo: { isEdit: true, weight: 3, offer: inScenario((state) => state.undo()) },
   'Start again': { offer: inScenario((_, { tab }) => startAgain(tab.store)) },
   Next: TEACHERS_ACTIONS.Next,
@@ -178,12 +196,16 @@ export function nothingIsLost(): (walk: Walk, action?: Action) => void {
     if (ownScenario?.title !== '' || actionsOf(walk.tab.state()).length > 0)
       expect(gone).toEqual([])
     const id = ownScenario?.id ?? annotation?.challenge?.id
+    const stored = action?.isEdit && SCENARIOS.find(id)
+    if (stored && before[id] !== after[id])
+      expect(decodeLink(storedLink(stored)).state.ownScenario.text).toBe(ownScenario.text)
     const isReplaced = id in before && before[id] !== after[id]
     if (isReplaced) expect(known.get(sessionStorage)?.[id], 'the replaced version').toBe(before[id])
     if (name !== 'switch tabs' || !known.has(sessionStorage)) known.set(sessionStorage, after)
     before = after
     if (!isOpen(walk)) return
     const links = { own: linkOfEntry(walk.tab), address: entryLinksOf(walk.tab.state()).address }
+    if (ownScenario) expect(marksIn(links.address)).toEqual([])
     visited.set(walk, [...(visited.get(walk) ?? []), links])
   }
 }

@@ -12,6 +12,7 @@ import { menuPlaceOf } from '../../ui/experimenting/act/faults.tsx'
 import { MenuList } from '../../ui/experimenting/act/menu-list.tsx'
 import { Choices } from '../../ui/experimenting/act/open-menu.tsx'
 import { machineOf } from '../../ui/experimenting/act/picked-entity.ts'
+import { ActionList, FoldedActionList } from '../../ui/experimenting/sandbox/list-parts.ts'
 import { rowsHere } from '../../ui/experimenting/sandbox/press-rows.ts'
 import { press, pressesHere } from '../../ui/experimenting/sandbox/pressing.ts'
 import { ModePanel } from '../../ui/lesson/story/panels.tsx'
@@ -23,7 +24,7 @@ import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { skipToResult } from '../../ui/store/playback/sandbox-clock.ts'
 import { testPage } from './page.ts'
 
-await ActionPanel.ahead()
+await Promise.all([ActionPanel, ActionList, FoldedActionList].map((each) => each.ahead()))
 
 const ENTITIES = { '&lt;': '<', '&gt;': '>', '&quot;': '"', '&#x27;': "'", '&amp;': '&' }
 const LAPTOP_PICTURE = { width: 950, height: 620 }

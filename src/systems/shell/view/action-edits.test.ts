@@ -7,10 +7,11 @@ import { run } from '../../../cli/run.ts'
 import { formatIntervention } from '../../../sharing/links/interventions.ts'
 import { isOpeningLine } from '../../../simulation/trace/run-inputs.ts'
 import { pageUser, userOf } from '../../../testing/page/page-user.ts'
+import { resultsHere } from '../../../ui/experimenting/sandbox/action-results.ts'
+import { editAction } from '../../../ui/store/changes/action-edits.ts'
 import { linkOf } from '../../../ui/store/links/link.ts'
 import { FILES } from '../../../ui/teaching/share/files.ts'
-import { applyText, editAction } from './action-edits.ts'
-import { resultsHere } from './action-results.ts'
+import { applyText } from './action-edits.ts'
 import { sessionText } from './action-text.ts'
 
 const SCENARIO = `set pool=4 fileServers=2 names=W1:alice,W2:bob,F1:north,F2:south fanOut=parallel dirtyKBps=80

@@ -1,17 +1,8 @@
 /** What the user has typed but not sent. It is kept outside the fields, which go when a pane, a level or another place takes their room. */
 import { useEffect } from 'react'
 import { create } from 'zustand'
-import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState } from '../../../ui/store/app-state.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
-
-/** The fields of the chosen action. */
-export interface ActionDraft {
-  readonly action: Intervention
-  readonly time: string
-  readonly terminal: string | undefined
-  readonly line: string
-}
 
 export interface TextDraft {
   /** The text of the session when the user began to change it. */
@@ -22,7 +13,6 @@ export interface TextDraft {
 interface Drafts {
   /** The line at each prompt, by session and by the terminal's place, which a new name does not change. */
   readonly lines: Readonly<Record<string, string>>
-  readonly chosen: ActionDraft | null
   /** The session that is being edited as text. */
   readonly textOpenIn: string | null
   /** By session. There is none until the user has changed the text. */
@@ -31,7 +21,6 @@ interface Drafts {
 
 export const useDrafts = create<Drafts>(() => ({
   lines: {},
-  chosen: null,
   textOpenIn: null,
   texts: {},
 }))

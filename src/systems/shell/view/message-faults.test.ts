@@ -9,8 +9,9 @@ import { isOpeningLine } from '../../../simulation/trace/run-inputs.ts'
 import { userOf } from '../../../testing/page/page-user.ts'
 import { drawn } from '../../../testing/page/session-chart.ts'
 import { lessonModelOf } from '../../../ui/drawing/picture/load-model.ts'
-import { HeldMessages } from '../../../ui/experimenting/sandbox/your-operations.tsx'
-import { applyText, editAction } from './action-edits.ts'
+import { HeldMessages } from '../../../ui/experimenting/sandbox/pending-actions.tsx'
+import { editAction } from '../../../ui/store/changes/action-edits.ts'
+import { applyText } from './action-edits.ts'
 import { readSession, sessionText } from './action-text.ts'
 
 async function sandbox(text: string) {

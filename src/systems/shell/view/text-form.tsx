@@ -12,7 +12,6 @@ import {
 import { Button } from '../../../ui/drawing/controls/button.tsx'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { applyText } from './action-edits.ts'
-import { CODE_FIELD } from './action-form.tsx'
 import { sessionText } from './action-text.ts'
 import { type TextDraft, useDrafts, useSessionKey } from './drafts.ts'
 
@@ -67,7 +66,10 @@ export function TextForm({ takesFocus, onClose }: Props): ReactElement {
   return (
     <form className="text-form" onSubmit={apply}>
       <textarea
-        {...CODE_FIELD}
+        autoCapitalize="off"
+        autoComplete="off"
+        autoCorrect="off"
+        spellCheck={false}
         ref={field}
         className="link-text"
         aria-label="Your actions as text"

@@ -33,7 +33,7 @@ export function Instructions(): ReactElement {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: long instructions scroll
     <section className="scenario-instructions" aria-label="Instructions" tabIndex={0}>
-      {useApp((s) => s.ownScenario?.instructions.trim())}
+      {useApp((s) => s.ownScenario?.instructions.trim()) || 'Press Next to go through the actions.'}
     </section>
   )
 }

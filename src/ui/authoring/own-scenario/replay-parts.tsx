@@ -1,6 +1,7 @@
-/** What the Sandbox of a typed session has for a scenario or a replay. Only those load its controls. */
+/** What a Sandbox has for a scenario or a replay. Only those load its controls. */
 import type { ReactElement } from 'react'
 import { Button } from '../../drawing/controls/button.tsx'
+import { useIsNarrow } from '../../drawing/controls/use-narrow.ts'
 import { part } from '../../site/loading/part.tsx'
 import type { AppState } from '../../store/app-state.ts'
 import { useApp, useAppStore } from '../../store/context.ts'
@@ -14,6 +15,14 @@ const InstructionText = part(() => import('./replay-controls.tsx').then((its) =>
 export const ReplayButtons = part(() =>
   import('./replay-controls.tsx').then((its) => its.ReplayButtons),
 )
+
+const CaptionText = part(() => import('./replay-caption.tsx').then((its) => its.ReplayCaption))
+
+/** In a narrow window, the top bar has it. */
+export function ReplayCaption(): ReactElement | null {
+  const isNarrow = useIsNarrow()
+  return useApp(hasReplayButtons) && !isNarrow ? <CaptionText /> : null
+}
 
 const KeepingNote = part(() => import('./keeping-note.tsx').then((its) => its.KeepingNote))
 
@@ -38,6 +47,13 @@ const showsInstructions = (state: AppState): boolean =>
 
 export const Instructions = (): ReactElement | null =>
   useApp(showsInstructions) ? <InstructionText /> : null
+
+/** A narrow window has room for one text above its picture: the instructions, and from the first action on the caption. */
+export function TopCaption(): ReactElement | null {
+  const hasBegun = useApp((s) => s.cursor.time > startOfReplay(s).time)
+  if (!useApp(hasReplayButtons)) return <Instructions />
+  return <div className="top-caption">{hasBegun ? <CaptionText /> : <InstructionText />}</div>
+}
 
 export function ReplayButton(): ReactElement | null {
   const store = useAppStore()

@@ -44,7 +44,9 @@ export function scenarioFile(
   own: OwnScenario,
 ): ScenarioDocument {
   const { saved: _earlier, ...session } = withSession(document, inputs)
-  const text = literal(instructionsInFile(own)) || (runsShell(document) ? NO_TYPED_INSTRUCTIONS : NO_INSTRUCTIONS)
+  const text =
+    literal(instructionsInFile(own)) ||
+    (runsShell(document) ? NO_TYPED_INSTRUCTIONS : NO_INSTRUCTIONS)
   const file = {
     ...session,
     title: shownTitle(own),
@@ -83,7 +85,9 @@ function contentsOf(file: ScenarioDocument, lesson: ScenarioDocument): SavedScen
     },
     ownScenario: {
       title: file.title === UNTITLED ? '' : file.title,
-      instructions: [NO_INSTRUCTIONS, NO_TYPED_INSTRUCTIONS].includes(text) ? '' : text.slice(0, TEXT_LIMITS.prose),
+      instructions: [NO_INSTRUCTIONS, NO_TYPED_INSTRUCTIONS].includes(text)
+        ? ''
+        : text.slice(0, TEXT_LIMITS.prose),
     },
   }
 }

@@ -5,7 +5,7 @@ import { isByHandHere } from '../../store/changes/by-hand.ts'
 import { useApp, useAppStore } from '../../store/context.ts'
 import { ExperimentText } from '../experiment/experiment-text.tsx'
 import { offersSweep, sweepQuery } from '../lab/sweep-entry.ts'
-import { YourOperations } from '../sandbox/your-operations.tsx'
+import { FoldedActionList } from '../sandbox/list-parts.ts'
 import { ParameterValues } from './parameters.tsx'
 import { useSteadyLine } from './use-steady-line.ts'
 
@@ -21,7 +21,7 @@ export function ParametersPane(): ReactElement {
         <SeedField />
         <SweepButton />
       </div>
-      {isSandbox ? <YourOperations /> : byHand ? <ExperimentText /> : null}
+      {isSandbox ? <FoldedActionList /> : byHand ? <ExperimentText /> : null}
     </div>
   )
 }

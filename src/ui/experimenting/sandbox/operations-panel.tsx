@@ -4,6 +4,15 @@ import type { ReactElement } from 'react'
 import { idleSentence } from '../../../analysis/sandbox/idle-waits.ts'
 import { count } from '../../../analysis/wording/numbers.ts'
 import { LIMITS } from '../../../scenario/document/limits.ts'
+import {
+  hasReplayButtons,
+  Instructions,
+  Keeping,
+  ReplayButton,
+  ReplayButtons,
+  ReplayCaption,
+} from '../../authoring/own-scenario/replay-parts.tsx'
+import { useIsNarrow } from '../../drawing/controls/use-narrow.ts'
 import { allSuggestions } from '../../lesson/story/suggestions.tsx'
 import type { AppState } from '../../store/app-state.ts'
 import { useApp } from '../../store/context.ts'
@@ -13,12 +22,13 @@ import { clockOf, idleWaitHere, isPaused } from '../../store/playback/sandbox-cl
 import { ExplainButton } from './account-panel.tsx'
 import { FoldingColumn, ListHeader } from './folding-column.tsx'
 import { LatestEvents } from './latest-events.tsx'
+import { ActionList, FoldedActionList } from './list-parts.ts'
+import { HeldMessages, LaterActions } from './pending-actions.tsx'
 import { PressButtons } from './press-buttons.tsx'
 import { pressesHere } from './pressing.ts'
 import { Answer, Questions } from './questions.tsx'
 import { SandboxButtons } from './sandbox-buttons.tsx'
 import { DeadEndAdvice, Overload, Violations } from './warnings.tsx'
-import { HeldMessages, LaterActions, YourOperations } from './your-operations.tsx'
 import './sandbox.css'
 
 /** Why the clock stands still, where that would otherwise be a surprise. */
@@ -80,7 +90,46 @@ function ThingsToTry(): ReactElement | null {
   )
 }
 
+/** A scenario lists all its lines, and has none of the lesson's questions. */
+function ScenarioPanel(): ReactElement {
+  const isReplay = useApp(hasReplayButtons)
+  // A replay pauses by itself, and Next goes on.
+  const note = useApp((s) => (isReplay && isPaused(s) && s.refused === null ? '' : clockNote(s)))
+  const isPresented = useApp((s) => s.presenting)
+  return (
+    <>
+      {isReplay ? null : <PressButtons />}
+      {useIsNarrow() ? null : <Instructions />}
+      <ActionList />
+      <HeldMessages />
+      <ReplayCaption />
+      <FoldingColumn className="scenario-results">
+        <Prompt />
+        <Violations />
+        <DeadEndAdvice />
+        {isPresented ? null : <LatestEvents most={2} />}
+        {isPresented ? null : <Keeping />}
+      </FoldingColumn>
+      <Overload />
+      {note ? <p className="clock-note">{note}</p> : null}
+      {isReplay ? (
+        <div className="foot session-buttons">
+          <ReplayButtons />
+        </div>
+      ) : null}
+      <SandboxButtons>
+        <ReplayButton />
+        <ExplainButton />
+      </SandboxButtons>
+    </>
+  )
+}
+
 export function OperationsPanel(): ReactElement {
+  return useApp((s) => s.ownScenario !== null) ? <ScenarioPanel /> : <LessonsPanel />
+}
+
+function LessonsPanel(): ReactElement {
   const note = useApp(clockNote)
   return (
     <>
@@ -88,7 +137,7 @@ export function OperationsPanel(): ReactElement {
       <Answer />
       <FoldingColumn>
         <Prompt />
-        <YourOperations />
+        <FoldedActionList />
         <DeadEndAdvice />
         <HeldMessages />
         <Violations />

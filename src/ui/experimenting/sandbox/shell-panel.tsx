@@ -2,7 +2,7 @@
 
 import type { PropsWithChildren, ReactElement } from 'react'
 import { repairAdvice, staleServers } from '../../../analysis/sandbox/session-state.ts'
-import { loadActionList, loadTerminal } from '../../../scenario/registry/views.ts'
+import { loadSessionActions, loadTerminal } from '../../../scenario/registry/views.ts'
 import { isTyped } from '../../../simulation/trace/run-inputs.ts'
 import {
   hasReplayButtons,
@@ -10,6 +10,7 @@ import {
   Keeping,
   ReplayButton,
   ReplayButtons,
+  ReplayCaption,
 } from '../../authoring/own-scenario/replay-parts.tsx'
 import { Button } from '../../drawing/controls/button.tsx'
 import { useIsNarrow } from '../../drawing/controls/use-narrow.ts'
@@ -35,14 +36,14 @@ import { FoldingColumn } from './folding-column.tsx'
 import { LatestEvents, prefixOnScreen } from './latest-events.tsx'
 import { LatestReason } from './latest-reason.tsx'
 import { OtherUsers } from './other-users.tsx'
+import { HeldMessages } from './pending-actions.tsx'
 import { Answer, Questions } from './questions.tsx'
 import { SandboxButtons } from './sandbox-buttons.tsx'
-import { HeldMessages } from './your-operations.tsx'
 import './sandbox.css'
 
 const CommandCaption = part(async () => (await loadTerminal()).CommandCaption)
 
-export const ActionList = part(async () => (await loadActionList()).ActionList)
+export const ActionList = part(async () => (await loadSessionActions()).SessionActions)
 
 /** Nobody has worked in it, not even other users. */
 const isUnused = (state: AppState): boolean =>
@@ -104,6 +105,7 @@ function Session(): ReactElement {
       {isNarrow ? null : <Instructions />}
       <ActionList />
       <HeldMessages />
+      <ReplayCaption />
       <FoldingColumn className="session-text">
         <CommandCaption />
         {isBrief && !hasOthers ? <LatestReason /> : null}

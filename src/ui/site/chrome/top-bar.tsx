@@ -1,7 +1,7 @@
 /** The bar above a scenario. */
 
 import type { MouseEvent, PropsWithChildren, ReactElement } from 'react'
-import { Instructions } from '../../authoring/own-scenario/replay-parts.tsx'
+import { TopCaption } from '../../authoring/own-scenario/replay-parts.tsx'
 import { Button } from '../../drawing/controls/button.tsx'
 import { useHeadingFocus } from '../../drawing/controls/focus.ts'
 import { useIsNarrow } from '../../drawing/controls/use-narrow.ts'
@@ -63,7 +63,7 @@ export function TopBar({ children }: PropsWithChildren): ReactElement {
       <StopComparing />
       <CodeSwitch />
       {document ? <Actions /> : null}
-      {isNarrow ? <Instructions /> : null}
+      {isNarrow ? <TopCaption /> : null}
     </header>
   )
 }

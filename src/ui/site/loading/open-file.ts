@@ -28,6 +28,7 @@ export async function openFile(
   find: FindScenario,
   input: Input,
 ): Promise<void> {
+  if (/^\s*system\b/im.test(input.text) && (await openAsText(store, input))) return
   const problem = formatProblem(input.name, input.text)
   if (problem) store.getState().notify({ sentence: `${input.name} cannot be opened. ${problem}` })
   else if (isLecture(input.text)) await openLectureFile(store, input)
@@ -36,6 +37,13 @@ export async function openFile(
   else if (isProtocol(input.name, input.text) && packedExerciseIn(input.text) !== undefined)
     editText(store.getState(), input.name, input.text)
   else await openScenario(store, input.name, input.text)
+}
+
+/** Returns false if the file is not a scenario's text after all. */
+async function openAsText(store: StoreApi<Store>, input: Input): Promise<boolean> {
+  const texts = await import('../../authoring/own-scenario/text-file.ts').catch(() => null)
+  if (!texts) store.getState().notify(loadFailure('The scenario reader'))
+  return texts?.openTextFile(store, input) ?? true
 }
 
 async function openLectureFile(store: StoreApi<Store>, input: Input): Promise<void> {

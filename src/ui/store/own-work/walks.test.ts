@@ -8,8 +8,11 @@ import {
   storedVersions,
   TEACHING_ACTIONS,
 } from '../../../testing/page/author-walk.ts'
+import { resolved } from '../../../testing/page/scenario-author.ts'
 import { emptyBrowser, teacherTab, walkAsTeacher } from '../../../testing/page/teacher-walk.ts'
+import { reword } from '../../authoring/own-scenario/keeping.ts'
 import { beginScenario } from '../../authoring/own-scenario/opening.ts'
+import { openResolved } from '../../authoring/own-scenario/showing.ts'
 import { newChallenge } from '../../teaching/annotate/new-challenge.ts'
 import { editChallenge } from '../../teaching/annotate/stored-challenges.ts'
 import { addAllPages } from '../../teaching/lecture/adding.ts'
@@ -22,6 +25,11 @@ const STARTS = {
   async scenario({ store, act, finish }) {
     await finish(beginScenario(store))
     for (const line of ['pwd', 'ls']) await act((s) => s.typeLine('W1', line))
+  },
+  async 'scenario with a text'({ store, act }) {
+    const written = await resolved('system lost-reply # SECRETwhy\nA add 5\ndrop REPLY\nA get')
+    await act(() => openResolved(store, written))
+    await act(() => reword(store, { title: 'Mine' }))
   },
   async lecture({ store, open, fault, finish }) {
     await open(libraryDocument('leader-election'))
@@ -43,7 +51,7 @@ test.each(Object.keys(STARTS).flatMap((kind) => SEEDS.map((seed) => [kind, seed]
     const tab = teacherTab()
     await STARTS[kind](tab)
     expect(Object.keys(storedVersions())).toHaveLength(1)
-    const actions = kind === 'scenario' ? SCENARIO_ACTIONS : TEACHING_ACTIONS
+    const actions = kind.startsWith('scenario') ? SCENARIO_ACTIONS : TEACHING_ACTIONS
     const done = await walkAsTeacher({ seed, length: 20, tab, actions, check: nothingIsLost() })
     expect(new Set(done.map((name) => Boolean(actions[name].isEdit))).size).toBe(2)
   },

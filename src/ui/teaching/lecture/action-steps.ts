@@ -1,4 +1,4 @@
-/** Makes a page of each action of a typed session. */
+/** Makes a page of each action of a typed session or a scenario. */
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { decisionSentence } from '../../../analysis/lesson/work.ts'
 import { literal } from '../../../analysis/wording/marks.ts'
@@ -6,18 +6,25 @@ import {
   type AnnotatedStep,
   TEXT_LIMITS,
 } from '../../../scenario/document/schema/annotation-schema.ts'
-import { loadActionResults } from '../../../scenario/registry/views.ts'
+import { isCall } from '../../../simulation/trace/calls.ts'
 import { isTyped } from '../../../simulation/trace/run-inputs.ts'
 import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import { type ActionResult, resultsHere } from '../../experimenting/sandbox/action-results.ts'
+import { type Listed, nameOfRow, resultOfRow } from '../../experimenting/sandbox/listed-actions.ts'
+import { listedHere } from '../../experimenting/sandbox/listed-here.ts'
 import type { AppState } from '../../store/app-state.ts'
-import { actionsOf, restAfterNs, startOfReplay } from '../../store/modes/replay.ts'
+import { hasTyped } from '../../store/changes/faults.ts'
+import { replayEndNs, restAfterNs, startOfReplay } from '../../store/modes/replay.ts'
 import { shownTitle } from '../../store/own-scenario.ts'
 import { captionOf, headingOf } from './new-steps.ts'
 import { shortened } from './outline.ts'
 import { eventsOf } from './step-events.ts'
 
-const CHART = { tab: 'timeline', figure: 'sequence' } as const
-const NO_EFFECT = 'No command has ended because of it so far.'
+const chartOf = (state: AppState): Pick<AnnotatedStep, 'tab' | 'figure'> =>
+  hasTyped(state)
+    ? { tab: 'timeline', figure: 'sequence' }
+    : { tab: state.document?.byHand?.history ?? 'diagram' }
+
 /** More would not fit beside a projected picture. */
 const MOST_DECISIONS = 2
 
@@ -32,44 +39,74 @@ function decisionsBetween(model: LessonModel, from: number, to: number): string[
   return [...new Set(sentences)].slice(-MOST_DECISIONS)
 }
 
+function headingOfRow(model: LessonModel, row: Listed): string {
+  const [action] = row.actions
+  return row.line || row.press || !action ? nameOfRow(row) : headingOf(model, action)
+}
+
+/** The page of a row. `silent` are the rows below it that have no page, such as waits, and `isLast` says that no other action shares its instant. */
+function stepOfRow(
+  state: AppState,
+  model: LessonModel,
+  row: Listed,
+  { rows, silent, isLast }: { rows: readonly Listed[]; silent: readonly Listed[]; isLast: boolean },
+): AnnotatedStep {
+  const resultsAt = (time: number): ((each: Listed) => ActionResult | undefined) => {
+    const then = { ...state, held: null, cursor: { time, ordinal: -1 } }
+    const [results, rowsThen] = [resultsHere(then), listedHere(then)]
+    return (each) => {
+      const same = rowsThen.find(({ actions }) => actions[0] === each.actions[0])
+      return resultOfRow((each.actions[0] && same) || each, results, true)
+    }
+  }
+  const restNs = restAfterNs(state, row.time)
+  // The chart leaves out the idle time before the next action.
+  const last = eventsOf(model).findLast((each) => each.time <= restNs)?.time ?? 0
+  const [before, after] = [resultsAt(row.time - 1), resultsAt(restNs)]
+  const { state: fate, words = '', note } = after(row) ?? {}
+  const waiting = rows.filter((each) => before(each)?.state === 'waiting')
+  const ended = waiting
+    .filter((each) => after(each)?.state !== 'waiting')
+    .map((each) => literal(`“${headingOfRow(model, each)}” ends: ${after(each)?.words}.`))
+  const others = isLast ? [...ended, ...decisionsBetween(model, row.time, restNs)] : []
+  const result = `${fate === 'waiting' ? 'So far' : 'Result'}: **${literal(words)}**.`
+  // A fault has no result but what follows from it.
+  const isFault = !row.actions.some((each) => isTyped(each) || isCall(each)) && fate === 'done'
+  const isShell = hasTyped(state)
+  const nothing = `No ${isShell ? 'command' : 'operation'} has ended because of it so far.`
+  const own = isFault ? (others.length > 0 || !isLast ? '' : nothing) : result
+  const captions = [row, ...silent].map(({ line }) => literal(line?.caption ?? ''))
+  return {
+    time: Math.round(Math.max(row.time, last)),
+    // A diagram begins with the request on which a fault falls.
+    from: isShell ? row.time : (waiting.at(-1) ?? row).time,
+    title: shortened(headingOfRow(model, row)),
+    text: captionOf([...captions, own, note ? `It ${note}.` : '', ...others]),
+    ...chartOf(state),
+  }
+}
+
 /** Each page ends where Next rests in a replay. Instructions come first, on a page of their own. */
-export async function stepsOfActions(state: AppState): Promise<AnnotatedStep[]> {
+export function stepsOfActions(state: AppState): AnnotatedStep[] {
   const model = lessonModelOf(state.run)
   if (!model) return []
-  const { resultsHere } = await loadActionResults()
-  const resultsAt = (time: number): ReturnType<typeof resultsHere> =>
-    resultsHere({ ...state, held: null, cursor: { time, ordinal: -1 } })
-  const actions = actionsOf(state)
-  const steps = actions.map((action, i): AnnotatedStep => {
-    const restNs = restAfterNs(state, action.time)
-    // The chart leaves out the idle time before the next action.
-    const last = eventsOf(model).findLast((each) => each.time <= restNs)?.time ?? 0
-    const [before, after] = [resultsAt(action.time - 1), resultsAt(restNs)]
-    const { state: fate, words = '', note } = after.get(action) ?? {}
-    const isLastOfInstant = actions[i + 1]?.time !== action.time
-    const ended = actions
-      .filter(
-        (each) => before.get(each)?.state === 'waiting' && after.get(each)?.state !== 'waiting',
-      )
-      .map((each) => literal(`“${headingOf(model, each)}” ends: ${after.get(each)?.words}.`))
-    const others = isLastOfInstant
-      ? [...ended, ...decisionsBetween(model, action.time, restNs)]
-      : []
-    const result = `${fate === 'waiting' ? 'So far' : 'Result'}: **${literal(words)}**.`
-    // A fault has no result but what follows from it.
-    const isFault = !isTyped(action) && fate === 'done'
-    const own = isFault ? (others.length > 0 || !isLastOfInstant ? '' : NO_EFFECT) : result
-    return {
-      time: Math.round(Math.max(action.time, last)),
-      from: action.time,
-      title: shortened(headingOf(model, action)),
-      text: captionOf([own, note ? `It ${note}.` : '', ...others]),
-      ...CHART,
-    }
+  const all = listedHere({
+    ...state,
+    held: null,
+    cursor: { time: replayEndNs(state), ordinal: -1 },
+  })
+  const rows = all.filter(({ actions }) => actions.length > 0)
+  const steps = rows.map((row, i) => {
+    const next = rows[i + 1]
+    const silent = all.slice(all.indexOf(row) + 1, next && all.indexOf(next))
+    return stepOfRow(state, model, row, { rows, silent, isLast: next?.time !== row.time })
   })
   const { ownScenario } = state
   const text = literal(ownScenario?.instructions.trim() ?? '').slice(0, TEXT_LIMITS.prose)
   if (!ownScenario || (text === '' && steps.length > 0)) return steps
-  const time = actions.length > 0 ? startOfReplay(state).time : restAfterNs(state, 0)
-  return [{ time: Math.round(time), title: shownTitle(ownScenario), text, ...CHART }, ...steps]
+  const time = rows.length > 0 ? startOfReplay(state).time : restAfterNs(state, 0)
+  return [
+    { time: Math.round(time), title: shownTitle(ownScenario), text, ...chartOf(state) },
+    ...steps,
+  ]
 }

@@ -126,7 +126,7 @@ export const addsAllPages = (state: Store): boolean =>
   !demonstrationHere(state) &&
   state.mode.kind !== 'watch'
 
-const allSteps = async (state: Store): Promise<AnnotatedStep[]> =>
+const allSteps = (state: Store): AnnotatedStep[] =>
   canCopyExplanation(state) ? stepsOfExplanation(state) : stepsOfActions(state)
 
 /** The link on screen as parts. It has all the own steps of its lesson, so those that the lecture hides stay skipped. */
@@ -146,7 +146,7 @@ async function partsOfScreensLink(state: Store): Promise<LectureContents | strin
 
 async function partsOnScreen(state: Store): Promise<LectureContents | string> {
   if (!addsAllPages(state)) return partsOfScreensLink(state)
-  const rows = await rowsOfSteps(state, await allSteps(state))
+  const rows = await rowsOfSteps(state, allSteps(state))
   if (!rows[0]?.step) return `Nothing was added. ${rows[0]?.problem}`
   return { title: '', lessons: runsOfRows(rows).map(partOfRun) }
 }
@@ -202,7 +202,7 @@ function isLinkToRun({ document, inputs }: Store, { page, opening, part }: Row):
 /** Adds the pages of the explanation or the actions on screen, in place of a link to its run. Outside a lecture they become a new one, without the lesson. */
 export async function addAllPages(store: StoreApi<Store>): Promise<void> {
   const state = store.getState()
-  const steps = await allSteps(state)
+  const steps = allSteps(state)
   const rows = await (state.lecture ? readRows(state.lecture) : rowsOfSteps(state, steps))
   const here = rowHere(state, rows)
   if (state.lecture || !rows[0]?.step)

@@ -6,6 +6,7 @@ import { loadDocument } from '../../../scenario/document/loading/load.ts'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { WITHOUT_NOTES } from '../../../sharing/links/students-steps.ts'
 import { marksIn } from '../../../testing/fixtures/private-lecture.ts'
+import { resolved } from '../../../testing/page/scenario-author.ts'
 import {
   emptyBrowser,
   TEACHERS_ACTIONS,
@@ -13,9 +14,12 @@ import {
   walkAsTeacher,
 } from '../../../testing/page/teacher-walk.ts'
 import { simulator } from '../../../testing/samples/class-lists.ts'
+import { withText } from '../../authoring/own-scenario/scenario-text.ts'
+import { openResolved } from '../../authoring/own-scenario/showing.ts'
+import { SCENARIOS, storedLink } from '../../authoring/own-scenario/stored-scenarios.ts'
 import { entryLinksOf } from '../../store/links/entry-links.ts'
 import { linkOf } from '../../store/links/link.ts'
-import { addAllPages, addToCurrentLecture } from '../lecture/adding.ts'
+import { addAllPages, addToCurrentLecture, addWhatIsOnScreen } from '../lecture/adding.ts'
 import { lectureText } from '../lecture/lecture-file.ts'
 import { changeStep } from '../lecture/own-steps.ts'
 import { rewordRow } from '../lecture/rewording.ts'
@@ -24,7 +28,7 @@ import { storedLectures } from '../lecture/stored-lecture.ts'
 import { FILES, textForEditor } from './files.ts'
 import { addressInLesson, addressOfPage } from './page-link.ts'
 import { LARGE_QR_MAX_LENGTH } from './qr-code.tsx'
-import { sharedLink, sharedState } from './share-dialog.tsx'
+import { linkToReplay, sharedLink, sharedState } from './share-dialog.tsx'
 import { studentsLesson } from './students-lesson.ts'
 import { isPrivatePage, studentsLecture } from './students-work.ts'
 
@@ -103,6 +107,9 @@ async function studentsOutputs(own) {
     projectedCode: addressOfPage('', state, WITHOUT_NOTES),
     ...(!isPrivatePage(own) && {
       file: await (await FILES.json(own)).text(),
+      text: await (await FILES.txt(own)).text(),
+      replay: linkToReplay(state),
+      forEditor: own.ownScenario && textForEditor(own),
       slides: JSON.stringify(await studentsLesson(own, WITHOUT_NOTES)),
     }),
   }
@@ -128,6 +135,31 @@ test.each(Object.keys(STARTS).flatMap((start) => SEEDS.map((seed) => [start, see
 
 test('the walks have taken every action', () => {
   expect(Object.keys(TEACHERS_ACTIONS).filter((name) => !done.has(name))).toEqual([])
+})
+
+test.each([
+  ['lost-reply', 'A add 5'],
+  ['whole-system', 'W1 pwd'],
+])('a scenario in %s keeps its comments and unfinished lines from students', async (id, line) => {
+  const tab = teacherTab()
+  const text = `# SECRETabove\ntitle T # SECRETtitle\nsystem ${id}\n${line} # SECRETline\ncaption C # SECRETcaption`
+  const written = await resolved(text)
+  await tab.act(() => openResolved(tab.store, written))
+  const ownScenario = withText(tab.state().ownScenario, `${text}\ndelay SECRETunfinished`)
+  await tab.act(() => tab.store.setState({ ownScenario }))
+  for (const own of [linkOf(tab.state()), storedLink(SCENARIOS.find(ownScenario.id))])
+    expect(marksIn(own)).toHaveLength(5)
+  expect(await (await FILES.txt(tab.state())).text()).toBe(
+    `title T\nsystem ${id}\n${line}\ncaption C\n`,
+  )
+  await expectNoLeak({ tab })
+  // The outline of a scenario has it as a link, which the lecture then keeps.
+  await tab.finish(addWhatIsOnScreen(tab.store))
+  expect(marksIn(lectureText(storedLectures()[0]))).toHaveLength(5)
+  await expectNoLeak({ tab })
+  await tab.jump((await tab.rows())[0])
+  expect(tab.state().ownScenario.title).toBe('T')
+  await expectNoLeak({ tab })
 })
 
 test('the editor gets own pages as students do, and an author’s file whole', async () => {

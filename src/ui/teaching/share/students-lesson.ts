@@ -22,7 +22,7 @@ export async function studentsLesson(
   disclosure: Disclosure,
 ): Promise<LectureContents | Opening> {
   if (own.ownScenario && !own.lecture) {
-    const rows = await rowsOfSteps(own, await stepsOfActions(own))
+    const rows = await rowsOfSteps(own, stepsOfActions(own))
     if (!rows[0]?.step) throw new Error(rows[0]?.problem)
     return { title: rows[0].part.title, lessons: runsOfRows(rows).map(partOfRun) }
   }

@@ -8,11 +8,11 @@ import {
 } from '../../../analysis/sandbox/action-results.ts'
 import type { Instant } from '../../../analysis/sandbox/operation-rows.ts'
 import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
-import { lessonModelOf } from '../../../ui/drawing/picture/load-model.ts'
-import { runHere } from '../../../ui/experimenting/sandbox/press-rows.ts'
-import type { AppState, RunView } from '../../../ui/store/app-state.ts'
-import { clockOf } from '../../../ui/store/playback/sandbox-clock.ts'
-import { shownState } from '../../../ui/store/runs/held.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
+import type { AppState, RunView } from '../../store/app-state.ts'
+import { clockOf } from '../../store/playback/sandbox-clock.ts'
+import { shownState } from '../../store/runs/held.ts'
+import { runHere } from './press-rows.ts'
 
 export type { ActionResult }
 

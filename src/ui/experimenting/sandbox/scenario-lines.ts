@@ -1,0 +1,61 @@
+/** The lines of a scenario's text that act or wait, with their actions in the run on screen. */
+import { cached } from '../../../base/cached.ts'
+import { parseText } from '../../../scenario/text/parse.ts'
+import { formatIntervention } from '../../../sharing/links/interventions.ts'
+import type { ResolvedScenario } from '../../../sharing/links/state.ts'
+import {
+  type Intervention,
+  isFromTerminal,
+  type RunInputs,
+} from '../../../simulation/trace/run-inputs.ts'
+import type { AppState } from '../../store/app-state.ts'
+
+export interface ShownLine {
+  readonly words: string
+  readonly caption: string
+  readonly time: number
+  /** A wait or a release has none of its own. */
+  readonly actions: readonly Intervention[]
+  readonly isWait: boolean
+  /** Its message or event does not occur. */
+  readonly isMissing: boolean
+}
+
+const NO_LINES: readonly ShownLine[] = []
+
+/** A line whose action the user has since moved or removed is left out. */
+const linesIn = cached(({ text, main }: ResolvedScenario) => {
+  const { steps } = parseText(text, main.inputs.interventions.some(isFromTerminal))
+  const written = main.inputs.interventions.map(formatIntervention)
+  return cached(({ interventions }: RunInputs): readonly ShownLine[] => {
+    // Another release may read other steps in the same text.
+    if (steps.length !== main.lines.length) return NO_LINES
+    const left: (string | null)[] = interventions.map(formatIntervention)
+    const present = written.map((each) => {
+      const index = left.indexOf(each)
+      if (index >= 0) left[index] = null
+      return interventions[index]
+    })
+    return steps.flatMap(({ line, caption, act }, i) => {
+      const { ns = 0, made = [], missing } = main.lines[i] ?? {}
+      const actions = made.flatMap((index) => present[index] ?? [])
+      if (actions.length < made.length) return []
+      const isWait = act.kind === 'wait' || act.kind === 'until'
+      return {
+        isWait,
+        words: line.text,
+        caption,
+        // A wait ends where the next line starts, and a replay rests just before that.
+        time: isWait ? waitEnd(main.lines, i) : ns,
+        actions: act.kind === 'release' ? [] : actions,
+        isMissing: missing !== undefined,
+      }
+    })
+  })
+})
+
+const waitEnd = (lines: ResolvedScenario['main']['lines'], i: number): number =>
+  Math.max(lines[i - 1]?.ns ?? 0, (lines[i]?.ns ?? 0) - 1)
+
+export const linesHere = ({ ownScenario, inputs }: AppState): readonly ShownLine[] =>
+  ownScenario?.resolved && inputs ? linesIn(ownScenario.resolved)(inputs) : NO_LINES
