@@ -38,6 +38,8 @@ export const SLOW = [
   'src/many-runs/marking/long-outage.',
   'src/many-runs/search/',
   'src/many-runs/text/random-sessions.',
+  'src/many-runs/text/random-texts.',
+  'src/many-runs/text/resolve.',
   'src/many-runs/text/textbook.',
   'src/many-runs/what-if/',
   'src/scenario/document/annotation/annotation.',

@@ -2,6 +2,7 @@
 import { LruCache } from '../../base/lru-cache.ts'
 import type { ExplainedRun } from '../../explanation/explanation.ts'
 import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { LIMITS } from '../../scenario/document/limits.ts'
 import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { recordRun } from '../what-if/recorded-run.ts'
 
@@ -29,6 +30,12 @@ export class TextMemory {
       run = await recordRun(document, inputs)
     }
     this.runs.set(key, run)
+    // Together they take no more memory than the longest run that is allowed.
+    while (
+      [...this.runs.values()].reduce((sum, { summary }) => sum + summary.records, 0) >
+      LIMITS.records
+    )
+      this.runs.delete(this.runs.oldestKey() as string)
     return run
   }
 

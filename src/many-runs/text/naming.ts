@@ -3,9 +3,11 @@ import { laneEventsOf } from '../../analysis/lesson/lane-events.ts'
 import type { Item, LessonModel, LessonNode } from '../../analysis/lesson/model.ts'
 import { eventSentences } from '../../analysis/sandbox/named-events.ts'
 import { groupBy } from '../../base/group-by.ts'
+import { nearest } from '../../base/nearest.ts'
 import { count, joinWithAnd } from '../../base/words.ts'
 import type { Phrase } from '../../scenario/text/parsed-text.ts'
 import { todaysLabels } from '../../scenario/upgrade/former-labels.ts'
+import { spelledAs } from '../../sharing/links/assignments.ts'
 import { NONE } from '../../simulation/trace/record.ts'
 import { isSince, type MessageTarget, type Since, targetOf } from './results/instants.ts'
 import { machineNamed, type System } from './system.ts'
@@ -148,5 +150,10 @@ export function absence(
   })
   const distinct = [...new Set(labels)]
   const more = distinct.length > LISTED_MAX ? [`${distinct.length - LISTED_MAX} more`] : []
-  return `No such ${noun} occurs after the line above, but there ${distinct.length > 1 ? 'are' : 'is'} ${joinWithAnd([...distinct.slice(0, LISTED_MAX), ...more])}.`
+  const known = new Set(named.flatMap(({ words }) => words.match(/\p{L}+/gu) ?? []))
+  const strange = whole.match(/\p{L}+/gu)?.find((word) => !known.has(spelledAs(word, [...known])))
+  const near = strange ? nearest(strange, [...known]) : ''
+  const listed = joinWithAnd([...distinct.slice(0, LISTED_MAX), ...more])
+  const hint = near && ` None has the word “${strange}”${near}.`
+  return `No such ${noun} occurs after the line above, but there ${distinct.length > 1 ? 'are' : 'is'} ${listed}.${hint}`
 }

@@ -1,8 +1,11 @@
 /** Gives each line its instant, in the run of the lines before it. */
 import { ringTimerAt } from '../../analysis/sandbox/ring-timer.ts'
+import { shortTime } from '../../analysis/wording/numbers.ts'
+import { NS_PER_US } from '../../base/time-units.ts'
 import { joinWithAnd } from '../../base/words.ts'
 import type { Phrase, Step } from '../../scenario/text/parsed-text.ts'
 import { spelledAs } from '../../sharing/links/assignments.ts'
+import { DURATION } from '../../simulation/trace/actions.ts'
 import { releasedAt, waitsForRelease } from '../../simulation/trace/calls.ts'
 import type { Intervention } from '../../simulation/trace/run-inputs.ts'
 import { pendingTimers } from '../../simulation/trace/timers.ts'
@@ -178,16 +181,19 @@ export class Placer {
     )
   }
 
-  private event(phrase: Phrase, { since }: Placed): Promise<Placed | string> {
+  private event(phrase: Phrase, { since, nextNs }: Placed): Promise<Placed | string> {
     return this.runs.ask(
       this.past(),
-      [phrase, since],
+      [phrase, since, nextNs],
       ({ model }) => {
         const events = eventsSince(model, since)
         const { all } = matching(this.system, events, phrase)
         const found = all[phrase.nth - 1]
         if (!found) return absence('event', events, all.length, phrase)
-        return { ...at(found.doneNs), since: { ns: found.ns, event: found.words } }
+        return {
+          ...at(Math.max(found.doneNs, nextNs)),
+          since: { ns: found.ns, event: found.words },
+        }
       },
       isStillMissing,
     )
@@ -201,6 +207,9 @@ export class Placer {
       return { ...(each?.message ?? { words: hold.target, ns: 0, doneNs: 0, to: [] }), index }
     })
     const found = (phrase.whole ? matching(this.system, held, phrase).all : held)[phrase.nth - 1]
+    const heldUs = (line.ns - (actions[found?.index ?? -1]?.time ?? line.ns)) / NS_PER_US
+    if (heldUs > DURATION.max)
+      return `A message can be released for only ${shortTime(DURATION.max * NS_PER_US)}.`
     if (found) return { ...line, releases: found.index }
     const labels = held.map(({ words }) => `“${words}”`)
     return held[0]

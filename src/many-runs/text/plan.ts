@@ -130,10 +130,13 @@ const faultOf = (system: System, action: string, target: string, amount?: string
 /** Takes back what a word processor does to quotes and options, and gives the terminal its own words for two faults. */
 const asMeant = (line: string): string =>
   line
-    .replace(/"[^"]*"|(?<!\w)'[^']*'|[“”„‘’]|(?<=\s)[–—−](?=\w)/g, (found) => {
-      if (found.length > 1) return found
-      return /[‘’]/.test(found) ? "'" : /[“”„]/.test(found) ? '"' : '-'
-    })
+    .replace(
+      /"[^"]*"|(?<!\w)'[^']*'|[“”„][^"“”]*[“”]|‘[^']*?’(?!\w)|(?<=\s)[–—−](?=\w)/g,
+      (found) => {
+        const mark = /^[“”„]/.test(found) ? '"' : found.startsWith('‘') ? "'" : undefined
+        return mark ? `${mark}${found.slice(1, -1)}${mark}` : found.replace(/^[–—−]/, '-')
+      },
+    )
     .replace(/^(crash|reboot|restart|partition|isolate|heal)(?!\S)/i, (word) =>
       word.toLowerCase().replace('restart', 'reboot').replace('isolate', 'partition'),
     )

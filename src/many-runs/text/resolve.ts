@@ -1,10 +1,8 @@
 /** Turns a scenario's text into the inputs of its runs. */
 import { shortTime } from '../../analysis/wording/numbers.ts'
-import { NS_PER_MS } from '../../base/time-units.ts'
 import { runsShell } from '../../scenario/document/by-hand.ts'
 import { defaultInputs } from '../../scenario/document/default-inputs.ts'
 import type { ScenarioDocument } from '../../scenario/document/document.ts'
-import { furthestHorizonNs } from '../../scenario/document/horizon.ts'
 import { LIMITS } from '../../scenario/document/limits.ts'
 import { WHOLE } from '../../scenario/registry/simulation.ts'
 import { begin } from '../../scenario/runner/run-in-parts.ts'
@@ -18,13 +16,13 @@ import {
 import type { ResolvedRun, ResolvedText } from '../../scenario/text/resolved-text.ts'
 import { BadInput } from '../../simulation/engine/assert.ts'
 import { isFromTerminal, isTyped, type RunInputs } from '../../simulation/trace/run-inputs.ts'
-import { TYPED_LINES_MAX, TYPING_TIME_MAX } from '../../simulation/trace/terminal.ts'
+import { TYPED_LINES_MAX } from '../../simulation/trace/terminal.ts'
 import { type BeforeRun, TextMemory } from './memory.ts'
 import { type Placed, Placer, type PlannedStep } from './placer.ts'
 import { planStep } from './plan.ts'
 import { finalRestNs } from './rest.ts'
 import { clockOfRun } from './results/instants.ts'
-import { systemOf } from './system.ts'
+import { type System, systemOf } from './system.ts'
 import { TextRuns } from './text-runs.ts'
 import { emptyInputs, sandboxValues, type Values, withAssignments } from './values.ts'
 
@@ -103,20 +101,11 @@ function readingsOf(document: ScenarioDocument, text: string, options: ResolveOp
   return [reading(main), reading(compared, compare.line, 'with the compared values: ')]
 }
 
-/** No line can start later than this. At the author's constant pace, a Sandbox's time for watching ends at a known instant. */
-function lastNs(document: ScenarioDocument): number {
-  const { paceMs, readyMs = 0 } = document.byHand ?? {}
-  if (runsShell(document)) return TYPING_TIME_MAX
-  return paceMs
-    ? (readyMs + LIMITS.sandboxSeconds * paceMs) * NS_PER_MS
-    : furthestHorizonNs(document)
-}
-
 const tooLate = (limitNs: number): string =>
   `this line comes too late, because this Sandbox’s run ends after ${shortTime(limitNs)}`
 
 /** Refuses what is past a limit, before any line is simulated. */
-function checkLimits(reading: Reading, planned: readonly PlannedStep[]): void {
+function checkLimits(reading: Reading, { lastNs }: System, planned: readonly PlannedStep[]): void {
   const counts = { typed: 0, others: 0, waits: 0 }
   let earliestNs = 0
   for (const [i, { start, plan }] of planned.entries()) {
@@ -130,8 +119,7 @@ function checkLimits(reading: Reading, planned: readonly PlannedStep[]): void {
       refuse(reading, line, `a scenario has at most ${LIMITS.actions} operations and faults`)
     if (counts.waits > TYPED_LINES_MAX)
       refuse(reading, line, `a scenario has at most ${TYPED_LINES_MAX} waits and releases`)
-    if (earliestNs > lastNs(reading.runs.document))
-      refuse(reading, line, tooLate(lastNs(reading.runs.document)))
+    if (earliestNs > lastNs) refuse(reading, line, tooLate(lastNs))
   }
 }
 
@@ -172,7 +160,7 @@ async function placerOf(reading: Reading, memory: TextMemory): Promise<Placer> {
     else planned.push({ plan, start: isTimedToo && plan.kind === 'act' ? above.start : step.start })
   }
   if (problems.length > 0) throw new WrongText(problems)
-  checkLimits(reading, planned)
+  checkLimits(reading, system, planned)
   for (const [i, step] of planned.entries()) {
     const problem = await memory.recall([runs.empty, step.plan], async () =>
       runnersProblem(runs, step),
@@ -198,22 +186,16 @@ async function blaming<Value>(
 }
 
 async function placeAll(reading: Reading, placer: Placer): Promise<void> {
-  const {
-    parsed: { steps },
-    runs,
-  } = reading
+  const { steps } = reading.parsed
   for (const [i, step] of steps.entries()) {
     await blaming(reading, steps[i - 1], placer.place(i))
-    if ((placer.lines[i]?.ns ?? 0) > lastNs(runs.document))
-      refuse(reading, step.line, tooLate(lastNs(runs.document)))
+    if ((placer.lines[i]?.ns ?? 0) > placer.system.lastNs)
+      refuse(reading, step.line, tooLate(placer.system.lastNs))
   }
 }
 
 async function resolveRun(reading: Reading, placer: Placer): Promise<ResolvedRun> {
-  const {
-    parsed: { steps },
-    runs,
-  } = reading
+  const [{ steps }, runs] = [reading.parsed, reading.runs]
   await placeAll(reading, placer)
   const [lines, actions] = [placer.lines as Placed[], placer.actions()]
   const past = placer.past(actions)

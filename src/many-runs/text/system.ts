@@ -4,12 +4,15 @@ import { nearest } from '../../base/nearest.ts'
 import type { ExplainedRun } from '../../explanation/explanation.ts'
 import { runsShell } from '../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { furthestHorizonNs } from '../../scenario/document/horizon.ts'
+import { LIMITS } from '../../scenario/document/limits.ts'
 import { spelledAs } from '../../sharing/links/assignments.ts'
+import { LATEST_NS } from '../../simulation/protocol/model.ts'
 import { NO_NAMES, namesIn, renaming } from '../../simulation/trace/machine-names.ts'
 import { networksOf } from '../../simulation/trace/networks.ts'
 import type { RunSetup } from '../../simulation/trace/setup.ts'
-import { SHELL_PROGRAM } from '../../simulation/trace/terminal.ts'
-import { clockOfRun, firstNs, justAfter } from './results/instants.ts'
+import { SHELL_PROGRAM, TYPING_TIME_MAX } from '../../simulation/trace/terminal.ts'
+import { type Clock, clockOfRun, firstNs, justAfter } from './results/instants.ts'
 
 export interface Machine {
   readonly name: string
@@ -28,12 +31,34 @@ export interface System {
   readonly givenName: (word: string) => string
   /** Where the first line starts. It is never 0, because a replay shows the instant before it. */
   readonly firstNs: number
+  /** No line can start later. */
+  readonly lastNs: number
+}
+
+/** A fault may end the heartbeats, so that the same time for watching covers a longer run. */
+const HEARTBEAT_MARGIN = 4
+
+/** A Sandbox lasts for a limited time of watching, whose end can be foreseen at a constant pace, or among heartbeats. */
+function lastNsOf(
+  document: ScenarioDocument,
+  { model, goesOn, readyNs, restNs, secondsAt, timeAt }: Clock,
+): number {
+  if (runsShell(document)) return TYPING_TIME_MAX
+  const furthestNs = Math.min(
+    furthestHorizonNs(document),
+    model.setup.protocol ? LATEST_NS : Infinity,
+  )
+  if (document.byHand?.paceMs)
+    return Math.min(furthestNs, timeAt(secondsAt(readyNs) + LIMITS.sandboxSeconds))
+  const secondNs = goesOn ? restNs / secondsAt(restNs) : Infinity
+  return Math.min(furthestNs, readyNs + HEARTBEAT_MARGIN * LIMITS.sandboxSeconds * secondNs)
 }
 
 /** `run` has no lines. */
 export function systemOf(document: ScenarioDocument, run: ExplainedRun): System {
   const { model } = run
   const { setup, trace } = model
+  const clock = clockOfRun(document, run, model)
   return {
     setup,
     machines: setup.hosts.map(({ name, disks = [] }) => ({
@@ -49,7 +74,8 @@ export function systemOf(document: ScenarioDocument, run: ExplainedRun): System 
       NO_NAMES,
       namesIn({ names: document.names ?? '', ...run.inputs.parameters }),
     ),
-    firstNs: firstNs(clockOfRun(document, run, model), runsShell(document)) || justAfter(0),
+    firstNs: firstNs(clock, runsShell(document)) || justAfter(0),
+    lastNs: lastNsOf(document, clock),
   }
 }
 

@@ -1,9 +1,11 @@
 /** Asks questions of the runs of a text's first lines, and simulates only those whose answers are not remembered. */
+import { shortTime } from '../../analysis/wording/numbers.ts'
 import { NS_PER_SECOND } from '../../base/time-units.ts'
 import type { ExplainedRun } from '../../explanation/explanation.ts'
 import { runsShell } from '../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { furthestHorizonNs } from '../../scenario/document/horizon.ts'
+import { BadInput } from '../../simulation/engine/assert.ts'
 import { hasOtherUsers } from '../../simulation/trace/other-users.ts'
 import type { Intervention, RunInputs } from '../../simulation/trace/run-inputs.ts'
 import type { BeforeRun, TextMemory } from './memory.ts'
@@ -61,7 +63,12 @@ export class TextRuns {
         this.inputsOf(past, seconds),
         this.beforeRun,
       )
-      const isCutOff = run.model.setup.otherUsers && run.summary.endReason === 'time'
+      const { endReason, simulatedNs } = run.summary
+      if (simulatedNs < past.latestNs && !['time', 'quiescent'].includes(endReason))
+        throw new BadInput(
+          `the run reaches a limit of the simulator after ${shortTime(simulatedNs)}, before this line`,
+        )
+      const isCutOff = run.model.setup.otherUsers && endReason === 'time'
       if (!isCutOff || i === SECONDS_AHEAD.length - 1 || !needsMore?.(run, seconds)) return run
     }
   }

@@ -5,7 +5,7 @@ import { runsShell } from '../../scenario/document/by-hand.ts'
 import { defaultInputs } from '../../scenario/document/default-inputs.ts'
 import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { assignmentsIn } from '../../scenario/text/parse.ts'
-import { readAssignment } from '../../sharing/links/assignments.ts'
+import { readAssignment, spelledAs } from '../../sharing/links/assignments.ts'
 import { isByHand } from '../../simulation/trace/calls.ts'
 import { isOpeningLine, type RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { SHELL_PROGRAM } from '../../simulation/trace/terminal.ts'
@@ -25,21 +25,23 @@ export function withAssignments(
   text: string,
 ): Values | string {
   let { parameters, seed } = values
+  const keys = [
+    ...document.switches.map(({ key }) => key),
+    ...(document.names === undefined ? [] : ['names']),
+    'seed',
+  ]
   for (const assignment of assignmentsIn(text)) {
     const read = readAssignment('this line', assignment, document)
     if (typeof read === 'string') return read
-    const [key, value] = read
-    const parameter = document.switches.find((each) => each.key === key)
-    const choices =
-      parameter?.kind === 'choice' ? parameter.values.map((each) => `${each.value}`) : []
-    const near = nearest(`${value}`, choices)
-    if (near && !choices.includes(`${value}`)) return `${key} has no value “${value}”${near}`
-    const isNames = key === 'names' && document.names !== undefined
-    if (parameter || isNames) parameters = { ...parameters, [key]: value }
-    else if (key.toLowerCase() !== 'seed') {
-      const keys = [...document.switches.map((each) => each.key), 'seed']
+    const [key, value] = [spelledAs(read[0], keys), read[1]]
+    if (!keys.includes(key))
       return `there is no parameter “${key}”${nearest(key, keys) || `; the parameters are ${keys.join(', ')}`}`
-    } else if (typeof value === 'number' && Number.isSafeInteger(value) && value >= 0) seed = value
+    const parameter = document.switches.find((each) => each.key === key)
+    const choices = parameter?.kind === 'choice' ? parameter.values.map((each) => each.value) : []
+    const near = typeof value === 'string' && !choices.includes(value) && nearest(value, choices)
+    if (near) return `the parameter ${key} has no value “${value}”${near}`
+    if (key !== 'seed') parameters = { ...parameters, [key]: value }
+    else if (typeof value === 'number' && Number.isSafeInteger(value) && value >= 0) seed = value
     else return `the seed is a whole number, not “${value}”`
   }
   return { parameters, seed }
@@ -52,7 +54,7 @@ export function emptyInputs(
   present?: RunInputs,
 ): RunInputs | string {
   const bind = bindDocument(document, values.parameters)
-  if (!bind.ok) return bind.sentence
+  if (!bind.ok) return `these values cannot be used: ${bind.sentence}`
   const shell = bind.bound.processes.find(({ program }) => program === SHELL_PROGRAM)
   if (!shell && !isByHand(values.parameters))
     return 'a scenario’s lines replace the lesson’s own work, so byHand stays on'

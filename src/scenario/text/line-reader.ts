@@ -28,6 +28,12 @@ export class LineReader {
     return match
   }
 
+  /** Takes the rest from this index on. */
+  takeFrom(index: number, kind: Token['kind']): void {
+    this.tokens.push({ kind, from: this.offset + index, to: this.offset + this.rest.length })
+    this.rest = this.rest.slice(0, index).trimEnd()
+  }
+
   /** Takes the first word, and a colon after it. */
   takeWord(kind: Token['kind']): string {
     return this.take(/^([^\s:]*)\s*:?/, kind)?.[1] ?? ''

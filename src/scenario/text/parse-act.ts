@@ -16,7 +16,8 @@ function readPhrase(reader: LineReader): Phrase {
   const within = first ? null : ORDINAL_WITHIN.exec(reader.rest)
   const ordinal = (first ?? within?.[1] ?? 'first').toLowerCase()
   const rest = (): string => reader.rest.replace(within?.[0] ?? '', '')
-  const whole = rest()
+  // “The first” may be a sentence's own words, as in “P1 takes the first job”.
+  const whole = ordinal === 'first' ? reader.rest : rest()
   const parties: { from?: string; to?: string } = {}
   for (let i = 0; i < 2; i++) {
     const [, side, name = ''] = reader.take(PARTY, 'keyword', 'machine') ?? []
@@ -75,7 +76,7 @@ function readFault(reader: LineReader, action: FaultName): Act | string {
 function readWait(reader: LineReader): Act | string {
   const isUntil = reader.take(/^(until|till|for)(?:\s|$)/, 'keyword') !== null
   if (!reader.rest) return 'write how long to wait, as in “wait 20 ms” or “wait until S executes”'
-  if (!/^[\d.-]/.test(reader.rest) && (isUntil || reader.rest.includes(' ')))
+  if (!/^[\d.-][\d., ]*\S*$/.test(reader.rest) && (isUntil || /^\D.* /.test(reader.rest)))
     return { kind: 'until', event: readPhrase(reader) }
   const ns = readDuration(reader.take(/^(.*)/, 'number')?.[1] ?? '')
   return typeof ns === 'string' ? ns : { kind: 'wait', ns }
@@ -86,7 +87,7 @@ export function readAct(reader: LineReader, isMachine: boolean): Act | string {
   const { word } = reader
   const action = faultNamed(word)
   if (isMachine || !(action || word === 'wait' || word === 'release')) {
-    const machine = reader.take(/^([^\s:$]*)\s*:?\s*(?:\$(?=\s))?/, 'machine')?.[1] ?? ''
+    const machine = reader.take(/^([^\s:$]*):?\s*(?:\$(?=\s))?/, 'machine')?.[1] ?? ''
     return { kind: 'operation', machine, text: trimmedLine(reader.rest) }
   }
   reader.takeWord('keyword')

@@ -36,9 +36,13 @@ export const systemIn = (text: string): string | undefined =>
 export const assignmentsIn = (text: string): string[] =>
   text
     .replace(/["'“”‘’]/g, '')
-    .replace(/\s*([=,;])\s*/g, '$1')
+    .replace(/\s+/g, ' ')
+    .replace(/ ?([=,;]) ?/g, '$1')
     .split(/[\s;]+|,(?=[\w-]+=|$)/)
     .filter(Boolean)
+
+/** Enough for the names of all machines, or for the longest instruction. */
+const LINE_MAX = 2500
 
 /** `#2` is part of a label, such as `DATA #2`. */
 const COMMENT = /^#.*|(?<=\s)#(?!\d).*/
@@ -48,7 +52,7 @@ function takeComment(reader: LineReader, hasQuotes: boolean): void {
   const { rest } = reader
   const bare = hasQuotes ? rest.replace(QUOTED, (quoted) => '_'.repeat(quoted.length)) : rest
   const at = bare.search(COMMENT)
-  if (at >= 0) reader.take(new RegExp(`(?<=^.{${[...rest.slice(0, at)].length}})(.*)$`), 'comment')
+  if (at >= 0) reader.takeFrom(at, 'comment')
 }
 
 const TIME_FIRST = new RegExp(`^(?:at\\s+)?([\\d.][\\d.,]*(?:\\s*${TIME_UNIT})?)(?:[\\s:]+|$)`)
@@ -94,6 +98,7 @@ function readStep(reader: LineReader, { isShell, names, headings }: Context): St
 
 function readStatement(reader: LineReader, context: Context): Statement | string {
   const { word, rest } = reader
+  if (rest.length > LINE_MAX) return `a line has at most ${LINE_MAX} characters, not ${rest.length}`
   const heading = HEADINGS.find((each) => each === word)
   const keyword = heading ?? (word === 'caption' || word === 'hide' ? word : undefined)
   const isValues = word === 'set' || word === 'compare'
@@ -122,7 +127,7 @@ function readLine(
 ): { line: TextLine; statement?: Statement | string } {
   const plain = withPlainSpaces(written)
   const reader = new LineReader(plain, place.from)
-  if (reader.rest.startsWith('#')) takeComment(reader, false)
+  if (reader.rest.startsWith('#') || reader.rest.length > LINE_MAX) takeComment(reader, false)
   // Text that is copied from Markdown may come with the lines around its block.
   const read =
     reader.rest && !reader.rest.startsWith('```')
@@ -136,7 +141,7 @@ function readLine(
 }
 
 function namesGivenIn(text: string): string[] {
-  const [, values = ''] = /^\s*set\b(.*=.*)/im.exec(text) ?? []
+  const [, values = ''] = /^[^\S\r\n]*set\b(.*)/im.exec(text) ?? []
   const names = assignmentsIn(values).find((each) => /^names=/i.test(each))
   return [...parseNames(names).values()].map((name) => name.toLowerCase())
 }

@@ -11,7 +11,7 @@ import { problemAt, type TextProblem } from './parsed-text.ts'
 export function isTextFile(name: string, text: string, lessons: readonly string[]): boolean {
   const id = systemIn(text)
   if (id === undefined) return false
-  return lessons.includes(id) || !(isProtocol(name, text) || /^\t|^\s*system\s*:/im.test(text))
+  return lessons.includes(id) || !(isProtocol(name, text) || /^\t|^ *system *:/im.test(text))
 }
 
 /** Null if the `system` line names one of the lessons that have a Sandbox, or if there is no such line. */
