@@ -112,7 +112,13 @@ async function* endingsOf(
     if (await accepts(`${faultWord(action)} ${words}`)) yield words
 }
 
-function operationsOf(system: System, machine: string): Completion[] {
+function operationsOf({ system, runs }: Placer, machine: string): Completion[] {
+  const commands = (runs.document.sessionCommands ?? [])
+    .filter(({ when }) => !when)
+    .map(({ label, text }) => ({
+      label: text.replaceAll('{n}', '1'),
+      detail: label,
+    }))
   const calls = offersOf(system.setup.offers, machine).flatMap((offer) => {
     const [first, ...rest] = offer.args
     const variants = first?.choices?.map((usual) => ({
@@ -122,18 +128,17 @@ function operationsOf(system: System, machine: string): Completion[] {
     const labels = new Set([offer, ...(variants ?? [])].map(usualCall))
     return [...labels].map((label) => ({ label, detail: offer.label }))
   })
-  return calls.filter(({ label }) => isPlanned(system, `${machine} ${label}`))
+  return [...calls, ...commands].filter(({ label }) => isPlanned(system, `${machine} ${label}`))
 }
 
 async function firstWords(
-  system: System,
+  placer: Placer,
   parsed: ParsedText,
   isFirst: boolean,
   accepts: Accepts,
 ): Promise<Completion[]> {
-  const machines = system.machines.filter(
-    ({ name }) => operationsOf(system, name)[0] ?? isPlanned(system, `${name} ls`),
-  )
+  const { system } = placer
+  const machines = system.machines.filter(({ name }) => operationsOf(placer, name)[0])
   const others = Object.entries(OTHER_WORDS).filter(([word]) =>
     isFirst ? !HEADINGS.some((each) => each === word && parsed[each]) : word === 'release',
   )
@@ -158,7 +163,7 @@ async function afterWord(placer: Placer, word: string, accepts: Accepts): Promis
   const { system, runs } = placer
   const [machine, action] = [machineNamed(system, word), faultNamed(word)]
   const labelled = (all: readonly string[]): Completion[] => all.map((label) => ({ label }))
-  if (machine) return operationsOf(system, machine.name)
+  if (machine) return operationsOf(placer, machine.name)
   if (action && !actsOn(action, 'message')) {
     const endings: string[] = []
     for await (const words of endingsOf(system, action, accepts)) endings.push(words)
@@ -217,7 +222,7 @@ export async function completeText(
   if (!word)
     return {
       from,
-      options: await firstWords(read.placer.system, parsed, start.trim() === '', accepts),
+      options: await firstWords(read.placer, parsed, start.trim() === '', accepts),
     }
   if (word === 'wait' && !until)
     return { from, options: [{ label: 'until ', goesOn: true }, { label: '20 ms' }] }
