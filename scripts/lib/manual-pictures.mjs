@@ -72,13 +72,9 @@ async function card(page) {
 
 /** @type {Scene} */
 async function ownScenario(page) {
-  const [, text = ''] = /```text\n(.*?)```/s.exec(read('README.md')) ?? []
   await press(page, 'New scenario')
-  await page.getByLabel('The scenario’s title').fill('A missed multicast beside a commit')
-  await press(page, 'Edit as text')
-  await page.getByLabel('Your actions as text').fill(text)
-  await press(page, 'Apply')
-  await page.getByRole('row', { name: /committed/ }).waitFor()
+  await page.getByRole('button', { name: /^A missed multicast/ }).click()
+  await page.getByText('P3 missed it').first().waitFor()
   await settled(page)
 }
 

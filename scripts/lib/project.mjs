@@ -96,7 +96,7 @@ export async function bundle(
   entry,
   folders,
   plugins = [],
-  { isWorker = false, hasSourceMap = true, sources = /\.(ts|json|py)$/ } = {},
+  { isWorker = false, hasSourceMap = true, sources = /\.(ts|json|py|txt)$/ } = {},
 ) {
   generateRegistry()
   const stamp = stampOf(folders, sources, [entry])

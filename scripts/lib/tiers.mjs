@@ -42,6 +42,7 @@ export const SLOW = [
   'src/many-runs/text/resolve.',
   'src/many-runs/text/textbook.',
   'src/many-runs/what-if/',
+  'src/scenario/examples/',
   'src/scenario/document/annotation/annotation.',
   'src/scenario/document/loading/load-anything.',
   'src/scenario/runner/failing-program.',

@@ -4,6 +4,9 @@ import { BEGIN } from '../../src/analysis/cursors.ts'
 import type { LessonModel } from '../../src/analysis/lesson/model.ts'
 import { withSubject } from '../../src/analysis/lesson/subject.ts'
 import { stepCursors } from '../../src/analysis/story/story-steps.ts'
+import { resolveText } from '../../src/many-runs/text/resolve.ts'
+import { recordRun } from '../../src/many-runs/what-if/recorded-run.ts'
+import { runsShell } from '../../src/scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../src/scenario/document/document.ts'
 import type { KeyMoment } from '../../src/scenario/document/library-entry.ts'
 import { activeSteps, stepIndex } from '../../src/scenario/document/story/active-steps.ts'
@@ -22,8 +25,11 @@ import { loadLessonModel } from '../../src/ui/drawing/picture/load-model.ts'
 import type { PictureRun, PictureStep } from '../../src/ui/drawing/picture/moment.ts'
 import { type Size, sceneOf } from '../../src/ui/drawing/picture/scene.ts'
 import { type Film, LEAD } from '../../src/ui/site/thumbs/film.ts'
+import { sandboxStep } from '../../src/ui/store/pictures/sandbox-focus.ts'
+import { withChart } from '../../src/ui/views/timeline/still-chart.ts'
 
 const THUMBNAIL = { width: 560, height: 340 }
+const EXAMPLE_SIZE = { width: 812, height: 493 }
 const LEAD_SIZE = { width: 820, height: 410 }
 const FRAMES_PER_MESSAGE = 18
 
@@ -122,19 +128,35 @@ function leadOf(given: KeyPicture): Film {
   return filmOf([...frames, run], LEAD_SIZE)
 }
 
-/** It brings its document, because loading the whole library would delay the first picture. */
-export interface FilmRequest {
-  readonly id: string
-  readonly document: ScenarioDocument
-  readonly moment: KeyMoment
+/** The history of an example's first run, without the machines. */
+async function exampleOf(document: ScenarioDocument, text: string): Promise<Film> {
+  const read = await resolveText(document, text, { compares: false })
+  if (!read.ok) throw new Error(read.problems[0]?.sentence)
+  const run = await recordRun(document, read.resolved.main.inputs)
+  const cursor = { time: read.resolved.main.endNs, ordinal: -1 }
+  const { show, ...step } = runsShell(document)
+    ? { to: cursor, show: {} }
+    : sandboxStep(document, run, cursor)
+  const history = { ...step, figures: ['sequence'], show: { ...show, cards: false } }
+  const picture = { model: run.model, cursor, step: history }
+  const chart = runsShell(document) ? withChart(picture, 'timeline', { isLive: true }) : picture
+  return filmOf([chart], EXAMPLE_SIZE)
 }
+
+/** It brings its document, because loading the whole library would delay the first picture. */
+export type FilmRequest = { readonly id: string; readonly document: ScenarioDocument } & (
+  | { readonly moment: KeyMoment }
+  | { readonly text: string }
+)
 export type FilmReply = { readonly film: Film } | { readonly failure: string }
 
-async function draw({ id, document, moment }: FilmRequest): Promise<FilmReply> {
+async function draw(request: FilmRequest): Promise<FilmReply> {
+  const { id, document } = request
   try {
+    if ('text' in request) return { film: await exampleOf(document, request.text) }
     return id === LEAD.film
       ? { film: leadOf(await keyPicture(document, { step: TAKEAWAY })) }
-      : { film: thumbnailOf(await keyPicture(document, moment)) }
+      : { film: thumbnailOf(await keyPicture(document, request.moment)) }
   } catch (error) {
     return { failure: (error instanceof Error && error.stack) || String(error) }
   }

@@ -7,7 +7,7 @@ import { normalizePath, type Plugin } from 'vite'
 import { bundle, root } from '../lib/project.mjs'
 
 /** The files that such data can depend on. The import rules keep the simulation from importing src/ui. */
-const SOURCE = /^src\/(?!ui\/).*(?<!\.test)\.(ts|json|py)$/
+const SOURCE = /^src\/(?!ui\/).*(?<!\.test)\.(ts|json|py|txt)$/
 
 /** `file` is absolute, and the checkout may itself lie in a folder named src. */
 export const isSource = (file: string, checkout = root): boolean =>

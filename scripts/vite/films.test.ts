@@ -13,6 +13,7 @@ const library = {
   documents: chosen.map(({ document }) => document),
   lessons: chosen.map(({ document, moment }) => ({ id: document.id, moment })),
   lectures: [{ inClass: IDS, afterClass: [] }],
+  examples: [],
 }
 
 function newFolder(): string {

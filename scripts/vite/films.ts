@@ -5,7 +5,7 @@ import { once } from 'node:events'
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import { constants, setPriority } from 'node:os'
 import { join } from 'node:path'
-import { type Film, LEAD } from '../../src/ui/site/thumbs/film.ts'
+import { exampleFilm, type Film, LEAD } from '../../src/ui/site/thumbs/film.ts'
 import { cache } from '../lib/project.mjs'
 import type { FilmReply, FilmRequest } from './draw-films.ts'
 import { NODE_FLAGS, writeAtomically } from './evaluated.ts'
@@ -57,7 +57,7 @@ function readKept(file: string): Kept | undefined {
 }
 
 /** In the gallery's order, from the top. */
-function requestsOf({ lectures, lessons, documents }: Library): FilmRequest[] {
+function lessonRequests({ lectures, lessons, documents }: Library): FilmRequest[] {
   const cards = lectures.flatMap(({ inClass, afterClass }) => [...inClass, ...afterClass])
   return [...new Set([LEAD.film, ...cards, ...lessons.map(({ id }) => id)])].flatMap((id) => {
     const isIts = (each: { id: string }): boolean =>
@@ -66,6 +66,12 @@ function requestsOf({ lectures, lessons, documents }: Library): FilmRequest[] {
     return document && lesson ? { id, document, moment: lesson.moment } : []
   })
 }
+
+const exampleRequests = ({ examples, documents }: Library): FilmRequest[] =>
+  examples.flatMap(({ name, text, id }) => {
+    const document = documents.find((each) => each.id === id)
+    return document ? { id: exampleFilm(name), document, text } : []
+  })
 
 /** It begins at once to draw the pictures that are missing, or whose lesson has changed. */
 export class Films {
@@ -82,7 +88,7 @@ export class Films {
     this.folder = folder ?? join(cache, 'films')
     const script = readFileSync(SCRIPT, 'utf8')
     const renderer = isExact ? rendererHash() : undefined
-    for (const request of requestsOf(library)) {
+    for (const request of [...lessonRequests(library), ...exampleRequests(library)]) {
       const [lesson, kept] = [hashOf([script, request]), readKept(this.fileOf(request.id))]
       const isCurrent = kept?.lesson === lesson && (!isExact || kept.renderer === renderer)
       this.replies.set(

@@ -42,6 +42,7 @@ const data = [
   'simulation/protocol',
   'scenario/document',
   'scenario/text',
+  'scenario/examples',
   'analysis',
   'many-runs/lab',
   'many-runs/search/results',
@@ -215,6 +216,7 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
     ],
     packages: ['valibot', 'fflate', 'diff', '@scure/base'],
   },
+  'scenario/examples': { imports: [] },
   'scenario/upgrade': { imports: ['simulation/trace', 'scenario/document'] },
   'sharing/upgrade': {
     imports: ['simulation/trace', 'scenario/document', 'scenario/upgrade', 'sharing/links'],

@@ -1,32 +1,28 @@
 /** What the gallery shows of the user's own scenarios. Their storage is loaded only if it holds one. */
-import type { ReactElement } from 'react'
+import { type ReactElement, useState } from 'react'
 import { Button } from '../../drawing/controls/button.tsx'
-import { withRuntime } from '../../site/loading/page-store.ts'
 import { part } from '../../site/loading/part.tsx'
-import { useAppStore } from '../../store/context.ts'
-import { loadFailure } from '../../store/load-failure.ts'
 import { readPreference, recallOfLecture } from '../../store/memory.ts'
 import { SCENARIO_KEYS } from '../../store/own-scenario.ts'
 
 const ScenarioList = part(() => import('./scenario-list.tsx').then((its) => its.ScenarioList))
+export const ScenarioChooser = part(() =>
+  import('./chooser.tsx').then((its) => its.ScenarioChooser),
+)
 
 export function NewScenarioButton({
   className = '',
 }: {
   readonly className?: string
 }): ReactElement {
-  const store = useAppStore()
-  const begin = (): void =>
-    withRuntime(store, () =>
-      import('./opening.ts').then(
-        ({ beginScenario }) => beginScenario(store),
-        () => store.getState().notify(loadFailure('The Sandbox')),
-      ),
-    )
+  const [isOpen, setOpen] = useState(false)
   return (
-    <Button look="line" className={className} onClick={begin}>
-      New scenario
-    </Button>
+    <>
+      <Button look="line" className={className} onClick={() => setOpen(true)}>
+        New scenario
+      </Button>
+      {isOpen ? <ScenarioChooser onClose={() => setOpen(false)} /> : null}
+    </>
   )
 }
 

@@ -18,3 +18,5 @@ export interface Film {
 /** The id of the film on the gallery's first card, and the lesson whose last picture it plays. */
 export const LEAD = { film: 'start-here', lesson: 'whole-system' }
 export const FRAME_MS = 100
+/** The id of the picture of an example of New scenario, which may have the name of a lesson. */
+export const exampleFilm = (name: string): string => `example-${name}`
