@@ -86,20 +86,42 @@ export class Placer {
   async place(index: number): Promise<void> {
     if (this.begun.has(index)) return
     this.begun.add(index)
+    const before = new Set(this.begun)
+    let line = await this.candidate(index)
     for (;;) {
-      const line = await this.candidate(index)
-      const waiting = this.steps
-        .flatMap(({ start }, i) =>
-          typeof start === 'number' && !this.begun.has(i) ? { start, i } : [],
-        )
-        .sort((a, b) => a.start - b.start)[0]
-      if (waiting && waiting.start < (line.missing ? await this.rest() : line.ns))
-        await this.place(waiting.i)
-      else {
-        this.lines[index] = line
-        return
-      }
+      const earlier = await this.firstBefore(line.missing ? await this.rest() : line.ns)
+      if (earlier === undefined) break
+      await this.place(earlier)
+      line = await this.candidate(index)
     }
+    this.lines[index] = line
+    if (!line.missing) return
+    // They were placed only in case they bring about what is missing, and must not hold up the next line.
+    for (const other of [...this.begun].filter((each) => !before.has(each))) {
+      this.begun.delete(other)
+      this.lines[other] = undefined
+    }
+  }
+
+  /** The earliest line before this instant that is still to be placed, and is timed or counts from one that has been placed. */
+  private async firstBefore(limitNs: number): Promise<number | undefined> {
+    let first: { index?: number; ns: number } = { ns: limitNs }
+    for (const [index, { start }] of this.steps.entries()) {
+      if (this.begun.has(index)) continue
+      const follows = typeof start !== 'number' && this.lines[index - 1] && !this.isAtRest(index)
+      const line = follows ? await this.candidate(index) : undefined
+      const ns = typeof start === 'number' ? start : line && !line.missing ? line.ns : limitNs
+      if (ns < first.ns) first = { index, ns }
+    }
+    return first.index
+  }
+
+  private isAtRest(index: number): boolean {
+    const { start, plan } = this.steps[index] as PlannedStep
+    if (plan.kind === 'strike' || plan.kind === 'until') return false
+    const followsWait = ['wait', 'until'].includes(this.steps[index - 1]?.plan.kind ?? '')
+    const isPlain = start === 'plain' && plan.kind !== 'wait' && !followsWait
+    return isPlain || this.above(index).missing !== undefined
   }
 
   /** Where a plain line would start after those that have been placed. */
@@ -134,7 +156,7 @@ export class Placer {
   }
 
   private async candidate(index: number): Promise<Placed> {
-    const { start, plan } = this.steps[index] as PlannedStep
+    const { plan } = this.steps[index] as PlannedStep
     const above = this.above(index)
     const orMissing = (line: Placed | string): Placed =>
       typeof line === 'string'
@@ -143,9 +165,7 @@ export class Placer {
     if (plan.kind === 'strike')
       return orMissing(await this.strike(plan.action, plan.message, above.since.ns))
     if (plan.kind === 'until') return orMissing(await this.event(plan.event, above))
-    const followsWait = ['wait', 'until'].includes(this.steps[index - 1]?.plan.kind ?? '')
-    const isAtRest = above.missing || (start === 'plain' && plan.kind !== 'wait' && !followsWait)
-    const ns = isAtRest ? await this.rest() : above.nextNs
+    const ns = this.isAtRest(index) ? await this.rest() : above.nextNs
     if (plan.kind === 'wait') return at(ns + plan.ns)
     const since = ns === above.nextNs ? above.since : { ns }
     const line = { ns, nextNs: ns, since }
@@ -171,7 +191,7 @@ export class Placer {
         const target = isPartial ? `${found.name}@${receivers[0]?.machine}` : found.name
         return {
           ns: found.sentNs,
-          nextNs: found.doneNs,
+          nextNs: Math.max(found.doneNs, found.sentNs),
           since: { ns: found.ns },
           action: { ...fault, time: found.sentNs, target },
           message: { ...found, to: receivers },

@@ -21,9 +21,17 @@ const wordsIn = (text) => text.toLowerCase().match(/[\p{L}\d]+/gu) ?? []
 /** A routing update is drawn only while it has an effect, so `drawn` keeps each frame's last words. */
 function noteArrows(drawn, { trace, unfolded }) {
   const messages = unfolded.all.filter(({ type }) => type === 'message')
-  const frameOf = ({ entity }) => {
-    const frame = trace.within(entity, EntityType.frame)
-    return trace.nameOf(frame === NONE ? entity : frame)
+  // The arrow of a transfer stands for the frames that follow its start.
+  const frameOf = ({ entity, at }) => {
+    if (trace.kind(at) !== Kind.moveOpen) {
+      const frame = trace.within(entity, EntityType.frame)
+      return trace.nameOf(frame === NONE ? entity : frame)
+    }
+    const frames = trace.childrenOf(trace.parentOf(entity))
+    const data = frames.find(
+      (each) => /^DATA/.test(trace.localName(each)) && trace.recordsOf(each)[0] > at,
+    )
+    return data === undefined ? '' : trace.nameOf(data)
   }
   for (const [frame, arrows] of groupBy(messages, frameOf))
     drawn.set(

@@ -83,6 +83,34 @@ test('a timed line acts at its instant, wherever it stands', async () => {
   expect(lines[1].ns).toBeLessThan(900e6)
 })
 
+test('the lines that count from a timed one go into the past with it', async () => {
+  const { words, lines } = await run(
+    'lost-reply',
+    'wait 50 ms',
+    'A add 5',
+    'A get',
+    '1 ms A add 1',
+    'drop REPLY',
+  )
+  expect(lines[4].ns).toBeLessThan(10e6)
+  expect(lines[2].ns).toBeGreaterThan(100e6)
+  expect(words.slice(2)).toEqual(['106', '101', 'lost'])
+})
+
+test('a line that does not occur does not wait for a later timed one', async () => {
+  const lines = ['A add 5', 'release', 'drop ADD', 'meanwhile crash A']
+  const [plain, timed] = [
+    await run('lost-reply', ...lines, 'restart A'),
+    await run('lost-reply', ...lines, 'restart A', '5 ms heal'),
+  ]
+  expect(timed.lines.slice(0, 5)).toEqual(plain.lines)
+})
+
+test('a fault on the arrow of a transfer strikes its first frame', async () => {
+  const found = await run('process-migration', 'Old migrate New', 'drop the second PAGES')
+  expect([actionsOf(found)[1], found.words[1]]).toEqual(['lose:New.room/send1/DATA.9', 'lost'])
+})
+
 test('waits count from the line above, and the last chooses the final picture', async () => {
   const { lines, endNs, words } = await run('lost-reply', 'A add 5', 'wait 1 ms', 'wait 1 ms')
   expect([endNs, words[0]]).toEqual([lines[0].ns + 2e6, expect.not.stringMatching(/105/)])

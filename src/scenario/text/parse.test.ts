@@ -52,14 +52,20 @@ test.each([
   expect(stepOf(line)).toMatchObject(step)
 })
 
-test.each(['drop', 'delay REPLY', 'wait', 'wait 3 days', '5 ms', 'meanwhile', 'system y'])(
-  '“%s” is refused with its line',
-  (line) => {
-    expect(parseText(`system x\n${line}`).problems).toEqual([
-      { line: 2, sentence: expect.stringMatching(/^Line 2: .*\.$/) },
-    ])
-  },
-)
+test.each([
+  'drop',
+  'delay REPLY',
+  'wait',
+  'wait 3 days',
+  '5 ms',
+  'meanwhile',
+  'system y',
+  'drop A\0',
+])('“%s” is refused with its line', (line) => {
+  expect(parseText(`system x\n${line}`).problems).toEqual([
+    { line: 2, sentence: expect.stringMatching(/^Line 2: .*\.$/) },
+  ])
+})
 
 test('a given name wins over a keyword', () => {
   const { steps } = parseText('system x\nset names=W1:wait,W2:set\nwait ls\nset ls')

@@ -99,6 +99,10 @@ function readStep(reader: LineReader, { isShell, names, headings }: Context): St
 function readStatement(reader: LineReader, context: Context): Statement | string {
   const { word, rest } = reader
   if (rest.length > LINE_MAX) return `a line has at most ${LINE_MAX} characters, not ${rest.length}`
+  if (/(?!\t)\p{Cc}/u.test(rest)) {
+    takeComment(reader, false)
+    return 'this line has an invisible control character; type it again'
+  }
   const heading = HEADINGS.find((each) => each === word)
   const keyword = heading ?? (word === 'caption' || word === 'hide' ? word : undefined)
   const isValues = word === 'set' || word === 'compare'

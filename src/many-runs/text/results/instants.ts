@@ -1,18 +1,22 @@
 /** The instants of a Sandbox's run at which an action can be placed: its rest, an event, and the sending of a message. */
 import type { Item, LessonModel } from '../../../analysis/lesson/model.ts'
+import { indexesOf } from '../../../analysis/lesson/records.ts'
 import type { IdleWait } from '../../../analysis/sandbox/idle-waits.ts'
 import type { NamedEvent } from '../../../analysis/sandbox/named-events.ts'
 import { askedIn } from '../../../analysis/sandbox/operation-rows.ts'
 import { type Pace, paceOf } from '../../../analysis/sandbox/pace.ts'
 import { sessionPaceOf } from '../../../analysis/sandbox/session-pace.ts'
+import { countWhile } from '../../../base/search.ts'
 import { NS_PER_US } from '../../../base/time-units.ts'
 import { readyNs } from '../../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { LIMITS } from '../../../scenario/document/limits.ts'
 import { EntityType } from '../../../simulation/trace/entities.ts'
-import { NONE } from '../../../simulation/trace/record.ts'
+import { Kind } from '../../../simulation/trace/kinds.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../../simulation/trace/record.ts'
 import { isFromTerminal, type RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import type { RunSummary } from '../../../simulation/trace/setup.ts'
+import type { Trace } from '../../../simulation/trace/trace.ts'
 
 interface Run {
   readonly inputs: RunInputs
@@ -100,8 +104,20 @@ export interface MessageTarget {
   readonly sentNs: number
 }
 
+/** One arrow stands for all frames of a transfer, and a fault strikes the first that carries its data. */
+function firstDataFrame(trace: Trace, move: EntityId, at: RecordIndex): EntityId {
+  const carried = indexesOf(trace, 'carried')
+  const record = carried
+    .slice(countWhile(carried, (each) => each < at))
+    .find((each) => trace.parentOf(trace.entity(each)) === trace.parentOf(move))
+  return record === undefined ? NONE : trace.entity(record)
+}
+
 export function targetOf({ trace }: LessonModel, { entity, at }: Item): MessageTarget {
-  const frame = trace.within(entity, EntityType.frame)
+  const frame =
+    trace.kind(at) === Kind.moveOpen
+      ? firstDataFrame(trace, entity, at)
+      : trace.within(entity, EntityType.frame)
   const message = frame === NONE ? entity : frame
   return { name: trace.nameOf(message), sentNs: trace.time(trace.recordsOf(message)[0] ?? at) }
 }
