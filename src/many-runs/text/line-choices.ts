@@ -62,7 +62,8 @@ export async function* choicesFor(
   const own = isRelease
     ? released.flatMap((words) => (words ? `release ${words}` : []))
     : wordingsOf(action)
-  const namesMessage = !isRelease && isStrike(action)
+  // A fault on the next message, whichever that is, starts like a fault on a machine.
+  const namesMessage = !isRelease && isStrike(action) && !action.target.includes('*')
   const wordings = [...(step && !namesMessage ? withoutStart(step) : []), ...own]
   if (step) yield [step.line.text]
   if (namesMessage) yield* namedStrikes(placer, await modelOf(), action)

@@ -20,6 +20,9 @@ import { pastOf } from './writer.ts'
 
 const LINES = ['echo 1 > a', 'cat a', 'begin; echo 2 > a', 'commit', 'ls # all', 'hostname @ *']
 
+/** A single machine cannot be isolated. */
+const cutOff = ({ machines }) => (machines.length > 1 ? 'isolate' : 'crash')
+
 /** Each action is at rest, or at any instant of the work before it. Returns the session after each. */
 async function randomSessions({ runs, system }, seed) {
   const random = new RandomStream(seed, 'session')
@@ -43,7 +46,7 @@ async function randomSessions({ runs, system }, seed) {
     const message = pick(random, messagesSince(run.model, lastNs).slice(0, 6))
     const strike = message && { time: message.sentNs, target: message.name }
     const faults = [
-      ...['crash', 'reboot', 'isolate'].map((action) => ({ time, action, target: machine() })),
+      ...['crash', 'reboot', cutOff(system)].map((action) => ({ time, action, target: machine() })),
       ...(strike
         ? [
             { ...strike, action: 'lose' },
@@ -95,7 +98,7 @@ describe.each(sampleOfLessons(library.filter(hasSandbox)))('$id', (document) => 
     const own = ownActions(runs, main.inputs)
     const early = {
       time: own[0].time + 1500,
-      action: 'isolate',
+      action: cutOff(placer.system),
       target: placer.system.machines.at(-1).name,
     }
     for (const edit of [[...own, early].sort((a, b) => a.time - b.time), own.slice(0, -1)]) {

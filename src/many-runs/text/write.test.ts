@@ -61,6 +61,21 @@ describe('pointing', () => {
     expect(text).toBe(`${HEAD}A add 5\ndrop REPLY 105 from S to A\n`)
   })
 
+  test.each([
+    ['lost-reply', 'lose:*', 'drop *'],
+    ['lost-reply', 'slow:S=10', 'slow S to 10 %'],
+    ['whole-system', 'crash:F1:W2', 'W2 crash F1'],
+    ['whole-system', 'isolate:F2,F3', 'isolate F2 F3'],
+    ['whole-system', 'wreck:F2/disk', 'fail F2'],
+    ['raft-log', 'disconnect:S1@S2', 'break S1 to S2'],
+    ['raft-log', 'drift:S1=-100000', 'drift S1 by -10 %'],
+    ['raft-log', 'fire:S3/timeout', 'timeout S3'],
+  ])('in %s, %s is written in its menu’s words', async (system, action, line) => {
+    const fault = adding(action, ({ endNs }) => endNs + 1000)
+    const { text } = await edited(`system ${system}\n`, fault)
+    expect(text.trim().split('\n').at(-1)).toBe(line)
+  })
+
   test('in the past inserts a wait, and later actions keep their instants', async () => {
     const crash = adding('crash:S', ({ lines }) => Math.round((lines[0].ns + lines[1].ns) / 2))
     const { text, inputs, now } = await edited(TEXT, crash)
