@@ -153,6 +153,8 @@ A add 5 # private\ndrop REPLY\ncaption ${caption}\n`
   await page.evaluate('localStorage.clear()')
   await page.goto('/blank')
   await page.setViewportSize({ width: 390, height: 664 })
+  const loaded: string[] = []
+  page.on('request', (request) => loaded.push(request.url()))
   await page.goto(link)
   await expect(page.getByText(INSTRUCTIONS)).toBeInViewport({ ratio: 0.99 })
   await app.settled()
@@ -163,5 +165,9 @@ A add 5 # private\ndrop REPLY\ncaption ${caption}\n`
   await expect(told).toBeInViewport({ ratio: 0.99 })
   await expect(page.locator('.announcements')).toContainText(`${caption} A add 5: 110`)
   expect(await app.findings()).toEqual([])
+  expect(loaded.join()).toContain('/scenario-carrier-')
+  expect(loaded.filter((url) => /\/(payloads|keeping|upgrade-link)-|\.worker-/.test(url))).toEqual(
+    [],
+  )
   expect(await page.evaluate('Object.keys(localStorage).join()')).not.toContain('scenarios')
 })

@@ -15,7 +15,7 @@ import { createPageStore, withRuntime } from './site/loading/page-store.ts'
 import { loadLab } from './site/loading/parts.ts'
 import { leavePreviewAddress } from './site/loading/preview-address.ts'
 import { takeMarker } from './site/text-page/passage.ts'
-import { labQueryIn, scenarioIn } from './store/links/plain-links.ts'
+import { labQueryIn } from './store/links/plain-links.ts'
 import { loadFailure } from './store/load-failure.ts'
 import { wasPresenting } from './store/memory.ts'
 import { browserZoom, watchBrowserZoom } from './store/pictures/browser-zoom.ts'
@@ -44,7 +44,7 @@ listenToClassFiles(store)
 browserZoom()
 watchBrowserZoom(browserZoom)
 // What a link needs is requested now, and not after the runtime has read it.
-if (isLink) void requestLesson(scenarioIn(location.hash), preloadScenarioScreen)
+if (isLink) void requestLesson(location.hash, preloadScenarioScreen)
 else void preloadWorker()
 if (labQueryIn(location.hash) !== null) loadLab().catch(() => undefined)
 // Outside the application, which such a browser may be unable to show.

@@ -7,7 +7,7 @@ import { type LinkState, USUAL_VIEW } from './state.ts'
 export function mayNamePage(link: LinkState): boolean {
   const { document, edit, annotation, challenge, main, changes, experiment, record, why } = link
   const { compare, whatIf, timeRange, inside, chosenEvent } = link.view
-  const own = [document, edit, annotation, challenge, main, changes, experiment]
+  const own = [document, edit, annotation, link.ownScenario, challenge, main, changes, experiment]
   return [...own, record, why, compare, whatIf, timeRange, inside, chosenEvent].every(
     (part) => part === undefined || part === null,
   )

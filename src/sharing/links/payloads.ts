@@ -18,10 +18,9 @@ import { withFormerRun } from '../upgrade/former-opening.ts'
 import { atPageInCurrentOrder } from '../upgrade/former-order.ts'
 import { documentForLink, editsCurrent, withLesson } from './edited-lesson.ts'
 import { lecture, type OwnLecture } from './lecture.ts'
-import { readScenario, writeScenario } from './own-scenario.ts'
-import { formatPacked, INFLATED_MAX, OWN_INFLATED_MAX, parsePacked } from './packed.ts'
 import type { NamedStep, PackedRaw, Raw, Unpacked } from './raw.ts'
-import type { LessonEdit, OwnScenario } from './state.ts'
+import { SCENARIO_CARRIER } from './scenario-carrier.ts'
+import type { LessonEdit } from './state.ts'
 import { studentsCopy } from './students-copy.ts'
 
 export interface Carrier {
@@ -29,12 +28,15 @@ export interface Carrier {
   /** `isOwn` means that this page wrote the link, which may then be as large as a file. */
   parse(text: string, isOwn: boolean): unknown
   load(raw: PackedRaw & NamedStep, inputs: RunInputs, isOwn: boolean): Unpacked
+  readonly studentsCopy: typeof studentsCopy
+}
+
+export interface WholeCarrier extends Carrier {
   readonly annotated: typeof applyFinishedParts
   readonly withFinishedDraft: typeof withFinishedDraft
   readonly carried: typeof documentForLink
   readonly editsCurrent: typeof editsCurrent
   readonly withFormerRun: typeof withFormerRun
-  readonly studentsCopy: typeof studentsCopy
   readonly withLesson: typeof withLesson
 }
 
@@ -71,14 +73,12 @@ function load(raw: PackedRaw & NamedStep, inputs: RunInputs, isOwn: boolean): Un
     ...(raw.edit ? { edit: parseWithSchema(edit, raw.edit as Plain) as LessonEdit } : {}),
     ...(raw.annotation ? { annotation: upgradeAnnotation(raw.annotation, inputs, document) } : {}),
     ...(raw.lecture ? { lecture: lectureOf(raw.lecture, raw.page ?? raw.step) } : {}),
-    ...(raw.own ? { ownScenario: readScenario(raw.own) } : {}),
+    ...SCENARIO_CARRIER.load(raw, inputs, isOwn),
   }
 }
 
-export const CARRIER: Carrier = {
-  format: (raw) =>
-    formatPacked(raw.own ? { ...raw, own: writeScenario(raw.own as OwnScenario) } : raw),
-  parse: (text, isOwn) => parsePacked(text, isOwn ? OWN_INFLATED_MAX : INFLATED_MAX),
+export const CARRIER: WholeCarrier = {
+  ...SCENARIO_CARRIER,
   load,
   annotated: applyFinishedParts,
   withFinishedDraft,

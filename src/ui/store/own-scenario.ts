@@ -1,11 +1,15 @@
 /** What the first load needs to know of a user's own scenario. `ui/authoring/own-scenario` has the rest. */
 import type { OwnScenario } from '../../sharing/links/state.ts'
 import type { AppState } from './app-state.ts'
+import { readPreference, recallOfLecture } from './memory.ts'
 import { placeOf } from './modes/mode.ts'
 import { newId } from './new-id.ts'
 
 /** The keys of the browser's storage, and of the tab's, which holds what the browser's has refused. */
 export const SCENARIO_KEYS = { stored: 'scenarios', unsaved: 'unsaved-scenarios' } as const
+
+export const hasStoredScenarios = (): boolean =>
+  (readPreference(SCENARIO_KEYS.stored) ?? recallOfLecture(SCENARIO_KEYS.unsaved)) !== null
 
 export const UNTITLED = 'Untitled scenario'
 

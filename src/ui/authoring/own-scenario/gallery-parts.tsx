@@ -2,8 +2,7 @@
 import { type ReactElement, useState } from 'react'
 import { Button } from '../../drawing/controls/button.tsx'
 import { part } from '../../site/loading/part.tsx'
-import { readPreference, recallOfLecture } from '../../store/memory.ts'
-import { SCENARIO_KEYS } from '../../store/own-scenario.ts'
+import { hasStoredScenarios } from '../../store/own-scenario.ts'
 
 const ScenarioList = part(() => import('./scenario-list.tsx').then((its) => its.ScenarioList))
 export const ScenarioChooser = part(() =>
@@ -27,6 +26,5 @@ export function NewScenarioButton({
 }
 
 export function OwnScenarios(): ReactElement | null {
-  const stored = readPreference(SCENARIO_KEYS.stored) ?? recallOfLecture(SCENARIO_KEYS.unsaved)
-  return stored === null ? null : <ScenarioList />
+  return hasStoredScenarios() ? <ScenarioList /> : null
 }

@@ -3,7 +3,8 @@ import type { StoreApi } from 'zustand/vanilla'
 import { cached } from '../../../base/cached.ts'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { checksum } from '../../../sharing/links/encoding.ts'
-import { decodeLink, encodeLink } from '../../../sharing/links/link.ts'
+import { decodeWith, encodeWith } from '../../../sharing/links/link-text.ts'
+import { SCENARIO_CARRIER } from '../../../sharing/links/scenario-carrier.ts'
 import { type OwnScenario, USUAL_VIEW } from '../../../sharing/links/state.ts'
 import type { AppState, Store } from '../../store/app-state.ts'
 import { isSameRun } from '../../store/changes/values.ts'
@@ -23,7 +24,7 @@ const nameOf = ({ id, title, instructions }: OwnScenario): string =>
 
 const linkOf = cached(({ inputs, changes, cursor, ownScenario }: Version): string =>
   inputs
-    ? encodeLink({
+    ? encodeWith(SCENARIO_CARRIER, {
         inputs,
         changes,
         ...(ownScenario?.text !== undefined && { ownScenario }),
@@ -50,8 +51,8 @@ function versionsOf(state: AppState): Version[] {
 
 function recalledVersions(own: OwnScenario): Version[] {
   return (recallSandbox(nameOf(own))?.split('\n') ?? []).flatMap((link) => {
-    const decoded = decodeLink(link, 'ourselves')
-    if (!decoded.ok) return []
+    const decoded = decodeWith(SCENARIO_CARRIER, link, 'ourselves')
+    if (!decoded?.ok) return []
     const { inputs, changes = {}, cursor, ownScenario } = decoded.state
     return {
       inputs,
@@ -80,7 +81,11 @@ function recalledBookmark(
     .reduce<Bookmark | null>((back, version) => ({ ...here, ...version, back }), null)
 }
 
+const followed = new WeakSet<StoreApi<Store>>()
+
 export function keepUndo(store: StoreApi<Store>): void {
+  if (followed.has(store)) return
+  followed.add(store)
   /** Each opening of a scenario makes a new object. */
   const opened = new WeakSet<OwnScenario>()
   let last: Partial<AppState> = {}

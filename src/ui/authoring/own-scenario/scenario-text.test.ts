@@ -26,4 +26,5 @@ test('students get the last text that had a run, with the latest title', () => {
     text: 'title A title\nsystem x # a\ncaption Look.\ndro',
     resolved: { text: 'title A title\nsystem x\ncaption Look.' },
   })
+  expect(withText(ahead, ahead.text, resolution).title).toBe('A title ')
 })

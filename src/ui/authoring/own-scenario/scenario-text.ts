@@ -11,17 +11,23 @@ export type Words = Pick<OwnScenario, 'title' | 'instructions'>
 export const isTypedSession = ({ main }: ResolvedText): boolean =>
   main.inputs.interventions.some(isFromTerminal)
 
-function wordsOf(text: string): Words {
-  const { title, instruction } = parseText(text)
-  return { title: title?.text ?? '', instructions: instruction.slice(0, TEXT_MAX) }
-}
-
 /** The full-width sign stands for a `#` that would begin a comment. */
 const linesOf = (keyword: string, words: string): string[] =>
   words
     .replace(/(?<=^|\s)#(?!\d)/g, '＃')
     .split('\n')
     .flatMap((line) => (line.trim() ? `${keyword} ${line.trim()}` : []))
+
+/** Words that are being typed in a field keep their spaces and line breaks, as long as the text says the same. */
+function wordsOf(text: string, typed: Words): Words {
+  const { title, instruction } = parseText(text)
+  const asTyped = (own: string, read: string): string =>
+    linesOf('', own).join('').trim() === read ? own : read
+  return {
+    title: asTyped(typed.title, title?.text ?? ''),
+    instructions: asTyped(typed.instructions, instruction.slice(0, TEXT_MAX)),
+  }
+}
 
 /** Replaces the `title` line, or the captions before the first action. Their comments stay. */
 export function withWords(text: string, words: Partial<Words>): string {
@@ -49,7 +55,7 @@ export function withWords(text: string, words: Partial<Words>): string {
  * unfinished. Students then get the last text that had a run.
  */
 export function withText(own: OwnScenario, text: string, resolution?: ResolvedText): OwnScenario {
-  const words = wordsOf(text)
+  const words = wordsOf(text, own)
   const hasNewWords = words.title !== own.title || words.instructions !== own.instructions
   const resolved = resolution
     ? {

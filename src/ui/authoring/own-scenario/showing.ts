@@ -15,6 +15,7 @@ import { resolvedRunHere } from '../../store/resolved-run.ts'
 import { afterRun } from '../../store/runs/when-ready.ts'
 import { replaceScenario } from './renaming.ts'
 import { withText } from './scenario-text.ts'
+import '../../store/links/own-document.ts'
 
 /** The clock stays at the final picture if the run goes on after that. The next action follows the last one. */
 export function showEnd(store: StoreApi<Store>): void {

@@ -4,6 +4,8 @@ import { lessonsExpectedFor } from '../../../scenario/registry/expected-lessons.
 import { chooseLessonWorker } from '../../../worker/client-lesson.ts'
 import { preloadWorker } from '../../../worker/start.ts'
 import { loadGraphLayout } from '../../drawing/picture/machines/graph-layout.ts'
+import { systemOfScenarioLink } from '../../store/links/packed-contents.ts'
+import { scenarioIn } from '../../store/links/plain-links.ts'
 import { findScenario } from './library.ts'
 
 /** A failure is reported by whatever needs the file. */
@@ -18,7 +20,8 @@ export function requestDescriptions(document: ScenarioDocument): void {
  * The simulator shares the line only with the runtime, so that the run is made while the screen is still arriving.
  * Without a lesson of the library, any scenario may follow, and so the whole simulator is requested.
  */
-export async function requestLesson(id: string, requestScreen: () => void): Promise<void> {
+export async function requestLesson(hash: string, requestScreen: () => void): Promise<void> {
+  const id = scenarioIn(hash) || (await systemOfScenarioLink(hash))
   const lesson = Promise.resolve(findScenario(id))
   if (chooseLessonWorker(id, lesson)) await preloadWorker('lesson')
   else void preloadWorker()

@@ -5,6 +5,7 @@ import type { Store } from '../../store/app-state.ts'
 import { Address } from '../../store/links/address.ts'
 import { keepSandboxes } from '../../store/links/kept-sandboxes.ts'
 import { loadFailure } from '../../store/load-failure.ts'
+import { hasStoredScenarios } from '../../store/own-scenario.ts'
 import { startPlayback } from '../../store/playback/playback.ts'
 import { Runs } from '../../store/runs/runs.ts'
 import { addActions } from '../../store/store.ts'
@@ -20,14 +21,24 @@ export { openFile } from './open-file.ts'
 /** A worker's first run in Python also compiles the interpreter, so the gallery makes a short one while it is being read. */
 const WARM_UP = { lesson: 'paxos', afterMs: 600 }
 
-/** The storage is loaded with the first scenario. It is told how that was opened, in case an edit comes first. */
+/**
+ * The storage is loaded with the first scenario that may be this browser's own. It is told how that was opened, in case an edit
+ * comes first. A reader needs only the tab's Undo.
+ */
 function keepOwnScenarios(store: StoreApi<Store>): void {
-  const stop = store.subscribe((opened) => {
-    if (!opened.ownScenario) return
+  const stop = store.subscribe((opened, before) => {
+    const { ownScenario: own } = opened
+    if (!own || own === before.ownScenario) return
+    const fail = (): void => opened.notify(loadFailure('The storage of your scenarios'))
+    if (!own.id && !hasStoredScenarios())
+      return void import('../../authoring/own-scenario/kept-undo.ts').then(
+        ({ keepUndo }) => keepUndo(store),
+        fail,
+      )
     stop()
     import('../../authoring/own-scenario/keeping.ts').then(
       ({ keepScenarios }) => keepScenarios(store, opened),
-      () => opened.notify(loadFailure('The storage of your scenarios')),
+      fail,
     )
   })
 }

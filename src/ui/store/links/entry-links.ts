@@ -4,7 +4,7 @@ import { decodeWith, encodeWith } from '../../../sharing/links/link-text.ts'
 import type { Carrier } from '../../../sharing/links/payloads.ts'
 import type { LinkState } from '../../../sharing/links/state.ts'
 import type { AppState } from '../app-state.ts'
-import { loadedCarrier } from './carrier.ts'
+import { carrierOfScreen } from './carrier.ts'
 import { linkOf, linkStateOf } from './link.ts'
 
 export interface EntryLinks {
@@ -14,7 +14,7 @@ export interface EntryLinks {
 }
 
 export function entryLinksOf(state: AppState): EntryLinks {
-  const [{ screen, document, inputs }, carrier] = [state, loadedCarrier()]
+  const [{ screen, document, inputs }, carrier] = [state, carrierOfScreen()]
   if (screen !== 'scenario' || !document || !inputs || !carrier)
     return { address: linkOf(state), teachersLink: undefined }
   return linksOf(carrier, linkStateOf({ ...state, document, inputs }))
@@ -29,7 +29,7 @@ function linksOf(carrier: Carrier, own: LinkState): EntryLinks {
 
 /** The links for an address that has come from elsewhere. Null if it has nothing private. */
 export function linksOfAddress(link: string): EntryLinks | null {
-  const carrier = loadedCarrier()
+  const carrier = carrierOfScreen()
   const decoded = decodeWith(carrier, link, 'ourselves')
   if (!carrier || !decoded?.ok) return null
   const { address, teachersLink } = linksOf(carrier, decoded.state)

@@ -13,7 +13,7 @@ import { isComposed, TAKEAWAY } from '../../../scenario/document/story/pictures.
 import { fitsLink, formatIntervention } from '../../../sharing/links/interventions.ts'
 import { type Author, decodeWith, encodeWith } from '../../../sharing/links/link-text.ts'
 import { linkToPage, mayNamePage } from '../../../sharing/links/page-links.ts'
-import type { Carrier } from '../../../sharing/links/payloads.ts'
+import type { Carrier, WholeCarrier } from '../../../sharing/links/payloads.ts'
 import { resolveRevision } from '../../../sharing/links/revision.ts'
 import { linkFingerprint, RUN_MAY_DIFFER } from '../../../sharing/links/same-run.ts'
 import type { LinkState } from '../../../sharing/links/state.ts'
@@ -32,7 +32,7 @@ import { apartFromLecture, isOnlyCode, isRound } from '../scenario.ts'
 import { restingPage } from '../story/pages.ts'
 import { isVariationRefused } from '../story/step-runs.ts'
 import { currentStep, outside, storyOf } from '../story/steps.ts'
-import { loadedCarrier, setCarrier } from './carrier.ts'
+import { carrierOfScreen, loadCarrierFor, loadedCarrier } from './carrier.ts'
 import { missingPartNotice } from './missing-part.ts'
 import {
   courseLink,
@@ -54,7 +54,7 @@ export function linkOf(state: AppState): string {
   if (screen === 'protocol') return PROTOCOL_LINK
   if (screen === 'syllabus') return SYLLABUS_LINK
   if (screen !== 'scenario' || !document || !inputs) return ''
-  return encodeWith(loadedCarrier(), linkStateOf({ ...state, document, inputs }))
+  return encodeWith(carrierOfScreen(), linkStateOf({ ...state, document, inputs }))
 }
 
 /** An answer is handed in by itself, because the lecture would make its link ten times as long. */
@@ -217,15 +217,12 @@ export function readLink(
   hash: string,
   find: FindScenario,
   author: Author = 'anybody',
+  carrier: Carrier | null = loadedCarrier(),
 ): LinkResult | Promise<LinkResult> {
-  const carrier = loadedCarrier()
   const decoded = decodeWith(carrier, hash, author)
   if (!decoded)
-    return import('../../../sharing/links/payloads.ts').then(
-      ({ CARRIER }) => {
-        setCarrier(CARRIER)
-        return readLink(hash, find, author)
-      },
+    return loadCarrierFor(hash).then(
+      (loaded) => readLink(hash, find, author, loaded),
       () => ({ ok: false, ...loadFailure('The link decoder') }),
     )
   if (!decoded.ok) return decoded
@@ -293,7 +290,7 @@ function editedOpening(
   state: LinkState,
   lesson: ScenarioDocument | undefined,
 ): LinkResult | Promise<LinkResult> {
-  const { editsCurrent, withLesson } = loadedCarrier() as Carrier
+  const { editsCurrent, withLesson } = loadedCarrier() as WholeCarrier
   const open = (editions: readonly ScenarioDocument[]): LinkResult => {
     const edited = withLesson(state, lesson, editions)
     if (!edited.ok) return { ...edited, ...offerToSave(edited.ownLines) }

@@ -74,7 +74,8 @@ function stepOfRow(
   const isFault = !row.actions.some((each) => isTyped(each) || isCall(each)) && fate === 'done'
   const isShell = hasTyped(state)
   const nothing = `No ${isShell ? 'command' : 'operation'} has ended because of it so far.`
-  const own = isFault ? (others.length > 0 || !isLast ? '' : nothing) : result
+  const ofFault = isLast ? nothing : 'The next action is at the same instant.'
+  const own = isFault ? (others.length > 0 ? '' : ofFault) : result
   const captions = [row, ...silent].map(({ line }) => literal(line?.caption ?? ''))
   return {
     time: Math.round(Math.max(row.time, last)),
