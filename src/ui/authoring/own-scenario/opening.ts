@@ -1,11 +1,9 @@
-/** Begins a scenario, and opens or deletes one that this browser keeps. */
+/** Opens a scenario from a file, and opens or deletes one that this browser keeps. */
 import type { StoreApi } from 'zustand/vanilla'
-import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { findScenario } from '../../site/loading/library.ts'
-import type { Opening, Store } from '../../store/app-state.ts'
+import type { Store } from '../../store/app-state.ts'
 import { readLink } from '../../store/links/link.ts'
-import { notLoaded } from '../../store/load-failure.ts'
 import { newScenario, shownTitle } from '../../store/own-scenario.ts'
 import { titleAmong } from '../../store/own-work/versions.ts'
 import { type SavedScenario, scenarioOfFile } from './scenario-file.ts'
@@ -13,20 +11,6 @@ import { reworded } from './scenario-text.ts'
 import { openAtEnd } from './showing.ts'
 import { linkToStore, SCENARIOS, storedLink, storedScenario } from './stored-scenarios.ts'
 import { versions } from './versions.ts'
-
-const SYSTEM = 'whole-system'
-const MACHINES = { workstations: 2, pool: 4, fileServers: 3, printers: 0 }
-
-export async function beginScenario(store: StoreApi<Store>): Promise<void> {
-  const document = await Promise.resolve(findScenario(SYSTEM)).catch(() => undefined)
-  if (!document) return store.getState().notify(notLoaded(SYSTEM))
-  const inputs: Opening['inputs'] = {
-    ...defaultInputs(document),
-    parameters: { ...document.sessionParameters, ...document.byHand?.values, ...MACHINES },
-    interventions: [{ time: 0, action: 'type', target: 'W1', text: '' }],
-  }
-  openAtEnd(store, { document, authored: false, inputs, ownScenario: newScenario() })
-}
 
 export async function openStored(store: StoreApi<Store>, id: string): Promise<void> {
   const { notify } = store.getState()

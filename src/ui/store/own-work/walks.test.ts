@@ -8,10 +8,9 @@ import {
   storedVersions,
   TEACHING_ACTIONS,
 } from '../../../testing/page/author-walk.ts'
-import { resolved } from '../../../testing/page/scenario-author.ts'
+import { beginScenario, resolved } from '../../../testing/page/scenario-author.ts'
 import { emptyBrowser, teacherTab, walkAsTeacher } from '../../../testing/page/teacher-walk.ts'
 import { reword } from '../../authoring/own-scenario/keeping.ts'
-import { beginScenario } from '../../authoring/own-scenario/opening.ts'
 import { openResolved } from '../../authoring/own-scenario/showing.ts'
 import { newChallenge } from '../../teaching/annotate/new-challenge.ts'
 import { editChallenge } from '../../teaching/annotate/stored-challenges.ts'
