@@ -1,6 +1,6 @@
 // A lecturer makes a scenario and returns to it, and a student replays it.
 import { readFileSync } from 'node:fs'
-import { expect, test } from './page.ts'
+import { expect, replaceLines, test } from './page.ts'
 
 const TITLE = 'Savings <b>& a crash'
 const INSTRUCTIONS = 'Press Next, and count the <i>votes.'
@@ -17,7 +17,7 @@ test('a scenario is made, kept, shared, replayed and projected', async ({ app, p
   for (const line of ['echo 90 > savings', 'cat savings']) {
     await prompt.fill(line)
     await prompt.press('Enter')
-    await expect(page.getByRole('table', { name: 'Your actions' })).toContainText(line)
+    await expect(page.getByLabel('The scenario’s lines')).toContainText(line)
     await app.settled()
   }
   await expect(page).toHaveTitle(`${TITLE} · One Machine`)
@@ -27,7 +27,7 @@ test('a scenario is made, kept, shared, replayed and projected', async ({ app, p
   await app.settled()
   await button('Share').click()
   await page.getByLabel(/^Instructions \(/).fill(INSTRUCTIONS)
-  await expect(page.locator('.scenario-instructions')).toHaveText(INSTRUCTIONS)
+  await expect(page.getByLabel('The scenario’s lines')).toContainText(`caption ${INSTRUCTIONS}`)
   await page.goto('about:blank')
   await page.goto('./')
   await expect(
@@ -70,13 +70,12 @@ test('a scenario is made, kept, shared, replayed and projected', async ({ app, p
 
 test('no dialog, place or tab loses a typed line or text', async ({ app, page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true })
-  const [prompt, text] = [page.getByLabel('Command on W1'), page.getByLabel('Your actions as text')]
+  const [prompt, text] = [page.getByLabel('Command on W1'), page.getByLabel('The scenario’s lines')]
   await page.goto('./')
   await button('New scenario').click()
   await button('Start empty').click()
   await prompt.fill('echo half')
-  await button('Edit as text').click()
-  await text.fill('1 s W2 ls')
+  await replaceLines(page, '1 s W2 ls')
   await button('Share').click()
   await expect(page.getByLabel('The link', { exact: true })).toBeVisible()
   await page.keyboard.press('Escape')
@@ -88,41 +87,36 @@ test('no dialog, place or tab loses a typed line or text', async ({ app, page })
     await app.settled()
   }
   await expect(prompt).toHaveValue('echo half')
-  await expect(text).toHaveValue('1 s W2 ls')
+  await expect(text).toContainText('1 s W2 ls')
 })
 
 test('a draft stays with its own scenario, also when that gets a title', async ({ app, page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true })
-  const [prompt, text] = [page.getByLabel('Command on W1'), page.getByLabel('Your actions as text')]
+  const [prompt, text] = [page.getByLabel('Command on W1'), page.getByLabel('The scenario’s lines')]
   const toGallery = () => page.evaluate('location.hash = ""')
   await page.goto('./')
   await button('New scenario').click()
   await button('Start empty').click()
   await prompt.fill('echo half')
-  await button('Edit as text').click()
-  await text.fill('1 s W2 ls')
+  await replaceLines(page, '1 s W2 ls')
   await page.getByLabel('The scenario’s title').fill('First')
   await toGallery()
   await button('New scenario').click()
   await button('Start empty').click()
   await app.settled()
   await expect(prompt).toHaveValue('')
-  await button('Edit as text').click()
-  await expect(text).not.toHaveValue(/W2 ls/)
+  await expect(text).not.toContainText('W2 ls')
   await toGallery()
   await button('First').click()
   await expect(prompt).toHaveValue('echo half')
-  await button('Edit as text').click()
-  await expect(text).toHaveValue('1 s W2 ls')
+  await expect(text).toContainText('1 s W2 ls')
 
-  // A fault that has no effect gives a notice.
-  await text.fill('1 s lose W1.nobody/send1/SEND.1')
-  await button('Apply').click()
+  // A fault that has no effect gives a notice, which leaves the column's buttons free.
+  await replaceLines(page, '1 s lose W1.nobody/send1/SEND.1')
   const notice = page.locator('.notice')
   await expect(notice).toContainText('had no effect')
-  await button('Edit as text').click()
-  const [{ x, width }, apply] = [await notice.boundingBox(), await button('Apply').boundingBox()]
-  expect(x + width).toBeLessThan(apply.x)
+  const [{ x, width }, undo] = [await notice.boundingBox(), await button('Undo').boundingBox()]
+  expect(x + width).toBeLessThan(undo.x)
 })
 
 test('a text file is shared without its comments, and replayed by keyboard on a phone', async ({

@@ -43,6 +43,12 @@ export async function holdBack(page: Page, pattern: RegExp): Promise<() => void>
   return release
 }
 
+/** Replaces a scenario's text. `fill` would insert it before CodeMirror has seen the selection. */
+export async function replaceLines(page: Page, text: string): Promise<void> {
+  await page.getByLabel('The scenario’s lines').press('ControlOrMeta+a')
+  await page.keyboard.insertText(text)
+}
+
 /** Chooses an entry of the header's More menu. */
 export async function chooseMore(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'More', exact: true }).click()

@@ -3,7 +3,7 @@
 import { PHONE } from './lessons/phone.ts'
 import { waitUntilSettled } from './lessons/walk.ts'
 import { choose } from './menu.ts'
-import { expect, test } from './page.ts'
+import { expect, replaceLines, test } from './page.ts'
 import { openSandbox } from './pointing.ts'
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce', keepsApp: true })
@@ -209,18 +209,17 @@ test('a pasted text becomes a list that the keyboard edits, and no other view lo
 }) => {
   await openSandbox(app, 'whole-system')
   await button(page, 'Edit as text').click()
-  const [text, prompt] = [page.getByLabel('Your actions as text'), page.getByLabel('Command on W1')]
-  const lines = '100 ms W1 seq 40\n400 ms W2 begin\n500 ms W2 abort\n'
-  await text.fill(`${lines}1 s W9 ls`)
+  const [text, prompt] = [page.getByLabel('The scenario’s lines'), page.getByLabel('Command on W1')]
+  await replaceLines(page, '100 ms W1 seq 40\n400 ms W2 begin\n500 ms W2 abort\n1 s W9 ls')
   await prompt.fill('cat no')
   await app.place('Lesson').click()
   await app.place('Sandbox').click()
   await expect(prompt).toHaveValue('cat no')
-  await button(page, 'Apply').click()
-  await expect(app.story.getByRole('alert')).toContainText('Line 4: There is no terminal')
-  await page.keyboard.press('Delete')
-  await expect(text).toHaveValue(lines)
-  await page.keyboard.press('Control+Enter')
+  await app.story.getByRole('button', { name: /^Line 4: .*W9/ }).click()
+  for (const key of ['Shift+Home', 'Delete']) await page.keyboard.press(key)
+  await expect(text).toContainText('aborted')
+  await button(page, 'Show the list').click()
+  await button(page, 'Edit as text').focus()
 
   const rows = page.getByRole('table', { name: 'Your actions' }).getByRole('row')
   await expect(rows).toContainText(['done', 'T1', 'aborted'])
@@ -228,10 +227,16 @@ test('a pasted text becomes a list that the keyboard edits, and no other view lo
   await expect(rows.last()).toContainText('to come')
   expect(await app.findings()).toEqual([])
   await button(page, 'With the one above').press('Enter')
-  await expect(rows.nth(1)).toHaveText(/^100 ms.*begin.*T1$/)
+  await expect(rows.nth(1)).toHaveText(/^meanwhile W2 begin.*T1$/)
   await expect(button(page, 'With the one above')).toBeFocused()
+})
 
-  // Output on W2 leaves W1 where its reader has scrolled.
+test('output on W2 leaves W1 where its reader has scrolled', async ({ app, page }) => {
+  await openSandbox(app, 'whole-system')
+  const rows = page.getByRole('table', { name: 'Your actions' }).getByRole('row')
+  await page.getByLabel('Command on W1').fill('seq 40')
+  await page.keyboard.press('Enter')
+  await expect(rows.last()).toContainText(/seq 40.*done/)
   const screen = terminal(page).locator('.terminal-screen')
   await screen.hover()
   await page.mouse.wheel(0, -5000)

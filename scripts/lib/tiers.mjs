@@ -107,6 +107,7 @@ export const SLOW = [
   'src/ui/teaching/share/exported-rules.',
   'src/ui/teaching/share/handout.',
   'src/ui/authoring/own-scenario/every-system.',
+  'src/ui/authoring/scenario-text/',
   'src/ui/teaching/share/leaks.',
   'src/ui/teaching/share/outputs.',
   'src/ui/views/inspector/',

@@ -1,7 +1,12 @@
 /** What the page can ask of the text's worker, and the work that answers it. */
+
+import { type CompleteOptions, completeText } from '../many-runs/text/completions.ts'
 import { type BeforeRun, TextMemory } from '../many-runs/text/memory.ts'
 import { type ResolveOptions, resolveText } from '../many-runs/text/resolve.ts'
+import { rewriteText } from '../many-runs/text/rewrite.ts'
+import { writeText } from '../many-runs/text/write.ts'
 import type { ScenarioDocument } from '../scenario/document/document.ts'
+import type { ResolvedText } from '../scenario/text/resolved-text.ts'
 import type { RunInputs } from '../simulation/trace/run-inputs.ts'
 
 type Options = Pick<ResolveOptions, 'memory' | 'beforeRun'>
@@ -9,6 +14,26 @@ type Options = Pick<ResolveOptions, 'memory' | 'beforeRun'>
 const WORK = {
   resolve: (options: Options, document: ScenarioDocument, text: string, present?: RunInputs) =>
     resolveText(document, text, { ...options, present }),
+  write: (
+    options: Options,
+    document: ScenarioDocument,
+    inputs: RunInputs,
+    keepsInstants: boolean,
+  ) => writeText(document, inputs, { ...options, keepsInstants }),
+  rewrite: (
+    options: Options,
+    document: ScenarioDocument,
+    text: string,
+    resolved: ResolvedText,
+    inputs: RunInputs,
+  ) => rewriteText(document, text, resolved, inputs, options),
+  complete: (
+    options: Options,
+    document: ScenarioDocument,
+    text: string,
+    offset: number,
+    systems: NonNullable<CompleteOptions['systems']>,
+  ) => completeText(document, text, offset, { ...options, systems }),
 }
 
 export type TextWork = keyof typeof WORK

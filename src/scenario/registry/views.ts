@@ -3,10 +3,6 @@
 export const loadTerminal = (): Promise<typeof import('../../systems/shell/view/terminal.tsx')> =>
   import('../../systems/shell/view/terminal.tsx')
 
-export const loadSessionActions = (): Promise<
-  typeof import('../../systems/shell/view/session-actions.tsx')
-> => import('../../systems/shell/view/session-actions.tsx')
-
 export const loadMakefile = (): Promise<
   typeof import('../../systems/make/view/makefile-dialog.tsx')
 > => import('../../systems/make/view/makefile-dialog.tsx')

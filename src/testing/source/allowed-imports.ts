@@ -295,6 +295,10 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
     imports: [...page.imports, 'scenario/registry', 'scenario/runner/vocabulary'],
     packages: [...page.packages, '@codemirror/*', '@lezer/highlight'],
   },
+  'ui/authoring/scenario-text': {
+    imports: page.imports,
+    packages: [...page.packages, '@codemirror/*', 'diff'],
+  },
   'ui/teaching/share/deck': {
     imports: [...page.imports, 'scenario/registry'],
     packages: [...page.packages, 'pptxgenjs', 'fflate'],

@@ -45,10 +45,11 @@ export interface Mark {
   readonly comparedRun?: 1 | 2
 }
 
-/** The change that the second run lacks. A link may name any run instead. */
+/** The change that the second run lacks. A scenario's `compare` line or a link may name any run instead. */
 export type Comparison =
   | { readonly kind: 'value'; readonly key: string }
   | { readonly kind: 'faults' }
+  | { readonly kind: 'text' }
   | { readonly kind: 'linked'; readonly inputs: RunInputs }
 
 /** Playback that stops at a given instant. */
@@ -171,6 +172,12 @@ export interface AppState {
   readonly mode: Mode
   /** Where this mode leads back: the question of an answer, the opener of the map, or the run before the latest change. */
   readonly back: Bookmark | null
+  /** The versions of a scenario that Undo has taken back, and `back` as it was after that. */
+  readonly undone: { readonly back: Bookmark | null; readonly versions: readonly Bookmark[] } | null
+  /** Whether the user has asked for a scenario's editor or for its list; null if for neither. */
+  readonly editsText: boolean | null
+  /** A scenario's text is being resolved or written. */
+  readonly awaitsText: boolean
   /** The modes that the user has left, the latest last. The three places return to them. */
   readonly bookmarks: readonly Bookmark[]
   /** The last state that could be drawn, while the requested run cannot. */

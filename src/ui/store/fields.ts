@@ -54,6 +54,7 @@ const FIELDS = {
   // The mode and its runs.
   mode: { initial: STORY, ...OF_SCENARIO, ...POSITION },
   back: { initial: null, ...OF_SCENARIO, ...POSITION },
+  undone: { initial: null, ...OF_SCENARIO },
   bookmarks: { initial: [] },
   inputs: { initial: null, ...POSITION },
   ownScenario: { initial: null, ...OF_SCENARIO, ...POSITION },
@@ -70,6 +71,7 @@ const FIELDS = {
   needed: { initial: null, ...OF_SCENARIO },
   held: { initial: null, ...OF_SCENARIO },
   waiting: { initial: [], ...OF_SCENARIO },
+  awaitsText: { initial: false },
   traceVersion: { initial: 0 },
   scale: { initial: null },
   whyAnswer: { initial: undefined, ...OF_SCENARIO },
@@ -98,6 +100,7 @@ const FIELDS = {
   // What the user has chosen to look at.
   tab: { initial: 'diagram', bookmark: 'sandbox', link: 'source' },
   code: { initial: false, link: 'source' },
+  editsText: { initial: null, ...OF_SCENARIO },
   figure: { initial: null, resets: ['opening', 'sandbox', 'page', 'scene'], ...KEPT_VIEW },
   inside: { initial: null, ...OF_LEVEL },
   exits: { initial: [], ...OF_LEVEL },

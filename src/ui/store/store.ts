@@ -88,6 +88,7 @@ function viewActions(store: StoreApi<Store>): ViewActions {
         presenting,
         pane: 'story',
         listsSuggestions: false,
+        editsText: null,
         blank: false,
         dialog: null,
       })

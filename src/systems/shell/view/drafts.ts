@@ -4,26 +4,12 @@ import { create } from 'zustand'
 import type { AppState } from '../../../ui/store/app-state.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 
-export interface TextDraft {
-  /** The text of the session when the user began to change it. */
-  readonly original: string
-  readonly text: string
-}
-
 interface Drafts {
   /** The line at each prompt, by session and by the terminal's place, which a new name does not change. */
   readonly lines: Readonly<Record<string, string>>
-  /** The session that is being edited as text. */
-  readonly textOpenIn: string | null
-  /** By session. There is none until the user has changed the text. */
-  readonly texts: Readonly<Record<string, TextDraft | undefined>>
 }
 
-export const useDrafts = create<Drafts>(() => ({
-  lines: {},
-  textOpenIn: null,
-  texts: {},
-}))
+export const useDrafts = create<Drafts>(() => ({ lines: {} }))
 
 /** All scenarios are made from one lesson. One from somebody's link has no id, and is known by its words. */
 const sessionKey = ({ document, ownScenario: own }: AppState): string =>
@@ -34,12 +20,8 @@ function followRenaming(now: AppState, before: AppState): void {
   const isRenamed = now.ownScenario !== before.ownScenario && now.inputs === before.inputs
   if (!isRenamed || !now.ownScenario) return
   const renamed = (key: string): string => key.replace(sessionKey(before), () => sessionKey(now))
-  const moved = <T>(drafts: Readonly<Record<string, T>>): Record<string, T> =>
-    Object.fromEntries(Object.entries(drafts).map(([key, draft]) => [renamed(key), draft]))
-  useDrafts.setState(({ lines, texts, textOpenIn }) => ({
-    lines: moved(lines),
-    texts: moved(texts),
-    textOpenIn: textOpenIn && renamed(textOpenIn),
+  useDrafts.setState(({ lines }) => ({
+    lines: Object.fromEntries(Object.entries(lines).map(([key, line]) => [renamed(key), line])),
   }))
 }
 

@@ -1,26 +1,25 @@
 // A fault on a message of a typed session stays on that message, and can be written, saved and released.
 import { expect, test } from 'vitest'
 import { faultMenuOf } from '../../../analysis/faults/fault-menu.ts'
+import { writeText } from '../../../many-runs/text/write.ts'
 import { HOST_LIMITS, loadDocument } from '../../../scenario/document/loading/load.ts'
 import { targetProblem } from '../../../scenario/document/validate/fault-targets.ts'
 import { withSession } from '../../../scenario/document/with-session.ts'
+import { formatIntervention } from '../../../sharing/links/interventions.ts'
 import { isHeldAt, releasedAt } from '../../../simulation/trace/calls.ts'
 import { isOpeningLine } from '../../../simulation/trace/run-inputs.ts'
 import { userOf } from '../../../testing/page/page-user.ts'
+import { pasteSession } from '../../../testing/page/pasted-session.ts'
 import { drawn } from '../../../testing/page/session-chart.ts'
 import { lessonModelOf } from '../../../ui/drawing/picture/load-model.ts'
 import { HeldMessages } from '../../../ui/experimenting/sandbox/pending-actions.tsx'
 import { editAction } from '../../../ui/store/changes/action-edits.ts'
-import { applyText } from './action-edits.ts'
-import { readSession, sessionText } from './action-text.ts'
 
 async function sandbox(text: string) {
   const user = await userOf('whole-system')
-  const { act, store, state } = user
+  const { act, state } = user
   await act((s) => s.visit('sandbox'))
-  const paste = (pasted: string) =>
-    act(() => expect(applyText(store, pasted, () => {})).toBeUndefined())
-  await paste(text)
+  await pasteSession(user, text)
   const model = () => lessonModelOf(state().run)
   /** Each message that is lost, with the line that has sent it. */
   function losses() {
@@ -35,7 +34,7 @@ async function sandbox(text: string) {
       })
   }
   const actions = () => state().inputs.interventions.filter((each) => !isOpeningLine(each))
-  return { ...user, paste, model, losses, actions }
+  return { ...user, model, losses, actions }
 }
 
 const LOST_COMMIT = `set fanOut=parallel
@@ -54,9 +53,12 @@ test('a fault stays on its message when an earlier line is typed, and one Undo t
   expect(state().inputs.interventions).toEqual(before)
 })
 
-test('it also stays when lines are pasted, removed or moved, and after an earlier fault', async () => {
-  const { act, losses, store, actions, paste, fault } = await sandbox(LOST_COMMIT)
-  await paste(`${LOST_COMMIT}\n1 s W1 echo two > b\n1.5 s W1 echo three > c`)
+test('it also stays when lines are removed or moved, and after an earlier fault', async () => {
+  const { act, losses, store, actions, fault } = await sandbox(LOST_COMMIT)
+  await act((s) => s.seek({ time: 1e9, ordinal: -1 }))
+  await act((s) => s.typeLine('W1', 'echo two > b'))
+  await act((s) => s.seek({ time: 1.5e9, ordinal: -1 }))
+  await act((s) => s.typeLine('W1', 'echo three > c'))
   expect(losses()).toEqual(LOSSES)
   expect(actions().at(-1).action).toBe('lose')
   await act(() => editAction(store, actions()[0]))
@@ -92,8 +94,14 @@ test('every fault that a menu offers can be written as text, and saved in a file
     expect(targets).toContain(part)
   const saved = withSession(document, inputs)
   expect(faults.flatMap((each) => targetProblem(saved, each) ?? [])).toEqual([])
-  const text = sessionText(document, { ...inputs, interventions: faults })
-  expect(readSession(document, inputs, text)).toMatchObject({ actions: faults })
+  const faulty = {
+    ...inputs,
+    interventions: [inputs.interventions[0], ...faults.filter((_, i) => i % 8 === 0)],
+  }
+  const written = await writeText(document, faulty, { keepsInstants: true })
+  expect(written.problems).toBeUndefined()
+  const namesOf = ({ interventions }) => interventions.map(formatIntervention).toSorted()
+  expect(namesOf(written.resolved.main.inputs)).toEqual(namesOf(faulty))
   const interventions = [...inputs.interventions, ...faults.filter((_, i) => i % 40 === 0)]
   const file = JSON.stringify(withSession(document, { ...inputs, interventions }))
   expect(loadDocument(file, { hosts: HOST_LIMITS.file })).toMatchObject({ ok: true })

@@ -3,8 +3,9 @@ import { setDiagnostics } from '@codemirror/lint'
 import type { EditorState } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { type ReactElement, type Ref, useEffect, useImperativeHandle, useRef } from 'react'
-import { codeState, mountCode } from './code-view.ts'
+import { codeState } from './code-view.ts'
 import { useDrafts } from './drafts.ts'
+import { mountCode } from './mount-code.ts'
 import { useChecked } from './session.ts'
 
 export interface CodeHandle {

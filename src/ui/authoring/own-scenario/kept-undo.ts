@@ -1,17 +1,20 @@
-/** Keeps the versions of a scenario to which Undo leads in the tab's storage, so that they outlast a reload and a visit to the gallery. */
+/** Keeps the versions of a scenario to which Undo and Redo lead in the tab's storage, so that they outlast a reload and a visit to the gallery. */
 import type { StoreApi } from 'zustand/vanilla'
 import { cached } from '../../../base/cached.ts'
-import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { withHorizonOf } from '../../../scenario/document/horizon.ts'
 import { checksum } from '../../../sharing/links/encoding.ts'
 import { decodeWith, encodeWith } from '../../../sharing/links/link-text.ts'
 import { SCENARIO_CARRIER } from '../../../sharing/links/scenario-carrier.ts'
 import { type OwnScenario, USUAL_VIEW } from '../../../sharing/links/state.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../../store/app-state.ts'
+import { undoneVersions } from '../../store/changes/redo.ts'
 import { isSameRun } from '../../store/changes/values.ts'
 import { recallSandbox, rememberSandbox } from '../../store/memory.ts'
 import { type Bookmark, bookmarkOf } from '../../store/modes/bookmark.ts'
 import { isClocked } from '../../store/modes/mode.ts'
 import { asVersionOf, isSameScenario, openingOf } from '../../store/own-scenario.ts'
+import { followTextOnDemand } from '../scenario-text/parts.tsx'
 
 type Version = Pick<Bookmark, 'inputs' | 'changes' | 'cursor' | 'ownScenario'>
 
@@ -19,8 +22,8 @@ type Version = Pick<Bookmark, 'inputs' | 'changes' | 'cursor' | 'ownScenario'>
 const KEPT_VERSIONS_MAX = 30
 
 /** Somebody else's scenario has no id. */
-const nameOf = ({ id, title, instructions }: OwnScenario): string =>
-  `undo/${id ?? checksum(title + instructions)}`
+const nameOf = (list: 'undo' | 'redo', { id, title, instructions }: OwnScenario): string =>
+  `${list}/${id ?? checksum(title + instructions)}`
 
 const linkOf = cached(({ inputs, changes, cursor, ownScenario }: Version): string =>
   inputs
@@ -35,6 +38,10 @@ const linkOf = cached(({ inputs, changes, cursor, ownScenario }: Version): strin
     : '',
 )
 
+/** The explanation of a fault has a bookmark in the same version. */
+const isOtherVersion = (one: Version, other: Version | undefined): boolean =>
+  one.inputs !== other?.inputs || one.ownScenario?.text !== other.ownScenario?.text
+
 /** Oldest first, and ending with the one on screen. */
 function versionsOf(state: AppState): Version[] {
   const all: Version[] = [state]
@@ -43,16 +50,16 @@ function versionsOf(state: AppState): Version[] {
     back && isSameScenario(back.ownScenario, state.ownScenario);
     back = back.back
   )
-    // The explanation of a fault has a bookmark in the same run.
-    if (back.inputs !== all[0]?.inputs) all.unshift(back)
+    if (isOtherVersion(back, all[0])) all.unshift(back)
   // The first stays, because a student's Start again returns to it.
   return all.toSpliced(1, Math.max(0, all.length - KEPT_VERSIONS_MAX))
 }
 
-function recalledVersions(own: OwnScenario): Version[] {
-  return (recallSandbox(nameOf(own))?.split('\n') ?? []).flatMap((link) => {
+/** Those of another system are left out, because its document is not at hand. */
+function recalledVersions(name: string, own: OwnScenario, shown: RunInputs): Version[] {
+  return (recallSandbox(name)?.split('\n') ?? []).flatMap((link) => {
     const decoded = decodeWith(SCENARIO_CARRIER, link, 'ourselves')
-    if (!decoded?.ok) return []
+    if (!decoded?.ok || decoded.state.inputs.scenario !== shown.scenario) return []
     const { inputs, changes = {}, cursor, ownScenario } = decoded.state
     return {
       inputs,
@@ -64,21 +71,29 @@ function recalledVersions(own: OwnScenario): Version[] {
 }
 
 /** Undo must not take back what another tab has done since, so only the versions before the one on screen count. */
-function recalledBookmark(
-  state: AppState,
-  document: ScenarioDocument,
-  own: OwnScenario,
-): Bookmark | null {
-  const plain = ({ inputs }: Version) => inputs && { ...inputs, horizonNs: 0 }
-  const [shown, versions] = [plain(state), recalledVersions(own)]
-  const index = versions.findLastIndex((each) => {
-    const inputs = plain(each)
-    return inputs && shown && isSameRun(document, inputs, shown)
-  })
+function recalledHistory(state: AppState, own: OwnScenario): Pick<AppState, 'back' | 'undone'> {
+  const { document, inputs: shown } = state
+  if (!document || !shown) return { back: null, undone: null }
+  const versions = recalledVersions(nameOf('undo', own), own, shown)
+  const index = versions.findLastIndex(
+    ({ inputs, ownScenario }) =>
+      inputs &&
+      ownScenario?.text === own.text &&
+      isSameRun(document, withHorizonOf(inputs, shown), shown),
+  )
   const here = { ...bookmarkOf(state), comparison: null }
-  return versions
+  const back = versions
     .slice(0, Math.max(0, index))
     .reduce<Bookmark | null>((back, version) => ({ ...here, ...version, back }), null)
+  const isLatest = index >= 0 && index === versions.length - 1
+  const undone = isLatest ? recalledVersions(nameOf('redo', own), own, shown) : []
+  return { back, undone: { back, versions: undone.map((each) => ({ ...here, ...each })) } }
+}
+
+function rememberHistory(state: AppState, own: OwnScenario): void {
+  const undone = undoneVersions(state).slice(0, KEPT_VERSIONS_MAX)
+  rememberSandbox(nameOf('undo', own), versionsOf(state).map(linkOf).join('\n'))
+  rememberSandbox(nameOf('redo', own), undone.map(linkOf).join('\n') || null)
 }
 
 const followed = new WeakSet<StoreApi<Store>>()
@@ -86,23 +101,23 @@ const followed = new WeakSet<StoreApi<Store>>()
 export function keepUndo(store: StoreApi<Store>): void {
   if (followed.has(store)) return
   followed.add(store)
+  followTextOnDemand(store)
   /** Each opening of a scenario makes a new object. */
   const opened = new WeakSet<OwnScenario>()
-  let last: Partial<AppState> = {}
+  let last: readonly unknown[] = []
   function follow(): void {
     const state = store.getState()
-    const { document, ownScenario: own, inputs, back, mode, embed, refused } = state
+    const { ownScenario: own, inputs, back, undone, mode, embed, refused } = state
     // A frame would share the tab's storage with the other frames of its deck.
-    if (!document || !own || !isClocked(mode) || embed || refused !== null) return
-    if (own === last.ownScenario && inputs === last.inputs && back === last.back) return
-    last = { ownScenario: own, inputs, back }
+    if (!own || !isClocked(mode) || embed || refused !== null) return
+    if ([own, inputs, back, undone].every((each, i) => each === last[i])) return
+    last = [own, inputs, back, undone]
     const isOpening = !opened.has(openingOf(own)) && back === null
     opened.add(openingOf(own))
-    if (!isOpening)
-      return void rememberSandbox(nameOf(own), versionsOf(state).map(linkOf).join('\n'))
-    const recalled = recalledBookmark(state, document, own)
-    last = { ...last, back: recalled }
-    if (recalled) store.setState({ back: recalled })
+    if (!isOpening) return rememberHistory(state, own)
+    const recalled = recalledHistory(state, own)
+    last = [own, inputs, recalled.back, recalled.undone]
+    store.setState(recalled)
   }
   follow()
   store.subscribe(follow)

@@ -1,9 +1,9 @@
 /** Resolves a text in the lesson that its `system` line names. */
-import { nearest } from '../../../base/nearest.ts'
-import { hasSandbox } from '../../../scenario/document/by-hand.ts'
+
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { parseText } from '../../../scenario/text/parse.ts'
 import { problemAt, type TextProblem } from '../../../scenario/text/parsed-text.ts'
+import { systemProblem } from '../../../scenario/text/text-file.ts'
 import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import { askText } from '../../../worker/client-text.ts'
 import { findScenario, gallery } from '../../site/loading/library.ts'
@@ -14,10 +14,9 @@ export type Resolved =
   | ({ readonly ok: true } & Written)
   | { readonly ok: false; readonly problems: readonly TextProblem[] }
 
-const refused = (line: number, words: string): Resolved => ({
-  ok: false,
-  problems: [problemAt(line, words)],
-})
+export const SANDBOXES = gallery.flatMap(({ id, title, hasSandbox }) =>
+  hasSandbox ? { id, title } : [],
+)
 
 /**
  * `shown` is the scenario that the text replaces, whose system it keeps if it names none. The promise rejects with a sentence
@@ -30,15 +29,18 @@ export async function resolveInPage(
 ): Promise<Resolved> {
   const { system } = parseText(text)
   const id = system?.text.toLowerCase() ?? shown?.document.id
-  if (id === undefined) return refused(1, 'a line such as “system lost-reply” is missing')
+  if (id === undefined)
+    return { ok: false, problems: [problemAt(1, 'a line such as “system lost-reply” is missing')] }
+  const problem = systemProblem(
+    text,
+    SANDBOXES.map((each) => each.id),
+  )
+  if (problem) return { ok: false, problems: [problem] }
   const present = id === shown?.document.id ? shown : undefined
-  const document = await Promise.resolve(present?.document ?? findScenario(id)).catch((cause) => {
-    throw new Error(notLoaded(id).sentence, { cause })
-  })
-  const line = system?.line.number ?? 1
-  const ids = gallery.map((each) => each.id)
-  if (!document) return refused(line, `there is no system “${id}”${nearest(id, ids)}`)
-  if (!hasSandbox(document)) return refused(line, `the lesson “${id}” has no Sandbox`)
+  const document = await Promise.resolve(present?.document ?? findScenario(id)).catch(
+    () => undefined,
+  )
+  if (!document) throw new Error(notLoaded(id).sentence)
   const answer = await askText('resolve', [document, text, present?.inputs], signal)
   return answer.ok ? { ok: true, document, text, resolution: answer.resolved } : answer
 }

@@ -35,6 +35,7 @@ export function openAtEnd(store: StoreApi<Store>, opening: Opening): void {
   const isShell = inputs.interventions.some(isFromTerminal)
   const tab = isShell ? 'timeline' : (document.byHand?.history ?? 'diagram')
   store.getState().openRun({ ...opening, inputs, tab })
+  if (ownScenario?.resolved?.compared) store.setState({ hidesMachines: true })
   afterRun(store, () => showEnd(store))
 }
 
@@ -69,6 +70,9 @@ export function showResolved(
   const { inputs } = resolution.main
   if (document.id !== state.document?.id)
     return openAtEnd(store, { document, authored: false, inputs, ownScenario })
+  // Below the machines, each of two diagrams would have a quarter of the picture.
+  if (!resolution.compared !== !state.ownScenario?.resolved?.compared)
+    store.setState({ hidesMachines: !!resolution.compared })
   const isShown = resolvedRunHere({ ...state, ownScenario }) && state.refused === null
   if (isShown && (state.inputs?.horizonNs ?? 0) >= (inputs.horizonNs ?? 0))
     return store.setState({ ownScenario, ...along })

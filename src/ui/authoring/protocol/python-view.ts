@@ -29,8 +29,8 @@ import {
 } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 import { layout } from '../editor/code-theme.ts'
-import { insertTypedText } from '../editor/code-view.ts'
 import { hangingIndent } from '../editor/hanging-indent.ts'
+import { insertTypedText } from '../editor/mount-code.ts'
 import { complete } from './completion.ts'
 import { lineMarks } from './line-marks.ts'
 

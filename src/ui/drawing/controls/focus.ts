@@ -8,8 +8,9 @@ export function useHeadingFocus(subject: string): RefObject<HTMLHeadingElement |
   const heading = useRef<HTMLHeadingElement>(null)
   const shown = useRef(subject)
   useEffect(() => {
-    // A user who goes through the outline keeps their place in it.
-    const isNew = subject !== shown.current && !document.activeElement?.closest('.outline')
+    // A user who goes through the outline, or types a scenario's lines, keeps their place there.
+    const isNew =
+      subject !== shown.current && !document.activeElement?.closest('.outline, .scenario-text')
     if (document.hasFocus() && (isNew || isFocusLost()))
       heading.current?.focus({ preventScroll: true })
     shown.current = subject

@@ -1,12 +1,14 @@
 /** The button that draws the run from before a change beside the present one. */
 import type { MouseEvent, ReactElement } from 'react'
+import { withEditing } from '../../authoring/scenario-text/parts.tsx'
 import { Button } from '../../drawing/controls/button.tsx'
 import { isNarrowWindow } from '../../drawing/controls/use-narrow.ts'
 import { scrollToPicture } from '../../lesson/story/page-scrolling.ts'
 import type { AppState } from '../../store/app-state.ts'
-import { canCompareValue, comparisonsHere } from '../../store/changes/before.ts'
+import { canCompareValue, comparedByText, comparisonsHere } from '../../store/changes/before.ts'
 import { isAmongOtherUsers } from '../../store/changes/other-users.ts'
-import { useApp } from '../../store/context.ts'
+import { differingValues } from '../../store/changes/values.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
 
 interface Props {
   /** Without it, the change is the user's faults, or else their latest value. */
@@ -14,11 +16,17 @@ interface Props {
   readonly look?: 'line' | 'quiet'
 }
 
-const isComparing = ({ comparison }: AppState, key: string | undefined): boolean =>
-  key ? comparison?.kind === 'value' && comparison.key === key : comparison !== null
+function isComparing(state: AppState, key: string | undefined): boolean {
+  const { comparison, document, inputs } = state
+  if (!key) return comparison !== null
+  const second = comparison?.kind === 'text' && comparedByText(state)?.inputs
+  if (second && document && inputs) return key in differingValues(document, inputs, second)
+  return comparison?.kind === 'value' && comparison.key === key
+}
 
 export function CompareButton({ parameter: key, look = 'line' }: Props): ReactElement | null {
-  const compare = useApp((s) => s.compare)
+  const store = useAppStore()
+  const { compare } = store.getState()
   const isShown = useApp((s) => isComparing(s, key))
   const hasChange = useApp((s) => Boolean(key ? canCompareValue(s, key) : comparisonsHere(s)[0]))
   if (useApp(isAmongOtherUsers) || (!isShown && !hasChange)) return null
@@ -26,8 +34,14 @@ export function CompareButton({ parameter: key, look = 'line' }: Props): ReactEl
     compare(key ? { kind: 'value', key } : undefined)
     if (isNarrowWindow()) scrollToPicture(currentTarget)
   }
+  const stop = (): void => {
+    // Under Parameters the button writes a scenario's `compare` line, and so it also removes that.
+    if (key && comparedByText(store.getState()))
+      withEditing(store, ({ removeCompareLine }) => removeCompareLine(store))
+    compare(null)
+  }
   return (
-    <Button look={look} className="compare-button" onClick={isShown ? () => compare(null) : show}>
+    <Button look={look} className="compare-button" onClick={isShown ? stop : show}>
       {isShown ? 'Stop comparing' : 'Compare'}
     </Button>
   )

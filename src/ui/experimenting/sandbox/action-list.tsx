@@ -2,7 +2,6 @@
 
 import {
   type CSSProperties,
-  type PropsWithChildren,
   type ReactElement,
   useCallback,
   useLayoutEffect,
@@ -10,6 +9,7 @@ import {
   useState,
 } from 'react'
 import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
+import { EditAsText } from '../../authoring/scenario-text/parts.tsx'
 import { Button } from '../../drawing/controls/button.tsx'
 import { movingFocus } from '../../drawing/controls/focus.ts'
 import { bringIntoView } from '../../drawing/controls/keep-in-view.ts'
@@ -133,20 +133,17 @@ function Forms(props: {
   )
 }
 
-/** Every row. The children are further buttons beside the heading. */
-export function ActionList({
-  children,
-  body,
-}: PropsWithChildren<{ body?: ReactElement | null }>): ReactElement {
+/** Every row. */
+export function ActionList(): ReactElement {
   const isEmpty = useApp((s) => actionsOf(s).length === 0)
   return (
     <>
       <header className="action-header">
         <h2>{TITLE}</h2>
         {isEmpty ? null : <CompareButton look="quiet" />}
-        {children}
+        <EditAsText />
       </header>
-      {body ?? <AllRows />}
+      <AllRows />
     </>
   )
 }

@@ -12,6 +12,7 @@ import {
   ReplayButtons,
   ReplayCaption,
 } from '../../authoring/own-scenario/replay-parts.tsx'
+import { EditAsText } from '../../authoring/scenario-text/parts.tsx'
 import { useIsNarrow } from '../../drawing/controls/use-narrow.ts'
 import { allSuggestions } from '../../lesson/story/suggestions.tsx'
 import type { AppState } from '../../store/app-state.ts'
@@ -82,7 +83,9 @@ function ThingsToTry(): ReactElement | null {
         all={suggestions > 0 ? count(suggestions, 'suggestion') : undefined}
         showsAll={isListed}
         onToggle={() => listSuggestions(!isListed)}
-      />
+      >
+        <EditAsText />
+      </ListHeader>
       <Questions>
         <p data-fold="hint">Click a machine to crash it, or a message to drop it.</p>
       </Questions>

@@ -10,7 +10,8 @@ import { lessonModelOf } from '../../drawing/picture/load-model.ts'
 import { SuggestionList } from '../../lesson/story/suggestions.tsx'
 import { lookInside } from '../../store/inside/entering.ts'
 import { runCommand } from '../act/session-commands.ts'
-import { ActionList, ShellPanel } from './shell-panel.tsx'
+import { ActionList } from './list-parts.ts'
+import { ShellPanel } from './shell-panel.tsx'
 import { UsersReport } from './users-report.tsx'
 
 const document = libraryDocument('whole-system')

@@ -2,7 +2,7 @@
 
 import type { PropsWithChildren, ReactElement } from 'react'
 import { repairAdvice, staleServers } from '../../../analysis/sandbox/session-state.ts'
-import { loadSessionActions, loadTerminal } from '../../../scenario/registry/views.ts'
+import { loadTerminal } from '../../../scenario/registry/views.ts'
 import { isTyped } from '../../../simulation/trace/run-inputs.ts'
 import {
   hasReplayButtons,
@@ -35,6 +35,7 @@ import { ExperimentAccount, NextMoves, PageButtons } from '../experiment/experim
 import { FoldingColumn } from './folding-column.tsx'
 import { LatestEvents, prefixOnScreen } from './latest-events.tsx'
 import { LatestReason } from './latest-reason.tsx'
+import { ActionList } from './list-parts.ts'
 import { OtherUsers } from './other-users.tsx'
 import { HeldMessages } from './pending-actions.tsx'
 import { Answer, Questions } from './questions.tsx'
@@ -42,8 +43,6 @@ import { SandboxButtons } from './sandbox-buttons.tsx'
 import './sandbox.css'
 
 const CommandCaption = part(async () => (await loadTerminal()).CommandCaption)
-
-export const ActionList = part(async () => (await loadSessionActions()).SessionActions)
 
 /** Nobody has worked in it, not even other users. */
 const isUnused = (state: AppState): boolean =>

@@ -1,11 +1,13 @@
 /** The panels that only an action of the user brings. They load after a lesson's first picture. */
 
 import type { ReactElement } from 'react'
+import { showsEditor, TextColumn } from '../../authoring/scenario-text/parts.tsx'
 import { DemonstrationPane } from '../../experimenting/experiment/demonstration-pane.tsx'
 import { ExperimentPane, WatchPane } from '../../experimenting/experiment/experiment-pane.tsx'
 import { AccountPanel } from '../../experimenting/sandbox/account-panel.tsx'
 import { OperationsPanel } from '../../experimenting/sandbox/operations-panel.tsx'
 import { ShellPanel } from '../../experimenting/sandbox/shell-panel.tsx'
+import { useApp } from '../../store/context.ts'
 import { LevelPanel } from '../../views/inside/level-panel.tsx'
 
 const PANELS = {
@@ -20,5 +22,5 @@ const PANELS = {
 
 export function ActionPanel({ name }: { readonly name: keyof typeof PANELS }): ReactElement {
   const Panel = PANELS[name]
-  return <Panel />
+  return useApp(showsEditor) && name !== 'level' ? <TextColumn /> : <Panel />
 }

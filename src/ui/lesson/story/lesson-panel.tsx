@@ -40,6 +40,7 @@ function isBusy(state: Store): boolean {
     !isReady(state) ||
     state.waiting.length > 0 ||
     answerPending ||
+    state.awaitsText ||
     awaitsOtherRun(state) ||
     isExplaining(state) ||
     isMapping(state)

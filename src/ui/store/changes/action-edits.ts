@@ -30,7 +30,7 @@ function showsEnd(state: AppState): boolean {
  * Runs the session with other inputs. The picture stays at `cursor`, or at the end if that is where it was. `then` is not
  * called if the simulator refuses the run.
  */
-export function replaceSession(
+function replaceSession(
   store: StoreApi<Store>,
   inputs: RunInputs,
   { announcement, cursor }: Pick<AppState, 'announcement' | 'cursor'>,
@@ -56,7 +56,7 @@ export function replaceSession(
 }
 
 /** Without any line, the run would be the lesson's again. */
-export function withOpening(
+function withOpening(
   actions: readonly Intervention[],
   terminal: string,
   hadOne: boolean,

@@ -5,6 +5,7 @@ import { withoutEntries } from '../../../explanation/session-baseline.ts'
 import { bindDocument } from '../../../scenario/document/binding/bind.ts'
 import { changedParameters, type Values } from '../../../scenario/document/parameters.ts'
 import { namedInputs } from '../../../scenario/document/story/pictures.ts'
+import type { ResolvedRun } from '../../../scenario/text/resolved-text.ts'
 import { isByHand, isCall } from '../../../simulation/trace/calls.ts'
 import {
   isTyped,
@@ -12,7 +13,7 @@ import {
   type RunInputs,
 } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Comparison } from '../app-state.ts'
-import { answerHere } from '../modes/mode.ts'
+import { answerHere, isClocked } from '../modes/mode.ts'
 import { removedNameFinder } from '../runs/removed-machine.ts'
 import { hasTyped, isGivenFault } from './faults.ts'
 import { isAmongOtherUsers } from './other-users.ts'
@@ -79,10 +80,15 @@ function beforeFaults(state: AppState): RunInputs | null {
   return withoutEntries({ ...inputs, parameters }, faults)
 }
 
+/** The run of a scenario's `compare` line, which has its own instants. */
+export const comparedByText = ({ mode, ownScenario }: AppState): ResolvedRun | undefined =>
+  isClocked(mode) ? ownScenario?.resolved?.compared : undefined
+
 /** The second run of a comparison. A slider that passes its starting value keeps both pictures. With other users, half a picture would be unreadable. */
 export function comparedInputs(state: AppState, comparison = state.comparison): RunInputs | null {
   if (!comparison || isAmongOtherUsers(state)) return null
   if (comparison.kind === 'linked') return comparison.inputs
+  if (comparison.kind === 'text') return comparedByText(state)?.inputs ?? null
   if (comparison.kind === 'faults') return beforeFaults(state)
   const before = beforeValue(state, comparison.key)
   return before && lacksMachine(state, before) ? null : (before ?? state.inputs)
@@ -94,6 +100,7 @@ export function comparedInputs(state: AppState, comparison = state.comparison): 
  */
 export function comparisonsHere(state: AppState): Comparison[] {
   if (answerHere(state) || isAmongOtherUsers(state)) return []
+  if (comparedByText(state)) return [{ kind: 'text' }]
   const keys = Object.keys({ ...startingValues(state), ...state.inputs?.parameters }).reverse()
   const ofValues = keys
     .filter((key) => !state.ownScenario && canCompareValue(state, key))

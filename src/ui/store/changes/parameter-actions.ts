@@ -105,7 +105,7 @@ function keptAfter(state: AppState, values: Values): Pick<AppState, 'changes' | 
 
 /** Compare stays open, and turns to the parameter that is being set. */
 function comparisonAfter({ comparison }: AppState, values: Values): AppState['comparison'] {
-  if (!comparison || comparison.kind === 'faults') return comparison
+  if (!comparison || comparison.kind === 'faults' || comparison.kind === 'text') return comparison
   const [key, ...others] = Object.keys(values)
   return key && others.length === 0 ? { kind: 'value', key } : null
 }

@@ -194,10 +194,11 @@ function stepOf(state: AppState): Pick<LinkState, 'step'> {
 }
 
 function compareOf(state: AppState): LinkState['view']['compare'] {
-  const [{ document }, inputs] = [state, comparedInputs(state)]
-  if (!inputs || !document || !fitsLink(inputs.interventions)) return null
-  const { parameters, interventions } = inputs
-  return { parameters: changedParameters(document, parameters), interventions }
+  const [{ document, comparison }, inputs] = [state, comparedInputs(state)]
+  // A scenario's link has the run of its `compare` line already.
+  if (!inputs || !document || comparison?.kind === 'text') return null
+  const [parameters, { interventions }] = [changedParameters(document, inputs.parameters), inputs]
+  return fitsLink(interventions) ? { parameters, interventions } : null
 }
 
 export type LinkResult =

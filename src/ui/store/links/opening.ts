@@ -19,7 +19,7 @@ import {
 } from '../../../scenario/document/story/pictures.ts'
 import { isByHand } from '../../../simulation/trace/calls.ts'
 import type { AppState, Opening, Store } from '../app-state.ts'
-import { comparisonWith } from '../changes/before.ts'
+import { comparedByText, comparisonWith } from '../changes/before.ts'
 import { demonstrate } from '../changes/demonstration.ts'
 import { isAmongOtherUsers } from '../changes/other-users.ts'
 import { valuesBeforeSlider } from '../changes/passing-values.ts'
@@ -140,8 +140,11 @@ function openAsLinked(store: StoreApi<Store>, linked: Opening): void {
 }
 
 export function showComparison(store: StoreApi<Store>, { inputs, compare }: Opening): void {
-  const comparison = compare ? comparisonWith(store.getState(), { ...inputs, ...compare }) : null
-  store.setState({ comparison })
+  const state = store.getState()
+  const ofText = comparedByText(state) ? ({ kind: 'text' } as const) : null
+  store.setState({
+    comparison: compare ? comparisonWith(state, { ...inputs, ...compare }) : ofText,
+  })
 }
 
 /** Shows what the sender of the link was looking at. */

@@ -7,6 +7,7 @@ import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { userFaults } from '../changes/faults.ts'
 import { isAmongOtherUsers } from '../changes/other-users.ts'
+import { differingValues } from '../changes/values.ts'
 import { isRunComplete } from '../runs/on-screen.ts'
 import { withOtherUsersHorizon } from '../runs/other-users-horizon.ts'
 import { syncQuestion } from '../story/questions.ts'
@@ -25,6 +26,19 @@ export const undoBookmark = (state: AppState): Bookmark => ({
   comparison: lastingComparison(state),
 })
 
+/** Whether the last edit has set the same number, and nothing else. A text's actions get new instants with each value. */
+function movesSlider({ document, back, inputs: shown }: AppState, inputs: RunInputs): boolean {
+  if (!document || !shown || back?.inputs?.interventions.length !== shown.interventions.length)
+    return false
+  const [last, next] = [
+    differingValues(document, shown, back.inputs),
+    differingValues(document, inputs, shown),
+  ]
+  return (
+    typeof Object.values(next)[0] === 'number' && `${Object.keys(last)}` === `${Object.keys(next)}`
+  )
+}
+
 /**
  * An experiment knows the page at which it began, so that page needs no bookmark, and nor does an experiment that
  * only tries values. Several values in a row, as from a slider, are one change.
@@ -33,6 +47,8 @@ function backAfter(before: AppState, inputs: RunInputs, mode: Mode): Bookmark | 
   if (isOnPage({ mode }) || isOnPage(before)) return null
   const { interventions } = inputs
   const isNewValue = interventions === before.inputs?.interventions
+  if (before.ownScenario?.text !== undefined)
+    return isNewValue && movesSlider(before, inputs) ? before.back : undoBookmark(before)
   const triesValues = mode.kind === 'experiment' && userFaults(before).length === 0
   const continues = triesValues || before.back?.inputs?.interventions === interventions
   return isNewValue && continues ? before.back : undoBookmark(before)

@@ -6,6 +6,7 @@ import type { Answer, Store } from '../app-state.ts'
 import { editIntervention } from '../changes/by-hand.ts'
 import { applySuggestion, injectFault, revisedBy, withinRules } from '../changes/interventions.ts'
 import { setParameter } from '../changes/parameter-actions.ts'
+import { undoForRedo } from '../changes/redo.ts'
 import { typeAtCursor } from '../changes/typing.ts'
 import { announcingUndo } from '../changes/undone.ts'
 import { leaveTo } from '../inside/entering.ts'
@@ -48,7 +49,8 @@ export function modeActions(store: StoreApi<Store>): ModeActions {
         isConfirmed: offersToLeave(get(), direction),
       }),
     play: (on = !isRunning(get())) => (on ? behaviourOf(get()).play(store) : pause(store)),
-    undo: () => announcingUndo(store, () => behaviourOf(get()).undo(store)),
+    undo: () =>
+      announcingUndo(store, () => undoForRedo(store, () => behaviourOf(get()).undo(store))),
     resume: () => resume(store),
     // The Sandbox keeps its open level while the user visits the Lesson.
     visit: (place) =>

@@ -3,6 +3,7 @@
 import { compareCursors } from '../../../analysis/cursors.ts'
 import { rangeStart, stepCursors } from '../../../analysis/story/story-steps.ts'
 import { pairsOf, type TimedOperation } from '../../../explanation/operations.ts'
+import type { ResolvedRun } from '../../../scenario/text/resolved-text.ts'
 import type { Cursor } from '../../../simulation/trace/cursor.ts'
 import { NONE } from '../../../simulation/trace/record.ts'
 import { pacedCursor } from '../../drawing/picture/composition.ts'
@@ -88,11 +89,27 @@ function sameRest(state: AppState, run: RunView, other: RunView): Cursor | undef
   return endInOther(run, other, ({ end }) => end !== NONE && run.trace.time(end) === cursor.time)
 }
 
+/** Each run of a text has its own instants, so the second is as far from one line to the next as the first is. */
+function cursorByLines({ ownScenario, cursor }: AppState): Cursor | undefined {
+  const { main, compared } = ownScenario?.resolved ?? {}
+  if (!main || !compared) return undefined
+  const instantsOf = ({ lines, endNs }: ResolvedRun): number[] =>
+    [0, ...lines.map(({ ns }) => Math.min(ns, endNs)), endNs].sort((a, b) => a - b)
+  const [own, other] = [instantsOf(main), instantsOf(compared)]
+  const at = own.findLastIndex((ns) => ns <= cursor.time)
+  const [from = 0, to] = own.slice(at)
+  const [otherFrom = 0, otherTo = 0] = other.slice(at)
+  const pace = to === undefined ? 1 : (otherTo - otherFrom) / (to - from)
+  return { time: otherFrom + Math.floor((cursor.time - from) * pace), ordinal: -1 }
+}
+
 /** The instant at which one of the runs on screen is drawn while the first is at `cursor`. */
 export function cursorIn(state: AppState, shown: RunView | null, cursor = state.cursor): Cursor {
   const { run, other } = state
   if (!run || !other || shown !== other) return cursor
   const here = { ...state, cursor }
+  const ofText = state.comparison?.kind === 'text' && cursorByLines(here)
+  if (ofText) return ofText
   return (
     withinPage(here, run, other) ??
     reachedIn(here, run, other).reduce<Cursor>(

@@ -23,7 +23,7 @@ import type { AppState, RunView } from '../app-state.ts'
 import { beforeValue, startingValue } from '../changes/before.ts'
 import { experimentStep, isAtResult } from '../changes/experiment.ts'
 import { hasTyped, isChangedHere } from '../changes/faults.ts'
-import { differingValues } from '../changes/values.ts'
+import { describeValues, differingValues } from '../changes/values.ts'
 import { grows, levelHere, shownLevel } from '../inside/level-here.ts'
 import type { RunMode } from '../modes/mode.ts'
 import { answerHere, isAtTakeaway, runModeOf } from '../modes/mode.ts'
@@ -236,7 +236,11 @@ function runsOf(state: AppState, model: ReturnType<typeof lessonModelOf>): Pictu
     const runs = withSecondRun(document, pictureHere(state) as Picture, first, second)
     return withRivalTitles(state, runs)
   }
-  const title = (a: RunView, b: RunView): string => comparedRunTitle(a, b, document)
+  // The runs of a text have the same lines, whatever their instants.
+  const title = (a: RunView, b: RunView): string =>
+    (state.comparison?.kind === 'text' &&
+      describeValues(document, differingValues(document, a.inputs, b.inputs))) ||
+    comparedRunTitle(a, b, document)
   const isBefore = state.comparison?.kind === 'value' && beforeValue(state, state.comparison.key)
   const own = cursorIn(state, other)
   const steps = hasEqualPlots(state, first.step)
@@ -247,7 +251,8 @@ function runsOf(state: AppState, model: ReturnType<typeof lessonModelOf>): Pictu
     PictureStep,
   ]
   // Half the height would turn the stage into cards.
-  const place = model.stage && lead.show?.cards !== false ? 'right' : undefined
+  const hasStage = model.stage && lead.show?.cards !== false && !state.hidesMachines
+  const place = hasStage ? 'right' : undefined
   return [
     { ...first, step: lead, title: `Run 1: ${title(run, other)}` },
     {

@@ -8,7 +8,7 @@ import { moment } from '../../../analysis/wording/numbers.ts'
 import { partingOf } from '../../../explanation/parting.ts'
 import { lessonModelOf } from '../../drawing/picture/load-model.ts'
 import type { Comparison, RunView, Store } from '../app-state.ts'
-import { comparedInputs, comparisonsHere } from '../changes/before.ts'
+import { comparedByText, comparedInputs, comparisonsHere } from '../changes/before.ts'
 import { isAmongOtherUsers } from '../changes/other-users.ts'
 import { isSameRun } from '../changes/values.ts'
 import { cursorIn } from '../pictures/other-cursor.ts'
@@ -81,8 +81,15 @@ function offerDifferences(store: StoreApi<Store>): void {
 /** Requests the second run whenever the comparison asks for another. */
 export function followComparison(store: StoreApi<Store>): void {
   offerDifferences(store)
-  store.subscribe(({ comparison, inputs }, before) => {
-    if (comparison === before.comparison && (!comparison || inputs === before.inputs)) return
+  store.subscribe((state, before) => {
+    // A `compare` line needs no press. The new object also renews the second run.
+    if (comparedByText(state) !== comparedByText(before) && comparedByText(store.getState()))
+      store.setState({ comparison: { kind: 'text' } })
+  })
+  store.subscribe((now, before) => {
+    const { comparison, inputs } = now
+    const isSame = inputs === before.inputs && comparedByText(now) === comparedByText(before)
+    if (comparison === before.comparison && (!comparison || isSame)) return
     const state = store.getState()
     const { document, other, pendingOther, runs } = state
     const [wanted, known] = [comparedInputs(state), pendingOther ?? other?.inputs]

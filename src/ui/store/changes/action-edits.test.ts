@@ -4,15 +4,15 @@ import { join } from 'node:path'
 import * as fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
 import { run } from '../../../cli/run.ts'
+import { writeText } from '../../../many-runs/text/write.ts'
 import { formatIntervention } from '../../../sharing/links/interventions.ts'
 import { isOpeningLine } from '../../../simulation/trace/run-inputs.ts'
 import { pageUser, userOf } from '../../../testing/page/page-user.ts'
-import { resultsHere } from '../../../ui/experimenting/sandbox/action-results.ts'
-import { editAction } from '../../../ui/store/changes/action-edits.ts'
-import { linkOf } from '../../../ui/store/links/link.ts'
-import { FILES } from '../../../ui/teaching/share/files.ts'
-import { applyText } from './action-edits.ts'
-import { sessionText } from './action-text.ts'
+import { pasteSession } from '../../../testing/page/pasted-session.ts'
+import { resultsHere } from '../../experimenting/sandbox/action-results.ts'
+import { FILES } from '../../teaching/share/files.ts'
+import { linkOf } from '../links/link.ts'
+import { editAction } from './action-edits.ts'
 
 const SCENARIO = `set pool=4 fileServers=2 names=W1:alice,W2:bob,F1:north,F2:south fanOut=parallel dirtyKBps=80
 40 ms alice group join workers P1 P2 P3
@@ -22,25 +22,22 @@ const SCENARIO = `set pool=4 fileServers=2 names=W1:alice,W2:bob,F1:north,F2:sou
 233 ms bob commit
 `
 const LINES = ['ls', 'cat savings', 'abort', 'sleep 1 &', '^C', 'group members workers']
+const FAULTS = [
+  { action: 'crash', target: 'P2' },
+  { action: 'isolate', target: 'south' },
+]
 
 async function sandbox(text: string) {
   const user = await userOf('whole-system')
   const { act, store, state } = user
   await act((s) => s.visit('sandbox'))
-  async function paste(pasted: string) {
-    const outcome = { problem: undefined, isDone: false }
-    await act(() => {
-      outcome.problem = applyText(store, pasted, () => Object.assign(outcome, { isDone: true }))
-    })
-    return outcome
-  }
-  expect(await paste(text)).toEqual({ problem: undefined, isDone: true })
+  await pasteSession(user, text)
   const actions = () => state().inputs.interventions.filter((each) => !isOpeningLine(each))
   return {
     ...user,
-    paste,
     actions,
-    written: () => sessionText(state().document, state().inputs),
+    written: async () =>
+      (await writeText(state().document, state().inputs, { keepsInstants: true })).text,
     results: () => actions().map((each) => resultsHere(state()).get(each).words),
     edit: (action, change?) =>
       act(() => editAction(store, action, change && { ...action, ...change })),
@@ -59,27 +56,6 @@ test('a fault that comes to strike another multicast is said to strike only its 
   )
 })
 
-test('one paste makes a scenario and shows its results, and one Undo takes it back', async () => {
-  const { results, written, act, actions, state } = await sandbox(SCENARIO)
-  expect(results()).toEqual([
-    '3 joined',
-    'T1',
-    expect.stringMatching(/^done/),
-    '3 replies',
-    'committed',
-  ])
-  expect(written().split('\n').slice(1)).toEqual(SCENARIO.split('\n').slice(1))
-  await act((s) => s.undo())
-  expect([actions(), state().inputs.parameters.pool]).toEqual([[], undefined])
-})
-
-test('the first paste shows its results, although the machines were still starting', async () => {
-  const { act, paste, results } = await sandbox('')
-  await act((s) => s.seek({ time: 0, ordinal: -1 }))
-  await paste(SCENARIO)
-  expect(results().at(-1)).toBe('committed')
-})
-
 test('an edit keeps the view and the instant, and forgets the selection', async () => {
   const { act, store, state, edit, actions, results } = await sandbox(SCENARIO)
   const view = { tab: 'wire', timeRange: { from: 2e8, to: 3e8 } }
@@ -95,16 +71,6 @@ test('an edit keeps the view and the instant, and forgets the selection', async 
   expect(results()[4]).toBe('aborted')
 })
 
-test('a text that the simulator refuses changes nothing, and is not put away', async () => {
-  const { paste, written, state } = await sandbox('1 s W1 ls')
-  const before = written()
-  expect((await paste('1 s cut cable=9000')).isDone).toBe(false)
-  expect([written(), state().notice.sentence]).toEqual([
-    before,
-    'A cut must be on the cable, from 0 to 500 m. Nothing was changed.',
-  ])
-})
-
 test('after any edits and Undo, the list, its text, the link and the saved file give the same run', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'actions-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
@@ -118,14 +84,14 @@ test('after any edits and Undo, the list, its text, the link and the saved file 
   })
   const property = fc.property(fc.array(step, { minLength: 8, maxLength: 10 }), async (steps) => {
     const user = await sandbox(SCENARIO)
-    const { act, state, actions, edit, paste, written } = user
+    const { act, state, actions, edit, written } = user
     const earlier: string[] = []
     for (const { kind, place, time, text } of steps) {
-      const [before, inputs] = [written(), state().inputs.interventions]
+      const [before, inputs] = [await written(), state().inputs.interventions]
       const [above, action] = [-1, 0].map((by) => actions()[(place % actions().length) + by])
       if (kind === 'undo' && earlier.length > 0) {
         await act((s) => s.undo())
-        expect(written()).toBe(earlier.pop())
+        expect(await written()).toBe(earlier.pop())
         continue
       }
       if (kind === 'reword' && action?.text) await edit(action, { text })
@@ -133,15 +99,15 @@ test('after any edits and Undo, the list, its text, the link and the saved file 
       if (kind === 'join' && above) await edit(action, { time: above.time })
       if (kind === 'remove' && action) await edit(action)
       if (kind === 'type') await act((s) => s.typeLine('bob', text))
-      if (kind === 'seed') await paste(before.replace(/( seed=\d+)?\n/, ` seed=${time}\n`))
+      if (kind === 'seed') await act((s) => s.change({ seed: time, interventions: [...inputs] }))
       if (kind === 'fault')
-        await paste(`${before}${time} ns ${['alice crash P2', 'isolate south'][place % 2]}`)
+        await act((s) => s.intervene({ time, ...FAULTS[place % FAULTS.length] }))
       if (state().inputs.interventions !== inputs) earlier.push(before)
     }
     const { summary, inputs } = state().run
     const [link, path] = [linkOf(state()), join(folder, 'scenario.json')]
     writeFileSync(path, await (await FILES.json(state())).text())
-    const pasted = (await sandbox(written())).state().run
+    const pasted = (await sandbox(await written())).state().run
     const student = pageUser()
     await student.follow(link)
     const printed = [await run(['--file', path, '--json']), await run(['--link', link, '--json'])]

@@ -1,0 +1,40 @@
+// A lecturer types a scenario, points at its picture, and takes edits back.
+import { linkToCalls } from './lesson-links.ts'
+import { openMenuFromAnywhere } from './menu.ts'
+import { expect, test } from './page.ts'
+
+test.use({ reducedMotion: 'reduce' })
+
+test('the picture follows the typing, and the text follows the pointing', async ({ app, page }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  const text = page.getByLabel('The scenario’s lines')
+  const line = (words: string) => text.locator('.cm-line').filter({ hasText: words })
+  await app.openLink(linkToCalls('lost-reply', [[100, 'A', 'add 5']], { duplicateTable: 'off' }))
+  await button('Edit as text').press('Enter')
+  await expect(text).toBeFocused()
+  await expect(line('A add 5')).toContainText('105')
+
+  await page.keyboard.type('title Twice\ndrop RE')
+  await expect(page.getByRole('option').first()).toContainText('REPLY')
+  await page.keyboard.press('Tab')
+  await expect(line('A add 5')).toContainText('✕ 110')
+  await page.keyboard.type('\nA gte\n')
+  await expect(line('A gte')).toContainText('✕ error')
+  await expect(app.story.getByRole('button', { name: /^Line \d+: .*gte/ })).toBeVisible()
+  expect(await app.findings()).toEqual([])
+
+  await (await openMenuFromAnywhere(page, 'S')).getByRole('button', { name: 'Crash it' }).click()
+  await expect(line('crash S')).toContainText('done')
+  await button('Undo').click()
+  await expect(line('crash S')).toBeHidden()
+  await page.reload()
+  await button('Redo').click()
+  await expect(line('crash S')).toBeVisible()
+
+  await line('A gte').click({ clickCount: 3 })
+  await page.keyboard.insertText('compare duplicateTable=kept\n')
+  await expect(line('A add 5')).toContainText(/Run 1: .*110.*Run 2: .*105/)
+  await expect(app.picture).toContainText('Run 2: Duplicate filter')
+  await page.keyboard.press('Tab')
+  await expect(page.getByLabel('Show each line’s time')).toBeFocused()
+})

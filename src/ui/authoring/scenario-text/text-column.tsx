@@ -1,0 +1,166 @@
+/** The side column of a scenario that is edited as text. */
+import { type ReactElement, useMemo, useRef, useState } from 'react'
+import { useStore } from 'zustand'
+import { withoutMarks } from '../../../analysis/wording/marks.ts'
+import type { TextProblem } from '../../../scenario/text/parsed-text.ts'
+import { Bold } from '../../drawing/controls/bold.tsx'
+import { Button } from '../../drawing/controls/button.tsx'
+import { movingFocus } from '../../drawing/controls/focus.ts'
+import { HeldMessages } from '../../experimenting/sandbox/pending-actions.tsx'
+import { RedoButton } from '../../experimenting/sandbox/sandbox-buttons.tsx'
+import { Overload, Violations } from '../../experimenting/sandbox/warnings.tsx'
+import { AnnounceText } from '../../lesson/story/announce.tsx'
+import { InvariantList } from '../../lesson/story/invariant-list.tsx'
+import { comparedByText } from '../../store/changes/before.ts'
+import { useApp, useAppStore } from '../../store/context.ts'
+import { ScenarioChooser } from '../own-scenario/gallery-parts.tsx'
+import { Keeping, ReplayButton } from '../own-scenario/replay-parts.tsx'
+import { followerOf } from './follower.ts'
+import { LineGuide } from './line-guide.tsx'
+import { type Fate, fatesByLine, fatesHere, type LineNote, outcomesOf } from './line-notes.ts'
+import { canUndoEdit, type EditorHandle, TextEditor, undoEdit } from './text-editor.tsx'
+import './text-column.css'
+
+const NO_PROBLEMS: readonly TextProblem[] = []
+
+function useProblems(text: string | undefined): readonly TextProblem[] {
+  const { verdict } = followerOf(useAppStore())
+  return useStore(verdict, (last) => (last.text === text ? last.problems : NO_PROBLEMS))
+}
+
+/** The line that is being typed is not called wrong yet. */
+const noteOfProblem = ({ line }: TextProblem, caret: number): LineNote =>
+  line === caret
+    ? { line, outcomes: [{ state: 'plain', words: 'not run yet' }] }
+    : { line, outcomes: [{ state: 'wrong', words: '✕ error' }], isWrong: true }
+
+function Reasons({ fates }: { readonly fates: readonly Fate[] }): ReactElement {
+  const lists = fates.map(({ note, reasons }) => [...(note ? [note] : []), ...reasons()].join(' '))
+  const differ = lists.some((each) => each !== lists[0])
+  const results = outcomesOf(fates, false).map(({ words }) => words)
+  const shown = differ
+    ? lists.flatMap((each, i) => (each ? `**Run ${i + 1}:** ${each}` : []))
+    : lists.slice(0, 1).filter(Boolean)
+  return (
+    <>
+      {shown.map((each) => (
+        <p key={each}>
+          <Bold text={each} />
+        </p>
+      ))}
+      <AnnounceText text={withoutMarks([...results, ...shown].join('. '))} />
+    </>
+  )
+}
+
+function Options(props: {
+  readonly hasInstants: boolean
+  readonly onChange: (isOn: boolean) => void
+}): ReactElement {
+  const store = useAppStore()
+  // The top bar can put the run of the `compare` line away.
+  const hidesRun = useApp((s) => !!comparedByText(s) && s.comparison === null)
+  return (
+    <div className="text-options">
+      <label>
+        <input
+          type="checkbox"
+          checked={props.hasInstants}
+          onChange={() => props.onChange(!props.hasInstants)}
+        />
+        Show each line’s time
+      </label>
+      {hidesRun ? (
+        <Button className="text-button" onClick={movingFocus(() => store.getState().compare())}>
+          Compare
+        </Button>
+      ) : null}
+      <Button
+        className="text-button"
+        onClick={movingFocus(() => store.setState({ editsText: false }))}
+      >
+        Show the list
+      </Button>
+    </div>
+  )
+}
+
+function Buttons(): ReactElement {
+  const store = useAppStore()
+  const [isChoosing, setChoosing] = useState(false)
+  return (
+    <div className="pane-buttons sandbox-buttons text-buttons">
+      <Button look="line" aria-disabled={!useApp(canUndoEdit)} onClick={() => undoEdit(store)}>
+        Undo
+      </Button>
+      <RedoButton />
+      <Button look="line" onClick={() => setChoosing(true)}>
+        Examples
+      </Button>
+      <Button look="line" onClick={() => store.getState().setPane('parameters')}>
+        Parameters
+      </Button>
+      <ReplayButton />
+      {isChoosing ? <ScenarioChooser onClose={() => setChoosing(false)} /> : null}
+    </div>
+  )
+}
+
+export function TextColumn(): ReactElement {
+  const text = useApp((s) => s.ownScenario?.text)
+  const isShell = useApp((s) => s.mode.kind === 'shell')
+  const isCompared = useApp((s) => s.other !== null)
+  const [fates, problems] = [useApp(fatesHere), useProblems(text)]
+  const [caret, setCaret] = useState(1)
+  const [hasInstants, setHasInstants] = useState(false)
+  const editor = useRef<EditorHandle>(null)
+  const byLine = useMemo(
+    () => fates && fatesByLine(fates, text ?? '', isShell),
+    [fates, text, isShell],
+  )
+  const notes = useMemo(() => {
+    if (!byLine) return null
+    const results = [...byLine]
+      .filter(([line]) => !problems.some((each) => each.line === line))
+      .map(([line, its]): LineNote => ({ line, outcomes: outcomesOf(its, hasInstants) }))
+    return [...results, ...problems.map((each) => noteOfProblem(each, caret))]
+  }, [byLine, problems, hasInstants, caret])
+  const problem = problems.find(({ line }) => line === caret) ?? problems[0]
+  const atCaret = problem?.line === caret ? undefined : byLine?.get(caret)
+  return (
+    <>
+      <header className="text-header">
+        <h2>Type a line, or click a machine or an arrow.</h2>
+        {useApp((s) => s.awaitsText) ? <span aria-hidden="true">Simulating…</span> : null}
+      </header>
+      {text === undefined ? (
+        <p className="scenario-text" role="status">
+          Writing the text…
+        </p>
+      ) : (
+        <TextEditor ref={editor} notes={notes} onCaret={setCaret} />
+      )}
+      <Options hasInstants={hasInstants} onChange={setHasInstants} />
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
+      <section className="sandbox-text line-note" aria-label="About the lines" tabIndex={0}>
+        {problem ? (
+          <button
+            type="button"
+            className="line-problem"
+            onClick={() => editor.current?.goTo(problem.line)}
+          >
+            {problem.sentence}
+            <AnnounceText text={problem.sentence} />
+          </button>
+        ) : null}
+        {atCaret ? <Reasons fates={atCaret} /> : null}
+        {isCompared ? <InvariantList failedOnly /> : <Violations />}
+        <Overload />
+        <HeldMessages />
+        <LineGuide onAdd={(words) => editor.current?.addLine(words)} />
+        <Keeping />
+      </section>
+      <Buttons />
+    </>
+  )
+}
