@@ -42,6 +42,7 @@ const SPLIT: Readonly<Record<string, string>> = {
   'ARCHITECTURE.md': 'docs/recipes.md',
   'docs/figures.md': 'bench/README.md',
   'docs/protocols.md': 'docs/exercises.md',
+  'docs/shell.md': 'docs/scenario-text.md',
   'docs/writing-a-system.md': 'docs/pictures.md',
 }
 

@@ -1,6 +1,7 @@
 // Each caption of an example is compared with the events of its runs.
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { read } from '../../../scripts/lib/pages.mjs'
 import { eventSentences } from '../../analysis/sandbox/named-events.ts'
 import { resolvedText } from '../../testing/runs/resolved-text.ts'
 import { EXAMPLES } from './examples.ts'
@@ -111,4 +112,12 @@ test('every file is offered, and every caption above is used', () => {
   ).toEqual(files.sort())
   const texts = Object.values(EXAMPLES).join()
   expect(Object.keys(EVENTS).filter((caption) => !texts.includes(caption))).toEqual([])
+})
+
+test.each([
+  ['README.md', 'missed-multicast'],
+  ['docs/scenario-text.md', 'lost-reply'],
+])('%s shows and runs the example %s', (page, name) => {
+  expect(read(page)).toContain(`\`\`\`text\n${EXAMPLES[name].replace(/^caption .*\n/gm, '')}\`\`\``)
+  expect(read(page)).toContain(`--file src/scenario/examples/${name}.txt`)
 })
