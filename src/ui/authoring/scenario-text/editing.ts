@@ -21,10 +21,14 @@ export function editText(store: StoreApi<Store>, text: string, continues = false
   store.setState({ ownScenario: withText(own, text), back: continues ? back : undoBookmark(state) })
 }
 
+/** The stores whose user has just asked for the editor. If it merely comes back, a shortcut must not be typed into it. */
+export const awaitingFocus = new WeakSet<StoreApi<Store>>()
+
 /** Opens the editor. A session becomes a scenario, and the follower writes its text. */
 export function editAsText(store: StoreApi<Store>): void {
   followerOf(store)
   keepScenarios(store)
+  awaitingFocus.add(store)
   whenReady(store, () => {
     if (!isClocked(store.getState().mode)) return
     updateMode(

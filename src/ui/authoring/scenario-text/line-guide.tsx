@@ -38,7 +38,7 @@ const KINDS: readonly Kind[] = [
     ['meanwhile ', 'wait until ', 'wait 20 ms'],
     'Otherwise a line waits for the work above it.',
   ],
-  ['Others', ['set ', 'compare ', 'caption ', '# ']],
+  ['Others', ['set ', 'compare ', 'title ', 'caption ', '# ']],
 ]
 
 export function LineGuide({ onAdd }: { readonly onAdd: (words: string) => void }): ReactElement {

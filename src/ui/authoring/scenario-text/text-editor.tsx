@@ -10,7 +10,7 @@ import { redo } from '../../store/changes/redo.ts'
 import { useAppStore } from '../../store/context.ts'
 import { mountCode } from '../editor/mount-code.ts'
 import { SANDBOXES } from '../own-scenario/resolving.ts'
-import { editText, followerOf } from './editing.ts'
+import { awaitingFocus, editText, followerOf } from './editing.ts'
 import { setNotes } from './line-marks.ts'
 import type { LineNote } from './line-notes.ts'
 import { textState } from './text-view.ts'
@@ -75,6 +75,8 @@ function typing(store: StoreApi<Store>): (transaction: Transaction) => void {
       !!isKey && at - last.at < EDIT_MS && kind === last.kind && store.getState().back === last.back
     if (isKey && at - last.at < BURST_MS) followerOf(store).pause(BURST_MS)
     editText(store, state.doc.toString(), continues)
+    // Zooming in makes the window narrow, and must not take the editor away now.
+    if (!store.getState().editsText) store.setState({ editsText: true })
     last = {
       at,
       back: store.getState().back,
@@ -130,8 +132,7 @@ export function TextEditor({ ref, notes, onCaret }: Props): ReactElement {
     const view = mountCode(host.current, state, () => undefined)
     editor.current = view
     onCaret(state.doc.lines)
-    // Edit as text has left the focus on the column.
-    if (document.activeElement?.matches('.story')) view.focus()
+    if (awaitingFocus.delete(store) && document.activeElement?.matches('.story')) view.focus()
     const unsubscribe = store.subscribe((now, before) => {
       const hasText = now.ownScenario?.text !== undefined
       if (hasText && now.ownScenario !== before.ownScenario) showText(view, textOf(store))

@@ -2,6 +2,7 @@
 
 import type { ReactElement } from 'react'
 import { showsEditor, TextColumn } from '../../authoring/scenario-text/parts.tsx'
+import { useIsNarrow } from '../../drawing/controls/use-narrow.ts'
 import { DemonstrationPane } from '../../experimenting/experiment/demonstration-pane.tsx'
 import { ExperimentPane, WatchPane } from '../../experimenting/experiment/experiment-pane.tsx'
 import { AccountPanel } from '../../experimenting/sandbox/account-panel.tsx'
@@ -22,5 +23,7 @@ const PANELS = {
 
 export function ActionPanel({ name }: { readonly name: keyof typeof PANELS }): ReactElement {
   const Panel = PANELS[name]
-  return useApp(showsEditor) && name !== 'level' ? <TextColumn /> : <Panel />
+  // `showsEditor` also depends on the window.
+  useIsNarrow()
+  return useApp((s) => showsEditor(s)) && name !== 'level' ? <TextColumn /> : <Panel />
 }

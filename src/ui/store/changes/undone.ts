@@ -35,6 +35,6 @@ export function announcingUndo(store: StoreApi<Store>, undo: () => void): void {
   const before = store.getState()
   undo()
   const after = store.getState()
-  if (after.inputs !== before.inputs)
+  if (after.inputs !== before.inputs || after.ownScenario?.text !== before.ownScenario?.text)
     store.setState({ announcement: undoneSentence(before, after) })
 }
