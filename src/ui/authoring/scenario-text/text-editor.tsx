@@ -5,6 +5,7 @@ import { EditorView } from '@codemirror/view'
 import { type ReactElement, type Ref, useEffect, useImperativeHandle, useRef } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
 import { askText } from '../../../worker/client-text.ts'
+import { bringIntoView } from '../../drawing/controls/keep-in-view.ts'
 import type { Store } from '../../store/app-state.ts'
 import { redo } from '../../store/changes/redo.ts'
 import { useAppStore } from '../../store/context.ts'
@@ -132,7 +133,10 @@ export function TextEditor({ ref, notes, onCaret }: Props): ReactElement {
     const view = mountCode(host.current, state, () => undefined)
     editor.current = view
     onCaret(state.doc.lines)
-    if (awaitingFocus.delete(store) && document.activeElement?.matches('.story')) view.focus()
+    if (awaitingFocus.delete(store) && document.activeElement?.matches('.story')) {
+      view.focus()
+      bringIntoView(host.current)
+    }
     const unsubscribe = store.subscribe((now, before) => {
       const hasText = now.ownScenario?.text !== undefined
       if (hasText && now.ownScenario !== before.ownScenario) showText(view, textOf(store))
