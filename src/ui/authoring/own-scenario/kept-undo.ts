@@ -55,12 +55,16 @@ function versionsOf(state: AppState): Version[] {
   return all.toSpliced(1, Math.max(0, all.length - KEPT_VERSIONS_MAX))
 }
 
-/** Those of another system are left out, because its document is not at hand. */
+/** Of another system's version only the text is recalled. Its document is not at hand, and the editor resolves it again. */
 function recalledVersions(name: string, own: OwnScenario, shown: RunInputs): Version[] {
   return (recallSandbox(name)?.split('\n') ?? []).flatMap((link) => {
     const decoded = decodeWith(SCENARIO_CARRIER, link, 'ourselves')
-    if (!decoded?.ok || decoded.state.inputs.scenario !== shown.scenario) return []
+    if (!decoded?.ok) return []
     const { inputs, changes = {}, cursor, ownScenario } = decoded.state
+    if (inputs.scenario !== shown.scenario) {
+      const ahead = { ...own, text: ownScenario?.text ?? own.text ?? '' }
+      return { inputs: shown, changes: {}, cursor, ownScenario: asVersionOf(own, ahead) }
+    }
     return {
       inputs,
       changes,

@@ -118,8 +118,9 @@ test('Undo and Redo go through typing, pointing, values and systems, also after 
   for (const i of [1, 2]) await tab.redo().then(() => shows(tab, i))
   const reloaded = editorTab()
   await reloaded.follow(linkOf(tab.state()))
-  await reloaded.undo().then(() => shows(reloaded, 1))
-  for (const i of [2, 3, 4, 4]) await reloaded.redo().then(() => shows(reloaded, i))
+  await reloaded.act(() => followerOf(reloaded.store))
+  for (const i of [1, 0]) await reloaded.undo().then(() => shows(reloaded, i))
+  for (const i of [1, 2, 3, 4, 4]) await reloaded.redo().then(() => shows(reloaded, i))
   expect(SCENARIOS.latest().entries).toHaveLength(1)
 })
 

@@ -144,10 +144,10 @@ class Follower {
     if (signal.aborted) return
     this.verdict.setState({ text, problems: answer.ok ? [] : answer.problems })
     if (!answer.ok) return
-    const { back, editsText } = this.store.getState()
+    const { back, undone, editsText } = this.store.getState()
     showResolved(this.store, answer, { back })
     // Another system opens afresh.
-    if (answer.document !== shown.document) this.store.setState({ back, editsText })
+    if (answer.document !== shown.document) this.store.setState({ back, undone, editsText })
   }
 
   private async write(
