@@ -3,6 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { scenarioTab } from '../../../testing/page/scenario-author.ts'
 import { newStorage } from '../../../testing/page/storage.ts'
+import { comparedWordsHere } from '../../experimenting/sandbox/scenario-lines.ts'
 import { presentOf } from '../../store/changes/by-hand.ts'
 import { redo } from '../../store/changes/redo.ts'
 import { entryLinksOf } from '../../store/links/entry-links.ts'
@@ -164,7 +165,9 @@ test('a compare line draws both runs with their own results, also for a reader',
     const { main, compared } = state().ownScenario.resolved
     expect(state().other.inputs.interventions).toEqual(compared.inputs.interventions)
     expect(results().at(-1)).toEqual([6, 'Run 1: 110', 'Run 2: 105'])
-    const drawn = pictureRuns({ ...state(), cursor: { time: main.endNs, ordinal: -1 } })
+    const atEnd = { ...state(), cursor: { time: main.endNs, ordinal: -1 } }
+    expect(comparedWordsHere(atEnd)).toEqual(['105', 'lost', '105'])
+    const drawn = pictureRuns(atEnd)
     expect(drawn.map(({ cursor }) => cursor.time)).toEqual([main.endNs, compared.endNs])
     expect(drawn.map(({ title }) => title).join()).toMatch(/^Run 1: [^;]*off,Run 2: [^;]*$/)
   }

@@ -8,6 +8,7 @@ import {
   useRef,
   useState,
 } from 'react'
+import { useShallow } from 'zustand/react/shallow'
 import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
 import { EditAsText } from '../../authoring/scenario-text/parts.tsx'
 import { Button } from '../../drawing/controls/button.tsx'
@@ -27,6 +28,7 @@ import { allOf, ListHeader } from './folding-column.tsx'
 import { type Listed, labelOf, listedPress, resultOfRow } from './listed-actions.ts'
 import { useListed } from './listed-here.ts'
 import { rowsHere, runHere } from './press-rows.ts'
+import { comparedWordsHere } from './scenario-lines.ts'
 import './action-list.css'
 
 const TITLE = 'Your actions'
@@ -44,6 +46,7 @@ function showRow(box: HTMLElement): void {
 function AllRows(): ReactElement | null {
   const store = useAppStore()
   const [rows, results] = [useListed(), useApp(resultsHere)]
+  const compared = useApp(useShallow(comparedWordsHere))
   const begun = useApp((s) => rows.findLastIndex(({ time }) => time <= s.cursor.time))
   const hasLater = useApp(
     (s) => !(s.presenting && s.ownScenario) && !sandboxAnswerHere(s) && laterActions(s).length > 0,
@@ -79,6 +82,7 @@ function AllRows(): ReactElement | null {
       key={i}
       row={row}
       result={resultOfRow(row, results, i <= begun)}
+      compared={row.line && compared[row.line.step]}
       hasTime={hasTime}
       isChosen={i === chosen}
       isCurrent={i === current}

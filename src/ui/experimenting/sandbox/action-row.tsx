@@ -23,6 +23,8 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
 interface Props {
   readonly row: Listed
   readonly result: ActionResult | undefined
+  /** Its result in the second run. */
+  readonly compared?: string | undefined
   readonly hasTime?: boolean
   readonly isChosen?: boolean
   /** It is the chosen row, or else the latest that has happened. */
@@ -32,7 +34,7 @@ interface Props {
 }
 
 export const ActionRow = memo(function ActionRow(props: Props): ReactElement {
-  const { row, result, hasTime, isChosen, isCurrent, toggle } = props
+  const { row, result, compared, hasTime, isChosen, isCurrent, toggle } = props
   const { time, terminal, label, line, press } = row
   const outcomes = press && !line ? press.outcomes : result ? [result] : []
   return (
@@ -75,6 +77,9 @@ export const ActionRow = memo(function ActionRow(props: Props): ReactElement {
           <Bold text={reason} />
         </td>
       ))}
+      {compared && compared !== result?.words ? (
+        <td className="action-note">Run 2: {compared}</td>
+      ) : null}
     </tr>
   )
 })

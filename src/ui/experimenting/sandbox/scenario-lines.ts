@@ -1,5 +1,8 @@
 /** The lines of a scenario's text that act or wait, with their actions in the run on screen. */
+
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { cached } from '../../../base/cached.ts'
+import { lineResults } from '../../../many-runs/text/results/line-results.ts'
 import { parseText } from '../../../scenario/text/parse.ts'
 import { formatIntervention } from '../../../sharing/links/interventions.ts'
 import type { ResolvedScenario } from '../../../sharing/links/state.ts'
@@ -8,9 +11,13 @@ import {
   isFromTerminal,
   type RunInputs,
 } from '../../../simulation/trace/run-inputs.ts'
+import { lessonModelOf } from '../../drawing/picture/load-model.ts'
 import type { AppState } from '../../store/app-state.ts'
+import { cursorIn } from '../../store/pictures/other-cursor.ts'
 
 export interface ShownLine {
+  /** Its index among the text's steps. */
+  readonly step: number
   readonly words: string
   readonly caption: string
   readonly time: number
@@ -42,6 +49,7 @@ const linesIn = cached(({ text, main }: ResolvedScenario) => {
       if (actions.length < made.length) return []
       const isWait = act.kind === 'wait' || act.kind === 'until'
       return {
+        step: i,
         isWait,
         words: line.text,
         caption,
@@ -59,3 +67,20 @@ const waitEnd = (lines: ResolvedScenario['main']['lines'], i: number): number =>
 
 export const linesHere = ({ ownScenario, inputs }: AppState): readonly ShownLine[] =>
   ownScenario?.resolved && inputs ? linesIn(ownScenario.resolved)(inputs) : NO_LINES
+
+const comparedResults = cached(
+  (_: ResolvedScenario) => new WeakMap<LessonModel, ReturnType<typeof lineResults>>(),
+)
+
+/** For each step, its result in the run of the `compare` line, at the instant on screen. It is empty until the step has begun. */
+export function comparedWordsHere(state: AppState): string[] {
+  const { ownScenario, other, pendingOther, comparison } = state
+  const [resolved, model] = [ownScenario?.resolved, lessonModelOf(other)]
+  if (comparison?.kind !== 'text' || !resolved?.compared || !other || !model || pendingOther)
+    return []
+  const known = comparedResults(resolved)
+  const results =
+    known.get(model) ?? lineResults(other, model, resolved.compared, parseText(resolved.text).steps)
+  known.set(model, results)
+  return results(cursorIn(state, other)).map((each) => (each.state === 'later' ? '' : each.words))
+}
