@@ -18,6 +18,7 @@ export class TextMemory {
   private readonly runs = new LruCache<string, ExplainedRun>(RUNS_KEPT)
   private readonly answers = new LruCache<string, unknown>(ANSWERS_KEPT)
 
+  /** The run is bare, so it has every result but cannot be drawn. */
   async runOf(
     document: ScenarioDocument,
     inputs: RunInputs,
@@ -27,7 +28,7 @@ export class TextMemory {
     let run = this.runs.get(key)
     if (!run) {
       await beforeRun?.()
-      run = await recordRun(document, inputs)
+      run = await recordRun(document, inputs, undefined, undefined, { isBare: true })
     }
     this.runs.set(key, run)
     // Together they take no more memory than the longest run that is allowed.

@@ -1,8 +1,9 @@
 // Texts grow by one random line at a time, in every Sandbox.
 import { afterAll, expect, test } from 'vitest'
+import { eventSentences } from '../../analysis/sandbox/named-events.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { hasSandbox } from '../../scenario/document/by-hand.ts'
-import { library } from '../../scenario/registry/catalogue.ts'
+import { library, libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { RandomStream } from '../../simulation/engine/random.ts'
 import { EntityType } from '../../simulation/trace/entities.ts'
 import { Kind } from '../../simulation/trace/kinds.ts'
@@ -11,6 +12,7 @@ import { interventionName } from '../../simulation/trace/run-inputs.ts'
 import { sampleOfLessons, spreadSeeds } from '../../testing/harness/sweep-size.ts'
 import { randomLine, randomOperation } from '../../testing/runs/random-lines.ts'
 import { resolvedText } from '../../testing/runs/resolved-text.ts'
+import { recordRun } from '../what-if/recorded-run.ts'
 import { TextMemory } from './memory.ts'
 
 const LINES = 9
@@ -18,7 +20,7 @@ const reached = { struck: 0, refused: 0, compared: 0 }
 
 const wordsIn = (text) => text.toLowerCase().match(/[\p{L}\d]+/gu) ?? []
 
-/** A routing update is drawn only while it has an effect, so `drawn` keeps each frame's last words. */
+/** A later line may change what is drawn, so `drawn` keeps each frame's last words. */
 function noteArrows(drawn, { trace, unfolded }) {
   const messages = unfolded.all.filter(({ type }) => type === 'message')
   // The arrow of a transfer stands for the frames that follow its start.
@@ -62,6 +64,14 @@ function eventsBefore({ run }, ns) {
     .join()
 }
 
+/** The resolver's runs are bare, and must tell it all that the page's would. */
+const factsOf = ({ model, summary }) => [
+  summary.fingerprint,
+  summary.violations,
+  model.events.map((at) => `${model.trace.time(at)} ${model.sentences.get(at)}`),
+  eventSentences(model).map(({ sentence, doneNs }) => `${doneNs} ${sentence}`),
+]
+
 async function grow(id, seed) {
   const [random, memory, drawn] = [new RandomStream(seed, id), new TextMemory(), new Map()]
   let text = `system ${id}`
@@ -91,6 +101,8 @@ async function grow(id, seed) {
     checkStrikes(after, steps, drawn, longer)
     ;[text, before] = [longer, after]
   }
+  const whole = await recordRun(libraryDocument(id), before.inputs)
+  expect(factsOf(before.run), text).toEqual(factsOf(whole))
   const [afresh] = (await resolvedText(text)).runs
   expect([afresh.inputs, afresh.lines], text).toEqual([before.inputs, before.lines])
 }

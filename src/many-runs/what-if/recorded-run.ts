@@ -7,7 +7,7 @@ import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { LIMITS } from '../../scenario/document/limits.ts'
 import { lessonsFor } from '../../scenario/registry/lessons.ts'
 import { requireWithinLimit } from '../../scenario/runner/record-limit.ts'
-import { runScenario } from '../../scenario/runner/run.ts'
+import { type RunOptions, runScenario } from '../../scenario/runner/run.ts'
 import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import type { RunSetup } from '../../simulation/trace/setup.ts'
 import { Trace } from '../../simulation/trace/trace.ts'
@@ -18,7 +18,7 @@ export async function recordRun(
   inputs: RunInputs,
   eventsMax?: number,
   onProgress?: () => void,
-  untilNs?: number,
+  options?: Pick<RunOptions, 'untilNs' | 'isBare'>,
 ): Promise<ExplainedRun> {
   const trace = new Trace()
   const setups: RunSetup[] = []
@@ -29,7 +29,7 @@ export async function recordRun(
       level: 'everything',
       derived: false,
       limits: { recordsMax: LIMITS.records, ...(eventsMax && { eventsMax }) },
-      ...(untilNs && { untilNs }),
+      ...options,
     },
     {
       setup: (setup) => void setups.push(setup),

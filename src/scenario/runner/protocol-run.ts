@@ -202,15 +202,16 @@ export function protocolSystem(
   bound: BoundScenario,
   inputs: RunInputs,
   { common }: Registry,
+  isBare = false,
 ): SimulatedSystem {
   const { seed } = inputs
-  const protocol = protocolOf(bound, sim.level === 'everything')
+  const protocol = protocolOf(bound, sim.level === 'everything' && !isBare)
   const cluster = new Cluster(sim, protocol, seed)
   const verdicts = new Map<string, Verdict>()
   const checkers = checkersOf(protocol, verdicts)
   const entities = checkEntities(sim, run, checkers)
   sim.fingerprintFromHere()
-  const recorder = new Recorder(cluster, run)
+  const recorder = new Recorder(cluster, run, isBare ? [] : protocol.display.figures)
   const faults = new Faults(cluster)
   cluster.listener = faults.listener = recorder
   const report = reportFailures(cluster, recorder, verdicts)

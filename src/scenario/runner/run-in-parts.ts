@@ -67,6 +67,8 @@ export interface RunOptions {
   readonly limits?: Partial<Limits>
   /** Checkers run at every level but `nothing`, unless asked for. */
   readonly checks?: boolean
+  /** Leaves out a protocol's figures and what its handlers read, which take up to half of a run's time and change no event. */
+  readonly isBare?: boolean
   /** Ends the run earlier than its document does, ns. */
   readonly untilNs?: number
   /** Runs the other side of each pair metric too; usual where metrics alone are asked for. */
@@ -127,7 +129,7 @@ export function begin(
   const system =
     bound.protocol === undefined
       ? machineSystem(sim, run, document, bound, inputs.seed, registry)
-      : protocolSystem(sim, run, bound, inputs, registry)
+      : protocolSystem(sim, run, bound, inputs, registry, options.isBare)
   const { interventions } = system
   const setup = { ...system.setup, parameters: valuesOf(document, inputs.parameters) }
   sink.setup?.(withPicture(document, setup))

@@ -87,18 +87,18 @@ export class Drawing {
   private characters = 0
   private lastStep: number
 
-  constructor(cluster: Cluster, run: EntityId) {
+  constructor(cluster: Cluster, run: EntityId, figures: Display['figures']) {
     const { display, runNs } = cluster.protocol
     this.cluster = cluster
     this.display = display
     this.run = run
     this.lastStep = display.steps + PROTOCOL_LIMITS.steps
-    this.figures = display.figures.map((figure) => ({
+    this.figures = figures.map((figure) => ({
       ...figure,
       reads: new FigureReads(cluster),
       steps: 0,
     }))
-    const periods = display.figures.map(({ everyNs }) => everyNs ?? Number.POSITIVE_INFINITY)
+    const periods = figures.map(({ everyNs }) => everyNs ?? Number.POSITIVE_INFINITY)
     this.everyNs = Math.max(Math.ceil(runNs / SAMPLES_MAX), Math.min(...periods))
     this.nextSampleNs = this.everyNs
   }
@@ -171,7 +171,7 @@ export class Drawing {
     const style = this.styleOf(message)
     // A figure has no room for the fields, unless the file has chosen them.
     const inFigure = label === null ? { ...style, label: name.toUpperCase() } : style
-    if (this.display.figures.length > 0) this.styles.set(messageId(message), inFigure)
+    if (this.figures.length > 0) this.styles.set(messageId(message), inFigure)
     const itsTone = sim.string(style.tone)
     sim.report(Kind.messageDrawn, message.entity, sim.string(style.label), NONE, itsTone)
   }

@@ -90,7 +90,7 @@ export class Recorder implements Listener {
   private readonly arrivals = new Map<Delivery, RecordIndex>()
   private isBooting = false
 
-  constructor(cluster: Cluster, run: EntityId) {
+  constructor(cluster: Cluster, run: EntityId, figures: Display['figures']) {
     const { sim } = cluster
     this.sim = sim
     this.cluster = cluster
@@ -110,7 +110,7 @@ export class Recorder implements Listener {
         loss: NONE,
       }
     })
-    this.drawing = sim.level === 'nothing' ? null : new Drawing(cluster, run)
+    this.drawing = sim.level === 'nothing' ? null : new Drawing(cluster, run, figures)
     const { probe } = cluster.protocol
     this.tracker = probe && new Tracker(cluster, probe)
     this.remarks =

@@ -63,9 +63,9 @@ export async function* runsAndFaults(
       for (const episode of spreadCases(all, sizes, `${id} ${kind}`)) {
         const name = [document.id, id, ...episode.map(interventionName)].join(' ')
         const lastNs = Math.max(...[...run.interventions, ...episode].map(({ time }) => time))
-        const untilNs = aftermathNs && lastNs + aftermathNs
+        const end = aftermathNs ? { untilNs: lastNs + aftermathNs } : {}
         const faulty = episode.reduce(withFault, inputs)
-        const tried = await recordRun(document, faulty, undefined, undefined, untilNs)
+        const tried = await recordRun(document, faulty, undefined, undefined, end)
         yield { ...tried, name }
       }
   }
