@@ -194,6 +194,7 @@ test.each([
   ['whole-system', 'W1 ls\n'.repeat(500), /^Line 501: .* at most 499 lines/],
   ['raft-election', 'heal\nwait 10 s\nwait 10 s', /^Line 4: .* too late/],
   ['eventual-consistency', 'heal\n50 min heal', /^Line 3: .* too late/],
+  ['store-and-forward', 'wait 5 h', /^Line 2: .* too late, .* after 1400\ss/],
 ])(
   'a text past a limit of %s is refused before any line is simulated',
   async (system, lines, cause) => {
@@ -201,6 +202,17 @@ test.each([
     const beforeRun = () => void simulations++
     const { problems } = await resolvedText(`system ${system}\n${lines}`, { beforeRun })
     expect([problems, simulations]).toEqual([[expect.stringMatching(cause)], 1])
+  },
+)
+
+test.each([[[]], [['wait 3 s', 'release']]])(
+  'a held routing update keeps its arrow, although it changes no route',
+  async (more) => {
+    const found = await run('store-and-forward', 'crash G1', 'hold ROUTES', ...more)
+    const { trace, unfolded } = found.run.model
+    const { target } = found.inputs.interventions[1]
+    const arrow = unfolded.all.find(({ entity }) => trace.nameOf(entity) === target)
+    expect(arrow?.label).toMatch(/^ROUTES\(/)
   },
 )
 

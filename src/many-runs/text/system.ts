@@ -10,7 +10,7 @@ import { spelledAs } from '../../sharing/links/assignments.ts'
 import { LATEST_NS } from '../../simulation/protocol/model.ts'
 import { NO_NAMES, namesIn, renaming } from '../../simulation/trace/machine-names.ts'
 import { networksOf } from '../../simulation/trace/networks.ts'
-import type { RunSetup } from '../../simulation/trace/setup.ts'
+import type { RunSetup, RunSummary } from '../../simulation/trace/setup.ts'
 import { SHELL_PROGRAM, TYPING_TIME_MAX } from '../../simulation/trace/terminal.ts'
 import { type Clock, clockOfRun, firstNs, justAfter } from './results/instants.ts'
 
@@ -38,14 +38,23 @@ export interface System {
 /** A fault may end the heartbeats, so that the same time for watching covers a longer run. */
 const HEARTBEAT_MARGIN = 4
 
+/** Simulating so many takes a few seconds, which each later line would take again. */
+const IDLE_RECORDS_MAX = 500_000
+
+/** Housekeeping, such as routing updates, goes on during a wait even if it is not drawn. */
+const affordableNs = ({ endReason, simulatedNs, records }: RunSummary): number =>
+  endReason === 'time' ? (simulatedNs * IDLE_RECORDS_MAX) / records : Infinity
+
 /** A Sandbox lasts for a limited time of watching, whose end can be foreseen at a constant pace, or among heartbeats. */
 function lastNsOf(
   document: ScenarioDocument,
   { model, goesOn, readyNs, restNs, secondsAt, timeAt }: Clock,
+  summary: RunSummary,
 ): number {
   if (runsShell(document)) return TYPING_TIME_MAX
   const furthestNs = Math.min(
     furthestHorizonNs(document),
+    affordableNs(summary),
     model.setup.protocol ? LATEST_NS : Infinity,
   )
   if (document.byHand?.paceMs)
@@ -75,7 +84,7 @@ export function systemOf(document: ScenarioDocument, run: ExplainedRun): System 
       namesIn({ names: document.names ?? '', ...run.inputs.parameters }),
     ),
     firstNs: firstNs(clock, runsShell(document)) || justAfter(0),
-    lastNs: lastNsOf(document, clock),
+    lastNs: lastNsOf(document, clock, run.summary),
   }
 }
 

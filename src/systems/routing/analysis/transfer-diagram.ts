@@ -169,11 +169,15 @@ export function describeLesson(lesson: Lesson): void {
       .filter((change) => change.network === network)
       .map(({ cause }) => arrivalBefore(lesson, cause)),
   )
+  // One that the user has held back may come too late to change anything, and must keep its arrow.
+  const faults = new Set(lesson.records('intervention').map(({ index }) => index))
+  const isStruck = (frame: EntityId): boolean =>
+    trace.recordsOf(frame).some((at) => faults.has(trace.because(at)))
   const letterOf = lettersOf(lesson)
   lesson.nameMessages(({ type, exchange, entity, program, field, from, sent }) => {
     if (!program.startsWith('pup-')) return undefined
     if (type === 'ROUTES') {
-      if (!changes.has(entity)) return null
+      if (!changes.has(entity) && !isStruck(entity)) return null
       const offer = routeOf(hostName(trace, from), nowAt(sent, trace.time(sent)))?.distance ?? '∞'
       return { label: `ROUTES(${offer})`, tone: 'group', dashed: false }
     }
