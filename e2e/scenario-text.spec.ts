@@ -21,6 +21,8 @@ test('the picture follows the typing, and the text follows the pointing', async 
   await page.keyboard.type('\nA gte\n')
   await expect(line('A gte')).toContainText('✕ error')
   await expect(app.story.getByRole('button', { name: /^Line \d+: .*gte/ })).toBeVisible()
+  await expect(app.story).toContainText('The picture shows the last text that ran.')
+  await expect(app.story).not.toContainText('Violated')
   expect(await app.findings()).toEqual([])
 
   await (await openMenuFromAnywhere(page, 'S')).getByRole('button', { name: 'Crash it' }).click()
@@ -37,4 +39,8 @@ test('the picture follows the typing, and the text follows the pointing', async 
   await expect(app.picture).toContainText('Run 2: Duplicate filter')
   await page.keyboard.press('Tab')
   await expect(page.getByLabel('Show each line’s time')).toBeFocused()
+  await expect(app.story).toContainText('Violated in run 1')
+
+  await page.locator('header.top').getByRole('button', { name: 'Stop comparing' }).click()
+  await expect(line('compare')).toBeHidden()
 })

@@ -9,9 +9,9 @@ import type { AppState, Store } from '../../store/app-state.ts'
 import { placeOf } from '../../store/modes/mode.ts'
 import { isEmptySandbox } from '../../store/modes/operations.ts'
 import { newId } from '../../store/new-id.ts'
-import { shownTitle } from '../../store/own-scenario.ts'
+import { isSameScenario, shownTitle } from '../../store/own-scenario.ts'
 import { notStored } from '../../store/own-work/sentences.ts'
-import { offerStored } from './bookmarked.ts'
+import { keepAsCopy, offerStored } from './bookmarked.ts'
 import { keepUndo } from './kept-undo.ts'
 import { openStored } from './opening.ts'
 import { replaceScenario } from './renaming.ts'
@@ -77,8 +77,12 @@ export function keepScenarios(store: StoreApi<Store>, opened = store.getState())
     // The fault that “What if?” adds is no edit.
     if (!own || placeOf({ mode }) !== 'sandbox' || refused !== null) return
     if (own === last.ownScenario && inputs === last.inputs) return
+    const former = last.ownScenario
     last = { ownScenario: own, inputs }
-    if (!own.id) return offerStored(store)
+    // A reader who only tries a fault also gets its line, but has not opened the editor.
+    const isEdit = former?.text !== undefined && former.text !== own.text && state.editsText
+    if (!own.id)
+      return isEdit && isSameScenario(former, own) ? keepAsCopy(store) : offerStored(store)
     const [link, known] = [linkToStore(state), versions.get(own)]
     if (!known) noteOpening(store, own, link)
     else if (known.shown === undefined) versions.set(own, { ...known, shown: link })

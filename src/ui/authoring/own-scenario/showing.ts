@@ -5,6 +5,7 @@ import { withHorizonOf } from '../../../scenario/document/horizon.ts'
 import type { ResolvedText } from '../../../scenario/text/resolved-text.ts'
 import { isFromTerminal } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Opening, Store } from '../../store/app-state.ts'
+import { appliedChanges, withoutKeys, withoutValues } from '../../store/changes/values.ts'
 import { changeRun, undoBookmark } from '../../store/modes/change-run.ts'
 import { replayEndNs } from '../../store/modes/replay.ts'
 import { newId } from '../../store/new-id.ts'
@@ -76,6 +77,9 @@ export function showResolved(
   const isShown = resolvedRunHere({ ...state, ownScenario }) && state.refused === null
   if (isShown && (state.inputs?.horizonNs ?? 0) >= (inputs.horizonNs ?? 0))
     return store.setState({ ownScenario, ...along })
+  // The `set` line overrules a value that was chosen under Parameters.
+  const overruled = withoutKeys(state.changes, Object.keys(appliedChanges({ ...state, inputs })))
+  const values = withoutValues(state, Object.keys(overruled))
   const change = { ownScenario, named: null, selection: null, back: undoBookmark(state), ...along }
-  changeRun(store, inputs, change, () => showEnd(store))
+  changeRun(store, inputs, { ...values, ...change }, () => showEnd(store))
 }

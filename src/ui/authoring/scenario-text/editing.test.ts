@@ -1,4 +1,6 @@
 // A scenario's text and its run follow each other, and each edit is one Undo.
+import { createElement } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { scenarioTab } from '../../../testing/page/scenario-author.ts'
@@ -6,18 +8,21 @@ import { newStorage } from '../../../testing/page/storage.ts'
 import { comparedWordsHere } from '../../experimenting/sandbox/scenario-lines.ts'
 import { presentOf } from '../../store/changes/by-hand.ts'
 import { redo } from '../../store/changes/redo.ts'
+import { StoreContext } from '../../store/context.ts'
 import { entryLinksOf } from '../../store/links/entry-links.ts'
 import { linkOf } from '../../store/links/link.ts'
 import { pictureRuns } from '../../store/pictures/step-focus.ts'
 import { resolvedRunHere } from '../../store/resolved-run.ts'
+import { lackingValues } from '../../store/story/page-notices.ts'
 import { reword } from '../own-scenario/keeping.ts'
+import { openStored } from '../own-scenario/opening.ts'
 import { resolveInPage } from '../own-scenario/resolving.ts'
 import { openResolved } from '../own-scenario/showing.ts'
 import { SCENARIOS } from '../own-scenario/stored-scenarios.ts'
 import { editAsText, editText, followerOf, removeCompareLine } from './editing.ts'
 import { fatesByLine, fatesHere, outcomesOf } from './line-notes.ts'
 import { mergeLines } from './merge-lines.ts'
-import { showsEditor } from './parts.tsx'
+import { EditAsText, showsEditor, stopComparing } from './parts.tsx'
 
 beforeEach(() => {
   vi.stubGlobal('localStorage', newStorage())
@@ -180,6 +185,88 @@ test('Compare under Parameters writes the line, and stopping removes it', async 
   expect(tab.state().other).not.toBeNull()
   await tab.act(() => removeCompareLine(tab.store))
   expect([tab.text().includes('compare'), tab.state().other]).toEqual([false, null])
+})
+
+test('Undo takes back Compare, and then the edits before it', async () => {
+  const tab = await editorOf('system lost-reply\nA add 5\ndrop the first REPLY\nA get')
+  const texts = [tab.text()]
+  await tab.act((s) => s.setParameter('duplicateTable', 'off'))
+  texts.push(tab.text())
+  await tab.act((s) => s.compare({ kind: 'value', key: 'duplicateTable' }))
+  const compared = tab.text()
+  for (const text of texts.toReversed()) {
+    await tab.undo()
+    expect([tab.text(), tab.state().other]).toEqual([text, null])
+  }
+  for (const _ of texts) await tab.redo()
+  expect([tab.text(), tab.state().comparison]).toEqual([compared, { kind: 'text' }])
+})
+
+test('Stop comparing removes an author’s line as one Undo, but not a reader’s or a presenter’s', async () => {
+  const tab = await editorOf(`${LOST}compare duplicateTable=kept\n`)
+  const reader = editorTab()
+  await reader.follow(entryLinksOf(tab.state()).address)
+  const stop = async ({ act, store, state, text }) => {
+    await act(() => stopComparing(store))
+    expect(state().other).toBeNull()
+    return text()
+  }
+  expect(await stop(tab)).toBe(LOST)
+  await tab.undo()
+  expect(tab.state().other).not.toBeNull()
+  await tab.act((s) => s.present(true))
+  for (const each of [tab, reader]) expect(await stop(each)).toContain('compare')
+})
+
+test.each([
+  [LOST, false],
+  [LOST.replace(' # Ask first.', ''), true],
+])('Present offers the editor only for a text without comments: %#', async (text, isOffered) => {
+  const { store, state, act } = await editorOf(text)
+  await act((s) => s.present(true))
+  const value = { ...store, getInitialState: state }
+  const markup = renderToStaticMarkup(
+    createElement(StoreContext, { value }, createElement(EditAsText)),
+  )
+  expect([markup.includes('Edit as text'), showsEditor(state())]).toEqual([isOffered, false])
+})
+
+test('a value that is deleted from the text is no longer the user’s', async () => {
+  const plain = 'system two-phase-commit\nC begin T\n'
+  const tab = await editorOf(plain)
+  await tab.act((s) => s.setParameter('forceMs', 30))
+  await tab.edit(plain)
+  expect(lackingValues(tab.state())).toBe('')
+})
+
+test.each([
+  ['typing', (tab) => tab.edit(`${tab.text()}crash S`)],
+  ['pointing', (tab) => tab.point(CRASH)],
+])('%s in the editor makes a reader’s own copy', async (_, edit) => {
+  const reader = editorTab()
+  await reader.follow(entryLinksOf((await editorOf(LOST)).state()).address)
+  await reader.act(() => editAsText(reader.store))
+  const given = reader.text()
+  expect(SCENARIOS.latest().entries).toEqual([])
+  await edit(reader)
+  expect(reader.state().notice.sentence).toContain('Your scenarios')
+  expect(reader.state().run.inputs.interventions.at(-1)).toMatchObject(CRASH)
+  const later = editorTab()
+  await later.finish(openStored(later.store, SCENARIOS.latest().entries[0].id))
+  expect(later.text()).toContain('crash S')
+  await reader.undo()
+  expect([reader.text(), SCENARIOS.latest().entries.length]).toEqual([given, 1])
+})
+
+test('an edit from an author’s bookmark is a copy, and the original is still offered', async () => {
+  const tab = await editorOf(HEAD)
+  await tab.edit(LOST)
+  await tab.follow(entryLinksOf(tab.state()).address)
+  await tab.act(() => editAsText(tab.store))
+  await tab.edit(`${tab.text()}A get`)
+  expect(SCENARIOS.latest().entries).toHaveLength(2)
+  await tab.finish(tab.state().notice.action.run())
+  expect(tab.text()).toBe(LOST)
 })
 
 test('a reader’s action gets its line, and is not stored', async () => {

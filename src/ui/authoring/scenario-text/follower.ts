@@ -33,7 +33,7 @@ interface Verdict {
 }
 
 /** A comment or a title changes no run. */
-const hasRun = (document: ScenarioDocument, { text = '', resolved }: OwnScenario): boolean =>
+export const hasRun = (document: ScenarioDocument, { text = '', resolved }: OwnScenario): boolean =>
   withoutComments(text, runsShell(document)) === resolved?.text &&
   parseText(text, runsShell(document)).problems.length === 0
 
@@ -131,7 +131,8 @@ class Follower {
     if (!key || value === undefined || own.text === undefined) return false
     const ownScenario = withText(own, withValues(own.text, 'compare', { [key]: value }))
     const comparison = own.resolved?.compared ? ({ kind: 'text' } as const) : null
-    this.store.setState({ ownScenario, comparison, back: undoBookmark(state) })
+    const back = ownScenario.text === own.text ? state.back : undoBookmark(state)
+    this.store.setState({ ownScenario, comparison, back })
     return true
   }
 

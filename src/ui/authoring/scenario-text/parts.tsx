@@ -13,11 +13,20 @@ import { showsCode } from '../../store/scenario.ts'
 
 export const TextColumn = part(() => import('./text-column.tsx').then((its) => its.TextColumn))
 
-export function withEditing(
+function withEditing(
   store: StoreApi<Store>,
   work: (editing: typeof import('./editing.ts')) => void,
 ): void {
   import('./editing.ts').then(work, () => store.getState().notify(loadFailure('The editor')))
+}
+
+/** A reader or a presenter only puts the run of a `compare` line away. An author removes the line. */
+export function stopComparing(store: StoreApi<Store>, removesLine = false): void {
+  const state = store.getState()
+  const isAuthor = state.editsText || (state.ownScenario?.id && !state.presenting)
+  if (state.comparison?.kind === 'text' && (removesLine || isAuthor))
+    withEditing(store, ({ removeCompareLine }) => removeCompareLine(store))
+  state.compare(null)
 }
 
 /** A reader needs the writer only after they have changed something. */
@@ -42,10 +51,14 @@ export function showsEditor(state: AppState): boolean {
   return editsText ?? (!!own.id && own.text !== undefined && !presenting && !isNarrowWindow())
 }
 
+/** Students get only the resolved text. What else the author's has, such as comments, must not be projected. */
+const isPrivate = ({ presenting, ownScenario: own }: AppState): boolean =>
+  presenting && own?.text !== own?.resolved?.text
+
 export function EditAsText(): ReactElement | null {
   const store = useAppStore()
   const edit = (): void => withEditing(store, ({ editAsText }) => editAsText(store))
-  return useApp(offersText) ? (
+  return useApp((s) => offersText(s) && !isPrivate(s)) ? (
     <button type="button" onClick={movingFocus(edit)}>
       Edit as text
     </button>

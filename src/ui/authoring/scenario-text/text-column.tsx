@@ -15,7 +15,7 @@ import { comparedByText } from '../../store/changes/before.ts'
 import { useApp, useAppStore } from '../../store/context.ts'
 import { ScenarioChooser } from '../own-scenario/gallery-parts.tsx'
 import { Keeping, ReplayButton } from '../own-scenario/replay-parts.tsx'
-import { followerOf } from './follower.ts'
+import { followerOf, hasRun } from './follower.ts'
 import { LineGuide } from './line-guide.tsx'
 import { type Fate, fatesByLine, fatesHere, type LineNote, outcomesOf } from './line-notes.ts'
 import { canUndoEdit, type EditorHandle, TextEditor, undoEdit } from './text-editor.tsx'
@@ -53,12 +53,23 @@ function Reasons({ fates }: { readonly fates: readonly Fate[] }): ReactElement {
   )
 }
 
+/** A verdict on the last run would read as one on a text that cannot run. */
+function Verdicts(): ReactElement {
+  const { verdict } = followerOf(useAppStore())
+  const wasRefused = useStore(verdict, ({ problems }) => problems.length > 0)
+  const [document, own] = [useApp((s) => s.document), useApp((s) => s.ownScenario)]
+  const isCompared = useApp((s) => s.other !== null)
+  if (wasRefused && document && own && !hasRun(document, own))
+    return <p>The picture shows the last text that ran.</p>
+  return isCompared ? <InvariantList failedOnly /> : <Violations />
+}
+
 function Options(props: {
   readonly hasInstants: boolean
   readonly onChange: (isOn: boolean) => void
 }): ReactElement {
   const store = useAppStore()
-  // The top bar can put the run of the `compare` line away.
+  // A key can put the run of the `compare` line away.
   const hidesRun = useApp((s) => !!comparedByText(s) && s.comparison === null)
   return (
     <div className="text-options">
@@ -109,7 +120,6 @@ function Buttons(): ReactElement {
 export function TextColumn(): ReactElement {
   const text = useApp((s) => s.ownScenario?.text)
   const isShell = useApp((s) => s.mode.kind === 'shell')
-  const isCompared = useApp((s) => s.other !== null)
   const [fates, problems] = [useApp(fatesHere), useProblems(text)]
   const [caret, setCaret] = useState(1)
   const [hasInstants, setHasInstants] = useState(false)
@@ -154,7 +164,7 @@ export function TextColumn(): ReactElement {
           </button>
         ) : null}
         {atCaret ? <Reasons fates={atCaret} /> : null}
-        {isCompared ? <InvariantList failedOnly /> : <Violations />}
+        <Verdicts />
         <Overload />
         <HeldMessages />
         <LineGuide onAdd={(words) => editor.current?.addLine(words)} />

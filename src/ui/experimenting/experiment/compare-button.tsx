@@ -1,6 +1,6 @@
 /** The button that draws the run from before a change beside the present one. */
 import type { MouseEvent, ReactElement } from 'react'
-import { withEditing } from '../../authoring/scenario-text/parts.tsx'
+import { stopComparing } from '../../authoring/scenario-text/parts.tsx'
 import { Button } from '../../drawing/controls/button.tsx'
 import { isNarrowWindow } from '../../drawing/controls/use-narrow.ts'
 import { scrollToPicture } from '../../lesson/story/page-scrolling.ts'
@@ -34,12 +34,8 @@ export function CompareButton({ parameter: key, look = 'line' }: Props): ReactEl
     compare(key ? { kind: 'value', key } : undefined)
     if (isNarrowWindow()) scrollToPicture(currentTarget)
   }
-  const stop = (): void => {
-    // Under Parameters the button writes a scenario's `compare` line, and so it also removes that.
-    if (key && comparedByText(store.getState()))
-      withEditing(store, ({ removeCompareLine }) => removeCompareLine(store))
-    compare(null)
-  }
+  // Under Parameters the button writes anybody's `compare` line, and so it also removes that.
+  const stop = (): void => stopComparing(store, key !== undefined)
   return (
     <Button look={look} className="compare-button" onClick={isShown ? stop : show}>
       {isShown ? 'Stop comparing' : 'Compare'}

@@ -2,6 +2,7 @@
 
 import type { MouseEvent, PropsWithChildren, ReactElement } from 'react'
 import { TopCaption } from '../../authoring/own-scenario/replay-parts.tsx'
+import { stopComparing } from '../../authoring/scenario-text/parts.tsx'
 import { Button } from '../../drawing/controls/button.tsx'
 import { useHeadingFocus } from '../../drawing/controls/focus.ts'
 import { useIsNarrow } from '../../drawing/controls/use-narrow.ts'
@@ -161,12 +162,12 @@ function CodeSwitch(): ReactElement | null {
 
 /** The button that began a comparison may have gone with its pane. */
 export function StopComparing(): ReactElement | null {
-  const compare = useApp((s) => s.compare)
+  const store = useAppStore()
   if (useApp((s) => s.other === null)) return null
   const label = 'Stop comparing'
   const stop = ({ currentTarget }: MouseEvent): void => {
     currentTarget.parentElement?.querySelector<HTMLElement>('.more > .btn')?.focus()
-    compare(null)
+    stopComparing(store)
   }
   return (
     <Button look="solid" className="compact" aria-label={label} onClick={stop}>

@@ -20,11 +20,11 @@ import { modeAfter } from './recognise.ts'
 const lastingComparison = ({ mode, comparison }: AppState): AppState['comparison'] =>
   isClocked(mode) && comparison?.kind !== 'linked' ? comparison : null
 
-/** The bookmark to which Undo returns. */
-export const undoBookmark = (state: AppState): Bookmark => ({
-  ...bookmarkOf(state),
-  comparison: lastingComparison(state),
-})
+/** The bookmark to which Undo returns. Comparing a value edits a scenario's text, so a return to that would edit it again. */
+export function undoBookmark(state: AppState): Bookmark {
+  const isEdit = state.comparison?.kind === 'value' && state.ownScenario?.text !== undefined
+  return { ...bookmarkOf(state), comparison: isEdit ? null : lastingComparison(state) }
+}
 
 /** Whether the last edit has set the same number, and nothing else. A text's actions get new instants with each value. */
 function movesSlider({ document, back, inputs: shown }: AppState, inputs: RunInputs): boolean {
