@@ -3,7 +3,11 @@
  * goes to starting the simulator, simulating the whole run and describing it. A link of 1.0.0 also has to be upgraded. The last row
  * compares the first question of a new round of practice with its lesson's first step, on the fast line. Needs dist/.
  */
+import { readFileSync } from 'node:fs'
 import type { Browser } from '@playwright/test'
+import { encodeLink } from '../src/sharing/links/link.ts'
+import { USUAL_VIEW } from '../src/sharing/links/state.ts'
+import { resolvedText } from '../src/testing/runs/resolved-text.ts'
 import { linkToPractice } from '../src/ui/store/links/plain-links.ts'
 import { readyAt, withBrowser } from './browser.ts'
 import { CRASHED, firstCrashes } from './first-crash.ts'
@@ -11,12 +15,16 @@ import { firstLoadBytes } from './first-load.ts'
 import { linksOf, PAGE, ROUNDS, SLOW_LINE } from './from-link.ts'
 import { baseSite } from './released-site.ts'
 import { detail, limitedRatio, median, releaseRatio, row } from './statistics.ts'
+import { openText, SETTLED } from './typed-session.ts'
 
 const LESSONS = ['two-phase-commit', 'paxos', 'whole-system']
 const PRACTISED = { id: 'two-phase-commit', revision: 3 }
 const CRASH_LIMIT = 1.1
 const FAST_LIMIT = 1
 const BYTES_LIMIT = 1.01
+const TEXTS = ['lost-reply', 'duelling-proposers', 'updates-in-transactions']
+const SCENARIO_BYTES_LIMIT = 1.03
+const LATE_FILES_MS = 2000
 /** The step “promise” of two-phase commit, by the run and the instant that it had in 1.0.0. */
 const OLD_LINK =
   '#s=1p.two-phase-commit@1!t=59421242.9!sel=P1.participant!pace=broken!print=ab1f.5bdb.mjn129'
@@ -51,6 +59,7 @@ export default async function bench(): Promise<void> {
         FAST_LIMIT,
       )
     }
+    await studentsLinks(browser, sites, base.name)
     const crashed = await Promise.all(sites.map((site) => linksOf(browser, site, [CRASHED.lesson])))
     const [crash, crashBefore] = await firstCrashes(browser, crashed.flat())
     detail('The first crash', `${crash.toFixed(0)} ms (${base.name}: ${crashBefore.toFixed(0)} ms)`)
@@ -68,6 +77,37 @@ export default async function bench(): Promise<void> {
     const [question, opening] = await inTurn(browser, pair, 'fast')
     limitedRatio('The first question of practice against its lesson', question.ms / opening.ms, 2)
   })
+}
+
+/** A student's link to a scenario, against the same run as a Sandbox of the other site. */
+async function studentsLinks(browser: Browser, sites: string[], name: string): Promise<void> {
+  for (const file of TEXTS) {
+    const text = readFileSync(`src/testing/fixtures/texts/${file}.txt`, 'utf8')
+    const page = await openText(browser, sites[0], text.replace(/^compare .*/m, ''))
+    await page.getByRole('button', { name: 'Share', exact: true }).click()
+    const link = await page.getByLabel('The link', { exact: true }).inputValue()
+    await page.close()
+    const [{ inputs, endNs }] = (await resolvedText(text)).runs
+    const [cursor, view] = [{ time: endNs, ordinal: -1 }, USUAL_VIEW]
+    const sandbox = encodeLink({ inputs, cursor, view, selection: null, showsAccount: false })
+    const [now, before] = [
+      await allBytes(browser, link),
+      await allBytes(browser, sites[1] + sandbox),
+    ]
+    detail(`The scenario ${file}, and its Sandbox`, `${now} and ${before} bytes`)
+    releaseRatio(`The scenario ${file}: bytes against ${name}`, now / before, SCENARIO_BYTES_LIMIT)
+  }
+}
+
+/** The list of actions arrives after the first picture, so everything counts until the page is at rest. */
+async function allBytes(browser: Browser, link: string): Promise<number> {
+  const page = await browser.newPage({ ...PAGE, serviceWorkers: 'block' })
+  await page.goto(link)
+  await page.locator(SETTLED).waitFor()
+  await page.waitForTimeout(LATE_FILES_MS)
+  const bytes = await page.evaluate(bytesUntil, Infinity)
+  await page.close()
+  return bytes
 }
 
 const written = ({ ms, bytes }: Sample): string =>

@@ -67,6 +67,14 @@ export function cpuTime(work: () => void): number {
   return (user + system) / 1000
 }
 
+/** The same for work that is awaited. */
+export async function cpuMs(work: () => Promise<unknown>): Promise<number> {
+  const start = process.cpuUsage()
+  await work()
+  const { user, system } = process.cpuUsage(start)
+  return (user + system) / 1000
+}
+
 /** Memory in use after a full collection. */
 export function usedBytes(): number {
   setFlagsFromString('--expose-gc')

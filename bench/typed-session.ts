@@ -1,17 +1,38 @@
-// A session of the whole system in the built page.
+// A session of the whole system, or a scenario's text, in the built page.
 import type { Browser, Page } from '@playwright/test'
 import { rewind } from './first-frame.ts'
 
 const LINE = 'echo x > main.c'
 export const SETTLED = '[data-settled="true"]'
+export const TEXT_EDITOR = 'The scenario’s lines'
 
-export async function openSession(browser: Browser, site: string): Promise<Page> {
+async function openGallery(browser: Browser, site: string): Promise<Page> {
   const page = await browser.newPage({
     viewport: { width: 1366, height: 768 },
     serviceWorkers: 'block',
     reducedMotion: 'reduce',
   })
   await page.goto(site)
+  return page
+}
+
+/** Opens a scenario's text, or Python code if the file's `name` says so. */
+export async function openText(
+  browser: Browser,
+  site: string,
+  text: string,
+  name = 'scenario.txt',
+): Promise<Page> {
+  const page = await openGallery(browser, site)
+  const file = { name, mimeType: 'text/plain', buffer: Buffer.from(text) }
+  await page.getByLabel('Open a scenario file').setInputFiles(file)
+  await page.locator('.cm-content').waitFor()
+  await page.locator(SETTLED).waitFor()
+  return page
+}
+
+export async function openSession(browser: Browser, site: string): Promise<Page> {
+  const page = await openGallery(browser, site)
   await page.locator('#scn-whole-system').click()
   await page.locator(SETTLED).waitFor()
   await rewind(page)

@@ -19,7 +19,16 @@ import { loadLessonModel } from '../src/ui/drawing/picture/load-model.ts'
 import { AHEAD_NS, BEHIND_NS, SECONDS_BEHIND } from '../src/ui/store/runs/other-users-window.ts'
 import { runViewOf } from '../src/ui/store/runs/run-view.ts'
 import { checkout, RELEASE } from './released-site.ts'
-import { detail, goal, limitedRatio, median, releaseRatio, row, usedBytes } from './statistics.ts'
+import {
+  cpuMs,
+  detail,
+  goal,
+  limitedRatio,
+  median,
+  releaseRatio,
+  row,
+  usedBytes,
+} from './statistics.ts'
 
 const SECOND = 1e9
 const ROUNDS = 3
@@ -31,13 +40,6 @@ const SESSION: RunInputs = {
 const ACTIONS = {
   'A typed line': (seconds: number) => typed(seconds, 'make -B'),
   'A crash': (seconds: number) => at(seconds, 'crash', 'F1'),
-}
-
-async function cpuMs(work: () => Promise<unknown>): Promise<number> {
-  const start = process.cpuUsage()
-  await work()
-  const { user, system } = process.cpuUsage(start)
-  return (user + system) / 1000
 }
 
 /** What the page does with a run before it can play it at this instant. */
