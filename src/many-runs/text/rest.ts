@@ -6,7 +6,7 @@ import type { ExplainedRun } from '../../explanation/explanation.ts'
 import { runsShell } from '../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { NONE } from '../../simulation/trace/record.ts'
-import { clockOfRun, restAfter } from './results/instants.ts'
+import { clockOfRun, comesToRest, restAfter } from './results/instants.ts'
 
 /** Other users never rest, so among them only the author's own commands count. */
 function promptNs({ model: { trace } }: ExplainedRun, ns: number): number {
@@ -14,11 +14,23 @@ function promptNs({ model: { trace } }: ExplainedRun, ns: number): number {
   return Math.min(Math.max(ns, trace.simulatedNs), Math.max(ns, ...ends))
 }
 
+/**
+ * Gossip with random partners looks new long after it has spread a write, so its messages may never seem to settle.
+ * The machines' decisions still do, unless they are periodic too, like the elections of an isolated server.
+ */
+function settledNs(document: ScenarioDocument, run: ExplainedRun, ns: number): number {
+  const { model } = run
+  const clock = clockOfRun(document, run, model)
+  const last = model.work().decisions.at(-1)
+  const decidedNs = last ? model.trace.time(last.at) : 0
+  const hasDecided =
+    !comesToRest(run, clock) && comesToRest(run, { ...clock, settledNs: decidedNs })
+  return Math.max(restAfter(run, clock, ns), hasDecided ? decidedNs : 0)
+}
+
 /** The final picture, after a last line at `ns`. */
 export const finalRestNs = (document: ScenarioDocument, run: ExplainedRun, ns: number): number =>
-  run.model.setup.otherUsers
-    ? promptNs(run, ns)
-    : restAfter(run, clockOfRun(document, run, run.model), ns)
+  run.model.setup.otherUsers ? promptNs(run, ns) : settledNs(document, run, ns)
 
 /**
  * The rest comes no later than a shell's prompt, or the start of an operation's long and silent wait. Otherwise a job would
@@ -27,8 +39,8 @@ export const finalRestNs = (document: ScenarioDocument, run: ExplainedRun, ns: n
 export function restNs(document: ScenarioDocument, run: ExplainedRun, ns: number): number {
   const { model } = run
   const { trace } = model
-  const settledNs = finalRestNs(document, run, ns)
-  if (model.setup.otherUsers) return settledNs
+  const finalNs = finalRestNs(document, run, ns)
+  if (model.setup.otherUsers) return finalNs
   const isOpenAt = (time: number): boolean =>
     model
       .work()
@@ -41,5 +53,5 @@ export function restNs(document: ScenarioDocument, run: ExplainedRun, ns: number
   const waitNs = runsShell(document)
     ? nextStopNs(model, ns, ns)
     : clockOfRun(document, run, model).lullsNs.find((each) => each >= ns && isOpenAt(each))
-  return Math.max(ns, Math.min(settledNs, waitNs ?? settledNs))
+  return Math.max(ns, Math.min(finalNs, waitNs ?? finalNs))
 }
