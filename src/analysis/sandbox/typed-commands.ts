@@ -3,7 +3,6 @@ import { cached } from '../../base/cached.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
 import { isSimulatedCommand } from '../../simulation/trace/other-users.ts'
 import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
-import type { Intervention } from '../../simulation/trace/run-inputs.ts'
 import type { Trace } from '../../simulation/trace/trace.ts'
 import { recordsOf } from '../lesson/records.ts'
 
@@ -49,23 +48,6 @@ export const typedCommandsOf = cached((trace: Trace) => {
     results: simulated.filter(({ end }) => end !== NONE).sort((a, b) => a.end - b.end),
   }
 })
-
-const ownLinesOf = cached((trace: Trace) => {
-  const begun = new Map(typedCommandsOf(trace).own.map(({ command, at }) => [command, at]))
-  return recordsOf(trace, ['lineTyped'])
-    .filter(({ command, line }) => !isSimulatedCommand(command) && line.trim() !== '')
-    .map(({ index, time, host, line, command }) => ({
-      at: index,
-      begunAt: begun.get(command) ?? Number.POSITIVE_INFINITY,
-      line: { time, action: 'type' as const, target: host, text: line },
-    }))
-})
-
-/** The user's lines that have been typed but are no commands, or not yet: those typed ahead, and Ctrl-C. */
-export const linesNotBegun = (trace: Trace, prefix: number): Intervention[] =>
-  ownLinesOf(trace).flatMap(({ at, begunAt, line }) =>
-    at < prefix && prefix <= begunAt ? line : [],
-  )
 
 export const endNsOf = (trace: Trace, { end }: TypedCommand): number =>
   end === NONE ? trace.simulatedNs : trace.time(end)
