@@ -69,7 +69,21 @@ function reasonWithoutCard(state: AppState): string | null {
 
 export function ParameterCard(props: Props): ReactElement {
   const reason = useApp(reasonWithoutCard)
-  return reason ? <p className="parameter-card card-note">{reason}</p> : <OpenCard {...props} />
+  // A curve's runs would keep this run's instants. Among other users, they have no actions.
+  const hasText = useApp((s) => s.ownScenario?.text !== undefined && !isAmongOtherUsers(s))
+  if (reason) return <p className="parameter-card card-note">{reason}</p>
+  if (!hasText) return <OpenCard {...props} />
+  return (
+    <section className="parameter-card" aria-label="Result of this parameter">
+      <p className="card-note">
+        The lines are read again with each value, and the picture shows the result.
+      </p>
+      {props.parameter.says ? <p className="card-note">{props.parameter.says}</p> : null}
+      <div className="card-buttons">
+        <CompareButton parameter={props.parameter.key} />
+      </div>
+    </section>
+  )
 }
 
 const progressOf = ({ progress }: Curve, rival?: Curve | null): Curve['progress'] =>
