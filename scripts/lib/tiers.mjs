@@ -37,6 +37,7 @@ export const SLOW = [
   'src/many-runs/marking/layout.',
   'src/many-runs/marking/long-outage.',
   'src/many-runs/search/',
+  'src/many-runs/text/blackboard.',
   'src/many-runs/text/random-sessions.',
   'src/many-runs/text/random-texts.',
   'src/many-runs/text/resolve.',
