@@ -1,7 +1,7 @@
 // A lecturer types a scenario, points at its picture, and takes edits back.
 import { linkToCalls } from './lesson-links.ts'
 import { openMenuFromAnywhere } from './menu.ts'
-import { expect, test } from './page.ts'
+import { expect, replaceLines, test } from './page.ts'
 
 test.use({ reducedMotion: 'reduce' })
 
@@ -43,4 +43,24 @@ test('the picture follows the typing, and the text follows the pointing', async 
 
   await page.locator('header.top').getByRole('button', { name: 'Stop comparing' }).click()
   await expect(line('compare')).toBeHidden()
+})
+
+test('the guide has the system’s faults, and a parameter has no curve', async ({ app, page }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  const text = page.getByLabel('The scenario’s lines')
+  await app.openLink(linkToCalls('lost-reply', [[100, 'A', 'add 5']]))
+  await button('Edit as text').click()
+  await expect(button('pause…')).toBeVisible()
+  await expect(button('jump…')).toBeHidden()
+  await replaceLines(page, 'system eventual-consistency\nA add milk')
+  await button('jump…').click()
+  await page.getByRole('option', { name: 'A by 50 ms' }).click()
+  await expect(text.locator('.cm-line').last()).toContainText(/jump A by 50 ms.*done/)
+
+  await button('Parameters').click()
+  await page.locator('select:has([value=lww])').selectOption('lww')
+  const card = page.getByRole('region', { name: 'Result of this parameter' })
+  await expect(card).toContainText('The lines are read again')
+  await card.getByRole('button', { name: 'Compare' }).click()
+  await expect(app.picture).toContainText('Run 2')
 })

@@ -44,7 +44,7 @@ test('a line that does not occur is reported, in a file of any name and encoding
 
 test.each([
   ['system lost-repyl', /^Line 1: .* the nearest is lost-reply\./],
-  ['\nsystem parallel-make', /^Line 2: There is no system “parallel-make” with a Sandbox/],
+  ['\nsystem parallel-make', /^Line 2: The lesson “parallel-make” has no Sandbox, .* lost-reply/],
   ['system lost-reply\nA ad 5\ncrash X', /^Line 2: .* the nearest is add\. Line 3: /],
 ])('%j is refused', async (text, sentence) => {
   expect(await command('run', '--file', file('wrong.txt', text))).toEqual({

@@ -34,7 +34,7 @@ export class TextFile {
       return undefined
     const problem = systemProblem(
       text,
-      library.filter(hasSandbox).map(({ id }) => id),
+      library.map((each) => ({ id: each.id, hasSandbox: hasSandbox(each) })),
     )
     if (problem) throw new BadInput(problem.sentence)
     return new TextFile(libraryDocument(systemIn(text) ?? '') as ScenarioDocument, text)

@@ -37,6 +37,12 @@ export interface ActedRun {
   readonly interventions?: readonly Intervention[] | undefined
 }
 
+/** The result of a text's line whose message or event does not follow the line above. */
+export const missingResult = (isPast = false): ActionResult => ({
+  state: 'unconfirmed',
+  words: isPast ? 'happened earlier' : 'does not occur',
+})
+
 export const LATER: ActionResult = { state: 'later', words: 'to come' }
 export const DONE: ActionResult = { state: 'done', words: 'done' }
 

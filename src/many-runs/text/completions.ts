@@ -4,6 +4,7 @@ import { applicableParameters, runsShell } from '../../scenario/document/by-hand
 import type { Parameter, ScenarioDocument } from '../../scenario/document/document.ts'
 import {
   FAULT_EXAMPLES,
+  FAULTS,
   type FaultName,
   faultNamed,
   faultWord,
@@ -42,7 +43,6 @@ export interface CompleteOptions extends Pick<ResolveOptions, 'memory' | 'before
 
 /** Heartbeats would make the list endless. */
 const OCCURRING_MAX = 80
-const FAULTS = Object.keys(FAULT_EXAMPLES) as FaultName[]
 
 const OTHER_WORDS: Readonly<Record<string, string>> = {
   title: 'name the scenario',

@@ -2,6 +2,7 @@
 import { laneEventsOf } from '../../analysis/lesson/lane-events.ts'
 import type { Item, LessonModel, LessonNode } from '../../analysis/lesson/model.ts'
 import { eventSentences } from '../../analysis/sandbox/named-events.ts'
+import { shortTime } from '../../analysis/wording/numbers.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { nearest } from '../../base/nearest.ts'
 import { count, joinWithAnd } from '../../base/words.ts'
@@ -86,7 +87,7 @@ export function eventsSince(model: LessonModel, since: Since): Named[] {
 const wordsOf = (text: string): string =>
   ` ${text
     .toLowerCase()
-    .replace(/['’]s\b/g, '')
+    .replace(/['’]s\b|(?<= writes) to(?= )/g, '')
     .replace(/[,:;()"'“”‘’]|\.(?!\w)/g, ' ')} `.replace(/\s+/g, ' ')
 
 export const isParty = (system: System, word: string, { shown, machine }: Party): boolean =>
@@ -131,7 +132,7 @@ export function matching<One extends Named>(
 const LISTED_MAX = 8
 
 /** Says what occurs instead. `matches` have the phrase's words, but are too few. */
-export function absence(
+function othersInstead(
   noun: 'message' | 'event',
   named: readonly Named[],
   matches: number,
@@ -156,4 +157,26 @@ export function absence(
   const listed = joinWithAnd([...distinct.slice(0, LISTED_MAX), ...more])
   const hint = near && ` None has the word “${strange}”${near}.`
   return `No such ${noun} occurs after the line above, but there ${distinct.length > 1 ? 'are' : 'is'} ${listed}.${hint}`
+}
+
+export interface Absence {
+  readonly missing: string
+  readonly isPast?: true
+}
+
+/** Says why the phrase names none of `later`. `earlier` are those before the line above. */
+export function absence(
+  system: System,
+  noun: 'message' | 'event',
+  [earlier, later]: readonly [readonly Named[], readonly Named[]],
+  phrase: Phrase,
+): Absence {
+  const [past, { length }] = [
+    matching(system, earlier, phrase).all,
+    matching(system, later, phrase).all,
+  ]
+  const [last, missing] = [past.at(-1), othersInstead(noun, later, length, phrase)]
+  if (!last || past.length < phrase.nth) return { missing }
+  const when = `“${phrase.whole}” happened before the line above, at ${shortTime(last.ns)}.`
+  return { missing: `${when} ${missing}`, isPast: true }
 }

@@ -1,4 +1,5 @@
 /** Names the messages and events that a further line would find, in words by which the resolver finds them again. */
+import { laneEventsOf } from '../../analysis/lesson/lane-events.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { ORDINALS } from '../../scenario/text/keywords.ts'
 import { parseText } from '../../scenario/text/parse.ts'
@@ -32,9 +33,13 @@ function naming<One extends Named>(
   const first = found(words)
   const nth = first.matches.indexOf(one) + 1
   if (nth === 0 || nth === first.nth) return nth === 0 ? undefined : words
-  const [before = ''] =
-    (verb !== 'drop' && /^\S+ (?:sends|receives|begins|ends) /.exec(words)) || []
-  const counted = `${before}${ordinal(nth)} ${words.slice(before.length)}`
+  // Only a message can be counted in front of its words.
+  const [before] =
+    verb === 'drop' ? [''] : ((one.from && /^.+? (?:sends|receives) /.exec(words)) ?? [])
+  const counted =
+    before === undefined
+      ? `${words} for ${ordinal(nth)} time`
+      : `${before}${ordinal(nth)} ${words.slice(before.length)}`
   const second = found(counted)
   return second.matches[second.nth - 1] === one ? counted : undefined
 }
@@ -70,8 +75,16 @@ export function messagesAfter(
   }
 }
 
+const firstClause = (words: string): string => words.replace(/(, because |[.;:] ).*|\.$/, '')
+
 export function eventsAfter(placer: Placer, model: LessonModel): Occurring<Named> {
   const all = eventsSince(model, aboveNext(placer).since)
-  const clause = ({ words }: Named): string => words.replace(/(, because |[.;:] ).*|\.$/, '')
+  const onLanes = new Set(laneEventsOf(model).map(({ event, label }) => `${event} ${label}`))
+  const clause = ({ words }: Named): string => {
+    const [, machine, verb, label = ''] = /^(.+?) (begins|ends|writes) (.*)/.exec(words) ?? []
+    if (!onLanes.has(`${verb} ${label}`)) return firstClause(words)
+    // A lane's label need not be a noun, as in `P1 begins “has learned X”`.
+    return `${machine} ${verb} ${verb === 'writes' ? `to ${label}` : `“${firstClause(label)}”`}`
+  }
   return { all, phraseOf: (one) => naming(placer.system, all, one, 'wait until', clause(one)) }
 }

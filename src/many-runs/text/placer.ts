@@ -10,6 +10,7 @@ import { releasedAt, waitsForRelease } from '../../simulation/trace/calls.ts'
 import type { Intervention } from '../../simulation/trace/run-inputs.ts'
 import { pendingTimers } from '../../simulation/trace/timers.ts'
 import {
+  type Absence,
   absence,
   eventsSince,
   isParty,
@@ -28,7 +29,7 @@ export interface PlannedStep {
   readonly plan: Plan
 }
 
-export interface Placed {
+export interface Placed extends Partial<Absence> {
   readonly ns: number
   /** From where the next line counts. After a fault on a message, that is the end of its sending. */
   readonly nextNs: number
@@ -39,14 +40,13 @@ export interface Placed {
   readonly message?: NamedMessage
   /** The index of the line whose hold it ends. */
   readonly releases?: number
-  readonly missing?: string
 }
 
 /** Among other users, a message or an event is looked for during this many seconds. */
 const SEARCHED_SECONDS = 16
 
-const isStillMissing = (found: unknown, _: unknown, seconds: number): boolean =>
-  typeof found === 'string' && seconds < SEARCHED_SECONDS
+const isStillMissing = (found: Placed | Absence, _: unknown, seconds: number): boolean =>
+  'missing' in found && seconds < SEARCHED_SECONDS
 
 const at = (ns: number): Placed => ({ ns, nextNs: ns, since: { ns } })
 
@@ -158,10 +158,12 @@ export class Placer {
   private async candidate(index: number): Promise<Placed> {
     const { plan } = this.steps[index] as PlannedStep
     const above = this.above(index)
-    const orMissing = (line: Placed | string): Placed =>
-      typeof line === 'string'
-        ? { ns: above.nextNs, nextNs: above.nextNs, since: above.since, missing: line }
-        : line
+    const orMissing = (line: Placed | Absence | string): Placed => ({
+      ns: above.nextNs,
+      nextNs: above.nextNs,
+      since: above.since,
+      ...(typeof line === 'string' ? { missing: line } : line),
+    })
     if (plan.kind === 'strike')
       return orMissing(await this.strike(plan.action, plan.message, above.since.ns))
     if (plan.kind === 'until') return orMissing(await this.event(plan.event, above))
@@ -176,16 +178,19 @@ export class Placer {
       : orMissing(await this.timeout(line, action, plan.timer))
   }
 
-  private strike(fault: Intervention, phrase: Phrase, sinceNs: number): Promise<Placed | string> {
+  private strike(fault: Intervention, phrase: Phrase, sinceNs: number): Promise<Placed | Absence> {
     const struck = this.lines.flatMap((line) => line?.message ?? [])
-    return this.runs.ask(
+    return this.runs.ask<Placed | Absence>(
       this.past(),
       [fault, phrase, sinceNs, struck],
       ({ model }) => {
         const free = messagesSince(model, sinceNs).filter((each) => this.isFree(each, phrase.to))
         const { all, to } = matching(this.system, free, phrase)
         const found = all[phrase.nth - 1]
-        if (!found) return absence('message', free, all.length, phrase)
+        if (!found) {
+          const earlier = messagesSince(model, 0).filter(({ ns }) => ns < sinceNs)
+          return absence(this.system, 'message', [earlier, free], phrase)
+        }
         const receivers = found.to.filter((party) => !to || isParty(this.system, to, party))
         const isPartial = receivers.length < found.to.length
         const target = isPartial ? `${found.name}@${receivers[0]?.machine}` : found.name
@@ -201,15 +206,20 @@ export class Placer {
     )
   }
 
-  private event(phrase: Phrase, { since, nextNs }: Placed): Promise<Placed | string> {
-    return this.runs.ask(
+  private event(phrase: Phrase, { since, nextNs }: Placed): Promise<Placed | Absence> {
+    return this.runs.ask<Placed | Absence>(
       this.past(),
       [phrase, since, nextNs],
       ({ model }) => {
         const events = eventsSince(model, since)
         const { all } = matching(this.system, events, phrase)
         const found = all[phrase.nth - 1]
-        if (!found) return absence('event', events, all.length, phrase)
+        if (!found) {
+          const earlier = eventsSince(model, { ns: 0 }).filter(
+            ({ ns, words }) => ns < since.ns + (words === since.event ? 1 : 0),
+          )
+          return absence(this.system, 'event', [earlier, events], phrase)
+        }
         return {
           ...at(Math.max(found.doneNs, nextNs)),
           since: { ns: found.ns, event: found.words },

@@ -7,6 +7,7 @@ import {
   faultNamed,
   faultWord,
   KEYWORDS,
+  orderProblem,
 } from '../../scenario/text/keywords.ts'
 import type { Act, Phrase, Step } from '../../scenario/text/parsed-text.ts'
 import { spelledAs } from '../../sharing/links/assignments.ts'
@@ -19,7 +20,7 @@ import { typingRefusal } from '../../simulation/trace/other-users.ts'
 import { type Intervention, isTyped, machinesIn } from '../../simulation/trace/run-inputs.ts'
 import { lineProblem } from '../../simulation/trace/terminal.ts'
 import { typedFault } from '../../simulation/trace/typed-faults.ts'
-import { machineNamed, noSuchMachine, type System } from './system.ts'
+import { type Machine, machineNamed, noSuchMachine, type System } from './system.ts'
 
 /** The time of each intervention is still to be found, and for `strike` and `timeout` the target too. */
 export type Plan =
@@ -45,6 +46,20 @@ const machinesOf = (system: System, list: string): string[] =>
         .filter(Boolean)
         .map((word) => machine(system, word))
 
+/** Reads one side of a partition, or both, as in `A B | C`. */
+function isolated(system: System, written: string): string[] {
+  const [side = [], ...others] = written
+    .split(/\s*[|/]\s*|\s+from\s+/i)
+    .map((each) => [...new Set(machinesOf(system, each.replace(/[{}]/g, '')))])
+  const isOnOneSide = ({ name }: Machine): boolean =>
+    side.includes(name) !== others[0]?.includes(name)
+  if (side.length === 0 || others.length > 1 || (others[0] && !system.machines.every(isOnOneSide)))
+    refuse(
+      `a partition has two sides, with each machine on one; “isolate ${side.join(' ') || 'S'}” separates one side from all other machines`,
+    )
+  return side
+}
+
 /** Reads `S`, `S/disk 2` or `the disk of S`. */
 function diskNamed(system: System, written: string): string {
   const [, owner = '', disk = ''] =
@@ -60,7 +75,7 @@ function diskNamed(system: System, written: string): string {
 
 function targetNamed(system: System, action: FaultName, written: string): string {
   if (actsOn(action, 'disk')) return diskNamed(system, written)
-  if (actsOn(action, 'machines')) return [...new Set(machinesOf(system, written))].join()
+  if (actsOn(action, 'machines')) return isolated(system, written).join()
   if (actsOn(action, 'network')) {
     const name = written.replace(/^the\s+/i, '').replace(/^(partition|network)$/i, '')
     if (name.includes(' ')) refuse(`write it as in “${FAULT_EXAMPLES[action]}”`)
@@ -197,7 +212,12 @@ export function planStep(system: System, step: Step, isAsTyped: boolean): Plan |
   try {
     return planOf(system, step, isAsTyped)
   } catch (error) {
-    if (error instanceof WrongLine) return error.message
-    throw error
+    if (!(error instanceof WrongLine)) throw error
+    // In a shell's line, such a word is the user's data.
+    const isTypedLine =
+      step.act.kind === 'operation' &&
+      system.terminals.length > 0 &&
+      machineNamed(system, step.act.machine)
+    return (!isTypedLine && orderProblem(step.line.text)) || error.message
   }
 }

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { actionResults } from '../../analysis/sandbox/action-results.ts'
 import { hasSandbox } from '../../scenario/document/by-hand.ts'
 import { library } from '../../scenario/registry/catalogue.ts'
+import { FAULTS, faultNamed, hasFault } from '../../scenario/text/keywords.ts'
 import { RandomStream } from '../../simulation/engine/random.ts'
 import { releasedAt } from '../../simulation/trace/calls.ts'
 import { sampleOfLessons, spreadCases, spreadSeeds } from '../../testing/harness/sweep-size.ts'
@@ -111,6 +112,15 @@ describe.each(sampleOfLessons(library.filter(hasSandbox)))('$id', (document) => 
           expect.arrayContaining(own.filter(({ text }) => text)),
         )
     }
+  })
+
+  test('the guide and the errors name the faults that the runner accepts', async () => {
+    const { system } = await start()
+    const text = `system ${document.id}\n`
+    const { options } = await completeText(document, text, text.length, { memory })
+    expect(FAULTS.filter((each) => hasFault(system.setup, each))).toEqual(
+      options.flatMap(({ label }) => faultNamed(label.trim()) ?? []),
+    )
   })
 
   test('every completion is accepted, and its message or event occurs', async () => {

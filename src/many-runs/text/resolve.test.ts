@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { formatIntervention } from '../../sharing/links/interventions.ts'
 import { resolvedText } from '../../testing/runs/resolved-text.ts'
+import { completeText } from './completions.ts'
 import { TextMemory } from './memory.ts'
 
 async function run(system, ...lines) {
@@ -142,6 +144,60 @@ test('after a line that does not occur, the next starts at rest', async () => {
   expect(lines[2].ns).toBe((await run('lost-reply', 'A add 5', 'A get')).lines[1].ns)
 })
 
+test.each([1, 2, 4, 6])(
+  'a line waits until gossip has spread the write above it, with seed %i',
+  async (seed) => {
+    for (const before of [[], ['jump A 500 ms']]) {
+      const lines = [`set merge=lww seed=${seed}`, ...before, 'A add milk']
+      expect((await run('eventual-consistency', ...lines, 'B read')).words.at(-1)).toBe('milk')
+    }
+    const { words } = await run(
+      'eventual-consistency',
+      `set merge=lww seed=${seed}`,
+      'A add milk',
+      'B add eggs',
+      'C read',
+    )
+    expect(words.at(-1)).toBe('milk, eggs')
+  },
+)
+
+test.each(['wait until S executes', 'drop ADD'])(
+  '“%s” says that it happened before the line above',
+  async (line) => {
+    const { results } = await run('lost-reply', 'A add 5', 'wait until A receives REPLY', line)
+    expect(results[2]).toMatchObject({
+      words: 'happened earlier',
+      note: expect.stringMatching(/^“.*” happened before the line above, at [\d.]+\s.s\. No /),
+    })
+  },
+)
+
+test('a partition may name both sides', async () => {
+  const lines = ['partition C1 S1 | C2 V S2 S3', 'isolate {C1, S1} from {C2, V, S2, S3}']
+  expect(actionsOf(await run('primary-backup', ...lines))).toEqual([
+    'isolate:C1,S1',
+    'isolate:C1,S1',
+  ])
+})
+
+test('the events that are offered read as English, and each has its own instant', async () => {
+  const lines = ['C begin T', 'C write T a 1', 'C commit T']
+  const text = ['system two-phase-commit', ...lines, 'wait until '].join('\n')
+  const { options } = await completeText(libraryDocument('two-phase-commit'), text, text.length)
+  const events = [
+    'P1 begins “in doubt”',
+    'P1 writes to disk',
+    'P1 writes to disk for the second time',
+  ]
+  expect(options.map(({ label }) => label)).toEqual(expect.arrayContaining(events))
+  const instantOf = async (event) =>
+    (await run('two-phase-commit', ...lines, `wait until ${event}`)).lines[3].ns
+  const second = await instantOf(events[2])
+  expect(second).toBeGreaterThan(await instantOf(events[1]))
+  expect(second).toBe(await instantOf('the second P1 writes disk'))
+})
+
 test('a former label matches where today’s does not', async () => {
   const strike = async (label) =>
     actionsOf(
@@ -172,6 +228,12 @@ test('among other users, a line waits for the author’s prompt', async () => {
 test.each([
   ['lost-reply', 'meanwile A get', /the nearest is meanwhile/],
   ['lost-reply', 'crash X', /no machine “X”; the machines are A S/],
+  ['lost-reply', 'crash S after REPLY', /Instead of “after”, .*“wait until /],
+  ['lost-reply', 'when S executes crash S', /Instead of “when”/],
+  ['lost-reply', 'delay REPLY by 5 ms once S executes', /Instead of “once”/],
+  ['lost-reply', 'resume S', /the machines are A S, and the faults are drop, .* pause, isolate/],
+  ['eventual-consistency', 'skew A 5 ms', /the faults are .* drift, jump and timeout\.$/],
+  ['primary-backup', 'partition C1 S1 | S2', /“isolate C1 S1” separates/],
   ['lost-reply', 'A add five', /must be a whole number/],
   ['lost-reply', 'S crashes', /“crash” comes first/],
   ['lost-reply', 'set duplicateTabel=off', /the nearest is duplicateTable/],

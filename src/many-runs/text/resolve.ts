@@ -218,12 +218,13 @@ async function resolveRun(reading: Reading, placer: Placer): Promise<ResolvedRun
   const isChosen = last && !last.action && !last.missing && last.releases === undefined
   return {
     inputs,
-    lines: lines.map(({ ns, missing, releases }, i) => {
+    lines: lines.map(({ ns, missing, isPast, releases }, i) => {
       const action = actions[releases ?? i]
       return {
         ns,
         made: action ? [inputs.interventions.indexOf(action)] : [],
         ...(missing && { missing }),
+        ...(isPast && { isPast }),
       }
     }),
     endNs: isChosen ? last.ns : restNs,

@@ -1,11 +1,13 @@
 /** What a text may name in its system. */
 import { machineNamer } from '../../analysis/lesson/work.ts'
 import { nearest } from '../../base/nearest.ts'
+import { joinWithAnd } from '../../base/words.ts'
 import type { ExplainedRun } from '../../explanation/explanation.ts'
 import { runsShell } from '../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { furthestHorizonNs } from '../../scenario/document/horizon.ts'
 import { LIMITS } from '../../scenario/document/limits.ts'
+import { FAULTS, faultWord, hasFault } from '../../scenario/text/keywords.ts'
 import { spelledAs } from '../../sharing/links/assignments.ts'
 import { LATEST_NS } from '../../simulation/protocol/model.ts'
 import { NO_NAMES, namesIn, renaming } from '../../simulation/trace/machine-names.ts'
@@ -101,12 +103,14 @@ export function machineNamed({ machines, givenName }: System, word: string): Mac
 
 /** `others` are the words that could stand there instead of a machine. */
 export function noSuchMachine(
-  { machines }: System,
+  { machines, setup }: System,
   word: string,
   others: readonly string[] = [],
 ): string {
   const names = machines.map(({ name }) => name)
   const near = nearest(word, [...names, ...machines.map(({ shown }) => shown), ...others])
-  const what = others.length > 0 ? 'machine or keyword' : 'machine'
-  return `there is no ${what} “${word}”${near || `; the machines are ${names.join(' ')}`}`
+  const known = `; the machines are ${names.join(' ')}`
+  if (others.length === 0) return `there is no machine “${word}”${near || known}`
+  const faults = FAULTS.filter((each) => hasFault(setup, each)).map(faultWord)
+  return `there is no machine or keyword “${word}”${near || `${known}, and the faults are ${joinWithAnd(faults)}`}`
 }

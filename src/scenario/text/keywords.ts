@@ -1,5 +1,7 @@
 /** The words with which a line of a scenario's text can begin. */
+import { ACTION_TABLE, actsOn } from '../../simulation/trace/actions.ts'
 import type { ActionName } from '../../simulation/trace/outcomes.ts'
+import type { RunSetup } from '../../simulation/trace/setup.ts'
 
 export type FaultName = Exclude<ActionName, 'type' | 'call'>
 
@@ -34,7 +36,7 @@ export const FAULT_EXAMPLES: Readonly<Record<FaultName, string>> = {
   interrupt: 'interrupt S',
 }
 
-const FAULTS = Object.keys(FAULT_EXAMPLES) as FaultName[]
+export const FAULTS = Object.keys(FAULT_EXAMPLES) as FaultName[]
 
 export const faultWord = (action: FaultName): string => FAULT_EXAMPLES[action].replace(/ .*/, '')
 
@@ -45,6 +47,24 @@ const FAULTS_BY_WORD = new Map<string, FaultName>([
 
 export const faultNamed = (word: string): FaultName | undefined =>
   FAULTS_BY_WORD.get(word.toLowerCase())
+
+/** It needs no run. A test compares it with what the runners accept. */
+export function hasFault({ protocol, hosts, programs = {} }: RunSetup, action: FaultName): boolean {
+  if (ACTION_TABLE[action].needsProtocol) return !!protocol
+  if (actsOn(action, 'disk')) return !protocol && hosts.some(({ disks }) => disks?.length)
+  if (action === 'destroy') return !protocol && Object.keys(programs).length > 0
+  if (protocol) return action !== 'slow' && action !== 'pin'
+  return !['slow', 'pause', 'halt'].includes(action) || hosts.some(({ station }) => !station)
+}
+
+/** What is wrong with a refused line that says when it acts, such as `crash C after YES`. */
+export function orderProblem(line: string): string | undefined {
+  const [, word] = /(?:^|\s)(after|before(?!\s+it\s+sends)|when|once)\s+\S/i.exec(line) ?? []
+  return (
+    word &&
+    `instead of “${word}”, put a wait on the line above, as in “wait until S sends REPLY” or “wait 20 ms”`
+  )
+}
 
 export const HEADINGS = ['title', 'system', 'set', 'compare'] as const
 

@@ -8,10 +8,12 @@ import type { Act, Phrase } from './parsed-text.ts'
 const ORDINAL = `(${ORDINALS.join('|')}|[1-9]\\d*(?:st|nd|rd|th))`
 const ORDINAL_FIRST = new RegExp(`^(the\\s+)?${ORDINAL}\\s+(?!(?:from|to)\\s)`)
 const ORDINAL_WITHIN = new RegExp(`\\sthe\\s+${ORDINAL}(?=\\s)`, 'i')
+const ORDINAL_LAST = new RegExp(`\\s((?:for\\s+)?(?:the|a))\\s+${ORDINAL}\\s+(time)$`)
 const PARTY = /\s(from|to)\s+(\p{L}[\p{L}\d_-]*(?: \d+)?)$/u
 
 function readPhrase(reader: LineReader): Phrase {
-  const first = reader.take(ORDINAL_FIRST, 'keyword', 'keyword')?.[2]
+  const first = (reader.take(ORDINAL_LAST, 'keyword', 'keyword', 'keyword') ??
+    reader.take(ORDINAL_FIRST, 'keyword', 'keyword'))?.[2]
   if (!first) reader.take(/^(the)\s/, 'keyword')
   const within = first ? null : ORDINAL_WITHIN.exec(reader.rest)
   const ordinal = (first ?? within?.[1] ?? 'first').toLowerCase()

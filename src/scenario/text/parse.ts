@@ -2,7 +2,7 @@
 import { ACTION_TABLE } from '../../simulation/trace/actions.ts'
 import { parseNames } from '../../simulation/trace/machine-names.ts'
 import { LIMITS } from '../document/limits.ts'
-import { faultNamed, HEADINGS } from './keywords.ts'
+import { faultNamed, HEADINGS, orderProblem } from './keywords.ts'
 import { LineReader, readDuration, TIME_UNIT } from './line-reader.ts'
 import { readAct } from './parse-act.ts'
 import {
@@ -89,8 +89,9 @@ function readStep(reader: LineReader, { isShell, names, headings }: Context): St
   if (when !== undefined && isMeanwhile) return 'a line has either a time or “meanwhile”'
   if (!reader.rest) return 'this line is incomplete; add a machine and an operation, or a fault'
   const isUntilInstant = /^wait\s+until\s+[\d.]/i.test(reader.rest)
+  const { rest } = reader
   const act = readAct(reader, isMachine())
-  if (typeof act === 'string') return act
+  if (typeof act === 'string') return orderProblem(rest) ?? act
   if (isUntilInstant && act.kind === 'wait')
     return { start: act.ns, isSetup, act: { ...act, ns: 0 } }
   return { start: start as Step['start'], isSetup, act }

@@ -8,6 +8,8 @@ export interface ResolvedLine {
   readonly made: readonly number[]
   /** Present if its message or event does not occur: a sentence that names those that do. */
   readonly missing?: string | undefined
+  /** Its message or event is missing only because it has happened before the line above. */
+  readonly isPast?: true | undefined
 }
 
 export interface ResolvedRun {

@@ -15,9 +15,19 @@ export function isTextFile(name: string, text: string, lessons: readonly string[
 }
 
 /** Null if the `system` line names one of the lessons that have a Sandbox, or if there is no such line. */
-export function systemProblem(text: string, sandboxes: readonly string[]): TextProblem | null {
+export function systemProblem(
+  text: string,
+  lessons: readonly { readonly id: string; readonly hasSandbox?: boolean }[],
+): TextProblem | null {
   const { system } = parseText(text)
-  if (!system || sandboxes.includes(system.text.toLowerCase())) return null
-  const hint = nearest(system.text, sandboxes) || `; the systems are ${sandboxes.join(', ')}`
-  return problemAt(system.line.number, `there is no system “${system.text}” with a Sandbox${hint}`)
+  const lesson = lessons.find(({ id }) => id === system?.text.toLowerCase())
+  if (!system || lesson?.hasSandbox) return null
+  const sandboxes = lessons.flatMap(({ id, hasSandbox }) => (hasSandbox ? id : []))
+  const all = `; the systems are ${sandboxes.join(', ')}`
+  return problemAt(
+    system.line.number,
+    lesson
+      ? `the lesson “${lesson.id}” has no Sandbox, so a scenario cannot use it${all}`
+      : `there is no system “${system.text}”${nearest(system.text, sandboxes) || all}`,
+  )
 }

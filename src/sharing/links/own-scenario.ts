@@ -39,7 +39,12 @@ const storedRun = objectOf({
   horizonNs: v.exactOptional(wholeNumber(0, LIMITS.horizonNs)),
   do: list(text(300), ITEMS_MAX),
   lines: list(
-    objectOf({ ns: whole, made: list(whole, ITEMS_MAX), missing: v.exactOptional(text(TEXT_MAX)) }),
+    objectOf({
+      ns: whole,
+      made: list(whole, ITEMS_MAX),
+      missing: v.exactOptional(text(TEXT_MAX)),
+      isPast: v.exactOptional(v.literal(true)),
+    }),
     ITEMS_MAX,
   ),
   endNs: whole,

@@ -6,6 +6,7 @@ import {
   actionResults,
   DONE,
   LATER,
+  missingResult,
 } from '../../../analysis/sandbox/action-results.ts'
 import type { Step } from '../../../scenario/text/parsed-text.ts'
 import type { ResolvedRun } from '../../../scenario/text/resolved-text.ts'
@@ -24,8 +25,8 @@ export function lineResults(
   const results = actionResults(run, model)
   return (cursor = { time: endNs, ordinal: -1 }) => {
     const instant = { prefix: model.trace.prefix(cursor), isSettled: cursor.time >= endNs }
-    return lines.map(({ ns, made: [index = -1], missing }, i): ActionResult => {
-      if (missing) return { state: 'unconfirmed', words: 'does not occur', note: missing }
+    return lines.map(({ ns, made: [index = -1], missing, isPast }, i): ActionResult => {
+      if (missing) return { ...missingResult(isPast), note: missing }
       const action = run.inputs.interventions[index]
       const isRelease = steps[i]?.act.kind === 'release'
       if (action && !isRelease) return results.get(action)?.(instant) ?? LATER

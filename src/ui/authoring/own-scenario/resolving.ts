@@ -31,10 +31,7 @@ export async function resolveInPage(
   const id = system?.text.toLowerCase() ?? shown?.document.id
   if (id === undefined)
     return { ok: false, problems: [problemAt(1, 'a line such as “system lost-reply” is missing')] }
-  const problem = systemProblem(
-    text,
-    SANDBOXES.map((each) => each.id),
-  )
+  const problem = systemProblem(text, gallery)
   if (problem) return { ok: false, problems: [problem] }
   const present = id === shown?.document.id ? shown : undefined
   const document = await Promise.resolve(present?.document ?? findScenario(id)).catch(

@@ -87,6 +87,13 @@ test('a wrong line keeps the picture and the other results, and is stored', asyn
   expect(reloaded.text()).toBe(wrong)
 })
 
+test('a line whose event has happened earlier says so, also in its link', async () => {
+  const tab = await editorOf(`${LOST}wait until S receives LOOKUP`)
+  const reloaded = editorTab()
+  await reloaded.follow(linkOf(tab.state()))
+  expect(reloaded.results().at(-1)).toEqual([6, expect.stringMatching(/happened earlier$/)])
+})
+
 test('pointing writes a line as one Undo, and keeps a line that is unfinished', async () => {
   const tab = await editorOf(LOST)
   await tab.edit(`${LOST}wait unt`)

@@ -1,7 +1,8 @@
-/** The kinds of line, with this system's operations. Each is a button that begins such a line. */
+/** The kinds of line, with this system's operations and faults. Each is a button that begins such a line. */
 import type { ReactElement } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { machineNamer } from '../../../analysis/lesson/work.ts'
+import { faultNamed, hasFault } from '../../../scenario/text/keywords.ts'
 import { usualCall } from '../../../simulation/trace/calls.ts'
 import { lessonModelOf } from '../../drawing/picture/load-model.ts'
 import type { AppState } from '../../store/app-state.ts'
@@ -27,7 +28,23 @@ function operationLines(state: AppState): string[] {
 type Kind = readonly [name: string, lines: readonly string[], explanation?: string]
 
 const KINDS: readonly Kind[] = [
-  ['Machines', ['crash ', 'restart ', 'isolate ', 'heal', 'timeout ']],
+  [
+    'Machines',
+    [
+      'crash ',
+      'restart ',
+      'isolate ',
+      'heal',
+      'pause ',
+      'slow ',
+      'timeout ',
+      'jump ',
+      'drift ',
+      'fail ',
+      'replace ',
+      'tear ',
+    ],
+  ],
   [
     'Messages',
     ['drop ', 'duplicate ', 'delay ', 'hold ', 'release '],
@@ -44,7 +61,15 @@ const KINDS: readonly Kind[] = [
 export function LineGuide({ onAdd }: { readonly onAdd: (words: string) => void }): ReactElement {
   const operations = useApp(useShallow(operationLines))
   const isShell = useApp((s) => s.mode.kind === 'shell')
-  const kinds: Kind[] = [[isShell ? 'Commands' : 'Operations', operations], ...KINDS]
+  const setup = useApp((s) => shownState(s).run?.setup)
+  const isOffered = (line: string): boolean => {
+    const fault = faultNamed(line.trim())
+    return !fault || (!!setup && hasFault(setup, fault))
+  }
+  const offered = KINDS.map(
+    ([name, lines, ...rest]): Kind => [name, lines.filter(isOffered), ...rest],
+  )
+  const kinds: Kind[] = [[isShell ? 'Commands' : 'Operations', operations], ...offered]
   return (
     <dl className="line-guide">
       {kinds.map(([name, lines, explanation]) => (

@@ -2,7 +2,12 @@
 
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { machineNamer } from '../../../analysis/lesson/work.ts'
-import { type ActionResult, DONE, LATER } from '../../../analysis/sandbox/action-results.ts'
+import {
+  type ActionResult,
+  DONE,
+  LATER,
+  missingResult,
+} from '../../../analysis/sandbox/action-results.ts'
 import { actionWords } from '../../../analysis/sandbox/event-lines.ts'
 import { withoutMarks } from '../../../analysis/wording/marks.ts'
 import { isCall } from '../../../simulation/trace/calls.ts'
@@ -81,8 +86,6 @@ export function listedOf(
 export const nameOfRow = ({ terminal, label }: Listed): string =>
   terminal ? `${terminal}: ${label}` : label.replace(/^((meanwhile|setup)\s+)+/i, '')
 
-const MISSING: ActionResult = { state: 'unconfirmed', words: 'does not occur' }
-
 /** Undefined for an action whose run is still being simulated. */
 export function resultOfRow(
   { actions: [first], line, press }: Listed,
@@ -91,5 +94,5 @@ export function resultOfRow(
 ): ActionResult | undefined {
   if (press && !line) return press
   if (first) return results.get(first)
-  return hasBegun ? (line?.isMissing ? MISSING : DONE) : LATER
+  return hasBegun ? (line?.isMissing ? missingResult(line.isPast) : DONE) : LATER
 }

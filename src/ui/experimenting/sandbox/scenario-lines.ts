@@ -26,6 +26,7 @@ export interface ShownLine {
   readonly isWait: boolean
   /** Its message or event does not occur. */
   readonly isMissing: boolean
+  readonly isPast?: true | undefined
 }
 
 const NO_LINES: readonly ShownLine[] = []
@@ -44,7 +45,7 @@ const linesIn = cached(({ text, main }: ResolvedScenario) => {
       return interventions[index]
     })
     return steps.flatMap(({ line, caption, act }, i) => {
-      const { ns = 0, made = [], missing } = main.lines[i] ?? {}
+      const { ns = 0, made = [], missing, isPast } = main.lines[i] ?? {}
       const actions = made.flatMap((index) => present[index] ?? [])
       if (actions.length < made.length) return []
       const isWait = act.kind === 'wait' || act.kind === 'until'
@@ -57,6 +58,7 @@ const linesIn = cached(({ text, main }: ResolvedScenario) => {
         time: isWait ? waitEnd(main.lines, i) : ns,
         actions: act.kind === 'release' ? [] : actions,
         isMissing: missing !== undefined,
+        isPast,
       }
     })
   })
