@@ -1,4 +1,4 @@
-// Ten diagrams that a lecturer wrote from the screen alone.
+// Ten diagrams that a lecturer wrote from the screen alone, and two of them again in primary-backup.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { resolvedText } from '../../testing/runs/resolved-text.ts'
@@ -15,6 +15,8 @@ test.each([
   ['causal', 'delivered too early', 'causal_order'],
   ['failover', 'v0 (stale)', 'reads-latest'],
   ['inversion', 'v0 (older)', 'linearizable'],
+  ['async-failover', 'x = 0 (stale)', 'one_copy'],
+  ['paused-primary', 'x = 1', 'one_copy'],
 ])('%s shows its harm', async (name, result, check) => {
   const { runs, problems } = await resolvedText(
     readFileSync(`src/testing/fixtures/blackboard/${name}.txt`, 'utf8'),

@@ -24,3 +24,12 @@ test.each([
 test('a lower value that was written later is not stale', async () => {
   expect((await byHand(SPLIT.toSpliced(1, 1))).title).toBe('C2 reads x = 4 from S1')
 })
+
+test.each([
+  ['asynchronous', ['10ms:crash:S1'], 'C2 reads the stale x = 0 from S2'],
+  ['asynchronous', [], 'C2 reads x = 1 from S1'],
+  ['synchronous', ['10ms:crash:S1'], 'C2 reads x = 1 from S2'],
+])('%s replication after a lost FORWARD and %j', async (replication, faults, headline) => {
+  const calls = ['1ms:call:C1:write 1', '1ms:lose:S1/forward.1', ...faults, '100ms:call:C2:read']
+  expect((await byHand(calls, { replication })).title).toContain(headline)
+})

@@ -8,6 +8,8 @@ PLACES = {
 }
 RECENT_MS = 9
 WRITE_STEPS = {"request": "1. WRITE", "forward": "2. FORWARD", "ack": "3. ACK", "reply": "4. OK"}
+if ASYNCHRONOUS:
+    WRITE_STEPS.update({"reply": "3. OK", "ack": "4. ACK"})
 
 
 def role(s):

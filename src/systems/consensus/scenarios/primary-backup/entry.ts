@@ -14,6 +14,7 @@ export const entry: LibraryEntry = {
     'failover',
     'state transfer',
     'passive replication',
+    'asynchronous replication',
     'epoch number',
     'stale read',
   ],
@@ -24,6 +25,7 @@ export const entry: LibraryEntry = {
     mutant('fencing', 'one_copy', { parameters: { fencing: 'off' }, seed: 7157 }),
     mutant('forwarding reads', 'one_copy', { parameters: { reads: 'local' } }),
     mutant('the duplicate filter', 'one_copy', { parameters: { filter: 'off' } }),
+    mutant('waiting for the backup', 'one_copy', { parameters: { replication: 'asynchronous' } }),
     mutant('view changes', 'answered', { parameters: { failover: 'off' } }),
   ],
 }

@@ -303,6 +303,7 @@ export const lesson: Lesson = {
     }),
     outcome('The old primary cannot answer', {
       when: [
+        is('replication', 'synchronous'),
         metricIs('waiting', '>', 0),
         metricIs('last_view', '>', 1),
         { occurs: { kind: 'isolated', where: { machines: '*S1*' } } },

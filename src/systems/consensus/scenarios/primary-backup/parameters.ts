@@ -10,7 +10,7 @@ const rule = (key: string, label: string, description: string): Parameter =>
 export const parameters: readonly Parameter[] = [
   rule(
     'acknowledge',
-    'Wait for acknowledgement',
+    'Keep an unacknowledged view',
     'The view server leaves a view only after its primary has acknowledged it.',
   ),
   rule(
@@ -39,6 +39,12 @@ export const parameters: readonly Parameter[] = [
     description:
       'A client keeps the number of its last request on disk. Otherwise its requests after a restart look like duplicates.',
     values: { off: 'off', on: 'on' },
+    added: [],
+  }),
+  choiceParameter('replication', 'Replication', {
+    description:
+      'The primary answers a write either after its backup’s ACK, or as soon as it has forwarded it. In both cases, it forwards the next request only after that ACK.',
+    values: { synchronous: 'synchronous', asynchronous: 'asynchronous' },
     added: [],
   }),
 ]

@@ -14,6 +14,7 @@ FAILOVER = param("failover", True)
 BY_HAND = param("byHand", False)
 RETRY = param("retry", True)
 SAVE_SERIALS = param("serials", False)
+ASYNCHRONOUS = param("replication", ["synchronous", "asynchronous"]) == "asynchronous"
 RETRY_MS = 20 if RETRY else 3_600_000  # An hour outlasts the run, but a user can fire the timer.
 
 class ViewServer(Node):
@@ -95,8 +96,13 @@ class Server(Node):
         if backup and (op[2] == "write" or FORWARD_READS):
             self.pending = self.pending or op  # one at a time, to keep the order
             self.because(f"forwards the {self.pending[2]} to {backup}",
-                         "the backup must confirm it first")
+                         "the backup needs a copy" if is_answered_early(self.pending)
+                         else "the backup must confirm it first")
             self.send(backup, "forward", number=number, op=self.pending)
+            if op == self.pending and is_answered_early(op):
+                self.because(f"answers before {backup} has confirmed the write",
+                             "this variant replicates asynchronously")
+                self.send(sender, "reply", op=op, result=self.execute(*op))
         else:
             self.because("answers alone", "this variant reads without asking the backup"
                          if backup else "it has no backup")
@@ -120,7 +126,8 @@ class Server(Node):
     def on_ack(self, sender, number, op):
         if number == self.view[0] and op == self.pending:
             self.pending = None
-            self.send(op[0], "reply", op=op, result=self.execute(*op))
+            if not is_answered_early(op):
+                self.send(op[0], "reply", op=op, result=self.execute(*op))
 
     def execute(self, client, serial, kind, value):  # at most once
         if serial > self.replies.get(client, [0])[0] or not FILTER:
@@ -184,6 +191,9 @@ class Client(Node):  # C1 writes 1, 2, 3, … to x, and C2 reads it.
             self.cancel_timer("timeout")
             if self.now() < 300 and not BY_HAND:
                 self.set_timer("call", self.random(100 * self.index))
+
+def is_answered_early(op):
+    return ASYNCHRONOUS and op[2] == "write"
 
 def describe_change(old, new):
     if new[0] != old[0]:

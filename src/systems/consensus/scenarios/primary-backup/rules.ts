@@ -153,7 +153,14 @@ const primary: Rule[] = [
     {
       evidence: [sending('reply')],
       sends: ['OK', 'x = *'],
-      changes: [struck(LOCAL_READS, 'if you have no backup', 'for a **READ** or without a backup')],
+      changes: [
+        struck(LOCAL_READS, 'if you have no backup', 'for a **READ** or without a backup'),
+        struck(
+          is('replication', 'asynchronous'),
+          'after',
+          'a **WRITE** as you forward it, and anything else after',
+        ),
+      ],
     },
   ),
 ]
@@ -260,6 +267,7 @@ export const rules: ProtocolRules = {
     STATE: 'group',
     INSTALLED: 'reply',
     FORWARD: 'group',
+    WRITE: 'request',
     READ: 'request',
     ACK: 'reply',
     REJECT: 'loss',

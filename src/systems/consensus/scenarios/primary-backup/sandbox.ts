@@ -10,6 +10,7 @@ export const byHand: ByHand = {
   reasons: [
     'forwards the',
     'answers alone',
+    'answers before',
     'makes * the primary',
     'does not replace',
     'rejects',
