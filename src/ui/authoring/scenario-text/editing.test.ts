@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { scenarioTab } from '../../../testing/page/scenario-author.ts'
 import { newStorage } from '../../../testing/page/storage.ts'
+import { offersSweep } from '../../experimenting/lab/sweep-entry.ts'
 import { comparedWordsHere } from '../../experimenting/sandbox/scenario-lines.ts'
 import { presentOf } from '../../store/changes/by-hand.ts'
 import { redo } from '../../store/changes/redo.ts'
@@ -293,3 +294,9 @@ test.each([
 ])('two edits of %j are merged', (original, first, second, merged) =>
   expect(mergeLines(original, first, second)).toBe(merged),
 )
+
+test('a text offers no sweep, whose runs would keep this run’s instants', async () => {
+  const { state } = await editorOf(`${HEAD}A add 5\n`)
+  const shown = { ...state(), inputs: { ...state().inputs, horizonNs: 0 } }
+  expect([offersSweep(shown), offersSweep({ ...shown, ownScenario: null })]).toEqual([false, true])
+})

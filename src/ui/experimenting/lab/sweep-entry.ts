@@ -26,8 +26,9 @@ export function appendSecondLine(
 export const canSweep = ({ document, inputs, base, embed, presenting }: AppState): boolean =>
   !(base || embed || presenting || inputs?.horizonNs) && !!document?.switches.length
 
-/** The lab knows only the library's scenarios. */
-export const offersSweep = (state: AppState): boolean => !state.authored && canSweep(state)
+/** The lab knows only the library's scenarios. It would keep this run's instants, which a text's lines do not. */
+export const offersSweep = (state: AppState): boolean =>
+  !state.authored && state.ownScenario?.text === undefined && canSweep(state)
 
 /** The sweep has the run's values, faults and seed, so its points lie on the card's curve. `rival` is the run of the card's second curve. */
 export function sweepQuery(
