@@ -7,6 +7,7 @@ import { namedInputs, runOfStep } from '../../scenario/document/story/pictures.t
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { sweepResults } from '../../testing/case-sweep/results.ts'
 import { textOf } from '../../ui/experimenting/what-if/case-words.ts'
+import { resolveText } from '../text/resolve.ts'
 import { faultMapOf, outcomeOf, runWith, tryPoint } from './fault-map.ts'
 import {
   instantsNote,
@@ -216,7 +217,10 @@ test('crashes that leave the same machines waiting share one window, which names
   expect(
     blocked.map(({ heading, windows }) => [heading, windows.map(({ toNs }) => toNs / 1e6)]),
   ).toEqual([
-    ['P1 cannot enter without a GRANT from S; P3 and P2 also wait, or similar', [3, 13, 23]],
+    [
+      'P1 cannot enter without a GRANT from S; P3 and P2 also wait, or one of 2 other outcomes',
+      [3, 13, 23],
+    ],
   ])
   expect(blocked[0].windows.map((window) => textOf(blocked[0], window))).toEqual([
     'P1 cannot enter without a GRANT from S; P3 and P2 also wait.',
@@ -350,6 +354,16 @@ test('failures share a line only if they have one cause', async () => {
   const lines = linesOf([], { points: map.points, outcomes, expected: null, failure: null })
   expect(lines.map(({ heading }) => heading).sort()).toEqual([
     '“echo 90 > s” fails on W2: no quorum',
-    '“group join g P1 P2” fails on W1: P1 does not answer, or similar',
+    '“group join g P1 P2” fails on W1: P1 does not answer, or one other outcome',
   ])
+})
+
+test('a line in whose windows different transactions abort names each', async () => {
+  const document = libraryDocument('two-phase-commit')
+  const text = `system two-phase-commit\nset participants=2\nC begin T\nC write T a 5\nC write T b 7
+C commit T\ndrop the first YES\nC begin U\nC read U a\nC read U b\nC commit U`
+  const { inputs, endNs } = (await resolveText(document, text)).resolved.main
+  const map = await faultMapOf(document, inputs, 'crash', undefined, endNs)
+  const lines = linesOf([], await progressOf(map, 'P1'))
+  expect(lines.map(({ heading }) => heading)).toContain('T aborts, or U aborts')
 })

@@ -23,7 +23,7 @@ export interface MapLine {
   /** While faults are being tried, a new line may still come before this one, so its number is not shown. */
   readonly isProvisional: boolean
   readonly key: string
-  /** The case's situation, or else the sentence of its first window. */
+  /** The case's situation, or else the sentences of its windows. */
   readonly heading: string
   /** The word on its bands: the case's own, or else that of the result. */
   readonly label: string
@@ -73,9 +73,20 @@ export const instantsNote = (lines: readonly MapLine[]): string =>
 
 const lineKey = ({ outcome: { result, kind } }: MapWindow): string => `${result} ${kind}`
 
+const OR = ', or '
+
+/** A longer heading would take more than three rows of the list. */
+const HEADING_MAX = 100
+
+/** It is true of every window: it gives as many of their sentences as fit, and counts the rest. */
 function headingOf(windows: readonly MapWindow[]): string {
-  const [first = '', ...others] = windows.map(({ outcome }) => sentenceOf(outcome))
-  return others.every((each) => each === first) ? first : `${first}, or similar`
+  const all = [...new Set(windows.map(({ outcome }) => sentenceOf(outcome)))]
+  const told = all.filter((_, i) => i === 0 || all.slice(0, i + 1).join(OR).length <= HEADING_MAX)
+  const rest = all.length - told.length
+  const others = rest === 1 ? 'one other outcome' : `one of ${rest} other outcomes`
+  return [...told, ...(rest > 0 ? [others] : [])]
+    .join(OR)
+    .replace(/, or (The|No|All|Every) /g, (words) => words.toLowerCase())
 }
 
 /** One case has several lines if its windows differ in their results. Each then says where it begins, as in “A, after its request, from 102 ms”. */
