@@ -73,7 +73,9 @@ function stepOfRow(
   // A fault has no result but what follows from it.
   const isFault = !row.actions.some((each) => isTyped(each) || isCall(each)) && fate === 'done'
   const isShell = hasTyped(state)
-  const nothing = `No ${isShell ? 'command' : 'operation'} has ended because of it so far.`
+  // A command of the same instant has not waited before it, but may have ended because of it.
+  const isAlone = rows.every((each) => each === row || each.time !== row.time)
+  const nothing = isShell && isAlone ? 'No command has ended because of it so far.' : ''
   const ofFault = isLast ? nothing : 'The next action is at the same instant.'
   const own = isFault ? (others.length > 0 ? '' : ofFault) : result
   const captions = [row, ...silent].map(({ line }) => literal(line?.caption ?? ''))
