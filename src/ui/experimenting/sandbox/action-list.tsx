@@ -25,7 +25,7 @@ import { ActionForm } from './action-form.tsx'
 import { resultsHere } from './action-results.ts'
 import { ActionRow, buttonsOf } from './action-row.tsx'
 import { allOf, ListHeader } from './folding-column.tsx'
-import { type Listed, labelOf, listedPress, resultOfRow } from './listed-actions.ts'
+import { type Listed, labelOf, listedPress, otherWordsOf, resultOfRow } from './listed-actions.ts'
 import { useListed } from './listed-here.ts'
 import { rowsHere, runHere } from './press-rows.ts'
 import { comparedWordsHere } from './scenario-lines.ts'
@@ -82,7 +82,7 @@ function AllRows(): ReactElement | null {
       key={i}
       row={row}
       result={resultOfRow(row, results, i <= begun)}
-      compared={row.line && compared[row.line.step]}
+      compared={otherWordsOf(row, resultOfRow(row, results, i <= begun), compared)}
       hasTime={hasTime}
       isChosen={i === chosen}
       isCurrent={i === current}

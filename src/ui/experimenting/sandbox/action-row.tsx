@@ -23,7 +23,7 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
 interface Props {
   readonly row: Listed
   readonly result: ActionResult | undefined
-  /** Its result in the second run. */
+  /** Its result in the second run, if that is another. */
   readonly compared?: string | undefined
   readonly hasTime?: boolean
   readonly isChosen?: boolean
@@ -63,6 +63,7 @@ export const ActionRow = memo(function ActionRow(props: Props): ReactElement {
         )}
       </th>
       <td className="action-result">
+        {compared ? <span data-outcome="run">Run 1: </span> : null}
         {outcomes.map((each, n) => (
           <span key={each.words} data-outcome={each.state}>
             {each.words}
@@ -77,9 +78,7 @@ export const ActionRow = memo(function ActionRow(props: Props): ReactElement {
           <Bold text={reason} />
         </td>
       ))}
-      {compared && compared !== result?.words ? (
-        <td className="action-note">Run 2: {compared}</td>
-      ) : null}
+      {compared ? <td className="action-note">Run 2: {compared}</td> : null}
     </tr>
   )
 })

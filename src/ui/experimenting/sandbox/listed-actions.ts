@@ -86,6 +86,16 @@ export function listedOf(
 export const nameOfRow = ({ terminal, label }: Listed): string =>
   terminal ? `${terminal}: ${label}` : label.replace(/^((meanwhile|setup)\s+)+/i, '')
 
+/** A line's result in the second run, if that is another. Both are then labelled. */
+export function otherWordsOf(
+  { line }: Listed,
+  result: ActionResult | undefined,
+  compared: readonly string[],
+): string | undefined {
+  const words = line && compared[line.step]
+  return words && words !== result?.words ? words : undefined
+}
+
 /** Undefined for an action whose run is still being simulated. */
 export function resultOfRow(
   { actions: [first], line, press }: Listed,
