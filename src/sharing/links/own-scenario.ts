@@ -50,13 +50,19 @@ const storedRun = objectOf({
   endNs: whole,
 })
 
+const storedWords = { title: text(LIMITS.titleCharacters, 0), instructions: text(TEXT_MAX, 0) }
+
 const stored = objectOf({
   id: v.exactOptional(kebab),
-  title: text(LIMITS.titleCharacters, 0),
-  instructions: text(TEXT_MAX, 0),
+  ...storedWords,
   text: v.exactOptional(pieces),
   resolved: v.exactOptional(
-    objectOf({ text: pieces, main: storedRun, compared: v.exactOptional(storedRun) }),
+    objectOf({
+      text: pieces,
+      words: v.exactOptional(objectOf(storedWords)),
+      main: storedRun,
+      compared: v.exactOptional(storedRun),
+    }),
   ),
 })
 
@@ -77,6 +83,7 @@ export function writeScenario({ text: written, resolved, ...words }: OwnScenario
     ...(resolved && {
       resolved: {
         text: piecesOf(resolved.text),
+        ...(resolved.words && { words: resolved.words }),
         main: writeRun(resolved.main),
         ...(resolved.compared && { compared: writeRun(resolved.compared) }),
       },
@@ -92,6 +99,7 @@ export function readScenario(raw: object): OwnScenario {
     ...(resolved && {
       resolved: {
         text: resolved.text.join(''),
+        ...(resolved.words && { words: resolved.words }),
         main: readRun(resolved.main),
         ...(resolved.compared && { compared: readRun(resolved.compared) }),
       },
@@ -99,9 +107,11 @@ export function readScenario(raw: object): OwnScenario {
   }
 }
 
-/** Its text is the last that had a run, and so has neither comments nor unfinished lines. */
+/** Its text is the last that had a run, and so has neither comments nor unfinished lines. Its title is that text's too. */
 export function scenarioForStudents({ id, text: written, ...own }: OwnScenario): OwnScenario {
-  return own.resolved ? { ...own, text: own.resolved.text } : own
+  if (!own.resolved) return own
+  const { words, ...resolved } = own.resolved
+  return { ...own, ...words, text: resolved.text, resolved }
 }
 
 export function withStudentsScenario(link: LinkState): LinkState {

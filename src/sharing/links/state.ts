@@ -87,6 +87,8 @@ export interface OwnScenario {
 export interface ResolvedScenario extends ResolvedText {
   /** The last text that had a run, without its comments. Students get this one. */
   readonly text: string
+  /** Those of that text, while the typed one is ahead and has others. */
+  readonly words?: Pick<OwnScenario, 'title' | 'instructions'>
 }
 
 /** A run that shows a rule being followed, the harm without the rule, or the same faults with it. */

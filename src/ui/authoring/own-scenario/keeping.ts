@@ -20,7 +20,7 @@ import { linkToStore, SCENARIOS, storedScenario } from './stored-scenarios.ts'
 import { versions } from './versions.ts'
 
 const TOO_LARGE =
-  'This edit is not kept in the browser, because no link can hold it. Save the scenario as a file, under Share.'
+  'This edit is not kept in the browser, because no link can hold it. Use Save your own copy under Share.'
 
 function noteOpening(store: StoreApi<Store>, own: OwnScenario, link: string): void {
   const shown = storedScenario(own, link)

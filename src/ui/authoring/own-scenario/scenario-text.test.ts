@@ -1,5 +1,10 @@
 // A scenario's title and instruction are lines of its text.
 import { expect, test } from 'vitest'
+import {
+  readScenario,
+  scenarioForStudents,
+  writeScenario,
+} from '../../../sharing/links/own-scenario.ts'
 import { reworded, withText, withWords } from './scenario-text.ts'
 
 test.each([
@@ -16,15 +21,28 @@ test.each([
   expect(withWords(text, words)).toBe(expected)
 })
 
-test('students get the last text that had a run, with the latest title', () => {
-  const resolution = { main: { inputs: { interventions: [] }, lines: [], endNs: 0 } }
+test('students get the last text that had a run, with that text’s title', () => {
+  const resolution = {
+    main: {
+      inputs: { scenario: 'x', revision: 1, parameters: {}, seed: 1, interventions: [] },
+      lines: [],
+      endNs: 0,
+    },
+  }
   const own = withText({ title: '', instructions: '' }, 'system x # a\ncaption Look.', resolution)
   expect(own).toMatchObject({ title: '', instructions: 'Look.' })
   const ahead = reworded(withText(own, `${own.text}\ndro`), { title: 'A title ' })
   expect(ahead).toMatchObject({
     title: 'A title ',
     text: 'title A title\nsystem x # a\ncaption Look.\ndro',
-    resolved: { text: 'title A title\nsystem x\ncaption Look.' },
+  })
+  expect(scenarioForStudents(readScenario(writeScenario(ahead)))).toMatchObject({
+    title: '',
+    text: 'system x\ncaption Look.',
+  })
+  expect(scenarioForStudents(reworded(own, { title: 'New' }))).toMatchObject({
+    title: 'New',
+    text: 'title New\nsystem x\ncaption Look.',
   })
   expect(withText(ahead, ahead.text, resolution).title).toBe('A title ')
 })

@@ -1,8 +1,10 @@
 /** Gives a scenario another text, or other words in its text. The title and the instruction always follow from the text. */
+import { runsShell } from '../../../scenario/document/by-hand.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { TEXT_MAX } from '../../../scenario/document/loading/plain.ts'
 import { parseText, withoutComments } from '../../../scenario/text/parse.ts'
 import type { ResolvedText } from '../../../scenario/text/resolved-text.ts'
-import type { OwnScenario } from '../../../sharing/links/state.ts'
+import type { OwnScenario, ResolvedScenario } from '../../../sharing/links/state.ts'
 import { isFromTerminal } from '../../../simulation/trace/run-inputs.ts'
 import { asVersionOf } from '../../store/own-scenario.ts'
 
@@ -10,6 +12,11 @@ export type Words = Pick<OwnScenario, 'title' | 'instructions'>
 
 export const isTypedSession = ({ main }: ResolvedText): boolean =>
   main.inputs.interventions.some(isFromTerminal)
+
+/** A comment or a title changes no run. */
+export const hasRun = (document: ScenarioDocument, { text = '', resolved }: OwnScenario): boolean =>
+  withoutComments(text, runsShell(document)) === resolved?.text &&
+  parseText(text, runsShell(document)).problems.length === 0
 
 /** The full-width sign stands for a `#` that would begin a comment. */
 const linesOf = (keyword: string, words: string): string[] =>
@@ -50,6 +57,18 @@ export function withWords(text: string, words: Partial<Words>): string {
   return rows.flat().join('\n')
 }
 
+/** New words belong to the last run only if every other line is still that run's. Otherwise it keeps its own. */
+function afterNewWords(own: Words, resolved: ResolvedScenario, text: string): ResolvedScenario {
+  const { words = { title: own.title, instructions: own.instructions }, ...runs } = resolved
+  const isShell = isTypedSession(resolved)
+  const bare = withoutComments(text, isShell)
+  const [now, then] = [bare, resolved.text].map((each) =>
+    withWords(each, { title: '', instructions: '' }),
+  )
+  const isSame = now === then && parseText(text, isShell).problems.length === 0
+  return isSame ? { ...runs, text: bare } : { ...runs, words }
+}
+
 /**
  * The same scenario with another text. Without `resolution`, the text is ahead of the run, as it is while a line is wrong or
  * unfinished. Students then get the last text that had a run.
@@ -64,7 +83,7 @@ export function withText(own: OwnScenario, text: string, resolution?: ResolvedTe
         ...(resolution.compared && { compared: resolution.compared }),
       }
     : own.resolved && hasNewWords
-      ? { ...own.resolved, text: withWords(own.resolved.text, words) }
+      ? afterNewWords(own, own.resolved, text)
       : own.resolved
   return asVersionOf(own, { ...own, ...words, text, ...(resolved && { resolved }) })
 }

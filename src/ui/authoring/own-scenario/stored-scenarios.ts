@@ -36,7 +36,7 @@ function withTitle(link: string, title: string): string {
 
 export const SCENARIOS = new BrowserStore<StoredScenario>({
   noun: 'scenario',
-  advice: 'To be safe, save it as a file under Share.',
+  advice: 'To be safe, use Save your own copy under Share.',
   key: SCENARIO_KEYS.stored,
   unsavedKey: SCENARIO_KEYS.unsaved,
   read: (stored) => (isLecture(stored) ? stored : null),

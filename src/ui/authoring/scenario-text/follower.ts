@@ -4,11 +4,9 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { cached } from '../../../base/cached.ts'
-import { runsShell } from '../../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { runKey } from '../../../scenario/document/story/pictures.ts'
 import { withValues } from '../../../scenario/text/edit.ts'
-import { parseText, withoutComments } from '../../../scenario/text/parse.ts'
 import type { TextProblem } from '../../../scenario/text/parsed-text.ts'
 import type { ResolvedRun } from '../../../scenario/text/resolved-text.ts'
 import type { OwnScenario } from '../../../sharing/links/state.ts'
@@ -22,7 +20,7 @@ import { openingOf } from '../../store/own-scenario.ts'
 import { resolvedRunHere } from '../../store/resolved-run.ts'
 import { isReady, whenReady } from '../../store/runs/when-ready.ts'
 import { resolveInPage } from '../own-scenario/resolving.ts'
-import { withText, withWords } from '../own-scenario/scenario-text.ts'
+import { hasRun, withText, withWords } from '../own-scenario/scenario-text.ts'
 import { showResolved } from '../own-scenario/showing.ts'
 import { showWritten } from './show-written.ts'
 
@@ -31,11 +29,6 @@ interface Verdict {
   readonly text?: string | undefined
   readonly problems: readonly TextProblem[]
 }
-
-/** A comment or a title changes no run. */
-export const hasRun = (document: ScenarioDocument, { text = '', resolved }: OwnScenario): boolean =>
-  withoutComments(text, runsShell(document)) === resolved?.text &&
-  parseText(text, runsShell(document)).problems.length === 0
 
 /** The last text of each run, with its comments. */
 const wholeTexts = new WeakMap<ResolvedRun, string>()

@@ -13,7 +13,7 @@ import { showsCode } from '../../store/scenario.ts'
 
 export const TextColumn = part(() => import('./text-column.tsx').then((its) => its.TextColumn))
 
-function withEditing(
+export function withEditing(
   store: StoreApi<Store>,
   work: (editing: typeof import('./editing.ts')) => void,
 ): void {

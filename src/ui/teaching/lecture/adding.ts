@@ -20,6 +20,7 @@ import { newId } from '../../store/new-id.ts'
 import { shownTitle } from '../../store/own-scenario.ts'
 import { drawnTimeline } from '../../store/pictures/timeline-zoom.ts'
 import { forLecture } from '../share/from-start.ts'
+import { hasUnrunText, whyUnrun } from '../share/unrun-text.ts'
 import { stepsOfActions } from './action-steps.ts'
 import { recordEdit } from './edit-history.ts'
 import { editLecture, openOwnLecture, receiveLecture, TOO_MANY_PARTS, tryEdit } from './editing.ts'
@@ -151,9 +152,14 @@ async function partsOnScreen(state: Store): Promise<LectureContents | string> {
   return { title: '', lessons: runsOfRows(rows).map(partOfRun) }
 }
 
+async function refuseUnrun(store: StoreApi<Store>): Promise<void> {
+  store.getState().notify({ sentence: `Nothing was added. ${await whyUnrun(store)}` })
+}
+
 /** Adds the lesson on screen, or the user's run, to the lecture that was edited last. */
 export async function addToCurrentLecture(store: StoreApi<Store>): Promise<void> {
   const state = store.getState()
+  if (hasUnrunText(state)) return refuseUnrun(store)
   const added = await partsOnScreen(state)
   const sentence =
     typeof added === 'string' ? added : await openWith(store, currentLecture(), added)
@@ -202,6 +208,7 @@ function isLinkToRun({ document, inputs }: Store, { page, opening, part }: Row):
 /** Adds the pages of the explanation or the actions on screen, in place of a link to its run. Outside a lecture they become a new one, without the lesson. */
 export async function addAllPages(store: StoreApi<Store>): Promise<void> {
   const state = store.getState()
+  if (hasUnrunText(state)) return refuseUnrun(store)
   const steps = allSteps(state)
   const rows = await (state.lecture ? readRows(state.lecture) : rowsOfSteps(state, steps))
   const here = rowHere(state, rows)
@@ -218,6 +225,7 @@ export async function addAllPages(store: StoreApi<Store>): Promise<void> {
 /** Inserts the page on screen after the selected row. */
 export async function addWhatIsOnScreen(store: StoreApi<Store>): Promise<void> {
   const state = store.getState()
+  if (hasUnrunText(state)) return refuseUnrun(store)
   const here = rowHere(state, await readRows(outlineHere(state)))
   if (isOwnStepHere(state))
     return addSteps(store, [stepOnScreen(state, drawnTimeline.get(store)?.range)], here)

@@ -45,7 +45,7 @@ function savedScenario(state: AppState): AppState['document'] {
   return hasWork ? withSession(document, inputs) : document
 }
 
-function scenarioText(state: AppState): string {
+export function scenarioText(state: AppState): string {
   const saved = savedScenario(state)
   const indented = JSON.stringify(saved, null, 2)
   // Indentation must not push the file over the loader's limit.

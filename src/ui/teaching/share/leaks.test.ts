@@ -19,7 +19,7 @@ import { openResolved } from '../../authoring/own-scenario/showing.ts'
 import { SCENARIOS, storedLink } from '../../authoring/own-scenario/stored-scenarios.ts'
 import { entryLinksOf } from '../../store/links/entry-links.ts'
 import { linkOf } from '../../store/links/link.ts'
-import { addAllPages, addToCurrentLecture, addWhatIsOnScreen } from '../lecture/adding.ts'
+import { addAllPages, addLinks, addToCurrentLecture } from '../lecture/adding.ts'
 import { lectureText } from '../lecture/lecture-file.ts'
 import { changeStep } from '../lecture/own-steps.ts'
 import { rewordRow } from '../lecture/rewording.ts'
@@ -153,8 +153,8 @@ test.each([
     `title T\nsystem ${id}\n${line}\ncaption C\n`,
   )
   await expectNoLeak({ tab })
-  // The outline of a scenario has it as a link, which the lecture then keeps.
-  await tab.finish(addWhatIsOnScreen(tab.store))
+  // Its picture cannot be added while a line is unfinished, but a pasted link can, and the lecture keeps that whole.
+  await tab.finish(addLinks(tab.store, [linkOf(tab.state())]))
   expect(marksIn(lectureText(storedLectures()[0]))).toHaveLength(5)
   await expectNoLeak({ tab })
   await tab.jump((await tab.rows())[0])

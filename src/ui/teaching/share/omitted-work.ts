@@ -55,6 +55,8 @@ export function omittedFromPages(state: AppState): string {
 
 /** Empty if the scenario's file leaves nothing out. */
 export function omittedFromFile(state: AppState): string {
+  if (state.ownScenario?.text !== state.ownScenario?.resolved?.text)
+    return 'The scenario’s file and its text are for students, and omit your comments. Save your own copy, below, keeps them.'
   if (editedLessonHere(state))
     return 'The scenario’s file does not contain the lecture’s edits. The link does.'
   return placeOfValues(state) === 'elsewhere' && !workOnScreen(state)

@@ -1,4 +1,4 @@
-/** The teacher's copy in Share: a link, and for a lecture or a scenario's text a file, that hold everything. */
+/** The teacher's copy in Share: a link, and for a lecture or a scenario a file, that hold everything. */
 
 import type { ReactElement } from 'react'
 import { decodeLink } from '../../../sharing/links/link.ts'
@@ -6,7 +6,7 @@ import { download } from '../../drawing/controls/download.ts'
 import { useAppStore } from '../../store/context.ts'
 import { saveLecture } from '../lecture/lecture-file.ts'
 import { CopyField } from './copy-field.tsx'
-import { fileStem, textFile } from './files.ts'
+import { fileStem, scenarioText, textFile } from './files.ts'
 import { SaveButton } from './save-button.tsx'
 
 interface Props {
@@ -19,11 +19,12 @@ export function OwnCopy({ page, link }: Props): ReactElement {
   const state = useAppStore().getState()
   const { lecture, ownScenario } = state
   const saveText = (): string => {
-    const name = `${fileStem(state)}-own-copy.txt`
-    download(name, textFile(ownScenario?.text ?? ''))
+    const text = ownScenario?.text
+    const name = `${fileStem(state)}-own-copy.${text === undefined ? 'json' : 'txt'}`
+    download(name, textFile(text ?? scenarioText(state)))
     return name
   }
-  const save = lecture ? () => saveLecture(lecture) : ownScenario?.text !== undefined && saveText
+  const save = lecture ? () => saveLecture(lecture) : ownScenario && saveText
   return (
     <details className="drawer share-exports">
       <summary>Your own copy, not for students</summary>

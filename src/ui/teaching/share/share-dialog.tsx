@@ -31,6 +31,7 @@ import { emptySessionLink, isSession, replayLink } from './session-link.ts'
 import { type LinkStart, StartChoice } from './start-choice.tsx'
 import { forStudents, isPrivatePage, linkOnScreen, studentsLecture } from './students-work.ts'
 import { UnreadyPages } from './unready-pages.tsx'
+import { hasUnrunText, useWhyUnrun } from './unrun-text.ts'
 import '../../drawing/controls/fields.css'
 import './share.css'
 
@@ -121,13 +122,16 @@ export function linkContents(state: AppState, isFromStart: boolean, isPage: bool
   return `${problem}${contents}${state.lecture ? ` It also holds the lecture. ${LATER_EDITS}` : ''}`
 }
 
-/** `ownLink` is the teacher's copy, or null if students get the same. */
+/** `ownLink` is the teacher's copy, or null if students get the same. A scenario's author is sent to it, and so always has it. */
 function privatePartsOf(state: AppState): { ownLink: string | null; hasNotes: boolean } {
   // A scenario's id is of no use in another browser.
   const here = linkOnScreen(state)
   const own = here && encodeLink(withoutScenarioId(here))
   const [plain, noted] = [false, true].map((hasNotes) => sharedLink(state, false, { hasNotes }))
-  return { ownLink: own === plain ? null : own, hasNotes: noted !== plain }
+  return {
+    ownLink: own === plain && !state.ownScenario?.id ? null : own,
+    hasNotes: noted !== plain,
+  }
 }
 
 /** A teacher who has made a scenario, previewed a lesson to its end, or edited a lecture, wants students to begin it. */
@@ -139,7 +143,24 @@ function usualStart(state: AppState): LinkStart {
     : 'instant'
 }
 
-export function ShareDialog(): ReactElement {
+/** The author's own copy holds the text as it is typed, and so is still offered. */
+function UnrunDialog(): ReactElement {
+  const { ownLink } = privatePartsOf(useAppStore().getState())
+  const page = pageAddress(location.href, parseBase(readPreference('public-address') ?? ''))
+  return (
+    <Dialog title="This scenario cannot be shared or exported yet" wide>
+      <p className="share-warning" role="status">
+        {useWhyUnrun()}
+      </p>
+      {ownLink === null ? null : <OwnCopy page={page} link={ownLink} />}
+    </Dialog>
+  )
+}
+
+export const ShareDialog = (): ReactElement =>
+  useApp(hasUnrunText) ? <UnrunDialog /> : <LinkDialog />
+
+function LinkDialog(): ReactElement {
   const { getState } = useAppStore()
   const document = useApp((s) => s.document)
   const ownScenario = useApp((s) => s.ownScenario)
