@@ -5,6 +5,7 @@ import { pageUser } from '../../../testing/page/page-user.ts'
 import { resolved } from '../../../testing/page/scenario-author.ts'
 import { emptyBrowser } from '../../../testing/page/teacher-walk.ts'
 import { ActionList } from '../../experimenting/sandbox/action-list.tsx'
+import { OperationsPanel } from '../../experimenting/sandbox/operations-panel.tsx'
 import { advanceClock } from '../../store/playback/sandbox-clock.ts'
 import { stepsOfActions } from '../../teaching/lecture/action-steps.ts'
 import {
@@ -72,6 +73,7 @@ test('a student’s caption and list label the results of both runs', async () =
   }
   expect(text(ReplayCaption)).toContain('A get → Run 1: 110; Run 2: 105')
   expect(text(ActionList)).toMatch(/A get\s+Run 1: 110.*Run 2: 105/s)
+  expect(text(OperationsPanel)).toMatch(/Violated in run 1, holds in run 2.*Events of Run 1/s)
 })
 
 test('the page of a fault has no filler, which may be false', async () => {

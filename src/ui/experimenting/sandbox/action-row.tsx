@@ -74,6 +74,7 @@ export const ActionRow = memo(function ActionRow(props: Props): ReactElement {
       {result?.note ? <td className="action-note">{result.note}</td> : null}
       {press?.reasons.map((reason) => (
         <td key={reason} className="deciding-reason">
+          {compared ? 'Run 1: ' : null}
           {press.laterReasons.includes(reason) ? 'Later, ' : null}
           <Bold text={reason} />
         </td>

@@ -82,11 +82,12 @@ export function LatestEvents({ most = 4 }: { readonly most?: number }): ReactEle
   const shown = lines
     .slice(first, happened)
     .flatMap((line, i) => (isTold(line) ? [] : { line, place: first + i }))
+  const isCompared = useApp((s) => s.other !== null)
   if (happened === 0) return null
   return (
     <section className="sandbox-events" aria-label="Events">
       <ListHeader
-        title="Events"
+        title={isCompared ? 'Events of Run 1' : 'Events'}
         all={allOf(happened, 'event')}
         showsAll={showsAll}
         onToggle={() => setShowsAll(!showsAll)}

@@ -20,8 +20,10 @@ export function LatestReason(): ReactElement | null {
   const reason = useApp(latestReason)
   // A class cannot scroll, so a reason that would be cut off folds away.
   const isPresented = useApp((s) => s.presenting)
+  const isCompared = useApp((s) => s.other !== null)
   return reason ? (
     <p className="latest-reason" data-fold={isPresented ? 'event 1' : undefined}>
+      {isCompared ? 'Run 1: ' : null}
       <Bold text={reason} />
     </p>
   ) : null

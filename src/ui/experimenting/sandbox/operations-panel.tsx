@@ -14,6 +14,7 @@ import {
 } from '../../authoring/own-scenario/replay-parts.tsx'
 import { EditAsText } from '../../authoring/scenario-text/parts.tsx'
 import { useIsNarrow } from '../../drawing/controls/use-narrow.ts'
+import { InvariantList } from '../../lesson/story/invariant-list.tsx'
 import { allSuggestions } from '../../lesson/story/suggestions.tsx'
 import type { AppState } from '../../store/app-state.ts'
 import { useApp } from '../../store/context.ts'
@@ -99,6 +100,7 @@ function ScenarioPanel(): ReactElement {
   // A replay pauses by itself, and Next goes on.
   const note = useApp((s) => (isReplay && isPaused(s) && s.refused === null ? '' : clockNote(s)))
   const isPresented = useApp((s) => s.presenting)
+  const isCompared = useApp((s) => s.other !== null)
   return (
     <>
       {isReplay ? null : <PressButtons />}
@@ -108,7 +110,7 @@ function ScenarioPanel(): ReactElement {
       <ReplayCaption />
       <FoldingColumn className="scenario-results">
         <Prompt />
-        <Violations />
+        {isCompared ? <InvariantList failedOnly /> : <Violations />}
         <DeadEndAdvice />
         {isPresented ? null : <LatestEvents most={2} />}
         {isPresented ? null : <Keeping />}
