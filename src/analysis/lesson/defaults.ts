@@ -255,7 +255,9 @@ export function addDefaults(lesson: Lesson, draft: Draft): void {
   const { omitted } = draft
   const shown = addMessages(lesson, draft)
   if (!lesson.setup.protocol)
-    lesson.work((work) => addSharedReasons(lesson, work, (packet) => defaultStyle(packet).label))
+    lesson.work((work) =>
+      addSharedReasons(lesson, work, (packet) => styleOf(defaultStyle(packet)).label),
+    )
   for (const record of lesson.recentRecords('received'))
     lesson.taken(record, record.entity, record.receiver)
   if (omitted.has('housekeeping')) lesson.work((work) => markHousekeeping(lesson, work))

@@ -11,6 +11,7 @@ import type { Trace } from '../../simulation/trace/trace.ts'
 import type { SystemLevels } from '../inside/level.ts'
 import type { DeclaredBar, Phase } from './declared-bar.ts'
 import type { Chip, FigureSource, Tone } from './figure.ts'
+import type { MessageFields } from './message-fields.ts'
 import type { Item, Phrases } from './model.ts'
 import type { ProcessGroup } from './process-groups.ts'
 import type { WorkDescription } from './work.ts'
@@ -82,8 +83,9 @@ export interface Arrival<Place> {
   readonly process?: EntityId
 }
 
-export interface MessageStyle {
-  readonly label: string
+export interface MessageStyle extends Partial<MessageFields> {
+  /** By default it is derived from the fields. */
+  readonly label?: string
   readonly tone?: Tone
   /** Where a packet ends, if a gateway carries it on. */
   readonly arrivals?: readonly Arrival<Where>[]

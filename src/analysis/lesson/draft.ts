@@ -19,6 +19,7 @@ import type {
   Where,
 } from './description.ts'
 import type { FigureSource, Tone } from './figure.ts'
+import { labelOf } from './message-fields.ts'
 import type { Group, Item, Phrases, RowState, Section, Status } from './model.ts'
 import { packetsOf } from './packets.ts'
 import type { ProcessGroup } from './process-groups.ts'
@@ -31,6 +32,7 @@ type Placed<T> = T & { readonly where: Where }
 
 export interface DraftItem extends SummaryStyle {
   readonly type: Item['type']
+  readonly label: string
   readonly at: RecordIndex
   readonly end?: RecordIndex
   readonly where: Where
@@ -73,8 +75,11 @@ export class Draft {
 
 const indexOf = (when: When): RecordIndex => (typeof when === 'number' ? when : when.index)
 
-export const styleOf = (style: string | MessageStyle): MessageStyle =>
-  typeof style === 'string' ? { label: style } : style
+/** A text alone is the message's name. */
+export function styleOf(given: string | MessageStyle): MessageStyle & { readonly label: string } {
+  const style = typeof given === 'string' ? { name: given } : given
+  return { ...style, label: style.label ?? labelOf({ name: '', ...style }) }
+}
 
 export const messageOf = (
   sent: When,

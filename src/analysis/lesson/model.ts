@@ -7,6 +7,7 @@ import type { SystemLevels } from '../inside/level.ts'
 import type { DeclaredBar } from './declared-bar.ts'
 import type { Arrival, GroupOptions, LessonRun, MessageStyle, Stage } from './description.ts'
 import type { Chip, FigureSource, Tone } from './figure.ts'
+import type { MessageFields } from './message-fields.ts'
 import type { ProcessGroup } from './process-groups.ts'
 import type { Intervals, Timed } from './sorted.ts'
 
@@ -84,8 +85,8 @@ export interface Group extends GroupOptions {
   readonly membership?: readonly (Timed & { readonly hosts: readonly EntityId[] })[]
 }
 
-/** A message, a mark or a span. */
-export interface Item extends Timed, OfPower {
+/** A message, a mark or a span. Only a message has a name and the other fields. */
+export interface Item extends Timed, OfPower, Partial<MessageFields> {
   readonly type: 'message' | 'mark' | 'span'
   /** NONE if it never ends. */
   readonly end: RecordIndex

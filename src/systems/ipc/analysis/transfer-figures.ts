@@ -84,10 +84,10 @@ export function addStagesFigure(lesson: Lesson, styles: ReadonlyMap<EntityId, Me
   const add = (row: string, index: number, frame: EntityId): void => {
     const [style, end] = [styles.get(frame), trace.closeOf(index)]
     if (!style || end === NONE) return
-    const number = /^#(\d+)/.exec(style.label)?.[1]
+    const number = /^#(\d+)/.exec(style.label ?? '')?.[1]
     const [from, to] = [trace.time(index), trace.time(end)]
     const tone = number ? 'request' : 'reply'
-    bars.push({ index, row, from, to, label: number ?? '', name: style.label, tone })
+    bars.push({ index, row, from, to, label: number ?? '', name: style.label ?? '', tone })
   }
   // A copy belongs to the next packet that leaves or enters its machine.
   const senders = new Map(lesson.packets.map(({ entity, from }) => [entity, from]))
@@ -110,7 +110,7 @@ export function addStagesFigure(lesson: Lesson, styles: ReadonlyMap<EntityId, Me
   const drops = new Set<string>()
   for (const { index, time, entity, receiver } of lesson.records('overrun')) {
     const row = `${hostName(trace, receiver)} drops`
-    const label = styles.get(entity)?.label.replace('#', '') ?? ''
+    const label = styles.get(entity)?.label?.replace('#', '') ?? ''
     drops.add(row)
     bars.push({ index, row, from: time, to: time, label, tone: 'loss' })
   }

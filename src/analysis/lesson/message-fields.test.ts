@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import { labelForms, labelOf, parseLabel } from './message-fields.ts'
+
+test.each([
+  [{ name: 'PREPARE' }, ['PREPARE']],
+  [{ name: 'READ', subject: 'Makefile' }, ['READ Makefile', 'READ']],
+  [{ name: 'READ', subject: 'a.c', version: 2 }, ['READ a.c v2', 'READ a.c', 'READ']],
+  [{ name: 'COMMIT', transaction: 'T1' }, ['COMMIT T1', 'COMMIT']],
+  [{ name: 'SEND', value: 'add 100' }, ['SEND add 100', 'add 100']],
+  [{ name: 'ADD', value: '5', note: ' (#1)' }, ['ADD 5 (#1)', 'ADD 5', '5']],
+  [{ name: 'WRITE', subject: 'savings', value: '90' }, ['WRITE savings = 90', 'WRITE 90', '90']],
+  [{ name: '', subject: 'savings', value: '0' }, ['savings = 0', '0']],
+  [{ name: '', subject: 'savings', version: 0 }, ['savings v0', 'v0']],
+])('%j has the forms %j', (fields, forms) => {
+  expect(labelForms({ ...fields, label: labelOf(fields) })).toEqual(forms)
+})
+
+test.each([
+  ['DATA #2 A1', 'DATA'],
+  ['DATA(3)', 'DATA'],
+  ['WHO HAS? x', 'WHO HAS?'],
+  ['P2A(ballot=1)', 'P2A'],
+  ['ping(1)', 'ping'],
+  ['x = 1', 'x = 1'],
+])('the label %s of a user’s code has the name %s', (label, name) => {
+  expect(parseLabel(label)).toMatchObject({ name, label })
+})

@@ -1,0 +1,53 @@
+/** What a message says, as data. Its label and the label's short forms are derived here, and nothing takes them apart again. */
+
+export interface MessageFields {
+  /** What kind of message it is, such as `READ`. A reply that only carries a value may have ''. */
+  readonly name: string
+  /** What it is about, such as a file. */
+  readonly subject?: string | undefined
+  /** What it carries, such as `90` or `add 100`. Every short form keeps it. */
+  readonly value?: string | undefined
+  /** The version of its subject. */
+  readonly version?: number | undefined
+  readonly transaction?: string | undefined
+  /** What ends the label, with its own space or punctuation, such as ` (#2)` or `: absent`. */
+  readonly note?: string | undefined
+}
+
+/** A message, a mark or a bar. Only a message has fields. */
+type Labelled = Partial<MessageFields> & { readonly label: string }
+
+/** `READ savings`, `WRITE savings = 90`, `savings v2`, `COMMIT T1`, `ADD 100 (#1)`. */
+export function labelOf(fields: MessageFields): string {
+  const { name, subject, value, version, transaction, note = '' } = fields
+  const about = [subject, value].filter(Boolean).join(' = ')
+  const words = [name, about, version === undefined ? '' : `v${version}`, transaction]
+  return words.filter(Boolean).join(' ') + note
+}
+
+/** What the messages of one kind share. A mark or a bar has only its label. */
+export const nameOf = ({ name, label }: Labelled): string => name ?? label
+
+/**
+ * The label, and then ever shorter forms of it. `WRITE savings = 90` becomes `WRITE 90` and then `90`, whereas
+ * `READ savings` becomes `READ`.
+ */
+export function labelForms(message: Labelled): string[] {
+  const { label, name = label, subject, value, version, transaction } = message
+  const shorter: MessageFields[] = [
+    { name, subject, value, version, transaction },
+    { name, subject, value },
+    { name, value },
+    { name: '', value },
+  ]
+  // Without a name or a value, only the version says anything about the subject.
+  const forms = (name || value ? shorter : [{ name, version }]).map(labelOf)
+  return [...new Set([label, ...forms.filter((form) => form && form.length < label.length)])]
+}
+
+/** A user's code writes its own labels, so only their custom can tell the name: `DATA #2 A1` and `DATA(3)` are both `DATA`. */
+export function parseLabel(label: string): MessageFields & Labelled {
+  const [, name = label] =
+    /^([A-Z][A-Z?_ -]*[A-Z?])[ (]/.exec(label) ?? /^([^(]+)\(.*\)$/s.exec(label) ?? []
+  return { name, label }
+}
