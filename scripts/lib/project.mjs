@@ -96,7 +96,7 @@ export async function bundle(
   entry,
   folders,
   plugins = [],
-  { isWorker = false, hasSourceMap = true, sources = /\.(ts|json|py|txt)$/ } = {},
+  { isWorker = false, hasSourceMap = true, sources = /\.(tsx?|json|py|txt|css)$/ } = {},
 ) {
   generateRegistry()
   const stamp = stampOf(folders, sources, [entry])

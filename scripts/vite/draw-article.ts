@@ -1,7 +1,7 @@
 /** Makes the markup of a page of text, for the build and for the installed package. */
 import type { ReactElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
-import tokens from '../../src/ui/drawing/theme/tokens.css?raw'
+import { lightValue } from '../../src/ui/drawing/theme/light-values.ts'
 import { compact } from './compact-svg.ts'
 
 // The store asks for these parts of a browser. Node has a navigator only from version 21.
@@ -17,12 +17,9 @@ const forReaderView = (markup: string): string =>
     .replaceAll('<g aria-hidden="true"', '<g')
     .replace(/ width="[^"]*" height="[^"]*"(?= viewBox=)/g, '')
 
-/** Without the style sheet, every shape of a picture would be black. Each token falls back to the light theme, which is the first. */
-function withFallbacks(markup: string): string {
-  const declared = [...tokens.matchAll(/(--[\w-]+):\s+([^;]+);/g)]
-  const values = new Map(declared.reverse().map(([, name, value]) => [name, value]))
-  return markup.replace(/="var\((--[\w-]+)\)"/g, (_, name) => `="var(${name},${values.get(name)})"`)
-}
+/** Without the style sheet, every shape of a picture would be black. */
+const withFallbacks = (markup: string): string =>
+  markup.replace(/="var\(--([\w-]+)\)"/g, (_, name) => `="var(--${name},${lightValue(name)})"`)
 
 export const articleOf = (page: ReactElement): string =>
   withFallbacks(forReaderView(compact(renderToStaticMarkup(page))))

@@ -22,6 +22,7 @@ export async function main(argv: readonly string[], program = 'sim'): Promise<nu
     if (wantsHelp(argv)) return printed({ text: helpText(program), status: 0 })
     if (command === 'list') return list(rest)
     if (command === 'run') return printed(await run(rest))
+    if (command === 'draw') return printed(await (await import('./draw.ts')).draw(rest))
     if (command === 'check') return printed(await check(rest))
     if (command === 'what-if') return printed(await whatIf(rest))
     if (command === 'rules') return printed(await rules(rest))
@@ -33,7 +34,7 @@ export async function main(argv: readonly string[], program = 'sim'): Promise<nu
     if (command === 'mark') return printed(await (await import('./mark.ts')).mark(rest))
     const strange = command === undefined ? 'Name a command' : `There is no command “${command}”`
     throw new BadInput(
-      `${strange}: list, run, check, what-if, rules, practice, cuts, lab, sweep or mark. Use --help for usage.`,
+      `${strange}: list, run, draw, check, what-if, rules, practice, cuts, lab, sweep or mark. Use --help for usage.`,
     )
   } catch (error) {
     return reportError(error, program)

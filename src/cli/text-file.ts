@@ -14,7 +14,7 @@ import type { RunInputs } from '../simulation/trace/run-inputs.ts'
 
 export class TextFile {
   readonly document: ScenarioDocument
-  private readonly text: string
+  readonly text: string
   private memory: TextMemory | undefined
 
   private constructor(document: ScenarioDocument, text: string) {

@@ -17,11 +17,14 @@ export const MARK_USAGE =
   'sim mark FILE... --challenge TEACHER_LINK [--name-column C]... [--id-column C] [--link-column C] [--layout L] [--encoding E] [--attempt last|first|best] [--workers N] [--json] [--gradescope [--points N]]'
 export const RUN_USAGE =
   'sim run <scenario | --link URL | --file F [--goal TARGET] [--var NAME=value]…> [--seed N] [--set key=value]… [--at TIME:ACTION:TARGET]… [--type TIME:HOST:LINE]… [--challenge ID] [--derived] [--explain] [--pcap FILE] [--dissector FILE] [--trace FILE] [--json]'
+export const DRAW_USAGE =
+  'sim draw <--file F | --link URL> [--out FILE.svg] [--machines] [--seed N] [--set key=value]…'
 export const SERVE_USAGE = 'one-machine [serve] [--host ADDRESS] [--port N]'
 
 const USAGES = [
   LIST_USAGE,
   RUN_USAGE,
+  DRAW_USAGE,
   CHECK_USAGE,
   WHAT_IF_USAGE,
   RULES_USAGE,

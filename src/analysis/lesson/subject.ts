@@ -48,6 +48,8 @@ interface PageChoices {
   readonly hasTabsBelow?: boolean
   /** The figures are state diagrams, which share the history's place. */
   readonly showsStates?: boolean
+  /** The picture is a scenario's saved figure, which has no playhead, controls or hints. */
+  readonly isSaved?: boolean
 }
 
 /** Everything that decides what a picture draws of its run. */

@@ -286,6 +286,10 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
     ],
     packages: ['node:*', 'serve-static', 'compression', '@exodus/bytes/*'],
   },
+  'cli/draw': {
+    imports: [...runner, 'cli', 'many-runs/what-if', 'ui/teaching/share/figure'],
+    packages: ['node:*', 'react-dom/server'],
+  },
   ...layer(['ui/drawing'], data),
   ...layer(['ui/store'], [...data, ...workerClients, 'ui/drawing']),
   ...layer(FEATURES, page.imports),

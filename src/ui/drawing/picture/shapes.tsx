@@ -6,9 +6,15 @@ import { isolateDirection } from '../../../base/text-direction.ts'
 import type { Shape, Sketch } from './sketch.ts'
 import { FONT, MONO } from './text.ts'
 
-const colour = (token: string | undefined): string => (token ? `var(--${token})` : 'none')
+const themed = (token: string): string => `var(--${token})`
 
-function element(shape: Shape, key: number | string, event?: number): ReactElement {
+export function shapeElement(
+  shape: Shape,
+  key: number | string,
+  event?: number,
+  colourOf = themed,
+): ReactElement {
+  const colour = (token: string | undefined): string => (token ? colourOf(token) : 'none')
   const className = shape.id === undefined ? undefined : 'moving'
   if (shape.type === 'text') {
     const { at, text, full, size, bold, anchor, ink = 'ink' } = shape
@@ -71,7 +77,7 @@ function elements(
     const shape = withTypeUpTo(given, largestType)
     const last = known.get(key)
     if (last && dequal(last[0], shape)) return last[1]
-    const made = element(shape, key, events?.get(given)?.record)
+    const made = shapeElement(shape, key, events?.get(given)?.record)
     known.set(key, [shape, made])
     return made
   }

@@ -26,7 +26,7 @@ export function drawName(
 ): void {
   const x = MARGIN + (type === 'track' ? 0 : INDENT)
   const room = left - 10 - x
-  if (fold)
+  if (fold && !moment.show.isSaved)
     sketch.path(`M${MARGIN} ${y}${fold.isOpen ? 'm0 -3h10l-5 7' : 'm1 -5v10l7 -5'}Z`, {
       fill: 'ink-2',
     })

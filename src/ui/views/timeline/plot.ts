@@ -225,7 +225,12 @@ export function drawElasticAxis(
   }
 }
 
-export function drawPlayhead({ layers, range, x }: Plot, top: number, bottom: number): void {
+export function drawPlayhead(
+  { layers, range, x, moment }: Plot,
+  top: number,
+  bottom: number,
+): void {
+  if (moment.show.isSaved) return
   layers.during({ at: 0, end: NONE }, (sketch, { time }) => {
     if (time >= range.from && time <= range.to)
       sketch.line([x(time), top + AXIS_HEIGHT - 8], [x(time), bottom], { stroke: 'ink', weight: 2 })

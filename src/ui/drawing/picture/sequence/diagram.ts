@@ -220,7 +220,7 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
     record < (frame.scroll?.from ?? 0) ? grid.left : xOfChange(record)
   drawPhases(sketch, moment, begun, xOfPhase, [grid.left + (axis ? 8 : 0), playhead])
   const [sides, nameSides] = drawPartitions(sketch, moment, layout, xOfChange)
-  if (frame.until >= moment.prefix) drawPlayhead(sketch, frame)
+  if (frame.until >= moment.prefix && !moment.show.isSaved) drawPlayhead(sketch, frame)
   if (axis) {
     drawTimeAxis(sketch, axis, grid)
     const elapsed = timeText(axis, Math.max(0, moment.time - axis.from))

@@ -1,0 +1,61 @@
+/** Finds the size at which a figure has room for its whole story. */
+
+import { sum } from '../../../../base/arithmetic.ts'
+import { DIAGRAM_CHROME } from '../../../drawing/picture/machines-room.ts'
+import type { PictureRun } from '../../../drawing/picture/moment.ts'
+import { TITLE } from '../../../drawing/picture/panels.ts'
+import { type Panel, type Size, sceneOf } from '../../../drawing/picture/scene.ts'
+import { Sketch } from '../../../drawing/picture/sketch.ts'
+
+export interface Figure extends Size {
+  readonly title: string
+  readonly panels: readonly Panel[]
+}
+
+const HEADING = 44
+const LANE_HEIGHT = 80
+const MACHINES_HEIGHT = 260
+const WIDTHS = [760, 900, 1080, 1300, 1560, 1900, 2400, 3000, 4000, 6000, 9000]
+/** Every lane has room in a picture of this size. */
+const TRIAL = { width: 1300, height: 900 }
+
+const isWhole = ({ sketch }: Panel): boolean =>
+  !sketch.isPartial &&
+  sketch.problems.length === 0 &&
+  !sketch.targets.some(({ type }) => type === 'scroll')
+
+function heightOf(runs: readonly PictureRun[]): number {
+  const panels = sceneOf(runs, undefined, { ...TRIAL, height: runs.length * TRIAL.height })
+  const lanes = Math.max(
+    2,
+    ...panels.map(({ sketch }) => sketch.lanes.length || sketch.rows.length),
+  )
+  return sum(
+    runs.map(
+      ({ title, step }) =>
+        (title ? TITLE : 0) +
+        (step?.show?.cards ? MACHINES_HEIGHT : 0) +
+        DIAGRAM_CHROME +
+        lanes * LANE_HEIGHT,
+    ),
+  )
+}
+
+function withHeading(title: string, { width, height }: Size, panels: readonly Panel[]): Figure {
+  if (!title) return { title, width, height, panels }
+  const sketch = new Sketch(width, HEADING)
+  sketch.text([12, HEADING / 2], title, { size: 22, bold: true, room: width - 24 })
+  const heading = { name: '', comparedRun: 1, x: 0, y: 0, scale: 1, sketch } as const
+  const below = panels.map((panel) => ({ ...panel, y: panel.y + HEADING }))
+  return { title, width, height: height + HEADING, panels: [heading, ...below] }
+}
+
+export function fittedFigure(title: string, runs: readonly PictureRun[]): Figure {
+  const height = heightOf(runs)
+  let [width, panels] = [0, [] as Panel[]]
+  for (width of WIDTHS) {
+    panels = sceneOf(runs, undefined, { width, height })
+    if (panels.every(isWhole)) break
+  }
+  return withHeading(title, { width, height }, panels)
+}
