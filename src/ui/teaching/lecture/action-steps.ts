@@ -10,8 +10,14 @@ import { isCall } from '../../../simulation/trace/calls.ts'
 import { isTyped } from '../../../simulation/trace/run-inputs.ts'
 import { lessonModelOf } from '../../drawing/picture/load-model.ts'
 import { type ActionResult, resultsHere } from '../../experimenting/sandbox/action-results.ts'
-import { type Listed, nameOfRow, resultOfRow } from '../../experimenting/sandbox/listed-actions.ts'
+import {
+  type Listed,
+  nameOfRow,
+  otherWordsOf,
+  resultOfRow,
+} from '../../experimenting/sandbox/listed-actions.ts'
 import { listedHere } from '../../experimenting/sandbox/listed-here.ts'
+import { comparedWordsHere } from '../../experimenting/sandbox/scenario-lines.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { hasTyped } from '../../store/changes/faults.ts'
 import { replayEndNs, restAfterNs, startOfReplay } from '../../store/modes/replay.ts'
@@ -68,8 +74,15 @@ function stepOfRow(
   const ended = waiting
     .filter((each) => after(each)?.state !== 'waiting')
     .map((each) => literal(`“${headingOfRow(model, each)}” ends: ${after(each)?.words}.`))
-  const others = isLast ? [...ended, ...decisionsBetween(model, row.time, restNs)] : []
-  const result = `${fate === 'waiting' ? 'So far' : 'Result'}: **${literal(words)}**.`
+  const compared = comparedWordsHere({ ...state, cursor: { time: restNs, ordinal: -1 } })
+  const run = compared.length > 0 ? 'Run 1: ' : ''
+  const others = (isLast ? [...ended, ...decisionsBetween(model, row.time, restNs)] : []).map(
+    (sentence) => run + sentence,
+  )
+  const other = otherWordsOf(row, after(row), compared)
+  const result = other
+    ? `${run}**${literal(words)}**; Run 2: **${literal(other)}**.`
+    : `${fate === 'waiting' ? 'So far' : 'Result'}: **${literal(words)}**.`
   // A fault has no result but what follows from it.
   const isFault = !row.actions.some((each) => isTyped(each) || isCall(each)) && fate === 'done'
   const isShell = hasTyped(state)
@@ -84,7 +97,7 @@ function stepOfRow(
     // A diagram begins with the request on which a fault falls.
     from: isShell ? row.time : (waiting.at(-1) ?? row).time,
     title: shortened(headingOfRow(model, row)),
-    text: captionOf([...captions, own, note ? `It ${note}.` : '', ...others]),
+    text: captionOf([...captions, own, note ? `${run}It ${note}.` : '', ...others]),
     ...chartOf(state),
   }
 }

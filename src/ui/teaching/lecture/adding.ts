@@ -127,8 +127,11 @@ export const addsAllPages = (state: Store): boolean =>
   !demonstrationHere(state) &&
   state.mode.kind !== 'watch'
 
+/** A lecture’s pages draw only the first run of a comparison, so they tell only of that. */
 const allSteps = (state: Store): AnnotatedStep[] =>
-  canCopyExplanation(state) ? stepsOfExplanation(state) : stepsOfActions(state)
+  canCopyExplanation(state)
+    ? stepsOfExplanation(state)
+    : stepsOfActions({ ...state, comparison: null })
 
 /** The link on screen as parts. It has all the own steps of its lesson, so those that the lecture hides stay skipped. */
 async function partsOfScreensLink(state: Store): Promise<LectureContents | string> {

@@ -12,6 +12,7 @@ import { resolvedRunHere } from '../../store/resolved-run.ts'
 import { isAssessed } from '../../store/scenario.ts'
 import { iframeCode } from './addresses.ts'
 import { CopyField } from './copy-field.tsx'
+import { hasFigure } from './figure-row.tsx'
 import { FILES, failedToLoad, fileStem } from './files.ts'
 import { omittedFromFile, omittedFromPages } from './omitted-work.ts'
 import { PagesRow } from './pages-row.tsx'
@@ -59,11 +60,13 @@ export function Exports({ page, url, disclosure, isOpen }: Props): ReactElement 
   return (
     <details className="drawer share-exports" open={isOpen}>
       <summary>Export or embed</summary>
-      <div className="row">
-        <h3>Picture</h3>
-        {button('Save as SVG', save('svg'))}
-        {button('Save as PNG', save('png'))}
-      </div>
+      {hasFigure(getState()) ? null : (
+        <div className="row">
+          <h3>Picture</h3>
+          {button('Save as SVG', save('svg'))}
+          {button('Save as PNG', save('png'))}
+        </div>
+      )}
       <p className="share-warning">{omittedFromPages(getState())}</p>
       <PagesRow page={page} disclosure={disclosure} tasks={tasks} />
       <p className="share-warning">{omittedFromFile(getState())}</p>

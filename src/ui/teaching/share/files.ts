@@ -15,7 +15,7 @@ export function failedToLoad(): never {
   throw new Error(`${loadFailure('The exporter').sentence} Reload the page.`)
 }
 
-function finishedRun({ run, inputs, refused }: AppState): RunView {
+export function finishedRun({ run, inputs, refused }: AppState): RunView {
   if (run?.summary && run.inputs === inputs) return run
   throw new Error(refused ?? 'The run is still being simulated. Try again when it has finished.')
 }

@@ -14,6 +14,7 @@ import { allFeedback, joinTexts, pageText } from '../../store/story/page-text.ts
 import { questionHere } from '../../store/story/questions.ts'
 import { withCharts } from '../../views/timeline/page-charts.ts'
 import { reachOf } from './addresses.ts'
+import { figureSvg } from './figure/figure-svg.tsx'
 import { HandoutMap } from './handout-map.tsx'
 import { NotesAfter, NotesBefore } from './handout-notes.tsx'
 import { RemainingRules } from './handout-rules.tsx'
@@ -120,7 +121,7 @@ function Step({
   readonly step: HandoutStep
   readonly hasNotes: boolean
 }): ReactElement {
-  const { number, state, answersStep, isAfterLast, showsNote, endsPage } = step
+  const { number, state, answersStep, isAfterLast, showsNote, endsPage, figure } = step
   const question = answersStep === 'elsewhere' ? 'an earlier question' : `step ${answersStep}`
   if (answersStep !== null && !questionHere(state))
     return (
@@ -139,7 +140,9 @@ function Step({
         <Question state={state} />
         {answersStep === null ? <Panel state={state} /> : null}
       </div>
-      {answersStep === null ? (
+      {figure ? (
+        figureSvg(figure)
+      ) : answersStep === null ? (
         <Picture state={state} />
       ) : (
         <p className="handout-gap">

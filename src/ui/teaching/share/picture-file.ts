@@ -1,8 +1,12 @@
-/** The picture on screen as a file that needs no style sheet. */
+/** The picture on screen, or a scenario's figure, as a file that needs no style sheet. */
+import { forXml } from '../../../base/xml-text.ts'
 import { instantsNote, lineText } from '../../../many-runs/what-if/results/window-list.ts'
 import { KIND_QUESTIONS } from '../../experimenting/what-if/kinds.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { isMapping, mapLines, showsMap } from '../../store/changes/what-if.ts'
+import { figureSvg } from './figure/figure-svg.tsx'
+import { figureHere } from './figure-here.ts'
+import { renderOffPage } from './render-off-page.ts'
 import { copyOfScreen } from './screen-copy.ts'
 
 const PNG_SCALE = 2
@@ -30,14 +34,16 @@ export function pictureSvg(state: AppState): Blob {
   return svgFile(picture, document.documentElement)
 }
 
+export async function figureFile(state: AppState, hasMachines: boolean): Promise<Blob> {
+  const title = state.ownScenario?.title.trim() ?? ''
+  const figure = await figureHere(state, { cursor: state.cursor, hasMachines, title })
+  return svgFile(renderOffPage(figureSvg(figure)), document.documentElement)
+}
+
 /** The file has the colours that apply to the element `themed`. */
 export function svgFile(svg: Element, themed: Element): Blob {
   resolveColours(svg, getComputedStyle(themed))
-  // A user's label may hold characters that XML forbids.
-  const text = new XMLSerializer()
-    .serializeToString(svg)
-    .replace(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, ' ')
-  return new Blob([text], { type: 'image/svg+xml' })
+  return new Blob([forXml(new XMLSerializer().serializeToString(svg))], { type: 'image/svg+xml' })
 }
 
 /** Office programs and drawing tools do not know CSS variables. */

@@ -3,7 +3,6 @@
 import { Fragment, type ReactElement } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
-import type { LectureContents } from '../../../sharing/links/lecture.ts'
 import { linkOfPart } from '../../../sharing/links/lecture-pages.ts'
 import type { Disclosure } from '../../../sharing/links/students-steps.ts'
 import type { AppState } from '../../store/app-state.ts'
@@ -19,7 +18,7 @@ import { lessonMaps } from './lesson-maps.ts'
 import { addressInLesson } from './page-link.ts'
 import { studentsLesson } from './students-lesson.ts'
 import { studentsLecture } from './students-work.ts'
-import { type WalkedPart, walkLecture } from './walk-lecture.ts'
+import { type ExportedLecture, type WalkedPart, walkLecture } from './walk-lecture.ts'
 import { type WalkedLesson, walkLesson } from './walk-lesson.ts'
 
 interface Request extends HandoutParts {
@@ -75,7 +74,7 @@ async function ownSection(
 }
 
 async function sectionsOf(
-  lecture: LectureContents,
+  lecture: ExportedLecture,
   request: Request,
   signal: AbortSignal,
 ): Promise<ReactElement[]> {

@@ -19,6 +19,7 @@ import { mainInputs } from '../../store/story/step-runs.ts'
 import { saveStudentsLecture } from '../lecture/lecture-file.ts'
 import { pageAddress, parseBase, type Reach, reachOf } from './addresses.ts'
 import { Exports } from './exports.tsx'
+import { FigureRow, hasFigure } from './figure-row.tsx'
 import { fromStart } from './from-start.ts'
 import { linkToStart } from './lecture-link.ts'
 import { LinkField } from './link-field.tsx'
@@ -234,6 +235,7 @@ function LinkDialog(): ReactElement {
         </div>
         <ShareCode url={url} warning={WARNINGS[reachOf(page)]} />
       </div>
+      {hasFigure(state) ? <FigureRow /> : null}
       {/* In Present, the lecturer has already asked for the exports. */}
       <Exports page={page} url={url} disclosure={disclosure} isOpen={state.presenting} />
       {ownLink === null ? null : <OwnCopy page={page} link={ownLink} />}

@@ -1,4 +1,5 @@
 /** Goes through the parts of a lecture that are not skipped, for a deck or a handout. */
+
 import type { LectureContents, LecturePart } from '../../../sharing/links/lecture.ts'
 import { isSameLesson, linkOfPart } from '../../../sharing/links/lecture-pages.ts'
 import { findScenario } from '../../site/loading/library.ts'
@@ -8,6 +9,7 @@ import { readLink } from '../../store/links/link.ts'
 import { isRound } from '../../store/scenario.ts'
 import { isOwnPage, lessonStarts } from '../../store/story/lecture-part.ts'
 import { questionHere } from '../../store/story/questions.ts'
+import type { Figure } from './figure/fitted-figure.ts'
 import { lessonOpening, type WalkedLesson, walkLesson } from './walk-lesson.ts'
 import '../../store/links/own-document.ts'
 
@@ -20,6 +22,11 @@ export interface WalkedPart {
   readonly isOmitted?: boolean
 }
 
+export interface ExportedLecture extends LectureContents {
+  /** If its pages are a scenario's actions: the figure of the page at this instant. */
+  readonly figureAt?: (ns: number) => Promise<Figure>
+}
+
 export interface Walk {
   readonly hasAnswers: boolean
   readonly signal: AbortSignal
@@ -29,7 +36,7 @@ export interface Walk {
 
 /** Walks all parts of a lesson together, because its steps are numbered through, and one may answer another's question. */
 async function walkParts(
-  lecture: LectureContents,
+  { figureAt, ...lecture }: ExportedLecture,
   parts: readonly LecturePart[],
   { hasAnswers, signal }: Walk,
 ): Promise<WalkedPart[]> {
@@ -45,7 +52,13 @@ async function walkParts(
   for (const part of parts) {
     const inLecture = { ...start, lecture: { ...lecture, index: lecture.lessons.indexOf(part) } }
     const lesson = await walkLesson(inLecture, hasAnswers, signal)
-    const steps = lesson.steps.map((step) => ({ ...step, number: allSteps.length + step.number }))
+    const steps = await Promise.all(
+      lesson.steps.map(async (step) => ({
+        ...step,
+        number: allSteps.length + step.number,
+        figure: await figureAt?.(step.state.cursor.time),
+      })),
+    )
     allSteps.push(...steps)
     const continues = !lessonStarts(lecture.lessons).includes(part)
     const place = { continues, isContinued: part !== parts.at(-1), allSteps }
@@ -78,7 +91,7 @@ function afterQuestions(walked: WalkedPart, asked: readonly Asked[]): WalkedPart
 }
 
 export async function* walkLecture(
-  lecture: LectureContents,
+  lecture: ExportedLecture,
   walk: Walk,
 ): AsyncGenerator<WalkedPart> {
   const shown = lecture.lessons.filter(({ isSkipped }) => !isSkipped)

@@ -22,11 +22,14 @@ import { showAnsweringRun } from '../../store/story/notes.ts'
 import { questionHere } from '../../store/story/questions.ts'
 import { mainInputs, runToPrepare, showStep, showTakeaway } from '../../store/story/step-runs.ts'
 import { occurringSteps, stepOrder } from '../../store/story/steps.ts'
+import type { Figure } from './figure/fitted-figure.ts'
 
 interface WalkedStep {
   readonly number: number
   readonly state: AppState
   readonly answer: AppState | null
+  /** A scenario's page has its saved figure in the picture's place. */
+  readonly figure?: Figure | undefined
 }
 
 export interface WalkedLesson {

@@ -4,7 +4,7 @@ import { withoutMarks } from '../../../../analysis/wording/marks.ts'
 import { count } from '../../../../analysis/wording/numbers.ts'
 import { paragraphsOf } from '../../../../base/marked-text.ts'
 import { slugOf } from '../../../../scenario/document/file-names.ts'
-import type { LectureContents, LecturePart } from '../../../../sharing/links/lecture.ts'
+import type { LecturePart } from '../../../../sharing/links/lecture.ts'
 import { linkOfPart } from '../../../../sharing/links/lecture-pages.ts'
 import type { Disclosure } from '../../../../sharing/links/students-steps.ts'
 import { download } from '../../../drawing/controls/download.ts'
@@ -17,7 +17,7 @@ import { keepsAnswers, omittedPages } from '../handout-steps.ts'
 import { linkToStart } from '../lecture-link.ts'
 import { studentsLesson } from '../students-lesson.ts'
 import { studentsLecture } from '../students-work.ts'
-import { walkLecture } from '../walk-lecture.ts'
+import { type ExportedLecture, walkLecture } from '../walk-lecture.ts'
 import { type WalkedLesson, walkLesson } from '../walk-lesson.ts'
 import type { DeckLecture } from './deck-contents.ts'
 import { lessonSlides } from './lesson-slides.ts'
@@ -94,7 +94,7 @@ const withNote = (slide: Slide, note = ''): Slide => ({
 /** Returns the names of the pages that it has left out. */
 async function addParts(
   deck: Deck,
-  lecture: LectureContents,
+  lecture: ExportedLecture,
   request: DeckRequest,
 ): Promise<string[]> {
   const { page, signal } = request

@@ -27,7 +27,7 @@ import {
   plainParagraph,
   type Slide,
 } from './slide.ts'
-import { drawDiagram } from './slide-picture.tsx'
+import { drawDiagram, drawFigure } from './slide-picture.tsx'
 
 export const captionOf = (state: AppState, text: string | undefined, lead?: string): Paragraph[] =>
   markedParagraphs(filledHere(state, text, lead))
@@ -142,7 +142,8 @@ export function lessonSlides(lesson: WalkedLesson, page: string, hasAnswers = tr
     const url = (content.isTitle ? addressInLesson : addressOfPage)(page, state)
     return [{ ...content, ...(!isWhole && { notes: [] }), url }]
   }
-  const slidesOf = ({ state, answer, answersStep }: HandoutStep): Slide[] => {
+  const slidesOf = ({ state, answer, answersStep, figure }: HandoutStep): Slide[] => {
+    if (figure) return at(state, { ...stepSlide(state), draw: () => drawFigure(figure) })
     if (answersStep === null)
       return [...at(state, stepSlide(state)), ...(answer ? at(answer, answerSlide(answer)) : [])]
     // Its picture could give an earlier answer away, so only its own question stays.

@@ -1,6 +1,8 @@
 /** Lays slides out, and writes them as a PowerPoint file. Lengths are in points. */
+
 import PptxGenJS from 'pptxgenjs'
 import { directionOf } from '../../../../base/text-direction.ts'
+import { forXml } from '../../../../base/xml-text.ts'
 import { decodeLink } from '../../../../sharing/links/link.ts'
 import type { Size } from '../../../drawing/picture/scene.ts'
 import { fitText } from '../../../drawing/picture/text.ts'
@@ -75,9 +77,6 @@ const textOptions = (box: TextBox): PptxGenJS.TextPropsOptions => ({
   color: 'tx1',
   margin: 0,
 })
-
-/** A user's text may hold characters that XML forbids. A line break would divide a paragraph that has been measured whole. */
-const forXml = (text: string): string => text.replace(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, ' ')
 
 /** Titles and captions are placeholders, so that they appear in the outline and follow another design. */
 function masterOf({ name, title, caption }: Layout): PptxGenJS.SlideMasterProps {

@@ -8,6 +8,8 @@ import type { AppState } from '../../../store/app-state.ts'
 import { withCauses } from '../../../store/pictures/experiment-focus.ts'
 import { loadPlotsHere, pictureRuns } from '../../../store/pictures/step-focus.ts'
 import { withCharts } from '../../../views/timeline/page-charts.ts'
+import { figureSvg } from '../figure/figure-svg.tsx'
+import type { Figure } from '../figure/fitted-figure.ts'
 import { svgFile, toPng } from '../picture-file.ts'
 import { renderOffPage } from '../render-off-page.ts'
 import type { SlidePicture } from './slide.ts'
@@ -52,6 +54,9 @@ export async function slidePicture(svg: Element, description: string): Promise<S
   const aspect = Number(svg.getAttribute('width')) / Number(svg.getAttribute('height'))
   return { png: await dataAddress(png), aspect, description }
 }
+
+export const drawFigure = (figure: Figure): Promise<SlidePicture> =>
+  slidePicture(renderOffPage(figureSvg(figure)), plainWords(figure.panels))
 
 function withStillHistory(run: PictureRun, still: NonNullable<History['still']>): PictureRun {
   const { step } = run
