@@ -4,7 +4,7 @@ const COMMAND = 'dist-cli/one-machine.mjs'
 
 /** Builds the command as it is installed, and returns its path. */
 export function builtCommand(): string {
-  const build = `import('./scripts/lib/project.mjs').then((m) => m.buildCommand('${COMMAND}'))`
+  const build = `import('./scripts/lib/command.mjs').then((m) => m.buildCommand('${COMMAND}'))`
   execFileSync(process.execPath, ['-e', build])
   return COMMAND
 }

@@ -1,7 +1,8 @@
 // Builds what the package ships: the app in dist/ and the command in dist-cli/. npm runs this when it packs the
 // project or installs it from git, and also after an install in a checkout, which needs no build.
 import { join, relative } from 'node:path'
-import { buildCommand, ensureInstalled, root, runTool } from './lib/project.mjs'
+import { buildCommand } from './lib/command.mjs'
+import { ensureInstalled, root, runTool } from './lib/project.mjs'
 import { generateRegistry } from './lib/registry.mjs'
 
 generateRegistry()

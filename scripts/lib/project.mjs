@@ -2,7 +2,6 @@
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import {
-  chmodSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -12,7 +11,7 @@ import {
   statSync,
 } from 'node:fs'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
+import { fileURLToPath } from 'node:url'
 import { generateRegistry } from './registry.mjs'
 import { missingInstall, nodeProblem } from './requirements.mjs'
 
@@ -134,56 +133,10 @@ export async function bundle(
 }
 
 /**
- * Bundles the package's `one-machine` command.
- * @param {string} file where to write it; the modules that it loads on demand go beside it
- */
-export async function buildCommand(file) {
-  const { build } = await import('rolldown')
-  await build({
-    ...forNode('src/cli/bin.ts'),
-    // Packages are bundled too, because Node takes longer to find and link their many files.
-    external: /^node:/,
-    plugins: [rawImports, await libraryAsData()],
-    output: {
-      dir: dirname(file),
-      entryFileNames: basename(file),
-      chunkFileNames: '[name].mjs',
-      format: 'esm',
-      minify: true,
-      postBanner: ({ isEntry }) => (isEntry ? '#!/usr/bin/env node' : ''),
-    },
-  })
-  chmodSync(file, 0o755)
-}
-
-/**
- * Replaces the catalogue with its documents as JSON. Otherwise every command would begin by compiling the whole
- * library, and by parsing the Python of all lessons.
- * @returns {Promise<import('rolldown').Plugin>}
- */
-async function libraryAsData() {
-  const path = await bundle('src/scenario/registry/catalogue.ts', ['src'])
-  const { library, measured, exercises, caseStudies, practices } = await import(
-    pathToFileURL(path).href
-  )
-  const source = JSON.stringify({ library, measured, exercises, caseStudies, practices })
-  const code = `import { readFileSync } from 'node:fs'
-export const { library, measured, exercises, caseStudies, practices } = JSON.parse(readFileSync(new URL('library.json', import.meta.url), 'utf8'))
-export const libraryDocument = (id) => [...library, ...measured, ...exercises, ...caseStudies].find((each) => each.id === id)`
-  return {
-    name: 'library-as-data',
-    buildStart() {
-      this.emitFile({ type: 'asset', fileName: 'library.json', source })
-    },
-    load: { filter: { id: /registry[\\/]catalogue\.ts$/ }, handler: () => code },
-  }
-}
-
-/**
  * @param {string} entry relative to the root
  * @returns {import('rolldown').InputOptions}
  */
-const forNode = (entry) => ({
+export const forNode = (entry) => ({
   input: join(root, entry),
   platform: 'node',
   // Installed packages stay where they are: some look for their own files beside themselves.

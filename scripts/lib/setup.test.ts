@@ -6,7 +6,8 @@ import { dirname, join, relative } from 'node:path'
 import semver from 'semver'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
 import { launchProblem } from './browser.mjs'
-import { buildCommand, bundle, cache } from './project.mjs'
+import { buildCommand } from './command.mjs'
+import { bundle, cache } from './project.mjs'
 import { missingInstall, nodeProblem } from './requirements.mjs'
 
 const { engines } = JSON.parse(readFileSync('package.json', 'utf8'))

@@ -14,7 +14,10 @@ import { valuesOf } from '../scenario/document/parameters.ts'
 import { formatIntervention, formatTime } from '../sharing/links/interventions.ts'
 import type { RunInputs } from '../simulation/trace/run-inputs.ts'
 import { NOT_EVALUABLE } from '../simulation/trace/script.ts'
+import { parseArguments } from './arguments.ts'
 import type { Printed } from './lab.ts'
+import { SELECTION_OPTIONS, select } from './selection.ts'
+import { CRASH_POINTS_USAGE } from './usage.ts'
 
 interface Wanted {
   readonly keep: boolean
@@ -131,4 +134,15 @@ function aligned(rows: readonly (readonly string[])[]): readonly string[] {
       .join('  ')
       .trimEnd(),
   )
+}
+
+export async function everyCrashPoint(argv: readonly string[]): Promise<Printed> {
+  const parsed = parseArguments(
+    argv,
+    { ...SELECTION_OPTIONS, keep: { type: 'boolean' } },
+    CRASH_POINTS_USAGE,
+  )
+  const { document, inputs } = await select(parsed, CRASH_POINTS_USAGE)
+  const { keep = false, json = false } = parsed.values
+  return crashPoints(document, inputs, { keep, json })
 }

@@ -19,7 +19,9 @@ import { library, libraryDocument, measured } from '../scenario/registry/catalog
 import { BadInput } from '../simulation/engine/assert.ts'
 import type { ParameterValue } from '../simulation/trace/run-inputs.ts'
 import { parseArguments, wholeNumber } from './arguments.ts'
+import { loadFile } from './files.ts'
 import { progressReporter } from './progress.ts'
+import { setParameter } from './selection.ts'
 import { TextFile } from './text-file.ts'
 import { LAB_USAGE, SWEEP_USAGE } from './usage.ts'
 
@@ -75,19 +77,8 @@ interface SweepArguments {
   csv: boolean
 }
 
-/** Input helpers shared with the other commands. */
-export interface Reading {
-  /** Parses `key=value`. */
-  readonly set: (
-    parameters: Record<string, ParameterValue>,
-    word: string,
-    document: ScenarioDocument | null,
-  ) => void
-  readonly load: (file: string) => ScenarioDocument | TextFile
-}
-
-export async function sweep(argv: readonly string[], reading: Reading): Promise<Printed> {
-  const words = parseSweepArguments(argv, reading)
+export async function sweep(argv: readonly string[]): Promise<Printed> {
+  const words = parseSweepArguments(argv)
   const { scenario, key, metric, text: file } = words
   if (file && words.plot !== null)
     throw new BadInput(
@@ -176,9 +167,9 @@ function plotJson(plan: PlotPlan, results: RunResults): object {
   }
 }
 
-function parseSweepArguments(argv: readonly string[], { set, load }: Reading): SweepArguments {
+function parseSweepArguments(argv: readonly string[]): SweepArguments {
   const { values, positionals } = parseArguments(argv, SWEEP_OPTIONS, SWEEP_USAGE)
-  const files = (values.file ?? []).map((file) => load(file))
+  const files = (values.file ?? []).map((file) => loadFile(file))
   const [scenario = null, second] = [
     ...positionals.map(scenarioNamed),
     ...files.map((each) => (each instanceof TextFile ? each.document : each)),
@@ -186,7 +177,7 @@ function parseSweepArguments(argv: readonly string[], { set, load }: Reading): S
   if (second) throw new BadInput(`One scenario at a time: ${scenario?.id} or ${second.id}.`)
   const [key = null, ...range] = values.switch?.split('=').map((part) => part.trim()) ?? []
   const fixed: Record<string, ParameterValue> = {}
-  for (const assignment of values.set ?? []) set(fixed, assignment, scenario)
+  for (const assignment of values.set ?? []) setParameter(fixed, assignment, scenario)
   return {
     scenario,
     text: files.find((each) => each instanceof TextFile),

@@ -1,40 +1,40 @@
 /** The headless commands: the simulation without the page. */
-import type { Parameter } from '../scenario/document/document.ts'
-import { library } from '../scenario/registry/catalogue.ts'
+import { workerData } from 'node:worker_threads'
 import { BadInput } from '../simulation/engine/assert.ts'
-import { COMMON_METRICS } from '../simulation/metrics/common-metrics.ts'
-import { parseArguments } from './arguments.ts'
-import { check } from './check.ts'
-import { crashPoints } from './crash-points.ts'
-import { loadFile } from './files.ts'
-import { lab, type Printed, sweep } from './lab.ts'
-import { practice } from './practice.ts'
-import { rules } from './rules.ts'
-import { run } from './run.ts'
-import { SELECTION_OPTIONS, select, setParameter } from './selection.ts'
-import { CRASH_POINTS_USAGE, helpText, wantsHelp } from './usage.ts'
-import { whatIf } from './what-if.ts'
+import type { Printed } from './lab.ts'
+import { helpText, wantsHelp } from './usage.ts'
+
+type Command = (argv: readonly string[]) => Printed | Promise<Printed>
+
+/** Each loads on demand, so that none waits for the code of the others. */
+const COMMANDS = new Map<string | undefined, () => Promise<Command>>([
+  ['list', async () => (await import('./list.ts')).list],
+  ['run', async () => (await import('./run.ts')).run],
+  ['draw', async () => (await import('./draw.ts')).draw],
+  ['check', async () => (await import('./check.ts')).check],
+  ['what-if', async () => (await import('./what-if.ts')).whatIf],
+  ['rules', async () => (await import('./rules.ts')).rules],
+  ['practice', async () => (await import('./practice.ts')).practice],
+  ['cuts', async () => (await import('./crash-points.ts')).everyCrashPoint],
+  ['lab', async () => (await import('./lab.ts')).lab],
+  ['sweep', async () => (await import('./lab.ts')).sweep],
+  ['mark', async () => (await import('./mark.ts')).mark],
+])
+
+// If all commands are one file, the pool's workers start here.
+if (workerData === 'pool') void import('./pool.ts')
 
 /** `program` is the command's name in usage lines. */
 export async function main(argv: readonly string[], program = 'sim'): Promise<number> {
   try {
     const [command, ...rest] = argv
     if (wantsHelp(argv)) return printed({ text: helpText(program), status: 0 })
-    if (command === 'list') return list(rest)
-    if (command === 'run') return printed(await run(rest))
-    if (command === 'draw') return printed(await (await import('./draw.ts')).draw(rest))
-    if (command === 'check') return printed(await check(rest))
-    if (command === 'what-if') return printed(await whatIf(rest))
-    if (command === 'rules') return printed(await rules(rest))
-    if (command === 'practice') return printed(await practice(rest))
-    if (command === 'cuts') return printed(await everyCrashPoint(rest))
-    if (command === 'lab') return printed(lab(rest))
-    if (command === 'sweep')
-      return printed(await sweep(rest, { set: setParameter, load: loadFile }))
-    if (command === 'mark') return printed(await (await import('./mark.ts')).mark(rest))
+    const load = COMMANDS.get(command)
+    if (load) return printed(await (await load())(rest))
     const strange = command === undefined ? 'Name a command' : `There is no command “${command}”`
+    const names = [...COMMANDS.keys()]
     throw new BadInput(
-      `${strange}: list, run, draw, check, what-if, rules, practice, cuts, lab, sweep or mark. Use --help for usage.`,
+      `${strange}: ${names.slice(0, -1).join(', ')} or ${names.at(-1)}. Use --help for usage.`,
     )
   } catch (error) {
     return reportError(error, program)
@@ -56,51 +56,4 @@ function sentenceOf(error: unknown): string {
 function printed({ text, status }: Printed): number {
   process.stdout.write(text)
   return status
-}
-
-function print(value: unknown): void {
-  process.stdout.write(`${JSON.stringify(value)}\n`)
-}
-
-function list(argv: readonly string[]): number {
-  const strange = argv.find((word) => word !== '--json')
-  if (strange !== undefined)
-    throw new BadInput(`The list takes --json and nothing else, not “${strange}”.`)
-  const common = [...COMMON_METRICS.map((metric) => metric.name), 'invariantViolations']
-  print(
-    library.map((document) => ({
-      id: document.id,
-      revision: document.revision,
-      title: document.title,
-      section: document.section,
-      switches: document.switches.map(describeParameter),
-      metrics: [...new Set([...common, ...document.metrics.map((metric) => metric.name)])],
-    })),
-  )
-  return 0
-}
-
-function describeParameter(item: Parameter): Record<string, unknown> {
-  if (item.kind === 'number') {
-    const { key, min, max, step, unit } = item
-    return { key, range: { min, max, step }, default: item.default, unit }
-  }
-  return {
-    key: item.key,
-    values: item.values.map((choice) => choice.value),
-    default: item.default,
-    unit: null,
-    ...(item.fix === undefined ? {} : { fix: item.fix }),
-  }
-}
-
-async function everyCrashPoint(argv: readonly string[]): Promise<Printed> {
-  const parsed = parseArguments(
-    argv,
-    { ...SELECTION_OPTIONS, keep: { type: 'boolean' } },
-    CRASH_POINTS_USAGE,
-  )
-  const { document, inputs } = await select(parsed, CRASH_POINTS_USAGE)
-  const { keep = false, json = false } = parsed.values
-  return crashPoints(document, inputs, { keep, json })
 }

@@ -46,6 +46,7 @@ import { typedFault } from '../simulation/trace/typed-faults.ts'
 import { type Parsed, wholeNumber } from './arguments.ts'
 import { challengeNamed } from './challenge.ts'
 import { loadFile } from './files.ts'
+import { scenarioNamed } from './scenario-named.ts'
 import { TextFile } from './text-file.ts'
 
 export const SELECTION_OPTIONS = {
@@ -137,7 +138,7 @@ async function source(
     throw new BadInput(`Name one scenario, file or link. Usage: ${usage}`)
   if ((goal || variables) && file === undefined)
     throw new BadInput('--goal and --var need --file with a makefile.')
-  if (link !== undefined) return linked(link)
+  if (link !== undefined) return (await import('./linked-run.ts')).linked(link)
   const document =
     file === undefined
       ? scenarioNamed(positionals[0] ?? '')
@@ -153,90 +154,6 @@ async function source(
     inputs: resolved.main.inputs,
     text: { file: document, resolved },
   }
-}
-
-function scenarioNamed(word: string): ScenarioDocument {
-  const document = libraryDocument(word)
-  if (document) return document
-  if (word.includes('#s=')) throw new BadInput('To run a link, write --link before it.')
-  if (/[./\\]/.test(word) || existsSync(word))
-    throw new BadInput(`There is no scenario “${word}”. To run a file, write --file ${word}.`)
-  const ids = library.map(({ id }) => id)
-  throw new BadInput(
-    `There is no scenario “${word}”${nearest(word, ids) || `: ${ids.join(', ')}`}.`,
-  )
-}
-
-function linked(link: string): Selection {
-  const decoded = decodeLink(link)
-  if (!decoded.ok) throw new BadInput(decoded.sentence)
-  const { inputs, annotation, challenge } = decoded.state
-  const { document: own, edit, isLesson } = decoded.state
-  const lesson =
-    edit || isLesson
-      ? withLesson(decoded.state, libraryDocument(inputs.scenario), editionsOf(inputs.scenario))
-      : null
-  if (lesson && !lesson.ok) throw new BadInput(lesson.sentence)
-  if (lesson?.note) process.stderr.write(`${lesson.note}\n`)
-  const base = lesson?.document ?? own ?? scenarioNamed(inputs.scenario)
-  const load = annotation?.run
-    ? applyFinishedParts(base, annotation)
-    : ({ ok: true, document: base } as const)
-  if (!load.ok) throw new BadInput(`This link cannot be opened: ${load.sentence}`)
-  const { document } = load
-  const revision = resolveRevision(inputs.revision, document.revision)
-  if (!revision.ok) throw new BadInput(revision.sentence)
-  const { page, practice } = decoded.state
-  if (practice && (page || practice.length === 0))
-    return { document, inputs: inputsOfQuestion(document, page) }
-  if (page) return { document, inputs: inputsOfPage(document, page) }
-  const former = annotation && formerRunOf(decoded.state, document, editionsOf(document.id))
-  if (former?.isCertain) process.stderr.write(`${former.notice}\n`)
-  const selection = {
-    document: former?.isCertain ? former.document : document,
-    inputs: { ...inputs, revision: document.revision },
-    challenge: challenge === undefined ? undefined : challengeNamed(document, challenge),
-  }
-  const notice = revision.isRevised && revisionNotice(selection, decoded.state.fingerprint)
-  if (notice) process.stderr.write(`${notice}\n`)
-  return selection
-}
-
-/** For a link to an earlier revision. Null if its checksum shows that the run is the same. */
-function revisionNotice({ document, inputs }: Selection, theirs?: string): string | null {
-  if (!theirs) return RUN_MAY_DIFFER
-  const { fingerprint } = runScenario(document, inputs, { level: 'nothing' })
-  return runsDiffer(linkFingerprint(fingerprint), theirs, false) ? RUN_DIFFERS : null
-}
-
-/** The run of one question in a round of practice. */
-function inputsOfQuestion(document: ScenarioDocument, page: LessonPage | undefined): RunInputs {
-  for (const question of practices[document.id] ?? []) {
-    const situation = question.situations.find((each) => questionId(each.id) === page?.step)
-    if (!situation) continue
-    const inputs = inputsOf(document, situation)
-    if (!page?.isAnswer) return inputs
-    if (question.kind === 'state' && 'atMs' in situation)
-      return addContinuation(
-        inputs,
-        situation.atMs,
-        question.continuations?.[situation.plays ?? ''],
-      )
-    return 'fault' in situation ? withFault(inputs, situation.fault) : inputs
-  }
-  throw new BadInput('This link to a round of practice names none of its questions. Share one.')
-}
-
-/** The run that a page of the lesson shows now. */
-function inputsOfPage(document: ScenarioDocument, page: LessonPage): RunInputs {
-  if (pageIndex(document, page) < 0)
-    throw new BadInput(`This link cannot be opened: the lesson has no step “${page.step}”.`)
-  const inputs = lessonInputs(document, runOfPage(document, page))
-  const question = answeredOn(document, page)
-  if (!question) return inputs
-  const threshold = (asked: RunInputs): unknown =>
-    derivedMetrics(document, asked)[question.metric ?? '']
-  return answeringInputs(document, inputs, question, threshold)
 }
 
 function orBadInput<Value>(read: Value | string): Value {

@@ -3,9 +3,9 @@ import { basename } from 'node:path'
 import { NS_PER_MS } from '../base/time-units.ts'
 import type { TextMemory } from '../many-runs/text/memory.ts'
 import type { Resolution, ResolveOptions } from '../many-runs/text/resolve.ts'
-import { hasSandbox, runsShell } from '../scenario/document/by-hand.ts'
+import { runsShell } from '../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../scenario/document/document.ts'
-import { library, libraryDocument } from '../scenario/registry/catalogue.ts'
+import { gallery, libraryDocument } from '../scenario/registry/catalogue.ts'
 import { parseText, systemIn } from '../scenario/text/parse.ts'
 import type { ResolvedRun, ResolvedText } from '../scenario/text/resolved-text.ts'
 import { isTextFile, systemProblem } from '../scenario/text/text-file.ts'
@@ -28,13 +28,13 @@ export class TextFile {
       !isTextFile(
         basename(path),
         text,
-        library.map(({ id }) => id),
+        gallery.map(({ id }) => id),
       )
     )
       return undefined
     const problem = systemProblem(
       text,
-      library.map((each) => ({ id: each.id, hasSandbox: hasSandbox(each) })),
+      gallery
     )
     if (problem) throw new BadInput(problem.sentence)
     return new TextFile(libraryDocument(systemIn(text) ?? '') as ScenarioDocument, text)
