@@ -12,7 +12,16 @@ const FOLDERS = { programs: 'model', checkers: 'checks', metrics: 'metrics' }
 /** The registry finds an item by these fields, and so reads them from every system. */
 const NAMING = ['name', 'id', 'programs']
 /** Every run needs these modules. In one file they load sooner than in the many that the systems would divide them into. */
-const KERNEL = /src[\\/](base|simulation[\\/](trace|engine|hardware|kernel|checks|metrics))[\\/]/
+const KERNEL =
+  /src\/(base|simulation\/(trace|engine|hardware|kernel|checks|metrics))\/|generated\/(protocol|extension)\.ts$/
+/** The functions through which all other code reaches Python, by their modules. */
+const PYTHON = {
+  'src/scenario/runner/protocol-run.ts': ['protocolSystem', 'protocolOf'],
+  'src/simulation/protocol/load.ts': ['loadProtocol', 'describeError', 'forgetProtocols'],
+}
+/** Unlike `import()`, this lets synchronous code load a module. */
+const LOADER = `import { createRequire } from 'node:module'
+const load = createRequire(import.meta.url)`
 
 /** @param {string} file where to write it; the modules that it loads on demand go beside it */
 export async function buildCommand(file) {
@@ -26,14 +35,16 @@ export async function buildCommand(file) {
     // Packages are bundled too, because Node takes longer to find and link their many files.
     external: /^node:/,
     transform: { define: { 'process.env.NODE_ENV': '"production"' } },
-    plugins: [rawImports, libraryAsData(contents), systemsOnDemand(contents)],
+    plugins: [rawImports, libraryAsData(contents), systemsOnDemand(contents), pythonOnDemand],
     output: {
       dir: dirname(file),
       entryFileNames: basename(file),
       chunkFileNames: '[name].mjs',
       format: 'esm',
       minify: true,
-      codeSplitting: { groups: [{ name: 'kernel', test: KERNEL }] },
+      codeSplitting: {
+        groups: [{ name: 'kernel', test: (id) => KERNEL.test(id.replaceAll('\\', '/')) }],
+      },
       postBanner: ({ fileName }) => (fileName === basename(file) ? '#!/usr/bin/env node' : ''),
     },
   })
@@ -48,7 +59,8 @@ export async function buildCommand(file) {
  */
 function libraryAsData({ catalogue }) {
   const { documents, library, measured, gallery, practices } = catalogue
-  const idsOf = (/** @type {readonly { id: string }[]} */ list) => JSON.stringify(list.map(({ id }) => id))
+  const idsOf = (/** @type {readonly { id: string }[]} */ list) =>
+    JSON.stringify(list.map(({ id }) => id))
   /** @type {Record<string, string>} */
   const modules = {
     'virtual:documents': `import { readFileSync } from 'node:fs'
@@ -61,12 +73,18 @@ export const library = ${idsOf(library)}.map(libraryDocument), measured = ${idsO
     'virtual:practices': `import { read } from 'virtual:documents'
 export const practices = read('practices')`,
   }
-  const index = Object.keys(modules).map((name) => `export * from '${name}'`).join('\n')
+  const index = Object.keys(modules)
+    .map((name) => `export * from '${name}'`)
+    .join('\n')
   return {
     name: 'library-as-data',
     buildStart() {
       for (const [name, value] of Object.entries({ ...documents, practices }))
-        this.emitFile({ type: 'asset', fileName: `library/${name}.json`, source: JSON.stringify(value) })
+        this.emitFile({
+          type: 'asset',
+          fileName: `library/${name}.json`,
+          source: JSON.stringify(value),
+        })
     },
     resolveId: (id) => (id in modules ? id : null),
     load: {
@@ -91,15 +109,19 @@ function systemsOnDemand({ lists }) {
         const systems = Object.entries(lists[list]).map(([system, items]) => {
           const fileName = `${system}-${list}.mjs`
           const index = join(root, 'src/systems', system, FOLDERS[list], 'index.ts')
-          this.emitFile({ type: 'chunk', id: index, fileName, preserveSignature: 'allow-extension' })
+          this.emitFile({
+            type: 'chunk',
+            id: index,
+            fileName,
+            preserveSignature: 'allow-extension',
+          })
           const outlines = items.map((/** @type {object} */ item) => [
             Object.fromEntries(Object.entries(item).filter(([key]) => NAMING.includes(key))),
             Object.keys(item).filter((key) => !NAMING.includes(key)),
           ])
           return `${JSON.stringify(system)}: onDemand('./${fileName}', ${JSON.stringify(outlines)})`
         })
-        return `import { createRequire } from 'node:module'
-const load = createRequire(import.meta.url)
+        return `${LOADER}
 const onDemand = (file, outlines) => outlines.map(([item, keys], i) => {
   let whole
   for (const key of keys) Object.defineProperty(item, key, { enumerable: true, get: () => (whole ??= load(file).${list}[i])[key] })
@@ -109,4 +131,38 @@ export const ${list} = { ${systems.join(', ')} }`
       },
     },
   }
+}
+
+/**
+ * Replaces the functions of `PYTHON` with ones that first load their module, and so the interpreter.
+ * @type {Plugin}
+ */
+const pythonOnDemand = {
+  name: 'python-on-demand',
+  resolveId: {
+    filter: { id: /\/(protocol-run|load)\.ts$/ },
+    handler(id, importer) {
+      const file = Object.keys(PYTHON).find(
+        (each) => importer && join(importer, '..', id) === join(root, each),
+      )
+      return file && `on-demand:${file}`
+    },
+  },
+  load: {
+    filter: { id: /^on-demand:/ },
+    handler(id) {
+      const file = /** @type {keyof typeof PYTHON} */ (id.slice('on-demand:'.length))
+      const fileName = `python-${basename(file, '.ts')}.mjs`
+      this.emitFile({
+        type: 'chunk',
+        id: join(root, file),
+        fileName,
+        preserveSignature: 'allow-extension',
+      })
+      const functions = PYTHON[file].map(
+        (name) => `export const ${name} = (...args) => load('./${fileName}').${name}(...args)`,
+      )
+      return [LOADER, ...functions].join('\n')
+    },
+  },
 }

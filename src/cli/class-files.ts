@@ -13,7 +13,7 @@ import { distinctiveOwner } from '../many-runs/marking/intake/platforms.ts'
 import type { ListFile } from '../many-runs/marking/intake/zip.ts'
 import { Refusal } from '../scenario/document/refusal.ts'
 import { BadInput } from '../simulation/engine/assert.ts'
-import { accessFile, readBytes } from './files.ts'
+import { accessFile, readBytes } from './file-access.ts'
 
 function refuseToRead(): never {
   throw new Refusal('', 'It is not an ordinary file.')

@@ -1,15 +1,19 @@
 /** `sim draw`: a scenario's figure as SVG. Of the page's code, it loads only what draws. */
 
+import { isDeepStrictEqual } from 'node:util'
 import { renderToStaticMarkup } from 'react-dom/server'
+import { forXml } from '../base/xml-text.ts'
 import { recordRun } from '../many-runs/what-if/recorded-run.ts'
 import { parseText } from '../scenario/text/parse.ts'
 import { BadInput } from '../simulation/engine/assert.ts'
+import type { RunInputs } from '../simulation/trace/run-inputs.ts'
 import { figureSvg } from '../ui/teaching/share/figure/figure-svg.tsx'
-import { scenarioFigure } from '../ui/teaching/share/figure/scenario-figure.ts'
+import { type FigureRun, scenarioFigure } from '../ui/teaching/share/figure/scenario-figure.ts'
 import { parseArguments } from './arguments.ts'
-import { writeParts } from './files.ts'
+import { readText, writeParts } from './file-access.ts'
 import type { Printed } from './lab.ts'
-import { SELECTION_OPTIONS, select } from './selection.ts'
+import { overridesOf, SELECTION_OPTIONS } from './selection.ts'
+import { TextFile } from './text-file.ts'
 import { DRAW_USAGE } from './usage.ts'
 
 const { file, link, seed, set } = SELECTION_OPTIONS
@@ -22,26 +26,56 @@ const OPTIONS = {
   machines: { type: 'boolean' },
 } as const
 
+interface Source {
+  readonly file: TextFile
+  /** The run of a link. */
+  readonly present?: RunInputs
+}
+
+function sourceInFile(path: string): Source {
+  const file = TextFile.read(path, readText(path))
+  if (file) return { file }
+  throw new BadInput(
+    `${path} is not a scenario’s text, which has a line such as “system lost-reply”.`,
+  )
+}
+
+async function sourceInLink(address: string): Promise<Source> {
+  const { document, inputs, ownScenario } = (await import('./linked-run.ts')).linked(address)
+  const { text, resolved } = ownScenario ?? {}
+  if (text === undefined)
+    throw new BadInput(
+      'This link has no scenario’s text. Open it, press “Edit as text” in its Sandbox, and share it again.',
+    )
+  if (resolved && !isDeepStrictEqual(inputs.interventions, resolved.main.inputs.interventions))
+    process.stderr.write('The link’s run differs from its text, and only the text is drawn.\n')
+  return { file: new TextFile(document, text), present: inputs }
+}
+
 export async function draw(argv: readonly string[]): Promise<Printed> {
-  const parsed = parseArguments(argv, OPTIONS, DRAW_USAGE)
-  const { out, machines = false } = parsed.values
-  const { document, text } = await select(parsed, DRAW_USAGE)
-  if (!text) throw new BadInput(`Only a scenario’s text can be drawn. Usage: ${DRAW_USAGE}`)
-  const { main, compared } = text.resolved
-  const runs = []
+  const { values, positionals } = parseArguments(argv, OPTIONS, DRAW_USAGE)
+  const { file: path, link: address, out, machines = false } = values
+  if (positionals.length > 0 || (path === undefined) === (address === undefined))
+    throw new BadInput(`Name one text with --file, or one link with --link. Usage: ${DRAW_USAGE}`)
+  if (out !== undefined && !/\.svg$/i.test(out))
+    throw new BadInput(
+      `The figure is an SVG, so --out takes a name that ends in .svg, not “${out}”.`,
+    )
+  const { file, present } =
+    path === undefined ? await sourceInLink(address ?? '') : sourceInFile(path)
+  const { document, text } = file
+  const { main, compared } = await file.resolved({ values: overridesOf(values, document), present })
+  // Nobody watches a build, so a figure that lacks a line's fault would go unnoticed.
+  const absences = file.absences(main, compared)
+  if (absences.length > 0) throw new BadInput(absences.join(' '))
+  const runs: FigureRun[] = []
   for (const resolved of compared ? [main, compared] : [main]) {
     const run = await recordRun(document, resolved.inputs)
     runs.push({ run, resolved, cursor: { time: resolved.endNs, ordinal: -1 } })
   }
-  const title = parseText(text.file.text).title?.text ?? ''
-  const figure = await scenarioFigure({
-    document,
-    title,
-    text: text.file.text,
-    runs,
-    hasMachines: machines,
-  })
-  const svg = `${renderToStaticMarkup(figureSvg(figure))}\n`
+  const title = parseText(text).title?.text ?? ''
+  const figure = await scenarioFigure({ document, title, text, runs, hasMachines: machines })
+  const svg = `${forXml(renderToStaticMarkup(figureSvg(figure)))}\n`
   if (out === undefined) return { text: svg, status: 0 }
   writeParts(out, [svg])
   return { text: '', status: 0 }

@@ -1,15 +1,6 @@
-/** Files named on the command line: scenarios, makefiles with their directory, and exports. */
-import {
-  closeSync,
-  openSync,
-  readdirSync,
-  readSync,
-  realpathSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
+/** Files named on the command line: scenarios, and makefiles with their directory. */
+import { readdirSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path'
-import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js'
 import type { ScenarioDocument } from '../scenario/document/document.ts'
 import {
   formatProblem,
@@ -19,76 +10,15 @@ import {
   makefileAmong,
   protocolFile,
 } from '../scenario/document/loading/input-file.ts'
-import {
-  DOCUMENT_BYTES_MAX,
-  HOST_LIMITS,
-  type Load,
-  loadDocument,
-} from '../scenario/document/loading/load.ts'
+import { HOST_LIMITS, type Load, loadDocument } from '../scenario/document/loading/load.ts'
 import { libraryDocument } from '../scenario/registry/catalogue.ts'
 import { knownNames } from '../scenario/runner/known.ts'
 import { BadInput } from '../simulation/engine/assert.ts'
 import { withMakefile } from '../systems/make/intake/own-makefile.ts'
 import { neededVariables, packMakefile } from '../systems/make/intake/pack.ts'
 import { type Folder, folderPath } from '../systems/make/makefile/folder.ts'
+import { accessFile, readText } from './file-access.ts'
 import { TextFile } from './text-file.ts'
-
-const REASONS: Readonly<Record<string, string>> = {
-  ENOENT: 'no such file or directory',
-  EACCES: 'permission denied',
-  EISDIR: 'it is a directory',
-  ENOSPC: 'the disk is full',
-}
-/** The document's limit is in characters, which take up to three bytes each. */
-const BYTES_MAX = 3 * DOCUMENT_BYTES_MAX
-
-export function accessFile<T>(path: string, verb: string, work: () => T): T {
-  try {
-    return work()
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException
-    throw code
-      ? new BadInput(`The file ${path} cannot be ${verb}: ${REASONS[code] ?? code}.`)
-      : error
-  }
-}
-
-function withOpen<T>(path: string, mode: 'r' | 'w', work: (descriptor: number) => T): T {
-  return accessFile(path, mode === 'r' ? 'read' : 'written', () => {
-    const descriptor = openSync(path, mode)
-    try {
-      return work(descriptor)
-    } finally {
-      closeSync(descriptor)
-    }
-  })
-}
-
-/** Null at the limit, also for a pipe, whose size is not known beforehand. */
-export function readBytes(path: string, limit: number): Uint8Array | null {
-  return withOpen(path, 'r', (descriptor) => {
-    const buffer = Buffer.allocUnsafe(limit)
-    for (let size = 0; size < limit;) {
-      const count = readSync(descriptor, buffer, size, limit - size, null)
-      size += count
-      if (count === 0) return buffer.subarray(0, size)
-    }
-    return null
-  })
-}
-
-/** Reads UTF-8, or UTF-16 if a byte order mark says so. */
-function readText(path: string): string {
-  const bytes = readBytes(path, BYTES_MAX)
-  if (!bytes) throw new BadInput(`The file ${path} is longer than a megabyte.`)
-  return legacyHookDecode(bytes)
-}
-
-export function writeParts(path: string, parts: Iterable<string | Uint8Array>): void {
-  withOpen(path, 'w', (descriptor) => {
-    for (const part of parts) writeFileSync(descriptor, part)
-  })
-}
 
 /** Symbolic links that lead out of the directory are listed, but not followed. */
 export function diskFolder(directory: string): Folder {

@@ -1,16 +1,9 @@
-/** The run that a link selects. It loads on demand, because old links need every edition of the lessons. */
-
-import { existsSync } from 'node:fs'
-import { nearest } from '../base/nearest.ts'
 import { questionId } from '../many-runs/practice/pool.ts'
 import { addContinuation } from '../many-runs/practice/state.ts'
 import { derivedMetrics } from '../many-runs/search/derive.ts'
 import { applyFinishedParts } from '../scenario/document/annotation/unfinished-steps.ts'
-import { bindDocument } from '../scenario/document/binding/bind.ts'
-import { defaultInputs } from '../scenario/document/default-inputs.ts'
 import type { ScenarioDocument } from '../scenario/document/document.ts'
 import { inputsOf } from '../scenario/document/rules/rule-runs.ts'
-import type { Challenge } from '../scenario/document/schema/challenge-schema.ts'
 import {
   answeredOn,
   answeringInputs,
@@ -19,16 +12,9 @@ import {
   pageIndex,
   runOfPage,
 } from '../scenario/document/story/pages.ts'
-import { library, libraryDocument, practices } from '../scenario/registry/catalogue.ts'
+import { libraryDocument, practices } from '../scenario/registry/catalogue.ts'
 import { runScenario } from '../scenario/runner/run.ts'
-import type { ResolvedText } from '../scenario/text/resolved-text.ts'
-import { readAssignment, readPair } from '../sharing/links/assignments.ts'
 import { withLesson } from '../sharing/links/edited-lesson.ts'
-import {
-  type ParsedIntervention,
-  parseIntervention,
-  parseTypedLine,
-} from '../sharing/links/interventions.ts'
 import { decodeLink } from '../sharing/links/link.ts'
 import { resolveRevision } from '../sharing/links/revision.ts'
 import {
@@ -40,14 +26,9 @@ import {
 import { editionsOf } from '../sharing/upgrade/editions.ts'
 import { formerRunOf } from '../sharing/upgrade/former-run.ts'
 import { BadInput } from '../simulation/engine/assert.ts'
-import type { Intervention, ParameterValue, RunInputs } from '../simulation/trace/run-inputs.ts'
-import { isFromTerminal, withFault } from '../simulation/trace/run-inputs.ts'
-import { typedFault } from '../simulation/trace/typed-faults.ts'
-import { type Parsed, wholeNumber } from './arguments.ts'
+import type { RunInputs } from '../simulation/trace/run-inputs.ts'
+import { withFault } from '../simulation/trace/run-inputs.ts'
 import { challengeNamed } from './challenge.ts'
-import { loadFile } from './files.ts'
-import { TextFile } from './text-file.ts'
-
 import { scenarioNamed } from './scenario-named.ts'
 import type { Selection } from './selection.ts'
 
@@ -79,6 +60,7 @@ export function linked(link: string): Selection {
   const selection = {
     document: former?.isCertain ? former.document : document,
     inputs: { ...inputs, revision: document.revision },
+    ownScenario: decoded.state.ownScenario,
     challenge: challenge === undefined ? undefined : challengeNamed(document, challenge),
   }
   const notice = revision.isRevised && revisionNotice(selection, decoded.state.fingerprint)
@@ -122,4 +104,3 @@ function inputsOfPage(document: ScenarioDocument, page: LessonPage): RunInputs {
     derivedMetrics(document, asked)[question.metric ?? '']
   return answeringInputs(document, inputs, question, threshold)
 }
-

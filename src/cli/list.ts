@@ -36,4 +36,3 @@ function describeParameter(item: Parameter): Record<string, unknown> {
     ...(item.fix === undefined ? {} : { fix: item.fix }),
   }
 }
-

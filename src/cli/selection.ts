@@ -1,51 +1,24 @@
 /** The options that select a run: a scenario, file or link, with its seed, parameters and faults. */
 
-import { existsSync } from 'node:fs'
-import { nearest } from '../base/nearest.ts'
-import { questionId } from '../many-runs/practice/pool.ts'
-import { addContinuation } from '../many-runs/practice/state.ts'
-import { derivedMetrics } from '../many-runs/search/derive.ts'
-import { applyFinishedParts } from '../scenario/document/annotation/unfinished-steps.ts'
+import type { ResolveOptions } from '../many-runs/text/resolve.ts'
 import { bindDocument } from '../scenario/document/binding/bind.ts'
 import { defaultInputs } from '../scenario/document/default-inputs.ts'
 import type { ScenarioDocument } from '../scenario/document/document.ts'
-import { inputsOf } from '../scenario/document/rules/rule-runs.ts'
 import type { Challenge } from '../scenario/document/schema/challenge-schema.ts'
-import {
-  answeredOn,
-  answeringInputs,
-  type LessonPage,
-  lessonInputs,
-  pageIndex,
-  runOfPage,
-} from '../scenario/document/story/pages.ts'
-import { library, libraryDocument, practices } from '../scenario/registry/catalogue.ts'
-import { runScenario } from '../scenario/runner/run.ts'
 import type { ResolvedText } from '../scenario/text/resolved-text.ts'
 import { readAssignment, readPair } from '../sharing/links/assignments.ts'
-import { withLesson } from '../sharing/links/edited-lesson.ts'
 import {
   type ParsedIntervention,
   parseIntervention,
   parseTypedLine,
 } from '../sharing/links/interventions.ts'
-import { decodeLink } from '../sharing/links/link.ts'
-import { resolveRevision } from '../sharing/links/revision.ts'
-import {
-  linkFingerprint,
-  RUN_DIFFERS,
-  RUN_MAY_DIFFER,
-  runsDiffer,
-} from '../sharing/links/same-run.ts'
-import { editionsOf } from '../sharing/upgrade/editions.ts'
-import { formerRunOf } from '../sharing/upgrade/former-run.ts'
+import type { OwnScenario } from '../sharing/links/state.ts'
 import { BadInput } from '../simulation/engine/assert.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../simulation/trace/run-inputs.ts'
-import { isFromTerminal, withFault } from '../simulation/trace/run-inputs.ts'
+import { isFromTerminal } from '../simulation/trace/run-inputs.ts'
 import { typedFault } from '../simulation/trace/typed-faults.ts'
 import { type Parsed, wholeNumber } from './arguments.ts'
 import { challengeNamed } from './challenge.ts'
-import { loadFile } from './files.ts'
 import { scenarioNamed } from './scenario-named.ts'
 import { TextFile } from './text-file.ts'
 
@@ -65,6 +38,8 @@ export interface Selection {
   readonly document: ScenarioDocument
   readonly inputs: RunInputs
   readonly challenge?: Challenge | undefined
+  /** Present if the link holds a user's own scenario. */
+  readonly ownScenario?: OwnScenario | undefined
   /** Present if the file is a scenario's text. The inputs then begin with those of its main run. */
   readonly text?: { readonly file: TextFile; readonly resolved: ResolvedText }
 }
@@ -142,18 +117,29 @@ async function source(
   const document =
     file === undefined
       ? scenarioNamed(positionals[0] ?? '')
-      : loadFile(file, goal, new Map(variables?.map((each) => orBadInput(readPair('--var', each)))))
+      : (await import('./files.ts')).loadFile(
+          file,
+          goal,
+          new Map(variables?.map((each) => orBadInput(readPair('--var', each)))),
+        )
   if (!(document instanceof TextFile)) return { document, inputs: defaultInputs(document) }
-  const parameters = {}
-  for (const assignment of values.set ?? []) setParameter(parameters, assignment, document.document)
-  const seed = values.seed === undefined ? {} : { seed: wholeNumber('--seed', values.seed) }
-  const resolved = await document.resolved({ values: { parameters, ...seed } })
+  const resolved = await document.resolved({ values: overridesOf(values, document.document) })
   for (const sentence of document.absences(resolved.main)) process.stderr.write(`${sentence}\n`)
   return {
     document: document.document,
     inputs: resolved.main.inputs,
     text: { file: document, resolved },
   }
+}
+
+/** The values of `--set` and `--seed`, which override those of a text's `set` line. */
+export function overridesOf(
+  { set = [], seed }: Pick<Parsed<typeof SELECTION_OPTIONS>['values'], 'set' | 'seed'>,
+  document: ScenarioDocument,
+): ResolveOptions['values'] {
+  const parameters = {}
+  for (const assignment of set) setParameter(parameters, assignment, document)
+  return { parameters, ...(seed !== undefined && { seed: wholeNumber('--seed', seed) }) }
 }
 
 function orBadInput<Value>(read: Value | string): Value {

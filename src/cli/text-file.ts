@@ -17,7 +17,7 @@ export class TextFile {
   readonly text: string
   private memory: TextMemory | undefined
 
-  private constructor(document: ScenarioDocument, text: string) {
+  constructor(document: ScenarioDocument, text: string) {
     this.document = document
     this.text = text
   }
@@ -32,10 +32,7 @@ export class TextFile {
       )
     )
       return undefined
-    const problem = systemProblem(
-      text,
-      gallery
-    )
+    const problem = systemProblem(text, gallery)
     if (problem) throw new BadInput(problem.sentence)
     return new TextFile(libraryDocument(systemIn(text) ?? '') as ScenarioDocument, text)
   }
@@ -73,11 +70,13 @@ export class TextFile {
     return { lines, finalMs: resolved.endNs / NS_PER_MS }
   }
 
-  /** A sentence for each line that does not occur in this run. */
-  absences({ lines }: ResolvedRun): string[] {
+  /** A sentence for each line that occurs in neither of these runs. */
+  absences({ lines }: ResolvedRun, other?: ResolvedRun): string[] {
     const { steps } = parseText(this.text, runsShell(this.document))
     return lines.flatMap(({ missing }, i) =>
-      missing ? `Line ${steps[i]?.line.number}: ${missing}` : [],
+      missing && (!other || other.lines[i]?.missing)
+        ? `Line ${steps[i]?.line.number}: ${missing}`
+        : [],
     )
   }
 

@@ -46,3 +46,6 @@ export const LIMITS = {
   files: 30_000,
   filePages: 2000,
 } as const
+
+/** Large enough for a document that holds a makefile. */
+export const DOCUMENT_BYTES_MAX = 1024 * 1024

@@ -3,8 +3,9 @@ import { changeSample } from '../../../testing/samples/changed-sample.ts'
 import { sample } from '../../../testing/samples/sample.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { FORMAT } from '../format.ts'
+import { DOCUMENT_BYTES_MAX } from '../limits.ts'
 import type { Known } from '../validate/validate.ts'
-import { DOCUMENT_BYTES_MAX, HOST_LIMITS, loadDocument } from './load.ts'
+import { HOST_LIMITS, loadDocument } from './load.ts'
 
 const limits = { hosts: HOST_LIMITS.link }
 

@@ -1,6 +1,8 @@
 /** Loads and validates a scenario from untrusted input. */
+
 import { type UpgradedScenario, upgradeScenario } from '../../upgrade/scenario.ts'
 import { bindDocument } from '../binding/bind.ts'
+import { DOCUMENT_BYTES_MAX } from '../limits.ts'
 import { withOwnChecks, withOwnNames } from '../own-checks.ts'
 import { withAllMachines, withProtocol, withProtocolDefaults } from '../protocol.ts'
 import { orRefused, Refusal, type Refused } from '../refusal.ts'
@@ -21,8 +23,6 @@ export type Load = ({ readonly ok: true } & UpgradedScenario) | Refused
 
 /** The most machines that a document may have, by its source. */
 export const HOST_LIMITS = { link: 64, file: 256, library: 1024 } as const
-/** Large enough for a document that holds a makefile. */
-export const DOCUMENT_BYTES_MAX = 1024 * 1024
 
 function dataOf(text: string): unknown {
   if (looksLikePython(text)) return protocolFile(text)

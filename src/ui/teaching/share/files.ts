@@ -1,7 +1,7 @@
 /** The files that Share saves. Each exporter loads when it is first used. */
 
 import { fileStemOf, slugOf } from '../../../scenario/document/file-names.ts'
-import { DOCUMENT_BYTES_MAX } from '../../../scenario/document/loading/load.ts'
+import { DOCUMENT_BYTES_MAX } from '../../../scenario/document/limits.ts'
 import { withSession } from '../../../scenario/document/with-session.ts'
 import { type Disclosure, WITHOUT_NOTES } from '../../../sharing/links/students-steps.ts'
 import { isTyped } from '../../../simulation/trace/run-inputs.ts'
