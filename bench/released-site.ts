@@ -27,20 +27,36 @@ export function checkout(source: 'release' | 'working tree'): string {
   return cwd
 }
 
-/** The release's site, which is built once. No comparison of built sites needs its thumbnails. */
-function releasedSite(): string {
-  const kept = resolve(`node_modules/.cache/one-machine/site-${RELEASE.commit}`)
+/** A folder that the release builds when Node gets these arguments. It is built once. */
+function builtByRelease(name: string, folder: string, args: readonly string[]): string {
+  const kept = resolve(`node_modules/.cache/one-machine/${name}-${RELEASE.commit}`)
   if (existsSync(kept)) return kept
   const cwd = checkout('release')
   try {
-    const args = ['node_modules/vite/bin/vite.js', 'build', '--mode', 'site', '--logLevel', 'error']
+    // No comparison of built sites needs their thumbnails.
     const env = { ...process.env, ONE_MACHINE_THUMBNAILS: 'off' }
     execFileSync(process.execPath, args, { cwd, env })
-    cpSync(join(cwd, 'dist'), kept, { recursive: true })
+    cpSync(join(cwd, folder), kept, { recursive: true })
   } finally {
     rmSync(cwd, { recursive: true })
   }
   return kept
+}
+
+const releasedSite = (): string =>
+  builtByRelease('site', 'dist', [
+    'node_modules/vite/bin/vite.js',
+    'build',
+    '--mode',
+    'site',
+    '--logLevel',
+    'error',
+  ])
+
+/** The path of the release's installed command. */
+export function releasedCommand(): string {
+  const build = `import('./scripts/lib/project.mjs').then((m) => m.buildCommand('dist-cli/one-machine.mjs'))`
+  return join(builtByRelease('command', 'dist-cli', ['-e', build]), 'one-machine.mjs')
 }
 
 /** The built page to compare with: the folder in ONE_MACHINE_BASE, or else the release. */

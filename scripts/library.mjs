@@ -40,7 +40,8 @@ const suites =
     : ['/library.test.ts']
 const filter =
   titles.length > 0 ? ['-t', `shared reference|(?<![\\w-])(${titles.join('|')})(?![\\w-])`] : []
-const manual = titles.length > 0 ? [] : ['src/testing/manual/docs.test.ts']
+const manual =
+  titles.length > 0 ? [] : ['src/testing/manual/docs.test.ts', 'src/testing/manual/figure.test.ts']
 const files = [REFERENCE, ...(mode === 'docs' ? manual : [...suites, ...ACROSS_SYSTEMS])]
 const update = mode === 'docs' || args.includes('--update')
 const env = { ...process.env, ONE_MACHINE_NAMED: '1', ...(update && { UPDATE_GOLDEN: '1' }) }

@@ -57,6 +57,12 @@ function checkCommands({ folder, bin, json }) {
   assert.deepEqual(two, one)
   writeFileSync(join(folder, 'Makefile'), 'app: app.o util.o\n')
   assert.deepEqual(json('run', '--file', 'Makefile').jobs, ['app.o', 'util.o', 'app'])
+  const text = join(root, 'src/scenario/examples/lost-reply.txt')
+  exec(folder, ...bin('draw', '--file', text, '--out', 'figure.svg'))
+  assert.equal(
+    readFileSync(join(folder, 'figure.svg'), 'utf8'),
+    readFileSync(join(folder, 'node_modules/one-machine/docs/lost-reply.svg'), 'utf8'),
+  )
   assert.equal(spawnSync(...bin('--port', 'eighty')).status, 2)
 }
 

@@ -131,7 +131,7 @@ function folderInCache() {
   return folder
 }
 
-test('the command that the package ships builds, runs a lesson written in Python, and checks with any number of threads', async () => {
+test('the command that the package ships builds, runs and draws as the sources do, and checks with any number of threads', async () => {
   const file = join(folderInCache(), 'one-machine.mjs')
   await buildCommand(file)
   const { stdout, stderr } = spawnSync(process.execPath, [file, 'run', 'paxos'], {
@@ -139,6 +139,15 @@ test('the command that the package ships builds, runs a lesson written in Python
   })
   expect(stderr).toBe('')
   expect(JSON.parse(stdout)).toMatchObject({ scenario: 'paxos' })
+  const output = (...args) =>
+    spawnSync(process.execPath, [file, ...args], { encoding: 'utf8' }).stdout
+  for (const id of ['lost-reply', 'whole-system'])
+    expect(readFileSync(`src/testing/release/baseline/${id}.txt`, 'utf8')).toContain(
+      `fingerprint: ${JSON.parse(output('run', id)).fingerprint}`,
+    )
+  expect(output('draw', '--file', 'src/scenario/examples/lost-reply.txt')).toBe(
+    readFileSync('docs/lost-reply.svg', 'utf8'),
+  )
   const practice = spawnSync(process.execPath, [file, 'practice', 'paxos'], { encoding: 'utf8' })
   expect([practice.stderr, practice.stdout]).toEqual(['', expect.stringContaining('(correct)')])
   const [one, three] = ['1', '3'].map((workers) => {

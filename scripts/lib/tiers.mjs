@@ -24,6 +24,7 @@ export const SLOW = [
   'src/analysis/invariants.',
   'src/analysis/wording/transaction-names.',
   'src/cli/check.',
+  'src/cli/draw.',
   'src/cli/input.',
   'src/cli/long-runs.',
   'src/cli/mark.',

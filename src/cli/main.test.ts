@@ -40,9 +40,19 @@ test('how each command is used, for who asks', async () => {
   const { status, out, err } = await command('run', '--help')
   expect({ status, err }).toEqual({ status: 0, err: '' })
   expect(out.match(/^sim [\w-]+/gm)).toEqual(
-    ['list', 'run', 'check', 'what-if', 'rules', 'practice', 'cuts', 'lab', 'sweep', 'mark'].map(
-      (w) => `sim ${w}`,
-    ),
+    [
+      'list',
+      'run',
+      'draw',
+      'check',
+      'what-if',
+      'rules',
+      'practice',
+      'cuts',
+      'lab',
+      'sweep',
+      'mark',
+    ].map((w) => `sim ${w}`),
   )
 })
 

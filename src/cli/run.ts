@@ -16,19 +16,15 @@ import { watchNotes } from '../scenario/runner/notes.ts'
 import { requireWithinLimit } from '../scenario/runner/record-limit.ts'
 import { runScenario } from '../scenario/runner/run.ts'
 import { watchTerminals } from '../scenario/runner/terminals.ts'
-import { DISSECTOR } from '../sharing/export/dissector.ts'
-import { pcapng } from '../sharing/export/pcapng.ts'
-import { traceEvents } from '../sharing/export/trace-events.ts'
 import { formatIntervention, formatTime } from '../sharing/links/interventions.ts'
 import { BadInput } from '../simulation/engine/assert.ts'
 import type { RunInputs } from '../simulation/trace/run-inputs.ts'
 import { NOT_EVALUABLE } from '../simulation/trace/script.ts'
 import type { RunSetup, RunSummary, Warning } from '../simulation/trace/setup.ts'
 import { Trace } from '../simulation/trace/trace.ts'
-import { makefileReport } from '../systems/make/intake/notes.ts'
+import type { makefileReport } from '../systems/make/intake/notes.ts'
 import { parseArguments } from './arguments.ts'
 import { challengeReport } from './challenge.ts'
-import { writeParts } from './file-access.ts'
 import type { Printed } from './lab.ts'
 import { SELECTION_OPTIONS, type Selection, select } from './selection.ts'
 import { RUN_USAGE } from './usage.ts'
@@ -77,8 +73,9 @@ export async function run(argv: readonly string[]): Promise<Printed> {
   const invalid = summary.refusedCalls?.find(({ isInvalid }) => isInvalid)
   if (invalid) throw new BadInput(invalid.says)
   const [setup] = setups
-  if (setup) writeExports(parsed.values, trace, setup)
-  const makefile = makefileReport(document)
+  if (setup && (pcap ?? json ?? dissector) !== undefined)
+    (await import('./run-exports.ts')).writeExports(parsed.values, trace, setup)
+  const makefile = await reportOfMakefile(document)
   const { fingerprint, simulatedNs, events, records, metrics, violations } = summary
   const text = JSON.stringify({
     scenario: document.id,
@@ -142,15 +139,13 @@ async function textFields({ document, inputs, text }: Selection): Promise<object
 const withReadableTime = (intervention: string): string =>
   intervention.replace(/^(\d+)ns/, (_, ns) => formatTime(Number(ns)))
 
-function writeExports(
-  files: Partial<Record<'pcap' | 'dissector' | 'trace', string>>,
-  trace: Trace,
-  setup: RunSetup,
-): void {
-  if (files.pcap !== undefined) writeParts(files.pcap, pcapng(trace, setup))
-  if (files.dissector !== undefined) writeParts(files.dissector, [DISSECTOR])
-  if (files.trace !== undefined) writeParts(files.trace, traceEvents(trace, setup))
-}
+/** Only a user's own document has a makefile to report on. */
+const reportOfMakefile = async (
+  document: ScenarioDocument,
+): Promise<ReturnType<typeof makefileReport>> =>
+  document === libraryDocument(document.id)
+    ? null
+    : (await import('../systems/make/intake/notes.ts')).makefileReport(document)
 
 /** The library's own scenarios are tested to have none, which spares their runs the time. */
 async function warningsOfLesson(

@@ -115,7 +115,7 @@ test('every file is offered, and every caption above is used', () => {
 })
 
 test.each([
-  ['README.md', 'missed-multicast'],
+  ['README.md', 'lost-reply'],
   ['docs/scenario-text.md', 'lost-reply'],
 ])('%s shows and runs the example %s', (page, name) => {
   expect(read(page)).toContain(`\`\`\`text\n${EXAMPLES[name].replace(/^caption .*\n/gm, '')}\`\`\``)

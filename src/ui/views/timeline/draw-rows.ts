@@ -140,6 +140,9 @@ function drawSent(plot: Plot, { node, y, edge }: Row): void {
   drawHistogram(plot, sent, y + (edge && edge + 4), edge ? 6 : 14, 'request')
 }
 
+const denseNote = ({ moment }: Plot, sent: number): string =>
+  `${count(sent, 'message')}: ${moment.show.isSaved ? 'too many to draw' : 'zoom in to see each one'}`
+
 /** A multicast that no machine receives has no arrow. Without a note, a member that sends 88 INVITEs would look silent. */
 function noteUndrawn(plot: Plot, messages: readonly Item[], bottom: number): void {
   const undrawn = messages.filter(
@@ -186,8 +189,7 @@ export function drawRows(
     drawProcessors(plot, rows, bottom)
   const sentBefore = (time: number): number => countBefore(messagesOf(model), trace.firstAt(time))
   const sent = sentBefore(past.to + 1) - sentBefore(past.from)
-  if (isDense && sent > 0)
-    drawNote(plot, `${count(sent, 'message')}: zoom in to see each one`, bottom)
+  if (isDense && sent > 0) drawNote(plot, denseNote(plot, sent), bottom)
   const short = bars.map((each) => labelInside(plot, each))
   const isMarked = ({ matches, tone }: Bar): boolean => matches.length > 0 || tone === 'loss'
   // A bar and the mark that announces it have one label, which stands inside the bar if it can.

@@ -7,13 +7,14 @@ import type { Plot } from './plot.ts'
 import type { Row } from './rows.ts'
 
 const SIZE = 12
-const SHORTEST = 'Zoom in to see more'
+const ON_SCREEN = { lead: 'Not drawn until you zoom in', shortest: 'Zoom in to see more' }
+const SAVED = { lead: 'Not drawn', shortest: 'Some messages are not drawn' }
 
 /** From the longest form to the shortest. */
-const notesOf = (kinds: readonly Item[]): string[] =>
+const notesOf = (lead: string, kinds: readonly Item[]): string[] =>
   kinds.map((_, omitted) => {
     const names = kinds.slice(0, kinds.length - omitted).map(({ label }) => label)
-    return `Not drawn until you zoom in: ${names.join(', ')}${omitted > 0 ? ', …' : ''}`
+    return `${lead}: ${names.join(', ')}${omitted > 0 ? ', …' : ''}`
   })
 
 /**
@@ -21,14 +22,15 @@ const notesOf = (kinds: readonly Item[]): string[] =>
  * network's. It names only what has been sent.
  */
 export function noteLeftOut(
-  { sketch, layers, left, right }: Plot,
+  { sketch, layers, left, right, moment }: Plot,
   kinds: readonly Item[],
   rows: readonly Row[],
 ): void {
   const [first, last] = [kinds[0], kinds.at(-1)]
   if (!first || !last) return
-  const notes = notesOf(kinds)
-  sketch.say(notes[0] ?? SHORTEST)
+  const { lead, shortest } = moment.show.isSaved ? SAVED : ON_SCREEN
+  const notes = notesOf(lead, kinds)
+  sketch.say(notes[0] ?? shortest)
   const placesOn = ({ y }: Row, note: string): Box[] => {
     const width = textWidth(note, SIZE)
     const xs = width <= right - left ? [left, right - width] : []
@@ -36,12 +38,13 @@ export function noteLeftOut(
   }
   const free = [rows.find(({ isIdle }) => isIdle), rows.findLast(({ type }) => type === 'track')]
   const box = sketch.firstFree(
-    free.flatMap((row) => (row ? [...notes, SHORTEST].flatMap((note) => placesOn(row, note)) : [])),
+    free.flatMap((row) => (row ? [...notes, shortest].flatMap((note) => placesOn(row, note)) : [])),
   )
   if (!box) return
   const texts = kinds.map(
     (_, i) =>
-      notesOf(kinds.slice(0, i + 1)).find((note) => textWidth(note, SIZE) <= box.width) ?? SHORTEST,
+      notesOf(lead, kinds.slice(0, i + 1)).find((note) => textWidth(note, SIZE) <= box.width) ??
+      shortest,
   )
   layers.during({ at: first.at, end: last.at }, (layer, { prefix }) => {
     const text = texts[kinds.findLastIndex(({ at }) => at < prefix)]
