@@ -4,11 +4,12 @@ import { labelForms, labelOf, parseLabel } from './message-fields.ts'
 test.each([
   [{ name: 'PREPARE' }, ['PREPARE']],
   [{ name: 'READ', subject: 'Makefile' }, ['READ Makefile', 'READ']],
-  [{ name: 'READ', subject: 'a.c', version: 2 }, ['READ a.c v2', 'READ a.c', 'READ']],
-  [{ name: 'COMMIT', transaction: 'T1' }, ['COMMIT T1', 'COMMIT']],
+  [{ name: 'READ', subject: 'a.c', version: 2 }, ['READ a.c v2', 'READ']],
+  [{ name: 'WRITE', version: 2 }, ['WRITE v2']],
+  [{ name: 'COMMIT', transaction: 'T1' }, ['COMMIT T1']],
   [{ name: 'SEND', value: 'add 100' }, ['SEND add 100', 'add 100']],
-  [{ name: 'ADD', value: '5', note: ' (#1)' }, ['ADD 5 (#1)', 'ADD 5', '5']],
-  [{ name: 'WRITE', subject: 'savings', value: '90' }, ['WRITE savings = 90', 'WRITE 90', '90']],
+  [{ name: 'ADD', value: '5', note: ' (#1)' }, ['ADD 5 (#1)', 'ADD 5']],
+  [{ name: 'WRITE', subject: 'savings', value: '90' }, ['WRITE savings = 90', 'WRITE 90']],
   [{ name: '', subject: 'savings', value: '0' }, ['savings = 0', '0']],
   [{ name: '', subject: 'savings', version: 0 }, ['savings v0', 'v0']],
 ])('%j has the forms %j', (fields, forms) => {

@@ -9,6 +9,7 @@ export interface MessageFields {
   readonly value?: string | undefined
   /** The version of its subject. */
   readonly version?: number | undefined
+  /** Every short form keeps it, so give it only where a message could be taken for another transaction's. */
   readonly transaction?: string | undefined
   /** What ends the label, with its own space or punctuation, such as ` (#2)` or `: absent`. */
   readonly note?: string | undefined
@@ -28,21 +29,26 @@ export function labelOf(fields: MessageFields): string {
 /** What the messages of one kind share. A mark or a bar has only its label. */
 export const nameOf = ({ name, label }: Labelled): string => name ?? label
 
-/**
- * The label, and then ever shorter forms of it. `WRITE savings = 90` becomes `WRITE 90` and then `90`, whereas
- * `READ savings` becomes `READ`.
- */
+/** The label without its subject: `READ` for `READ savings v2`, but `WRITE 90` for `WRITE savings = 90`. */
+export function briefLabel(message: Labelled): string {
+  const { label, name = label, subject, value, transaction } = message
+  const version = name && subject ? undefined : message.version
+  return labelOf({ name, value, version, transaction }) || label
+}
+
+/** Whether a name says only that there is a message, and in which direction. */
+export const isPacketType = (name: string | undefined): boolean =>
+  name === 'SEND' || name === 'REPLY'
+
+/** The label, and then ever shorter forms of it. `SEND add 100` becomes `add 100`, and never `SEND`. */
 export function labelForms(message: Labelled): string[] {
-  const { label, name = label, subject, value, version, transaction } = message
-  const shorter: MessageFields[] = [
-    { name, subject, value, version, transaction },
-    { name, subject, value },
-    { name, value },
-    { name: '', value },
+  const { label, name = label, value } = message
+  const shorter = [
+    labelOf({ ...message, name, note: '' }),
+    briefLabel(message),
+    isPacketType(name) && value ? briefLabel({ ...message, name: '' }) : '',
   ]
-  // Without a name or a value, only the version says anything about the subject.
-  const forms = (name || value ? shorter : [{ name, version }]).map(labelOf)
-  return [...new Set([label, ...forms.filter((form) => form && form.length < label.length)])]
+  return [...new Set([label, ...shorter.filter((form) => form && form.length < label.length)])]
 }
 
 /** A user's code writes its own labels, so only their custom can tell the name: `DATA #2 A1` and `DATA(3)` are both `DATA`. */

@@ -41,7 +41,7 @@ function withoutFileTraffic(model: LessonModel, items: readonly Item[]): Item[] 
   })
 }
 
-const isCommitRound = ({ label }: Item): boolean => label === 'PREPARE'
+const isCommitRound = ({ name }: Item): boolean => name === 'PREPARE'
 
 /** Two arrows stand for all of a build's file traffic: its first read, and the round that begins its first commit. */
 function withFirstFileTraffic(
@@ -52,10 +52,7 @@ function withFirstFileTraffic(
   const arrows = all.filter(({ type, isReply }) => type === 'message' && !isReply)
   const firsts = [...groupBy(arrows, ({ at }) => latest(model.sections, at + 1))]
     .filter(([section]) => section?.figure === 'activity' && !hasAllUsers(model))
-    .flatMap(([, own]) => [
-      own.find(({ label }) => label.startsWith('READ')),
-      own.find(isCommitRound),
-    ])
+    .flatMap(([, own]) => [own.find(({ name }) => name === 'READ'), own.find(isCommitRound)])
     .flatMap((item) => (item && !item.arrivals.some(({ lost }) => lost) ? item : []))
   return [...new Set([...kept, ...firsts])].sort((a, b) => a.at - b.at)
 }

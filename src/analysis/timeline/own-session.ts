@@ -2,6 +2,7 @@
 
 import { cached } from '../../base/cached.ts'
 import { NONE } from '../../simulation/trace/record.ts'
+import { labelOf, nameOf } from '../lesson/message-fields.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { Intervals } from '../lesson/sorted.ts'
 import { typedCommandsOf } from '../sandbox/typed-commands.ts'
@@ -27,14 +28,15 @@ export const commandBarsOf = cached(({ trace, unfolded }: LessonModel) =>
 
 /** A coordinator that restarts sends its old decisions again. Without its name, T1's COMMIT would seem to decide T2. */
 function withNameIfLate(whole: LessonModel, item: Item): Item {
-  const { type, at, node, label, isReply } = item
+  const { type, at, node, isReply } = item
   const restart = whole.outages.findLast(({ host, end }) => host === node.host && end < at)
   if (!restart || type !== 'message' || isReply) return item
   const bar = whole.unfolded.all.find(
     (each) => isTrack(each.node) && commandOfItem(whole, each) === commandOfItem(whole, item),
   )
-  const name = bar && bar.end < restart.end && bar.stages?.at(-1)?.phase?.transaction
-  return name ? { ...item, label: `${label} ${name}` } : item
+  const transaction = bar && bar.end < restart.end && bar.stages?.at(-1)?.phase?.transaction
+  if (!transaction) return item
+  return { ...item, transaction, label: labelOf({ ...item, name: nameOf(item), transaction }) }
 }
 
 /** `shown` is the part of `whole` that has room. */
@@ -48,11 +50,11 @@ export function kindsLeftOut(whole: LessonModel, shown: LessonModel, range: Time
   const kindsIn = (model: LessonModel): Map<string, Item> =>
     new Map(
       spansIn(whole.trace, messagesOf(model), range, NONE)
-        .map((item) => [item.label.replace(/ [^A-Z].*| T\d+$/, ''), item] as const)
+        .map((item) => [nameOf(item), item] as const)
         .reverse(),
     )
   const drawn = kindsIn(shown)
   return [...kindsIn(whole)]
-    .flatMap(([label, item]) => (drawn.has(label) || /^v\d/.test(label) ? [] : { ...item, label }))
+    .flatMap(([label, item]) => (drawn.has(label) || label === '' ? [] : { ...item, label }))
     .sort((a, b) => a.at - b.at)
 }

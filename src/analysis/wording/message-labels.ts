@@ -1,6 +1,7 @@
 /** Lets the inspector name messages by their labels ("PREPARE") instead of their numbers ("Send 3"). */
 import type { EntityId } from '../../simulation/trace/record.ts'
 import type { Trace } from '../../simulation/trace/trace.ts'
+import { isPacketType } from '../lesson/message-fields.ts'
 
 type LabelOf = (frameOrExchange: EntityId) => string | undefined
 
@@ -14,5 +15,5 @@ export function setMessageLabels(trace: Trace, its: LabelOf | undefined): void {
 /** Undefined if the label says no more than the packet's type, in which case the number is more useful. */
 export function messageLabel(trace: Trace, frameOrExchange: EntityId): string | undefined {
   const label = labels.get(trace)?.(frameOrExchange)
-  return label === 'SEND' || label === 'REPLY' ? undefined : label
+  return isPacketType(label) ? undefined : label
 }

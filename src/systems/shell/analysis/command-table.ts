@@ -7,14 +7,15 @@ import { commandTopic } from './work.ts'
 
 const ROWS = 5
 /** Replies that show that a machine did the work, and was not just found or asked. */
-const SERVED = /^(v\d+|ACK|DONE|EXIT|NAMES)$/
+/** The answer to a READ has no name. */
+const SERVED: readonly (string | undefined)[] = ['', 'ACK', 'DONE', 'EXIT', 'NAMES']
 
 export function commandTable(lesson: Lesson): FigureSource {
   const { trace, packets } = lesson
   const [nameOf, topicsOf] = [messageNamer(lesson, packets), packetTopics(trace, packets)]
   const servers = new Map<string, { index: number; host: string }[]>()
   for (const packet of packets)
-    if (packet.isReply && SERVED.test(nameOf(packet) ?? ''))
+    if (packet.isReply && SERVED.includes(nameOf(packet)?.name))
       pushTo(servers, topicsOf(packet)[0] ?? '', {
         index: packet.sent,
         host: hostName(trace, packet.from),

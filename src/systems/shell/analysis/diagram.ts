@@ -15,7 +15,7 @@ import { describeHints, showsHints } from './hints.ts'
 import { describeLevels } from './inside/levels.ts'
 import { describeJobs } from './job-bars.ts'
 import { jobsOf, type Member } from './jobs.ts'
-import { labelWithAlias, messageNamer, toneOfReply } from './message-names.ts'
+import { messageNamer, toneOfReply, withAlias } from './message-names.ts'
 import { describeFreezes, programStyle } from './owned-programs.ts'
 import { finalArrivals } from './relayed.ts'
 import {
@@ -76,7 +76,7 @@ function describeMove(lesson: Lesson, source: Activity, { host, index }: LessonR
   // The program moves after the last of its pages.
   const last = lesson.packets.findLast(({ type, sent }) => type === 'DATA' && sent < index)
   const sent = Math.min(index, Math.max(source.to, last?.arrivals[0]?.at ?? 0))
-  const style = { label: `MOVE ${chipLabel(source.label)}`, tone: 'group' } as const
+  const style = { name: 'MOVE', subject: chipLabel(source.label), tone: 'group' } as const
   lesson.message(sent, source.host, [{ to: host, at: index }], style)
   if (isLarge(lesson)) lesson.summary(sent, source.host, [{ to: host, at: index }], style)
 }
@@ -301,16 +301,17 @@ function describeMessages(lesson: Lesson): void {
   const onStage = stageLabeller(lesson)
   const arrivalsOf = finalArrivals(lesson)
   lesson.nameMessages((packet) => {
-    const name = nameOf(packet)
+    const fields = nameOf(packet)
     const arrivals = arrivalsOf(packet).map((each) => ({
       ...each,
       process: each.to,
     }))
-    if (name === null) return null
+    if (fields === null) return null
     return {
-      ...labelWithAlias(name),
+      // Among all the messages, a reply stands beside the request that names its file.
+      ...withAlias(packet.isReply ? { ...fields, subject: undefined } : fields),
       ...toneOfReply(packet),
-      onStage: onStage(packet, name),
+      onStage: onStage(packet, fields),
       arrivals,
     }
   })

@@ -1,7 +1,7 @@
-/** The names of the messages that a lesson shows. Codes are matched by number, because their labels belong to other systems. */
+/** What the session's messages say, on the stage and in both charts. Codes are matched by number, because their labels belong to other systems. */
 
-import type { LessonRun, MessageStyle, Packet } from '../../../analysis/api.ts'
-import { hostName, NONE, recordsOf } from '../../../analysis/api.ts'
+import type { LessonRun, MessageFields, MessageStyle, Packet } from '../../../analysis/api.ts'
+import { hostName, labelOf, NONE, recordsOf } from '../../../analysis/api.ts'
 import { stagedBy } from './deletions.ts'
 import { Code } from './message-codes.ts'
 import { groupCallsOf } from './named-groups.ts'
@@ -54,11 +54,18 @@ export function toneOfReply(packet: Packet): Pick<MessageStyle, 'tone'> {
 }
 
 /** A step may call any change a WRITE of its first file, and all data of a migration PAGE. */
-export function labelWithAlias(label: string): { label: string; alias?: string } {
-  if (label === KERNEL_STATE) return { label, alias: 'PAGE' }
-  const alias = label.replace(/^(?:WRITE|DELETE|CHANGE)\b(.*?)(?: and \d+ more)?$/s, 'WRITE$1')
-  return alias === label ? { label } : { label, alias }
+export function withAlias(fields: MessageFields): MessageFields & Pick<MessageStyle, 'alias'> {
+  const { name, subject, note } = fields
+  if (name === KERNEL_STATE) return { ...fields, alias: 'PAGE' }
+  const isChange = name === 'DELETE' || name === 'CHANGE' || (name === 'WRITE' && !!note)
+  return isChange ? { ...fields, alias: labelOf({ name: 'WRITE', subject }) } : fields
 }
+
+/** A file that does not exist has the version 0. */
+export const withAbsence = (fields: MessageFields): MessageFields =>
+  fields.version !== undefined && fields.version <= 0
+    ? { ...fields, version: undefined, note: ': absent' }
+    : fields
 
 /** A migration sends rounds of pages, and then the frozen program's state from the kernel. */
 function migratedDataNamer({ trace }: LessonRun): (packet: Packet) => string {
@@ -70,18 +77,28 @@ function migratedDataNamer({ trace }: LessonRun): (packet: Packet) => string {
   }
 }
 
+/** The top byte holds the rights of a granted segment. */
+const codeOf = (packet: Packet): number => packet.field('code') & 0xffff
+
+/** The answer to a READ has no name. Its packet's text is the version, such as `v2`. */
+function replyFields(reply: Packet, request: Packet | undefined, name?: string): MessageFields {
+  const { text, code } = reply
+  if (codeOf(reply) === Code.failed)
+    return { name: text === 'missing' ? 'NO FILE' : text.toUpperCase() }
+  if (codeOf(reply) === Code.moreSpace) return { name: 'TOO LARGE' }
+  if (request && codeOf(request) === Code.readEntry && text)
+    return { name: '', subject: request.text, version: Number(text.slice(1)) }
+  return { name: name ?? (text || code.toUpperCase()) }
+}
+
 /** Null for housekeeping and for messages within one host. */
 export function messageNamer(
   run: LessonRun,
   packets: readonly Packet[],
-): (packet: Packet) => string | null {
+): (packet: Packet) => MessageFields | null {
   const { trace } = run
-  // The top byte holds the rights of a granted segment.
-  const codeOf = (packet: Packet): number => packet.field('code') & 0xffff
   const requests = new Map(
-    packets
-      .filter(({ type }) => type === 'SEND')
-      .map((packet) => [packet.exchange, codeOf(packet)]),
+    packets.filter(({ type }) => type === 'SEND').map((packet) => [packet.exchange, packet]),
   )
   const changes = new Map(
     packets
@@ -103,8 +120,9 @@ export function messageNamer(
   )
   return (packet) => {
     const { type, exchange, text } = packet
-    if (type === 'DESTROY') return 'KILL'
-    const request = requests.get(exchange) ?? 0
+    if (type === 'DESTROY') return { name: 'KILL' }
+    const asked = requests.get(exchange)
+    const request = asked ? codeOf(asked) : 0
     const multicast = multicasts.get(exchange)
     // Before a JOIN or a LEAVE, the search for the host's manager matters only if it fails.
     const isSearch = request === Code.whoIsWilling && packet.program === 'sh-group'
@@ -117,13 +135,10 @@ export function messageNamer(
         : NAMES[request]
     if (!names || packet.entity === exchange || trace.localName(packet.entity).includes('-via-'))
       return null
-    if (type === 'DATA') return request === Code.readyForPages ? migrated(packet) : null
+    if (type === 'DATA') return request === Code.readyForPages ? { name: migrated(packet) } : null
     if (type === 'REPLY') {
       if (packet.sent > (answered.get(exchange) ?? NONE) && packet.isRetransmission) return null
-      if (codeOf(packet) === Code.failed) return text === 'missing' ? 'NO FILE' : text.toUpperCase()
-      return codeOf(packet) === Code.moreSpace
-        ? 'TOO LARGE'
-        : (names[1] ?? (text || packet.code.toUpperCase()))
+      return replyFields(packet, asked, names[1])
     }
     if (request === Code.inquire && packet.isRetransmission) return null
     if (
@@ -133,8 +148,9 @@ export function messageNamer(
         packet.arrivals.every(({ lost }) => !lost))
     )
       return null
-    if (multicast) return `${multicast} ${text}`.trim()
-    if (/^[\d ]*$/.test(text)) return names[0]
-    return `${names[0]} ${text}${change?.others ? ` and ${change.others} more` : ''}`
+    const [name] = names
+    if (multicast) return { name, value: text.trim() }
+    if (/^[\d ]*$/.test(text)) return { name }
+    return { name, subject: text, note: change?.others ? ` and ${change.others} more` : '' }
   }
 }

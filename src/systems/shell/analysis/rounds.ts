@@ -1,16 +1,24 @@
 /** Groups the session's messages into rounds: one request, as it is put to one server after another or to all at once. */
 
-import { type EntityId, hostName, type Lesson, type Packet, pushTo } from '../../../analysis/api.ts'
+import {
+  type EntityId,
+  hostName,
+  type Lesson,
+  labelOf,
+  type MessageFields,
+  type Packet,
+  pushTo,
+} from '../../../analysis/api.ts'
 import { messageNamer } from './message-names.ts'
 import { finalArrivals } from './relayed.ts'
 import { isCommitProtocol } from './transactions.ts'
 
 export interface Named extends Packet {
-  readonly name: string
+  readonly fields: MessageFields
 }
 
 export interface Round {
-  /** The request without its argument, such as READ. */
+  /** The name of the request, such as READ. */
   readonly kind: string
   readonly topic: string
   readonly process: EntityId
@@ -40,8 +48,9 @@ export function roundsOf(lesson: Lesson): Round[] {
   const arrivalsOf = finalArrivals(lesson)
   const exchanges = new Map<EntityId, Named[]>()
   for (const packet of packets) {
-    const name = nameOf(packet)
-    if (name) pushTo(exchanges, packet.exchange, { ...packet, name, arrivals: arrivalsOf(packet) })
+    const fields = nameOf(packet)
+    if (fields)
+      pushTo(exchanges, packet.exchange, { ...packet, fields, arrivals: arrivalsOf(packet) })
   }
   const receiverOf = ([request]: readonly Packet[]): string =>
     request?.arrivals[0] ? hostName(trace, request.arrivals[0].to) : ''
@@ -50,11 +59,12 @@ export function roundsOf(lesson: Lesson): Round[] {
   for (const exchange of exchanges.values()) {
     const first = exchange[0] as Named
     const process = trace.parentOf(first.exchange)
-    const kind = nameOf({ ...first, text: '' }) ?? ''
+    const kind = first.fields.name
     const client = isCommitProtocol(first) ? `T${first.value}` : `${process}`
     const last = TO_REPLICAS.has(kind) ? open.get(client) : undefined
     if (
-      last?.first.name === first.name &&
+      last &&
+      labelOf(last.first.fields) === labelOf(first.fields) &&
       trace.time(first.sent) - trace.time(last.first.sent) < LONGEST_ROUND_NS &&
       last.exchanges.every((other) => receiverOf(other) !== receiverOf(exchange))
     ) {

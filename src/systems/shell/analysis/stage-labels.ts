@@ -3,9 +3,16 @@
  * starts and exits of its programs, its first question to the run server, its first transaction, and the first one after
  * each fault. A server that catches up shows its first file.
  */
-import type { Lesson, MessageStyle, Packet, RecordIndex } from '../../../analysis/api.ts'
-import { hostName, NONE, programsOf } from '../../../analysis/api.ts'
+import type {
+  Lesson,
+  MessageFields,
+  MessageStyle,
+  Packet,
+  RecordIndex,
+} from '../../../analysis/api.ts'
+import { hostName, labelOf, NONE, programsOf } from '../../../analysis/api.ts'
 import { isSimulatedCommand } from '../../../simulation/trace/other-users.ts'
+import { withAbsence } from './message-names.ts'
 import {
   isCommitProtocol,
   type Transaction,
@@ -34,17 +41,18 @@ export function chosenHost({ trace, packets }: Lesson, reply: Packet): string | 
   return own && hostName(trace, own.from)
 }
 
-/** A version alone would not say which file a reply is about. */
-function labelOf(packet: Packet, request: Packet, name: string): string {
-  if (packet.isRetransmission) return `${name} again`
+/** A label on the stage is seen alone, so it also says what the arrows around it would. */
+function stageLabel(lesson: Lesson, packet: Packet, fields: MessageFields): string {
+  const host = chosenHost(lesson, packet)
+  if (host) return labelOf({ ...fields, subject: host })
+  if (packet.isRetransmission) return `${labelOf(fields)} again`
   if (packet.request === 'get records' && packet.code === 'refused') return 'EOF'
-  if (name === 'v0') return `${request.text}: absent`
-  return /^v\d+$/.test(name) ? `${request.text} ${name}` : name
+  return labelOf(withAbsence(fields))
 }
 
 export function stageLabeller(
   lesson: Lesson,
-): (packet: Packet, name: string) => NonNullable<MessageStyle['onStage']> {
+): (packet: Packet, fields: MessageFields) => NonNullable<MessageStyle['onStage']> {
   const { trace, packets } = lesson
   const requests = new Map(packets.toReversed().map((packet) => [packet.exchange, packet]))
   const transactionOf = transactionFinder(trace)
@@ -69,25 +77,24 @@ export function stageLabeller(
         packets.find(({ sent, request }) => sent > build && request === 'which host')?.exchange,
     ),
   )
-  return (packet, name) => {
+  return (packet, fields) => {
     const request = requests.get(packet.exchange) ?? packet
     const process = trace.parentOf(request.exchange)
     const transaction = transactionOf(request)
     const command = transaction?.command ?? commandOf(trace, process, request.sent)
     const build = builds.get(command) ?? NONE
-    const [kind = ''] = name.split(' ')
+    const { name } = fields
     const isLabelled =
       request.sent < build ||
       firstPlacements.has(packet.exchange) ||
-      THROUGHOUT_A_BUILD.has(kind) ||
+      THROUGHOUT_A_BUILD.has(name) ||
       (transaction !== undefined && isShown(transaction, build, request))
     const isRestOfCatchUp =
       request.program === 'file-replica' && firstFetches.get(process) !== request.exchange
     // Each program has its own start and exit, however like another's they are.
-    const subject = kind === 'RUN' || kind === 'EXIT' ? packet.exchange : transaction?.topic
+    const subject = name === 'RUN' || name === 'EXIT' ? packet.exchange : transaction?.topic
     const attempt = isCommitProtocol(request) ? request.value : ''
-    const host = chosenHost(lesson, packet)
-    const label = host ? `${name} ${host}` : labelOf(packet, request, name)
+    const label = stageLabel(lesson, packet, fields)
     return {
       label,
       round: [hostName(trace, request.from), command, subject, attempt, label].join(),

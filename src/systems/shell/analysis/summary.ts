@@ -1,10 +1,17 @@
 /** What a command's messages come to: one arrow for a quorum read, a fan for a round, and no housekeeping. */
 
-import type { Arrival, EntityId, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
-import { countWhile, hostName, pushTo } from '../../../analysis/api.ts'
+import type {
+  Arrival,
+  EntityId,
+  Lesson,
+  LessonRecord,
+  MessageFields,
+  Tone,
+} from '../../../analysis/api.ts'
+import { countWhile, hostName, labelOf, pushTo } from '../../../analysis/api.ts'
 import { isInjected, toneOfPacket } from '../../../analysis/lesson/defaults.ts'
 import { SHELL_PROGRAM } from '../../../simulation/trace/terminal.ts'
-import { labelWithAlias, toneOfReply } from './message-names.ts'
+import { toneOfReply, withAbsence, withAlias } from './message-names.ts'
 import { type Named, type Round, roundsOf } from './rounds.ts'
 import { packetTopics, transactionFinder } from './transactions.ts'
 import { baseName, commandOf } from './work.ts'
@@ -49,36 +56,34 @@ const retriesOf = ({ exchanges }: Round): Named[] =>
     request && !isDelivered(request) ? (rest.filter(isRequest).find(isDelivered) ?? []) : [],
   )
 
-function installedVersion(lesson: Lesson, { sent, text }: Named): string {
-  const newest = lesson
+const installedVersion = (lesson: Lesson, { sent, text }: Named): number | undefined =>
+  lesson
     .records('quorumReadEnded')
-    .findLast(({ index, path }) => index < sent && baseName(path) === text)
-  return newest ? ` v${newest.version}` : ''
-}
+    .findLast(({ index, path }) => index < sent && baseName(path) === text)?.version
 
 function describeRound(lesson: Lesson, round: Round): void {
   const { kind, first, exchanges } = round
   // Other commands ask the managers only to find a process.
   const isQuery = kind === 'PS' && [SHELL_PROGRAM, 'sh-migrate'].includes(first.program)
   const isRoutine = isQuery || HOUSEKEEPING.test(kind)
-  const isRefusal = ({ name }: Named): boolean =>
-    !/^(v\d+|DATA|LOAD|NAMES)$/.test(name) && !ROUTINE_REPLY.test(name)
+  const isRefusal = ({ fields: { name } }: Named): boolean =>
+    !['', 'DATA', 'LOAD', 'NAMES'].includes(name) && !ROUTINE_REPLY.test(name)
   const isShown = !isRoutine || hasLoss(round) || repliesOf(round).some(isRefusal)
   if (isShown && isRequest(first))
     lesson.summary(first.sent, first.from, arrivalsOf(round), {
-      ...labelWithAlias(first.name + (kind === 'INSTALL' ? installedVersion(lesson, first) : '')),
+      ...withAlias(first.fields),
+      ...(kind === 'INSTALL' && { version: installedVersion(lesson, first) }),
       tone: toneOf(first),
     })
   for (const packet of [
     ...retriesOf(round),
     ...exchanges.flat().filter((each) => !isRequest(each)),
   ]) {
-    const { name, sent, from, arrivals, isReply, isRetransmission } = packet
-    const isHidden = ROUTINE_REPLY.test(name) || isQuery
+    const { fields, sent, from, arrivals, isReply, isRetransmission } = packet
+    const isHidden = ROUTINE_REPLY.test(fields.name) || isQuery
     if (isHidden && isDelivered(packet)) continue
-    const label = kind === 'FETCH' ? 'COPY' : /^v\d+$/.test(name) ? `${first.text} ${name}` : name
     lesson.summary(sent, from, arrivals, {
-      ...labelWithAlias(label),
+      ...withAlias(kind === 'FETCH' ? { name: 'COPY' } : fields),
       isReply,
       tone: toneOf(packet),
       dashed: isRetransmission,
@@ -103,7 +108,7 @@ function plainReadFinder(
     rounds.filter(({ kind }) => kind === 'READ').map((round) => [resultOf(round), round]),
   )
   return (round) => {
-    const answers = new Set(repliesOf(round).map(({ name }) => name))
+    const answers = new Set(repliesOf(round).map(({ fields }) => labelOf(fields)))
     if (hasLoss(round) || answers.size !== 1) return undefined
     if (round.kind === 'LIST')
       return answers.has('NAMES') ? { round, result: undefined } : undefined
@@ -112,14 +117,14 @@ function plainReadFinder(
   }
 }
 
-function readLabel(reads: readonly PlainRead[]): string {
+function readFields(reads: readonly PlainRead[]): MessageFields {
   const files = reads.flatMap(({ result }) => result ?? [])
   const [file] = files
   const names = [...new Set(files.map(({ path }) => baseName(path)))]
-  if (!file) return reads[0]?.round.first.name ?? ''
+  if (!file) return reads[0]?.round.first.fields ?? { name: '' }
   if (names.length > 1)
-    return `READ ${names.length > 2 ? `${names.length} files` : names.join(', ')}`
-  return `READ ${names[0]}${file.version > 0 ? ` v${file.version}` : ': absent'}`
+    return { name: 'READ', subject: names.length > 2 ? `${names.length} files` : names.join(', ') }
+  return withAbsence({ name: 'READ', subject: names[0], version: file.version })
 }
 
 /** make also asks for the files that it has yet to build, so it may read more than the servers hold. */
@@ -165,9 +170,10 @@ function readDescriber(lesson: Lesson): (reads: readonly PlainRead[]) => void {
     )
     const stale = transaction?.stale
     const old = shown.find(({ result }) => result?.path === stale?.path)
+    const [fields, note] = [readFields(shown), absentNote(shown)]
     lesson.summary(round.first.sent, round.first.from, arrivals.slice(-1), {
-      label: readLabel(shown) + absentNote(shown),
-      ...(absentNote(shown) && { alias: readLabel(shown) }),
+      ...fields,
+      ...(note && { note, alias: labelOf(fields) }),
       via: arrivals.slice(0, -1).map(({ to }) => to),
       stages: stale &&
         old && [{ at: stale.index, text: `READ ${baseName(stale.path)}: stale`, tone: 'loss' }],
@@ -221,5 +227,5 @@ export function describeSummary(lesson: Lesson): void {
   // The user must be able to see a loss, even of a message that has no name.
   for (const { sent, from, arrivals, type } of lesson.packets)
     if (!named.has(sent) && arrivals.some(({ at, lost }) => lost && isInjected(lesson, at)))
-      lesson.summary(sent, from, arrivals, { label: type })
+      lesson.summary(sent, from, arrivals, { name: type })
 }

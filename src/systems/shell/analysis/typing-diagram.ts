@@ -33,7 +33,7 @@ function nameOf({
   if (request === 'get line') return isReply ? 'LINE' : 'GET LINE'
   if (request !== 'key') return 'YES'
   const train = isReply ? 'ECHO' : 'KEY'
-  return { label: `${train} ${text.trim()}`.trim(), train }
+  return { name: train, value: text.trim(), train }
 }
 
 const INPUT_RECORDS = [

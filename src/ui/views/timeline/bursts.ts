@@ -1,4 +1,5 @@
 /** Groups the arrows that share a label, and words that label. */
+import { briefLabel, labelForms } from '../../../analysis/lesson/message-fields.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { isInBuild } from '../../../analysis/timeline/detail.ts'
 import { groupBy } from '../../../base/group-by.ts'
@@ -22,7 +23,7 @@ export interface TiedArrow extends Arrow {
 }
 
 /** `READ main.c` is a `READ`. */
-export const kindName = ({ train, label }: Item): string => train ?? label.replace(/ [^A-Z].*/, '')
+export const kindName = (item: Item): string => item.train ?? briefLabel(item)
 
 /** Whether a message belongs to a typed command, and not to the many programs of a build. */
 export const isUsersOwn = ({ model }: Moment, { item }: Arrow): boolean =>
@@ -95,7 +96,7 @@ export function labelOf(
   if (isUsersOwn(moment, burst[0] as TiedArrow)) {
     const attempts = attemptsIn([...burst.map((each) => each.item), ...repeats])
     const times = attempts > 1 ? ` × ${attempts}` : ''
-    const forms = [...formsOf({ label: name }), kindName(item)].map((form) => sender + form + times)
+    const forms = (isUniform ? labelForms(item) : [name]).map((form) => sender + form + times)
     return { label: sender + name + times, forms, tone: item.tone, matches }
   }
   // Beside one participant's arrow, “YES × 3” would seem to be three votes of its own.

@@ -65,7 +65,12 @@ function drawn(model, box, settings = {}, time = model.trace.simulatedNs) {
   }
 }
 
-const verbOf = (label) => label.replace(/^\w+: /, '').split(/[ ,]/)[0]
+/** A multicast is known by its text, and never by SEND alone. */
+const verbOf = (label) =>
+  label
+    .replace(/^\w+: /, '')
+    .replace(/^SEND /, '')
+    .split(/[ ,]/)[0]
 
 /** The first attempts in a range, without the lookups, the acknowledgements and the parts of a quorum read. */
 const sentIn = ({ trace, unfolded }, { from, to }) =>

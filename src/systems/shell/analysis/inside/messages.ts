@@ -55,7 +55,14 @@ function arrowOf(lesson: Lesson, { cards }: LessonModel, packet: Packet): Messag
   const label = isMove ? type : code.toUpperCase()
   const tone = code === 'aborted' ? 'loss' : isReply ? 'reply' : 'request'
   // The packets that only steer a move would take the room of its data's label.
-  const style = { label, tone, isReply, dashed, isUnlabelled: isMove && type !== 'DATA' } as const
+  const style = {
+    name: label,
+    label,
+    tone,
+    isReply,
+    dashed,
+    isUnlabelled: isMove && type !== 'DATA',
+  } as const
   return [{ ...style, type: 'message', at, end, node, entity, arrivals, packet }]
 }
 
