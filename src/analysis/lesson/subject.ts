@@ -6,6 +6,7 @@ import type { RulePart } from '../../simulation/trace/run-rules.ts'
 import type { StagePlan } from '../../simulation/trace/stage-plan.ts'
 import { sandboxModel } from '../sandbox/drawn-model.ts'
 import { idleBackgroundOf } from '../sandbox/routine.ts'
+import type { FigurePlan } from './figure-plan.ts'
 import { Highlights } from './highlights.ts'
 import type { Item, LessonModel, LessonNode } from './model.ts'
 import type { Addition, PictureMode } from './picture-mode.ts'
@@ -50,6 +51,8 @@ interface PageChoices {
   readonly showsStates?: boolean
   /** The picture is a scenario's saved figure, which has no playhead, controls or hints. */
   readonly isSaved?: boolean
+  /** What a scenario's chart is of. */
+  readonly plan?: FigurePlan
 }
 
 /** Everything that decides what a picture draws of its run. */

@@ -85,7 +85,7 @@ export const routineOf = cached((model: LessonModel): ReadonlyMap<Item, Routine>
 })
 
 /** Whether a record goes back to the timer of a machine without an operation. An answer to the user's request may look just like a heartbeat's. */
-function followsIdleTimer(model: LessonModel, record: RecordIndex): boolean {
+export function followsIdleTimer(model: LessonModel, record: RecordIndex): boolean {
   const { trace, work } = model
   let at = causeAmong(trace, record, [Kind.handlerRan])
   while (at !== NONE && trace.field(at, 'handlerRan', 'message') >= 0)

@@ -11,6 +11,7 @@ import { todaysLabels } from '../../scenario/upgrade/former-labels.ts'
 import { spelledAs } from '../../sharing/links/assignments.ts'
 import { NONE } from '../../simulation/trace/record.ts'
 import { isSince, type MessageTarget, type Since, targetOf } from './results/instants.ts'
+import { wordsOf } from './results/phrase-words.ts'
 import { machineNamed, type System } from './system.ts'
 
 /** A lane of the picture. */
@@ -82,13 +83,6 @@ export function eventsSince(model: LessonModel, since: Since): Named[] {
       }
     })
 }
-
-/** In lower case and without punctuation, with a space on both sides of each word. */
-const wordsOf = (text: string): string =>
-  ` ${text
-    .toLowerCase()
-    .replace(/['’]s\b|(?<= writes) to(?= )/g, '')
-    .replace(/[,:;()"'“”‘’]|\.(?!\w)/g, ' ')} `.replace(/\s+/g, ' ')
 
 export const isParty = (system: System, word: string, { shown, machine }: Party): boolean =>
   shown.toLowerCase() === word.toLowerCase() || machineNamed(system, word)?.name === machine

@@ -17,6 +17,7 @@ import { afterRun } from '../../store/runs/when-ready.ts'
 import { replaceScenario } from './renaming.ts'
 import { withText } from './scenario-text.ts'
 import '../../store/links/own-document.ts'
+import '../../store/pictures/planned-runs.ts'
 
 /** The clock stays at the final picture if the run goes on after that. The next action follows the last one. */
 export function showEnd(store: StoreApi<Store>): void {

@@ -56,6 +56,7 @@ export interface Content extends Shown, Pick<PictureRun, 'chart'> {
   /** The end of the step, and what tells its figures from others there. */
   readonly end: Moment
   readonly key: unknown
+  readonly whole?: PictureStep['whole']
   /** The other run of Compare. If either needs cards, both have them, or their styles would look like a difference. */
   readonly twin?: Content | undefined
 }
@@ -106,6 +107,7 @@ export function contentOf(
   return {
     title: run.title,
     chart: run.chart,
+    whole: step?.whole,
     placed,
     moment,
     figures: growing,

@@ -64,6 +64,7 @@ function* searchNewSize(
 /** It ends at once if the size is known. */
 export function* searchSize(shown: readonly PictureRun[], box: PictureBox): Parts<PictureSize> {
   const { width, height, shrinks = false } = box
+  if (shown[0]?.step?.whole) return shown[0].step.whole.sizeOf(shown, { width, height })
   if (!shown[0] || !isPhoneWidth(box)) return { width, height }
   const runs = atStepEnd(shown)
   const known = sizesOf(shown[0].model)

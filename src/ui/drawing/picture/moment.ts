@@ -13,7 +13,9 @@ import { countWhile } from '../../../base/search.ts'
 import type { Cause } from '../../../explanation/explanation.ts'
 import type { NamedWait } from '../../../scenario/document/story/pictures.ts'
 import type { Cursor } from '../../../simulation/trace/cursor.ts'
-import type { Sketch } from './sketch.ts'
+import type { AddPanel } from './panels.ts'
+import type { PictureSize, Size } from './scene.ts'
+import type { Box, Sketch } from './sketch.ts'
 
 export interface PictureStep {
   /** Where the previous step ended. */
@@ -42,6 +44,14 @@ export interface PictureStep {
   readonly isQuestionOpen?: boolean | undefined
   /** Where a second run goes. By default the scene chooses. */
   readonly place?: 'below' | 'right' | undefined
+  readonly whole?: WholeFigure
+}
+
+/** Draws a scenario's figure from `show.plan`. It loads later than the picture, so it is passed in. */
+export interface WholeFigure {
+  sizeOf(runs: readonly PictureRun[], box: Size): PictureSize
+  addDiagram(own: Moment, other: Moment | undefined, part: Box, add: AddPanel): void
+  ending(moment: Moment, width: number, isDiagram: boolean): Sketch | undefined
 }
 
 export type CauseMark = Omit<Cause, 'sentence'>

@@ -68,7 +68,7 @@ function drawTitle(sketch: Sketch, title: string): void {
   sketch.text([12, TITLE / 2], title, { size: 16, bold: true, room: sketch.width - 24 })
 }
 
-type AddPanel = (name: string, part: Box, scale: number, sketch?: Sketch) => Sketch
+export type AddPanel = (name: string, part: Box, scale: number, sketch?: Sketch) => Sketch
 
 /** Returns the room that is left for the figures. */
 function addStage({ moment }: Content, room: StageRoom, add: AddPanel): Box {
@@ -136,8 +136,10 @@ function addingTo(panels: Panel[], { title, moment }: Content, comparedRun: 1 | 
 
 /** Adds the run's title and its quoted rules. Returns their lower edge. */
 function addHeadings({ title, moment }: Content, box: Box, add: AddPanel): number {
-  const top = box.y + (title ? TITLE : 0)
-  if (title) drawTitle(add('', { ...box, height: TITLE }, 1), title)
+  // A wide figure is shown smaller on its slide.
+  const scale = moment.show.isSaved ? Math.max(1, box.width / 900) : 1
+  const top = box.y + (title ? TITLE * scale : 0)
+  if (title) drawTitle(add('', { ...box, height: TITLE * scale }, scale), title)
   const quoted = quotedRules(moment, box.width)
   if (quoted) add(QUOTED_RULES, { ...box, y: top }, 1, quoted)
   return top + (quoted?.height ?? 0)
@@ -192,15 +194,21 @@ function addFigures(
   view: View,
   add: AddPanel,
 ): void {
-  for (const [i, part] of parts.entries()) {
+  const { whole, moment, chart } = content
+  for (const [i, given] of parts.entries()) {
     const figure = content.figures[i]
+    const isLast = i === parts.length - 1
+    const ending = isLast ? whole?.ending(moment, given.width, !figure && !chart) : undefined
+    const part = { ...given, height: Math.max(1, given.height - (ending?.height ?? 0)) }
     const scale = scaleOfPart(content.moment, part, view, !figure)
     if (figure) {
       const least = Math.min(leastScale, scale)
       const most = Math.min(mostScale, scaleLimit(content, other, i, part, least))
       const fitted = fitFigure(content.moment, figure, part, least, most)
       add(figure.title, part, fitted.scale, fitted.sketch)
-    } else addDiagram(content, part, scale, view, add)
+    } else if (whole && !chart) whole.addDiagram(moment, other?.moment, part, add)
+    else addDiagram(content, part, scale, view, add)
+    if (ending) add('Outcome', { ...part, y: part.y + part.height }, 1, ending)
   }
 }
 

@@ -19,7 +19,7 @@ export interface Size {
 }
 
 export interface PictureSize extends Size {
-  /** The part of the height that a phone adds for the figures alone. It is negative if they need less than their share. */
+  /** The part of the height that a phone or a scenario adds for the figures alone. It is negative if they need less than their share. */
   readonly extra?: number
   /** The height was chosen for the contents, so whatever is too wide may continue below. */
   readonly grows?: boolean
@@ -50,8 +50,8 @@ export interface Panel {
 }
 
 /** Text grows with the picture and shrinks only a little. */
-export function scaleFor({ width, height }: Size): number {
-  return clamp(Math.min(width / 840, height / 600), 0.9, 3)
+export function scaleFor({ width, height, extra = 0 }: PictureSize): number {
+  return clamp(Math.min(width / 840, (height - extra) / 600), 0.9, 3)
 }
 
 /** Stacked runs are easier to compare; side by side leaves room for every lane and row. */
@@ -94,8 +94,8 @@ export function sceneOf(
     const other = runs.length > 1 ? contents[1 - i] : undefined
     const [trim, y] = [trims[i] ?? 0, i * share - sum(trims.slice(0, i))]
     const box = isStacked
-      ? { x: 0, y, width, height: share - trim, extra: extra - trim }
-      : { x: (i * width) / runs.length, y: 0, width: width / runs.length, height }
+      ? { x: 0, y, width, height: share - trim, extra: extra / runs.length - trim }
+      : { x: (i * width) / runs.length, y: 0, width: width / runs.length, height, extra }
     const moment =
       (other || (run.beside && content.moment.show.axis === 'time')) && duration > 0
         ? { ...content.moment, duration, peer: contents[1 - i]?.moment }
@@ -107,7 +107,9 @@ export function sceneOf(
     const panels = panelsOf(
       {
         ...content,
-        title: titleUpTo(content.title, content.end.time, twin?.end.time),
+        title: content.whole
+          ? content.title
+          : titleUpTo(content.title, content.end.time, twin?.end.time),
         moment: { ...moment, behind: itemsBehind(moment, contents[1 - i]?.moment) },
         figures,
         twin,

@@ -221,6 +221,8 @@ export class Sketch {
   readonly #routeLengths: number[] = []
   /** Whether a figure leaves out rows or columns, or a diagram lacks the room for a label. */
   isPartial = false
+  /** How much higher a scenario's figure must be, so that its rows need not shrink. */
+  lacksHeight = 0
   /** The numbered messages of a stage, and whether its arrows had room for the numbers. */
   order?: { readonly messages: readonly string[]; readonly isWritten: boolean } | undefined
   /** The part of a wrapped range that it draws. */

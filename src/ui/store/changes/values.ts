@@ -1,6 +1,5 @@
 /** What the user has changed: the parameters that stay through the steps, and the baseline of an experiment. */
 
-import { valueWords } from '../../../analysis/wording/numbers.ts'
 import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
 import type { ScenarioDocument, StoryStep } from '../../../scenario/document/document.ts'
 import { withHorizonOf } from '../../../scenario/document/horizon.ts'
@@ -14,6 +13,8 @@ import {
 } from '../../../scenario/document/story/pictures.ts'
 import type { ParameterValue, RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState } from '../app-state.ts'
+
+export { describeValues } from '../../../many-runs/text/results/parameter-values.ts'
 
 type Changed = Partial<Pick<AppState, 'document' | 'named' | 'inputs' | 'changes'>>
 
@@ -137,21 +138,6 @@ export function withoutChanges(
   if (named !== null) return namedInputs(document, named)
   const parameters = withoutKeys(inputs.parameters, Object.keys(changes))
   return withHorizonOf({ ...inputs, parameters, interventions: [] }, document)
-}
-
-/** Such as “Participants: 5”. */
-export function describeValues(document: ScenarioDocument, values: Values): string {
-  return document.switches
-    .filter(({ key }) => key in values)
-    .map((parameter) => {
-      const value = values[parameter.key]
-      const words =
-        parameter.kind === 'choice'
-          ? (parameter.values.find((each) => each.value === String(value))?.label ?? value)
-          : valueWords(Number(value), parameter.unit)
-      return `${parameter.label}: ${words}`
-    })
-    .join(', ')
 }
 
 /** Takes values out of those that stay through the steps. */

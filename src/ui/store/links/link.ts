@@ -28,6 +28,7 @@ import { isSameRun } from '../changes/values.ts'
 import { loadFailure, notLoaded } from '../load-failure.ts'
 import { questionBookmark } from '../modes/bookmark.ts'
 import { demonstrationBehind, experimentHere, runModeOf, STORY } from '../modes/mode.ts'
+import { loadScenarioFigures } from '../pictures/scenario-figures.ts'
 import { apartFromLecture, isOnlyCode, isRound } from '../scenario.ts'
 import { restingPage } from '../story/pages.ts'
 import { isVariationRefused } from '../story/step-runs.ts'
@@ -248,8 +249,9 @@ export function readLink(
   const upgrades = mayBeReleasedPage(state)
     ? import('../../../sharing/upgrade/upgrade-link.ts')
     : null
-  if (!(found instanceof Promise || upgrades)) return openingAsSeen(state, found)
-  return Promise.all([upgrades, found]).then(
+  const figures = state.ownScenario?.resolved && loadScenarioFigures()
+  if (!(found instanceof Promise || upgrades || figures)) return openingAsSeen(state, found)
+  return Promise.all([upgrades, found, figures]).then(
     ([loaded, document]) => openingAsSeen(loaded?.upgradeLink(state) ?? state, document),
     () => ({ ok: false, ...notLoaded(scenario) }),
   )

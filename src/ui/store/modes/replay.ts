@@ -5,6 +5,7 @@ import { restAfter } from '../../../many-runs/text/results/instants.ts'
 import type { Cursor } from '../../../simulation/trace/cursor.ts'
 import { type Intervention, isOpeningLine } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
+import { scenarioFigures } from '../pictures/scenario-figures.ts'
 import { prefersNoAnimation } from '../playback/lesson-playback.ts'
 import { clockOf } from '../playback/sandbox-clock.ts'
 import { resolvedRunHere } from '../resolved-run.ts'
@@ -15,11 +16,17 @@ import { isClocked } from './mode.ts'
 export const actionsOf = ({ inputs }: Pick<AppState, 'inputs'>): Intervention[] =>
   inputs?.interventions.filter((each) => !isOpeningLine(each)) ?? []
 
+/** A replay begins after the setup. */
+function replayedOf(state: AppState): Intervention[] {
+  const fromNs = scenarioFigures()?.setupEndNs(state) ?? 0
+  return actionsOf(state).filter(({ time }) => time >= fromNs)
+}
+
 const restsOf = (state: AppState): number[] =>
-  actionsOf(state).map(({ time }) => Math.max(0, time - 1))
+  replayedOf(state).map(({ time }) => Math.max(0, time - 1))
 
 export const startOfReplay = (state: AppState): Cursor => ({
-  time: restsOf(state)[0] ?? 0,
+  time: restsOf(state)[0] ?? scenarioFigures()?.setupEndNs(state) ?? 0,
   ordinal: -1,
 })
 
@@ -54,7 +61,7 @@ export function replayTargetNs(state: AppState, direction: 1 | -1): number | und
 
 /** How many of the actions have begun. */
 export function progressWords(state: AppState, ns = state.cursor.time): string {
-  const actions = actionsOf(state)
+  const actions = replayedOf(state)
   const begun = actions.filter(({ time }) => time <= ns).length
   return `${begun} of ${actions.length}`
 }

@@ -16,7 +16,7 @@ import type { AppState } from '../app-state.ts'
 export interface SandboxRun {
   readonly model: LessonModel
   readonly interventions?: readonly Intervention[] | undefined
-  readonly summary?: { readonly didNotApply: readonly string[] } | null
+  readonly summary?: { readonly didNotApply: readonly string[] } | null | undefined
 }
 
 const marks = new WeakMap<LessonModel, Addition[]>()

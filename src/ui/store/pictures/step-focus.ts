@@ -42,6 +42,7 @@ import { inPlaceOfHistory } from './protocol-picture.ts'
 import { isProtocolTab } from './protocol-tabs.ts'
 import { withRulePart } from './rule-part.ts'
 import { sandboxFocus } from './sandbox-focus.ts'
+import { scenarioFigures } from './scenario-figures.ts'
 import { isPlot, loadPlots, plotsOf, takenByPlot } from './sweep-plots.ts'
 import { figuresOfTab, tabHere } from './tab.ts'
 
@@ -191,7 +192,7 @@ export function pictureRuns(state: AppState, model = lessonModelOf(state.run)): 
   const ofTab =
     document && all[0] && isProtocolTab(tab)
       ? [inPlaceOfHistory(document, alone(all[0]), figuresOfTab(state, tab))]
-      : all
+      : (scenarioFigures()?.runsOf(state, all) ?? all)
   const isQuestionOpen = runModeOf(state).kind === 'story' && questionHere(state) !== null
   const runs = ofTab
     .map((run) => withRulePart(state, run))

@@ -47,6 +47,7 @@ test('each slide has both runs, as far as its action leads', async () => {
   const figures = await Promise.all(steps.map(({ time }) => figureAt(time)))
   const counts = (pattern) => figures.map((each) => wordsOf(each).match(pattern)?.length ?? 0)
   expect(counts(/\btimeout\b/g)).toEqual([0, 2, 2])
-  expect(counts(/\bGET\b/g)).toEqual([0, 0, 2])
+  // The outcome of the second run names it too.
+  expect(counts(/\bGET\b/g)).toEqual([0, 0, 3])
   expect(steps[2].text).toContain('Run 1: **110**; Run 2: **105**.')
 })

@@ -26,7 +26,9 @@ export function RunSwitch({ state, children: draw, ...both }: Props): ReactEleme
   const run = runs[shown - 1]
   if (!isPhone || !state.other || !run || runs.length < 2) return draw(both)
   const isSelected = selection && (selection.comparedRun ?? 1) === shown
-  const ends = runs.map(({ step, cursor }) => (step?.until ?? step?.to ?? cursor).time)
+  const ends = runs.map(({ step, cursor }) =>
+    step?.whole ? 0 : (step?.until ?? step?.to ?? cursor).time,
+  )
   return (
     <>
       <div className="run-switch" role="group" aria-label="Run">

@@ -122,13 +122,14 @@ const WITHOUT_RETRIES = 'Not to scale; lost retries left out'
 
 /** The notes at the right end of the footer. Returns the x at which they begin. */
 function drawRemarks(sketch: Sketch, moment: Moment, frame: Frame, y: number): number {
-  const hasButtons = frame.scroll && !moment.show.history?.still
+  const { history, plan } = moment.show
+  const hasButtons = frame.scroll && !history?.still && !plan
   const onward = moment.range?.continuesBelow ? 'Continued below' : 'later events ›'
   const later = frame.until < moment.prefix && !hasButtons ? onward : ''
   let right = sketch.width - MARGIN - (hasButtons ? BUTTON_WIDTH + MARGIN : 0)
   for (const text of [
     later,
-    frame.scroll?.omitsRetries ? WITHOUT_RETRIES : frame.axis ? '' : NOT_TO_SCALE,
+    frame.scroll?.omitsRetries ? WITHOUT_RETRIES : frame.axis || plan ? '' : NOT_TO_SCALE,
   ].filter(Boolean)) {
     sketch.say(text)
     sketch.text([right, y], text, { size: 12, ink: 'ink-3', anchor: 'end' })
@@ -166,7 +167,7 @@ function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
     entity: '/notes',
     label: 'footnotes',
     list: notes.map((text) => ({ text })),
-    printed: (frame.scroll?.earlier ? [] : notes)
+    printed: (frame.scroll?.earlier || moment.show.plan ? [] : notes)
       .filter((note) => !note.startsWith(IN_ORDER))
       .filter((_, i, all) => textWidth(all.slice(0, i + 1).join(' '), PRINTED_SIZE) <= room)
       .join(' '),
@@ -190,9 +191,9 @@ function drawPlayhead(sketch: Sketch, { playhead, grid, axis, ticks }: Frame): v
   else draw()
 }
 
-export function drawSequence(sketch: Sketch, whole: Moment, panned: number): void {
+export function drawSequence(sketch: Sketch, whole: Moment, panned: number, given?: Layout): void {
   const [page, back] = withFixedRows(forLayout(whole), sketch, panned)
-  const layout = layoutOf(page, sketch, back)
+  const layout = given ?? layoutOf(page, sketch, back)
   const moment = { ...page, highlights: whole.highlights }
   const { grid, axis, problem } = layout
   const frame = { ...layout, playhead: layout.playhead ?? playheadOf(moment, layout) }

@@ -69,7 +69,7 @@ const MOST_TO_SCALE = 400
 const WITH_EVERY_WAIT = COMPRESSED.filter(({ size }) => size >= 14)
 
 /** Without `items`, every lane counts as busy. */
-function gridOf(moment: Moment, size: Size, items: readonly Item[], axis?: TimeAxis): Grid {
+export function gridOf(moment: Moment, size: Size, items: readonly Item[], axis?: TimeAxis): Grid {
   const { model, show } = moment
   const top = (model.phases.length > 0 ? PHASE_BAR : 0) + (axis ? ELAPSED : 0)
   const hasNote = !axis || show.machines || show.lanes || show.messages || model.lanes.length > 2

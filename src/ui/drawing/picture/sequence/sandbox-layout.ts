@@ -47,7 +47,7 @@ function densityOf({ show }: Moment): Density {
 }
 
 /** An item as it is known before a record. */
-function knownBefore(item: Item, until: RecordIndex): Item {
+export function knownBefore(item: Item, until: RecordIndex): Item {
   const arrivals = item.arrivals.map(({ taken, ...arrival }) => {
     if (arrival.at >= until) return { to: arrival.to, at: NONE }
     return taken !== undefined && taken < until ? { ...arrival, taken } : arrival

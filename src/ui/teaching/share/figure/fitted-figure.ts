@@ -6,6 +6,7 @@ import type { PictureRun } from '../../../drawing/picture/moment.ts'
 import { TITLE } from '../../../drawing/picture/panels.ts'
 import { type Panel, type Size, sceneOf } from '../../../drawing/picture/scene.ts'
 import { Sketch } from '../../../drawing/picture/sketch.ts'
+import { lackedHeight } from '../../../drawing/picture/whole-figure.ts'
 
 export interface Figure extends Size {
   readonly title: string
@@ -16,6 +17,8 @@ const HEADING = 44
 const LANE_HEIGHT = 80
 const MACHINES_HEIGHT = 260
 const WIDTHS = [760, 900, 1080, 1300, 1560, 1900, 2400, 3000, 4000, 6000, 9000]
+/** On a slide, a wider Diagram would have smaller type than one of two rows. */
+const WIDEST_ROW = 1900
 /** Every lane has room in a picture of this size. */
 const TRIAL = { width: 1300, height: 900 }
 
@@ -55,7 +58,10 @@ export function fittedFigure(title: string, runs: readonly PictureRun[]): Figure
   let [width, panels] = [0, [] as Panel[]]
   for (width of WIDTHS) {
     panels = sceneOf(runs, undefined, { width, height })
-    if (panels.every(isWhole)) break
+    const wraps = panels.some(({ sketch }) => sketch.range?.continuesBelow)
+    if (panels.every(isWhole) && (!wraps || width >= WIDEST_ROW)) break
   }
-  return withHeading(title, { width, height }, panels)
+  const extra = Math.ceil(lackedHeight(panels))
+  const size = { width, height: height + extra, extra }
+  return withHeading(title, size, extra > 0 ? sceneOf(runs, undefined, size) : panels)
 }

@@ -1,19 +1,21 @@
 /** A scenario's saved figure, for Share, the slides, the handout and the command line. It needs neither the store nor a browser. */
 
+import { figurePlan } from '../../../../many-runs/text/results/figure-plan.ts'
+import type { PlannedRun } from '../../../../many-runs/text/results/outcome.ts'
 import { runsShell } from '../../../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../../../scenario/document/document.ts'
 import type { ResolvedRun } from '../../../../scenario/text/resolved-text.ts'
 import type { Cursor } from '../../../../simulation/trace/cursor.ts'
-import type { RunInputs } from '../../../../simulation/trace/run-inputs.ts'
 import { loadGraphLayout } from '../../../drawing/picture/machines/graph-layout.ts'
 import type { PictureRun } from '../../../drawing/picture/moment.ts'
+import { withPlan } from '../../../drawing/picture/whole-figure.ts'
 import { describeValues, differingValues } from '../../../store/changes/values.ts'
-import { type SandboxRun, sandboxStep } from '../../../store/pictures/sandbox-focus.ts'
+import { sandboxStep } from '../../../store/pictures/sandbox-focus.ts'
 import { withChart } from '../../../views/timeline/still-chart.ts'
 import { type Figure, fittedFigure } from './fitted-figure.ts'
 
 export interface FigureRun {
-  readonly run: SandboxRun & { readonly inputs: RunInputs }
+  readonly run: PlannedRun
   /** The figure ends here. */
   readonly cursor: Cursor
   /** Absent if the run is not that of a text. */
@@ -29,20 +31,26 @@ export interface FigureSource {
   readonly hasMachines: boolean
 }
 
-function pictureOf(source: FigureSource, { run, cursor }: FigureRun): PictureRun {
-  const { document, runs, hasMachines } = source
+function pictureOf(
+  source: FigureSource,
+  { run, cursor, resolved }: FigureRun,
+  i: number,
+): PictureRun {
+  const { document, text, runs, hasMachines } = source
   const other = runs.find((each) => each.run !== run)?.run
   const title =
     other && describeValues(document, differingValues(document, run.inputs, other.inputs))
   const step = runsShell(document) ? { to: cursor } : sandboxStep(document, run, cursor)
   const figures = step.figures?.includes('sequence') ? ['sequence'] : step.figures
   const show = { ...step.show, cards: hasMachines, isSaved: true }
-  const picture: PictureRun = {
+  const plain: PictureRun = {
     model: run.model,
     cursor,
     title,
     step: { ...step, figures, show, place: 'below' },
   }
+  const plan = text && resolved && figurePlan(document, text, resolved, run, { isSaved: true })
+  const picture = plan ? withPlan(plain, plan, other && i + 1) : plain
   return runsShell(document) ? withChart(picture, 'timeline', { isLive: true }) : picture
 }
 
@@ -51,6 +59,6 @@ export async function scenarioFigure(source: FigureSource): Promise<Figure> {
   if (runs.some(({ run }) => run.model.setup.networks)) await loadGraphLayout()
   return fittedFigure(
     title,
-    runs.map((run) => pictureOf(source, run)),
+    runs.map((run, i) => pictureOf(source, run, i)),
   )
 }

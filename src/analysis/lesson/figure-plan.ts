@@ -1,0 +1,42 @@
+/** What the figure of one run of a scenario is of. The author's text chooses it, and the run supplies the facts. */
+
+import type { Cursor } from '../../simulation/trace/cursor.ts'
+import type { EntityId, RecordIndex } from '../../simulation/trace/record.ts'
+import type { Item } from './model.ts'
+
+export interface Outcome {
+  /** Whole sentences. */
+  readonly text: string
+  /** An invariant is violated, or a result is wrong. An operation that merely fails or waits is no harm. */
+  readonly isHarm: boolean
+}
+
+/** Where a result is wrong, or an invariant is violated. */
+export interface HarmMark {
+  readonly at: RecordIndex
+  readonly host: EntityId
+  /** It is empty if the system marks the harm itself. */
+  readonly label: string
+}
+
+export interface FigurePlan {
+  /** The first instant that is drawn. */
+  readonly fromNs: number
+  /** The instant of the final picture. */
+  readonly endNs: number
+  /** The text has a `setup` line. */
+  readonly hasSetup: boolean
+  /** The values that the author has set, apart from the numbers of machines. It may be empty. */
+  readonly heading: string
+  /** The machines without a lane. */
+  readonly omittedHosts: readonly EntityId[]
+  /** The first records of the messages that a fault strikes, or whose arrival does harm. Nothing hides or folds them. */
+  readonly struck: readonly RecordIndex[]
+  readonly marks: readonly HarmMark[]
+  /** The sentence that says what is omitted. It may be empty. */
+  readonly note: string
+  /** False for a message that is hidden or periodic. */
+  draws(item: Item): boolean
+  /** Undefined until there is harm, or the final picture is reached. */
+  outcomeAt(cursor: Cursor): Outcome | undefined
+}

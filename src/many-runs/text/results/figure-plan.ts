@@ -1,0 +1,177 @@
+/** Says what a scenario's figure is of. The page and the saved figure both draw this. */
+
+import type { FigurePlan, HarmMark } from '../../../analysis/lesson/figure-plan.ts'
+import { nameOf } from '../../../analysis/lesson/message-fields.ts'
+import type { Item, LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
+import { injectedIn } from '../../../analysis/lesson/records.ts'
+import { periodicOf } from '../../../analysis/sandbox/periodic.ts'
+import { targetEntity } from '../../../analysis/wording/describe-intervention.ts'
+import { joinWithAnd } from '../../../base/words.ts'
+import { runsShell } from '../../../scenario/document/by-hand.ts'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { assignmentsIn, parseText } from '../../../scenario/text/parse.ts'
+import type { ParsedText } from '../../../scenario/text/parsed-text.ts'
+import type { ResolvedRun } from '../../../scenario/text/resolved-text.ts'
+import { formatIntervention } from '../../../sharing/links/interventions.ts'
+import { actsOn } from '../../../simulation/trace/actions.ts'
+import { isCall } from '../../../simulation/trace/calls.ts'
+import { type EntityId, NONE } from '../../../simulation/trace/record.ts'
+import { type Intervention, isTyped } from '../../../simulation/trace/run-inputs.ts'
+import { targetOf } from './instants.ts'
+import { endingOf, type PlannedRun } from './outcome.ts'
+import { describeValues } from './parameter-values.ts'
+import { wordsOf } from './phrase-words.ts'
+
+export interface PlanOptions {
+  /** A saved figure omits the idle machines, on which nobody can click there. */
+  readonly isSaved?: boolean | undefined
+}
+
+/** The instant of the first line after the last `setup` line, or 0 if there is no such line. */
+export function setupEndNs({ steps }: ParsedText, resolved: ResolvedRun): number {
+  const first = steps.findLastIndex(({ isSetup }) => isSetup) + 1
+  return first > 0 ? earliestNs(resolved, first) : 0
+}
+
+const earliestNs = ({ lines, endNs }: ResolvedRun, first: number): number =>
+  Math.min(endNs, ...lines.slice(first).flatMap(({ ns, missing }) => (missing ? [] : ns)))
+
+/** An author who begins with a wait wants to show what the machines do by themselves. */
+function firstDrawnNs(parsed: ParsedText, resolved: ResolvedRun): number {
+  const waits = ['wait', 'until', undefined].includes(parsed.steps[0]?.act.kind)
+  return setupEndNs(parsed, resolved) || (waits ? 0 : earliestNs(resolved, 0))
+}
+
+/** The lanes show how many machines there are. */
+function headingOf(document: ScenarioDocument, parsed: ParsedText, run: PlannedRun): string {
+  const [set = [], compared = []] = [parsed.set, parsed.compare].map((line) =>
+    assignmentsIn(line?.text ?? '').map((each) => each.replace(/=.*/, '').toLowerCase()),
+  )
+  const counts = JSON.stringify(document.hosts.map(({ count }) => count))
+  const roles = run.model.cards.flatMap((card) => card.roles.map(({ text }) => `${text}s`))
+  const isCount = (key: string): boolean => counts.includes(`"${key}"`) || roles.includes(key)
+  const values = document.switches.flatMap(({ key, default: usual }) =>
+    compared.includes(key.toLowerCase()) || (set.includes(key.toLowerCase()) && !isCount(key))
+      ? describeValues(document, { [key]: run.inputs.parameters[key] ?? usual })
+      : [],
+  )
+  return [...values, ...(compared.includes('seed') ? [`Seed: ${run.inputs.seed}`] : [])].join(' · ')
+}
+
+const partiesOf = ({ node, arrivals, underWayTo = [] }: Item): LessonNode[] => [
+  node,
+  ...arrivals.map(({ to }) => to),
+  ...underWayTo,
+]
+
+/** The machines that an action's target names. */
+const hostsIn = ({ cards }: LessonModel, words: string): EntityId[] => {
+  const all = words.toLowerCase().split(/[^\p{L}\d_]+/u)
+  return cards.flatMap(({ id, name, host }) =>
+    all.includes(id.toLowerCase()) || all.includes(name.toLowerCase()) ? host : [],
+  )
+}
+
+function struckBy(model: LessonModel, messages: readonly Item[], faults: Intervention[]): Item[] {
+  const { trace } = model
+  const names = faults
+    .filter(({ action }) => actsOn(action, 'message'))
+    .map((fault) => targetEntity(trace, fault))
+    .flatMap((entity) => (entity === NONE ? [] : trace.nameOf(entity)))
+  if (names.length === 0) return []
+  return messages.filter(
+    (each) => each.entity !== NONE && names.includes(targetOf(model, each).name),
+  )
+}
+
+const distinct = <T>(all: readonly T[]): T[] => [...new Set(all)]
+
+function noteOf(parts: readonly (readonly [words: string, names: readonly string[]])[]): string {
+  const lists = parts.flatMap(([words, names]) =>
+    names.length > 0 ? `${words} ${joinWithAnd(distinct(names))}`.trim() : [],
+  )
+  return lists.length > 0 ? `Omitted: ${lists.join('; ')}.` : ''
+}
+
+/** The last message to reach a machine before harm is done there. */
+const bringing = (messages: readonly Item[], { at, host }: HarmMark): Item | undefined =>
+  messages.findLast(({ arrivals }) =>
+    arrivals.some((each) => each.to.host === host && each.at <= at && !each.lost),
+  )
+
+const machinesNamed = ({ cards }: LessonModel, word: string): LessonNode[] =>
+  cards.filter(({ id, name }) => [id, name].some((each) => wordsOf(each) === wordsOf(word)))
+
+/** The entry of a `hide` line that names this message. */
+const hidingEntry = (
+  model: LessonModel,
+  hidden: readonly string[],
+  { type, label }: Item,
+): string | undefined =>
+  hidden.find(
+    (each) =>
+      type === 'message' &&
+      wordsOf(label).includes(wordsOf(each)) &&
+      machinesNamed(model, each).length === 0,
+  )
+
+/** `resolved` is what `text` has resolved to for this run. The user may since have added actions to the run. */
+export function figurePlan(
+  document: ScenarioDocument,
+  text: string,
+  resolved: ResolvedRun,
+  run: PlannedRun,
+  { isSaved = false }: PlanOptions = {},
+): FigurePlan {
+  const { model, inputs, interventions = inputs.interventions } = run
+  const [{ trace, cards }, { endNs }] = [model, resolved]
+  const parsed = parseText(text, runsShell(document))
+  const written = resolved.inputs.interventions.map(formatIntervention)
+  const added = inputs.interventions.filter((each) => !written.includes(formatIntervention(each)))
+  const { marks, outcomeAt } = endingOf(run, endNs)
+  const messages = model.unfolded.all.filter(({ type }) => type === 'message')
+  const faults = injectedIn(trace, interventions)
+    .map(({ intervention }) => intervention)
+    .filter((each) => !isCall(each) && !isTyped(each))
+  const kept = distinct([
+    ...struckBy(model, messages, faults),
+    ...marks.flatMap((mark) => bringing(messages, mark) ?? []),
+  ])
+  const fromNs = Math.min(
+    firstDrawnNs(parsed, resolved),
+    ...added.map(({ time }) => time),
+    ...[...kept, ...marks].map(({ at }) => trace.time(at)),
+  )
+  const struck = kept.map(({ at }) => at)
+  const hiddenAs = (item: Item): string | undefined =>
+    struck.includes(item.at) ? undefined : hidingEntry(model, parsed.hidden, item)
+  const isPeriodic = ({ type, at }: Item): boolean =>
+    type === 'message' && !struck.includes(at) && periodicOf(model).has(at)
+  const draws = (item: Item): boolean => hiddenAs(item) === undefined && !isPeriodic(item)
+
+  const inView = messages.filter(({ at }) => fromNs <= trace.time(at) && trace.time(at) <= endNs)
+  const needed = [
+    ...[...kept.flatMap(partiesOf), ...marks].map(({ host }) => host),
+    ...faults.flatMap(({ target }) => hostsIn(model, target)),
+  ]
+  const used = new Set([
+    ...parsed.steps.flatMap(({ line, isSetup }) => (isSetup ? [] : hostsIn(model, line.text))),
+    ...added.flatMap(({ target }) => hostsIn(model, target)),
+    ...inView.filter(draws).flatMap((each) => partiesOf(each).map(({ host }) => host)),
+  ])
+  const hidden = parsed.hidden.flatMap((word) => machinesNamed(model, word))
+  const isIdle = (host: EntityId): boolean => isSaved && inView.length > 0 && !used.has(host)
+  const omitted = cards.filter(
+    (card) => !needed.includes(card.host) && (hidden.includes(card) || isIdle(card.host)),
+  )
+  const hasSetup = parsed.steps.some(({ isSetup }) => isSetup)
+  const note = noteOf([
+    ['', hasSetup ? ['the setup'] : []],
+    ['', inView.flatMap((each) => hiddenAs(each) ?? [])],
+    ['periodic', inView.filter((each) => isPeriodic(each) && !hiddenAs(each)).map(nameOf)],
+    [omitted.length > 1 ? 'machines' : 'machine', omitted.map(({ name }) => name)],
+  ])
+  const heading = headingOf(document, parsed, run)
+  const omittedHosts = omitted.map(({ host }) => host)
+  return { fromNs, endNs, hasSetup, heading, omittedHosts, struck, marks, note, draws, outcomeAt }
+}

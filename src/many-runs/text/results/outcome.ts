@@ -1,0 +1,126 @@
+/** How a scenario's run ends, in the words of its checks and operations. */
+
+import type { InvariantStatus } from '../../../analysis/invariants.ts'
+import type { HarmMark, Outcome } from '../../../analysis/lesson/figure-plan.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { machineNamer } from '../../../analysis/lesson/work.ts'
+import {
+  type ActedRun,
+  type ActionResult,
+  actionResults,
+} from '../../../analysis/sandbox/action-results.ts'
+import { knownAt } from '../../../analysis/sandbox/operation-rows.ts'
+import { violationsIn } from '../../../analysis/sandbox/violations.ts'
+import { withoutMarks } from '../../../analysis/wording/marks.ts'
+import type { Cursor } from '../../../simulation/trace/cursor.ts'
+import { EntityType } from '../../../simulation/trace/entities.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../../simulation/trace/record.ts'
+import { type Intervention, isTyped } from '../../../simulation/trace/run-inputs.ts'
+import type { Operation } from '../../../simulation/trace/work.ts'
+
+export interface PlannedRun extends ActedRun {
+  readonly model: LessonModel
+}
+
+interface Result extends ActionResult {
+  readonly action: Intervention
+  readonly operation: Operation
+}
+
+/** More would not be read. */
+const MOST_SENTENCES = 2
+
+const withStop = (words: string): string => words.replace(/(?<![.?!])$/, '.')
+
+const isHarmful = ({ state, operation }: Result): boolean =>
+  state === 'failed' && !!operation.isWrong
+
+function firstViolation(model: LessonModel, prefix: number): InvariantStatus | undefined {
+  return violationsIn(model, 0, prefix)
+    .map(({ status }) => status)
+    .sort((a, b) => (a.record ?? 0) - (b.record ?? 0))[0]
+}
+
+/** An operation's own sentence tells its final fate, which may lie beyond the picture. */
+function sentenceOf(model: LessonModel, result: Result, prefix: number): string {
+  const { action, operation, words } = result
+  const { sentence, end, revision } = operation
+  const isFinal = !revision && (end === NONE || knownAt(operation) < prefix)
+  // Of a command, the sentence says only that it succeeds.
+  const tells = sentence && isFinal && (!isTyped(action) || isHarmful(result))
+  return withStop(
+    tells
+      ? withoutMarks(sentence)
+      : `${machineNamer(model)(action.target)}’s “${action.text}”: ${words}`,
+  )
+}
+
+/** The machine at whose event a check has failed, if there is one. */
+function hostAt({ trace }: LessonModel, record: RecordIndex): EntityId {
+  for (
+    let at = record;
+    at !== NONE && trace.time(at) === trace.time(record);
+    at = trace.cause(at)
+  ) {
+    const entity = trace.entity(at)
+    const host = entity === NONE ? NONE : trace.within(entity, EntityType.host)
+    if (host !== NONE) return host
+  }
+  return NONE
+}
+
+/** A wrong result stands where its operation ends, unless the violation is at another machine, where nothing else marks it. */
+function marksOf(model: LessonModel, harms: readonly Result[]): HarmMark[] {
+  const { trace, unfolded } = model
+  const markAt = (at: RecordIndex, host: EntityId, words: string): HarmMark => {
+    const isDrawn = unfolded.all.some(
+      (item) =>
+        item.type === 'mark' &&
+        item.tone === 'loss' &&
+        item.node.host === host &&
+        trace.time(item.at) === trace.time(at),
+    )
+    return { at, host, label: isDrawn ? '' : `✕ ${words}` }
+  }
+  const ofResults = harms.flatMap(({ operation: { end, host }, words }) =>
+    end === NONE ? [] : markAt(end, host, words),
+  )
+  const at = firstViolation(model, trace.length)?.record ?? NONE
+  const host = at === NONE ? NONE : hostAt(model, at)
+  if (host === NONE || ofResults.some((each) => each.host === host)) return ofResults
+  const ofViolation = markAt(at, host, harms[0]?.words ?? 'violation')
+  return ofViolation.label ? [ofViolation] : [ofViolation, ...ofResults]
+}
+
+export interface Ending {
+  readonly marks: readonly HarmMark[]
+  outcomeAt(cursor: Cursor): Outcome | undefined
+}
+
+export function endingOf(run: PlannedRun, endNs: number): Ending {
+  const { model } = run
+  const { trace } = model
+  const all = [...actionResults(run, model)]
+  const resultsAt = (prefix: number, isSettled: boolean): Result[] =>
+    all.flatMap(([action, resultAt]) => {
+      const { operation, ...result } = resultAt({ prefix, isSettled })
+      return operation ? { ...result, action, operation } : []
+    })
+
+  function outcomeAt(cursor: Cursor): Outcome | undefined {
+    const [prefix, isOver] = [trace.prefix(cursor), cursor.time >= endNs]
+    const [results, violation] = [resultsAt(prefix, isOver), firstViolation(model, prefix)]
+    const harmful = results.find(isHarmful)
+    if (harmful || violation) {
+      const what = harmful ? sentenceOf(model, harmful, prefix) : violation?.sentence
+      const broken = violation && `This violates “${violation.label}”.`
+      return { text: [what, broken].filter(Boolean).join(' '), isHarm: true }
+    }
+    const told = results.filter((each) => each.state !== 'done' || each === results.at(-1))
+    const sentences = new Set(told.map((each) => sentenceOf(model, each, prefix)))
+    const text = [...sentences].slice(-MOST_SENTENCES).join(' ')
+    return isOver && text ? { text, isHarm: false } : undefined
+  }
+
+  return { marks: marksOf(model, resultsAt(trace.length, true).filter(isHarmful)), outcomeAt }
+}

@@ -1,0 +1,179 @@
+/**
+ * Lays out a scenario's Diagram from its first drawn line to its end. Repeats are folded before the type becomes small, and
+ * what still does not fit continues in further rows.
+ */
+import type { FigurePlan } from '../../../../analysis/lesson/figure-plan.ts'
+import type { Item } from '../../../../analysis/lesson/model.ts'
+import { indexesOf } from '../../../../analysis/lesson/records.ts'
+import { foldRepeats } from '../../../../analysis/lesson/repeats.ts'
+import { byRecord } from '../../../../analysis/lesson/sorted.ts'
+import { countWhile } from '../../../../base/search.ts'
+import { NONE, type RecordIndex } from '../../../../simulation/trace/record.ts'
+import type { Moment, Range } from '../moment.ts'
+import type { Size } from '../scene.ts'
+import { type Density, FLOOR, fitsIn, settleSpacing, widenGaps } from './fit.ts'
+import type { Grid } from './grid.ts'
+import type { Selection } from './groups.ts'
+import { foldName } from './history.ts'
+import { gridOf, type Layout } from './layout.ts'
+import { MOST_IN_VIEW, rightEdge, roundEnd, roundStart } from './page-items.ts'
+import { knownBefore } from './sandbox-layout.ts'
+import { waitsOnPage } from './timing.ts'
+
+export const LARGE: readonly Density[] = [
+  { size: 16, slant: 22 },
+  { size: 16, slant: 14, wraps: true },
+]
+const LEGIBLE: Density = { size: 14, slant: 14, wraps: true }
+/** A figure takes further rows before its type is smaller than in the last of these. */
+export const USUAL: readonly Density[] = [...LARGE, LEGIBLE, { size: 13, slant: 11, wraps: true }]
+/** A few arrows that filled the width would lie nearly flat. */
+const WIDEST_SLANT = 120
+/** A click to the right of the last event acts in the present. */
+const HEADROOM = 24
+
+/** The items of a row, as indexes from its first to the one after its last. */
+export type Row = readonly [first: number, end: number]
+
+export interface Division {
+  readonly items: readonly Item[]
+  readonly rows: readonly Row[]
+  readonly density: Density
+}
+
+/** `moment` has the drawn model, and `until` is the record before which the figure ends. */
+export interface Whole {
+  readonly moment: Moment
+  readonly plan: FigurePlan
+  readonly until: RecordIndex
+}
+
+function gridIn({ moment }: Whole, size: Size): Grid {
+  const grid = gridOf(moment, size, [])
+  return moment.show.isSaved ? grid : { ...grid, width: grid.width - HEADROOM }
+}
+
+const edgeOf = ({ until }: Whole, items: readonly Item[], end: number): RecordIndex =>
+  Math.min(until, rightEdge(items, end))
+
+/** The bars and messages that reach into a row from the one above. */
+const carriedInto = (items: readonly Item[], first: number): Item[] =>
+  items.slice(0, first).filter(({ end, type }) => type !== 'mark' && end > (items[first]?.at ?? 0))
+
+function selectionOf(whole: Whole, items: readonly Item[], [first, end]: Row): Selection {
+  const { trace } = whole.moment.model
+  const until = edgeOf(whole, items, end)
+  const from = first > 0 ? (items[first]?.at ?? 0) : trace.firstAt(whole.plan.fromNs)
+  // An arrow that ends in the next row is still on its way in this one.
+  const drawn = [...carriedInto(items, first), ...items.slice(first, end)].map((item) =>
+    item.type === 'message' && item.end >= until ? knownBefore(item, until) : item,
+  )
+  return {
+    items: drawn,
+    startTime: first > 0 ? trace.time(from) : whole.plan.fromNs,
+    waits: waitsOnPage(trace, drawn, { first: from, prefix: until }),
+    until,
+    gaps: [],
+    // Items with a match share no label with their neighbours.
+    matchesOf: ({ at, type }) =>
+      type === 'message' && whole.plan.struck.includes(at) ? [`${at}`] : [],
+  }
+}
+
+function folded({ model, show }: Moment, plan: FigurePlan, items: readonly Item[]): Item[] {
+  const { trace, phases } = model
+  const records = [
+    ...indexesOf(trace, 'intervention'),
+    ...plan.struck.flatMap((at) => [at, at + 1]),
+  ]
+  const barriers = [...phases, ...records.map((at) => ({ at }))].sort(byRecord)
+  return foldRepeats(items, { barriers, spans: true, fewest: 3 }).flatMap(
+    (item) => (show.history?.opened?.includes(foldName(item)) && item.repeats) || item,
+  )
+}
+
+function choicesOf({ moment, plan, until }: Whole): (readonly Item[])[] {
+  const items = moment.model.unfolded.all.filter(({ at }) => at < until)
+  return [items, folded(moment, plan, items)]
+}
+
+/** The most legible single row, if there is one. */
+export function singleRow(
+  whole: Whole,
+  size: Size,
+  densities: readonly Density[],
+): Division | undefined {
+  const grid = gridIn(whole, size)
+  const choices = choicesOf(whole)
+    .filter(({ length }) => length <= MOST_IN_VIEW)
+    .map((items) => ({ items, selection: selectionOf(whole, items, [0, items.length]) }))
+  for (const density of densities)
+    for (const { items, selection } of choices)
+      if (fitsIn(selection, grid, density)) return { items, rows: [[0, items.length]], density }
+  return undefined
+}
+
+/** Unfolds each round that no row can hold. */
+function withRoundsThatFit(all: readonly Item[], fits: (items: Item[]) => boolean): Item[] {
+  const cycles = new Set(all.flatMap(({ cycle }) => cycle ?? []))
+  const wide = [...cycles].filter((each) => !fits(all.filter(({ cycle }) => cycle === each)))
+  const isWide = ({ cycle }: Item): boolean => !!cycle && wide.includes(cycle)
+  return all.flatMap((item) => (isWide(item) && item.repeats) || item).sort(byRecord)
+}
+
+/** Each row is as long as fits. If it can, it ends where no message is on its way. */
+export function severalRows(whole: Whole, size: Size, density = LEGIBLE): Division {
+  const grid = gridIn(whole, size)
+  const fits = (items: readonly Item[], row: Row): boolean =>
+    fitsIn(selectionOf(whole, items, row), grid, density)
+  const items = withRoundsThatFit(choicesOf(whole)[1] ?? [], (round) =>
+    fits(round, [0, round.length]),
+  )
+  const isQuiet = (end: number): boolean =>
+    carriedInto(items, end).every(({ type }) => type === 'span') || end === items.length
+  const rows: Row[] = []
+  for (let first = 0; first < items.length; first = rows.at(-1)?.[1] ?? items.length) {
+    const ends = Array.from(
+      { length: Math.min(MOST_IN_VIEW, items.length - first) },
+      (_, i) => first + i + 1,
+    ).filter((end) => roundStart(items, end) === end)
+    const fitting = ends.slice(
+      0,
+      countWhile(ends, (end) => fits(items, [first, end])),
+    )
+    const end = fitting.slice(fitting.length >> 1).findLast(isQuiet) ?? fitting.at(-1)
+    rows.push([first, end ?? roundEnd(items, first + 1)])
+  }
+  return { items, rows: rows.length > 0 ? rows : [[0, 0]], density }
+}
+
+export function layOutRow(
+  whole: Whole,
+  { items, rows, density }: Division,
+  row: Row,
+  size: Size,
+): { layout: Layout; range: Range } {
+  const [grid, selection] = [gridIn(whole, size), selectionOf(whole, items, row)]
+  const { until, startTime = 0 } = selection
+  const widest = widenGaps(selection, grid, fitsIn(selection, grid, density) ? density : FLOOR)
+  const spaced = { ...widest, slant: Math.min(widest.slant, WIDEST_SLANT) }
+  const [first, end] = row
+  const from = first > 0 ? (items[first]?.at ?? 0) : 0
+  const continuesBelow = row !== rows.at(-1)
+  return {
+    layout: {
+      ...settleSpacing(selection, grid, spaced),
+      grid,
+      until: continuesBelow ? until : NONE,
+      scroll: { items, earlier: 0, end, from },
+    },
+    range: {
+      first: from,
+      prefix: until,
+      from: startTime,
+      to: whole.plan.endNs,
+      continuesAbove: first > 0,
+      continuesBelow,
+    },
+  }
+}

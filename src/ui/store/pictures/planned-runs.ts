@@ -1,0 +1,48 @@
+/** Draws the runs of the scenario on screen as its text says. Loading this file is all that it takes. */
+import type { FigurePlan } from '../../../analysis/lesson/figure-plan.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { cached } from '../../../base/cached.ts'
+import { figurePlan, setupEndNs } from '../../../many-runs/text/results/figure-plan.ts'
+import { parseText } from '../../../scenario/text/parse.ts'
+import type { ResolvedScenario } from '../../../sharing/links/state.ts'
+import { isFromTerminal } from '../../../simulation/trace/run-inputs.ts'
+import type { PictureRun } from '../../drawing/picture/moment.ts'
+import { withPlan } from '../../drawing/picture/whole-figure.ts'
+import type { AppState } from '../app-state.ts'
+import { isClocked } from '../modes/mode.ts'
+import { replayEndNs } from '../modes/replay.ts'
+import { setScenarioFigures } from './scenario-figures.ts'
+
+const plansOf = cached((_: ResolvedScenario) => new WeakMap<LessonModel, FigurePlan>())
+
+function planOf(state: AppState, model: LessonModel, isCompared: boolean): FigurePlan | undefined {
+  const { document, ownScenario } = state
+  const [scenario, run] = [ownScenario?.resolved, isCompared ? state.other : state.run]
+  const resolved = isCompared ? scenario?.compared : scenario?.main
+  if (!document || !scenario || !resolved || !run) return undefined
+  // The user may have acted after the last line.
+  const endNs = (): number => (isCompared ? resolved.endNs : replayEndNs(state))
+  const plan =
+    plansOf(scenario).get(model) ??
+    figurePlan(document, scenario.text, { ...resolved, endNs: endNs() }, { ...run, model })
+  plansOf(scenario).set(model, plan)
+  return plan
+}
+
+function runsOf(state: AppState, runs: PictureRun[]): PictureRun[] {
+  const isOwnComparison = runs.length > 1 && state.comparison?.kind !== 'text'
+  if (!isClocked(state.mode) || state.inside || state.topic !== null || isOwnComparison) return runs
+  return runs.map((run, i) => {
+    const plan = planOf(state, run.model, i > 0)
+    return plan ? withPlan(run, plan, runs.length > 1 ? i + 1 : undefined) : run
+  })
+}
+
+const setupEndOf = cached(({ text, main }: ResolvedScenario): number =>
+  setupEndNs(parseText(text, main.inputs.interventions.some(isFromTerminal)), main),
+)
+
+setScenarioFigures({
+  runsOf,
+  setupEndNs: ({ ownScenario }) => (ownScenario?.resolved ? setupEndOf(ownScenario.resolved) : 0),
+})
