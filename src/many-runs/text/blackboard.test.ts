@@ -7,16 +7,16 @@ import { resolvedText } from '../../testing/runs/resolved-text.ts'
 test.each([
   ['lost-reply', '110 (executed twice)', 'executed-at-most-once'],
   ['stale-lazy', 'v0 (stale)', 'reads-latest'],
-  ['lost-update', 'committed', 'serializable-versions'],
+  ['lost-update', 'committed (a lost update)', 'serializable-versions'],
   ['fencing2', 'x = 2 (stale)', 'one_copy'],
   ['2pc', 'is blocked until C restarts', undefined],
   ['split-brain', 'x = 0 (stale)', 'one_copy'],
-  ['lww-skew', 'milk', 'adds_survive'],
+  ['lww-skew', 'milk (without the eggs)', 'adds_survive'],
   ['causal', 'delivered too early', 'causal_order'],
   ['failover', 'v0 (stale)', 'reads-latest'],
   ['inversion', 'v0 (older)', 'linearizable'],
   ['async-failover', 'x = 0 (stale)', 'one_copy'],
-  ['paused-primary', 'x = 1', 'one_copy'],
+  ['paused-primary', 'x = 2 (out of order)', 'one_copy'],
 ])('%s shows its harm', async (name, result, check) => {
   const { runs, problems } = await resolvedText(
     readFileSync(`src/testing/fixtures/blackboard/${name}.txt`, 'utf8'),

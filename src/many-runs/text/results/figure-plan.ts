@@ -93,6 +93,12 @@ function noteOf(parts: readonly (readonly [words: string, names: readonly string
   return lists.length > 0 ? `Omitted: ${lists.join('; ')}.` : ''
 }
 
+/** It tells the author of a misspelt label, or of one that cannot be hidden. */
+const unusedNote = (words: readonly string[]): string =>
+  words.length > 0
+    ? `Nothing can be hidden for ${joinWithAnd(words.map((each) => `“${each}”`))}.`
+    : ''
+
 /** The last message to reach a machine before harm is done there. */
 const bringing = (messages: readonly Item[], { at, host }: HarmMark): Item | undefined =>
   messages.findLast(({ arrivals }) =>
@@ -165,13 +171,19 @@ export function figurePlan(
     (card) => !needed.includes(card.host) && (hidden.includes(card) || isIdle(card.host)),
   )
   const hasSetup = parsed.steps.some(({ isSetup }) => isSetup)
-  const note = noteOf([
+  const omissions = noteOf([
     ['', hasSetup ? ['the setup'] : []],
     ['', inView.flatMap((each) => hiddenAs(each) ?? [])],
     ['periodic', inView.filter((each) => isPeriodic(each) && !hiddenAs(each)).map(nameOf)],
     [omitted.length > 1 ? 'machines' : 'machine', omitted.map(({ name }) => name)],
   ])
+  const unused = parsed.hidden.filter(
+    (word) =>
+      !inView.some((each) => hiddenAs(each) === word) &&
+      !machinesNamed(model, word).some((card) => omitted.includes(card)),
+  )
   const heading = headingOf(document, parsed, run)
   const omittedHosts = omitted.map(({ host }) => host)
+  const note = isSaved ? omissions : `${omissions} ${unusedNote(unused)}`.trim()
   return { fromNs, endNs, hasSetup, heading, omittedHosts, struck, marks, note, draws, outcomeAt }
 }

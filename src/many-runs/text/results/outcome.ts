@@ -55,6 +55,12 @@ function sentenceOf(model: LessonModel, result: Result, prefix: number): string 
   )
 }
 
+/** A check names processes, such as `C.client`, whereas the lanes name their machines. */
+const byMachines = (model: LessonModel, sentence: string): string =>
+  sentence.replace(/(\w+)\.[\w#-]+(?= |\.?$)/g, (name, machine) =>
+    model.trace.find(name) === NONE ? name : machineNamer(model)(machine),
+  )
+
 /** The machine at whose event a check has failed, if there is one. */
 function hostAt({ trace }: LessonModel, record: RecordIndex): EntityId {
   for (
@@ -75,7 +81,7 @@ function marksOf(model: LessonModel, harms: readonly Result[]): HarmMark[] {
   const markAt = (at: RecordIndex, host: EntityId, words: string): HarmMark => {
     const isDrawn = unfolded.all.some(
       (item) =>
-        item.type === 'mark' &&
+        item.type !== 'message' &&
         item.tone === 'loss' &&
         item.node.host === host &&
         trace.time(item.at) === trace.time(at),
@@ -112,7 +118,9 @@ export function endingOf(run: PlannedRun, endNs: number): Ending {
     const [results, violation] = [resultsAt(prefix, isOver), firstViolation(model, prefix)]
     const harmful = results.find(isHarmful)
     if (harmful || violation) {
-      const what = harmful ? sentenceOf(model, harmful, prefix) : violation?.sentence
+      const what = harmful
+        ? sentenceOf(model, harmful, prefix)
+        : byMachines(model, violation?.sentence ?? '')
       const broken = violation && `This violates “${violation.label}”.`
       return { text: [what, broken].filter(Boolean).join(' '), isHarm: true }
     }

@@ -120,6 +120,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
           ...NAMES,
           ...fateOf(end, mayBeAsked ? 'transaction' : 'booking', harm),
           restsOn: [...restsOn, work.statedBy(clerk, start, end).at(-1)?.at, end],
+          ...(mayBeAsked && { harm }),
           mayBeAsked,
         })
       } else if (mayBeAsked) continue

@@ -1,6 +1,6 @@
 /** The edits of a scenario's text. Each is stored at once, and `follower.ts` brings its run. */
 import type { StoreApi } from 'zustand/vanilla'
-import { withValues } from '../../../scenario/text/edit.ts'
+import { withHidden, withValues } from '../../../scenario/text/edit.ts'
 import type { Store } from '../../store/app-state.ts'
 import { undoBookmark } from '../../store/modes/change-run.ts'
 import { updateMode } from '../../store/modes/go.ts'
@@ -46,4 +46,8 @@ export function editAsText(store: StoreApi<Store>): void {
 
 export function removeCompareLine(store: StoreApi<Store>): void {
   editText(store, withValues(store.getState().ownScenario?.text ?? '', 'compare', {}))
+}
+
+export function addToHideLine(store: StoreApi<Store>, label: string): void {
+  editText(store, withHidden(store.getState().ownScenario?.text ?? '', label))
 }

@@ -144,6 +144,12 @@ function outcomeOf({ state: own, words, note, operation }: Fate): Outcome {
   return { state, words: `${SIGNS[state] ?? ''}${words}` }
 }
 
+/** Beside a wrong result, an operation that only fails is what the safeguard does, such as an abort. */
+const isCure = (fate: Fate, fates: readonly Fate[]): boolean =>
+  fate.state === 'failed' &&
+  !fate.operation?.isWrong &&
+  fates.some(({ operation }) => operation?.isWrong)
+
 /** Where two runs agree, that is said once. */
 export function outcomesOf(fates: readonly Fate[], hasInstants: boolean): Outcome[] {
   const numbered = (all: readonly Outcome[]): Outcome[] =>
@@ -153,5 +159,9 @@ export function outcomesOf(fates: readonly Fate[], hasInstants: boolean): Outcom
   const instants = fates.map(
     ({ ns }): Outcome => ({ state: 'instant', words: `at ${shortTime(ns)}` }),
   )
-  return [...(hasInstants ? numbered(instants) : []), ...numbered(fates.map(outcomeOf))]
+  const results = fates.map(
+    (each): Outcome =>
+      isCure(each, fates) ? { state: 'plain', words: each.words } : outcomeOf(each),
+  )
+  return [...(hasInstants ? numbered(instants) : []), ...numbered(results)]
 }

@@ -22,6 +22,7 @@ import { AT_REST, type Panel, type PictureSize, scaleFor, sceneOf, type View } f
 import { Shapes } from './shapes.tsx'
 import { useShownPanels } from './shown-panels.ts'
 import { type Picked, type PictureSelection, Targets } from './targets.tsx'
+import { useFollowingRow } from './use-following-row.ts'
 import { useSliding } from './use-sliding.ts'
 
 export interface PictureProps {
@@ -83,6 +84,7 @@ export function LessonSvg({
   const panels = useMemo(() => panelsOfPart(whole, part), [whole, part])
   const ref = useSliding(runs, panels, JSON.stringify([size, view, part]))
   useShownPanels(ref, panels)
+  useFollowingRow(ref, runs[0], panels)
   useEffect(() => {
     const layout = { runs, step, event, size, enlargement, scale, ...(view && { view }) }
     if (ref.current) stills.set(ref.current, <LessonSvg {...layout} />)

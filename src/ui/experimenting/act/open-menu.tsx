@@ -25,6 +25,7 @@ import {
   offersMore,
   permittedFaults,
 } from './faults.tsx'
+import { HideAct } from './hide-act.tsx'
 import { LookInsideAct } from './look-inside-act.tsx'
 import { MenuList } from './menu-list.tsx'
 import { CableCut, Heal, NetworkFaults } from './network-faults.tsx'
@@ -219,6 +220,7 @@ function Links({ menu, place, setExpanded }: LinksProps): ReactElement {
         </button>
       ) : null}
       {subject ? <RenameAct key={subject.entity} entity={subject.entity} /> : null}
+      {subject ? <HideAct subject={subject} /> : null}
       {subject ? <LookInsideAct subject={subject} /> : null}
       {details ? (
         <button type="button" className="act" onClick={() => showDetails(store, details)}>

@@ -6,6 +6,7 @@ import { emptyBrowser } from '../../../testing/page/teacher-walk.ts'
 import { keptSize } from '../../drawing/picture/kept-size.ts'
 import { sizeBeforeZoom } from '../../drawing/picture/legible-height.ts'
 import { scaleFor, sceneOf } from '../../drawing/picture/scene.ts'
+import { hideableName, hideMessages } from '../../experimenting/act/hide-act.tsx'
 import { progressWords, replay } from '../modes/replay.ts'
 import { pictureRuns } from './step-focus.ts'
 
@@ -91,7 +92,9 @@ test('hidden messages and machines are left out, and one line says so', async ()
   expect(chart).not.toMatch(/\b(OK|PREPARE)\b/)
   expect(rows[0].sketch.lanes.map(({ name }) => name)).not.toContain('P3')
   expect(words('Machines')).toContain('P3')
-  expect(words('Outcome')).toMatch(/Omitted: ok and PREPARE; machine P3\.$/)
+  expect(words('Outcome')).toMatch(
+    /Omitted: ok and PREPARE; machine P3\. Nothing can be hidden for “NEVER”\.$/,
+  )
 })
 
 test.each([`${LOST}\nhide REPLY, S, A`, LOST.replace(/^(A|drop)/gm, 'setup $1')])(
@@ -119,4 +122,21 @@ test('the chart and Replay begin after the setup', async () => {
 test('with room to spare, the labels grow as a lesson’s do', async () => {
   const { labels } = await figureOf('system lost-reply\nA get', { width: 1260, height: 900 })
   expect(labels.find(({ text }) => text.startsWith('REPLY')).size).toBeGreaterThan(16 * 1.5 * 1.1)
+})
+
+test('an arrow’s menu adds its name to the hide line, unless a fault strikes it', async () => {
+  const { state, store, runs, finish } = await figureOf(`${LOST}\nhide FOUND # Routine.`)
+  const nameAt = (label) => {
+    const { at } = runs[0].model.unfolded.all.find((item) => item.label.startsWith(label))
+    return hideableName(state(), { record: at })
+  }
+  expect(['LOOKUP', 'REPLY', 'FOUND'].map(nameAt)).toEqual(['LOOKUP', undefined, undefined])
+  await finish(hideMessages(store, 'LOOKUP'))
+  expect(state().ownScenario.text).toBe(`${LOST}\nhide FOUND, LOOKUP # Routine.`)
+})
+
+test('a late duplicate has its label, and looks discarded', async () => {
+  const { chart } = await figureOf('system lost-reply\nA add 5\ndelay ADD by 300 ms\nA get')
+  expect(chart.match(/ADD/g)).toHaveLength(2)
+  expect(chart).toContain('discarded')
 })

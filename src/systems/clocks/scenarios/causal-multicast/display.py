@@ -6,8 +6,15 @@ def vector(VT):
     return str(VT).replace(" ", "")
 
 
+def deliveries(p):
+    """The latest texts, in the order of their delivery"""
+    texts = [text.split(" (")[0] for text in p.delivered[-2:]]
+    return (f"delivered {', '.join(texts)}", "plain") if BY_HAND and texts else None
+
+
 show(
     Process,
+    bar=deliveries,
     clock=lambda p: vector(p.VT),
     held__back=lambda p: [(f"{text} {vector(VTm)}", "timer") for _, text, VTm in p.queue],
     delivered=lambda p: [(text, TONES.get(text, "group")) for text in p.delivered],

@@ -256,6 +256,12 @@ def called(c, event):
         c.fails("busy", f"{c.id} is still busy with its last call")
 
 
+def breaks_order():
+    """Whether the history was linearizable until the latest return"""
+    calls = history("calls")
+    return not linearizable(calls, initial=0) and linearizable(calls[:-1], initial=0)
+
+
 @observer(Client, "on_reply")
 def returned(c, event):
     if "calls" not in event.recorded:
@@ -273,6 +279,9 @@ def returned(c, event):
     elif len(history("calls")) - 1 in stale_returns():
         headline = f"{c.id} reads the stale x = {x} from {event.sender}"
         c.completes(x if BY_HAND else "a stale value", headline, wrong="stale", words=f"x = {x}")
+    elif BY_HAND and breaks_order():
+        headline = f"{c.id} reads x = {x}, which no order of the operations allows"
+        c.completes(x, headline, wrong="out of order", words=f"x = {x}")
     else:  # Which value the workload reads is a matter of timing, so two runs do not compare it.
         c.completes(x, f"{c.id} reads x = {x} from {event.sender}", (c.id, True),
                     words=f"x = {x}")

@@ -29,7 +29,14 @@ def bar(r):
     text, tone = chip(r.cart)
     last = [w for w in history("writes") if w[0] == r.id][-1:]
     own = [write for _, write, state, _ in last if state == r.state]
-    return (f"{own[0][0]}s {own[0][1]} → {text}" if own else text, tone)
+    label = f"{own[0][0]}s {own[0][1]} → {text}" if own else text
+    if not (BY_HAND and MERGE == "lww" and r.state):
+        return (label, tone)
+    # The timestamps decide the merge. Stored steps find the bar by its label without them.
+    stamped = f"{text} ({min(r.state)[0]:.0f} ms)"
+    if own and own[0][0] == "add" and own[0][1] not in r.cart:
+        return [(f"adds {own[0][1]}, but keeps the later {stamped}", "loss"), label]
+    return [(label[:-len(text)] + stamped, tone), label]
 
 
 def contents(state, **rest):
@@ -252,7 +259,10 @@ def merged(r, event):
 
 @observer(Replica, "read_cart")
 def cart_read(r, event):
-    r.completes(words(r.cart), f"{r.id} reads “{words(r.cart)}”")
+    lost = {item for _, item in r.seen if ("remove", item) not in r.seen} - r.cart
+    harm = f", because a merge has discarded the {listed(lost)}" if lost else ""
+    r.completes(words(r.cart), f"{r.id} reads “{words(r.cart)}”{harm}",
+                wrong=f"without the {listed(lost)}" if lost else False)
 
 
 def rival(r, op, item):

@@ -1,4 +1,5 @@
 /** Draws a scenario's Diagram as its plan says: the lanes and messages that it keeps, in as many rows as they need. */
+import { withDiscards } from '../../../../analysis/lesson/discards.ts'
 import type { FigurePlan } from '../../../../analysis/lesson/figure-plan.ts'
 import type { Item, LessonModel } from '../../../../analysis/lesson/model.ts'
 import { byRecord, Intervals } from '../../../../analysis/lesson/sorted.ts'
@@ -28,6 +29,8 @@ import {
 const SCALES = [1.45, 1.3, 1.15]
 /** The least distances between lanes: on the page, for the largest type, and for labels of two lines. */
 const PITCHES = { least: 43, large: 55, saved: 78 }
+/** A saved figure grows to this width before its type becomes smaller. */
+const WIDE_FIGURE = 1500
 /** Above the first lane and below the last. */
 const LANE_ENDS = 46
 
@@ -52,7 +55,10 @@ const drawnModel = cached((plan: FigurePlan) =>
         ? [{ type: 'mark', at, end: at, node, label, tone: 'loss', entity: host, arrivals: [] }]
         : []
     })
-    const all = [...itemsInView(model, plan), ...marks].sort(byRecord)
+    const all = [
+      ...itemsInView(model, plan).map((item) => withDiscards(model.trace, item)),
+      ...marks,
+    ].sort(byRecord)
     const unfolded = new Intervals(among(all, ({ host }) => !plan.omittedHosts.includes(host)))
     const kept = { ...model, unfolded, items: unfolded, hidden: { lanes: [], items: false } }
     const lanes = model.lanes.filter(
@@ -111,7 +117,7 @@ function scaleOf(whole: Whole, { width, height }: Size): number {
 /** The rows depend on the width alone, so a picture that grows for them keeps them. */
 function divisionOf(whole: Whole, size: Size, least: number): Division {
   const { isSaved } = whole.moment.show
-  const densities = isSaved ? LARGE : USUAL
+  const densities = isSaved && size.width < WIDE_FIGURE ? LARGE : USUAL
   const lowest = { width: size.width, height: least }
   const roomy = { width: size.width, height: Math.max(least, size.height) }
   return cacheFor(whole, roomy, 'rows', () => {

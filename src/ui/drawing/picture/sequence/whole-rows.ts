@@ -31,6 +31,8 @@ export const USUAL: readonly Density[] = [...LARGE, LEGIBLE, { size: 13, slant: 
 const WIDEST_SLANT = 120
 /** A click to the right of the last event acts in the present. */
 const HEADROOM = 24
+/** A row may have this many items more than its share, to end at a quiet place. */
+const SLACK = 3
 
 /** The items of a row, as indexes from its first to the one after its last. */
 export type Row = readonly [first: number, end: number]
@@ -131,19 +133,26 @@ export function severalRows(whole: Whole, size: Size, density = LEGIBLE): Divisi
   )
   const isQuiet = (end: number): boolean =>
     carriedInto(items, end).every(({ type }) => type === 'span') || end === items.length
-  const rows: Row[] = []
-  for (let first = 0; first < items.length; first = rows.at(-1)?.[1] ?? items.length) {
-    const ends = Array.from(
-      { length: Math.min(MOST_IN_VIEW, items.length - first) },
-      (_, i) => first + i + 1,
-    ).filter((end) => roundStart(items, end) === end)
-    const fitting = ends.slice(
-      0,
-      countWhile(ends, (end) => fits(items, [first, end])),
-    )
-    const end = fitting.slice(fitting.length >> 1).findLast(isQuiet) ?? fitting.at(-1)
-    rows.push([first, end ?? roundEnd(items, first + 1)])
+  const divide = (longest: number): Row[] => {
+    const rows: Row[] = []
+    for (let first = 0; first < items.length; first = rows.at(-1)?.[1] ?? items.length) {
+      const length = Math.min(longest, items.length - first)
+      const ends = Array.from({ length }, (_, i) => first + i + 1).filter(
+        (end) => roundStart(items, end) === end,
+      )
+      const fitting = ends.slice(
+        0,
+        countWhile(ends, (end) => fits(items, [first, end])),
+      )
+      const end = fitting.slice(fitting.length >> 1).findLast(isQuiet) ?? fitting.at(-1)
+      rows.push([first, end ?? roundEnd(items, first + 1)])
+    }
+    return rows
   }
+  const full = divide(MOST_IN_VIEW)
+  // The last row should not be left with a single arrow.
+  const even = divide(Math.ceil(items.length / full.length) + SLACK)
+  const rows = even.length <= full.length ? even : full
   return { items, rows: rows.length > 0 ? rows : [[0, 0]], density }
 }
 

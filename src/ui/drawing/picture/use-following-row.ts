@@ -1,0 +1,20 @@
+/** When the cursor passes into another row of a scenario's Diagram, that row scrolls into view. */
+import { type RefObject, useEffect, useRef } from 'react'
+import type { PictureRun } from './moment.ts'
+import type { Panel } from './scene.ts'
+
+/** An edit brings another run, and must not scroll its author away from the text. */
+export function useFollowingRow(
+  picture: RefObject<SVGSVGElement | null>,
+  run: PictureRun | undefined,
+  panels: readonly Panel[],
+): void {
+  const plan = run?.step?.show?.plan
+  const row = panels.findIndex(({ sketch }) => sketch.range && Number.isFinite(sketch.playhead))
+  const last = useRef({ plan, row })
+  useEffect(() => {
+    if (plan && plan === last.current.plan && row !== last.current.row)
+      picture.current?.querySelectorAll(':scope > g')[row]?.scrollIntoView({ block: 'nearest' })
+    last.current = { plan, row }
+  }, [picture, plan, row])
+}
